@@ -35,7 +35,7 @@ interface Outcome {
  * Gives the edges of one state after the other, in the order in which `SuccessorEnumerator` gives successors.
  *
  * @remarks
- * The codes of all transitions of a cell are looked up at once, and no object is made for a transition: these were a
+ * No object is made for a transition: these were a
  * quarter of all that the construction of a graph allocated.
  *
  * With saturation, a successor may be stored in several ways. The width of a gap is settled before a step, and the
@@ -50,6 +50,8 @@ export class EdgeFinder<V extends Vocabulary> implements SuccessorVisitor {
   readonly #isBounded: boolean;
   /** The state whose edges are wanted. */
   #from: Int32Array;
+  /** With saturation: the set of its epochs. */
+  #epochs = 0;
   /** The next state: its cells and its environment. */
   readonly #next: Int32Array;
   /** In how many ways the outcomes of the current step are stored, and those outcomes if there are several ways. */
@@ -68,9 +70,10 @@ export class EdgeFinder<V extends Vocabulary> implements SuccessorVisitor {
 
   /** Finds the edges of a state, which is given as its cells and its environment. */
   edgesOf(state: Int32Array): void {
-    const { size } = this.#space;
+    const { size, saturation } = this.#space;
     this.#from = state;
-    this.#space.expand(state.subarray(0, size), state[size]!, this);
+    if (saturation !== null) this.#epochs = saturation.setIn(state);
+    this.#space.expand(state, state[size]!, this);
     this.#endStep();
   }
 
@@ -84,22 +87,22 @@ export class EdgeFinder<V extends Vocabulary> implements SuccessorVisitor {
   ): boolean {
     const { cells, evaluator, size } = this.#space;
     const { code } = cells;
-    const codes = this.#events.codesOf(kind, position, this.#from[position]!);
     const next = this.#next;
     const wantedOverCut = kind === transitionKinds.cutOff ? 1 : 0;
     let any = false;
     let at = start + 1;
-    for (let index = 0; index < codes.length; index++) {
+    for (let index = 0; index < code[start]!; index++) {
       const target = code[at]!;
       const flags = code[at + 1]!;
       const change = code[at + 2]!;
+      const event = this.#events.codeOfLocal(kind, position, code[at + 3]!, flags);
       const sends = at + transitionHeader;
       at = sends + 2 * code[at + 4]!;
       if ((((unheard << 1) >> (flags & senderMask)) & 1) !== wantedOverCut) continue;
       any = true;
       const label = this.#label === null ? 0 : this.#label(this.#from, { kind, position, index });
       if ((flags & beyondBound) !== 0) {
-        this.#give(null, codes[index]!, label);
+        this.#give(null, event, label);
         continue;
       }
       for (let i = 0; i < size; i++) next[i] = others[i]!;
@@ -111,14 +114,14 @@ export class EdgeFinder<V extends Vocabulary> implements SuccessorVisitor {
       next[size] = environment;
       const isBeyond = this.#isBounded && this.#space.isBeyond(next);
       if (!isBeyond && change !== 0) next[size] = evaluator.afterChange(environment, change);
-      this.#give(isBeyond ? null : next, codes[index]!, label);
+      this.#give(isBeyond ? null : next, event, label);
     }
     return any;
   }
 
   global(kind: GlobalTransition, index: number, after: Int32Array, environment: number): void {
     const next = this.#next;
-    next.set(after);
+    for (let i = 0; i < after.length; i++) next[i] = after[i]!;
     next[this.#space.size] = environment;
     const label = this.#label === null ? 0 : this.#label(this.#from, { kind, position: -1, index });
     const isBeyond = this.#isBounded && this.#space.isBeyond(next);
@@ -131,7 +134,7 @@ export class EdgeFinder<V extends Vocabulary> implements SuccessorVisitor {
       this.#take(after, code, label, false);
       return;
     }
-    const ways = after === null ? null : saturation.ways(this.#from, after);
+    const ways = after === null ? null : saturation.ways(this.#epochs, after);
     const count = ways?.length ?? 1;
     if ((code & 1) === 0) {
       this.#endStep();

@@ -7,7 +7,9 @@ import type { Vocabulary } from "../../spec/vocabulary.ts";
 import type { GlobalTransition, TransitionId } from "../semantics/transition-kinds.ts";
 import { globalTransitions, type TransitionKind, transitionKinds } from "../semantics/transition-kinds.ts";
 import { stepOf } from "../semantics/transitions.ts";
+import { otherOutcome, transitionHeader } from "../state-space/cells.ts";
 import type { StateSpace } from "../state-space/state-space.ts";
+import { IntTable } from "../util/int-arrays.ts";
 
 /**
  * A transition as fairness sees it. All faults and requests are one event, because no run is obliged
@@ -52,22 +54,26 @@ export class Events<V extends Vocabulary> {
 
   readonly #space: StateSpace<V>;
   readonly #numbers = new Map<string, number>();
-  /** The codes of the transitions, by kind, position and cell. */
-  readonly #codes: Int32Array[][][] = [];
+  /** By position: the events of transitions that need no budget, by label; and the event of a restart. */
+  readonly #free: readonly IntTable[];
+  readonly #restarts: number[] = [];
   /** The codes of ticks and of healing, once they have occurred. */
   readonly #globalCodes = new Map<GlobalTransition, number>();
   /** By code: the code if epochs are lowered. */
-  readonly #loweringCodes: number[] = [];
+  readonly #loweringCodes = new IntTable();
 
   constructor(space: StateSpace<V>) {
     this.#space = space;
+    this.#free = space.cells.tables.map(() => new IntTable());
   }
 
   /** The code of a transition from a state. */
   codeOf(state: Int32Array, { kind, position, index }: TransitionId): number {
-    return kind < 0
-      ? this.codeOfGlobal(kind as GlobalTransition)
-      : this.codesOf(kind as TransitionKind, position, state[position]!)[index]!;
+    if (kind < 0) return this.codeOfGlobal(kind as GlobalTransition);
+    const { cells } = this.#space;
+    let at = cells.compiled(kind as TransitionKind, position, state[position]!) + 1;
+    for (let i = 0; i < index; i++) at += transitionHeader + 2 * cells.code[at + 4]!;
+    return this.codeOfLocal(kind as TransitionKind, position, cells.code[at + 3]!, cells.code[at + 1]!);
   }
 
   /** The code of a transition of the whole cluster. */
@@ -78,15 +84,23 @@ export class Events<V extends Vocabulary> {
     return faultEvent * 2;
   }
 
-  /** The codes of the transitions of a kind, in the order in which they are compiled. */
-  codesOf(kind: TransitionKind, position: number, cell: number): Int32Array {
-    const ofKind = (this.#codes[kind] ??= Array.from({ length: this.#space.size }, () => []));
-    return (ofKind[position]![cell] ??= this.#codesOf(kind, position, cell));
+  /** The code of a transition of one process, by the label and the flags with which it is compiled. */
+  codeOfLocal(kind: TransitionKind, position: number, label: number, flags: number): number {
+    let event = faultEvent;
+    if (kind === transitionKinds.free || kind === transitionKinds.cutOff) {
+      event = this.#free[position]!.get(label);
+      if (event < 0) event = this.#free[position]!.set(label, this.#number(this.#eventOf(position, label)));
+    } else if (kind === transitionKinds.restart) {
+      event = this.#restarts[position] ??= this.#number({ ...faulty, key: `${returnOf}${position}` });
+    }
+    return event * 2 + ((flags & otherOutcome) === 0 ? 0 : 1);
   }
 
   /** The code of the same transition if it leads to a state whose epochs are lowered. */
   lowering(code: number): number {
-    return (this.#loweringCodes[code] ??= this.#number({ ...this.all[code >> 1]!, lowers: true }) * 2 + (code & 1));
+    const known = this.#loweringCodes.get(code);
+    if (known >= 0) return known;
+    return this.#loweringCodes.set(code, this.#number({ ...this.all[code >> 1]!, lowers: true }) * 2 + (code & 1));
   }
 
   #codeOfGlobal(kind: GlobalTransition, type: "tick" | "heal"): number {
@@ -96,23 +110,6 @@ export class Events<V extends Vocabulary> {
       this.#globalCodes.set(kind, code);
     }
     return code;
-  }
-
-  #codesOf(kind: TransitionKind, position: number, cell: number): Int32Array {
-    const { cells } = this.#space;
-    if (kind === transitionKinds.free || kind === transitionKinds.cutOff) {
-      // The outcomes of one step share its label, and no other step of the cell has it.
-      const labels = cells.labels(kind, position, cell);
-      return labels.map((label, i) => {
-        const event = this.#number(this.#eventOf(position, label));
-        return event * 2 + (i > 0 && labels[i - 1] === label ? 1 : 0);
-      });
-    }
-    const transitions = cells.transitions(kind, position, cell);
-    return Int32Array.from(transitions, ({ action }, i) => {
-      const event = action.type === "restart" ? { ...faulty, key: `${returnOf}${position}` } : faulty;
-      return this.#number(event) * 2 + (i > 0 && transitions[i - 1]!.action === action ? 1 : 0);
-    });
   }
 
   /** The event of a transition that needs no budget. */

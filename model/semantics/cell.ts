@@ -28,6 +28,11 @@ export const statuses = ["waiting", "up", "down", "gone"] as const;
 /** An armed timer: its number, and its remainder (see `timings.ts`). */
 export type ArmedTimer = readonly [timer: number, remainder: number];
 
+/** A cell with another inbox. Its fields are named, since spreading an object takes several times as long. */
+export function withInbox({ configuration, status, local, overwritten, timers }: Cell, inbox: Inbox): Cell {
+  return { configuration, status, local, overwritten, timers, inbox };
+}
+
 /** All of a cell as a text: two cells have the same key if and only if they are equal. */
 export function keyOf({ configuration, status, local, overwritten, timers, inbox }: Cell): string {
   return `${configuration}/${status}/${local}/${overwritten}/${timers.join(";")}/${inbox.join()}`;

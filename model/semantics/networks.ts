@@ -68,8 +68,9 @@ const fifo: Network = {
   // Sorted by sender; the messages of one sender stay in the order of sending. There is no order between senders.
   send: (inbox, envelope, senderOf) => {
     const sender = senderOf(envelope);
-    const at = inbox.findIndex((other) => senderOf(other) > sender);
-    return at < 0 ? [...inbox, envelope] : [...inbox.slice(0, at), envelope, ...inbox.slice(at)];
+    let at = inbox.length;
+    while (at > 0 && senderOf(inbox[at - 1]!) > sender) at--;
+    return insertedAt(inbox, at, envelope);
   },
   deliverable: (inbox, senderOf) =>
     inbox.filter((envelope, i) => i === 0 || senderOf(inbox[i - 1]!) !== senderOf(envelope)),
@@ -96,14 +97,21 @@ export const networks: Readonly<Record<NetworkName, Network>> = { unordered, set
 
 /** `inbox` with `envelope` at its place in ascending order. */
 function inserted(inbox: Inbox, envelope: number): Inbox {
-  const at = inbox.findIndex((other) => other > envelope);
-  return at < 0 ? [...inbox, envelope] : [...inbox.slice(0, at), envelope, ...inbox.slice(at)];
+  let at = inbox.length;
+  while (at > 0 && inbox[at - 1]! > envelope) at--;
+  return insertedAt(inbox, at, envelope);
+}
+
+function insertedAt(inbox: Inbox, at: number, envelope: number): Inbox {
+  const longer: number[] = [];
+  for (let i = 0; i <= inbox.length; i++) longer.push(i === at ? envelope : inbox[i < at ? i : i - 1]!);
+  return longer;
 }
 
 /** `inbox` without the first copy of `envelope`. */
 function removed(inbox: Inbox, envelope: number): Inbox {
   const at = inbox.indexOf(envelope);
-  return [...inbox.slice(0, at), ...inbox.slice(at + 1)];
+  return inbox.filter((_, i) => i !== at);
 }
 
 /**

@@ -3,7 +3,7 @@
 import type { Model } from "../../spec/model.ts";
 import type { Vocabulary } from "../../spec/vocabulary.ts";
 import type { Envelope as SeenEnvelope } from "../../spec/world.ts";
-import { type Cell, cellOf, keyOf } from "../semantics/cell.ts";
+import { type Cell, cellOf, keyOf, withInbox } from "../semantics/cell.ts";
 import { forgotten } from "../semantics/faults.ts";
 import type { ProtocolCache } from "../semantics/protocol-cache.ts";
 import type { Scenario } from "../semantics/scenario.ts";
@@ -12,14 +12,18 @@ import { timings } from "../semantics/timings.ts";
 import { kindCount, type TransitionKind, transitionKinds } from "../semantics/transition-kinds.ts";
 import { type EnabledAction, type Transition, Transitions } from "../semantics/transitions.ts";
 import { InputError, said, shown } from "../util/errors.ts";
+import { IntTable } from "../util/int-arrays.ts";
 import { PairMap } from "../util/int-maps.ts";
 import type { Register } from "../util/interner.ts";
-import { Interner } from "../util/interner.ts";
-import { CellParts } from "./cell-parts.ts";
+import { Cores, noEnvelope, stepHeader } from "./cores.ts";
+import { Inboxes } from "./inboxes.ts";
 import type { Observations } from "./observations.ts";
 
 /** Flag of a compiled transition: its target is beyond a bound. */
 export const beyondBound: number = 1 << 16;
+
+/** Flag of a compiled transition: it is another outcome of the same step as the one before it, with other durations of timers. */
+export const otherOutcome: number = 1 << 17;
 
 /** Mask of a compiled transition's flags: the position of the arriving message's sender plus one, or 0. */
 export const senderMask: number = 0xffff;
@@ -36,8 +40,9 @@ export const sendersFrom = 2;
 export type ChangeOf = (position: number, before: number, after: number) => number;
 
 /** The numbered cells of the process at one position; the arrays are indexed by cell. */
-class CellTable<V extends Vocabulary> {
-  readonly interner: Interner<Cell> = new Interner(cellOf);
+class CellTable {
+  readonly coreOf: number[] = [];
+  readonly inboxOf: number[] = [];
   readonly observation: number[] = [];
   /** 1 if the cell exceeds a bound. */
   readonly beyond: number[] = [];
@@ -49,16 +54,18 @@ class CellTable<V extends Vocabulary> {
    */
   readonly clock: number[] = [];
   /** By kind: the index in `Cells.code` at which the compiled transitions begin, or -1 if they are not compiled yet. */
-  readonly transitions: number[][] = Array.from({ length: kindCount }, () => []);
-  readonly afterTick: number[] = [];
-  readonly forgotten: number[] = [];
-  readonly batches: Interner<readonly number[]> = new Interner();
+  readonly transitions: readonly IntTable[] = Array.from({ length: kindCount }, () => new IntTable());
+  readonly afterTick: IntTable = new IntTable();
+  readonly forgotten: IntTable = new IntTable();
   /** By cell and batch: the cell after the batch. */
   readonly afterBatch: PairMap = new PairMap();
-  readonly parts: CellParts<V>;
+  /** By core and inbox: the cell. */
+  readonly numbers: PairMap = new PairMap();
+  /** Set if several workers share the numbers: see {@link Register.shareBy}. */
+  enter: ((key: string) => void) | null = null;
 
-  constructor(parts: CellParts<V>) {
-    this.parts = parts;
+  get size(): number {
+    return this.coreOf.length;
   }
 }
 
@@ -67,7 +74,9 @@ class CellTable<V extends Vocabulary> {
  * time, computed once per distinct cell and stored as integers.
  */
 export class Cells<V extends Vocabulary> {
-  readonly tables: readonly CellTable<V>[];
+  readonly tables: readonly CellTable[];
+  readonly cores: Cores<V>;
+  readonly inboxes: Inboxes<V>;
   /**
    * The compiled transitions. A list starts with its length. Each transition has the
    * target, the flags, the change, the label, the number of sends, and for each send
@@ -81,6 +90,8 @@ export class Cells<V extends Vocabulary> {
   readonly #timing: Timing;
   readonly #changeOf: ChangeOf;
   readonly #transitionsOf: Transitions<V>;
+  /** By core: the first cell that has it. */
+  readonly #firstWith = new IntTable();
   #end = 0;
 
   constructor(
@@ -99,31 +110,42 @@ export class Cells<V extends Vocabulary> {
       const measure = model.bounds?.[name];
       return measure === undefined ? [] : [[name, measure, most] as const];
     });
-    this.tables = Array.from({ length: scenario.nodes }, (_, position) => {
-      return new CellTable(new CellParts(position, this.#transitionsOf, (...batch) => this.#batch(...batch)));
-    });
+    this.inboxes = new Inboxes(protocol, this.#transitionsOf);
+    this.cores = new Cores(this.#transitionsOf, this.inboxes.batches);
+    this.tables = Array.from({ length: scenario.nodes }, () => new CellTable());
   }
 
   /** The number of distinct cells, all positions together. */
   get size(): number {
-    return this.tables.reduce((sum, table) => sum + table.interner.size, 0);
+    return this.tables.reduce((sum, table) => sum + table.size, 0);
   }
 
   /** The numbered cells, by position. */
   get registers(): readonly Register[] {
-    return this.tables.map(({ interner }, position) => ({
-      keys: () => interner.keys(),
-      has: (key) => interner.has(key),
-      learn: (key) => {
-        interner.learn(key);
-        this.#describe(position, interner.size - 1);
-      },
-      shareBy: (enter) => interner.shareBy(enter),
-    }));
+    return this.tables.map((table, position) => {
+      const partsOf = (cell: Cell): [core: number, inbox: number] => [
+        this.cores.numberOf(position, cell),
+        this.inboxes.numberOf(cell.inbox),
+      ];
+      return {
+        keys: () => table.coreOf.map((_, number) => keyOf(this.cell(position, number))),
+        has: (key) => table.numbers.get(...partsOf(cellOf(key))) >= 0,
+        learn: (key) => this.#add(position, ...partsOf(cellOf(key))),
+        shareBy: (enter) => {
+          table.enter = enter;
+        },
+      };
+    });
   }
 
+  /** A cell as a value, which is made for each call. */
   cell(position: number, number: number): Cell {
-    return this.tables[position]!.interner.value(number);
+    return withInbox(this.core(position, number), this.inboxes.at(this.tables[position]!.inboxOf[number]!));
+  }
+
+  /** A cell without its inbox. */
+  core(position: number, number: number): Cell {
+    return this.cores.at(this.tables[position]!.coreOf[number]!);
   }
 
   /** The cells of all processes before any has started: a list for each initial state of the configuration. */
@@ -131,37 +153,19 @@ export class Cells<V extends Vocabulary> {
     const empty = { configuration, status: "waiting", overwritten: -1, timers: [], inbox: [] } as const;
     return this.#protocol
       .beginnings(configuration)
-      .map((locals) => locals.map((local, position) => this.#number(position, { ...empty, local })));
+      .map((locals) => locals.map((local, position) => this.numberOf(position, { ...empty, local })));
   }
 
   /** The number of a cell whose inbox may not be in canonical order yet. */
   number(position: number, cell: Cell): number {
-    return this.#number(position, { ...cell, inbox: this.#transitionsOf.sent([], cell.inbox) });
+    return this.joined(position, this.cores.numberOf(position, cell), this.inboxes.holding(cell.inbox));
   }
 
   /** The index in {@link code} at which the compiled transitions of a kind begin. */
   compiled(kind: TransitionKind, position: number, number: number): number {
     const starts = this.tables[position]!.transitions[kind]!;
-    const known = starts[number];
-    if (known !== undefined && known >= 0) return known;
-    while (starts.length <= number) starts.push(-1);
-    const isComposed = kind === transitionKinds.free && this.cell(position, number).status === "up";
-    const start = isComposed
-      ? this.#compose(position, number)
-      : this.#compile(position, number, this.transitions(kind, position, number));
-    starts[number] = start;
-    return start;
-  }
-
-  /** The labels of the transitions of a kind, in the order in which they are compiled. */
-  labels(kind: TransitionKind, position: number, number: number): Int32Array {
-    const start = this.compiled(kind, position, number);
-    const labels = new Int32Array(this.code[start]!);
-    for (let i = 0, at = start + 1; i < labels.length; i++) {
-      labels[i] = this.code[at + 3]!;
-      at += transitionHeader + 2 * this.code[at + 4]!;
-    }
-    return labels;
+    const known = starts.get(number);
+    return known >= 0 ? known : starts.set(number, this.#compile(kind, position, number));
   }
 
   /** The transitions of a kind, in the order in which they are compiled. */
@@ -176,13 +180,24 @@ export class Cells<V extends Vocabulary> {
 
   /** The number of a cell whose inbox is in canonical order. */
   numberOf(position: number, cell: Cell): number {
-    return this.#number(position, cell);
+    return this.joined(position, this.cores.numberOf(position, cell), this.inboxes.numberOf(cell.inbox));
+  }
+
+  /** The number of the cell with a core and an inbox. */
+  joined(position: number, core: number, inbox: number): number {
+    const { numbers, enter } = this.tables[position]!;
+    const known = numbers.get(core, inbox);
+    if (known >= 0) return known;
+    if (enter === null) return this.#add(position, core, inbox);
+    enter(keyOf(withInbox(this.cores.at(core), this.inboxes.at(inbox))));
+    return numbers.get(core, inbox);
   }
 
   /** The cell after some envelopes were sent to it. {@link Cells.afterBatch} stores this in tables. */
   afterSends(position: number, number: number, envelopes: readonly number[]): number {
-    const cell = this.cell(position, number);
-    return this.#number(position, { ...cell, inbox: this.#transitionsOf.sent(cell.inbox, envelopes) });
+    const { coreOf, inboxOf } = this.tables[position]!;
+    const inbox = this.#transitionsOf.sent(this.inboxes.at(inboxOf[number]!), envelopes);
+    return this.joined(position, coreOf[number]!, this.inboxes.numberOf(inbox));
   }
 
   /** The name of the first bound of the scenario that a cell exceeds; undefined if it exceeds none. */
@@ -197,40 +212,25 @@ export class Cells<V extends Vocabulary> {
     const table = this.tables[position]!;
     const known = table.afterBatch.get(number, batch);
     if (known >= 0) return known;
-    const { parts, batches } = table;
-    const inbox = parts.afterBatch(parts.inboxOf[number]!, batch, batches.value(batch));
-    const after = this.#joined(position, parts.coreOf[number]!, inbox);
-    table.afterBatch.add(number, batch, after);
-    return after;
-  }
-
-  #batch(position: number, envelopes: readonly number[]): number {
-    return this.tables[position]!.batches.number(envelopes.join(), () => envelopes);
+    const inbox = this.inboxes.afterBatch(table.inboxOf[number]!, batch);
+    return table.afterBatch.add(number, batch, this.joined(position, table.coreOf[number]!, inbox));
   }
 
   /** The cell after a tick passed. */
   afterTick(position: number, number: number): number {
-    const { afterTick, parts } = this.tables[position]!;
-    return this.#kept(afterTick, number, () =>
-      this.#joined(position, parts.afterTick(parts.coreOf[number]!), parts.inboxOf[number]!),
-    );
+    const table = this.tables[position]!;
+    const known = table.afterTick.get(number);
+    if (known >= 0) return known;
+    const core = this.cores.afterTick(position, table.coreOf[number]!);
+    return table.afterTick.set(number, this.joined(position, core, table.inboxOf[number]!));
   }
 
   /** The cell after the last budget for returns was spent: no crashed process can return any more. */
   afterForgetting(position: number, number: number): number {
-    return this.#kept(this.tables[position]!.forgotten, number, () =>
-      this.#number(position, forgotten(this.cell(position, number))),
-    );
-  }
-
-  /** What `find` finds for a cell, computed once and stored in `table`. */
-  #kept(table: number[], number: number, find: () => number): number {
-    const known = table[number];
-    if (known !== undefined && known >= 0) return known;
-    while (table.length <= number) table.push(-1);
-    const after = find();
-    table[number] = after;
-    return after;
+    const table = this.tables[position]!;
+    const known = table.forgotten.get(number);
+    if (known >= 0) return known;
+    return table.forgotten.set(number, this.numberOf(position, forgotten(this.cell(position, number))));
   }
 
   /** The messages in flight to a process, as claims see them. */
@@ -243,37 +243,70 @@ export class Cells<V extends Vocabulary> {
     });
   }
 
-  #compile(position: number, number: number, transitions: readonly Transition[]): number {
+  #compile(kind: TransitionKind, position: number, number: number): number {
+    const isComposed = kind === transitionKinds.free && this.core(position, number).status === "up";
+    if (isComposed) return this.#compose(position, number);
+    const transitions = this.transitions(kind, position, number);
     const start = this.#end;
     this.#emit(transitions.length);
-    for (const { target, sends, from, label } of transitions) {
-      this.#emitHead(position, number, this.#number(position, target), from, label);
+    for (let i = 0; i < transitions.length; i++) {
+      const { target, sends, from, label, action } = transitions[i]!;
+      const isOtherOutcome = i > 0 && transitions[i - 1]!.action === action;
+      this.#emitHead(position, number, this.numberOf(position, target), from, label, isOtherOutcome);
       this.#emit(sends.size);
       for (const [to, envelopes] of sends) {
         this.#emit(to);
-        this.#emit(this.#batch(to, envelopes));
+        this.#emit(this.inboxes.batches.numberOf(envelopes));
       }
     }
     return start;
   }
 
-  /** Compiles the free transitions of a process that is up, from the steps of its core. */
+  /** Compiles the free transitions of a process that is up from the steps of its core, in the order of `Transitions`. */
   #compose(position: number, number: number): number {
-    const steps = this.tables[position]!.parts.steps(number);
+    const { arrivals } = this.inboxes;
+    const inbox = this.tables[position]!.inboxOf[number]!;
+    const from = this.inboxes.arrivalsFrom(inbox);
     const start = this.#end;
-    this.#emit(steps.length);
-    for (const [{ core, from, label, sends }, inbox] of steps) {
-      this.#emitHead(position, number, this.#joined(position, core, inbox), from, label);
-      this.#emit(sends.length / 2);
-      for (const integer of sends) this.#emit(integer);
+    this.#emit(0);
+    let count = 0;
+    for (let left = arrivals.at(from), at = from + 1; left > 0; left--, at += 2) {
+      count += this.#emitSteps(position, number, arrivals.at(at), arrivals.at(at + 1));
     }
+    count += this.#emitSteps(position, number, noEnvelope, inbox);
+    this.code[start] = count;
     return start;
   }
 
-  #emitHead(position: number, before: number, after: number, from: number, label: number): void {
+  /** Compiles the steps at the arrival of an envelope, which leaves `rest` in the inbox. Returns how many there are. */
+  #emitSteps(position: number, number: number, envelope: number, rest: number): number {
+    const { steps } = this.cores;
+    const start = this.cores.stepsFrom(position, this.tables[position]!.coreOf[number]!, envelope);
+    let lastLabel = -1;
+    for (let left = steps.at(start), at = start + 1; left > 0; left--) {
+      const toSelf = steps.at(at + 1);
+      const label = steps.at(at + 3);
+      const after = this.joined(position, steps.at(at), toSelf < 0 ? rest : this.inboxes.afterBatch(rest, toSelf));
+      // The outcomes of one step share its label, and no other step of the cell has it.
+      this.#emitHead(position, number, after, steps.at(at + 2), label, label === lastLabel);
+      lastLabel = label;
+      const end = at + stepHeader + 2 * steps.at(at + 4);
+      for (at += 4; at < end; at++) this.#emit(steps.at(at));
+    }
+    return steps.at(start);
+  }
+
+  #emitHead(
+    position: number,
+    before: number,
+    after: number,
+    from: number,
+    label: number,
+    isOtherOutcome: boolean,
+  ): void {
     const { beyond, observation } = this.tables[position]!;
     this.#emit(after);
-    this.#emit((from + 1) | (beyond[after] === 1 ? beyondBound : 0));
+    this.#emit((from + 1) | (beyond[after] === 1 ? beyondBound : 0) | (isOtherOutcome ? otherOutcome : 0));
     this.#emit(this.#changeOf(position, observation[before]!, observation[after]!));
     this.#emit(label);
   }
@@ -287,36 +320,28 @@ export class Cells<V extends Vocabulary> {
     this.code[this.#end++] = integer;
   }
 
-  /** The number of a cell; `core` and `inbox` are the numbers of its parts, if they are known. */
-  #number(position: number, cell: Cell, core?: number, inbox?: number): number {
+  /** Gives a new cell the next number. What depends on the core alone is copied from the first cell with this core. */
+  #add(position: number, core: number, inbox: number): number {
     const table = this.tables[position]!;
-    const number = table.interner.number(keyOf(cell), () => cell);
-    if (number === table.observation.length) this.#describe(position, number, core, inbox);
-    return number;
+    const number = table.size;
+    const first = this.#firstWith.get(core);
+    const value = this.cores.at(core);
+    const observation = first < 0 ? this.#observations.of(value, position) : table.observation[first]!;
+    const isBeyond = first < 0 ? this.exceeded(value) !== undefined : table.beyond[first] === 1;
+    const timers = first < 0 ? this.#timerBits(value) : table.clock[first]! & (timerDue | timerArmed);
+    if (first < 0) this.#firstWith.set(core, number);
+    table.coreOf.push(core);
+    table.inboxOf.push(inbox);
+    table.observation.push(observation);
+    table.beyond.push(isBeyond ? 1 : 0);
+    table.inFlight.push(this.inboxes.lengthOf(inbox));
+    table.clock.push(timers | (this.inboxes.sendersOf(inbox) << sendersFrom));
+    return table.numbers.add(core, inbox, number);
   }
 
-  /** The number of the cell with a core and an inbox. */
-  #joined(position: number, core: number, inbox: number): number {
-    const { parts } = this.tables[position]!;
-    const known = parts.cell(core, inbox);
-    return known >= 0 ? known : this.#number(position, parts.joined(core, inbox), core, inbox);
-  }
-
-  /** Adds a new cell to the arrays of its table. */
-  #describe(position: number, number: number, core?: number, inbox?: number): void {
-    const table = this.tables[position]!;
-    const cell = table.interner.value(number);
-    table.parts.add(cell, core, inbox);
-    const isDue = cell.timers.some(([, remainder]) => this.#timing.due(remainder));
-    table.observation.push(this.#observations.of(cell, position));
-    table.beyond.push(this.exceeded(cell) === undefined ? 0 : 1);
-    table.inFlight.push(cell.inbox.length);
-    const senders = cell.inbox.reduce(
-      (bits, envelope) => bits | (1 << this.#protocol.envelopes.value(envelope).from),
-      0,
-    );
-    const timers = (isDue ? timerDue : 0) | (cell.timers.length > 0 ? timerArmed : 0);
-    table.clock.push(timers | (senders << sendersFrom));
+  #timerBits({ timers }: Cell): number {
+    const isDue = timers.some(([, remainder]) => this.#timing.due(remainder));
+    return (isDue ? timerDue : 0) | (timers.length > 0 ? timerArmed : 0);
   }
 }
 

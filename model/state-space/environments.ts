@@ -42,10 +42,11 @@ export class Environments {
   readonly mayReturn: number[] = [];
   /** The number of the values of all history variables together, by environment. */
   readonly historyValues: number[] = [];
+  /** The number of the fault state, by environment. */
+  readonly faultStateOf: number[] = [];
 
   readonly #initial: Scenario;
   readonly #faultStates = new Interner<FaultState>(faultStateOf);
-  readonly #faultStateOf: number[] = [];
   readonly #struck: Faults[] = [];
   readonly #numbers = new PairMap();
   #enter: ((key: string) => void) | null = null;
@@ -73,7 +74,7 @@ export class Environments {
   get registers(): readonly Register[] {
     const parts = (key: string): [number, number] => key.split("/").map(Number) as [number, number];
     const environments: Register = {
-      keys: () => this.historyValues.map((histories, number) => `${this.#faultStateOf[number]!}/${histories}`),
+      keys: () => this.historyValues.map((histories, number) => `${this.faultStateOf[number]!}/${histories}`),
       has: (key) => this.#numbers.get(...parts(key)) >= 0,
       learn: (key) => this.#add(...parts(key)),
       shareBy: (enter) => {
@@ -85,7 +86,7 @@ export class Environments {
 
   /** An environment without its history variables. */
   faultState(number: number): FaultState {
-    return this.#faultStates.value(this.#faultStateOf[number]!);
+    return this.#faultStates.value(this.faultStateOf[number]!);
   }
 
   /** The environment of an initial state. */
@@ -97,17 +98,14 @@ export class Environments {
   /** How often each fault has occurred. */
   struck(number: number): Faults {
     const { left } = this.faultState(number);
-    return (this.#struck[this.#faultStateOf[number]!] ??= Object.freeze(
+    return (this.#struck[this.faultStateOf[number]!] ??= Object.freeze(
       Object.fromEntries(budgetNames.map((name, i) => [name, budgetIn(this.#initial, name) - (left[i] ?? 0)])),
     ) as unknown as Faults);
   }
 
   /** The environment after one unit of a budget was spent, which must not be empty. */
   afterSpending(number: number, budget: number): number {
-    return this.#withFaultState(number, this.#afterSpending[budget]!, ({ left, ...rest }) => ({
-      ...rest,
-      left: left.map((amount, i) => (i === budget ? amount - 1 : amount)),
-    }));
+    return this.#withFaultState(number, this.#afterSpending[budget]!, withSpent, budget);
   }
 
   /** The environment after one unit of each of some budgets was spent, or -1 if one of them is empty. */
@@ -123,9 +121,8 @@ export class Environments {
   /** The environment after a transition of the whole cluster, which must be possible in it. */
   afterAction(number: number, { kind, index, budget }: GlobalAction): number {
     const after = budget === null ? number : this.afterSpending(number, budget);
-    if (kind !== globalTransitions.cut && kind !== globalTransitions.heal) return after;
-    const [cut, table] = kind === globalTransitions.cut ? [index, this.#afterCut[index]!] : [-1, this.#afterHealing];
-    return this.#withFaultState(after, table, (faultState) => ({ ...faultState, cut }));
+    if (kind === globalTransitions.cut) return this.#withFaultState(after, this.#afterCut[index]!, withCut, index);
+    return kind === globalTransitions.heal ? this.#withFaultState(after, this.#afterHealing, withCut, -1) : after;
   }
 
   /** The environment with a fault state and values of the history variables. */
@@ -135,13 +132,18 @@ export class Environments {
 
   /** The environment with other values of the history variables. */
   withHistoryValues(number: number, histories: number): number {
-    return this.#number(this.#faultStateOf[number]!, histories);
+    return this.#number(this.faultStateOf[number]!, histories);
   }
 
   /** The environment with another fault state and the same histories: from `table`, or computed by `change` on first use. */
-  #withFaultState(number: number, table: number[], change: (faultState: FaultState) => FaultState): number {
-    const before = this.#faultStateOf[number]!;
-    const after = (table[before] ??= this.#faultStateNumber(change(this.#faultStates.value(before))));
+  #withFaultState(
+    number: number,
+    table: number[],
+    change: (faultState: FaultState, which: number) => FaultState,
+    which: number,
+  ): number {
+    const before = this.faultStateOf[number]!;
+    const after = (table[before] ??= this.#faultStateNumber(change(this.#faultStates.value(before), which)));
     return this.#number(after, this.historyValues[number]!);
   }
 
@@ -162,12 +164,20 @@ export class Environments {
     const number = this.size;
     this.#numbers.add(faultState, histories, number);
     const { left, cut } = this.#faultStates.value(faultState);
-    this.#faultStateOf.push(faultState);
+    this.faultStateOf.push(faultState);
     this.spendable.push(left.reduce((bits, amount, i) => (amount > 0 ? bits | (1 << i) : bits), 0));
     this.cutIn.push(cut);
     this.mayReturn.push(left[budgetOf.restarts]! + left[budgetOf.amnesia]! > 0 ? 1 : 0);
     this.historyValues.push(histories);
   }
+}
+
+function withSpent({ configuration, left, cut }: FaultState, budget: number): FaultState {
+  return { configuration, left: left.map((amount, i) => (i === budget ? amount - 1 : amount)), cut };
+}
+
+function withCut({ configuration, left }: FaultState, cut: number): FaultState {
+  return { configuration, left, cut };
 }
 
 /** The fault state with a key. */

@@ -3,12 +3,12 @@
 import type { Epochs, Shift } from "../../spec/epochs.ts";
 import type { Model } from "../../spec/model.ts";
 import type { Vocabulary } from "../../spec/vocabulary.ts";
-import type { Cell } from "../semantics/cell.ts";
 import type { ProtocolCache } from "../semantics/protocol-cache.ts";
 import { canonical, frozen } from "../util/canonical-json.ts";
 import { InputError, said, shown } from "../util/errors.ts";
 import { PairMap } from "../util/int-maps.ts";
 import type { Interner } from "../util/interner.ts";
+import { CellImages } from "./cell-images.ts";
 import type { Cells } from "./cells.ts";
 
 /** The least and the greatest epoch in a value; infinity and minus infinity if it has none. */
@@ -21,6 +21,9 @@ const none: Range = { least: Number.POSITIVE_INFINITY, greatest: Number.NEGATIVE
 
 /** The kinds of values that may have epochs. */
 export type Part = "state" | "message" | "durable";
+
+/** A value that may have epochs, by its number. */
+export type NumberedValue = readonly [part: Part, value: number];
 
 /**
  * Called with the epochs of each value, and with each shift of it, once each; values
@@ -51,15 +54,17 @@ export class Shifting<V extends Vocabulary> {
     message: new PairMap(),
     durable: new PairMap(),
   };
-  /** By position and cell: the least epoch plus one, or 0 if it is not known yet; and the greatest. */
-  readonly #least: Float64Array[];
-  readonly #greatest: Float64Array[];
+  /** By position, two numbers for each cell: the least epoch plus one, or 0 if it is not known yet; and the greatest. */
+  readonly #extremes: Float64Array[];
+  /** By core and by inbox, computed on first use. */
+  readonly #rangesOfCores = new Map<number, Range>();
+  readonly #rangesOfInboxes = new Map<number, Range>();
+  /** The mappings are the {@link keyOf} of shifts. */
+  readonly #images: CellImages<V>;
   /** By position: the cell after a shift, by cell and {@link keyOf} the shift. */
   readonly #shifted: readonly PairMap[];
   /** By part and value, computed on first use. */
   readonly #epochsInValue: Readonly<Record<Part, (readonly number[])[]>> = { state: [], message: [], durable: [] };
-  /** By position and cell, computed on first use. */
-  readonly #epochsIn: readonly (readonly number[])[][];
 
   constructor(model: Model<V>, epochs: Epochs<V>, protocol: ProtocolCache<V>, cells: Cells<V>) {
     const size = cells.tables.length;
@@ -71,10 +76,9 @@ export class Shifting<V extends Vocabulary> {
     };
     this.#protocol = protocol;
     this.#cells = cells;
-    this.#least = cells.tables.map(() => new Float64Array(64));
-    this.#greatest = cells.tables.map(() => new Float64Array(64));
+    this.#extremes = cells.tables.map(() => new Float64Array(64));
+    this.#images = this.images((key, part, value) => this.value(part, value, key % 2 === 0 ? -key / 2 : (key - 1) / 2));
     this.#shifted = cells.tables.map(() => new PairMap());
-    this.#epochsIn = cells.tables.map(() => []);
     this.name = model.protocol.name;
     this.period = periodOf(epochs, cells.tables.length);
   }
@@ -94,10 +98,11 @@ export class Shifting<V extends Vocabulary> {
   /** The difference between the greatest and the least epoch of a state; 0 if there are none. */
   spread(vector: ArrayLike<number>): number {
     let { least, greatest } = none;
-    for (let i = 0; i < this.#least.length; i++) {
+    for (let i = 0; i < this.#extremes.length; i++) {
       const cell = vector[i]!;
-      least = Math.min(least, this.#leastOf(i, cell));
-      greatest = Math.max(greatest, this.#greatest[i]![cell]!);
+      const extremes = this.#extremesWith(i, cell);
+      if (extremes[2 * cell]! < least) least = extremes[2 * cell]!;
+      if (extremes[2 * cell + 1]! > greatest) greatest = extremes[2 * cell + 1]!;
     }
     return Math.max(0, greatest - least + 1);
   }
@@ -105,30 +110,36 @@ export class Shifting<V extends Vocabulary> {
   /** The least epoch of a state; 0 if there is none. */
   least(vector: ArrayLike<number>): number {
     let { least } = none;
-    for (let i = 0; i < this.#least.length; i++) {
-      const own = this.#leastOf(i, vector[i]!);
+    for (let i = 0; i < this.#extremes.length; i++) {
+      const own = this.#extremesWith(i, vector[i]!)[2 * vector[i]!]!;
       if (own < least) least = own;
     }
     return least === none.least ? 0 : least - 1;
   }
 
-  /** The least epoch in a cell plus one. */
-  #leastOf(position: number, cell: number): number {
-    const known = this.#least[position]![cell];
-    return known !== undefined && known !== 0 ? known : this.#note(position, cell);
+  /** The least and greatest epochs of the cells at a position, with those of this cell. */
+  #extremesWith(position: number, cell: number): Float64Array {
+    const known = this.#extremes[position]!;
+    return 2 * cell < known.length && known[2 * cell] !== 0 ? known : this.#note(position, cell);
   }
 
-  #note(position: number, cell: number): number {
-    const { least, greatest } = this.#rangeOf(this.#cells.cell(position, cell));
-    for (const table of [this.#least, this.#greatest]) {
-      if (cell < table[position]!.length) continue;
-      const longer = new Float64Array(2 ** (32 - Math.clz32(cell)));
-      longer.set(table[position]!);
-      table[position] = longer;
+  #note(position: number, cell: number): Float64Array {
+    const { coreOf, inboxOf } = this.#cells.tables[position]!;
+    const inbox = inboxOf[cell]!;
+    const core = coreOf[cell]!;
+    let ofInbox = this.#rangesOfInboxes.get(inbox);
+    if (ofInbox === undefined) this.#rangesOfInboxes.set(inbox, (ofInbox = this.#rangeOf(this.valuesInInbox(inbox))));
+    let ofCore = this.#rangesOfCores.get(core);
+    if (ofCore === undefined) this.#rangesOfCores.set(core, (ofCore = this.#rangeOf(this.valuesInCore(core))));
+    if (2 * cell >= this.#extremes[position]!.length) {
+      const longer = new Float64Array(4 * cell);
+      longer.set(this.#extremes[position]!);
+      this.#extremes[position] = longer;
     }
-    this.#least[position]![cell] = least + 1;
-    this.#greatest[position]![cell] = greatest;
-    return this.#least[position]![cell]!;
+    const extremes = this.#extremes[position]!;
+    extremes[2 * cell] = Math.min(ofInbox.least, ofCore.least) + 1;
+    extremes[2 * cell + 1] = Math.max(ofInbox.greatest, ofCore.greatest);
+    return extremes;
   }
 
   /** The cell with `by` added to all its epochs; `by` may be negative. */
@@ -136,47 +147,37 @@ export class Shifting<V extends Vocabulary> {
     if (by === 0) return number;
     const key = keyOf(by);
     const known = this.#shifted[position]!.get(number, key);
-    if (known >= 0) return known;
-    const after = this.#withValues(position, number, (part, value) => this.value(part, value, by));
-    this.#shifted[position]!.add(number, key, after);
-    return after;
+    return known >= 0 ? known : this.#shifted[position]!.add(number, key, this.#images.of(key, position, number));
   }
 
-  /** The cell with each of its epochs replaced; the result is not stored. */
-  replaced(position: number, number: number, shift: Shift): number {
-    return this.#withValues(position, number, (part, value) => {
-      const values = this.#interner(part);
-      const text = this.text(part, values.value(value), shift);
-      return values.number(text, () => frozen(text));
-    });
+  /** The number of a value with each of its epochs replaced; the result is not stored. */
+  replaced(part: Part, number: number, shift: Shift): number {
+    const values = this.#interner(part);
+    const text = this.text(part, values.value(number), shift);
+    return values.number(text, () => frozen(text));
   }
 
-  /** The epochs in a cell, each once, in ascending order. */
-  epochsOf(position: number, number: number): readonly number[] {
-    return (this.#epochsIn[position]![number] ??= this.#epochsOf(this.#cells.cell(position, number)));
+  /** The epochs in a value, by its number, as often as they occur. */
+  epochsOf(part: Part, number: number): readonly number[] {
+    return (this.#epochsInValue[part][number] ??= this.epochsIn(part, this.#interner(part).value(number)));
   }
 
-  #epochsOf(cell: Cell): readonly number[] {
-    const found = new Set<number>();
-    for (const [part, value] of this.#valuesIn(cell)) {
-      const epochs = (this.#epochsInValue[part][value] ??= this.epochsIn(part, this.#interner(part).value(value)));
-      for (const epoch of epochs) found.add(epoch);
-    }
-    return [...found].sort((a, b) => a - b);
-  }
-
-  #withValues(position: number, number: number, of: (part: Part, value: number) => number): number {
-    const cell = this.#cells.cell(position, number);
-    const { status, local, overwritten } = cell;
-    const inbox = cell.inbox.map((envelope) => {
-      const { from, message } = this.#protocol.envelopes.value(envelope);
-      return this.#protocol.envelope(from, of("message", message));
-    });
-    return this.#cells.number(position, {
-      ...cell,
-      local: status === "gone" ? local : of(status === "down" ? "durable" : "state", local),
-      overwritten: overwritten < 0 ? overwritten : of("durable", overwritten),
-      inbox,
+  /** The images of cells under numbered mappings of the values that may have epochs. */
+  images(imageOf: (mapping: number, part: Part, value: number) => number): CellImages<V> {
+    return new CellImages(this.#cells, {
+      core: (mapping, core) => {
+        const { status, local, overwritten } = core;
+        const of = (part: Part, value: number): number => imageOf(mapping, part, value);
+        return {
+          ...core,
+          local: status === "gone" ? local : of(status === "down" ? "durable" : "state", local),
+          overwritten: overwritten < 0 ? overwritten : of("durable", overwritten),
+        };
+      },
+      envelope: (mapping, envelope) => {
+        const { from, message } = this.#protocol.envelopes.value(envelope);
+        return this.#protocol.envelope(from, imageOf(mapping, "message", message));
+      },
     });
   }
 
@@ -186,9 +187,7 @@ export class Shifting<V extends Vocabulary> {
     const key = keyOf(by);
     const known = this.#values[part].get(number, key);
     if (known >= 0) return known;
-    const values = this.#interner(part);
-    const text = this.text(part, values.value(number), shiftBy(by));
-    const after = values.number(text, () => frozen(text));
+    const after = this.replaced(part, number, shiftBy(by));
     this.#values[part].add(number, key, after);
     this.listener?.shift(part, number, after, (other) => this.value(part, other, by));
     return after;
@@ -199,16 +198,20 @@ export class Shifting<V extends Vocabulary> {
     return shiftedText(`epochs.${part}`, () => this.#epochs[part](value as never, shift), value);
   }
 
-  #rangeOf(cell: Cell): Range {
-    return joined(this.#valuesIn(cell).map(([part, value]) => this.ofValue(part, value)));
+  #rangeOf(values: readonly NumberedValue[]): Range {
+    return joined(values.map(([part, value]) => this.ofValue(part, value)));
   }
 
-  /** The values in a cell that may have epochs, by their numbers. */
-  #valuesIn({ status, local, overwritten, inbox }: Cell): readonly (readonly [part: Part, value: number])[] {
-    const found: (readonly [part: Part, value: number])[] = inbox.map((envelope) => [
-      "message",
-      this.#protocol.envelopes.value(envelope).message,
-    ]);
+  /** The messages in an inbox. */
+  valuesInInbox(number: number): readonly NumberedValue[] {
+    const inbox = this.#cells.inboxes.at(number);
+    return inbox.map((envelope) => ["message", this.#protocol.envelopes.value(envelope).message]);
+  }
+
+  /** The values in a core that may have epochs. */
+  valuesInCore(core: number): readonly NumberedValue[] {
+    const { status, local, overwritten } = this.#cells.cores.at(core);
+    const found: NumberedValue[] = [];
     if (status !== "gone") found.push([status === "down" ? "durable" : "state", local]);
     if (overwritten >= 0) found.push(["durable", overwritten]);
     return found;
@@ -218,7 +221,7 @@ export class Shifting<V extends Vocabulary> {
   ofValue(part: Part, number: number): Range {
     const known = this.#ranges[part][number];
     if (known !== undefined) return known;
-    const found = this.#found(part, this.#interner(part).value(number));
+    const found = joined(this.epochsOf(part, number).map((epoch) => ({ least: epoch, greatest: epoch })));
     this.#ranges[part][number] = found;
     this.listener?.range(part, number, found, (other) => this.ofValue(part, other));
     return found;
@@ -227,10 +230,6 @@ export class Shifting<V extends Vocabulary> {
   #interner(part: Part): Interner<unknown> {
     const { locals, messages, durables } = this.#protocol;
     return part === "state" ? locals : part === "message" ? messages : durables;
-  }
-
-  #found(part: Part, value: unknown): Range {
-    return joined(this.epochsIn(part, value).map((epoch) => ({ least: epoch, greatest: epoch })));
   }
 
   /** The epochs in a value, as often as they occur. */

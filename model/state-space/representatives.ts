@@ -41,14 +41,16 @@ export interface EpochNormalisation {
  * representatives, because a merged gap represents gaps of different widths.
  */
 export interface GapAbstraction {
+  /** The number of the set of epochs in a state. */
+  setIn(state: ArrayLike<number>): number;
   /**
-   * Every way to store the successor `after` of a state that `before` represents, as numbers for {@link store}. For
+   * Every way to store the successor `after` of a state that a stored one represents, as numbers for {@link store}. For
    * successors that differ only in timers the order is the same.
    *
-   * @param before - null if `after` is an initial state
+   * @param before - the {@link setIn} the stored state; null if `after` is an initial state
    * @returns null if `after` is stored as it is, and in no other way
    */
-  ways(before: ArrayLike<number> | null, after: ArrayLike<number>): readonly number[] | null;
+  ways(before: number | null, after: ArrayLike<number>): readonly number[] | null;
   /** Overwrites a successor with its representative. Returns whether epochs have other names there. */
   store(way: number, after: Int32Array): boolean;
 }

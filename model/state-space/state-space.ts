@@ -89,7 +89,7 @@ export class StateSpace<V extends Vocabulary> {
   /** Whether messages on a cut link may wait while time passes. */
   readonly #cutMessagesWait: boolean;
   readonly #globalActions: readonly GlobalAction[];
-  /** Those that an environment allows, by the budgets left in it and whether a cut is in force. */
+  /** Those that an environment allows, by its fault state. */
   readonly #allowedActions: (readonly GlobalAction[])[] = [];
   /** The cells after a transition of the whole cluster. */
   readonly #next: Int32Array;
@@ -117,8 +117,8 @@ export class StateSpace<V extends Vocabulary> {
     this.environments = new Environments(scenario);
     this.observations = new Observations(this.protocol, readSet);
     this.evaluator = new ClaimEvaluator(claims, this.size, this.environments, this.observations, readSet);
-    this.cells = new Cells(model, scenario, this.protocol, this.observations, (...change) =>
-      this.evaluator.changeOf(...change),
+    this.cells = new Cells(model, scenario, this.protocol, this.observations, (position, before, after) =>
+      this.evaluator.changeOf(position, before, after),
     );
     this.evaluator.attach(this.cells);
     this.#cutMessagesWait = scenario.cutMessages === "wait";
@@ -203,11 +203,21 @@ export class StateSpace<V extends Vocabulary> {
       any = this.#run(transitionKinds.free, i, vector, vector, environment, cut, visitor) || any;
       if (cut >= 0) any = this.#run(transitionKinds.cutOff, i, vector, vector, environment, cut, visitor) || any;
     }
-    for (const { kind, after, forgets } of this.#spendingsIn(environment)) {
+    const spendings = this.#spendingsIn(environment);
+    for (let k = 0; k < spendings.length; k++) {
+      const { kind, after, forgets } = spendings[k]!;
       const others = forgets ? this.#afterForgetting(vector) : vector;
       for (let i = 0; i < this.size; i++) any = this.#run(kind, i, vector, others, after, cut, visitor) || any;
     }
-    for (const action of this.globalActions(environment)) {
+    return this.#expandGlobal(vector, environment, visitor) || any;
+  }
+
+  /** The same for the transitions of the whole cluster. */
+  #expandGlobal(vector: Int32Array, environment: number, visitor: SuccessorVisitor): boolean {
+    const actions = this.globalActions(environment);
+    let any = false;
+    for (let k = 0; k < actions.length; k++) {
+      const action = actions[k]!;
       const after = this.environments.afterAction(environment, action);
       if (!this.isPossible(action, vector, environment)) continue;
       this.advanceClocks(action, vector, this.#next);
@@ -219,26 +229,33 @@ export class StateSpace<V extends Vocabulary> {
 
   /** The transitions of the whole cluster that an environment allows. Ticks also depend on the cells: see {@link isPossible}. */
   globalActions(environment: number): readonly GlobalAction[] {
+    return (this.#allowedActions[this.environments.faultStateOf[environment]!] ??= this.#allowedIn(environment));
+  }
+
+  #allowedIn(environment: number): readonly GlobalAction[] {
     const spendable = this.environments.spendable[environment]!;
     const isCut = this.environments.cutIn[environment]! >= 0;
-    return (this.#allowedActions[2 * spendable + (isCut ? 1 : 0)] ??= this.#globalActions.filter(
+    return this.#globalActions.filter(
       ({ budget, needsCut }) =>
         (budget === null || (spendable & (1 << budget)) !== 0) && (needsCut === null || needsCut === isCut),
-    ));
+    );
   }
 
   /** Whether the cells of a state allow a transition of the whole cluster. */
   isPossible({ ticking, quiet, isLate }: GlobalAction, vector: ArrayLike<number>, environment: number): boolean {
     if (ticking === 0) return true;
-    // Positions as bits: those with a timer at zero, with an armed timer, and with a message in flight to them.
-    let [due, armed, awaited] = [0, 0, 0];
+    let isArmed = false;
+    let isAwaited = false;
     for (let i = 0; i < this.size; i++) {
       const clock = this.cells.tables[i]!.clock[vector[i]!]!;
-      if ((clock & timerDue) !== 0) due |= 1 << i;
-      if ((clock & timerArmed) !== 0) armed |= 1 << i;
-      if (((clock >> sendersFrom) & ~this.waitingSenders(i, environment)) !== 0) awaited |= 1 << i;
+      if (((ticking >> i) & 1) === 1 && (clock & timerArmed) !== 0) isArmed = true;
+      if (((quiet >> i) & 1) === 0) continue;
+      if ((clock & timerDue) !== 0) return false;
+      if (((clock >> sendersFrom) & ~this.waitingSenders(i, environment)) === 0) continue;
+      if (!isLate) return false;
+      isAwaited = true;
     }
-    return (due & quiet) === 0 && (armed & ticking) !== 0 && ((awaited & quiet) !== 0) === isLate;
+    return isArmed && isAwaited === isLate;
   }
 
   /**
@@ -259,7 +276,9 @@ export class StateSpace<V extends Vocabulary> {
 
   /** The cells after no crashed process can return any more: their disks are dropped. */
   #afterForgetting(vector: Int32Array): Int32Array {
-    return vector.map((cell, i) => this.cells.afterForgetting(i, cell));
+    const after = new Int32Array(this.size);
+    for (let i = 0; i < this.size; i++) after[i] = this.cells.afterForgetting(i, vector[i]!);
+    return after;
   }
 
   /** The kinds of transitions of one process that an environment allows. */

@@ -181,7 +181,7 @@ function actorOf<V extends Vocabulary>(
   { kind, position }: TransitionId,
 ): number {
   if (position < 0 || kind === transitionKinds.lose || kind === transitionKinds.cutOff) return -1;
-  const { status } = cells.cell(position, state[position]!);
+  const { status } = cells.core(position, state[position]!);
   return kind === transitionKinds.free && (status === "down" || status === "gone") ? -1 : position;
 }
 

@@ -89,6 +89,30 @@ export class Integers {
   }
 }
 
+/**
+ * Integers of at least 0 by index, which may be set in any order.
+ *
+ * @remarks
+ * The runtime turns a plain array with wide gaps into a hash map, and then reads all arrays at the same place in the code slowly.
+ */
+export class IntTable {
+  /** Each value plus one, or 0. */
+  #values: Int32Array = new Int32Array(16);
+
+  /** The value at an index, or -1. */
+  get(index: number): number {
+    const values = this.#values;
+    return index < values.length ? values[index]! - 1 : -1;
+  }
+
+  /** Sets the value at an index, and returns it. */
+  set(index: number, value: number): number {
+    if (index >= this.#values.length) this.#values = grown("int32", this.#values, 2 * index);
+    this.#values[index] = value + 1;
+    return value;
+  }
+}
+
 /** The set of the indices of all values for which `isIn` is true, as the bits of an integer. */
 export function bitsOf<T>(values: readonly T[], isIn: (value: T) => boolean): number {
   return values.reduce((bits, value, i) => (isIn(value) ? bits | (1 << i) : bits), 0);

@@ -48,10 +48,11 @@ export class PairMap {
     this.add(a, b, value);
   }
 
-  /** Adds a pair that is not in the map yet. */
-  add(a: number, b: number, value: number): void {
+  /** Adds a pair that is not in the map yet, and returns its value. */
+  add(a: number, b: number, value: number): number {
     if (++this.#size * 2 > this.#mask) this.#grow();
     this.#place(a, b, value);
+    return value;
   }
 
   #place(a: number, b: number, value: number): void {
@@ -166,10 +167,12 @@ export class VectorMap {
     const old = this.#entries;
     this.#mask = this.#mask * 2 + 1;
     this.#entries = new Int32Array((this.#mask + 1) * stride);
+    const vector = new Int32Array(stride);
     for (let at = 0; at < old.length; at += stride) {
       if (old[at + this.#length] === 0) continue;
-      const slot = this.#slot(old.subarray(at, at + this.#length));
-      this.#entries.set(old.subarray(at, at + stride), slot);
+      for (let i = 0; i < stride; i++) vector[i] = old[at + i]!;
+      const slot = this.#slot(vector);
+      for (let i = 0; i < stride; i++) this.#entries[slot + i] = vector[i]!;
     }
   }
 }

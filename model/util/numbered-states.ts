@@ -10,7 +10,10 @@ export class NumberedStates {
   readonly #fields: number;
   /** The states, one after the other. */
   #list = new Int32Array(1 << 10);
-  /** The numbers of the states plus one, by hash, with linear probing; 0 if free. At most half of them are in use. */
+  /**
+   * The numbers of the states plus one, by hash, with linear probing; 0 if free. At most half of them are in use. The bits
+   * that a number does not need have those of the hash, so that few other states are read: each is a cache miss.
+   */
   #slots = new Int32Array(1 << 10);
   #size = 0;
 
@@ -30,15 +33,16 @@ export class NumberedStates {
     const list = this.#list;
     const slots = this.#slots;
     const mask = slots.length - 1;
-    let slot = hashOf(state, 0, fields) & mask;
-    for (let number = slots[slot]!; number !== 0; number = slots[slot]!) {
-      const at = (number - 1) * fields;
+    const hash = hashOf(state, 0, fields);
+    let slot = hash & mask;
+    for (; slots[slot] !== 0; slot = (slot + 1) & mask) {
+      if (((slots[slot]! ^ hash) & ~mask) !== 0) continue;
+      const number = (slots[slot]! & mask) - 1;
       let i = 0;
-      while (i < fields && list[at + i] === state[i]) i++;
-      if (i === fields) return number - 1;
-      slot = (slot + 1) & mask;
+      while (i < fields && list[number * fields + i] === state[i]) i++;
+      if (i === fields) return number;
     }
-    slots[slot] = this.#size + 1;
+    slots[slot] = (hash & ~mask) | (this.#size + 1);
     return this.#add(state);
   }
 
@@ -69,13 +73,14 @@ export class NumberedStates {
   #grow(): void {
     const fields = this.#fields;
     const slots = new Int32Array(this.#slots.length * 2);
+    this.#slots = slots;
     const mask = slots.length - 1;
     for (let number = 0; number < this.#size; number++) {
-      let slot = hashOf(this.#list, number * fields, fields) & mask;
+      const hash = hashOf(this.#list, number * fields, fields);
+      let slot = hash & mask;
       while (slots[slot] !== 0) slot = (slot + 1) & mask;
-      slots[slot] = number + 1;
+      slots[slot] = (hash & ~mask) | (number + 1);
     }
-    this.#slots = slots;
   }
 }
 

@@ -100,10 +100,7 @@ export class Resumption<V extends Vocabulary> {
     for (let left = this.#from.number(); left > 0; left--) {
       const [position = 0, number = 0] = this.#from.numbers();
       within(position, { size: size + 1 });
-      symmetry?.orbits.find(
-        position,
-        within(number, position < size ? cells.tables[position]!.interner : environments),
-      );
+      symmetry?.orbits.find(position, within(number, position < size ? cells.tables[position]! : environments));
     }
     yield* readSearchState(this.#from, this.#space, search, this.#claims, pace);
     this.#from.end();

@@ -95,7 +95,7 @@ function readState<V extends Vocabulary>(
   for (let i = 0; i <= size; i++) {
     const field = from.number();
     if (i === 0 && field === 0) return false;
-    state[i] = within(field - 1, i < size ? cells.tables[i]!.interner : environments);
+    state[i] = within(field - 1, i < size ? cells.tables[i]! : environments);
   }
   return true;
 }

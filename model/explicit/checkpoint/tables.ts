@@ -95,8 +95,8 @@ export function* writeCells<V extends Vocabulary>(
   out: Encoder,
   { cells, environments }: StateSpace<V>,
 ): Generator<Uint8Array, void> {
-  for (const [position, { interner, beyond }] of cells.tables.entries()) {
-    yield* writeEach(out, interner.size, (number) => {
+  for (const [position, { size, beyond }] of cells.tables.entries()) {
+    yield* writeEach(out, size, (number) => {
       const { configuration, status, local, overwritten, timers, inbox } = cells.cell(position, number);
       out.numbers([configuration, statuses.indexOf(status), local + 1, overwritten + 1, beyond[number]!]);
       out.numbers(timers.flat());

@@ -116,7 +116,7 @@ export class BatchExpander<V extends Vocabulary> {
     // New cells have the greatest numbers. So if the last cells fit the layout, all cells fit.
     const { size, cells, environments } = this.#space;
     const last = next;
-    for (let i = 0; i < size; i++) last[i] = Math.max(0, cells.tables[i]!.interner.size - 1);
+    for (let i = 0; i < size; i++) last[i] = Math.max(0, cells.tables[i]!.size - 1);
     last[size] = environments.size - 1;
     if (!this.#host.buffers.layout.hasRoom(last)) this.#host.widen(last);
   }

@@ -114,7 +114,7 @@ class Filter<V extends Vocabulary> {
     this.#words.values.set(words);
     this.#historyValues.refresh();
     this.#looks.refresh();
-    for (const [i, { interner }] of this.#space.cells.tables.entries()) this.#projections[i]!.lengthen(interner.size);
+    for (const [i, { size }] of this.#space.cells.tables.entries()) this.#projections[i]!.lengthen(size);
     if (this.#code?.layout !== layout) this.#compile(layout);
   }
 

@@ -43,7 +43,7 @@ export class EvaluatedLooks<V extends Vocabulary> {
   add(state: Int32Array): void {
     const { cells, evaluator, size } = this.#space;
     if (evaluator.reads.inboxOf >= 0 && this.parts.length === size) {
-      this.parts = [...this.parts, ...cells.tables.map(({ parts }) => new ArenaCopy(this.#arena, parts.inboxOf))];
+      this.parts = [...this.parts, ...cells.tables.map(({ inboxOf }) => new ArenaCopy(this.#arena, inboxOf))];
       this.refresh();
       this.#clear(fewestLooks);
     }

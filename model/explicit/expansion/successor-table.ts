@@ -247,7 +247,7 @@ export class SuccessorTable<V extends Vocabulary> {
     if (this.bits === 0 || batch < 0 || forgets) return [after, 0];
     const before = this.#listOf(position, cell);
     const then = this.#listOf(position, after);
-    const arriving = cells.tables[position]!.batches.value(batch);
+    const arriving = cells.inboxes.batches.at(batch);
     // If a transition takes a message from the set of messages and the same message is sent
     // again, the order decides whether it is still there.
     const isTouched = (label: number): boolean => this.#isSet && arriving.includes(consumedBy(label));

@@ -10,6 +10,11 @@
 import type { Shift } from "../../../spec/epochs.ts";
 import { shiftBy } from "../../state-space/epochs.ts";
 
+/** Each of some epochs once, in ascending order. */
+export function ascending(epochs: readonly number[]): readonly number[] {
+  return [...new Set(epochs)].sort((a, b) => a - b);
+}
+
 /**
  * The epochs above a gap that may be wider than it is stored, given all epochs of a state in
  * ascending order without duplicates.

@@ -14,7 +14,7 @@ import type { StateSpace } from "../../state-space/state-space.ts";
 import { canonical, frozen } from "../../util/canonical-json.ts";
 import { InputError, ProtocolError, shown } from "../../util/errors.ts";
 import { PairMap } from "../../util/int-maps.ts";
-import { alikeInAllEpochs, type Raising, type Trial } from "./gaps.ts";
+import { alikeInAllEpochs, ascending, type Raising, type Trial } from "./gaps.ts";
 import type { RelativeEpochs } from "./relative.ts";
 
 /**
@@ -282,9 +282,4 @@ export class EpochsCheck<V extends Vocabulary> {
 
 function raisedLeadership(leadership: Leadership, by: Raising): Leadership {
   return leadership.epoch === undefined ? leadership : { ...leadership, epoch: by.shift(leadership.epoch) };
-}
-
-/** Each of some epochs once, in ascending order. */
-function ascending(epochs: readonly number[]): readonly number[] {
-  return [...new Set(epochs)].sort((a, b) => a - b);
 }

@@ -43,8 +43,9 @@ export class RelativeEpochs<V extends Vocabulary> implements EpochNormalisation 
 
   normalise(state: Int32Array): number {
     const least = this.shifting.least(state);
+    if (least < this.shifting.period) return 0;
     const by = least - (least % this.shifting.period);
-    if (by > 0) this.shift(state, -by);
+    this.shift(state, -by);
     return by;
   }
 

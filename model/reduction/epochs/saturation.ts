@@ -2,12 +2,14 @@
  * Saturation: wide gaps between epochs are stored as equally wide.
  */
 import type { Vocabulary } from "../../../spec/vocabulary.ts";
-import type { Shifting } from "../../state-space/epochs.ts";
+import type { CellImages } from "../../state-space/cell-images.ts";
+import type { NumberedValue, Part, Shifting } from "../../state-space/epochs.ts";
 import type { GapAbstraction } from "../../state-space/representatives.ts";
 import type { StateSpace } from "../../state-space/state-space.ts";
-import { PairMap, VectorMap } from "../../util/int-maps.ts";
+import { IntTable } from "../../util/int-arrays.ts";
+import { PairMap } from "../../util/int-maps.ts";
 import { Interner } from "../../util/interner.ts";
-import { openingsIn, storedWays, widening } from "./gaps.ts";
+import { ascending, openingsIn, storedWays, widening } from "./gaps.ts";
 
 /** The way in which no epoch changes. */
 const asItIs = -1;
@@ -61,10 +63,12 @@ export class Saturation<V extends Vocabulary> implements GapAbstraction {
   /** Sets of epochs by number, each in ascending order without duplicates. */
   readonly #sets = new Interner<readonly number[]>();
   /** By position and cell: the number of the set of its epochs. */
-  readonly #setOf: readonly number[][];
-  /** By the sets of all positions: the number of their union. */
-  readonly #union: VectorMap;
-  readonly #key: Int32Array;
+  readonly #setOf: readonly IntTable[];
+  /** The same by core, and by inbox. */
+  readonly #setOfCore = new Map<number, number>();
+  readonly #setOfInbox = new Map<number, number>();
+  /** By two sets: the number of their union. */
+  readonly #unions = new PairMap();
   /** By the sets of a state and of its successor: an index into {@link Saturation.#stored}. */
   readonly #storing = new PairMap();
   /** The ways to store epochs: for each way the number of a renaming, or {@link asItIs}. */
@@ -75,21 +79,22 @@ export class Saturation<V extends Vocabulary> implements GapAbstraction {
   readonly #widenings: (readonly number[])[] = [];
   /** By position, for a cell and a renaming: the cell afterwards. */
   readonly #renamed: readonly PairMap[];
-  /** By position, cell and new epochs: the cell with these epochs. */
-  readonly #cells = new Map<string, number>();
+  /** The mappings are renamings. */
+  readonly #images: CellImages<V>;
+  /** By a value and new epochs: the value with these epochs. */
+  readonly #values = new Map<string, number>();
 
   constructor(space: StateSpace<V>, epochs: Shifting<V>, widest: number) {
     this.#space = space;
     this.#shifting = epochs;
     this.widest = widest;
-    this.#setOf = space.cells.tables.map(() => []);
+    this.#setOf = space.cells.tables.map(() => new IntTable());
     this.#renamed = space.cells.tables.map(() => new PairMap());
-    this.#union = new VectorMap(space.size);
-    this.#key = new Int32Array(space.size);
+    this.#images = epochs.images((renaming, part, value) => this.#valueAfter(renaming, part, value));
   }
 
-  ways(before: ArrayLike<number> | null, after: ArrayLike<number>): readonly number[] | null {
-    const renamings = this.#waysBetween(before === null ? null : this.setIn(before), this.setIn(after));
+  ways(before: number | null, after: ArrayLike<number>): readonly number[] | null {
+    const renamings = this.#waysBetween(before, this.setIn(after));
     return renamings.length === 1 && renamings[0] === asItIs ? null : renamings;
   }
 
@@ -103,14 +108,16 @@ export class Saturation<V extends Vocabulary> implements GapAbstraction {
   #waysBetween(before: number | null, after: number): readonly number[] {
     const key = before === null ? 0 : before + 1;
     const known = this.#storing.get(key, after);
-    if (known >= 0) return this.#stored[known]!;
+    return this.#stored[known >= 0 ? known : this.#storing.add(key, after, this.#addWays(before, after))]!;
+  }
+
+  #addWays(before: number | null, after: number): number {
     const epochs = this.#sets.value(after);
     const openings = before === null ? [] : openingsIn(this.#sets.value(before), this.widest);
     const paths = storedWays(epochs, openings, this.widest).map((stored) =>
       stored.every((epoch, i) => epoch === epochs[i]) ? asItIs : this.#renaming(epochs, stored),
     );
-    this.#storing.add(key, after, this.#stored.push(paths) - 1);
-    return paths;
+    return this.#stored.push(paths) - 1;
   }
 
   /** The same state with wider gaps: by 1 in each gap of the full width, and by 1,000 in all of them. */
@@ -141,39 +148,52 @@ export class Saturation<V extends Vocabulary> implements GapAbstraction {
     );
   }
 
-  /** The number of the set of epochs in a state. */
   setIn(vector: ArrayLike<number>): number {
-    for (let i = 0; i < this.#space.size; i++) {
-      const cell = vector[i]!;
-      this.#key[i] = this.#setOf[i]![cell] ??= this.#numberOf(this.#shifting.epochsOf(i, cell));
+    let all = -1;
+    for (let i = 0; i < this.#setOf.length; i++) {
+      const known = this.#setOf[i]!.get(vector[i]!);
+      const set = known >= 0 ? known : this.#addSetOf(i, vector[i]!);
+      all = all < 0 || all === set ? set : this.#union(all, set);
     }
-    const known = this.#union.get(this.#key);
-    if (known >= 0) return known;
-    const all = new Set(Array.from(this.#key).flatMap((set) => this.#sets.value(set)));
-    const number = this.#numberOf([...all].sort((a, b) => a - b));
-    this.#union.set(this.#key, number);
-    return number;
+    return all;
   }
 
+  #addSetOf(position: number, cell: number): number {
+    const { coreOf, inboxOf } = this.#space.cells.tables[position]!;
+    const inbox = inboxOf[cell]!;
+    const core = coreOf[cell]!;
+    if (!this.#setOfInbox.has(inbox))
+      this.#setOfInbox.set(inbox, this.#setOfValues(this.#shifting.valuesInInbox(inbox)));
+    if (!this.#setOfCore.has(core)) this.#setOfCore.set(core, this.#setOfValues(this.#shifting.valuesInCore(core)));
+    return this.#setOf[position]!.set(cell, this.#union(this.#setOfInbox.get(inbox)!, this.#setOfCore.get(core)!));
+  }
+
+  #setOfValues(values: readonly NumberedValue[]): number {
+    return this.#numberOf(values.flatMap(([part, value]) => this.#shifting.epochsOf(part, value)));
+  }
+
+  #union(a: number, b: number): number {
+    const known = this.#unions.get(a, b);
+    return known >= 0 ? known : this.#unions.add(a, b, this.#numberOf(this.#sets.value(a).concat(this.#sets.value(b))));
+  }
+
+  /** The number of the set of some epochs. */
   #numberOf(epochs: readonly number[]): number {
-    return this.#sets.number(epochs.join(), () => epochs);
+    const set = ascending(epochs);
+    return this.#sets.number(set.join(), () => set);
   }
 
   #cellAfter(renaming: number, position: number, cell: number): number {
-    const known = this.#renamed[position]!.get(cell, renaming);
-    if (known >= 0) return known;
-    const names = this.#renamings.value(renaming);
-    const after = this.#moved(position, cell, (epoch) => names.get(epoch)!);
-    this.#renamed[position]!.add(cell, renaming, after);
-    return after;
+    const renamed = this.#renamed[position]!;
+    const known = renamed.get(cell, renaming);
+    return known >= 0 ? known : renamed.add(cell, renaming, this.#images.of(renaming, position, cell));
   }
 
-  #moved(position: number, cell: number, moved: (epoch: number) => number): number {
-    const key = `${position}/${cell}/${this.#shifting.epochsOf(position, cell).map(moved)}`;
-    const known = this.#cells.get(key);
-    if (known !== undefined) return known;
-    const after = this.#shifting.replaced(position, cell, moved);
-    this.#cells.set(key, after);
-    return after;
+  #valueAfter(renaming: number, part: Part, value: number): number {
+    const names = this.#renamings.value(renaming);
+    const moved = (epoch: number): number => names.get(epoch)!;
+    const key = `${part}/${value}/${this.#shifting.epochsOf(part, value).map(moved)}`;
+    if (!this.#values.has(key)) this.#values.set(key, this.#shifting.replaced(part, value, moved));
+    return this.#values.get(key)!;
   }
 }

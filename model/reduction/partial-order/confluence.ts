@@ -127,7 +127,7 @@ export class Confluence<V extends Vocabulary> {
 
   #isSilent(position: number, cell: number, label: number, coming: number, situation: number): boolean {
     const { cells, scenario } = this.#space;
-    const { status } = cells.cell(position, cell);
+    const { status } = cells.core(position, cell);
     const envelope = consumedBy(label);
     // If the message is sent again while it is in flight, nothing is added; if it is sent again after its arrival,
     // it is in flight again.

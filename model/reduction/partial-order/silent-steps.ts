@@ -125,7 +125,7 @@ export class ConfluentSteps<V extends Vocabulary> implements SilentSteps {
   #isInFlight(position: number, cell: number, batch: number): boolean {
     const { cells } = this.#space;
     const inbox = this.#futures.sets.in(this.#futures.inboxOf(position, cell));
-    return cells.tables[position]!.batches.value(batch).some((envelope) => inbox.has(envelope));
+    return cells.inboxes.batches.at(batch).some((envelope) => inbox.has(envelope));
   }
 
   /** Follows a cycle of silent transitions once, and stops at its least state. */

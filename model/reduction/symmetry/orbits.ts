@@ -48,8 +48,8 @@ export class Orbits<V extends Vocabulary> implements Symmetry {
    * permutation under which it is the image of the first member of the orbit.
    */
   readonly #places: Int32Array[];
-  /** By generator, position and number: the image, if it is known. */
-  readonly #generated: readonly (readonly number[][])[];
+  /** By generator and environment: the image, if it is known. */
+  readonly #environments: readonly number[][] = [[], []];
   /** The rows: for each orbit, the images of its first member by permutation. */
   #images = new Int32Array(1 << 12);
   #end = 0;
@@ -95,7 +95,6 @@ export class Orbits<V extends Vocabulary> implements Symmetry {
     this.#count = count;
     const fields = Array.from({ length: size + 1 }, (_, i) => i);
     this.#places = fields.map(() => new Int32Array(64));
-    this.#generated = [0, 1].map(() => fields.map(() => []));
     this.#row = new Int32Array(size + 1);
     this.#origin = new Int32Array(size + 1);
     this.#order = new Int32Array(size);
@@ -248,11 +247,8 @@ export class Orbits<V extends Vocabulary> implements Symmetry {
   }
 
   #generate(generator: Generator, position: number, number: number): number {
-    const table = this.#generated[generator]![position]!;
-    return (table[number] ??=
-      position === this.#size
-        ? this.#renaming.environment(generator, number)
-        : this.#renaming.cell(generator, position, number));
+    if (position < this.#size) return this.#renaming.cell(generator, position, number);
+    return (this.#environments[generator]![number] ??= this.#renaming.environment(generator, number));
   }
 }
 

@@ -6,6 +6,7 @@ import type { Leadership } from "../../../spec/protocol.ts";
 import type { Rename } from "../../../spec/symmetry.ts";
 import type { ProcessId, Vocabulary } from "../../../spec/vocabulary.ts";
 import type { Cell } from "../../semantics/cell.ts";
+import { CellImages } from "../../state-space/cell-images.ts";
 import type { StateSpace } from "../../state-space/state-space.ts";
 import { canonical, frozen } from "../../util/canonical-json.ts";
 import { InputError, said, shown } from "../../util/errors.ts";
@@ -30,6 +31,7 @@ export class Renaming<V extends Vocabulary> {
   readonly #space: StateSpace<V>;
   readonly #processes: readonly ProcessId[];
   readonly #cuts: Images;
+  readonly #cells: CellImages<V>;
 
   /** @param processes - the names by position, the same in every configuration */
   constructor(space: StateSpace<V>, model: Model<V>, processes: readonly ProcessId[], permutations: Permutations) {
@@ -38,6 +40,10 @@ export class Renaming<V extends Vocabulary> {
     this.#space = space;
     this.#processes = processes;
     this.permutations = permutations;
+    this.#cells = new CellImages(space.cells, {
+      core: (generator: Generator, core) => ({ ...this.#bare(generator, core), timers: core.timers }),
+      envelope: (generator: Generator, envelope) => this.envelopes.of(generator, envelope),
+    });
     const images = (
       what: string,
       show: (value: number) => unknown,
@@ -114,11 +120,9 @@ export class Renaming<V extends Vocabulary> {
   cell(generator: Generator, position: number, number: number): number {
     const { cells } = this.#space;
     const to = this.permutations.moved(generator, position);
-    const cell = cells.cell(position, number);
-    const inbox = cell.inbox.map((envelope) => this.envelopes.of(generator, envelope));
-    const image = cells.number(to, { ...this.#bare(generator, cell), timers: cell.timers, inbox });
+    const image = this.#cells.of(generator, position, number, to);
     if (cells.tables[position]!.beyond[number] !== cells.tables[to]!.beyond[image])
-      throw this.#unequalBound(cell, position);
+      throw this.#unequalBound(cells.core(position, number), position);
     return image;
   }
 

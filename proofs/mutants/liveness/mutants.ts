@@ -169,8 +169,8 @@ export const livenessMutants: readonly LivenessMutant[] = [
   ),
   ...inFile(
     "liveness/obligations.ts",
-    ["i > 0 && labels[i - 1] === label", "i > 0"],
-    ["i > 0 && labels[i - 1] === label", "i < 0"],
+    ["(flags & otherOutcome) === 0", "false"],
+    ["(flags & otherOutcome) === 0", "true"],
     ["key: arrivalKey(position, label)", "key: arrivalKey(0, label)"],
     ["key: arrivalKey(position, label)", "key: arrivalKey(position, 0)"],
     ['${event.lowers ? "/lowers" : ""}', ""],
@@ -252,7 +252,7 @@ export const livenessMutants: readonly LivenessMutant[] = [
   ),
   ...inFile(
     "reduction/epochs/relative.ts",
-    ["if (by > 0) this.shift(state, -by);", "if (by > 1) this.shift(state, -by);"],
+    ["this.shift(state, -by);", "if (by > 1) this.shift(state, -by);"],
     [
       "this.shiftedHistories(environments.historyValues[environment]!, by),",
       "environments.historyValues[environment]!,",
@@ -262,7 +262,7 @@ export const livenessMutants: readonly LivenessMutant[] = [
     "state-space/epochs.ts",
     ['overwritten < 0 ? overwritten : of("durable", overwritten)', "overwritten"],
     ['if (overwritten >= 0) found.push(["durable", overwritten]);', ""],
-    ["= inbox.map((envelope) => [", "= inbox.slice(1).map((envelope) => ["],
+    ["inbox.map((envelope) => [", "inbox.slice(1).map((envelope) => ["],
     ['status === "gone" ? local :', 'status !== "up" ? local :'],
     ['if (status !== "gone") found.push', 'if (status === "up") found.push'],
     ["Math.max(0, greatest - least + 1)", "Math.max(0, greatest - least)"],
