@@ -2,14 +2,11 @@
 import type { Claim } from "../../spec/claim.ts";
 import type { Vocabulary } from "../../spec/vocabulary.ts";
 import type { EvaluationListener } from "../state-space/claims.ts";
+import { LookMap } from "../state-space/looks.ts";
 import type { Change } from "../state-space/observations.ts";
 import { snapshotOf } from "../state-space/snapshots.ts";
 import type { StateSpace } from "../state-space/state-space.ts";
 import { InputError, shown } from "../util/errors.ts";
-import { VectorMap } from "../util/int-maps.ts";
-
-/** How many states are remembered as checked: beyond that, remembering would need memory and save little. */
-const maxStored = 1 << 20;
 
 /** Maps a state to its image. Claims must give the same answer for both. */
 export interface StateMapping {
@@ -50,6 +47,7 @@ export interface Invariance {
  * steps.
  */
 export class ClaimCheck<V extends Vocabulary> implements EvaluationListener {
+  readonly needsEveryState: boolean;
   readonly #space: StateSpace<V>;
   readonly #claims: readonly Claim<V>[];
   readonly #invariance: Invariance;
@@ -58,15 +56,8 @@ export class ClaimCheck<V extends Vocabulary> implements EvaluationListener {
   readonly #from: Int32Array;
   readonly #before: Int32Array;
   readonly #image: Int32Array;
-  /**
-   * By the observations of all processes, the environment and the variant: the claims that were checked.
-   *
-   * @remarks
-   * The image of an observation depends on the observation only. So the answers for the images of two states
-   * with the same key are the same, unless a claim reads messages.
-   */
-  readonly #checked: VectorMap;
-  readonly #key: Int32Array;
+  /** By look and variant: the claims that were checked. */
+  readonly #checked: LookMap<V>;
 
   /** @param others - other checks, which get each image as well: so compositions of mappings are checked */
   constructor(
@@ -83,8 +74,8 @@ export class ClaimCheck<V extends Vocabulary> implements EvaluationListener {
     this.#from = new Int32Array(space.size + 1);
     this.#before = new Int32Array(space.size + 1);
     this.#image = new Int32Array(space.size + 1);
-    this.#checked = new VectorMap(space.size + 2);
-    this.#key = new Int32Array(space.size + 2);
+    this.#checked = new LookMap(space.cells, space.observations, space.evaluator.reads);
+    this.needsEveryState = invariance.variantOf !== undefined;
   }
 
   state(evaluated: number, decided: number, vector: ArrayLike<number>, environment: number): void {
@@ -129,15 +120,10 @@ export class ClaimCheck<V extends Vocabulary> implements EvaluationListener {
 
   /** Whether these claims were checked on a state that they cannot distinguish from this one. */
   #isChecked(evaluated: number, state: Int32Array): boolean {
-    const { evaluator, cells, size } = this.#space;
-    if (evaluator.reads.inboxOf >= 0) return false;
-    const key = this.#key;
-    for (let i = 0; i < size; i++) key[i] = cells.tables[i]!.observation[state[i]!]!;
-    key[size] = state[size]!;
-    key[size + 1] = this.#invariance.variantOf?.(state) ?? 0;
-    const before = Math.max(0, this.#checked.get(key));
+    const variant = this.#invariance.variantOf?.(state) ?? 0;
+    const before = Math.max(0, this.#checked.get(state, state[this.#space.size]!, variant));
     if ((evaluated & ~before) === 0) return true;
-    if (before !== 0 || this.#checked.size < maxStored) this.#checked.set(key, before | evaluated);
+    this.#checked.setLast(before | evaluated);
     return false;
   }
 

@@ -33,7 +33,6 @@ export class ClaimEvaluator<V extends Vocabulary> {
   readonly #predicates: Predicates<V>;
   readonly #states: StateClaims<V>;
   readonly #steps: StepClaims<V>;
-  /** Whether a claim about steps or a history variable reads changes. */
   /** Whether claims about steps or history variables read what changes. If not, the number of every change is 0. */
   readonly readsChanges: boolean;
   readonly #changes: Change[] = [{ position: -1, before: -1, after: -1 }];
@@ -135,10 +134,13 @@ export class ClaimEvaluator<V extends Vocabulary> {
   /** The values of all history variables after a change, by number. */
   historyValuesAfter(values: number, change: number): number {
     const known = this.#afterChange.get(values, change);
-    if (known >= 0) return known;
+    return known >= 0 ? known : this.#move(values, change);
+  }
+
+  #move(values: number, change: number): number {
     const { before, after } = this.#changes[change]!;
-    const views = [this.#observations.view(before), this.#observations.view(after)] as const;
-    const found = this.historyValues.moved(values, ...views, change);
+    const views = () => [this.#observations.view(before), this.#observations.view(after)] as const;
+    const found = this.historyValues.moved(values, views, change);
     this.#afterChange.add(values, change, found);
     this.moved.push([values, change, found]);
     return found;
@@ -205,9 +207,7 @@ export class ClaimEvaluator<V extends Vocabulary> {
 
   /** Like {@link decidedByState}, for a caller that asks the same claims of all states; reports the answers to the listeners. */
   checkedByState(claims: number, vector: ArrayLike<number>, environment: number): number {
-    const found = this.#states.answer(claims, vector, environment);
-    for (const listener of this.listeners) listener.state(claims, found, vector, environment);
-    return found;
+    return this.#states.answer(claims, vector, environment);
   }
 
   /**

@@ -86,6 +86,8 @@ export function isAboutSteps({ kind }: Pick<Claim, "kind">): boolean {
  * evaluated, and `decided` for each of them that the state or the step decides.
  */
 export interface EvaluationListener {
+  /** Whether it also needs the states of a graph that look like an earlier one to the claims. */
+  readonly needsEveryState: boolean;
   state(evaluated: number, decided: number, vector: ArrayLike<number>, environment: number): void;
   step(
     evaluated: number,

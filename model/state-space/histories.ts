@@ -12,6 +12,9 @@ import type { Register } from "../util/interner.ts";
 import { Interner } from "../util/interner.ts";
 import type { ReadSet } from "./observations.ts";
 
+/** A process before and after a step. */
+type Views<V extends Vocabulary> = readonly [before: View<V>, after: View<V>];
+
 /** A value of a history variable. */
 interface HistoryValue {
   /** The number of the history variable. */
@@ -86,18 +89,22 @@ export class HistoryValues<V extends Vocabulary> {
   /**
    * The values after a process has changed from one view to another.
    *
+   * @param viewsOf - makes the two views; it is not called if the results for all variables are stored
    * @param change - a number of this change, by which the result is stored; without it, nothing is
    * stored
    */
-  moved(values: number, before: View<V>, after: View<V>, change = -1): number {
-    const moved = this.parts(values).map((value) => {
+  moved(values: number, viewsOf: () => Views<V>, change = -1): number {
+    let views: Views<V> | undefined;
+    const parts = this.parts(values);
+    const moved = parts.map((value) => {
       const known = change < 0 ? -1 : this.#moved.get(value, change);
       if (known >= 0) return known;
-      const found = this.#next(value, before, after);
+      views ??= viewsOf();
+      const found = this.#next(value, views[0], views[1]);
       if (change >= 0) this.#moved.add(value, change, found);
       return found;
     });
-    return this.number(moved);
+    return moved.every((value, i) => value === parts[i]) ? values : this.number(moved);
   }
 
   #next(number: number, before: View<V>, after: View<V>): number {

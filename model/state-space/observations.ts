@@ -96,16 +96,16 @@ export class Observations<V extends Vocabulary> {
 }
 
 /**
- * A property whose value is read by a method of its object.
+ * Gives a view an enumerable property whose value is read by a method.
  *
  * @remarks
  * A new view is created for every predicate that is evaluated. Its parts are own properties, so
  * that a copy of a view counts as reading all of it. All views share these getters: with getters
  * created for each view, creating views takes twelve times as long, which was a third of the time
- * of the whole matrix.
+ * of the whole matrix. `Object.defineProperty` does the same, and takes half as long again.
  */
-function readBy<T>(read: (this: T) => unknown): PropertyDescriptor {
-  return { enumerable: true, configurable: true, get: read };
+function addGetter<T>(view: T, name: string, read: (this: T) => unknown): void {
+  (view as { __defineGetter__(name: string, read: () => unknown): void }).__defineGetter__(name, read);
 }
 
 /** A process, as a predicate sees it. Its status determines which parts it has. */
@@ -138,33 +138,33 @@ export class ProcessView {
     this.process = this.cluster.self;
     this.leadership = leadership;
     this.status = status === "gone" ? "down" : status;
-    Object.defineProperty(this, "inbox", ProcessView.#inbox);
+    addGetter(this, "inbox", ProcessView.#inbox);
     // A process that cannot return has no state any more.
     if (status === "gone") return;
-    if (status === "down") Object.defineProperty(this, "durable", ProcessView.#durable);
-    Object.defineProperty(this, "state", status === "down" ? ProcessView.#stateAtReturn : ProcessView.#state);
+    if (status === "down") addGetter(this, "durable", ProcessView.#durable);
+    addGetter(this, "state", status === "down" ? ProcessView.#stateAtReturn : ProcessView.#state);
   }
 
-  static readonly #inbox = readBy<ProcessView>(function () {
+  static readonly #inbox = function (this: ProcessView): unknown {
     this.#readSet.inbox = true;
     return this.#readSet.inboxAt(this.#position, this.#time);
-  });
+  };
 
-  static readonly #state = readBy<ProcessView>(function () {
+  static readonly #state = function (this: ProcessView): unknown {
     this.#readSet.state = true;
     return this.#protocol.locals.value(this.#cell.local);
-  });
+  };
 
-  static readonly #durable = readBy<ProcessView>(function () {
+  static readonly #durable = function (this: ProcessView): unknown {
     this.#readSet.state = true;
     return this.#protocol.durables.value(this.#cell.local);
-  });
+  };
 
-  static readonly #stateAtReturn = readBy<ProcessView>(function () {
+  static readonly #stateAtReturn = function (this: ProcessView): unknown {
     const { configuration, local } = this.#cell;
     this.#readSet.state = true;
     return this.#protocol.locals.value(this.#protocol.boot(configuration, this.#position, local));
-  });
+  };
 }
 
 /** Returns the parts of a global state that predicates read. */
@@ -187,33 +187,33 @@ export class WorldView {
     this.#readSet = readSet;
     this.#environment = environment;
     this.#claim = claim;
-    Object.defineProperty(this, "processes", WorldView.#processes);
-    Object.defineProperty(this, "history", WorldView.#history);
-    Object.defineProperty(this, "faults", WorldView.#faults);
-    Object.defineProperty(this, "partitioned", WorldView.#partitioned);
+    addGetter(this, "processes", WorldView.#processes);
+    addGetter(this, "history", WorldView.#history);
+    addGetter(this, "faults", WorldView.#faults);
+    addGetter(this, "partitioned", WorldView.#partitioned);
   }
 
-  static readonly #processes = readBy<WorldView>(function () {
+  static readonly #processes = function (this: WorldView): unknown {
     this.#readSet.world = true;
     return this.#source.processes();
-  });
+  };
 
-  static readonly #history = readBy<WorldView>(function () {
+  static readonly #history = function (this: WorldView): unknown {
     this.#readSet.history = true;
     return this.#source.history(this.#environment, this.#claim);
-  });
+  };
 
-  static readonly #faults = readBy<WorldView>(function () {
+  static readonly #faults = function (this: WorldView): unknown {
     this.#readSet.world = true;
     this.#readSet.environment = true;
     return this.#source.faults(this.#environment);
-  });
+  };
 
-  static readonly #partitioned = readBy<WorldView>(function () {
+  static readonly #partitioned = function (this: WorldView): unknown {
     this.#readSet.world = true;
     this.#readSet.environment = true;
     return this.#source.isPartitioned(this.#environment);
-  });
+  };
 }
 
 /** A change of what can be observed of one process. */

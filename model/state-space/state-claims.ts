@@ -6,14 +6,9 @@ import { VectorMap } from "../util/int-maps.ts";
 import type { Cells } from "./cells.ts";
 import type { Decided, EvaluationListener } from "./claims.ts";
 import type { Environments } from "./environments.ts";
+import { LookMap, maxStored } from "./looks.ts";
 import type { Observations } from "./observations.ts";
 import type { Predicates } from "./predicates.ts";
-
-/**
- * For how many vectors of observations the answers are stored. If each state has its own vector,
- * storing more would need memory and save nothing.
- */
-const maxStored = 1 << 20;
 
 /**
  * The claims about states. Sets of claims are numbers with a bit for each claim.
@@ -41,10 +36,8 @@ export class StateClaims<V extends Vocabulary> {
   readonly #byProjections: VectorMap;
   readonly #byObservations: VectorMap;
   readonly #key: Int32Array;
-  /** By observations and environment: which of {@link #asked} a state decides. */
-  #answers: VectorMap;
-  readonly #look: Int32Array;
-  #asked = 0;
+  /** By look and by the claims that were asked: those that a state decides. */
+  #answers!: LookMap<V>;
 
   /** The claims that were evaluated on the last state, because no answer was stored. */
   #evaluated = 0;
@@ -67,14 +60,13 @@ export class StateClaims<V extends Vocabulary> {
     this.#listeners = listeners;
     this.#byProjections = new VectorMap(size + 1);
     this.#byObservations = new VectorMap(size + 1);
-    this.#answers = new VectorMap(size + 1);
     this.#key = new Int32Array(size + 1);
-    this.#look = new Int32Array(size + 1);
   }
 
   /** Sets the cells; call it once, before anything else. */
   attach(cells: Cells<V>): void {
     this.#cells = cells;
+    this.#answers = new LookMap(cells, this.#observations, this.#predicates.reads);
   }
 
   /** See {@link ClaimEvaluator.evaluateState}. */
@@ -134,27 +126,20 @@ export class StateClaims<V extends Vocabulary> {
   }
 
   /**
-   * Like {@link decidedBy}, for a caller that asks the same claims of all states.
+   * See {@link ClaimEvaluator.checkedByState}.
    *
    * @remarks
    * Claims that are true of a state are stored, too, since most states of a graph look like another one. For Raft
    * under a partition, predicates took two fifths of the time without this.
    */
   answer(claims: number, vector: ArrayLike<number>, environment: number): number {
-    if (claims !== this.#asked) {
-      this.#asked = claims;
-      this.#answers = new VectorMap(this.#size + 1);
+    const known = this.#answers.get(vector, environment, claims);
+    const found = known >= 0 ? known : this.decidedBy(claims, vector, environment);
+    if (known < 0) this.#answers.setLast(found);
+    for (let i = 0; i < this.#listeners.length; i++) {
+      const listener = this.#listeners[i]!;
+      if (known < 0 || listener.needsEveryState) listener.state(claims, found, vector, environment);
     }
-    // Once a claim has read messages, states that look alike may differ.
-    if (this.#predicates.reads.inboxOf >= 0) return this.decidedBy(claims, vector, environment);
-    const size = this.#size;
-    const look = this.#look;
-    for (let i = 0; i < size; i++) look[i] = this.#cells.tables[i]!.observation[vector[i]!]!;
-    look[size] = environment;
-    const known = this.#answers.get(look);
-    if (known >= 0) return known;
-    const found = this.decidedBy(claims, vector, environment);
-    if (this.#answers.size < maxStored) this.#answers.set(look, found);
     return found;
   }
 }

@@ -84,7 +84,9 @@ export class Visibility<V extends Vocabulary> {
     const { observations, evaluator } = this.#space;
     if (evaluator.historyValues.histories.length === 0) return true;
     try {
-      return evaluator.historyValues.moved(values, observations.view(before), observations.view(after)) === values;
+      return (
+        evaluator.historyValues.moved(values, () => [observations.view(before), observations.view(after)]) === values
+      );
     } catch (error) {
       if (isInputError(error)) return false;
       throw error;
