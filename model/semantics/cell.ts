@@ -33,6 +33,21 @@ export function withInbox({ configuration, status, local, overwritten, timers }:
   return { configuration, status, local, overwritten, timers, inbox };
 }
 
+/** Each of some lists of armed timers with one more timer at its place, once for each remainder that it may have. */
+export function withTimer(
+  lists: readonly (readonly ArmedTimer[])[],
+  timer: number,
+  remainders: readonly number[],
+): readonly (readonly ArmedTimer[])[] {
+  const longer: ArmedTimer[][] = [];
+  for (const timers of lists) {
+    let at = 0;
+    while (at < timers.length && timers[at]![0] < timer) at++;
+    for (const remainder of remainders) longer.push(timers.toSpliced(at, 0, [timer, remainder]));
+  }
+  return longer;
+}
+
 /** All of a cell as a text: two cells have the same key if and only if they are equal. */
 export function keyOf({ configuration, status, local, overwritten, timers, inbox }: Cell): string {
   return `${configuration}/${status}/${local}/${overwritten}/${timers.join(";")}/${inbox.join()}`;

@@ -12,6 +12,13 @@ export interface CallContext<V extends Vocabulary> {
   readonly event?: Event<V>;
 }
 
+/** The result of a step. The next state, and the messages in the order of sending, are canonical texts. */
+export interface CheckedStep {
+  readonly state: string;
+  readonly effects: readonly Effect[];
+  readonly messages: readonly string[];
+}
+
 /**
  * Calls the functions of a protocol and checks that they are pure and return
  * valid values.
@@ -91,12 +98,8 @@ export class ContractChecker<V extends Vocabulary> {
     return JSON.parse(text) as Readonly<Record<string, Ticks>>;
   }
 
-  /** The canonical text of the next state, and the effects, checked. */
-  step(
-    cluster: Cluster<V>,
-    state: V["State"],
-    event: Event<V>,
-  ): { readonly state: string; readonly effects: readonly Effect[] } {
+  /** The result of a step. */
+  step(cluster: Cluster<V>, state: V["State"], event: Event<V>): CheckedStep {
     const context = { cluster, state, event };
     let next = "";
     const text = this.#twice("step", context, [cluster, state, event], (answer) => {
@@ -112,7 +115,8 @@ export class ContractChecker<V extends Vocabulary> {
       return `[${[next, ...effects].join(",")}]`;
     });
     const [, ...effects] = JSON.parse(text) as [unknown, ...Effect[]];
-    return { state: next, effects };
+    const messages = effects.filter((effect) => effect.type === "send").map(({ message }) => canonical(message));
+    return { state: next, effects, messages };
   }
 
   /**

@@ -1,6 +1,6 @@
 /** What each fault does to the cell of a process, and the ways in which a partition can divide a cluster. */
 
-import type { Cell } from "./cell.ts";
+import { type Cell, withInbox } from "./cell.ts";
 import type { Network } from "./networks.ts";
 
 /**
@@ -10,8 +10,15 @@ import type { Network } from "./networks.ts";
  * never return has no effect on any later step, so it is not stored.
  */
 export function crashed(cell: Cell, durable: number, mayReturn: boolean): Cell {
-  const stopped = { ...cell, overwritten: -1, timers: [] };
-  return mayReturn ? { ...stopped, status: "down", local: durable } : { ...stopped, status: "gone", local: -1 };
+  const { configuration, inbox } = cell;
+  return {
+    configuration,
+    status: mayReturn ? "down" : "gone",
+    local: mayReturn ? durable : -1,
+    overwritten: -1,
+    timers: [],
+    inbox,
+  };
 }
 
 /** The cell of a process once no crashed process can return any more: if it is down, its disk is dropped. */
@@ -77,7 +84,7 @@ export function prefixes<T>(sends: readonly T[]): readonly (readonly T[])[] {
  * it when it could arrive next.
  */
 export function lost(cell: Cell, envelope: number, network: Network): Cell {
-  return { ...cell, inbox: network.lose(cell.inbox, envelope) };
+  return withInbox(cell, network.lose(cell.inbox, envelope));
 }
 
 /**

@@ -5,9 +5,11 @@ import type { Leadership } from "../../spec/protocol.ts";
 import type { Cluster, Configuration, ProcessId, Ticks, Vocabulary } from "../../spec/vocabulary.ts";
 import { canonical, frozen, NotPlain } from "../util/canonical-json.ts";
 import { InputError, said, shown } from "../util/errors.ts";
+import { PairMap } from "../util/int-maps.ts";
 import type { Register } from "../util/interner.ts";
 import { Interner } from "../util/interner.ts";
-import { type CallContext, ContractChecker } from "./contract.ts";
+import { type CheckedCalls, checkedCallsOf } from "./checked-calls.ts";
+import { type CheckedStep, ContractChecker } from "./contract.ts";
 import { initialStates } from "./initial-states.ts";
 import { processNames } from "./process-names.ts";
 
@@ -52,6 +54,9 @@ export interface CallLog {
   readonly leaderships: (readonly [configuration: number, position: number, local: number, leadership: Leadership])[];
 }
 
+/** The arguments of a call of the protocol. Only a step has an event. */
+type Call = readonly [configuration: number, position: number, local: number, event: NumberedEvent | null];
+
 /** The prefix of the keys of sent messages in the list of steps; the keys of steps begin with a number. */
 const sentBy = "sent ";
 
@@ -73,10 +78,15 @@ export class ProtocolCache<V extends Vocabulary> {
   readonly #model: Model<V>;
   readonly #checker: ContractChecker<V>;
   readonly #clusters: readonly (readonly Cluster<V>[])[];
+  /** By configuration and position; null if no checks are shared with other explorations. */
+  readonly #checked: readonly (readonly CheckedCalls[])[] | null;
   readonly #durations: readonly (readonly ReadonlyMap<number, Ticks>[])[];
   /** If several workers share their numbers: the steps that any of them took. See {@link ProtocolCache.shareSteps}. */
   readonly #stepsOfAll = new Interner<null>(() => null);
-  readonly #results = new Map<string, StepResult>();
+  /** By position, for a local state in a configuration and an event: the index of the step in the log. */
+  readonly #results: PairMap[] = [];
+  readonly #situations = new PairMap();
+  readonly #otherEvents = new Interner<null>();
   readonly #durableOf = new Map<number, number>();
   readonly #boots = new Map<string, number>();
   readonly #leaderships = new Map<string, Leadership>();
@@ -88,12 +98,15 @@ export class ProtocolCache<V extends Vocabulary> {
     this.#clusters = configurations.map((configuration) =>
       configuration.processes.map((self) => frozen<Cluster<V>>(canonical({ ...configuration, self }))),
     );
+    const checked = checkedCallsOf(model);
+    this.#checked =
+      checked && this.#clusters.map((clusters) => clusters.map((cluster) => checked.of(canonical(cluster))));
     this.#durations = this.#clusters.map((clusters) => clusters.map((cluster) => this.#timersOf(cluster)));
   }
 
   /** The number of distinct steps taken: pairs of a local state and an event. */
   get steps(): number {
-    return Math.max(this.#results.size, this.#stepsOfAll.size - this.#sentByAll.length);
+    return Math.max(this.callLog.steps.length, this.#stepsOfAll.size - this.#sentByAll.length);
   }
 
   /**
@@ -127,14 +140,17 @@ export class ProtocolCache<V extends Vocabulary> {
 
   /** Shares the steps taken here, and the messages they sent, with the other workers: several may have taken the same. */
   shareSteps(): void {
-    for (const key of this.#results.keys()) this.#stepsOfAll.number(key, () => null);
+    for (const [configuration, position, local, event] of this.callLog.steps) {
+      this.#stepsOfAll.number(`${configuration}/${position}/${local}/${keyOf(event)}`, () => null);
+    }
     for (const key of this.#sentHere()) this.#stepsOfAll.number(key, () => null);
   }
 
   /** The messages that steps sent here, as keys for the list of all workers. */
   #sentHere(): ReadonlySet<string> {
     const sent = new Set<string>();
-    for (const { sends } of this.#results.values()) for (const [, envelope] of sends) sent.add(`${sentBy}${envelope}`);
+    for (const [, , , , { sends }] of this.callLog.steps)
+      for (const [, envelope] of sends) sent.add(`${sentBy}${envelope}`);
     return sent;
   }
 
@@ -191,8 +207,9 @@ export class ProtocolCache<V extends Vocabulary> {
     const key = `${configuration}/${position}/${local}`;
     const known = this.#leaderships.get(key);
     if (known !== undefined) return known;
-    const text = this.#checker.leadership(this.cluster(configuration, position), this.locals.value(local));
-    const leadership = frozen<Leadership>(text);
+    const leadership = this.checkOnce("leadership", [configuration, position, local, null], () =>
+      frozen<Leadership>(this.#checker.leadership(this.cluster(configuration, position), this.locals.value(local))),
+    );
     this.#leaderships.set(key, leadership);
     this.callLog.leaderships.push([configuration, position, local, leadership]);
     return leadership;
@@ -200,16 +217,41 @@ export class ProtocolCache<V extends Vocabulary> {
 
   /** The step of a process in a local state. The reducer is called once per distinct input. */
   step(configuration: number, position: number, local: number, event: NumberedEvent): StepResult {
-    const key = `${configuration}/${position}/${local}/${keyOf(event)}`;
-    const known = this.#results.get(key);
-    if (known !== undefined) return known;
+    const { steps } = this.callLog;
+    const results = (this.#results[position] ??= new PairMap());
+    const state = this.#withConfiguration(configuration, local);
+    const number = this.#numberOf(event);
+    const known = results.get(state, number);
+    if (known >= 0) return steps[known]![4];
     const cluster = this.cluster(configuration, position);
-    const context = { cluster, state: this.locals.value(local), event: this.eventOf(configuration, event) };
-    const answer = this.#checker.step(context.cluster, context.state, context.event);
-    const result = this.#resultOf(context, position, answer);
-    this.#results.set(key, result);
-    this.callLog.steps.push([configuration, position, local, event, result]);
+    const answer = this.checkOnce("step", [configuration, position, local, event], () =>
+      this.#checker.step(cluster, this.locals.value(local), this.eventOf(configuration, event)),
+    );
+    const result = this.#resultOf(cluster, position, answer);
+    results.add(state, number, steps.push([configuration, position, local, event, result]) - 1);
     return result;
+  }
+
+  /** One number for a local state in a configuration. */
+  #withConfiguration(configuration: number, local: number): number {
+    const known = this.#situations.get(configuration, local);
+    return known >= 0 ? known : this.#situations.add(configuration, local, this.#situations.size);
+  }
+
+  #numberOf(event: NumberedEvent): number {
+    if (event.type === "receive") return 2 * event.envelope;
+    return 2 * this.#otherEvents.number(keyOf(event), () => null) + 1;
+  }
+
+  /** Runs a check of a call, unless it has passed in an exploration that shares its checks: see `sharingChecks`. */
+  checkOnce<T>(what: string, [configuration, position, local, event]: Call, check: () => T): T {
+    if (this.#checked === null) return check();
+    let checked = this.#checked[configuration]![position]!.of(what);
+    if (event?.type === "receive") {
+      const { from, message } = this.envelopes.value(event.envelope);
+      checked = checked.of(String(from)).of(this.messages.key(message));
+    } else if (event !== null) checked = checked.of(JSON.stringify(this.eventOf(configuration, event)));
+    return checked.once(this.locals.key(local), check);
   }
 
   /**
@@ -225,10 +267,15 @@ export class ProtocolCache<V extends Vocabulary> {
     const stride = Math.max(1, Math.ceil(steps.length / most));
     for (let i = steps.length - 1; i >= 0; i -= stride) {
       const [configuration, position, local, numbered, result] = steps[i]!;
-      const state = this.locals.value(local);
-      const event = this.eventOf(configuration, numbered);
-      const first = canonical([this.locals.value(result.local), ...result.effects]);
-      this.#checker.repeat({ cluster: this.cluster(configuration, position), state, event }, first);
+      this.checkOnce("step again", [configuration, position, local, numbered], () => {
+        const cluster = this.cluster(configuration, position);
+        const state = this.locals.value(local);
+        const event = this.eventOf(configuration, numbered);
+        this.#checker.repeat(
+          { cluster, state, event },
+          canonical([this.locals.value(result.local), ...result.effects]),
+        );
+      });
     }
   }
 
@@ -282,19 +329,14 @@ export class ProtocolCache<V extends Vocabulary> {
     }
   }
 
-  #resultOf(
-    context: CallContext<V>,
-    position: number,
-    answer: { state: string; effects: readonly Effect[] },
-  ): StepResult {
-    const { processes } = context.cluster;
+  #resultOf({ processes }: Cluster<V>, position: number, answer: CheckedStep): StepResult {
     const timers = new Map<number, boolean>();
     const sends: (readonly [number, number])[] = [];
     const toSelf: number[] = [];
     const toOthers = new Map<number, number[]>();
     for (const effect of answer.effects) {
       if (effect.type === "send") {
-        const message = this.#intern(this.messages, canonical(effect.message));
+        const message = this.#intern(this.messages, answer.messages[sends.length]!);
         const to = processes.indexOf(effect.to);
         const envelope = this.envelope(position, message);
         sends.push([to, envelope]);

@@ -3,7 +3,7 @@
 import type { Effect } from "../../spec/effect.ts";
 import type { Configuration, Vocabulary } from "../../spec/vocabulary.ts";
 import { InputError } from "../util/errors.ts";
-import type { ArmedTimer, Cell } from "./cell.ts";
+import { type ArmedTimer, type Cell, withTimer } from "./cell.ts";
 import { crashed, crashedWithLostWrite, lost, overwrittenBy, prefixes, restarted } from "./faults.ts";
 import type { Network, SenderOf } from "./networks.ts";
 import { networks, Reach } from "./networks.ts";
@@ -358,7 +358,14 @@ export class Transitions<V extends Vocabulary> {
     const overwritten = this.#overwritten(cell, position, result.local);
     const sends = this.#reach.of(cell.configuration, position, result.toOthers);
     return this.#armed(cell, position, result).map((timers) => ({
-      target: { ...cell, local: result.local, overwritten, timers, inbox },
+      target: {
+        configuration: cell.configuration,
+        status: cell.status,
+        local: result.local,
+        overwritten,
+        timers,
+        inbox,
+      },
       sends,
       from,
       label,
@@ -377,13 +384,13 @@ export class Transitions<V extends Vocabulary> {
   /** The armed timers after a step, for each combination of possible durations. */
   #armed(cell: Cell, position: number, result: StepResult): readonly (readonly ArmedTimer[])[] {
     if (result.timers.size === 0) return [cell.timers];
-    let outcomes: readonly (readonly ArmedTimer[])[] = [cell.timers.filter(([timer]) => !result.timers.has(timer))];
-    for (const [timer, isSet] of result.timers) {
-      if (!isSet) continue;
+    let outcomes: readonly (readonly ArmedTimer[])[] = [cell.timers.filter((armed) => !result.timers.has(armed[0]))];
+    result.timers.forEach((isSet, timer) => {
+      if (!isSet) return;
       const remainders = this.#timing.arm(this.#protocol.duration(cell.configuration, position, timer));
-      outcomes = outcomes.flatMap((timers) => remainders.map((remainder) => [...timers, [timer, remainder] as const]));
-    }
-    return outcomes.map((timers) => [...timers].sort(([a], [b]) => a - b));
+      outcomes = withTimer(outcomes, timer, remainders);
+    });
+    return outcomes;
   }
 
   /** An inbox after envelopes were sent to it, in this order. */

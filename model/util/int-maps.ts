@@ -7,9 +7,14 @@
  * It uses open addressing with linear probing, and is at most half full. The hot loop reads it.
  */
 export class PairMap {
-  #entries = new Int32Array(3 * 1024).fill(-1);
-  #mask = 1023;
+  #entries = new Int32Array(3 * 256).fill(-1);
+  #mask = 255;
   #size = 0;
+
+  /** How many pairs are in the map. */
+  get size(): number {
+    return this.#size;
+  }
 
   /** The value of the pair, or -1. */
   get(a: number, b: number): number {

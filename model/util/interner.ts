@@ -5,6 +5,7 @@
 export class Interner<T> implements Register {
   readonly #numbers = new Map<string, number>();
   readonly #values: T[] = [];
+  readonly #keys: string[] = [];
   readonly #read: ((key: string) => T) | null;
   #enter: ((key: string) => void) | null = null;
 
@@ -24,6 +25,10 @@ export class Interner<T> implements Register {
 
   value(number: number): T {
     return this.#values[number]!;
+  }
+
+  key(number: number): string {
+    return this.#keys[number]!;
   }
 
   get size(): number {
@@ -51,6 +56,7 @@ export class Interner<T> implements Register {
     const number = this.#values.length;
     this.#numbers.set(key, number);
     this.#values.push(value);
+    this.#keys.push(key);
     return number;
   }
 }

@@ -1,5 +1,6 @@
 /** The questions that the matrix asks about an entry, and the answers, as plain data that can be sent to a thread. */
 import { type Exploration, type ExploreOptions, exploring, type Progress } from "../../model/index.ts";
+import { sharingChecks } from "../../model/semantics/checked-calls.ts";
 import { countingLeaders, decidingBoth, decidingRecovery, isOnePass } from "./brief.ts";
 import type { Entry, Evidence } from "./entry.ts";
 import { proving } from "./prove.ts";
@@ -37,10 +38,12 @@ export interface Answer {
 
 /** Answers a question about an entry, and yields progress. A missing part was interrupted before it started. */
 export function* answering(
-  entry: Entry,
+  given: Entry,
   { safety, recovery, mostStates, isLimited = false, isBrief = false, isTimed = true }: Question,
   limits: Required<Pick<ExploreOptions, "signal" | "memory">>,
 ): Generator<Progress, Answer> {
+  // The calls of a user's protocol are not kept: there may be any number of them.
+  const entry = isLimited ? given : { ...given, model: sharingChecks(given.model) };
   const most = mostStates === undefined ? {} : { maxStates: mostStates };
   const all = isLimited ? { ...limits, ...most, signal: withinSeconds(mostSeconds, limits.signal) } : limits;
   const { own: model, scenario, parameters } = entry;

@@ -5,13 +5,13 @@ import type { Event } from "../../../spec/event.ts";
 import type { History } from "../../../spec/history.ts";
 import type { Model } from "../../../spec/model.ts";
 import type { Leadership } from "../../../spec/protocol.ts";
-import type { Vocabulary } from "../../../spec/vocabulary.ts";
+import type { Cluster, Vocabulary } from "../../../spec/vocabulary.ts";
 import type { View } from "../../../spec/world.ts";
-import type { CallLog, NumberedEvent } from "../../semantics/protocol-cache.ts";
+import type { CallLog, StepResult } from "../../semantics/protocol-cache.ts";
 import type { Part } from "../../state-space/epochs.ts";
 import type { Change } from "../../state-space/observations.ts";
 import type { StateSpace } from "../../state-space/state-space.ts";
-import { canonical, frozen } from "../../util/canonical-json.ts";
+import { canonical, frozen, isEqual } from "../../util/canonical-json.ts";
 import { InputError, ProtocolError, shown } from "../../util/errors.ts";
 import { PairMap } from "../../util/int-maps.ts";
 import { alikeInAllEpochs, ascending, type Raising, type Trial } from "./gaps.ts";
@@ -89,28 +89,39 @@ export class EpochsCheck<V extends Vocabulary> {
     const cluster = protocol.cluster(configuration, position);
     const before = protocol.locals.value(local);
     const event = protocol.eventOf(configuration, numbered) as Event<V>;
+    protocol.checkOnce(this.#trial.problem, [configuration, position, local, numbered], () =>
+      this.#raiseStep(cluster, before, event, result),
+    );
+  }
+
+  #raiseStep(cluster: Cluster<V>, before: V["State"], event: Event<V>, result: StepResult): void {
+    const { protocol } = this.#space;
     const message = event.type === "receive" ? this.#epochsIn("message", event.message) : [];
     const epochs = ascending([...this.#epochsIn("state", before), ...message]);
+    // Equal messages become the same object, so that each is raised once.
+    const sent = result.sends.map(([, envelope]) =>
+      protocol.messages.value(protocol.envelopes.value(envelope).message),
+    );
+    const effects = result.effects.map((effect) =>
+      effect.type === "send" ? { ...effect, message: sent.shift() } : effect,
+    );
     const first = [protocol.locals.value(result.local), ...result.effects];
     // By the epochs in its arguments, each call with its answer. Above the greatest of them, a wider gap changes no
     // argument: for saturation this saves two of three calls.
-    const answers = new Map([[epochs.join(), [first, canonical(first)] as const]]);
+    const answers = new Map<string, readonly unknown[]>([[epochs.join(), first]]);
     for (const by of this.#trial.raisingsOf(() => epochs)) {
       const key = epochs.map(by.shift).join();
-      let known = answers.get(key);
-      if (known === undefined) {
-        const raisedEvent = this.#raisedEvent(event, numbered, by);
-        const answer = this.#model.protocol.step(cluster, this.#raised("state", before, by), raisedEvent);
-        answers.set(key, (known = [[...answer], canonical([...answer])]));
-      }
-      const [answered, text] = known;
+      const answered = answers.get(key) ?? [
+        ...this.#model.protocol.step(cluster, this.#raised("state", before, by), this.#raisedEvent(event, by)),
+      ];
+      answers.set(key, answered);
       const expected = [
         this.#raised("state", protocol.locals.value(result.local), by),
-        ...result.effects.map((effect) =>
+        ...effects.map((effect) =>
           effect.type === "send" ? { ...effect, message: this.#raised("message", effect.message, by) } : effect,
         ),
       ];
-      if (text === canonical(expected)) continue;
+      if (isEqual(answered, expected) || canonical(answered) === canonical(expected)) continue;
       throw this.#error("step", by, [
         `process ${cluster.self} in the state ${shown(before)}`,
         `  at the event ${shown(event)}`,
@@ -159,10 +170,12 @@ export class EpochsCheck<V extends Vocabulary> {
     const { protocol } = this.#space;
     const cluster = protocol.cluster(configuration, position);
     const state = protocol.locals.value(local);
-    for (const by of this.#raisings(["state", state])) {
-      const other = this.#model.protocol.leadership(cluster, this.#raised("state", state, by));
-      this.#compare("leadership", by, state, leadership, other, raisedLeadership(leadership, by));
-    }
+    protocol.checkOnce(this.#trial.problem, [configuration, position, local, null], () => {
+      for (const by of this.#raisings(["state", state])) {
+        const other = this.#model.protocol.leadership(cluster, this.#raised("state", state, by));
+        this.#compare("leadership", by, state, leadership, other, raisedLeadership(leadership, by));
+      }
+    });
   }
 
   /**
@@ -230,8 +243,8 @@ export class EpochsCheck<V extends Vocabulary> {
     } as unknown as View<V>;
   }
 
-  #raisedEvent(event: Event<V>, { type }: NumberedEvent, by: Raising): Event<V> {
-    if (type !== "receive" || event.type !== "receive") return event;
+  #raisedEvent(event: Event<V>, by: Raising): Event<V> {
+    if (event.type !== "receive") return event;
     return { ...event, message: this.#raised("message", event.message, by) };
   }
 
