@@ -124,10 +124,11 @@ export class ContractChecker<V extends Vocabulary> {
    *
    * @throws ProtocolError if they differ
    */
-  repeat(context: CallContext<V>, first: string): void {
+  repeat(context: CallContext<V>, expected: readonly unknown[]): void {
     const { cluster, state, event } = context;
     const answer = this.#call("step", context, [cluster, state, event]) as readonly unknown[];
-    const second = canonicalOrNothing(answer);
+    if (isEqual(answer, expected)) return;
+    const [first, second] = [canonical(expected), canonicalOrNothing(answer)];
     if (second !== first) throw this.#impurity("step", context, first, second ?? "null");
   }
 
@@ -271,9 +272,14 @@ function canonicalOrNothing(value: unknown): string | undefined {
 function turned(value: unknown): unknown {
   if (typeof value !== "object" || value === null) return value;
   if (Array.isArray(value)) return value.map(turned);
-  return Object.fromEntries(
-    Object.entries(value)
-      .reverse()
-      .map(([key, part]) => [key, turned(part)]),
-  );
+  const keys = Object.keys(value);
+  let copy: Record<string, unknown> = {};
+  for (let i = keys.length - 1; i >= 0; i--) {
+    const key = keys[i]!;
+    const part = turned((value as Record<string, unknown>)[key]);
+    // An assignment would set the prototype.
+    if (key === "__proto__") copy = { ...copy, [key]: part };
+    else copy[key] = part;
+  }
+  return copy;
 }

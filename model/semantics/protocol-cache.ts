@@ -271,10 +271,7 @@ export class ProtocolCache<V extends Vocabulary> {
         const cluster = this.cluster(configuration, position);
         const state = this.locals.value(local);
         const event = this.eventOf(configuration, numbered);
-        this.#checker.repeat(
-          { cluster, state, event },
-          canonical([this.locals.value(result.local), ...result.effects]),
-        );
+        this.#checker.repeat({ cluster, state, event }, [this.locals.value(result.local), ...result.effects]);
       });
     }
   }

@@ -353,19 +353,13 @@ export class Transitions<V extends Vocabulary> {
     label: number = labels.other,
     from = -1,
   ): readonly Transition[] {
-    const result = this.#protocol.step(cell.configuration, position, cell.local, event);
+    const { configuration, status } = cell;
+    const result = this.#protocol.step(configuration, position, cell.local, event);
     const inbox = this.sent(cell.inbox, result.toSelf);
     const overwritten = this.#overwritten(cell, position, result.local);
-    const sends = this.#reach.of(cell.configuration, position, result.toOthers);
+    const sends = this.#reach.of(configuration, position, result.toOthers);
     return this.#armed(cell, position, result).map((timers) => ({
-      target: {
-        configuration: cell.configuration,
-        status: cell.status,
-        local: result.local,
-        overwritten,
-        timers,
-        inbox,
-      },
+      target: { configuration, status, local: result.local, overwritten, timers, inbox },
       sends,
       from,
       label,

@@ -35,7 +35,7 @@ export class NotPlain extends Error {
 /** How deeply a value may be nested, so that the recursion does not overflow the stack. */
 const deepest = 500;
 
-/** The keys that were written before, as JSON text. There are few, and they occur again and again. */
+/** The short texts that were written before, as JSON text. There are few, and they occur again and again. */
 const quoted = new Map<string, string>();
 
 /**
@@ -48,7 +48,7 @@ const quoted = new Map<string, string>();
  * runtime inlined them into each other, and compiling them took a tenth of a short exploration.
  */
 function writeFast(value: unknown, left: number): string | null {
-  if (typeof value === "string") return JSON.stringify(value);
+  if (typeof value === "string") return quote(value);
   if (typeof value === "boolean") return value ? "true" : "false";
   if (typeof value === "number") return Number.isFinite(value) ? String(value) : null;
   if (value === null) return "null";
@@ -74,7 +74,7 @@ function writeFast(value: unknown, left: number): string | null {
     const key = keys[i]!;
     const part = writeFast((value as Record<string, unknown>)[key], left - 1);
     if (part === null) return null;
-    text += `${i === 0 ? "" : ","}${quotedKey(key)}${part}`;
+    text += `${i === 0 ? "" : ","}${quote(key)}:${part}`;
   }
   return `${text}}`;
 }
@@ -102,17 +102,19 @@ function areSorted(keys: readonly string[]): boolean {
   return true;
 }
 
-function quotedKey(key: string): string {
-  let text = quoted.get(key);
+function quote(value: string): string {
+  if (value.length > longestQuoted) return JSON.stringify(value);
+  let text = quoted.get(value);
   if (text === undefined) {
-    text = `${JSON.stringify(key)}:`;
-    // Keys may be data, too, as in a record by process: so the cache is limited.
-    if (quoted.size < mostQuotedKeys) quoted.set(key, text);
+    text = JSON.stringify(value);
+    // Texts may be data, too, and not only names: so the cache is limited.
+    if (quoted.size < mostQuoted) quoted.set(value, text);
   }
   return text;
 }
 
-const mostQuotedKeys = 10_000;
+const mostQuoted = 10_000;
+const longestQuoted = 64;
 
 function write(value: unknown, path: string, within: readonly object[]): string {
   switch (typeof value) {
