@@ -103,11 +103,11 @@ export class BatchExpander<V extends Vocabulary> {
 
   /** Adds what was counted. Returns whether a buffer is full. */
   #takeResults(): boolean {
-    const [transitions, cut, terminal, isFull] = this.#results.values;
-    this.#counts.transitions += transitions!;
-    this.#counts.cut += cut!;
-    this.#counts.terminal += terminal!;
-    return isFull === 1;
+    const results = this.#results.values;
+    this.#counts.transitions += results[0]!;
+    this.#counts.cut += results[1]!;
+    this.#counts.terminal += results[2]!;
+    return results[3] === 1;
   }
 
   #prepare(state: Int32Array): void {

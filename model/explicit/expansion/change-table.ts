@@ -25,8 +25,15 @@ export class ChangeTable {
 
   add(change: number, environment: number, after: number, isEvaluated: boolean): void {
     if (++this.#size * 2 * width > this.entries.values.length) this.#grow();
-    const entry = [change, environment, 2 * after + (isEvaluated ? 1 : 0)];
-    this.entries.values.set(entry, this.#slot(change, environment) * width);
+    this.#put(change, environment, 2 * after + (isEvaluated ? 1 : 0));
+  }
+
+  #put(change: number, environment: number, found: number): void {
+    const { values } = this.entries;
+    const at = this.#slot(change, environment) * width;
+    values[at] = change;
+    values[at + 1] = environment;
+    values[at + 2] = found;
   }
 
   /** Where the entry is, or the free one where it would be: the same as {@link changeLookUp}. */
@@ -43,10 +50,9 @@ export class ChangeTable {
   #grow(): void {
     const old = this.entries;
     this.entries = this.#arena.array(2 * old.values.length);
-    for (let at = 0; at < old.values.length; at += width) {
-      const [change, environment] = old.values.subarray(at, at + 2);
-      if (change === 0) continue;
-      this.entries.values.set(old.values.subarray(at, at + width), this.#slot(change!, environment!) * width);
+    const { values } = old;
+    for (let at = 0; at < values.length; at += width) {
+      if (values[at] !== 0) this.#put(values[at]!, values[at + 1]!, values[at + 2]!);
     }
     old.discard();
   }

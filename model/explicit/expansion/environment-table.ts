@@ -30,6 +30,8 @@ export class EnvironmentTable<V extends Vocabulary> {
   readonly menus: Menu[] = [];
   readonly #space: StateSpace<V>;
   readonly #numbers = new Map<string, number>();
+  /** By fault state. */
+  readonly #menuIn: number[] = [];
 
   constructor(space: StateSpace<V>, arena: Arena) {
     this.#space = space;
@@ -59,7 +61,8 @@ export class EnvironmentTable<V extends Vocabulary> {
     const space = this.#space;
     const kinds = space.localKinds(environment);
     const actions = space.globalActions(environment);
-    const menu = this.#menuNumber({ cut: space.environments.cutIn[environment]!, kinds });
+    const { faultStateOf, cutIn } = space.environments;
+    const menu = (this.#menuIn[faultStateOf[environment]!] ??= this.#menuNumber({ cut: cutIn[environment]!, kinds }));
     if (menu >= mostMenus || actions.length > slack / 2) return;
     const start = this.records.length;
     const actionsFrom = start + recordHeader + kinds.length + space.size;

@@ -50,9 +50,11 @@ export class EvaluatedLooks<V extends Vocabulary> {
     const looks = this.#places;
     if (++this.#added * 2 > looks && looks < mostLooks) this.#clear(looks * 4);
     const look = this.#look;
-    for (const [i, part] of this.parts.entries()) look[i] = part.array.values[state[i % size]!]!;
-    look[this.parts.length] = state[size]! + 1;
-    const hash = look.reduce((sum, number, i) => (sum + Math.imul(number + 1, this.#factors[i]!)) | 0, 0);
+    let hash = 0;
+    for (let i = 0; i < look.length; i++) {
+      look[i] = i < this.parts.length ? this.parts[i]!.array.values[state[i % size]!]! : state[size]! + 1;
+      hash = (hash + Math.imul(look[i]! + 1, this.#factors[i]!)) | 0;
+    }
     const place = finished(hash) & (this.#places - 1);
     this.#entries.values.set(look, place * look.length);
   }

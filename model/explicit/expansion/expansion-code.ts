@@ -91,12 +91,14 @@ export function expansionOf(settings: CodeSettings): string {
         evaluateStep(change);
       }
     }`;
+  // Transitions in the sleep set are skipped by counting bits: the processor cannot predict a test for each.
   const transitions = (i: number): string => `
   ${isSet && bits > 0 ? `const senders${i} = ${sendersTo(i)};` : ""}
-  for (let at = s${i} + ${listHeader}, end = at + code[s${i}] * ${stride}, asleep = a${i}; at < end; at += ${stride}) {
-    const isInSleepSet = asleep & 1;
-    asleep >>>= 1;
-    if (isInSleepSet) continue;
+  for (let at = s${i} + ${listHeader}, end = at + code[s${i}] * ${stride}, awake = ~a${i}; 1; at += ${stride}) {
+    const skipped = 31 - Math.clz32(awake & -awake);
+    awake >>= skipped + 1;
+    at += skipped * ${stride};
+    if (at >= end) break;
     ${received(i)}
     ${isBounded ? `${puts("successor", "n")} if (isBeyond()) { beyond++; continue; }` : ""}
     let ne = ${hasFaults ? `records[x + (code[at + 1] >>> ${kindShift}) + ${recordHeader}]` : "e"};
@@ -178,10 +180,9 @@ function packed(layout: Layout, size: number, prefix: string, sleepSet: string):
   const words = Array.from({ length: layout.words }, (_, w) => w);
   return `
       ${layout.hashingOf(state)}
-      const partition = hash >>> 1 >>> unnamedBits, put = fill[partition], next = put + ${layout.words + 2};
+      const partition = hash >>> 1 >>> unnamedBits, put = fill[partition], next = put + ${layout.words + 1};
       ${words.map((w) => `waiting[put + ${w}] = ${layout.packingOf(w, state)};`).join("\n      ")}
-      waiting[put + ${layout.words}] = hash;
-      waiting[put + ${layout.words + 1}] = ${sleepSet};
+      waiting[put + ${layout.words}] = ${sleepSet};
       fill[partition] = next;
       if (next >= ends[partition]) isFull = 1;`;
 }

@@ -9,7 +9,10 @@ export interface Influence {
 }
 
 /** What an influence does to a cell: the cell afterwards, and the transitions that remain (see `surviving`). */
-export type Effect = readonly [after: number, survivors: number];
+export interface Effect {
+  readonly after: number;
+  readonly survivors: number;
+}
 
 /** The influences that have the same number at each position. */
 export const noInfluence = 0;
@@ -62,13 +65,19 @@ export class InfluenceRows {
   /** What a cell becomes under an influence, which is stored if there is room; -1 if the influence has no place. */
   after(cell: number, influence: number): number {
     if (influence === withoutPlace) return -1;
-    const known = this.table.values[this.placeOf(cell, influence)] ?? 0;
-    if (known !== 0) return known - 1;
-    const [after, survivors] = this.#effectOn(cell, influence);
-    if (this.#hasRoom(cell, influence)) {
+    const known = cell + 1 < this.count ? this.table.values[this.placeOf(cell, influence)]! : 0;
+    return known !== 0 ? known - 1 : this.#add(cell, influence);
+  }
+
+  #add(cell: number, influence: number): number {
+    const { after, survivors } = this.#effectOn(cell, influence);
+    if (cell + 1 >= this.count) {
+      if (!this.#hasRoom(cell, influence)) return after;
       this.#makeRoom(cell, influence);
-      this.table.values.set([after + 1, survivors], this.placeOf(cell, influence));
     }
+    const at = this.placeOf(cell, influence);
+    this.table.values[at] = after + 1;
+    this.table.values[at + 1] = survivors;
     return after;
   }
 

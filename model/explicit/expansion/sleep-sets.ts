@@ -37,13 +37,8 @@ export function sleepBits(size: number): number {
   return Math.min(15, Math.floor(32 / size));
 }
 
-/** A list of compiled transitions, with the data that shows whether they commute. */
-export interface TransitionList {
-  /** Where each transition begins in the code. Transitions beyond a bound are left out. */
-  readonly at: readonly number[];
-  /** How many transitions are beyond a bound. */
-  readonly beyond: number;
-}
+/** Where each transition of a cell begins in the code. Transitions beyond a bound are left out. */
+export type TransitionList = readonly number[];
 
 /** The fields of a compiled transition that are compared. */
 const target = 0;
@@ -51,7 +46,7 @@ const label = 3;
 const sends = 4;
 
 /** The index of the transition with this label in a list; -1 if there is none, or more than one. */
-export function indexOfLabel(code: Int32Array, { at }: TransitionList, wanted: number): number {
+export function indexOfLabel(code: Int32Array, at: TransitionList, wanted: number): number {
   let found = -1;
   for (let i = 0; i < at.length; i++) {
     if (code[at[i]! + label] !== wanted) continue;
@@ -95,21 +90,21 @@ export function commuting(
   isOrdered: boolean,
   bits: number,
 ): number {
-  const atB = list.at[b]!;
+  const atB = list[b]!;
   const afterB = listOf(code[atB + target]!);
   const labelB = code[atB + label]!;
   let mask = 0;
-  for (let a = 0; a < list.at.length && a <= bits; a++) {
+  for (let a = 0; a < list.length && a <= bits; a++) {
     if (a === b) continue;
-    const atA = list.at[a]!;
+    const atA = list[a]!;
     const index = a < b ? a : a - 1;
     if (index >= bits || indexOfLabel(code, list, code[atA + label]!) !== a) continue;
     if (indexOfLabel(code, afterB, code[atA + label]!) !== index) continue;
     const afterA = listOf(code[atA + target]!);
     const again = indexOfLabel(code, afterA, labelB);
     if (again < 0) continue;
-    const bAfterA = afterA.at[again]!;
-    const aAfterB = afterB.at[index]!;
+    const bAfterA = afterA[again]!;
+    const aAfterB = afterB[index]!;
     if (code[bAfterA + target] !== code[aAfterB + target]) continue;
     if (!sendsAlike(code, atA, aAfterB) || !sendsAlike(code, atB, bAfterA)) continue;
     if (isOrdered && sendToOne(code, atA, atB)) continue;
@@ -134,8 +129,8 @@ export function surviving(
 ): number {
   let kept = 0;
   let shifted = 0;
-  for (let i = 0; i < before.at.length && i < bits; i++) {
-    const name = code[before.at[i]! + label]!;
+  for (let i = 0; i < before.length && i < bits; i++) {
+    const name = code[before[i]! + label]!;
     if (isTouched(name) || indexOfLabel(code, before, name) !== i) continue;
     const index = indexOfLabel(code, after, name);
     if (index === i) kept |= 1 << i;

@@ -64,7 +64,7 @@ export class SuccessorTable<V extends Vocabulary> {
     this.code = new ArenaList(arena);
     this.starts = positions.map(() => arena.array(64));
     this.rows = positions.map(
-      (position) => new InfluenceRows(arena, mostInRows, (...influence) => this.#effect(position, ...influence)),
+      (position) => new InfluenceRows(arena, mostInRows, (cell, influence) => this.#effect(position, cell, influence)),
     );
     this.#lists = positions.map(() => []);
     this.environments = new EnvironmentTable(space, arena);
@@ -81,7 +81,11 @@ export class SuccessorTable<V extends Vocabulary> {
     const environment = state[size]!;
     const menu = this.environments.menuOf(environment);
     if (menu < 0) return;
-    for (let i = 0; i < size; i++) this.#compile(i, state[i]!, menu);
+    this.#widen(menu);
+    for (let i = 0; i < size; i++) {
+      this.#lengthen(i, state[i]! + 1);
+      if (this.startOf(i, state[i]!, menu) < 0) this.#compile(i, state[i]!, menu);
+    }
     for (let i = 0; i < size; i++) {
       const start = this.startOf(i, state[i]!, menu);
       for (let at = start + listHeader, left = this.code.at(start); left > 0; left--, at += this.stride) {
@@ -157,9 +161,10 @@ export class SuccessorTable<V extends Vocabulary> {
       if ((code[at + 1]! & beyondBound) === 0) all.push(at);
       at += transitionHeader + 2 * code[at + 4]!;
     }
-    const list = { at: all, beyond: code[start]! - all.length };
-    this.#lists[position]![cell] = list;
-    return list;
+    const lists = this.#lists[position]!;
+    while (lists.length < cell) lists.push(undefined);
+    // A copy has no room to grow, which would take more memory than most lists.
+    return (lists[cell] = all.slice());
   }
 
   /**
@@ -171,8 +176,8 @@ export class SuccessorTable<V extends Vocabulary> {
     const list = this.#listOf(position, cell);
     let mask = 0;
     let isPending = false;
-    for (let i = 0; i < list.at.length && i < this.bits; i++) {
-      const change = cells.code[list.at[i]! + 2]!;
+    for (let i = 0; i < list.length && i < this.bits; i++) {
+      const change = cells.code[list[i]! + 2]!;
       if (evaluator.isClosedFor(change)) mask |= 1 << i;
       else isPending = true;
     }
@@ -181,26 +186,24 @@ export class SuccessorTable<V extends Vocabulary> {
   }
 
   #compile(position: number, cell: number, menu: number): void {
-    this.#widen(menu);
-    this.#lengthen(position, 2 ** (32 - Math.clz32(cell)));
-    if (this.startOf(position, cell, menu) >= 0) return;
     const { size, cells } = this.#space;
     const { cut, kinds } = this.environments.menus[menu]!;
-    const [allowed, beyond] = this.#allowed(position, cell, menu);
+    const { within, beyond } = this.#allowed(position, cell, menu);
     const list = this.#listOf(position, cell);
     const listOf = (other: number): TransitionList => this.#listOf(position, other);
     // States with a cut have no sleep sets: which of their transitions are possible depends on it.
     const maySleep = this.bits > 0 && cut < 0;
     // All lists come first, because making them can replace the code array.
-    if (maySleep) for (const at of list.at) listOf(cells.code[at]!);
+    if (maySleep) for (const at of list) listOf(cells.code[at]!);
     const { code } = cells;
     const start = this.code.length;
-    this.code.push(allowed.length);
+    this.code.push(within.length);
     this.code.push(beyond);
     this.code.push(maySleep ? this.#sleepable(position, cell, menu) : 0);
-    this.code.push(list.at.reduce((receivers, at) => receivers | receiversOf(code, at), 0));
+    this.code.push(list.reduce((receivers, at) => receivers | receiversOf(code, at), 0));
     this.code.push(cells.tables[position]!.clock[cell]!);
-    for (const [i, [at, kind]] of allowed.entries()) {
+    for (let i = 0; i < within.length; i++) {
+      const { at, kind } = within[i]!;
       this.code.push(code[at]!);
       const sender = code[at + 1]! & senderMask;
       this.code.push((sender === 0 ? 0 : 1 << (sender - 1)) | (kind << kindShift));
@@ -220,38 +223,39 @@ export class SuccessorTable<V extends Vocabulary> {
     const { cells, environments } = this.#space;
     const { cut, kinds } = this.environments.menus[menu]!;
     const unheard = cut < 0 ? 0 : environments.cuts[cut]!.unheard[position]!;
-    const found: [at: number, kind: number][] = [];
+    const within: Allowed["within"] = [];
     let beyond = 0;
-    for (const [number, { kind }] of kinds.entries()) {
+    for (let number = 0; number < kinds.length; number++) {
+      const { kind } = kinds[number]!;
       const start = cells.compiled(kind, position, cell);
       const { code } = cells;
       for (let left = code[start]!, at = start + 1; left > 0; left--) {
         const isOverCut = (((unheard << 1) >> (code[at + 1]! & senderMask)) & 1) === 1;
         if (isOverCut === (kind === transitionKinds.cutOff)) {
-          if ((code[at + 1]! & beyondBound) === 0) found.push([at, number]);
+          if ((code[at + 1]! & beyondBound) === 0) within.push({ at, kind: number });
           else beyond++;
         }
         at += transitionHeader + 2 * code[at + 4]!;
       }
     }
-    return [found, beyond];
+    return { within, beyond };
   }
 
   #effect(position: number, cell: number, influence: number): Effect {
     const { cells } = this.#space;
-    if (influence === noInfluence) return [cell, (1 << this.bits) - 1];
-    if (influence === tickInfluence) return [cells.afterTick(position, cell), 0];
+    if (influence === noInfluence) return { after: cell, survivors: (1 << this.bits) - 1 };
+    if (influence === tickInfluence) return { after: cells.afterTick(position, cell), survivors: 0 };
     const { batch, forgets } = this.rows[position]!.influences[influence]!;
     const remaining = forgets ? cells.afterForgetting(position, cell) : cell;
     const after = batch < 0 ? remaining : cells.afterBatch(position, remaining, batch);
-    if (this.bits === 0 || batch < 0 || forgets) return [after, 0];
+    if (this.bits === 0 || batch < 0 || forgets) return { after, survivors: 0 };
     const before = this.#listOf(position, cell);
     const then = this.#listOf(position, after);
-    const arriving = cells.inboxes.batches.at(batch);
+    const arriving = this.#isSet ? cells.inboxes.batches.at(batch) : null;
     // If a transition takes a message from the set of messages and the same message is sent
     // again, the order decides whether it is still there.
-    const isTouched = (label: number): boolean => this.#isSet && arriving.includes(consumedBy(label));
-    return [after, surviving(cells.code, before, then, isTouched, this.bits)];
+    const isTouched = (label: number): boolean => arriving?.includes(consumedBy(label)) === true;
+    return { after, survivors: surviving(cells.code, before, then, isTouched, this.bits) };
   }
 }
 
@@ -274,7 +278,10 @@ export function influenceOn(position: number, other: number): number {
 }
 
 /** Transitions on a menu: where each begins in the code of the cells, and its kind; and how many others are beyond a bound. */
-type Allowed = readonly [within: readonly (readonly [at: number, kind: number])[], beyond: number];
+interface Allowed {
+  readonly within: { readonly at: number; readonly kind: number }[];
+  readonly beyond: number;
+}
 
 /** How many entries the rows of one position have at most, in all: 64 MB. */
 const usualMostInRows = 1 << 24;

@@ -3,7 +3,7 @@ import type { DiskStore } from "./disk.ts";
 import { partitionOf } from "./hash.ts";
 import type { Layout } from "./packing.ts";
 import type { Partition } from "./partition.ts";
-import { hashesOf, mostHashes } from "./workplace.ts";
+import { hashesOf, mostHashed } from "./workplace.ts";
 
 /** How a partition is divided. */
 export interface Division {
@@ -14,8 +14,6 @@ export interface Division {
   readonly layout: Layout;
   /** Whether code may be compiled. */
   readonly mayCompile: boolean;
-  /** How many states a part will probably have after the next level: its table gets room for them. */
-  readonly expected: number;
   /** An empty partition with this prefix, and with room for some states. */
   emptyPartition(prefix: number, room: number): Partition;
   readonly disk: DiskStore | null;
@@ -23,7 +21,7 @@ export interface Division {
 
 /** Divides a partition. Each part gets its states of every level. */
 export function divided(whole: Partition, division: Division): readonly Partition[] {
-  const { parts: count, bits, layout, mayCompile, expected, emptyPartition, disk } = division;
+  const { parts: count, bits, layout, mayCompile, emptyPartition, disk } = division;
   const { levels, words, prefix, sleepSetsBefore } = whole;
   const { words: stride } = layout;
   // The hash gives each part nearly the same number of states.
@@ -37,7 +35,7 @@ export function divided(whole: Partition, division: Division): readonly Partitio
   for (const [level, end] of levels.entries()) {
     const sleepSets = level === levels.length - 1 ? sleepSetsBefore : null;
     for (const start = from; from < end; ) {
-      const to = Math.min(end, from + mostHashes);
+      const to = Math.min(end, from + Math.floor(mostHashed / stride));
       const hashes = hashesOf(words.subarray(from * stride, to * stride), layout, mayCompile);
       const partOf = (i: number): Partition => parts[partitionOf(hashes[i]!, bits) & (count - 1)]!;
       distribute({ words, from, to, sleepSets: sleepSets?.subarray(from - start) ?? null }, stride, partOf);
@@ -45,10 +43,7 @@ export function divided(whole: Partition, division: Division): readonly Partitio
     }
     for (const part of parts) part.levels.push(part.count);
   }
-  for (const part of parts) {
-    part.rebuildTable(layout, expected);
-    disk?.spillIfFull(part, stride);
-  }
+  for (const part of parts) disk?.spillIfFull(part, stride);
   return parts;
 }
 

@@ -1,6 +1,5 @@
 /**
- * The hash of a state. It says in which partition of the visited set a state is, and where in the
- * table of that partition.
+ * The hash of a state. It says in which partition of the visited set a state is.
  *
  * @remarks
  * It is computed from the fields, not from the packed words. So a state keeps its hash when the

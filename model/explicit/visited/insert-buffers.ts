@@ -8,11 +8,18 @@ export interface StateRouter {
   readonly me: number;
   /** How many workers there are. */
   readonly workers: number;
-  /**
-   * Sends packed states of one partition, each followed by its hash and its sleep set: those from
-   * `begin` to `end` of `states`. There are 2^`bits` partitions.
-   */
-  send(to: number, states: Int32Array, begin: number, end: number, layout: Layout, bits: number): void;
+  /** Sends states to a worker. Their array is overwritten after the call. */
+  send(to: number, message: StateMessage): void;
+}
+
+/** States of one partition, on their way to another worker. */
+export interface StateMessage {
+  /** Packed states, each followed by its sleep set. */
+  readonly states: Int32Array;
+  readonly layout: Layout;
+  /** The number of the partition, of 2^`bits`. */
+  readonly partition: number;
+  readonly bits: number;
 }
 
 /** An array that may be moved. So `values` is read again for each use. */
@@ -31,7 +38,7 @@ export interface Buffers {
   /** How many of the first bits of a hash are the number of the partition. */
   readonly partitionBits: number;
   /**
-   * Packed states, each followed by its hash and its sleep set. Each partition has a section of the
+   * Packed states, each followed by its sleep set. Each partition has a section of the
    * same length, including partitions of other workers.
    */
   readonly waiting: MovableArray;
@@ -71,7 +78,7 @@ export class BufferMemory {
    * They may get room for up to `mostRoom` later. `isSent` says which partitions belong to other workers.
    */
   buffers(layout: Layout, partitionBits: number, room: number, mostRoom: number, isSent: readonly boolean[]): Buffers {
-    const stride = layout.words + 2;
+    const stride = layout.words + 1;
     // In an arena, memory takes no room before it is used. So buffers stay where they are when they get more room.
     const mostPossible = Math.floor(mostWaiting / (isSent.length * stride)) - slack;
     const section = (this.#arena === null ? room : Math.max(room, Math.min(mostRoom, mostPossible))) + slack;
@@ -102,9 +109,8 @@ const mostWaiting: number = 2 ** 28;
 /** Sizes of the partitions and buffers of a visited set. */
 export interface VisitedSizes {
   /**
-   * The average number of states in a partition at which all partitions are divided. With 40,000
-   * states of two words, the states and the table of a partition fill 450 kB, and stay in the
-   * second-level cache while a buffer is merged.
+   * The average number of states in a partition at which all partitions are divided. The waiting states of a
+   * partition then stay in the second-level cache with their table while they are merged.
    */
   readonly divided: number;
   /** The most states that wait in front of one partition before they are merged. */
@@ -129,6 +135,6 @@ export function roomFor(
   partitions: number,
   { words }: Layout,
 ): number {
-  const together = Math.min(Math.max(waiting, states / 4), mostWaiting / (words + 2));
+  const together = Math.min(Math.max(waiting, states / 4), mostWaiting / (words + 1));
   return Math.min(buffered, Math.max(Math.min(256, buffered), Math.floor(together / partitions)));
 }

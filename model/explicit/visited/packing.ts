@@ -42,7 +42,7 @@ export class Layout {
     this.words = wordsOf(begin);
     this.#places = begin.map((at, i) => {
       const shift = at % 32;
-      return { word: (at - shift) / 32, shift, isAcross: shift + stored[i]! > 32, mask: 2 ** stored[i]! - 1 };
+      return { word: (at - shift) / 32, shift, isAcross: shift + stored[i]! > 32, mask: -1 >>> (32 - stored[i]!) };
     });
   }
 
@@ -181,7 +181,8 @@ export class Layout {
 
   /** Whether every value fits its field. */
   hasRoom(fields: Int32Array): boolean {
-    return fields.every((value, i) => value >>> this.widths[i]! === 0);
+    for (let i = 0; i < fields.length; i++) if (fields[i]! >>> this.widths[i]! !== 0) return false;
+    return true;
   }
 
   /** Whether the other layout packs states in the same way. */

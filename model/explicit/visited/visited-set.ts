@@ -7,6 +7,7 @@ import {
   BufferMemory,
   type Buffers,
   roomFor,
+  type StateMessage,
   type StateRouter,
   usualSizes,
   type VisitedSizes,
@@ -20,8 +21,7 @@ import { mostPrefixBits, mostReservedBits, Partition } from "./partition.ts";
  *
  * @remarks
  * A large set is divided into partitions by hash. States are not looked up one by one. They wait in
- * a buffer in front of their partition until it is full. Then the table and the states of this
- * partition stay in the processor's cache while the whole buffer is merged.
+ * a buffer in front of their partition until it is full. Then the whole buffer is merged at once.
  */
 export class VisitedSet {
   #layout: Layout;
@@ -99,8 +99,7 @@ export class VisitedSet {
     const { layout, ends } = this.#buffers;
     const { values: waiting } = this.#buffers.waiting;
     const { values: fill } = this.#buffers.fill;
-    const hash = layout.hashOf(fields);
-    const partition = partitionOf(hash, this.#bits);
+    const partition = this.#bits === 0 ? 0 : partitionOf(layout.hashOf(fields), this.#bits);
     const to = fill[partition]!;
     if (!layout.pack(fields, waiting, to)) {
       const copy = fields.slice();
@@ -108,9 +107,8 @@ export class VisitedSet {
       this.add(copy, sleepSet);
       return;
     }
-    waiting[to + layout.words] = hash;
-    waiting[to + layout.words + 1] = sleepSet;
-    fill[partition] = to + layout.words + 2;
+    waiting[to + layout.words] = sleepSet;
+    fill[partition] = to + layout.words + 1;
     if (fill[partition] >= ends.values[partition]!) this.#merge(partition);
   }
 
@@ -121,20 +119,19 @@ export class VisitedSet {
    * They are merged directly from the array in which they arrive. When they were copied into the
    * buffers first, two workers needed 3 % more processor time.
    */
-  receive(states: Int32Array, begin: number, end: number, layout: Layout, bits: number): void {
+  receive({ states, layout, partition, bits }: StateMessage): void {
     const { words } = layout;
     const joined = this.#layout.joined(layout);
     if (joined !== this.#layout) this.#repack(joined);
     if (this.#layout.isLike(layout) && bits === this.#bits) {
-      const number = partitionOf(states[begin + words]!, this.#bits);
       // The partition is copied to merge them, so its waiting states are merged, too.
-      this.#mergeInto(this.#numbered[number]!, [states.subarray(begin, end), this.#taken(number)]);
+      this.#mergeInto(this.#numbered[partition]!, [states, this.#taken(partition)]);
       return;
     }
     const state = new Int32Array(this.#fields.length);
-    for (let at = begin; at < end; at += words + 2) {
-      layout.unpack(states, at, partitionOf(states[at + words]!, layout.prefixBits), state);
-      this.add(state, states[at + words + 1]!);
+    for (let at = 0; at < states.length; at += words + 1) {
+      layout.unpack(states, at, partition >>> (bits - layout.prefixBits), state);
+      this.add(state, states[at + words]!);
     }
   }
 
@@ -232,7 +229,7 @@ export class VisitedSet {
       // After a division the first part keeps the memory of the whole partition. With more
       // parts, more memory stays unused.
       const bits = Math.ceil(Math.log2(expected / (mostStates * length)));
-      if (this.#bits > 0) this.#divide(Math.min(Math.max(bits, 1), mostBits - this.#bits), expected);
+      if (this.#bits > 0) this.#divide(Math.min(Math.max(bits, 1), mostBits - this.#bits));
       else {
         this.#isDividing = true;
         for (const _ of this.#moving(Math.min(Math.max(bits, firstBits), mostBits))) this.endLevel();
@@ -282,17 +279,8 @@ export class VisitedSet {
     this.flush();
     const from = this.#layout;
     this.#layout = to;
-    const state = new Int32Array(this.#fields.length);
     for (const partition of this.#partitions) {
-      const narrow = partition.words;
-      // In the same memory if possible: the memory of an array is not freed before the next garbage collection.
-      const isFitting = partition.isReserved && to.words === from.words;
-      const words = isFitting ? narrow : partition.wordsOf(to.words, partition.count);
-      for (let i = 0; i < partition.count; i++) {
-        from.unpack(narrow, i * from.words, partition.prefix, state);
-        to.pack(state, words, i * to.words);
-      }
-      partition.repack(words);
+      partition.repack(from, to);
       this.#disk?.spillIfFull(partition, to.words);
     }
     this.#buffers = this.#emptyBuffers();
@@ -333,7 +321,8 @@ export class VisitedSet {
     if (states.length === 0) return;
     const partition = this.#numbered[number]!;
     if (partition !== null) this.#mergeInto(partition, [states]);
-    else this.#router!.send(this.#ownerOf(number), states, 0, states.length, this.#layout, this.#bits);
+    else
+      this.#router!.send(this.#ownerOf(number), { states, layout: this.#layout, partition: number, bits: this.#bits });
   }
 
   /** Empties a buffer, and returns its states. They stay there until others are added. */
@@ -347,7 +336,7 @@ export class VisitedSet {
 
   #mergeInto(partition: Partition, states: readonly Int32Array[]): void {
     const known = partition.count;
-    partition.merge(states, this.#layout);
+    partition.merge(states, this.#layout.words);
     if (partition.count > known) {
       this.#size += partition.count - known;
       if (!this.#isDividing) this.#onNew(partition, this.#layout, known, partition.count);
@@ -355,11 +344,8 @@ export class VisitedSet {
     this.#disk?.spillIfFull(partition, this.#layout.words);
   }
 
-  /**
-   * Divides every partition by `bits` more bits of the hash. The new tables get room for `expected`
-   * states in all.
-   */
-  #divide(bits: number, expected: number): void {
+  /** Divides every partition by `bits` more bits of the hash. */
+  #divide(bits: number): void {
     this.#bits += bits;
     const whole = [...this.#numbered];
     const parts = 2 ** bits;
@@ -368,7 +354,6 @@ export class VisitedSet {
       bits: this.#bits,
       layout: this.#layout,
       mayCompile: this.#mayCompile,
-      expected: expected / (whole.length * parts),
       emptyPartition: (prefix: number, room: number) => this.#emptyPartition(prefix, room),
       disk: this.#disk,
     };

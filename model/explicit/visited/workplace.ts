@@ -1,229 +1,228 @@
 /**
- * Merges waiting states into a partition of the visited set at one place in memory, to which the
- * partition is copied.
+ * Merges many waiting states into a partition of the visited set by compiled code, in one pass over the partition.
  *
  * @remarks
- * All partitions use the same memory, so it stays in the cache, and compiled code can use it. On the
- * raft-election reference model, merging in the arrays of the partitions took twice as long as this
- * with its copies.
+ * The waiting states get a hash table, not the stored ones. Each stored state is looked up in it, and the waiting states
+ * that none of them finds are new: delayed duplicate detection. A bit for each hash
+ * answers nearly all look-ups, without a branch that the processor cannot predict. States are still compared whole.
+ *
+ * All partitions are copied to the same memory, piece by piece, so that it stays in the cache.
  */
 import { type ArrayInMemory, compiled } from "../../util/webassembly/index.ts";
 import { ifThereIsRoom, runtime } from "../../util/webassembly/runtime.ts";
-import { lengthFor, maxLoad, mostNarrow } from "./hash-table.ts";
+import { hashFactors } from "./hash.ts";
 import type { Layout } from "./packing.ts";
 
-/** The parts of the memory, in 32-bit integers. The packed states come last, since they may have many words. */
-const countAt = 0;
-const sleepSetsAt = 16;
-const tableAt: number = sleepSetsAt + mostNarrow;
-const waitingAt: number = tableAt + mostNarrow / 2;
-const wordsAt: number = waitingAt + 2 ** 15;
-const pages = 64;
+/** How many states are merged in one pass at most, and how many integers they may take. */
+const mostWaiting = 2 ** 14;
+const waitingLength = 2 ** 16;
 
-/** How many words a state may have: more have no room here. */
-const widest: number = Math.floor((pages * 2 ** 14 - wordsAt) / mostNarrow);
+/** How many words of stored states are read at once. */
+const pieceLength = 2 ** 13;
+
+/** The parts of the memory, in 32-bit integers. */
+const waitingAt = 0;
+const wordsAt = waitingAt + waitingLength;
+const sleepSetsAt = wordsAt + pieceLength;
+const tableAt = sleepSetsAt + mostWaiting;
+const marksAt = tableAt + 2 * mostWaiting;
+const candidatesAt = marksAt + mostWaiting;
+const isKnownAt = candidatesAt + pieceLength / 2;
+const pages = Math.ceil((isKnownAt + mostWaiting / 4) / 2 ** 14);
+
+/**
+ * The arrays of the compiled functions. For each waiting state, `table` has 4 to 8 entries and `marks` 32 to 64 bits. An
+ * entry is the number of a waiting state plus one, or 0.
+ */
+const arrays: Readonly<Record<string, ArrayInMemory>> = {
+  waiting: { kind: "int32", at: 4 * waitingAt },
+  words: { kind: "int32", at: 4 * wordsAt },
+  sleepSets: { kind: "int32", at: 4 * sleepSetsAt },
+  table: { kind: "uint16", at: 4 * tableAt },
+  marks: { kind: "int32", at: 4 * marksAt },
+  candidates: { kind: "uint16", at: 4 * candidatesAt },
+  isKnown: { kind: "uint8", at: 4 * isKnownAt },
+};
 
 /** A partition as it is read and written here. */
-export interface Contents {
+interface Contents {
   readonly words: Int32Array;
   readonly sleepSets: Int32Array;
-  readonly table: Uint16Array | Int32Array;
   readonly newFrom: number;
   count: number;
-  /** Makes room for `count` states, and for a table of `length` entries. */
-  resize(count: number, stride: number, length: number): void;
+  makeRoom(count: number, stride: number): void;
 }
 
-class Workplace {
+/** The memory in which states are merged, and the code for it. */
+export class Workplace {
   readonly #memory = new runtime!.Memory({ initial: pages });
   readonly #integers = new Int32Array(this.#memory.buffer);
-  readonly #table = new Uint16Array(this.#memory.buffer, 4 * tableAt, mostNarrow);
-  readonly #code = new WeakMap<Layout, Code>();
+  /** By the number of words of a state. */
+  readonly #code: Code[] = [];
+  readonly #hashing = new WeakMap<Layout, (count: number) => void>();
 
-  merge(partition: Contents, layout: Layout, waiting: readonly Int32Array[]): readonly Int32Array[] {
-    const integers = this.#integers;
-    const { count: known, newFrom } = partition;
-    const { words: stride } = layout;
-    integers.set(partition.words.subarray(0, known * stride), wordsAt);
-    integers.set(partition.sleepSets.subarray(0, known - newFrom), sleepSetsAt);
-    this.#table.set(partition.table);
-    integers[countAt] = known;
-    const code = this.#codeFor(layout);
-    let { length } = partition.table;
-    const left = parts(waiting, stride);
-    for (let isNarrow = true; left.length > 0 && isNarrow; ) {
-      const part = left.shift()!;
-      integers.set(part, waitingAt);
-      for (let merged = 0; ; ) {
-        merged = code.merge(merged, part.length, length, newFrom, Math.floor(length * maxLoad));
-        if (merged === part.length) break;
-        const longer = lengthFor(integers[countAt]! + 1);
-        isNarrow = longer <= mostNarrow;
-        if (!isNarrow) {
-          left.unshift(part.subarray(merged));
-          break;
+  /** See `Partition.merge`. */
+  merge(partition: Contents, stride: number, waiting: readonly Int32Array[]): void {
+    const most = Math.min(mostWaiting, Math.floor(waitingLength / (stride + 1))) * (stride + 1);
+    let length = 0;
+    for (const states of waiting) {
+      for (let at = 0; at < states.length; at += most) {
+        const part = states.subarray(at, at + most);
+        if (length + part.length > most) {
+          this.#pass(partition, stride, length / (stride + 1));
+          length = 0;
         }
-        length = longer;
-        this.#table.fill(0, 0, length);
-        code.rebuild(integers[countAt]!, length);
+        this.#integers.set(part, waitingAt + length);
+        length += part.length;
       }
     }
-    const count = integers[countAt]!;
-    partition.resize(count, stride, length);
-    partition.words.set(integers.subarray(wordsAt + known * stride, wordsAt + count * stride), known * stride);
-    partition.sleepSets.set(integers.subarray(sleepSetsAt, sleepSetsAt + count - newFrom));
-    partition.table.set(this.#table.subarray(0, length));
-    partition.count = count;
-    return left;
+    if (length > 0) this.#pass(partition, stride, length / (stride + 1));
   }
 
-  rebuild({ words, table, count }: Contents, layout: Layout): void {
-    this.#integers.set(words.subarray(0, count * layout.words), wordsAt);
-    this.#table.fill(0, 0, table.length);
-    this.#codeFor(layout).rebuild(count, table.length);
-    table.set(this.#table.subarray(0, table.length));
+  /** Merges the states that were copied here. */
+  #pass(partition: Contents, stride: number, arriving: number): void {
+    const integers = this.#integers;
+    const { enter, find, collect } = (this.#code[stride] ??= this.#codeFor(stride));
+    const { words, sleepSets, count, newFrom } = partition;
+    const bits = Math.max(10, 32 - Math.clz32(arriving - 1));
+    integers.fill(0, tableAt, tableAt + (2 << bits));
+    integers.fill(0, marksAt, marksAt + (1 << bits));
+    integers.fill(0, isKnownAt, isKnownAt + (1 << bits) / 4);
+    const different = enter(arriving, bits);
+    for (let from = 0, to = 0; from < count; from = to) {
+      const hasSleepSets = from >= newFrom;
+      to = Math.min(hasSleepSets ? count : newFrom, from + Math.floor(pieceLength / stride));
+      integers.set(words.subarray(from * stride, to * stride), wordsAt);
+      if (hasSleepSets) integers.set(sleepSets.subarray(from - newFrom, to - newFrom), sleepSetsAt);
+      find(to - from, bits);
+      if (hasSleepSets) sleepSets.set(integers.subarray(sleepSetsAt, sleepSetsAt + to - from), from - newFrom);
+    }
+    const added = collect(different);
+    partition.makeRoom(count + added, stride);
+    partition.words.set(integers.subarray(waitingAt, waitingAt + added * stride), count * stride);
+    partition.sleepSets.set(integers.subarray(sleepSetsAt, sleepSetsAt + added), count - newFrom);
+    partition.count += added;
   }
 
+  /** See {@link hashesOf}. */
   hashes(words: Int32Array, layout: Layout): Int32Array {
-    this.#integers.set(words, wordsAt);
+    if (!this.#hashing.has(layout)) this.#hashing.set(layout, this.#compiled(hashingOf(layout)));
     const count = words.length / layout.words;
-    this.#codeFor(layout).hashAll(count);
+    this.#integers.set(words, wordsAt);
+    this.#hashing.get(layout)!(count);
     return this.#integers.subarray(sleepSetsAt, sleepSetsAt + count);
   }
 
-  #codeFor(layout: Layout): Code {
-    let code = this.#code.get(layout);
-    if (code === undefined) {
-      const setting = { memory: this.#memory, arrays: arraysFor(layout.words) };
-      code = {
-        merge: compiled(mergingOf(layout.words), setting),
-        rebuild: compiled(rebuildingOf(layout), setting),
-        hashAll: compiled(hashingOf(layout), setting),
-      };
-      this.#code.set(layout, code);
-    }
-    return code;
+  #codeFor(stride: number): Code {
+    const { enter, find, collect } = mergingOf(stride);
+    return { enter: this.#compiled(enter), find: this.#compiled(find), collect: this.#compiled(collect) };
+  }
+
+  #compiled<F>(source: string): F {
+    return compiled<F>(source, { memory: this.#memory, arrays });
   }
 }
 
-/** The waiting states in parts that have room at the workplace. */
-function parts(waiting: readonly Int32Array[], stride: number): Int32Array[] {
-  const longest = Math.floor((wordsAt - waitingAt) / (stride + 2)) * (stride + 2);
-  return waiting.flatMap((states) =>
-    Array.from({ length: Math.ceil(states.length / longest) }, (_, i) =>
-      states.subarray(i * longest, (i + 1) * longest),
-    ),
-  );
-}
-
-/** The only workplace, which is created when it is needed; null if there is no memory for it. */
 let workplace: Workplace | null | undefined;
 
-/** The workplace, if states that take so many words have room there. */
-function placeFor({ words }: Layout): Workplace | null {
-  if (words > widest) return null;
+/** The only workplace, which is created when it is needed; null if there is no memory for it. */
+export function theWorkplace(): Workplace | null {
   if (workplace === undefined) workplace = ifThereIsRoom(() => new Workplace());
   return workplace;
 }
 
-/**
- * Does the same as `Partition.merge`, for a partition with a table of two-byte numbers.
- *
- * @returns the states that are left: none, unless the table needs longer numbers, or there is no workplace
- */
-export function merge(partition: Contents, layout: Layout, waiting: readonly Int32Array[]): readonly Int32Array[] {
-  return placeFor(layout)?.merge(partition, layout, waiting) ?? waiting;
-}
-
-/**
- * Fills the table of a partition, which is empty, with the numbers of all its states. Its numbers take two bytes.
- *
- * @returns whether there is a workplace for this
- */
-export function rebuild(partition: Contents, layout: Layout): boolean {
-  const place = placeFor(layout);
-  place?.rebuild(partition, layout);
-  return place !== null;
-}
-
-/** How many states {@link hashesOf} takes at most. */
-export const mostHashes: number = mostNarrow;
+/** How many words {@link hashesOf} takes at most. */
+export const mostHashed: number = pieceLength;
 
 /** The hashes of packed states, without their prefixes. The array is overwritten later. */
 export function hashesOf(words: Int32Array, layout: Layout, mayCompile: boolean): Int32Array {
-  const place = mayCompile ? placeFor(layout) : null;
+  const place = mayCompile ? theWorkplace() : null;
   if (place !== null) return place.hashes(words, layout);
   return Int32Array.from({ length: words.length / layout.words }, (_, i) => layout.hashAt(words, i * layout.words));
 }
 
+/** The three steps of a pass. The table and the marks have room for 2^`bits` states. */
 interface Code {
-  /**
-   * Merges the waiting states from index `from` up to `to`.
-   *
-   * @returns where it ended: `to`, or earlier if there are `most` states and the next one may be new
-   */
-  merge(from: number, to: number, tableLength: number, newFrom: number, most: number): number;
-  /** Enters the numbers of the first `count` states into the empty table. */
-  rebuild(count: number, tableLength: number): void;
-  /** Writes the hashes of the first `count` states to where sleep sets are otherwise. */
-  hashAll(count: number): void;
+  /** Enters the waiting states into the empty table, and removes duplicates. Returns how many are left. */
+  enter(count: number, bits: number): number;
+  /** Finds the waiting states that are among the stored ones in `words`, and intersects their sleep sets. */
+  find(count: number, bits: number): void;
+  /** Moves the other waiting states together, and their sleep sets to `sleepSets`. Returns how many there are. */
+  collect(count: number): number;
 }
 
-/** The arrays of the compiled functions. A state is found by the number that the table has for it, which is one more than its own. */
-function arraysFor(stride: number): Readonly<Record<string, ArrayInMemory>> {
-  return {
-    counts: { kind: "int32", at: 4 * countAt },
-    waiting: { kind: "int32", at: 4 * waitingAt },
-    table: { kind: "uint16", at: 4 * tableAt },
-    words: { kind: "int32", at: 4 * (wordsAt - stride) },
-    sleepSets: { kind: "int32", at: 4 * (sleepSetsAt - 1) },
-  };
-}
-
-function mergingOf(stride: number): string {
-  const all = Array.from({ length: stride }, (_, w) => w);
-  return `function merge(from, to, length, newFrom, most) {
-let count = counts[0], at = from;
-for (; at < to && count < most; at += ${stride + 2}) {
-  const ${all.map((w) => `w${w} = waiting[at + ${w}]`).join(", ")}, sleepSet = waiting[at + ${stride + 1}];
-  let slot = (waiting[at + ${stride}] & 0xffff) * length >>> 16;
-  let number = table[slot];
-  while (number !== 0) {
-    if ((${all.map((w) => `words[number * ${stride} + ${w}] ^ w${w}`).join(" | ")}) === 0) break;
-    slot++;
-    if (slot === length) slot = 0;
-    number = table[slot];
+function mergingOf(stride: number): Readonly<Record<keyof Code, string>> {
+  const factors = hashFactors(stride);
+  const each = (code: (w: number) => string, separator: string): string =>
+    factors.map((_, w) => code(w)).join(separator);
+  const read = (array: string): string => `const ${each((w) => `w${w} = ${array}[at + ${w}]`, ", ")};`;
+  const sizes = "const shift = 27 - bits, last = (4 << bits) - 1;";
+  const mark = `const mark = (${each((w) => `Math.imul(w${w}, ${factors[w]})`, " + ")}) >>> shift;`;
+  const isAt = (number: string): string =>
+    `(${each((w) => `waiting[${number} * ${stride + 1} + ${w}] ^ w${w}`, " | ")}) === 0`;
+  // No branch asks whether a state is a duplicate. Each is written behind those that are kept, and a free entry of the
+  // table stands for that copy.
+  const enter = `function enter(count, bits) {
+${sizes}
+let kept = 0;
+for (let at = 0, end = count * ${stride + 1}; at < end; at += ${stride + 1}) {
+  ${read("waiting")} ${mark}
+  const sleepSet = waiting[at + ${stride}];
+  ${each((w) => `waiting[kept * ${stride + 1} + ${w}] = w${w};`, " ")}
+  waiting[kept * ${stride + 1} + ${stride}] = sleepSet;
+  marks[mark >>> 5] |= 1 << mark;
+  for (let slot = mark >>> 3; 1; slot = (slot + 1) & last) {
+    const entry = table[slot], isFree = entry === 0, number = entry - 1 + (-isFree & kept + 1);
+    if (${isAt("number")}) {
+      waiting[number * ${stride + 1} + ${stride}] &= sleepSet;
+      table[slot] = number + 1;
+      kept += isFree;
+      break;
+    }
   }
-  if (number !== 0) {
-    if (number > newFrom) sleepSets[number - newFrom] &= sleepSet;
-    continue;
+}
+return kept;
+}`;
+  const find = `function find(count, bits) {
+${sizes}
+let marked = 0;
+for (let at = 0, end = count * ${stride}; at < end; at += ${stride}) {
+  ${read("words")} ${mark}
+  candidates[marked] = at;
+  marked += marks[mark >>> 5] >>> mark & 1;
+}
+for (let i = 0; i < marked; i++) {
+  const at = candidates[i];
+  ${read("words")} ${mark}
+  for (let slot = mark >>> 3; table[slot] !== 0; slot = (slot + 1) & last) {
+    const number = table[slot] - 1;
+    if (${isAt("number")}) {
+      isKnown[number] = 1;
+      sleepSets[at / ${stride}] &= waiting[number * ${stride + 1} + ${stride}];
+      break;
+    }
   }
-  count++;
-  ${all.map((w) => `words[count * ${stride} + ${w}] = w${w};`).join(" ")}
-  sleepSets[count - newFrom] = sleepSet;
-  table[slot] = count;
-}
-counts[0] = count;
-return at;
-}`;
-}
-
-function rebuildingOf(layout: Layout): string {
-  return `function rebuild(count, length) {
-for (let number = 1, at = ${layout.words}; number <= count; number++, at += ${layout.words}) {
-  ${layout.packedHashingOf()}
-  let slot = (hash & 0xffff) * length >>> 16;
-  while (table[slot] !== 0) { slot++; if (slot === length) slot = 0; }
-  table[slot] = number;
 }
 }`;
+  const collect = `function collect(count) {
+let added = 0;
+for (let i = 0, at = 0; i < count; i++, at += ${stride + 1}) {
+  ${read("waiting")}
+  sleepSets[added] = waiting[at + ${stride}];
+  ${each((w) => `waiting[added * ${stride} + ${w}] = w${w};`, " ")}
+  added += 1 - isKnown[i];
+}
+return added;
+}`;
+  return { enter, find, collect };
 }
 
+/** A function that writes the hashes of the states in `words` to where sleep sets are otherwise. */
 function hashingOf(layout: Layout): string {
   return `function hash(count) {
-for (let number = 1, at = ${layout.words}; number <= count; number++, at += ${layout.words}) {
+for (let i = 0, at = 0; i < count; i++, at += ${layout.words}) {
   ${layout.packedHashingOf()}
-  sleepSets[number] = hash;
+  sleepSets[i] = hash;
 }
 }`;
 }

@@ -1,3 +1,4 @@
+import type { StateMessage } from "../visited/insert-buffers.ts";
 import { Layout } from "../visited/packing.ts";
 import type { VisitedSet } from "../visited/visited-set.ts";
 import { readAt, ringHeader, ringWords, type SharedMemory, words } from "./shared-memory.ts";
@@ -8,7 +9,7 @@ import { readAt, ringHeader, ringWords, type SharedMemory, words } from "./share
  * @remarks
  * Each ordered pair of workers has a ring buffer that one of them writes and the other reads, so
  * that no lock is needed: one counter says how much was written, another how much was read. A
- * message says how many integers its states take, of how many partitions the states are part, and
+ * message says how many integers its states take, to which of how many partitions they belong, and
  * in which layout they are packed. The receiver merges the states directly from the ring buffer.
  * Sending never waits: states that have no room are kept until {@link StateExchange.exchange} finds
  * room for them.
@@ -33,18 +34,15 @@ export class StateExchange {
     this.#words = new Int32Array(memory.mail);
     this.#kept = Array.from({ length: memory.members }, () => []);
     this.#layouts = Array.from({ length: memory.members });
-    this.#header = 3 + memory.fields;
+    this.#header = 4 + memory.fields;
   }
 
-  /**
-   * Sends packed states of one of 2^`bits` partitions, each followed by its hash and its sleep set:
-   * those from `begin` to `end`.
-   */
-  send(to: number, states: Int32Array, begin: number, end: number, layout: Layout, bits: number): void {
-    const stride = layout.words + 2;
+  /** Sends states to a worker, in several messages if they are many. */
+  send(to: number, { states, layout, partition, bits }: StateMessage): void {
+    const stride = layout.words + 1;
     const most = Math.floor(mostInMessage / stride) * stride;
-    for (let at = begin; at < end; at += most) {
-      const message = { layout, bits, states: states.subarray(at, Math.min(end, at + most)) };
+    for (let at = 0; at < states.length; at += most) {
+      const message = { states: states.subarray(at, at + most), layout, partition, bits };
       const kept = this.#kept[to]!;
       if (kept.length === 0 && this.#write(to, message)) continue;
       kept.push({ ...message, states: message.states.slice() });
@@ -83,7 +81,7 @@ export class StateExchange {
     return (from * this.#memory.members + to) * (ringHeader + ringWords);
   }
 
-  #write(to: number, { layout, bits, states }: StateMessage): boolean {
+  #write(to: number, { layout, partition, bits, states }: StateMessage): boolean {
     const exchange = this.#words;
     const ring = this.#ringOf(this.#me, to);
     const written = exchange[ring]!;
@@ -96,8 +94,9 @@ export class StateExchange {
     const at = ring + ringHeader + (skipped > 0 ? 0 : place);
     exchange[at] = states.length;
     exchange[at + 1] = bits;
-    exchange[at + 2] = layout.prefixBits;
-    for (let i = 0; i < layout.fields; i++) exchange[at + 3 + i] = layout.widthOf(i);
+    exchange[at + 2] = partition;
+    exchange[at + 3] = layout.prefixBits;
+    for (let i = 0; i < layout.fields; i++) exchange[at + 4 + i] = layout.widthOf(i);
     exchange.set(states, at + this.#header);
     Atomics.store(exchange, ring, (written + skipped + length) | 0);
     this.#wake(to);
@@ -120,7 +119,12 @@ export class StateExchange {
         continue;
       }
       const begin = at + this.#header;
-      visited.receive(exchange, begin, begin + length, this.#layoutAt(from, at + 2), exchange[at + 1]!);
+      visited.receive({
+        states: exchange.subarray(begin, begin + length),
+        layout: this.#layoutAt(from, at + 3),
+        partition: exchange[at + 2]!,
+        bits: exchange[at + 1]!,
+      });
       read = (read + this.#header + length) | 0;
       Atomics.store(exchange, ring + readAt, read);
     }
@@ -147,13 +151,6 @@ export class StateExchange {
     Atomics.add(this.#control, words.wakeUps + worker, 1);
     Atomics.notify(this.#control, words.wakeUps + worker);
   }
-}
-
-/** States of one partition that wait to be written to a ring buffer. */
-interface StateMessage {
-  readonly layout: Layout;
-  readonly bits: number;
-  readonly states: Int32Array;
 }
 
 /**

@@ -49,6 +49,7 @@ const { expression } = fc.letrec<{ expression: Expression }>((tie) => {
       fc
         .tuple(any, fc.constantFrom("&&", "||"), any)
         .map(([x, operator, y]) => all([x, y], (left, right) => `((${left}) ${operator} (${right}) ? 3 : 4)`)),
+      any.map((part) => all([part], (x) => `Math.clz32(${x})`)),
       fc.tuple(any, any).map((parts) => all(parts, (x, y) => `Math.imul(${x}, ${y})`)),
     ),
   };

@@ -27,6 +27,7 @@ export const opcodes = {
   store16: 0x3b,
   constant: 0x41,
   isZero: 0x45,
+  leadingZeros: 0x67,
   equal: 0x46,
   different: 0x47,
   less: 0x48,

@@ -130,6 +130,9 @@ export class ExpressionCompiler {
     } else if (first === "!") {
       this.#unary();
       this.code.push(opcodes.isZero);
+    } else if (first === "Math.clz32") {
+      this.#unary();
+      this.code.push(opcodes.leadingZeros);
     } else if (first === "~" || first === "-") {
       this.constant(first === "~" ? -1 : 0);
       this.#unary();
