@@ -9,7 +9,7 @@ import type { Progress } from "../state-space/limits.ts";
 import { bitsOf } from "../util/int-arrays.ts";
 import type { Job } from "./options.ts";
 import type { Exploration } from "./result.ts";
-import { countsOf, type Decider, depthsOf, resultOf } from "./verdicts.ts";
+import { countsOf, type Decider, resultOf } from "./verdicts.ts";
 
 /**
  * Whether the graph alone decides everything that is asked: infinite runs, and states if no trace is wanted. A search before it would visit the same states once more:
@@ -42,5 +42,5 @@ export function* runsOnly<V extends Vocabulary>(job: Job<V>): Generator<Progress
 /** What decides a claim about states: the first state in which it is decided has the least depth. */
 function deciderIn<V extends Vocabulary>(graph: Graph<V>, claim: number): Decider | undefined {
   const first = graph.answers.findIndex((answer) => ((answer >> claim) & 1) === 1);
-  return first < 0 ? undefined : { steps: depthsOf(graph)[first]!, trace: () => undefined };
+  return first < 0 ? undefined : { steps: graph.depthOf(first), trace: () => undefined };
 }

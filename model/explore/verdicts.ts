@@ -3,7 +3,7 @@ import { type Claim, isClaimed, isLiveness } from "../../spec/claim.ts";
 import type { Model } from "../../spec/model.ts";
 import type { Vocabulary } from "../../spec/vocabulary.ts";
 import { type LivenessFinding, type LivenessFindings, noFindings } from "../liveness/decide.ts";
-import { beyond, type Graph } from "../liveness/state-graph.ts";
+import type { Graph } from "../liveness/state-graph.ts";
 import { circumstances } from "../semantics/scenario.ts";
 import type { Trace } from "../semantics/trace-types.ts";
 import type { VerdictName } from "../state-space/claims.ts";
@@ -25,26 +25,8 @@ export function countsOf<V extends Vocabulary>(graph: Graph<V>): Counted {
   const { size, initial, expanded, offsets, targets, cut } = graph;
   let terminal = 0;
   for (let state = 0; state < expanded; state++) if (offsets[state] === offsets[state + 1]) terminal++;
-  const depth = depthsOf(graph)[size - 1] ?? 0;
+  const depth = graph.depthOf(size - 1);
   return { states: size, initial, transitions: targets.length - cut, cut, terminal, depth };
-}
-
-/** By state of a graph: its distance from the initial states. */
-export function depthsOf<V extends Vocabulary>({
-  size,
-  initial,
-  expanded,
-  offsets,
-  targets,
-}: Graph<V>): ArrayLike<number> {
-  const depths = new Int32Array(size);
-  for (let state = 0; state < expanded; state++) {
-    for (let edge = offsets[state]!; edge < offsets[state + 1]!; edge++) {
-      const target = targets[edge]!;
-      if (target !== beyond && target >= initial && depths[target] === 0) depths[target] = depths[state]! + 1;
-    }
-  }
-  return depths;
 }
 
 /** The path that decided a claim. */

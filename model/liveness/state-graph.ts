@@ -74,6 +74,8 @@ export class Graph<V extends Vocabulary> {
   readonly initialLabels: number[] = [];
 
   readonly #states: NumberedStates;
+  /** By depth, from 1 on: the number of the first state with this distance from the initial ones. */
+  readonly #levels: number[] = [];
   readonly #label: LabelOf | null;
   readonly scope: Scope;
 
@@ -98,6 +100,11 @@ export class Graph<V extends Vocabulary> {
       if (this.targets[edge] === beyond) return true;
     }
     return false;
+  }
+
+  /** The distance of a state from the initial ones. */
+  depthOf(state: number): number {
+    return this.#levels.findLastIndex((first) => first <= state) + 1;
   }
 
   /** A state as its cells and its environment. */
@@ -187,6 +194,7 @@ export class Graph<V extends Vocabulary> {
     const state = new Int32Array(size + 1);
     const deepest = space.scenario.bounds["depth"] ?? Number.POSITIVE_INFINITY;
     let [depth, endOfLevel] = [0, this.initial];
+    this.#levels.push(endOfLevel);
     offsets.push(0);
     while (this.unfinished === null && this.expanded < states.size && depth < deepest) {
       states.read(this.expanded, state);
@@ -195,6 +203,7 @@ export class Graph<V extends Vocabulary> {
       if (++this.expanded === endOfLevel) {
         depth++;
         endOfLevel = states.size;
+        this.#levels.push(endOfLevel);
       }
       if (this.expanded % pace === 0) {
         yield progress(depth);

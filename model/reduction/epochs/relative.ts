@@ -65,11 +65,12 @@ export class RelativeEpochs<V extends Vocabulary> implements EpochNormalisation 
     if (by === 0) return values;
     const key = keyOf(by);
     const known = this.#historyValues.get(values, key);
-    if (known >= 0) return known;
+    return known >= 0 ? known : this.#historyValues.add(values, key, this.#shiftedValues(values, by));
+  }
+
+  #shiftedValues(values: number, by: number): number {
     const { historyValues } = this.#space.evaluator;
-    const after = historyValues.number(historyValues.parts(values).map((value) => this.#shiftedValue(value, by)));
-    this.#historyValues.add(values, key, after);
-    return after;
+    return historyValues.number(historyValues.parts(values).map((value) => this.#shiftedValue(value, by)));
   }
 
   /** The value of one history variable with its epochs shifted, by number. */
