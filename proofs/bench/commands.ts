@@ -1,6 +1,5 @@
 /** Measures how long commands take. */
 import { spawnSync } from "node:child_process";
-import { join } from "node:path";
 import { packageRoot } from "../package-root.ts";
 import { childSeconds } from "./child-time.ts";
 
@@ -24,12 +23,19 @@ export interface CommandTime {
   readonly wallSeconds: number;
 }
 
+/** How many cells the matrix had in the first release. */
+export const firstCells = 266;
+
+/** The command that explores these cells. */
+export const firstMatrix = "node dist/proofs/bench/first-matrix.js";
+
 /** The commands that `npm run bench` measures after the models. */
 export const commands: readonly MeasuredCommand[] = [
   { name: "npx interregnum --version", words: "the start of the program" },
   { name: "npx interregnum check bully --crisis calm", words: "a small check" },
   { name: "npx interregnum check raft --crisis partition", words: "half a million states" },
   { name: "npx interregnum", words: "the short matrix: 60 cells", isLong: true },
+  { name: firstMatrix, words: `the ${firstCells} cells of the first release`, isLong: true },
   { name: "npx interregnum --all", words: "the whole matrix", isLong: true },
 ];
 
@@ -43,11 +49,11 @@ export function timed({ name, words, isLong = false }: MeasuredCommand): Command
 function timeOf(name: string): Pick<CommandTime, "cpuSeconds" | "wallSeconds"> {
   const [before, begun] = [childSeconds(), performance.now()];
   // Not through npx, which takes longer to start than the program.
-  const given = name.split(" ").slice(2);
-  const program = join(packageRoot(), "proofs/cli/bin.js");
-  const { error, status, stderr } = spawnSync(process.execPath, [program, ...given], { encoding: "utf8" });
+  const args = name.replace("npx interregnum", "node proofs/cli/bin.js").split(" ").slice(1);
+  const { error, status, stderr } = spawnSync(process.execPath, args, { encoding: "utf8", cwd: packageRoot() });
   const wallSeconds = (performance.now() - begun) / 1000;
-  // Status 1 means that a claim is violated, which is a valid result.
-  if (error !== undefined || status === null || status > 1) throw error ?? new Error(`${name} failed: ${stderr}`);
+  // Status 1 of the command line means that a claim is violated, which is a valid result.
+  const isValid = status === 0 || (status === 1 && name !== firstMatrix);
+  if (error !== undefined || !isValid) throw error ?? new Error(`${name} failed: ${stderr}`);
   return { cpuSeconds: childSeconds() - before, wallSeconds };
 }

@@ -21,6 +21,9 @@ export interface Gathered {
 /** The entries that the matrix shows, in the order of its rows. */
 export const entriesOfTheMatrix: readonly Entry[] = catalogue.filter(({ row }) => row !== null);
 
+/** The limit of states for a recovery with bounds. Without it, these cells would take longer than all the others. */
+export const mostStatesForARecovery = 25_000;
+
 /** The question and the entries that it is about. */
 export interface Job extends Question {
   /** All entries of the matrix by default. */

@@ -19,11 +19,8 @@ import { traceLines } from "../report/trace.ts";
 import { sweepOptions, swept } from "../sweep/sweep.ts";
 import { protocolFrom, textOf } from "./matrix-of.ts";
 import { breachLines, premises, recoveries, recoveryAsJson, recoveryBreaches } from "./matrix-recoveries.ts";
-import { entriesOfTheMatrix, sweepOf } from "./matrix-runs.ts";
+import { entriesOfTheMatrix, mostStatesForARecovery, sweepOf } from "./matrix-runs.ts";
 import { shortMatrix } from "./matrix-short.ts";
-
-/** The limit of states for a recovery with bounds. Without it, these cells would take longer than all the others. */
-const mostStatesForARecovery = 25_000;
 
 /** The options that only make sense for one protocol. */
 const protocolOptions = {
