@@ -28,7 +28,7 @@ export const statuses = ["waiting", "up", "down", "gone"] as const;
 /** An armed timer: its number, and its remainder (see `timings.ts`). */
 export type ArmedTimer = readonly [timer: number, remainder: number];
 
-/** A cell with another inbox. Its fields are named, since spreading an object takes several times as long. */
+/** A cell with another inbox. Its fields are named, since spreading an object is slow. */
 export function withInbox({ configuration, status, local, overwritten, timers }: Cell, inbox: Inbox): Cell {
   return { configuration, status, local, overwritten, timers, inbox };
 }

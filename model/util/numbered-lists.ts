@@ -5,7 +5,7 @@ import { Integers } from "./int-arrays.ts";
  *
  * @remarks
  * It does what an `Interner` does, but writes no keys and keeps no objects. Keys of cells and of their parts took a
- * twentieth of the time of the matrix, and made most of the work of the garbage collector.
+ * twentieth of the time of the matrix.
  */
 export class NumberedLists {
   /** The lists, one after the other. */
