@@ -85,19 +85,23 @@ class PathsBeyondBounds<V extends Vocabulary> {
     const state = this.#states.at(number);
     const targets: number[] = [];
     this.#targets[number] = targets;
+    const inFlight = new Map<number, number>();
+    const next = new Int32Array(state.length);
     const take = (cells: Int32Array, environment: number): void => {
       // One path is enough.
       if (this.#recovers[number]) return;
-      const target = this.#numberOf(Int32Array.of(...cells, environment));
+      for (let i = 0; i < space.size; i++) next[i] = cells[i]!;
+      next[space.size] = environment;
+      const target = this.#numberOf(next);
       if (this.#recovers[target]) this.#markRecovering(number);
       else {
         targets.push(target);
+        inFlight.set(target, space.inFlight(next));
         (this.#sources[target] ??= []).push(number);
       }
     };
     const visitor = new SuccessorEnumerator(space, { take, beyond: () => {} }, { isBounded: false });
-    space.expand(state.subarray(0, space.size), state[space.size]!, visitor);
-    const inFlight = new Map(targets.map((target) => [target, space.inFlight(this.#states.at(target))]));
+    space.expand(state, state[space.size]!, visitor);
     return targets.sort((a, b) => inFlight.get(b)! - inFlight.get(a)!);
   }
 
@@ -120,8 +124,7 @@ class PathsBeyondBounds<V extends Vocabulary> {
     const known = this.#states.size;
     const number = this.#states.numberOf(state);
     if (number < known) return number;
-    const cells = state.subarray(0, space.size);
-    const found = space.evaluator.checkedByState(1 << this.#good, cells, state[space.size]!);
+    const found = space.evaluator.checkedByState(1 << this.#good, state, state[space.size]!);
     this.#recovers[number] = found !== 0;
     return number;
   }
