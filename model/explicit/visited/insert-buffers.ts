@@ -117,16 +117,15 @@ export interface VisitedSizes {
   readonly buffered: number;
   /**
    * The most states that wait in front of all partitions together, unless a quarter of all stored
-   * states is more. Each partition has room for at least 256 waiting states. With fewer, a
-   * partition is loaded into the cache too often: with an eighth of all states, 45 million states
-   * took 17.6 s, and 15.3 s with a quarter. A minimum of a million made nothing faster and took 12
-   * MB more.
+   * states is more. Each partition has room for at least 256 waiting states. With fewer,
+   * partitions are read too often: with half the default, the raft-election reference model took 7 %
+   * longer and saved less than a byte for each state.
    */
   readonly waiting: number;
 }
 
 /** The default sizes. Tests use smaller ones. */
-export const usualSizes: VisitedSizes = { divided: 40_000, buffered: 1 << 13, waiting: 1 << 18 };
+export const usualSizes: VisitedSizes = { divided: 40_000, buffered: 1 << 13, waiting: 1 << 19 };
 
 /** How many states the buffer of a partition has room for, if there are so many `states` and `partitions`. */
 export function roomFor(
