@@ -1,6 +1,7 @@
 /** The page on speed is generated from the recorded figures, and the counts among them are correct. */
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
+import { goalsTable } from "../proofs/bench/goals.ts";
 import { speedPage } from "../proofs/bench/page.ts";
 import { readRecord } from "../proofs/bench/record.ts";
 import { reference, subjects } from "../proofs/bench/subjects.ts";
@@ -14,6 +15,16 @@ const pinned = JSON.parse(readFileSync(new URL("../proofs/catalogue/pinned.json"
 
 test("docs/speed.md is what is written from docs/speed.json", () => {
   expect(readFileSync(new URL("speed.md", import.meta.url), "utf8")).toBe(speedPage(record));
+});
+
+test.each([
+  [3.9, 10.1, "**no**"],
+  [4.1, 9.9, "yes"],
+])("goals are reached by a ratio of %d and %d seconds: %s", (ratio, wallSeconds, answer) => {
+  const spin = [{ name: reference, states: 1, transitions: 1, cpuSeconds: 1, ratio, repeatedRatio: 1 }];
+  const commands = [{ name: "npx interregnum", words: "", cpuSeconds: 1, wallSeconds }];
+  const lines = goalsTable({ rows: [], teams: [], spin, commands }).split("\n").slice(2);
+  expect(lines.map((line) => line.split("|")[4]!.trim())).toEqual([answer, answer]);
 });
 
 test("what was measured is what the bench still measures, in the same words", () => {

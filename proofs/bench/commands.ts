@@ -34,7 +34,7 @@ export const commands: readonly MeasuredCommand[] = [
   { name: "npx interregnum --version", words: "the start of the program" },
   { name: "npx interregnum check bully --crisis calm", words: "a small check" },
   { name: "npx interregnum check raft --crisis partition", words: "half a million states" },
-  { name: "npx interregnum", words: "the short matrix: 60 cells", isLong: true },
+  { name: "npx interregnum", words: "the short matrix: 60 cells" },
   { name: firstMatrix, words: `the ${firstCells} cells of the first release`, isLong: true },
   { name: "npx interregnum --all", words: "the whole matrix", isLong: true },
 ];

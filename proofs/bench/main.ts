@@ -16,9 +16,10 @@ import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
 import { packageRoot } from "../package-root.ts";
 import { commands, timed } from "./commands.ts";
+import { goalsTable } from "./goals.ts";
 import { bytesPerState, speedPage } from "./page.ts";
 import { type BenchRecord, type BesideSpin, keep, type Measured } from "./record.ts";
-import { hasSpin, promelaModels, runSpin } from "./spin.ts";
+import { hasSpin, promelaModels, runSpin, type SpinRun } from "./spin.ts";
 import { type Subject, subjects } from "./subjects.ts";
 
 const repetitions = 3;
@@ -53,6 +54,7 @@ for (const { name, cpuSeconds, wallSeconds } of commandTimes)
   );
 const told = rows.map(({ name, words, measured }) => ({ name, words, ...measured }));
 const found: BenchRecord = { rows: told, teams, spin, commands: commandTimes };
+if (wanted.only === undefined) console.log(`\n${goalsTable(found)}`);
 writeFileSync(target, `${JSON.stringify(found, null, 2)}\n`);
 console.log(`\nwritten to ${target}`);
 if (wanted.record === true) {
@@ -69,10 +71,9 @@ function speedUpOf(one: Measured, team: Measured): number {
   return one.wallSeconds / team.wallSeconds;
 }
 
-/** Runs Spin on the Promela version of a subject, checks that both counted the same, and prints the ratio. */
-function besideSpin({ name, measured }: (typeof rows)[number]): BesideSpin {
-  const runs = Array.from({ length: repetitions }, () => runSpin(promelaModels[name]!));
-  const best = runs.sort((a, b) => a.cpuSeconds - b.cpuSeconds)[0]!;
+/** Checks that Spin has counted the same on the Promela version of a subject, and prints the ratio. */
+function besideSpin({ name, measured, spinRuns }: (typeof rows)[number]): BesideSpin {
+  const best = spinRuns.sort((a, b) => a.cpuSeconds - b.cpuSeconds)[0]!;
   for (const count of ["states", "transitions"] as const) {
     if (best[count] !== measured[count])
       throw new Error(`Spin counts ${best[count]} ${count}, the engine ${measured[count]}`);
@@ -94,8 +95,15 @@ function heads(): readonly string[] {
   return ["model", "states", "transitions", "cpu s", "2nd run", "wall s", "Mtrans/cpu s", "bytes/state"];
 }
 
-function row(subject: Subject, index: number): Subject & { measured: Measured; cells: readonly string[] } {
+function row(
+  subject: Subject,
+  index: number,
+): Subject & { measured: Measured; spinRuns: SpinRun[]; cells: readonly string[] } {
+  const promela = hasSpin() ? promelaModels[subject.name] : undefined;
+  const spinRuns: SpinRun[] = [];
   const all = Array.from({ length: subject.isLong ? 1 : repetitions }, () => {
+    // In turn with the explorer: the speed of a shared machine changes by a third from one minute to the next.
+    if (promela !== undefined) spinRuns.push(runSpin(promela));
     return JSON.parse(execFileSync(process.execPath, [measure, String(index)], { encoding: "utf8" })) as Measured;
   });
   const measured = all.sort((a, b) => a.cpuSeconds - b.cpuSeconds)[0]!;
@@ -110,7 +118,7 @@ function row(subject: Subject, index: number): Subject & { measured: Measured; c
     (transitions / cpuSeconds / 1e6).toFixed(1),
     bytesPerState(measured),
   ];
-  return { ...subject, measured, cells };
+  return { ...subject, measured, spinRuns, cells };
 }
 
 function print(cells: readonly string[]): void {

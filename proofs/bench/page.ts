@@ -1,8 +1,10 @@
 /** Writes the page on speed from the measured figures. */
+import { goalsTable } from "./goals.ts";
 import type { BenchRecord, Row } from "./record.ts";
 
 /** The page as Markdown. */
-export function speedPage({ rows, teams, spin, commands }: BenchRecord): string {
+export function speedPage(record: BenchRecord): string {
+  const { rows, teams, spin, commands } = record;
   const table = rows.map((row) => `| ${cellsOf(row).join(" | ")} |`);
   return `---
 title: Speed
@@ -12,13 +14,17 @@ title: Speed
 
 # Speed
 
-\`npm run bench\` measures this table. These figures were recorded with \`--record\` on two processors of a shared machine, so compare
-ratios, not seconds. Run it again for your machine.
+\`npm run bench\` measures these tables. These figures were recorded with \`--record\` on two processors of a shared machine, so compare
+ratios, not seconds: the same run can take a third longer a minute later. Run it again for your machine.
 
 - *Processor time* includes the compilation by the runtime. It is the best of three runs, or the only run of a long one.
-- *Memory* is the peak of the process, minus what it used before the run. For a small model it says nothing about states.
+- *Memory* is the peak of the process, minus what it used before the run. It varies by up to 10 MB with the heap of the runtime, so for a small model it says nothing about states.
 - Rows may have been measured on different days. Figures that are compared below were measured together.
 - *Diagrams* are sets of states (\`--strategy diagrams\`). All other rows explore state by state.
+
+## Goals
+
+${goalsTable(record)}
 
 ${commandWords(commands)}## Models
 
@@ -40,7 +46,7 @@ function commandWords(commands: BenchRecord["commands"]): string {
   );
   return `## Commands
 
-Measured without \`npx\`, whose own start takes longer than that of the program.
+Measured without \`npx\`, whose own start takes longer than that of the program. A matrix decides only the two answers that it shows.
 
 | command | | processor s | elapsed s |
 |---|---|--:|--:|
@@ -58,7 +64,7 @@ function spinWords(spin: BenchRecord["spin"]): string {
 ## Compared with Spin
 
 If Spin and a C compiler are installed, the bench compiles a Promela version of these models (\`proofs/bench/promela*.ts\`) and runs it
-in the same run, with \`-O3 -DSAFETY -DNOREDUCE\`, depth first. Both must count the same states and transitions, or the bench fails.
+in turn with the explorer, with \`-O3 -DSAFETY -DNOREDUCE\`, depth first. Both must count the same states and transitions, or the bench fails.
 Spin's processor time is without its compilation.
 
 | model | states | transitions | Spin, processor s | explorer, state by state | explorer, with diagrams |

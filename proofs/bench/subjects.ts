@@ -26,6 +26,9 @@ export const reference = "raft election, 3 processes, term 2";
 /** A typical model of a user: timely, with faults. */
 export const bullyWithFaults = "bully, 4 processes, 2 crashes, 1 return";
 
+/** A timely model with history variables and many cells. */
+export const raftWithPartition = "raft, partition, terms up to 3";
+
 /** The measurements of `npm run bench`, in this order. */
 export const subjects: readonly Subject[] = [
   subject("raft election, 3 processes, term 1", "a small model: the fixed cost of a run", referenceEntry, { term: 1 }),
@@ -119,9 +122,18 @@ export const subjects: readonly Subject[] = [
   withFaults(),
   subject("raft, slow network", "two history variables, eleven claims", "raft, slow network"),
   subject("raft, partition", "timely, with a fault budget", "raft, partition"),
-  subject("raft, partition, terms up to 3", "the same with more terms, and so with more cells", "raft, partition", {
+  subject(raftWithPartition, "the same with more terms, and so with more cells", "raft, partition", {
     term: 3,
   }),
+  {
+    ...subject(
+      "raft, partition, terms up to 5",
+      "the same if the start of a search matters little",
+      "raft, partition",
+      { term: 5 },
+    ),
+    isLong: true,
+  },
 ];
 
 function subject(name: string, words: string, id: string, bounds?: Readonly<Record<string, number>>): Subject {
