@@ -50,9 +50,9 @@ describe("Raft's election of four, in many partitions", () => {
 
   test.each<[string, number, (write: number) => boolean]>([
     ["with nothing in memory", 0, () => false],
-    ["with some in memory", 2_000_000, () => false],
+    ["with some in memory", 1_000_000, () => false],
     ["with a disk that is full now and then", 0, (write) => write % 3 === 1],
-    ["with a disk that is full from some moment on", 1_000_000, (write) => write > 200],
+    ["with a disk that is full from some moment on", 500_000, (write) => write > 200],
   ])("has the same result as in memory: %s", (_, room, isFull) => {
     const disk = memoryDisk(room, isFull);
     expect(explore(raftElection, partly, { ...options, disk })).toEqual(inMemory);
