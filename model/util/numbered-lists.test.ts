@@ -15,7 +15,7 @@ test("equal lists get the same number, and new ones the next", () => {
   fc.assert(property, { seed: 1, numRuns: 5 });
 });
 
-test("lists with the same hash are told apart", () => {
+test("lists with the same hash get different numbers", () => {
   const lists = new NumberedLists();
   // The hash of each is 0.
   expect([[], [1], [2, 0], [3, 0, 0], [1]].map((list) => lists.numberOf(list))).toEqual([0, 1, 2, 3, 1]);
