@@ -16,7 +16,7 @@
  * "Paxos Made Simple", 2001, sections 2.4 and 3. Differences: a decree is only the name of a
  * leader, and only the latest instance is kept.
  */
-import { match, P } from "ts-pattern";
+import { isMatching, match, P } from "ts-pattern";
 import { broadcast, cancelTimer, type Effect, send, setTimer } from "../../spec/effect.ts";
 import type { Event, Receive } from "../../spec/event.ts";
 import type { Paxos, PaxosState } from "../../spec/paxos/paxos.ts";
@@ -37,18 +37,13 @@ export const paxos: Protocol<Paxos> = {
 };
 
 function step(cluster: Cluster<Paxos>, state: PaxosState, event: Event<Paxos>): Step<Paxos> {
-  const laterEpoch = { type: "receive", message: { epoch: P.number.gt(state.epoch) } } as const;
-  const earlierEpoch = { type: "receive", message: { epoch: P.number.lt(state.epoch) } } as const;
-  const request = { type: "receive", message: { type: P.union("prepare", "accept", "chosen") } } as const;
+  if (isMatching(anyMessage, event)) {
+    if (event.message.epoch > state.epoch) return enterEpoch(cluster, state, event);
+    if (event.message.epoch < state.epoch) return helpToCatchUp(state, event);
+  }
   const heartbeat = { type: "receive", message: { type: "chosen" } } as const;
 
   return match<[PaxosState, Event<Paxos>], Step<Paxos>>([state, event])
-    .with([P._, laterEpoch], ([, received]) => enterEpoch(cluster, state, received))
-    .with([knowing, P.intersection(earlierEpoch, request)], ([{ synod: learner }, { from }]) => [
-      state,
-      send(from, { type: "chosen", epoch: state.epoch, ...learner.chosen }),
-    ])
-    .with([P._, earlierEpoch], () => [state])
     .with([knowing, { type: "start" }], ([{ synod: learner }]) => [
       state,
       setTimer(watch(cluster, learner.chosen.value)),
@@ -67,6 +62,16 @@ function step(cluster: Cluster<Paxos>, state: PaxosState, event: Event<Paxos>): 
     )
     .with([P._, { type: "receive" }], ([, { type, from, message }]) => decide(cluster, state, { type, from, message }))
     .otherwise(() => [state]);
+}
+
+// Made once: making a pattern takes longer than matching it.
+const anyMessage = { type: "receive", message: { epoch: P.number } } as const;
+const request = { type: P.union("prepare", "accept", "chosen") } as const;
+
+/** A process that knows the leader of its epoch tells it to one that still asks or leads in an earlier epoch. */
+function helpToCatchUp(state: PaxosState, { from, message }: Receive<Paxos>): Step<Paxos> {
+  if (state.synod.role !== "learner" || !isMatching(request, message)) return [state];
+  return [state, send(from, { type: "chosen", epoch: state.epoch, ...state.synod.chosen })];
 }
 
 /** A process that knows the decision of its epoch. */

@@ -58,7 +58,7 @@ export const synod: Protocol<Synod> = {
 
 function step(cluster: Cluster<Synod>, state: SynodState, event: Event<Synod>): Step<Synod> {
   return match<[SynodState, Event<Synod>], Step<Synod>>([state, event])
-    .with([{ role: "learner" }, receive(P.union("prepare", "accept"))], ([learner, { from }]) => [
+    .with([{ role: "learner" }, receive(request)], ([learner, { from }]) => [
       state,
       send(from, { type: "chosen", ...learner.chosen }),
     ])
@@ -178,6 +178,9 @@ function others({ processes, self }: Cluster<Synod>): readonly ProcessId[] {
 
 /** A process that does not know the chosen value yet. */
 const undecided = { role: P.union("acceptor", "preparing", "proposing") } as const;
+
+/** What a proposer sends to acceptors. */
+const request = P.union("prepare", "accept");
 
 /** The pattern of a message of type `type`. */
 function receive<const T>(type: T): { readonly type: "receive"; readonly message: { readonly type: T } } {

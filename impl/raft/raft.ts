@@ -16,7 +16,7 @@
  * Differences: the log itself is not included. The host keeps it and reports where it ends.
  * AppendEntries carries no entries, and its response has no `success`.
  */
-import { match, P } from "ts-pattern";
+import { isMatching, match, P } from "ts-pattern";
 import { broadcast, cancelTimer, type Effect, send, setTimer } from "../../spec/effect.ts";
 import type { Event, Receive } from "../../spec/event.ts";
 import type { Protocol, Step } from "../../spec/protocol.ts";
@@ -53,15 +53,12 @@ export const raft: Protocol<Raft> = {
 };
 
 function step(cluster: Cluster<Raft>, state: RaftState, event: Event<Raft>): Step<Raft> {
-  const laterTerm = { type: "receive", message: { term: P.number.gt(state.term) } } as const;
-  const earlierTerm = { type: "receive", message: { term: P.number.lt(state.term) } } as const;
-  const notLeading = { role: P.union("follower", "candidate") } as const;
-
+  if (isMatching(anyMessage, event)) {
+    if (event.message.term > state.term) return enterTerm(cluster, state, event);
+    if (event.message.term < state.term) return reject(state, event);
+  }
   return (
     match<[RaftState, Event<Raft>], Step<Raft>>([state, event])
-      .with([P._, laterTerm], ([, received]) => enterTerm(cluster, state, received))
-      .with([P._, earlierTerm], ([, received]) => reject(state, received))
-
       .with([P._, { type: "start" }], () => [state, setTimer("election")])
       .with([notLeading, timeout("election")], () => standForElection(cluster, state))
       .with([{ role: "leader" }, timeout("heartbeat")], () => [state, ...heartbeat(cluster, state)])
@@ -77,10 +74,15 @@ function step(cluster: Cluster<Raft>, state: RaftState, event: Event<Raft>): Ste
 
       // Ignored: timers of another role, and votes and responses that arrive too late. Also heartbeats of a second
       // leader in the same term, which can exist only if a process forgot its vote.
-      .with([P._, P.union({ type: "timeout" }, { type: "receive" })], () => [state])
+      .with([P._, timeoutOrMessage], () => [state])
       .exhaustive()
   );
 }
+
+// Made once: making a pattern takes longer than matching it.
+const anyMessage = { type: "receive", message: { term: P.number } } as const;
+const notLeading = { role: P.union("follower", "candidate") } as const;
+const timeoutOrMessage = { type: P.union("timeout", "receive") } as const;
 
 /** Section 5.1: a process that sees a later term enters it as a follower, and then handles the message. */
 function enterTerm(cluster: Cluster<Raft>, state: RaftState, received: Receive<Raft>): Step<Raft> {

@@ -72,8 +72,8 @@ export const wrongVotes: readonly Exhibit[] = [
     place,
     bug: [
       [
-        'const earlierTerm = { type: "receive", message: { term: P.number.lt(state.term) } } as const;',
-        'const earlierTerm = { type: "receive", message: { type: P.not("RequestVoteResponse"), term: P.number.lt(state.term) } } as const;',
+        "if (event.message.term < state.term) return reject(state, event);",
+        'if (event.message.term < state.term && event.message.type !== "RequestVoteResponse") return reject(state, event);',
       ],
     ],
     scenario: { ...calmScenario, timing: "asynchronous", bounds: { term: 2, inflight: 4 } },
@@ -97,8 +97,8 @@ export const wrongVotes: readonly Exhibit[] = [
     place,
     bug: [
       [
-        'const earlierTerm = { type: "receive", message: { term: P.number.lt(state.term) } } as const;',
-        'const earlierTerm = { type: "receive", message: { type: P.not("AppendEntries"), term: P.number.lt(state.term) } } as const;',
+        "if (event.message.term < state.term) return reject(state, event);",
+        'if (event.message.term < state.term && event.message.type !== "AppendEntries") return reject(state, event);',
       ],
     ],
     scenario: { ...calmScenario, timing: "asynchronous", bounds: { term: 2, inflight: 4 } },
