@@ -8,6 +8,7 @@ import type { Decision } from "../state-space/limits.ts";
 import { canonicalise, isTrivial, type Representatives, type SilentSteps } from "../state-space/representatives.ts";
 import type { StateSpace } from "../state-space/state-space.ts";
 import { SuccessorEnumerator } from "../state-space/successors.ts";
+import { parentFilter } from "./parent-filter.ts";
 
 /** A path from an initial state: the states, and a transition between each two. */
 export interface Path {
@@ -81,33 +82,13 @@ function parentOf<V extends Vocabulary>(
     },
     beyond: () => {},
   });
-  const isExact = isTrivial(representatives);
+  const mayBeParent = isTrivial(representatives) ? parentFilter(space, [target]) : null;
   for (const candidate of candidates) {
-    if (isExact && !mayLeadTo(space, candidate, target)) continue;
+    if (mayBeParent?.(candidate) === false) continue;
     space.expand(candidate.subarray(0, space.size), candidate[space.size]!, visitor);
     if (found !== null) return [candidate.slice(), found];
   }
   throw new Error("no parent was found for a state that was reached: the engine contradicts itself");
-}
-
-/**
- * Whether a transition may lead from one state to another. This takes far less time than to expand the first.
- *
- * @remarks
- * A transition of the whole cluster changes no inbox and no observation. A transition of one process changes no other
- * core, except that processes that are down may be gone afterwards.
- */
-function mayLeadTo<V extends Vocabulary>({ cells, size }: StateSpace<V>, from: Int32Array, to: Int32Array): boolean {
-  let mayBeGlobal = true;
-  let changedCores = 0;
-  for (let i = 0; i < size; i++) {
-    const { coreOf, inboxOf, observation } = cells.tables[i]!;
-    const before = from[i]!;
-    const after = to[i]!;
-    mayBeGlobal &&= inboxOf[before] === inboxOf[after] && observation[before] === observation[after];
-    if (coreOf[before] !== coreOf[after] && cells.core(i, after).status !== "gone") changedCores++;
-  }
-  return mayBeGlobal || changedCores <= 1;
 }
 
 /** A path that grows at its end. */

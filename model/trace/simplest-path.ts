@@ -5,6 +5,7 @@ import type { Decision } from "../state-space/limits.ts";
 import { isTrivial } from "../state-space/representatives.ts";
 import type { StateSpace } from "../state-space/state-space.ts";
 import { SuccessorEnumerator } from "../state-space/successors.ts";
+import { parentFilter } from "./parent-filter.ts";
 import { type Levels, type Path, pathTo } from "./path.ts";
 
 /** At most this many states are expanded to compare paths: a fraction of a second. */
@@ -107,7 +108,9 @@ function pathNodesTo<V extends Vocabulary>(
   const successor = new Int32Array(space.size + 1);
   for (let level = depth - 1; level >= 0; level--) {
     const here = new Map<string, PathNode>();
-    const hashes = new Set([...next.values()].map((node) => hashOf(node.state)));
+    const children = [...next.values()].map((node) => node.state);
+    const hashes = new Set(children.map(hashOf));
+    const mayBeParent = parentFilter(space, children);
     const visitor = new SuccessorEnumerator(space, {
       take: (vector, environment, _change, transition) => {
         successor.set(vector);
@@ -124,7 +127,7 @@ function pathNodesTo<V extends Vocabulary>(
       beyond: () => {},
     });
     for (state of search.statesOfLevel(level)) {
-      space.expand(state.subarray(0, space.size), state[space.size]!, visitor);
+      if (mayBeParent(state)) space.expand(state.subarray(0, space.size), state[space.size]!, visitor);
     }
     levels.unshift([...here.values()]);
     next = here;
