@@ -8,6 +8,7 @@ import { canCompile } from "../util/webassembly/index.ts";
 import { ifThereIsRoom } from "../util/webassembly/runtime.ts";
 import { BatchExpander } from "./expansion/batch.ts";
 import { ClaimFilter } from "./expansion/claim-filter.ts";
+import { paysToSleep } from "./expansion/sleep-sets.ts";
 import type { Disk } from "./visited/disk.ts";
 import type { Partition } from "./visited/partition.ts";
 import { VisitedSet } from "./visited/visited-set.ts";
@@ -304,6 +305,7 @@ export class BreadthFirstSearch<V extends Vocabulary> implements Levels {
       get buffers() {
         return search.visited.buffers;
       },
+      hasSleepSets: paysToSleep(this.#space, representatives),
       mergeFull: () => this.visited.mergeFull(),
       widen: (state) => this.visited.widen(state),
       evaluateStep: (change, before, next, environment) => {
@@ -365,17 +367,12 @@ export class BreadthFirstSearch<V extends Vocabulary> implements Levels {
  * From how many transitions on code is compiled, if nothing else is asked for.
  *
  * @remarks
- * In a small search its tables cost more than they save: the Paxos rows of the matrix
- * take a seventh less time if it begins late. But only compiled code has sleep sets, and these grow from the first
- * step on. If timers run out at any moment, most transitions commute: a search of seven million states then took half as
- * long again.
+ * In a small search it costs more than it saves. But only compiled code has sleep sets, and these grow from the first
+ * step on. If timers run out at any moment, most transitions commute: a search of seven million states took half as
+ * long again when they began late.
  */
-function compiledFrom<V extends Vocabulary>(
-  { scenario, isBoundedTogether }: StateSpace<V>,
-  representatives: Representatives,
-): number {
-  const hasSleepSets = !isBoundedTogether && isTrivial(representatives);
-  return hasSleepSets && scenario.timing === "asynchronous" ? 0 : 200_000;
+function compiledFrom<V extends Vocabulary>(space: StateSpace<V>, representatives: Representatives): number {
+  return paysToSleep(space, representatives) && space.scenario.timing === "asynchronous" ? 0 : 5_000;
 }
 
 /** The state of a search between two levels: with the stored states, it is enough to resume the search. */

@@ -15,7 +15,7 @@ import type { Action, StepAction } from "./trace-types.ts";
 import { kindsIn, type StepName, type TransitionKind, tornSteps, transitionKinds } from "./transition-kinds.ts";
 
 /** The labels of transitions: an arrival has one for its envelope, a time-out one for its timer. */
-const labels = {
+export const labels: Readonly<Record<"deliver" | "drop" | "timeout", (of: number) => number> & { other: number }> = {
   deliver: (envelope: number): number => envelope * 4,
   drop: (envelope: number): number => envelope * 4 + 1,
   timeout: (timer: number): number => timer * 4 + 2,

@@ -5,12 +5,13 @@ import type { Vocabulary } from "../../spec/vocabulary.ts";
 import type { Envelope as SeenEnvelope } from "../../spec/world.ts";
 import { type Cell, cellOf, keyOf, withInbox } from "../semantics/cell.ts";
 import { forgotten } from "../semantics/faults.ts";
+import { networks } from "../semantics/networks.ts";
 import type { ProtocolCache } from "../semantics/protocol-cache.ts";
 import type { Scenario } from "../semantics/scenario.ts";
 import type { Timing } from "../semantics/timings.ts";
 import { timings } from "../semantics/timings.ts";
 import { kindCount, type TransitionKind, transitionKinds } from "../semantics/transition-kinds.ts";
-import { type EnabledAction, type Transition, Transitions } from "../semantics/transitions.ts";
+import { type EnabledAction, labels, type Transition, Transitions } from "../semantics/transitions.ts";
 import { InputError, said, shown } from "../util/errors.ts";
 import { IntTable } from "../util/int-arrays.ts";
 import { PairMap } from "../util/int-maps.ts";
@@ -88,6 +89,7 @@ export class Cells<V extends Vocabulary> {
   readonly #observations: Observations<V>;
   readonly #bounds: readonly (readonly [name: string, measure: (state: V["State"]) => number, most: number])[];
   readonly #timing: Timing;
+  readonly #keepsMessages: boolean;
   readonly #changeOf: ChangeOf;
   readonly #transitionsOf: Transitions<V>;
   /** By core: the first cell that has it. */
@@ -104,6 +106,7 @@ export class Cells<V extends Vocabulary> {
     this.#protocol = protocol;
     this.#observations = observations;
     this.#timing = timings[scenario.timing];
+    this.#keepsMessages = networks[scenario.network].keeps;
     this.#changeOf = changeOf;
     this.#transitionsOf = new Transitions(scenario, protocol);
     this.#bounds = Object.entries(scenario.bounds).flatMap(([name, most]) => {
@@ -244,8 +247,10 @@ export class Cells<V extends Vocabulary> {
   }
 
   #compile(kind: TransitionKind, position: number, number: number): number {
-    const isComposed = kind === transitionKinds.free && this.core(position, number).status === "up";
-    if (isComposed) return this.#compose(position, number);
+    if (this.core(position, number).status === "up") {
+      if (kind === transitionKinds.free) return this.#compose(position, number);
+      if (kind === transitionKinds.cutOff && !this.#keepsMessages) return this.#composeCutOff(position, number);
+    }
     const transitions = this.transitions(kind, position, number);
     const start = this.#end;
     this.#emit(transitions.length);
@@ -275,6 +280,29 @@ export class Cells<V extends Vocabulary> {
     }
     count += this.#emitSteps(position, number, noEnvelope, inbox);
     this.code[start] = count;
+    return start;
+  }
+
+  /** The same for the messages that a cut link drops. */
+  #composeCutOff(position: number, number: number): number {
+    const { arrivals } = this.inboxes;
+    const { coreOf, inboxOf } = this.tables[position]!;
+    const first = this.inboxes.arrivalsFrom(inboxOf[number]!);
+    const start = this.#end;
+    this.#emit(arrivals.at(first));
+    for (let left = arrivals.at(first), at = first + 1; left > 0; left--, at += 2) {
+      const envelope = arrivals.at(at);
+      const after = this.joined(position, coreOf[number]!, arrivals.at(at + 1));
+      this.#emitHead(
+        position,
+        number,
+        after,
+        this.#protocol.envelopes.value(envelope).from,
+        labels.drop(envelope),
+        false,
+      );
+      this.#emit(0);
+    }
     return start;
   }
 

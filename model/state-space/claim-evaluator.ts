@@ -57,7 +57,7 @@ export class ClaimEvaluator<V extends Vocabulary> {
     const { listeners } = this;
     const predicates = new Predicates(claims, environments, observations, this.historyValues, readSet);
     this.#predicates = predicates;
-    this.#states = new StateClaims(claims, size, environments, observations, predicates, listeners);
+    this.#states = new StateClaims(claims, size, environments, observations, this.historyValues, predicates, listeners);
     this.#steps = new StepClaims(claims, this.#changes, hasHistories, environments, predicates, listeners);
     this.reopen();
   }
@@ -164,9 +164,9 @@ export class ClaimEvaluator<V extends Vocabulary> {
     return this.#steps.isClosedFor(change);
   }
 
-  /** Whether more changes may get closed during the exploration. */
-  get mayStillClose(): boolean {
-    return this.historyValues.histories.length === 0;
+  /** See {@link StateClaims.dependsOnFaults}. */
+  get dependsOnFaults(): boolean {
+    return this.#states.dependsOnFaults;
   }
 
   /** Evaluates the open claims on a step from the state `before` to the state `vector`, and reports those that it violates. */

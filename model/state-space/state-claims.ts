@@ -5,7 +5,9 @@ import { eachOf } from "../util/int-arrays.ts";
 import { VectorMap } from "../util/int-maps.ts";
 import type { Cells } from "./cells.ts";
 import type { Decided, EvaluationListener } from "./claims.ts";
+import { ClosedClaims } from "./closed-claims.ts";
 import type { Environments } from "./environments.ts";
+import type { HistoryValues } from "./histories.ts";
 import { LookMap, maxStored } from "./looks.ts";
 import type { Observations } from "./observations.ts";
 import type { Predicates } from "./predicates.ts";
@@ -23,6 +25,8 @@ import type { Predicates } from "./predicates.ts";
 export class StateClaims<V extends Vocabulary> {
   /** The claims that are not decided yet. */
   open = 0;
+  /** Whether a claim has read faults or the partition in a state that did not decide it. */
+  dependsOnFaults = false;
 
   readonly #claims: readonly Claim<V>[];
   readonly #size: number;
@@ -35,7 +39,11 @@ export class StateClaims<V extends Vocabulary> {
   /** By projections, and by observations, each with the history variables: the claims that decide nothing there. */
   readonly #byProjections: VectorMap;
   readonly #byObservations: VectorMap;
-  readonly #key: Int32Array;
+  /** The keys of the last state for these two. */
+  readonly #projected: Int32Array;
+  readonly #observed: Int32Array;
+  /** Null without history variables: it would know no more than `#byProjections`. */
+  readonly #closed: ClosedClaims<V> | null;
   /** By look and by the claims that were asked: those that a state decides. */
   #answers!: LookMap<V>;
 
@@ -49,6 +57,7 @@ export class StateClaims<V extends Vocabulary> {
     size: number,
     environments: Environments,
     observations: Observations<V>,
+    historyValues: HistoryValues<V>,
     predicates: Predicates<V>,
     listeners: readonly EvaluationListener[],
   ) {
@@ -60,7 +69,9 @@ export class StateClaims<V extends Vocabulary> {
     this.#listeners = listeners;
     this.#byProjections = new VectorMap(size + 1);
     this.#byObservations = new VectorMap(size + 1);
-    this.#key = new Int32Array(size + 1);
+    this.#projected = new Int32Array(size + 1);
+    this.#observed = new Int32Array(size + 1);
+    this.#closed = historyValues.histories.length === 0 ? null : new ClosedClaims(claims, size, historyValues);
   }
 
   /** Sets the cells; call it once, before anything else. */
@@ -85,17 +96,19 @@ export class StateClaims<V extends Vocabulary> {
 
   /** Which of these claims a state decides. */
   decidedBy(claims: number, vector: ArrayLike<number>, environment: number): number {
-    const key = this.#key;
+    const projected = this.#projected;
+    const observed = this.#observed;
     const size = this.#size;
-    key[size] = this.#environments.historyValues[environment]!;
-    for (let i = 0; i < size; i++)
-      key[i] = this.#observations.projection[this.#cells.tables[i]!.observation[vector[i]!]!]!;
-    const closedByProjections = Math.max(0, this.#byProjections.get(key));
+    projected[size] = observed[size] = this.#environments.historyValues[environment]!;
+    for (let i = 0; i < size; i++) {
+      observed[i] = this.#cells.tables[i]!.observation[vector[i]!]!;
+      projected[i] = this.#observations.projection[observed[i]!]!;
+    }
+    const closedByProjections = Math.max(0, this.#byProjections.get(projected));
     this.#closedByProjections = closedByProjections;
     this.#evaluated = claims & ~closedByProjections;
     if (this.#evaluated === 0) return 0;
-    for (let i = 0; i < size; i++) key[i] = this.#cells.tables[i]!.observation[vector[i]!]!;
-    const closedByObservations = Math.max(0, this.#byObservations.get(key));
+    const closedByObservations = Math.max(0, this.#byObservations.get(observed));
     this.#evaluated &= ~closedByObservations;
     if (this.#evaluated === 0) return 0;
 
@@ -103,24 +116,23 @@ export class StateClaims<V extends Vocabulary> {
     const predicates = this.#predicates;
     const { lastRead } = predicates;
     predicates.setState(vector, environment);
-    let byProjections = closedByProjections;
+    let byProjections = closedByProjections | (this.#evaluated & (this.#closed?.in(projected, projected[size]!) ?? 0));
     let byObservations = closedByObservations;
-    for (let left = this.#evaluated; left !== 0; left &= left - 1) {
+    for (let left = this.#evaluated & ~byProjections; left !== 0; left &= left - 1) {
       const claim = 31 - Math.clz32(left & -left);
       const isDecisive = predicates.ofState(claim) === (this.#claims[claim]!.kind !== "always");
-      if (isDecisive) {
-        found |= 1 << claim;
-      } else if (!lastRead.inbox && !lastRead.environment) {
-        if (lastRead.state) byObservations |= 1 << claim;
-        else byProjections |= 1 << claim;
+      if (isDecisive) found |= 1 << claim;
+      else if (lastRead.environment) this.dependsOnFaults = true;
+      else if (lastRead.inbox) continue;
+      else if (lastRead.state) byObservations |= 1 << claim;
+      else {
+        byProjections |= 1 << claim;
+        this.#closed?.add(claim, lastRead);
       }
     }
     if (byObservations !== closedByObservations && this.#byObservations.size < maxStored)
-      this.#byObservations.set(key, byObservations);
-    if (byProjections !== closedByProjections) {
-      for (let i = 0; i < size; i++) key[i] = this.#observations.projection[key[i]!]!;
-      this.#byProjections.set(key, byProjections);
-    }
+      this.#byObservations.set(observed, byObservations);
+    if (byProjections !== closedByProjections) this.#byProjections.set(projected, byProjections);
     this.#closedByProjections = byProjections;
     return found;
   }

@@ -95,6 +95,8 @@ export class StateSpace<V extends Vocabulary> {
   readonly #next: Int32Array;
   /** By environment, computed on first use. */
   readonly #spendings: (readonly LocalKind[])[] = [];
+  /** By fault state: those of the first environment that has it. */
+  readonly #firstSpendings: (readonly LocalKind[])[] = [];
 
   constructor(
     model: Model<V>,
@@ -251,7 +253,7 @@ export class StateSpace<V extends Vocabulary> {
       if (((ticking >> i) & 1) === 1 && (clock & timerArmed) !== 0) isArmed = true;
       if (((quiet >> i) & 1) === 0) continue;
       if ((clock & timerDue) !== 0) return false;
-      if (((clock >> sendersFrom) & ~this.waitingSenders(i, environment)) === 0) continue;
+      if (((clock >> sendersFrom) & ~this.waitingSenders(i, this.environments.cutIn[environment]!)) === 0) continue;
       if (!isLate) return false;
       isAwaited = true;
     }
@@ -262,8 +264,7 @@ export class StateSpace<V extends Vocabulary> {
    * The senders whose messages to a process wait on a cut link while time passes, as bits: in the
    * conditions of ticks, these messages are not in flight.
    */
-  waitingSenders(position: number, environment: number): number {
-    const cut = this.environments.cutIn[environment]!;
+  waitingSenders(position: number, cut: number): number {
     return this.#cutMessagesWait && cut >= 0 ? this.environments.cuts[cut]!.unheard[position]! : 0;
   }
 
@@ -290,7 +291,18 @@ export class StateSpace<V extends Vocabulary> {
 
   /** The kinds that cost a unit of a budget, if the environment has this unit. */
   #spendingsIn(environment: number): readonly LocalKind[] {
-    return (this.#spendings[environment] ??= this.#whatCanBeSpent(environment));
+    return (this.#spendings[environment] ??= this.#withHistoriesOf(environment));
+  }
+
+  #withHistoriesOf(environment: number): readonly LocalKind[] {
+    const { environments } = this;
+    const first = (this.#firstSpendings[environments.faultStateOf[environment]!] ??= this.#whatCanBeSpent(environment));
+    const histories = environments.historyValues[environment]!;
+    return first.map(({ kind, after, forgets }) => ({
+      kind,
+      after: environments.withHistoryValues(after, histories),
+      forgets,
+    }));
   }
 
   #whatCanBeSpent(environment: number): readonly LocalKind[] {

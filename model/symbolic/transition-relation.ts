@@ -122,7 +122,8 @@ export class TransitionRelation<V extends Vocabulary> {
   #channelsTo(positions: readonly number[], environment: number): readonly number[] {
     return this.#fields.channels.flatMap((channel, field) => {
       if (channel === null || !positions.includes(channel.to)) return [];
-      return ((this.#space.waitingSenders(channel.to, environment) >> channel.from) & 1) === 1 ? [] : [field];
+      const cut = this.#space.environments.cutIn[environment]!;
+      return ((this.#space.waitingSenders(channel.to, cut) >> channel.from) & 1) === 1 ? [] : [field];
     });
   }
 }

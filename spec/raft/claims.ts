@@ -30,8 +30,8 @@ export const termsNeverGoBack: Claim<Raft> = epochsNeverGoBack<Raft>((state) => 
 /** Claims that a majority voted for each leader in its term, according to the voters and not to the leader's count. */
 export const leadersWereElected: StateClaim<Raft> = always<Raft, readonly Vote[]>(
   "leaders were elected",
-  ({ processes, history }) =>
-    processes.every((view) => !leads(view) || isQuorum(view.cluster.processes, votersOf(view, history))),
+  (world) =>
+    world.processes.every((view) => !leads(view) || isQuorum(view.cluster.processes, votersOf(view, world.history))),
   {
     words: "The leader of a term has the votes of a majority in that term.",
     formula: "□ ∀p: leader(p) = p ⇒ |{q: voted(q, term(p), p)}| > n / 2",
@@ -52,10 +52,10 @@ export const leadersWereElected: StateClaim<Raft> = always<Raft, readonly Vote[]
  */
 export const leadersAreUpToDate: StepClaim<Raft> = everyStep<Raft, readonly Vote[]>(
   "leaders are up to date",
-  (before, after, { history }) => {
+  (before, after, world) => {
     if (leads(before) || !leads(after) || after.state === undefined) return true;
     const { log } = after.state;
-    const notAhead = history.filter((vote) => isUpToDate(log, vote.log));
+    const notAhead = world.history.filter((vote) => isUpToDate(log, vote.log));
     return isQuorum(after.cluster.processes, votersOf(after, notAhead));
   },
   {

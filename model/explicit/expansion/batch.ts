@@ -16,9 +16,9 @@ import { SuccessorTable } from "./successor-table.ts";
  * @remarks
  * All transitions of a state are taken in one function, which reads the packed state and
  * writes the packed successors to their buffers. Cells are local variables, and nothing is called
- * unless claims must be evaluated. If a table lacks an entry, the function returns, the missing
- * entries are made, and the state is expanded again. Its first successors are then duplicates,
- * which do no harm, and it is counted only when it is complete.
+ * unless claims must be evaluated or a table lacks an entry. If the new entry moves a table or does not
+ * fit the layout, the function returns and the state is expanded again. Its first successors are then
+ * duplicates, which do no harm, and it is counted only when it is complete.
  */
 export class BatchExpander<V extends Vocabulary> {
   /** The memory of all tables. The buffers for successors must be there, too. */
@@ -36,9 +36,8 @@ export class BatchExpander<V extends Vocabulary> {
   /** The states of the batch, and their sleep sets. */
   readonly #words: ArenaArray = this.arena.array(mostInBatch);
   readonly #sleepSets: ArenaArray = this.arena.array(mostInBatch);
-  /** A state that compiled code could not expand, and what may follow it. */
+  /** A state that compiled code could not expand. */
   readonly #state: Int32Array;
-  readonly #next: Int32Array;
   /** The state that is expanded and one of its successors, for work that needs them unpacked. */
   readonly #before: ArenaArray;
   readonly #successor: ArenaArray;
@@ -53,8 +52,7 @@ export class BatchExpander<V extends Vocabulary> {
     this.#counts = counts;
     this.#host = host;
     this.#state = new Int32Array(space.size + 1);
-    this.#next = new Int32Array(space.size + 1);
-    this.#successors = new SuccessorTable(space, this.arena);
+    this.#successors = new SuccessorTable(space, this.arena, host.hasSleepSets);
     this.#before = this.arena.array(space.size + 1);
     this.#successor = this.arena.array(space.size + 1);
   }
@@ -67,31 +65,29 @@ export class BatchExpander<V extends Vocabulary> {
    */
   run(states: PackedStates, sleepSets: Int32Array, sleepSetsFrom: number, from: number, to: number): void {
     let at = from;
-    let preparedAt = -1;
     while (at < to) {
+      this.#makeRoom();
       const { layout } = this.#host.buffers;
       const { words: stride } = layout;
       const begin = at;
       const end = Math.min(to, begin + Math.floor(mostInBatch / stride));
       this.#words.values.set(states.words.subarray(begin * stride, end * stride));
-      this.#sleepSets.values.set(sleepSets.subarray(begin - sleepSetsFrom, end - sleepSetsFrom));
+      if (this.#host.hasSleepSets) {
+        this.#sleepSets.values.set(sleepSets.subarray(begin - sleepSetsFrom, end - sleepSetsFrom));
+      }
       // If the layout changes, the batch must be read again.
       while (at < end && this.#host.buffers.layout === layout) {
         const before = at;
         at = begin + this.#expand(at - begin, end - begin, states.prefix);
         const isFull = this.#takeResults();
+        const isStuck = at === before && this.#mayGoOn();
         if (isFull) this.#host.mergeFull();
-        if (at === end || (isFull && at > before)) continue;
-        layout.unpack(this.#words.values, (at - begin) * stride, states.prefix, this.#state);
-        if (at !== preparedAt) {
-          this.#prepare(this.#state);
-          preparedAt = at;
-        } else {
-          // The tables have no room for an entry, or the environment allows too much: the state is
-          // expanded without compiled code.
+        if (isStuck) {
+          // The tables have no room for an entry, or the environment allows too much.
+          layout.unpack(this.#words.values, (at++ - begin) * stride, states.prefix, this.#state);
           this.#host.expand(this.#state);
-          at++;
         }
+        if (at < end) this.#makeRoom();
       }
     }
   }
@@ -110,36 +106,40 @@ export class BatchExpander<V extends Vocabulary> {
     return results[3] === 1;
   }
 
-  #prepare(state: Int32Array): void {
-    const next = this.#next;
-    this.#successors.prepare(state, next, (change) => this.#follow(change, state, next));
-    // New cells have the greatest numbers. So if the last cells fit the layout, all cells fit.
+  /** Whether all cells and environments that have a number fit a layout. */
+  #fit({ widths }: Layout): boolean {
     const { size, cells, environments } = this.#space;
-    const last = next;
-    for (let i = 0; i < size; i++) last[i] = Math.max(0, cells.tables[i]!.size - 1);
-    last[size] = environments.size - 1;
-    if (!this.#host.buffers.layout.hasRoom(last)) this.#host.widen(last);
+    let over = (environments.size - 1) >>> widths[size]!;
+    for (let i = 0; i < size; i++) over |= (cells.tables[i]!.size - 1) >>> widths[i]!;
+    return over === 0;
   }
 
-  /** Finds what a step to `next` does to the environment, and evaluates the claims about it. */
-  #follow(change: number, state: Int32Array, next: Int32Array): void {
-    const { size, evaluator } = this.#space;
-    const environment = next[size]!;
-    if (evaluator.due[change] === 0 || this.#changes.has(change, environment)) return;
-    if (this.#space.isBeyondTogether(next)) return;
-    const after = evaluator.afterChange(environment, change);
-    if (evaluator.needsEvaluation(change, after)) {
-      this.#host.evaluateStep(change, state, next.subarray(0, size), after);
-    }
-    this.#changes.add(change, environment, after, evaluator.needsEvaluation(change, after));
+  /** Ensures that they fit: compiled code packs what it finds in the tables without a test. */
+  #makeRoom(): void {
+    if (this.#fit(this.#host.buffers.layout)) return;
+    const { cells, environments } = this.#space;
+    this.#host.widen(Int32Array.from([...cells.tables, environments], ({ size }) => size - 1));
   }
 
-  /** Evaluates the claims about the step from `#before` to `#successor`. */
-  #evaluateStep(change: number): void {
+  /** Whether the tables are still where compiled code expects them, and all in them fits its layout. */
+  #mayGoOn(): boolean {
+    if (this.#dueVersion !== this.#space.evaluator.dueVersion) this.#refreshDue();
+    return this.#version === this.arena.version && this.#fit(this.#code!.layout);
+  }
+
+  /** Evaluates the claims about the step from `#before` to `#successor`. Returns the environment after its change. */
+  #follow(change: number): number {
     const { size, evaluator } = this.#space;
     const { values } = this.#successor;
-    if (!evaluator.needsEvaluation(change, values[size]!)) return;
-    this.#host.evaluateStep(change, this.#before.values, values.subarray(0, size), values[size]!);
+    const environment = values[size]!;
+    const after = evaluator.afterChange(environment, change);
+    let isOpen = evaluator.needsEvaluation(change, after);
+    if (isOpen) {
+      this.#host.evaluateStep(change, this.#before.values, values.subarray(0, size), after);
+      isOpen = evaluator.needsEvaluation(change, after);
+    }
+    if (!isOpen) this.#changes.add(change, environment, after);
+    return after;
   }
 
   /** Expands the states of the batch from number `from` up to `to`: see {@link expansionOf}. */
@@ -188,15 +188,16 @@ export class BatchExpander<V extends Vocabulary> {
       ...starts.flatMap(({ at }, i): readonly (readonly [string, number])[] => [
         [`starts${i}At`, at],
         [`rows${i}At`, rows[i]!.table.at],
-        [`rowCount${i}`, rows[i]!.count],
-        [`influenceBits${i}`, rows[i]!.bits],
+        [`rowBits${i}`, rows[i]!.bits],
       ]),
     ];
   }
 
   #compile(layout: Layout, parameters: readonly string[]): Expand {
     const { size, scenario, environments, evaluator, isBoundedTogether } = this.#space;
-    const { bits, stride } = this.#successors;
+    const successors = this.#successors;
+    const { bits, stride } = successors;
+    const learned = (entry: number): number => (this.#mayGoOn() ? entry : -1);
     const { canonicalise } = this.#host;
     const moving = parameters.filter((name) => name.endsWith("At"));
     const arrays: Record<string, ArrayInMemory> = {
@@ -224,7 +225,11 @@ export class BatchExpander<V extends Vocabulary> {
       memory: this.arena.memory,
       arrays,
       calls: {
-        evaluateStep: (change: number) => this.#evaluateStep(change),
+        learnRecord: (environment: number) => learned(successors.recordOf(environment)),
+        learnList: (position: number, cell: number, menu: number) => learned(successors.addList(position, cell, menu)),
+        learnEffect: (position: number, cell: number, influence: number) =>
+          learned(successors.rows[position]!.add(cell, influence)),
+        follow: (change: number) => learned(this.#follow(change)),
         isBeyond: () => this.#space.isBeyondTogether(this.#successor.values),
         canonicalise: () => canonicalise?.(this.#successor.values),
       },
@@ -238,6 +243,7 @@ const mostInBatch = 1 << 11;
 /** What the search does for the compiled code if a few look-ups are not enough. */
 export interface BatchExpanderHost {
   readonly buffers: Buffers;
+  readonly hasSleepSets: boolean;
   /** Merges the states that wait in full buffers. */
   mergeFull(): void;
   /** Changes to a layout with room for this state. */

@@ -6,8 +6,8 @@ import type { Arena, ArenaArray } from "../../util/webassembly/arena.ts";
  */
 export class ChangeTable {
   /**
-   * By change and environment: the environment afterwards, doubled, plus one if claims must be evaluated in each such
-   * step. Change 0 marks a free entry. An entry has {@link width} integers, and the last one is not used.
+   * By change and environment: the environment afterwards. There is no entry as long as claims must be evaluated in
+   * such a step. Change 0 marks a free entry. An entry has {@link width} integers.
    */
   entries: ArenaArray;
   readonly #arena: Arena;
@@ -18,22 +18,18 @@ export class ChangeTable {
     this.entries = arena.array(width * 1024);
   }
 
-  /** Whether there is an entry for a change in an environment. */
-  has(change: number, environment: number): boolean {
-    return this.entries.values[this.#slot(change, environment) * width] !== 0;
-  }
-
-  add(change: number, environment: number, after: number, isEvaluated: boolean): void {
+  /** Adds an entry that is not there yet. */
+  add(change: number, environment: number, after: number): void {
     if (++this.#size * 2 * width > this.entries.values.length) this.#grow();
-    this.#put(change, environment, 2 * after + (isEvaluated ? 1 : 0));
+    this.#put(change, environment, after);
   }
 
-  #put(change: number, environment: number, found: number): void {
+  #put(change: number, environment: number, after: number): void {
     const { values } = this.entries;
     const at = this.#slot(change, environment) * width;
     values[at] = change;
     values[at + 1] = environment;
-    values[at + 2] = found;
+    values[at + 2] = after;
   }
 
   /** Where the entry is, or the free one where it would be: the same as {@link changeLookUp}. */
@@ -59,22 +55,21 @@ export class ChangeTable {
 }
 
 /** How many integers an entry has. */
-const width = 4;
+const width = 3;
 const changeFactor = 0x9e3779b1;
 const environmentFactor = 0x85ebca6b;
 
 /**
- * Code that sets the variable `found` to what `changes`, which are the entries, have for the variables `change` and
+ * Code that sets the variable `ne` to what `changes`, which are the entries, have for the variables `change` and
  * `ne`. It runs `otherwise` if there is no entry. `lastChange` is the number of the last entry.
  */
 export function changeLookUp(otherwise: string): string {
   return `
-        let slot = (Math.imul(change, ${changeFactor}) ^ Math.imul(ne, ${environmentFactor})) >>> 8 & lastChange;
-        while (changes[slot * ${width}] !== change || changes[slot * ${width} + 1] !== ne) {
-          if (changes[slot * ${width}] === 0) ${otherwise}
-          slot = (slot + 1) & lastChange;
-        }
-        const found = changes[slot * ${width} + 2];`;
+      for (let slot = (Math.imul(change, ${changeFactor}) ^ Math.imul(ne, ${environmentFactor})) >>> 8; 1; slot++) {
+        const entry = (slot & lastChange) * ${width};
+        if ((changes[entry] ^ change | changes[entry + 1] ^ ne) === 0) { ne = changes[entry + 2]; break; }
+        if (changes[entry] === 0) { ${otherwise} break; }
+      }`;
 }
 
 /** The number of the last entry, as compiled code needs it. */

@@ -86,7 +86,7 @@ class Filter<V extends Vocabulary> {
   /** By environment: the number of its values of history variables. */
   readonly #historyValues: ArenaCopy;
   /**
-   * In bytes, by the projections of all positions and the history values: 1 if no claim needs to be evaluated any more.
+   * In bits, by the projections of all positions and the history values: 1 if no claim needs to be evaluated any more.
    * Empty if there are too many.
    */
   #done: ArenaArray;
@@ -97,7 +97,7 @@ class Filter<V extends Vocabulary> {
   /** The values of {@link #parameters}, and the version of the arena for which they hold. */
   #values: readonly number[] = [];
   #version = -1;
-  #code: { readonly layout: Layout; readonly parts: number; readonly pass: Pass } | null = null;
+  #code: { readonly layout: Layout; readonly version: number; readonly pass: Pass } | null = null;
 
   constructor(space: StateSpace<V>) {
     this.#space = space;
@@ -114,13 +114,14 @@ class Filter<V extends Vocabulary> {
     this.#words.values.set(words);
     this.#historyValues.refresh();
     this.#looks.refresh();
-    for (const [i, { size }] of this.#space.cells.tables.entries()) this.#projections[i]!.lengthen(size);
+    const { tables } = this.#space.cells;
+    for (let i = 0; i < tables.length; i++) this.#projections[i]!.lengthen(tables[i]!.size);
     if (this.#code?.layout !== layout) this.#compile(layout);
   }
 
   /** The first one of the states from number `from` up to `to` that needs an evaluation, or `to`. */
   next(from: number, to: number, prefix: number): number {
-    if (this.#code!.parts !== this.#looks.parts.length) this.#compile(this.#code!.layout);
+    if (this.#code!.version !== this.#looks.version) this.#compile(this.#code!.layout);
     if (this.#version !== this.#arena.version) {
       this.#version = this.#arena.version;
       this.#values = this.#parameters().map(([, value]) => value);
@@ -130,23 +131,24 @@ class Filter<V extends Vocabulary> {
 
   /** Stores that a state was evaluated, and whether no claim needs to be evaluated for others like it. */
   add(state: Int32Array, isDone: boolean): void {
+    this.#looks.add(state);
+    if (!isDone || !this.#hasTable) return;
     const { size } = this.#space;
-    const numbers = this.#projections.map((_, i) => this.#projectionNumber(i, state[i]!));
-    const historyValue = this.#historyValues.array.values[state[size]!]!;
-    if (historyValue >> this.#historyBits !== 0) {
-      this.#historyBits = 32 - Math.clz32(historyValue);
+    for (let i = 0; i < size; i++) if (this.#projections[i]!.values[state[i]!] === 0) this.#addProjection(i, state[i]!);
+    let key = this.#historyValues.array.values[state[size]!]!;
+    if (key >> this.#historyBits !== 0) {
+      this.#historyBits = 32 - Math.clz32(key);
       this.#clear();
     }
-    if (isDone && this.#hasTable) {
-      const key = numbers.reduceRight((rest, number) => (rest << this.#projectionBits) | number, historyValue);
-      new Uint8Array(this.#arena.memory.buffer, this.#done.at)[key] = 1;
+    if (!this.#hasTable) return;
+    for (let i = size - 1; i >= 0; i--) {
+      key = (key << this.#projectionBits) | (this.#projections[i]!.values[state[i]!]! - 1);
     }
-    this.#looks.add(state);
+    this.#done.values[key >>> 5]! |= 1 << key;
   }
 
-  #projectionNumber(position: number, cell: number): number {
+  #addProjection(position: number, cell: number): void {
     const { values } = this.#projections[position]!;
-    if (values[cell]! > 0) return values[cell]! - 1;
     const { cells, observations } = this.#space;
     const projection = observations.projection[cells.tables[position]!.observation[cell]!]!;
     const numbers = this.#numbers[position]!;
@@ -157,7 +159,6 @@ class Filter<V extends Vocabulary> {
       this.#projectionBits++;
       this.#clear();
     }
-    return number;
   }
 
   get #doneBits(): number {
@@ -171,7 +172,7 @@ class Filter<V extends Vocabulary> {
   /** Clears the table, since its indices have more bits now. Gives it up if they have too many. */
   #clear(): void {
     this.#done.discard();
-    this.#done = this.#arena.array(this.#hasTable ? Math.max(1, 2 ** this.#doneBits / 4) : 1);
+    this.#done = this.#arena.array(this.#hasTable ? Math.max(1, 2 ** this.#doneBits / 32) : 1);
   }
 
   /** What may change while the code stays the same, by name. The place of an array ends with `At`. */
@@ -194,8 +195,8 @@ class Filter<V extends Vocabulary> {
     const source = `function pass(from, to, prefix, ${parameters.join(", ")}) {
 for (let i = from, at = from * ${layout.words}; i < to; i++, at += ${layout.words}) {
   ${layout.readingOf([...all.map((i) => `c${i}`), "e"])}
-  const ${all.map((i) => `p${i} = projections${i}[c${i}] - 1`).join(", ")}, history = historyValues[e];
-  if ((${all.map((i) => `p${i}`).join(" | ")}) >= 0 && history < mostHistoryValues && done[${key}]) continue;
+  const ${all.map((i) => `p${i} = projections${i}[c${i}] - 1`).join(", ")}, history = historyValues[e], key = ${key};
+  if ((${all.map((i) => `p${i}`).join(" | ")}) >= 0 && history < mostHistoryValues && done[key >>> 5] >>> key & 1) continue;
   ${this.#looks.test("return i;")}
 }
 return to;
@@ -204,15 +205,15 @@ return to;
       memory: this.#arena.memory,
       arrays: {
         words: { kind: "int32", at: this.#words.at },
-        ...Object.fromEntries(places.map((at) => [at.slice(0, -2), { kind: at === "doneAt" ? "uint8" : "int32", at }])),
+        ...Object.fromEntries(places.map((at) => [at.slice(0, -2), { kind: "int32", at }])),
       },
     });
-    this.#code = { layout, parts: this.#looks.parts.length, pass };
+    this.#code = { layout, version: this.#looks.version, pass };
   }
 }
 
 /** See {@link Filter.next}. */
 type Pass = (from: number, to: number, prefix: number, ...parameters: number[]) => number;
 
-/** How many bits an index of the table `done` has at most: it takes up to 4 MB. */
+/** How many bits an index of the table `done` has at most: it takes up to 512 kB. */
 const mostDoneBits = 22;

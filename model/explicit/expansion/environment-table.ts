@@ -19,8 +19,7 @@ export interface Menu {
  * @remarks
  * The record of an environment has the number of its {@link Menu}, where its actions begin and end, and
  * then, from {@link recordHeader} on, the environment after each kind of the menu: itself after a free
- * transition. Then follow, for each position, the senders whose messages to it wait while time passes,
- * and the transitions of the whole cluster: see {@link actionLength}.
+ * transition. Then follow the transitions of the whole cluster: see {@link actionLength}.
  */
 export class EnvironmentTable<V extends Vocabulary> {
   /** By environment: where its record begins, plus one; 0 if there is none yet, or if it allows too much. */
@@ -39,17 +38,11 @@ export class EnvironmentTable<V extends Vocabulary> {
     this.records = new ArenaList(arena);
   }
 
-  /** The number of the menu of an environment; -1 if its states are not expanded by compiled code. */
-  menuOf(environment: number): number {
+  /** Where the record of an environment begins; -1 if its states are not expanded by compiled code. */
+  recordOf(environment: number): number {
     this.starts.lengthen(environment + 1);
     if (this.starts.values[environment] === 0) this.#add(environment);
-    const start = this.starts.values[environment]! - 1;
-    return start < 0 ? -1 : this.records.at(start);
-  }
-
-  /** The environment after a transition of a kind on its menu, before history variables change. */
-  after(environment: number, kind: number): number {
-    return this.records.at(this.starts.values[environment]! - 1 + recordHeader + kind);
+    return this.starts.values[environment]! - 1;
   }
 
   /** Ensures that `starts` has an entry for each environment that fits the layout. */
@@ -65,10 +58,9 @@ export class EnvironmentTable<V extends Vocabulary> {
     const menu = (this.#menuIn[faultStateOf[environment]!] ??= this.#menuNumber({ cut: cutIn[environment]!, kinds }));
     if (menu >= mostMenus || actions.length > slack / 2) return;
     const start = this.records.length;
-    const actionsFrom = start + recordHeader + kinds.length + space.size;
+    const actionsFrom = start + recordHeader + kinds.length;
     for (const value of [menu, actionsFrom, actionsFrom + actions.length * actionLength]) this.records.push(value);
     for (const { after } of kinds) this.records.push(after);
-    for (let i = 0; i < space.size; i++) this.records.push(space.waitingSenders(i, environment));
     for (const action of actions) {
       this.records.push(space.environments.afterAction(environment, action));
       this.records.push(action.ticking);

@@ -5,7 +5,7 @@ import { finished, hashFactors, hashFinish } from "../visited/hash.ts";
 
 /**
  * What claims could see of the states that were evaluated so far: everything but the timers, and
- * messages only if a claim has read some.
+ * messages and faults only if a claim has read them.
  *
  * @remarks
  * All open claims were evaluated on these states, so they decide nothing in a state that looks the
@@ -16,15 +16,19 @@ import { finished, hashFactors, hashFinish } from "../visited/hash.ts";
 export class EvaluatedLooks<V extends Vocabulary> {
   /** Numbers by cell: the observation at each position, then perhaps the inbox at each position. */
   parts: readonly ArenaCopy[];
+  /** It grows whenever {@link test} gives other code. */
+  version = 0;
 
   readonly #space: StateSpace<V>;
   readonly #arena: Arena;
-  /** The looks. Each consists of a number for each of {@link parts}, and the environment plus one. */
+  /** The looks. Each consists of a number for each of {@link parts}, and the history values plus one. */
   #entries: ArenaArray;
   /** The look that is added, and the factors of its hash. */
   #look!: Int32Array;
   #factors!: Int32Array;
   #added = 0;
+  /** Whether the whole environment stands for the history values. */
+  #hasFaults = false;
 
   constructor(space: StateSpace<V>, arena: Arena) {
     this.#space = space;
@@ -39,24 +43,43 @@ export class EvaluatedLooks<V extends Vocabulary> {
     for (const part of this.parts) part.refresh();
   }
 
-  /** Adds the look of a state that was evaluated. If {@link parts} changes, {@link test} gives other code from then on. */
+  /** Adds the look of a state that was evaluated. */
   add(state: Int32Array): void {
-    const { cells, evaluator, size } = this.#space;
-    if (evaluator.reads.inboxOf >= 0 && this.parts.length === size) {
+    const { environments, evaluator, size } = this.#space;
+    const lacksInboxes = evaluator.reads.inboxOf >= 0 && this.parts.length === size;
+    if (lacksInboxes || evaluator.dependsOnFaults !== this.#hasFaults) this.#seeMore(lacksInboxes);
+    if (++this.#added * 4 > this.#places && this.#places < mostLooks) this.#grow();
+    const { parts } = this;
+    for (let i = 0; i < parts.length; i++) this.#look[i] = parts[i]!.array.values[state[i % size]!]!;
+    this.#look[parts.length] = (this.#hasFaults ? state[size]! : environments.historyValues[state[size]!]!) + 1;
+    this.#put(this.#look, 0);
+  }
+
+  #seeMore(addsInboxes: boolean): void {
+    const { cells, evaluator } = this.#space;
+    if (addsInboxes) {
       this.parts = [...this.parts, ...cells.tables.map(({ inboxOf }) => new ArenaCopy(this.#arena, inboxOf))];
-      this.refresh();
-      this.#clear(fewestLooks);
     }
-    const looks = this.#places;
-    if (++this.#added * 2 > looks && looks < mostLooks) this.#clear(looks * 4);
-    const look = this.#look;
+    this.#hasFaults = evaluator.dependsOnFaults;
+    this.version++;
+    this.refresh();
+    this.#clear(fewestLooks);
+  }
+
+  /** Stores the look that begins at `source[at]`. */
+  #put(source: Int32Array, at: number): void {
+    const { length } = this.#look;
     let hash = 0;
-    for (let i = 0; i < look.length; i++) {
-      look[i] = i < this.parts.length ? this.parts[i]!.array.values[state[i % size]!]! : state[size]! + 1;
-      hash = (hash + Math.imul(look[i]! + 1, this.#factors[i]!)) | 0;
-    }
-    const place = finished(hash) & (this.#places - 1);
-    this.#entries.values.set(look, place * look.length);
+    for (let i = 0; i < length; i++) hash = (hash + Math.imul(source[at + i]! + 1, this.#factors[i]!)) | 0;
+    const place = (finished(hash) & (this.#places - 1)) * length;
+    for (let i = 0; i < length; i++) this.#entries.values[place + i] = source[at + i]!;
+  }
+
+  #grow(): void {
+    const old = this.#entries.values.slice();
+    const { length } = this.#look;
+    this.#clear(this.#places * 4);
+    for (let at = 0; at < old.length; at += length) if (old[at + length - 1] !== 0) this.#put(old, at);
   }
 
   /** What the code of {@link test} needs, by name. */
@@ -69,8 +92,8 @@ export class EvaluatedLooks<V extends Vocabulary> {
   }
 
   /**
-   * Code that looks up the state whose cells and environment are the variables `c0`, `c1` ... and `e`, and runs
-   * `otherwise` if there is no such look.
+   * Code that looks up the state whose cells, environment and history values are the variables `c0`, `c1` ..., `e` and
+   * `history`, and runs `otherwise` if there is no such look.
    */
   test(otherwise: string): string {
     const { size } = this.#space;
@@ -78,7 +101,7 @@ export class EvaluatedLooks<V extends Vocabulary> {
     const parts = this.parts.map((_, i) => `look${i} = part${i}[c${i % size}]`);
     const terms = names.map((name, i) => `Math.imul(${name} + 1, ${this.#factors[i]})`);
     const differences = names.map((name, i) => `(looks[place + ${i}] ^ ${name})`);
-    return `const ${parts.join(", ")}, look = e + 1;
+    return `const ${parts.join(", ")}, look = ${this.#hasFaults ? "e" : "history"} + 1;
   let hash = ${terms.join(" + ")};
   ${hashFinish}
   const place = (hash & lastLook) * ${names.length};
@@ -101,5 +124,5 @@ export class EvaluatedLooks<V extends Vocabulary> {
 }
 
 /** How many looks the table has room for at first, and at most: up to 4 MB for three processes. */
-const fewestLooks = 1 << 10;
+const fewestLooks = 1 << 12;
 const mostLooks = 1 << 18;

@@ -1,11 +1,11 @@
 /** The text of the compiled function that expands states. */
-import { sendersFrom, timerArmed, timerDue } from "../../state-space/cells.ts";
 import { slack } from "../visited/insert-buffers.ts";
 import type { Layout } from "../visited/packing.ts";
 import { changeLookUp } from "./change-table.ts";
 import { actionLength, recordHeader } from "./environment-table.ts";
 import { tickInfluence } from "./influence-rows.ts";
-import { influenceOn, kindShift, listHeader } from "./successor-table.ts";
+import { markShift } from "./sleep-sets.ts";
+import { awaitedFrom, influenceOn, kindShift, listHeader } from "./successor-table.ts";
 
 /** What the code depends on. */
 export interface CodeSettings {
@@ -36,7 +36,7 @@ export interface CodeSettings {
  *
  * @remarks
  * These are its variables for process i. `c` is its cell and `s` the list of its transitions. `base`
- * is where its row begins; if it has none, it is that of the first row, which is empty.
+ * is its place in each row of influences; if it has none, it is the first one, which is empty.
  * `a` are those of them that are in the sleep set, and `all` those that may be in one. `n` is the
  * cell in the successor. `t` says which transitions remain under an influence, and `f` is the
  * part of the successor's sleep set. `e` is the environment, and `ne` that of the successor. `x` is
@@ -60,21 +60,18 @@ export function expansionOf(settings: CodeSettings): string {
       const f${i} = ((earlier & all${i}) | (a${i} & earlier) | ((a${i} >>> 1) & ~earlier)) & after & ${mask};`;
       }
       const source = j < i ? `(all${j} | a${j})` : `a${j}`;
-      return `const t${j} = rows${j}[r${j} + 1], g${j} = ${source}${isSet ? ` & (clash >>> ${j} & 1) - 1` : ""};
+      return `const t${j} = rows${j}[r${j} + 1], g${j} = ${source}${isSet ? ` & (${clashWith(j)}) - 1` : ""};
       const f${j} = ((g${j} & t${j}) | ((g${j} & (t${j} >>> 16)) << 1)) & ${mask};`;
     });
-  // If messages are a set, receiving a message from process j does not commute with transitions in which j
-  // sends to process i. These are the processes that do.
-  const sendersTo = (i: number): string =>
-    each((j) => (j === i ? "0" : `(code[s${j} + 3] >>> ${i} & 1) << ${j}`), " | ");
+  // If messages are a set, receiving a message from process j does not commute with a transition in which j sends it again.
+  const clashWith = (j: number): string => `taken >>> ${j} & sent${j} >>> (taken >>> ${markShift}) & 1`;
+  const influenced = (
+    j: number,
+    influence: string,
+  ): string => `const r${j} = (base${j} + (${influence} << rowBits${j})) << ${bits > 0 ? 1 : 0};
+    ${lookUp(`n${j}`, `rows${j}[r${j}]`, `learnEffect(${j}, c${j}, ${influence})`)}`;
   const received = (i: number): string =>
-    each((j) => {
-      if (j === i) return `const n${i} = code[at];`;
-      return `const r${j} = (base${j} + code[at + ${influenceOn(i, j)}]) << 1;
-      const m${j} = rows${j}[r${j}];
-      if (m${j} === 0) break states;
-      const n${j} = m${j} - 1;`;
-    });
+    each((j) => (j === i ? `const n${i} = code[at];` : influenced(j, `code[at + ${influenceOn(i, j)}]`)));
   // A transition to the same state is counted, but its successor is not looked up. If messages
   // stay in the network after they are received, most transitions are of this kind: Raft on a
   // slow network takes a sixth less time.
@@ -82,45 +79,34 @@ export function expansionOf(settings: CodeSettings): string {
     `n${i} === c${i} && (${each((j) => `(n${j} ^ c${j})`, " | ")} | (ne ^ e)) === 0`;
   // After a transition that costs a unit of a budget, nothing is in the sleep set.
   const sleepSet = `${hasFaults ? `code[at + 1] >>> ${kindShift} !== 0 ? 0 : ` : ""}${each((i) => `f${i} << ${i * bits}`, " | ")}`;
-  const changed = `const change = code[at + 2];
-    if (due[change]) {${changeLookUp("break states;")}
-      ne = found >>> 1;
-      if (found & 1) {
-        ${puts("before", "c")} before[${size}] = e;
-        ${puts("successor", "n")} successor[${size}] = ne;
-        evaluateStep(change);
-      }
-    }`;
+  const followed = `${puts("before", "c")} before[${size}] = e; ${puts("successor", "n")} successor[${size}] = ne;
+          ne = follow(change);
+          if (ne < 0) break states;`;
+  const changed = `const change = code[at + 2]; if (due[change]) ${changeLookUp(followed)}`;
   // Transitions in the sleep set are skipped by counting bits: the processor cannot predict a test for each.
+  const skipping = `const skipped = 31 - Math.clz32(awake & -awake); awake >>= skipped + 1; at += skipped * ${stride};`;
   const transitions = (i: number): string => `
-  ${isSet && bits > 0 ? `const senders${i} = ${sendersTo(i)};` : ""}
   for (let at = s${i} + ${listHeader}, end = at + code[s${i}] * ${stride}, awake = ~a${i}; 1; at += ${stride}) {
-    const skipped = 31 - Math.clz32(awake & -awake);
-    awake >>= skipped + 1;
-    at += skipped * ${stride};
+    ${bits > 0 ? skipping : ""}
     if (at >= end) break;
     ${received(i)}
     ${isBounded ? `${puts("successor", "n")} if (isBeyond()) { beyond++; continue; }` : ""}
     let ne = ${hasFaults ? `records[x + (code[at + 1] >>> ${kindShift}) + ${recordHeader}]` : "e"};
     ${hasChanges ? changed : ""}
     if (${isIdle(i)}) continue;
-    ${isReplaced ? represented(layout, size) : bits > 0 ? `${isSet ? `const clash = code[at + 1] & senders${i};` : ""} ${sleepAfter(i)}` : ""}
+    ${isReplaced ? represented(layout, size) : bits > 0 ? `${isSet ? "const taken = code[at + 1];" : ""} ${sleepAfter(i)}` : ""}
     ${packed(layout, size, isReplaced ? "p" : "n", isReplaced || bits === 0 ? "0" : sleepSet)}
   }`;
 
   // The transitions of the whole cluster, under the conditions of `StateSpace.isPossible`.
-  const clock = (i: number): string => `
-  const k${i} = code[s${i} + 4];
-  if (k${i} & ${timerDue}) expired |= ${1 << i};
-  if (k${i} & ${timerArmed}) armed |= ${1 << i};
-  if ((k${i} >> ${sendersFrom}) & ~records[actions - ${size - i}]) awaited |= ${1 << i};`;
+  const clocks = `const busy = ${each((i) => `code[s${i} + 4]`, " | ")}, armed = ${each((i) => `code[s${i} + 5]`, " | ")};`;
   const ticks = `
-    const ticking = records[at + 1], quiet = records[at + 2];
-    if (ticking !== 0 && ((expired & quiet) !== 0 || (armed & ticking) === 0 || ((awaited & quiet) !== 0) !== records[at + 3])) continue;
-    ${each((i) => `const r${i} = (base${i} + ((ticking >>> ${i}) & ${tickInfluence})) << 1, m${i} = rows${i}[r${i}]; if (m${i} === 0) break states; const n${i} = m${i} - 1;`)}`;
+    const ticking = records[at + 1], quiet = records[at + 2], isAwaited = (busy >>> ${awaitedFrom} & quiet) !== 0;
+    if ((busy & quiet | (armed & ticking) === 0 | isAwaited ^ records[at + 3]) & -(ticking !== 0)) continue;
+    ${each((i) => influenced(i, `(ticking >>> ${i} & ${tickInfluence})`))}`;
   const together = `
   const actions = records[x + 1], actionsEnd = records[x + 2];
-  ${isTimely ? `let expired = 0, armed = 0, awaited = 0;${each(clock, "")}` : ""}
+  ${isTimely ? clocks : ""}
   for (let at = actions; at < actionsEnd; at += ${actionLength}) {
     ${isTimely ? ticks : each((i) => `const n${i} = c${i};`, " ")}
     const ne = records[at];
@@ -135,12 +121,12 @@ let transitions = 0, cut = 0, terminal = 0, isFull = 0, s = from;
 states: for (; s < to; s++) {
   if (isFull) break;
   ${layout.readingOf([...positions.map((i) => `c${i}`), "e"], `s * ${layout.words}`)}
-  ${hasRecords ? "const x = recordsOf[e] - 1; if (x < 0) break;" : ""}
-  ${hasFaults ? "const menu = records[x];" : ""}
-  const ${each((i) => `s${i} = starts${i}[${hasFaults ? `(c${i} << menuBits) | menu` : `c${i}`}] - 1`, ", ")};
-  if ((${each((i) => `s${i}`, " | ")}) < 0) break;
+  ${lookUp("x", "recordsOf[e]", "learnRecord(e)")}
+  const menu = ${hasFaults ? "records[x]" : 0};
+  ${each((i) => lookUp(`s${i}`, `starts${i}[c${i}${hasFaults ? " << menuBits | menu" : ""}]`, `learnList(${i}, c${i}, menu)`))}
   ${bits > 0 ? "const sleepSet = sleepSets[s];" : ""}
-  ${each((i) => `const a${i} = ${bits > 0 ? `(sleepSet >>> ${i * bits}) & ${mask}` : "0"}, all${i} = code[s${i} + 2], base${i} = c${i} + 1 < rowCount${i} ? c${i} + 1 << influenceBits${i} : 0;`)}
+  ${each((i) => `const a${i} = ${bits > 0 ? `(sleepSet >>> ${i * bits}) & ${mask}` : "0"}, all${i} = ${bits > 0 ? `code[s${i} + 2]` : 0}, base${i} = c${i} + 1 >> rowBits${i} ? 0 : c${i} + 1;`)}
+  ${isSet && bits > 0 ? each((i) => `const sent${i} = code[s${i} + 3];`) : ""}
   let beyond = 0, acted = 0;
   const count = ${each((i) => `code[s${i}]`, " + ")};
   if (count > ${slack / 2}) break;
@@ -157,6 +143,11 @@ results[2] = terminal;
 results[3] = isFull;
 return s;
 }`;
+}
+
+/** Code that declares a variable with an entry of a table, which has one added to it. If there is none, `learn` gives it, or -1. */
+function lookUp(name: string, entry: string, learn: string): string {
+  return `let ${name} = ${entry} - 1; if (${name} < 0) { ${name} = ${learn}; if (${name} < 0) break states; }`;
 }
 
 /** Code that finds the representative of a successor. Its fields are the variables p0, p1 and so on, and pe. */

@@ -28,6 +28,25 @@
  * transitions are counted and 1.1 million of them are taken.
  */
 
+import type { Vocabulary } from "../../../spec/vocabulary.ts";
+import { consumedBy } from "../../semantics/transitions.ts";
+import { senderMask } from "../../state-space/cells.ts";
+import { isTrivial, type Representatives } from "../../state-space/representatives.ts";
+import type { StateSpace } from "../../state-space/state-space.ts";
+import type { NumberedLists } from "../../util/numbered-lists.ts";
+
+/**
+ * Whether a search has sleep sets.
+ *
+ * @remarks
+ * Nothing commutes under a bound on all processes together, and a representative has other transitions than its state.
+ * With history variables, only steps that change no local state commute: Raft on a slow network takes 7 % less time
+ * without sleep sets.
+ */
+export function paysToSleep<V extends Vocabulary>(space: StateSpace<V>, representatives: Representatives): boolean {
+  return !space.isBoundedTogether && isTrivial(representatives) && space.evaluator.historyValues.histories.length === 0;
+}
+
 /**
  * How many transitions of each process can be in a sleep set: the first ones of its cell, with a
  * bit for each. The bits of all processes fit one word of 32 bits, and two masks of one process fit
@@ -42,6 +61,7 @@ export type TransitionList = readonly number[];
 
 /** The fields of a compiled transition that are compared. */
 const target = 0;
+const flags = 1;
 const label = 3;
 const sends = 4;
 
@@ -55,6 +75,34 @@ export function indexOfLabel(code: Int32Array, at: TransitionList, wanted: numbe
   }
   return found;
 }
+
+/**
+ * One of 32 marks for a message to a process.
+ *
+ * @remarks
+ * If messages are a set, taking one does not commute with sending it again. Compiled code compares marks, and takes equal
+ * marks for equal messages. When it compared only sender and receiver, the raft-election reference model took a fifth longer.
+ */
+function markOf(receiver: number, envelope: number): number {
+  return (envelope + 11 * receiver) & 31;
+}
+
+/** The marks of the messages that a transition sends, as bits. */
+export function marksSentBy(code: Int32Array, at: number, batches: NumberedLists): number {
+  let marks = 0;
+  for (let left = code[at + sends]!, send = at + sends + 1; left > 0; left--, send += 2) {
+    for (const envelope of batches.at(code[send + 1]!)) marks |= 1 << markOf(code[send]!, envelope);
+  }
+  return marks;
+}
+
+/** The message that a transition receives: the bit of its sender and, from bit {@link markShift} on, its mark. No sender if there is none. */
+export function takenBy(code: Int32Array, at: number, position: number): number {
+  const sender = (1 << (code[at + flags]! & senderMask)) >> 1;
+  return sender | (markOf(position, consumedBy(code[at + label]!)) << markShift);
+}
+
+export const markShift = 16;
 
 /** Whether two transitions send the same batches to the same receivers. */
 function sendsAlike(code: Int32Array, a: number, b: number): boolean {

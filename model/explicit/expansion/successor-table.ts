@@ -1,13 +1,20 @@
 import type { Vocabulary } from "../../../spec/vocabulary.ts";
 import { transitionKinds } from "../../semantics/transition-kinds.ts";
 import { consumedBy } from "../../semantics/transitions.ts";
-import { beyondBound, senderMask, transitionHeader } from "../../state-space/cells.ts";
+import {
+  beyondBound,
+  senderMask,
+  sendersFrom,
+  timerArmed,
+  timerDue,
+  transitionHeader,
+} from "../../state-space/cells.ts";
 import type { StateSpace } from "../../state-space/state-space.ts";
 import { type Arena, type ArenaArray, ArenaList } from "../../util/webassembly/arena.ts";
 import type { Layout } from "../visited/packing.ts";
 import { EnvironmentTable } from "./environment-table.ts";
 import { type Effect, InfluenceRows, noInfluence, spreadOut, tickInfluence } from "./influence-rows.ts";
-import { commuting, sleepBits, surviving, type TransitionList } from "./sleep-sets.ts";
+import { commuting, marksSentBy, sleepBits, surviving, type TransitionList, takenBy } from "./sleep-sets.ts";
 
 /**
  * The transitions of all cells, in the form in which compiled code reads them.
@@ -46,65 +53,31 @@ export class SuccessorTable<V extends Vocabulary> {
    */
   #pending: { readonly position: number; readonly cell: number; readonly menu: number }[] = [];
 
-  /**
-   * @param arena - has the tables
-   * @param mostInRows - how many entries the rows of one position have at most: up to 2^24
-   */
-  constructor(space: StateSpace<V>, arena: Arena, mostInRows: number = usualMostInRows) {
+  /** @param arena - has the tables */
+  constructor(space: StateSpace<V>, arena: Arena, hasSleepSets: boolean) {
     const { size, scenario } = space;
     this.#space = space;
     this.#arena = arena;
     this.#isOrdered = scenario.network === "fifo";
     this.#isSet = scenario.network === "set";
-    // A bound on messages in flight, or on the distance between epochs, depends on all processes
-    // at once: nothing commutes then.
-    this.bits = space.isBoundedTogether ? 0 : sleepBits(size);
+    this.bits = hasSleepSets ? sleepBits(size) : 0;
     this.stride = transitionEntryHeader + size - 1;
     const positions = Array.from({ length: size }, (_, position) => position);
     this.code = new ArenaList(arena);
     this.starts = positions.map(() => arena.array(64));
     this.rows = positions.map(
-      (position) => new InfluenceRows(arena, mostInRows, (cell, influence) => this.#effect(position, cell, influence)),
+      (position) =>
+        new InfluenceRows(arena, hasSleepSets ? 2 : 1, (cell, influence) => this.#effect(position, cell, influence)),
     );
     this.#lists = positions.map(() => []);
     this.environments = new EnvironmentTable(space, arena);
   }
 
-  /**
-   * Makes all table entries that are needed to expand a state.
-   *
-   * @param onStep - called for each transition of one process with its change. The state afterwards, before
-   *   history variables change, is in `next`
-   */
-  prepare(state: Int32Array, next: Int32Array = state.slice(), onStep: (change: number) => void = () => {}): void {
-    const { size } = this.#space;
-    const environment = state[size]!;
-    const menu = this.environments.menuOf(environment);
-    if (menu < 0) return;
-    this.#widen(menu);
-    for (let i = 0; i < size; i++) {
-      this.#lengthen(i, state[i]! + 1);
-      if (this.startOf(i, state[i]!, menu) < 0) this.#compile(i, state[i]!, menu);
-    }
-    for (let i = 0; i < size; i++) {
-      const start = this.startOf(i, state[i]!, menu);
-      for (let at = start + listHeader, left = this.code.at(start); left > 0; left--, at += this.stride) {
-        next[i] = this.code.at(at);
-        next[size] = this.environments.after(environment, this.code.at(at + 1) >>> kindShift);
-        let isKnown = true;
-        for (let to = 0; to < size; to++) {
-          if (to === i) continue;
-          next[to] = this.rows[to]!.after(state[to]!, this.code.at(at + influenceOn(i, to)));
-          isKnown &&= next[to]! >= 0;
-        }
-        if (isKnown) onStep(this.code.at(at + 2));
-      }
-    }
-    for (const action of this.#space.globalActions(environment)) {
-      if (action.ticking === 0 || !this.#space.isPossible(action, state, environment)) continue;
-      for (let i = 0; i < size; i++)
-        if (((action.ticking >> i) & 1) === 1) this.rows[i]!.after(state[i]!, tickInfluence);
-    }
+  /** See {@link EnvironmentTable.recordOf}. */
+  recordOf(environment: number): number {
+    const start = this.environments.recordOf(environment);
+    if (start >= 0) this.#widen(this.environments.records.at(start));
+    return start;
   }
 
   /** Where the list of a cell begins. */
@@ -181,64 +154,76 @@ export class SuccessorTable<V extends Vocabulary> {
       if (evaluator.isClosedFor(change)) mask |= 1 << i;
       else isPending = true;
     }
-    if (isPending && evaluator.mayStillClose) this.#pending.push({ position, cell, menu });
+    if (isPending) this.#pending.push({ position, cell, menu });
     return mask;
   }
 
-  #compile(position: number, cell: number, menu: number): void {
-    const { size, cells } = this.#space;
-    const { cut, kinds } = this.environments.menus[menu]!;
-    const { within, beyond } = this.#allowed(position, cell, menu);
-    const list = this.#listOf(position, cell);
-    const listOf = (other: number): TransitionList => this.#listOf(position, other);
-    // States with a cut have no sleep sets: which of their transitions are possible depends on it.
-    const maySleep = this.bits > 0 && cut < 0;
-    // All lists come first, because making them can replace the code array.
-    if (maySleep) for (const at of list) listOf(cells.code[at]!);
-    const { code } = cells;
-    const start = this.code.length;
-    this.code.push(within.length);
-    this.code.push(beyond);
-    this.code.push(maySleep ? this.#sleepable(position, cell, menu) : 0);
-    this.code.push(list.reduce((receivers, at) => receivers | receiversOf(code, at), 0));
-    this.code.push(cells.tables[position]!.clock[cell]!);
-    for (let i = 0; i < within.length; i++) {
-      const { at, kind } = within[i]!;
-      this.code.push(code[at]!);
-      const sender = code[at + 1]! & senderMask;
-      this.code.push((sender === 0 ? 0 : 1 << (sender - 1)) | (kind << kindShift));
-      this.code.push(code[at + 2]!);
-      const before = (1 << Math.min(i, this.bits)) - 1;
-      const commutes = maySleep && kind === 0;
-      this.code.push(commutes ? (before << 16) | commuting(code, list, i, listOf, this.#isOrdered, this.bits) : 0);
-      for (let to = 0; to < size; to++) {
-        if (to !== position) this.code.push(this.rows[to]!.numberOf(batchTo(code, at, to), kinds[kind]!.forgets));
-      }
-    }
-    this.starts[position]!.values[(cell << this.menuBits) | menu] = start + 1;
-    this.rows[position]!.after(cell, noInfluence);
-  }
-
-  #allowed(position: number, cell: number, menu: number): Allowed {
+  /** Makes the list of a cell, and returns where it begins. */
+  addList(position: number, cell: number, menu: number): number {
     const { cells, environments } = this.#space;
     const { cut, kinds } = this.environments.menus[menu]!;
     const unheard = cut < 0 ? 0 : environments.cuts[cut]!.unheard[position]!;
-    const within: Allowed["within"] = [];
+    const start = this.code.extend(listHeader);
     let beyond = 0;
     for (let number = 0; number < kinds.length; number++) {
-      const { kind } = kinds[number]!;
-      const start = cells.compiled(kind, position, cell);
+      const { kind, forgets } = kinds[number]!;
+      const first = cells.compiled(kind, position, cell);
       const { code } = cells;
-      for (let left = code[start]!, at = start + 1; left > 0; left--) {
+      for (let left = code[first]!, at = first + 1; left > 0; left--, at += transitionHeader + 2 * code[at + 4]!) {
         const isOverCut = (((unheard << 1) >> (code[at + 1]! & senderMask)) & 1) === 1;
-        if (isOverCut === (kind === transitionKinds.cutOff)) {
-          if ((code[at + 1]! & beyondBound) === 0) within.push({ at, kind: number });
-          else beyond++;
-        }
-        at += transitionHeader + 2 * code[at + 4]!;
+        if (isOverCut !== (kind === transitionKinds.cutOff)) continue;
+        if ((code[at + 1]! & beyondBound) === 0) this.#addTransition(position, at, number, forgets);
+        else beyond++;
       }
     }
-    return { within, beyond };
+    const clock = cells.tables[position]!.clock[cell]!;
+    const isAwaited = ((clock >> sendersFrom) & ~this.#space.waitingSenders(position, cut)) !== 0;
+    const { values } = this.code.array;
+    values[start] = (this.code.length - start - listHeader) / this.stride;
+    values[start + 1] = beyond;
+    values[start + 4] = ((clock & timerDue) | (isAwaited ? 1 << awaitedFrom : 0)) << position;
+    values[start + 5] = (clock & timerArmed) === 0 ? 0 : 1 << position;
+    // States with a cut have no sleep sets: which of their transitions are possible depends on it.
+    if (this.bits > 0 && cut < 0) this.#addSleepMasks(position, cell, menu, start);
+    this.#lengthen(position, cell + 1);
+    this.starts[position]!.values[(cell << this.menuBits) | menu] = start + 1;
+    this.rows[position]!.add(cell, noInfluence);
+    return start;
+  }
+
+  /** Appends the transition that begins at `at` in the code of the cells. `kind` is its number on the menu. */
+  #addTransition(position: number, at: number, kind: number, forgets: boolean): void {
+    const { code } = this.#space.cells;
+    const start = this.code.extend(this.stride);
+    const { array } = this.code;
+    array.values[start] = code[at]!;
+    array.values[start + 1] = kind << kindShift;
+    array.values[start + 2] = code[at + 2]!;
+    if (code[at + 4] === 0 && !forgets) return;
+    for (let to = 0; to < this.rows.length; to++) {
+      if (to === position) continue;
+      const influence = this.rows[to]!.numberOf(batchTo(code, at, to), forgets);
+      array.values[start + influenceOn(position, to)] = influence;
+    }
+  }
+
+  /** Completes the list that begins at `start` with what sleep sets need. */
+  #addSleepMasks(position: number, cell: number, menu: number, start: number): void {
+    const { cells } = this.#space;
+    const { values } = this.code.array;
+    const list = this.#listOf(position, cell);
+    const listOf = (other: number): TransitionList => this.#listOf(position, other);
+    // All lists come first, because making them can replace the code array.
+    for (let i = 0; i < list.length; i++) listOf(cells.code[list[i]!]!);
+    values[start + 2] = this.#sleepable(position, cell, menu);
+    for (let i = 0, at = start + listHeader; i < list.length; i++, at += this.stride) {
+      if (this.#isSet) {
+        values[start + 3]! |= marksSentBy(cells.code, list[i]!, cells.inboxes.batches);
+        values[at + 1] = takenBy(cells.code, list[i]!, position);
+      }
+      const before = (1 << Math.min(i, this.bits)) - 1;
+      values[at + 3] = (before << 16) | commuting(cells.code, list, i, listOf, this.#isOrdered, this.bits);
+    }
   }
 
   #effect(position: number, cell: number, influence: number): Effect {
@@ -261,36 +246,23 @@ export class SuccessorTable<V extends Vocabulary> {
 
 /**
  * How many integers stand before the transitions of a list: the number of transitions, the number
- * of those beyond a bound, a mask of those that may be in sleep sets, the receivers, and the clock of the cell.
+ * of those beyond a bound, a mask of those that may be in sleep sets, the marks of what they send, and two for the clock.
+ * The first has the bit of the position if a timer is due and, from {@link awaitedFrom} on, if a message is in flight.
+ * The second has it if a timer is armed.
  */
-export const listHeader = 5;
+export const listHeader = 6;
+export const awaitedFrom = 16;
 
 /**
- * How many integers a transition has before its influences: the target; the bit of the sender and, from bit {@link kindShift}
+ * How many integers a transition has before its influences: the target; {@link takenBy} and, from bit {@link kindShift}
  * on, the number of its kind on the menu; the change; and the mask for the sleep set after it.
  */
 export const transitionEntryHeader = 4;
-export const kindShift = 16;
+export const kindShift = 21;
 
 /** The index of the influence of a process on another one, from the beginning of a transition. */
 export function influenceOn(position: number, other: number): number {
   return transitionEntryHeader + (other < position ? other : other - 1);
-}
-
-/** Transitions on a menu: where each begins in the code of the cells, and its kind; and how many others are beyond a bound. */
-interface Allowed {
-  readonly within: { readonly at: number; readonly kind: number }[];
-  readonly beyond: number;
-}
-
-/** How many entries the rows of one position have at most, in all: 64 MB. */
-const usualMostInRows = 1 << 24;
-
-/** The positions to which a transition sends, as bits. */
-function receiversOf(code: Int32Array, at: number): number {
-  let receivers = 0;
-  for (let i = 0; i < code[at + 4]!; i++) receivers |= 1 << code[at + transitionHeader + 2 * i]!;
-  return receivers;
 }
 
 /** The batch that a transition sends to a position, or -1. */

@@ -1,4 +1,4 @@
-import { finished, hashFactors, hashFinish } from "./hash.ts";
+import { hashFactors } from "./hash.ts";
 
 /**
  * Packs a state into 32-bit words: one bit field for the cell of each process and one for the
@@ -114,16 +114,16 @@ export class Layout {
 
   /** Code that declares the variable `hash`: the hash of the state whose fields are the variables `names`. */
   hashingOf(names: readonly string[]): string {
-    const terms = this.#stored(names).map((name, i) => `Math.imul(${name} + 1, ${this.#factors[i]})`);
+    const terms = this.#stored(names).map((name, i) => `Math.imul(${name}, ${this.#factors[i]})`);
     const prefix = this.prefixBits === 0 ? "" : `hash ^= ${names[0]} << ${32 - this.prefixBits};`;
-    return `let hash = (${terms.join(" + ")}) | 0; ${hashFinish} ${prefix}`;
+    return `let hash = (${terms.join(" + ")}) | 0; ${prefix}`;
   }
 
   /** The hash of a state. */
   hashOf(fields: Int32Array): number {
-    let hash = Math.imul((fields[0]! >>> this.prefixBits) + 1, this.#factors[0]!);
-    for (let i = 1; i < fields.length; i++) hash = (hash + Math.imul(fields[i]! + 1, this.#factors[i]!)) | 0;
-    return this.prefixBits === 0 ? finished(hash) : finished(hash) ^ (fields[0]! << (32 - this.prefixBits));
+    let hash = Math.imul(fields[0]! >>> this.prefixBits, this.#factors[0]!);
+    for (let i = 1; i < fields.length; i++) hash = (hash + Math.imul(fields[i]!, this.#factors[i]!)) | 0;
+    return this.prefixBits === 0 ? hash : hash ^ (fields[0]! << (32 - this.prefixBits));
   }
 
   /** The hash of the packed state that begins at `words[at]`, without its prefix. */

@@ -2,7 +2,7 @@ import { grown, reserved } from "../../util/int-arrays.ts";
 import type { DiskStore, Spillable } from "./disk.ts";
 import { HashTable } from "./hash-table.ts";
 import type { Layout } from "./packing.ts";
-import { theWorkplace, type Workplace } from "./workplace.ts";
+import { repack, theWorkplace, type Workplace } from "./workplace.ts";
 
 /**
  * One partition of the visited set: its packed states in the order of their discovery.
@@ -89,11 +89,7 @@ export class Partition implements Spillable {
     const { words: narrow, count, prefix } = this;
     // In the same memory if possible: the memory of an array is not freed before the next garbage collection.
     const words = this.isReserved && to.words === from.words ? narrow : this.#wordsOf(to.words, count);
-    const state = new Int32Array(from.fields);
-    for (let i = 0; i < count; i++) {
-      from.unpack(narrow, i * from.words, prefix, state);
-      to.pack(state, words, i * to.words);
-    }
+    repack(narrow.subarray(0, count * from.words), words, { from, to, prefix }, this.#mayCompile);
     this.#table.clear();
     this.#words = words;
     this.#written = 0;

@@ -164,16 +164,18 @@ export class VisitedSet {
       ),
     );
     this.#buffers = this.#emptyBuffers();
-    const state = new Int32Array(this.#fields.length);
     for (let level = 0; level < levels; level++) {
-      for (const { levels: ends, words, prefix, sleepSetsBefore: sleepSets } of whole) {
-        const start = level === 0 ? 0 : ends[level - 1]!;
-        for (let i = start; i < ends[level]!; i++) {
-          from.unpack(words, i * from.words, prefix, state);
-          this.add(state, level === levels - 1 ? sleepSets[i - start] : 0);
-        }
-      }
+      for (const partition of whole) this.#addLevel(partition, from, level);
       yield;
+    }
+  }
+
+  #addLevel({ levels, words, prefix, sleepSetsBefore }: Partition, layout: Layout, level: number): void {
+    const state = new Int32Array(this.#fields.length);
+    const start = level === 0 ? 0 : levels[level - 1]!;
+    for (let i = start; i < levels[level]!; i++) {
+      layout.unpack(words, i * layout.words, prefix, state);
+      this.add(state, level === levels.length - 1 ? sleepSetsBefore[i - start] : 0);
     }
   }
 

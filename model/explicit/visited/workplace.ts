@@ -61,6 +61,7 @@ export class Workplace {
   /** By the number of words of a state. */
   readonly #code: Code[] = [];
   readonly #hashing = new WeakMap<Layout, (count: number) => void>();
+  #repacking: (Omit<Repacking, "prefix"> & { run(length: number, prefix: number): number }) | null = null;
 
   /** See `Partition.merge`. */
   merge(partition: Contents, stride: number, waiting: readonly Int32Array[]): void {
@@ -114,6 +115,20 @@ export class Workplace {
     return this.#integers.subarray(sleepSetsAt, sleepSetsAt + count);
   }
 
+  /** See {@link repack}. */
+  repack(source: Int32Array, target: Int32Array, { from, to, prefix }: Repacking): void {
+    if (this.#repacking?.from !== from || this.#repacking.to !== to) {
+      this.#repacking = { from, to, run: this.#compiled(repackingOf(from, to)) };
+    }
+    const most = Math.floor(pieceLength / Math.max(from.words, to.words));
+    for (let first = 0; first * from.words < source.length; first += most) {
+      const piece = source.subarray(first * from.words, (first + most) * from.words);
+      this.#integers.set(piece, wordsAt);
+      const length = this.#repacking.run(piece.length, prefix);
+      target.set(this.#integers.subarray(waitingAt, waitingAt + length), first * to.words);
+    }
+  }
+
   #codeFor(stride: number): Code {
     const { enter, find, collect } = mergingOf(stride);
     return { enter: this.#compiled(enter), find: this.#compiled(find), collect: this.#compiled(collect) };
@@ -140,6 +155,28 @@ export function hashesOf(words: Int32Array, layout: Layout, mayCompile: boolean)
   const place = mayCompile ? theWorkplace() : null;
   if (place !== null) return place.hashes(words, layout);
   return Int32Array.from({ length: words.length / layout.words }, (_, i) => layout.hashAt(words, i * layout.words));
+}
+
+/** Two layouts, and the prefix of the partition whose states change from one to the other. */
+interface Repacking {
+  readonly from: Layout;
+  readonly to: Layout;
+  readonly prefix: number;
+}
+
+/** Writes the states of `source` to `target` in another layout. Both may begin at the same place if states keep their length. */
+export function repack(source: Int32Array, target: Int32Array, repacking: Repacking, mayCompile: boolean): void {
+  const { from, to, prefix } = repacking;
+  const place = mayCompile ? theWorkplace() : null;
+  if (place !== null) {
+    place.repack(source, target, repacking);
+    return;
+  }
+  const state = new Int32Array(from.fields);
+  for (let i = 0; i * from.words < source.length; i++) {
+    from.unpack(source, i * from.words, prefix, state);
+    to.pack(state, target, i * to.words);
+  }
 }
 
 /** The three steps of a pass. The table and the marks have room for 2^`bits` states. */
@@ -216,6 +253,19 @@ for (let i = 0, at = 0; i < count; i++, at += ${stride + 1}) {
 return added;
 }`;
   return { enter, find, collect };
+}
+
+/** A function that writes the states in `words` to `waiting` in another layout, and returns their length there. */
+function repackingOf(from: Layout, to: Layout): string {
+  const names = from.widths.map((_, i) => `f${i}`);
+  return `function repack(length, prefix) {
+let put = 0;
+for (let at = 0; at < length; at += ${from.words}, put += ${to.words}) {
+  ${from.readingOf(names)}
+  ${Array.from({ length: to.words }, (_, w) => `waiting[put + ${w}] = ${to.packingOf(w, names)};`).join(" ")}
+}
+return put;
+}`;
 }
 
 /** A function that writes the hashes of the states in `words` to where sleep sets are otherwise. */

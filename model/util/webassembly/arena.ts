@@ -137,6 +137,13 @@ export class ArenaList {
     return this.array.values[index]!;
   }
 
+  /** Appends zeros, and returns the index of the first one. */
+  extend(count: number): number {
+    this.length += count;
+    if (this.length > this.array.values.length) this.array.lengthen(2 * this.length);
+    return this.length - count;
+  }
+
   push(value: number): void {
     if (this.length === this.array.values.length) this.array.lengthen(2 * this.length);
     this.array.values[this.length++] = value;

@@ -52,7 +52,8 @@ export function unsigned(value: number): Bytes {
   const bytes: number[] = [];
   let left = value;
   for (; left >= 0x80; left = Math.floor(left / 0x80)) bytes.push((left % 0x80) | 0x80);
-  return [...bytes, left];
+  bytes.push(left);
+  return bytes;
 }
 
 /** A signed 32-bit integer in LEB128. */
@@ -60,17 +61,18 @@ export function signed(value: number): Bytes {
   const bytes: number[] = [];
   let left = value | 0;
   for (; left < -0x40 || left >= 0x40; left >>= 7) bytes.push((left & 0x7f) | 0x80);
-  return [...bytes, left & 0x7f];
+  bytes.push(left & 0x7f);
+  return bytes;
 }
 
 /** A list with its length. */
 export function list(items: readonly Bytes[]): Bytes {
-  return [...unsigned(items.length), ...items.flat()];
+  return unsigned(items.length).concat(...items);
 }
 
 /** Bytes with their number. */
 export function sized(bytes: Bytes): Bytes {
-  return [...unsigned(bytes.length), ...bytes];
+  return unsigned(bytes.length).concat(bytes);
 }
 
 /** A name, which has ASCII characters only. */

@@ -57,17 +57,17 @@ function moduleOf(
   hasSharedMemory: boolean,
 ): Uint8Array<ArrayBuffer> {
   const typeOf = (count: number): Bytes => [0x60, ...list(Array(count).fill([opcodes.integer])), 1, opcodes.integer];
-  const section = (number: number, content: Bytes): Bytes => [number, ...sized(content)];
+  const section = (number: number, content: Bytes): Bytes => [number].concat(sized(content));
   const limits = hasSharedMemory ? [0x03, 0x00, ...unsigned(mostPages)] : [0x00, 0x00];
   const memory = [...named(""), ...named("memory"), 0x02, ...limits];
   const functions = calls.map(([name], i) => [...named(""), ...named(name), 0x00, i]);
-  const body = [...list([[...unsigned(locals), opcodes.integer]]), ...code, opcodes.end];
-  return Uint8Array.of(
-    ...[0x00, 0x61, 0x73, 0x6d, 0x01, 0x00, 0x00, 0x00],
-    ...section(1, list([...calls.map(([, call]) => typeOf(call.length)), typeOf(parameters)])),
-    ...section(2, list([...functions, memory])),
-    ...section(3, list([[calls.length]])),
-    ...section(7, list([[...named("run"), 0x00, calls.length]])),
-    ...section(10, list([sized(body)])),
+  const body = list([[...unsigned(locals), opcodes.integer]]).concat(code, opcodes.end);
+  const bytes = [0x00, 0x61, 0x73, 0x6d, 0x01, 0x00, 0x00, 0x00].concat(
+    section(1, list([...calls.map(([, call]) => typeOf(call.length)), typeOf(parameters)])),
+    section(2, list([...functions, memory])),
+    section(3, list([[calls.length]])),
+    section(7, list([[...named("run"), 0x00, calls.length]])),
+    section(10, list([sized(body)])),
   );
+  return new Uint8Array(bytes);
 }
