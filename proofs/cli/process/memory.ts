@@ -48,22 +48,28 @@ let known = { at: Number.NEGATIVE_INFINITY, heap: 0, bytes: 0, there: Number.POS
  * - The young generation of JavaScript's heap does not grow. A search makes little garbage after it has met all
  *   cells, and V8 does not return the memory. The reference model of the benchmark took 53 MB instead of 79 MB,
  *   and a tenth less processor time.
- * - V8 inlines less: see {@link inlineLess}. Raft under a partition took a seventh less processor time, and the
+ * - V8 compiles faster: see {@link inlineLess}. Raft under a partition took a seventh less processor time, and the
  *   reference model a twentieth.
+ * - Node 20 optimises a function later, since the inner loops of a search are WebAssembly. Raft under a partition took
+ *   3 to 6 % less. Later versions do not know this flag.
  *
  * If cells are most of the work, as in the matrix, the first costs a tenth more processor time.
  */
 export function prepareForSearch(): void {
   setFlagsFromString("--semi-space-growth-factor=1");
   inlineLess();
+  if (process.versions.node.startsWith("20.")) setFlagsFromString("--interrupt-budget=300000");
 }
 
 /**
- * Makes V8 inline less, in this thread and in those that start later, so that it compiles faster.
+ * Makes V8 inline and copy less code, in this thread and in those that start later, so that it compiles faster.
  *
  * @remarks
- * Compiling takes a quarter of the time of the short matrix. It took a tenth less processor time with this.
+ * Compiling takes a quarter of the time of the short matrix. It took a tenth less processor time with the first flag.
+ * Each of the others saves 2 to 3 % for Raft under a partition.
  */
 export function inlineLess(): void {
   setFlagsFromString("--max-inlined-bytecode-size-cumulative=150");
+  setFlagsFromString("--no-turbo-loop-peeling");
+  setFlagsFromString("--no-turbo-inline-array-builtins");
 }
