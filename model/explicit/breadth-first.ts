@@ -72,12 +72,8 @@ export class BreadthFirstSearch<V extends Vocabulary> implements Levels {
   }
 
   /** The states that were found at a depth. Each is written to the same array. */
-  *statesOfLevel(depth: number): Generator<Int32Array> {
-    const state = new Int32Array(this.#state.length);
-    for (const place of this.visited.ofLevel(depth)) {
-      this.visited.read(place, state);
-      yield state;
-    }
+  statesOfLevel(depth: number): Generator<Int32Array> {
+    return this.visited.ofLevel(depth);
   }
 
   /** The current state of the search. Read it between two levels only. */
@@ -372,7 +368,7 @@ export class BreadthFirstSearch<V extends Vocabulary> implements Levels {
  * long again when they began late.
  */
 function compiledFrom<V extends Vocabulary>(space: StateSpace<V>, representatives: Representatives): number {
-  return paysToSleep(space, representatives) && space.scenario.timing === "asynchronous" ? 0 : 5_000;
+  return paysToSleep(space, representatives) && space.scenario.timing === "asynchronous" ? 0 : 2_000;
 }
 
 /** The state of a search between two levels: with the stored states, it is enough to resume the search. */

@@ -112,21 +112,11 @@ export function profileOfSearch<V extends Vocabulary>(space: StateSpace<V>, sear
   const deepest = space.scenario.bounds["depth"] ?? Number.POSITIVE_INFINITY;
   let tooDeep = 0;
   for (let level = deepest; level < levels; level++) for (const _ of search.visited.ofLevel(level)) tooDeep++;
-  return profileOf(space, statesOf(search, Math.min(levels, deepest), space.size + 1), tooDeep);
+  return profileOf(space, statesOf(search, Math.min(levels, deepest)), tooDeep);
 }
 
-function* statesOf<V extends Vocabulary>(
-  search: BreadthFirstSearch<V>,
-  levels: number,
-  length: number,
-): Generator<Int32Array> {
-  const state = new Int32Array(length);
-  for (let level = 0; level < levels; level++) {
-    for (const place of search.visited.ofLevel(level)) {
-      search.visited.read(place, state);
-      yield state;
-    }
-  }
+function* statesOf<V extends Vocabulary>(search: BreadthFirstSearch<V>, levels: number): Generator<Int32Array> {
+  for (let level = 0; level < levels; level++) yield* search.statesOfLevel(level);
 }
 
 /** The fields that name the role of a state or the type of a message: the first that is there counts. */

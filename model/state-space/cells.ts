@@ -214,9 +214,13 @@ export class Cells<V extends Vocabulary> {
   afterBatch(position: number, number: number, batch: number): number {
     const table = this.tables[position]!;
     const known = table.afterBatch.get(number, batch);
-    if (known >= 0) return known;
-    const inbox = this.inboxes.afterBatch(table.inboxOf[number]!, batch);
-    return table.afterBatch.add(number, batch, this.joined(position, table.coreOf[number]!, inbox));
+    return known >= 0 ? known : table.afterBatch.add(number, batch, this.withBatch(position, number, batch));
+  }
+
+  /** The same for a caller that stores the result itself. */
+  withBatch(position: number, number: number, batch: number): number {
+    const { coreOf, inboxOf } = this.tables[position]!;
+    return this.joined(position, coreOf[number]!, this.inboxes.afterBatch(inboxOf[number]!, batch));
   }
 
   /** The cell after a tick passed. */

@@ -164,6 +164,11 @@ export class ClaimEvaluator<V extends Vocabulary> {
     return this.#steps.isClosedFor(change);
   }
 
+  /** Whether more changes may get closed during the exploration. */
+  get mayStillClose(): boolean {
+    return this.historyValues.histories.length === 0;
+  }
+
   /** See {@link StateClaims.dependsOnFaults}. */
   get dependsOnFaults(): boolean {
     return this.#states.dependsOnFaults;

@@ -3,6 +3,7 @@ import { type Cut, everyCut } from "../semantics/faults.ts";
 import type { GlobalAction } from "../semantics/global-actions.ts";
 import { budgetIn, budgetNames, budgetOf, type Scenario } from "../semantics/scenario.ts";
 import { globalTransitions } from "../semantics/transition-kinds.ts";
+import { bitsOf } from "../util/int-arrays.ts";
 import { PairMap } from "../util/int-maps.ts";
 import type { Register } from "../util/interner.ts";
 import { Interner } from "../util/interner.ts";
@@ -47,6 +48,8 @@ export class Environments {
 
   readonly #initial: Scenario;
   readonly #faultStates = new Interner<FaultState>(faultStateOf);
+  /** By fault state. */
+  readonly #spendableIn: number[] = [];
   readonly #struck: Faults[] = [];
   readonly #numbers = new PairMap();
   #enter: ((key: string) => void) | null = null;
@@ -165,7 +168,7 @@ export class Environments {
     this.#numbers.add(faultState, histories, number);
     const { left, cut } = this.#faultStates.value(faultState);
     this.faultStateOf.push(faultState);
-    this.spendable.push(left.reduce((bits, amount, i) => (amount > 0 ? bits | (1 << i) : bits), 0));
+    this.spendable.push((this.#spendableIn[faultState] ??= bitsOf(left, (amount) => amount > 0)));
     this.cutIn.push(cut);
     this.mayReturn.push(left[budgetOf.restarts]! + left[budgetOf.amnesia]! > 0 ? 1 : 0);
     this.historyValues.push(histories);

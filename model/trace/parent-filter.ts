@@ -1,6 +1,7 @@
 /** Finds the few states of a level from which a transition may lead to given states. */
 import type { Vocabulary } from "../../spec/vocabulary.ts";
 import type { StateSpace } from "../state-space/state-space.ts";
+import { IntTable } from "../util/int-arrays.ts";
 import { PairMap } from "../util/int-maps.ts";
 
 /**
@@ -16,14 +17,14 @@ export function parentFilter<V extends Vocabulary>(
   targets: readonly Int32Array[],
 ): (state: Int32Array) => boolean {
   // The targets with a core, with an observation and an inbox, and with a position at which the process is gone.
-  const withCore = new PairMap();
+  const withCore = new IntTable();
   const withInbox = new PairMap();
   const withGone = new Int32Array(size);
   targets.forEach((target, number) => {
     const bit = 1 << (number % 30);
     cells.tables.forEach(({ coreOf, inboxOf, observation }, i) => {
       const cell = target[i]!;
-      withCore.set(i, coreOf[cell]!, withCore.bits(i, coreOf[cell]!) | bit);
+      withCore.set(coreOf[cell]!, Math.max(0, withCore.get(coreOf[cell]!)) | bit);
       withInbox.set(observation[cell]!, inboxOf[cell]!, withInbox.bits(observation[cell]!, inboxOf[cell]!) | bit);
       if (cells.core(i, cell).status === "gone") withGone[i]! |= bit;
     });
@@ -35,7 +36,7 @@ export function parentFilter<V extends Vocabulary>(
     for (let i = 0; i < size && (allInboxes | allCoresButOne) !== 0; i++) {
       const { coreOf, inboxOf, observation } = cells.tables[i]!;
       const cell = state[i]!;
-      const same = withCore.bits(i, coreOf[cell]!) | withGone[i]!;
+      const same = Math.max(0, withCore.get(coreOf[cell]!)) | withGone[i]!;
       allCoresButOne = (allCoresButOne & same) | allCores;
       allCores &= same;
       if (allInboxes !== 0) allInboxes &= withInbox.bits(observation[cell]!, inboxOf[cell]!);

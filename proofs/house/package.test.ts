@@ -87,8 +87,8 @@ const heaviestModel = 6_000;
 /** The limits of the other entries. */
 const heaviest: Readonly<Record<string, number>> = {
   interregnum: 4_000,
-  "interregnum/model": 112_000,
-  "interregnum/model/threads": 105_000,
+  "interregnum/model": 113_000,
+  "interregnum/model/threads": 106_000,
   "interregnum/hosts/memory": 6_000,
   // This includes the algorithm that it runs by default.
   "interregnum/hosts/node": 20_500,

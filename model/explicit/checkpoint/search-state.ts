@@ -34,10 +34,8 @@ export function* writeSearchState<V extends Vocabulary>(
     out.numbers([...state]);
     out.numbers(before === null ? [] : [...before]);
   }
-  const state = new Int32Array(visited.fields);
   for (let level = 0; level <= counts.depth; level++) {
-    for (const place of visited.ofLevel(level)) {
-      visited.read(place, state);
+    for (const state of visited.ofLevel(level)) {
       // Each number is written plus one, so that a zero can end the level.
       for (let i = 0; i < state.length; i++) out.number(state[i]! + 1);
       if (out.isFull) yield out.take();

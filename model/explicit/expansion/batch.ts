@@ -123,7 +123,7 @@ export class BatchExpander<V extends Vocabulary> {
 
   /** Whether the tables are still where compiled code expects them, and all in them fits its layout. */
   #mayGoOn(): boolean {
-    if (this.#dueVersion !== this.#space.evaluator.dueVersion) this.#refreshDue();
+    this.#refreshDue();
     return this.#version === this.arena.version && this.#fit(this.#code!.layout);
   }
 
@@ -147,7 +147,7 @@ export class BatchExpander<V extends Vocabulary> {
     const { buffers } = this.#host;
     const { layout } = buffers;
     const isNew = this.#code?.layout !== layout;
-    if (isNew) this.#successors.makeRoomFor(layout);
+    this.#successors.makeRoom();
     this.#refreshDue();
     if (isNew || this.#placesOf !== buffers || this.#version !== this.arena.version) {
       const parameters = this.#parameters(buffers);
@@ -163,8 +163,9 @@ export class BatchExpander<V extends Vocabulary> {
   }
 
   #refreshDue(): void {
-    const { due, dueVersion } = this.#space.evaluator;
+    const { dueVersion } = this.#space.evaluator;
     if (this.#dueVersion === dueVersion) return;
+    const { due } = this.#space.evaluator;
     this.#due.lengthen(Math.ceil(due.length / 4));
     new Uint8Array(this.arena.memory.buffer, this.#due.at, due.length).set(due);
     this.#dueVersion = dueVersion;

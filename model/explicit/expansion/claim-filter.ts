@@ -70,7 +70,7 @@ export class ClaimFilter<V extends Vocabulary> {
 }
 
 /** For how many states compiling would take longer than it saves. */
-const usuallyUnfiltered = 2_000;
+const usuallyUnfiltered = 1_000;
 
 /** How many words are filtered at once: they stay in the first-level cache. */
 const mostInBatch = 1 << 11;

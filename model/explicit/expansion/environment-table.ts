@@ -3,7 +3,6 @@ import type { TransitionKind } from "../../semantics/transition-kinds.ts";
 import type { StateSpace } from "../../state-space/state-space.ts";
 import { type Arena, type ArenaArray, ArenaList } from "../../util/webassembly/arena.ts";
 import { slack } from "../visited/insert-buffers.ts";
-import type { Layout } from "../visited/packing.ts";
 
 /** The kinds of transitions of one process that some environments allow. */
 export interface Menu {
@@ -40,14 +39,8 @@ export class EnvironmentTable<V extends Vocabulary> {
 
   /** Where the record of an environment begins; -1 if its states are not expanded by compiled code. */
   recordOf(environment: number): number {
-    this.starts.lengthen(environment + 1);
     if (this.starts.values[environment] === 0) this.#add(environment);
     return this.starts.values[environment]! - 1;
-  }
-
-  /** Ensures that `starts` has an entry for each environment that fits the layout. */
-  makeRoomFor(layout: Layout): void {
-    this.starts.lengthen(2 ** layout.widthOf(this.#space.size));
   }
 
   #add(environment: number): void {

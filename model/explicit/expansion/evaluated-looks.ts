@@ -1,7 +1,7 @@
 import type { Vocabulary } from "../../../spec/vocabulary.ts";
 import type { StateSpace } from "../../state-space/state-space.ts";
 import { type Arena, type ArenaArray, ArenaCopy } from "../../util/webassembly/arena.ts";
-import { finished, hashFactors, hashFinish } from "../visited/hash.ts";
+import { hashFactors } from "../visited/hash.ts";
 
 /**
  * What claims could see of the states that were evaluated so far: everything but the timers, and
@@ -26,6 +26,8 @@ export class EvaluatedLooks<V extends Vocabulary> {
   /** The look that is added, and the factors of its hash. */
   #look!: Int32Array;
   #factors!: Int32Array;
+  /** How many of the last bits of a hash are no part of its place. */
+  #spareBits = 0;
   #added = 0;
   /** Whether the whole environment stands for the history values. */
   #hasFaults = false;
@@ -70,8 +72,8 @@ export class EvaluatedLooks<V extends Vocabulary> {
   #put(source: Int32Array, at: number): void {
     const { length } = this.#look;
     let hash = 0;
-    for (let i = 0; i < length; i++) hash = (hash + Math.imul(source[at + i]! + 1, this.#factors[i]!)) | 0;
-    const place = (finished(hash) & (this.#places - 1)) * length;
+    for (let i = 0; i < length; i++) hash = (hash + Math.imul(source[at + i]!, this.#factors[i]!)) | 0;
+    const place = (hash >>> this.#spareBits) * length;
     for (let i = 0; i < length; i++) this.#entries.values[place + i] = source[at + i]!;
   }
 
@@ -86,7 +88,7 @@ export class EvaluatedLooks<V extends Vocabulary> {
   parameters(): readonly (readonly [name: string, value: number])[] {
     return [
       ["looksAt", this.#entries.at],
-      ["lastLook", this.#places - 1],
+      ["spareBits", this.#spareBits],
       ...this.parts.map(({ array }, i) => [`part${i}At`, array.at] as const),
     ];
   }
@@ -99,12 +101,10 @@ export class EvaluatedLooks<V extends Vocabulary> {
     const { size } = this.#space;
     const names = [...this.parts.map((_, i) => `look${i}`), "look"];
     const parts = this.parts.map((_, i) => `look${i} = part${i}[c${i % size}]`);
-    const terms = names.map((name, i) => `Math.imul(${name} + 1, ${this.#factors[i]})`);
+    const terms = names.map((name, i) => `Math.imul(${name}, ${this.#factors[i]})`);
     const differences = names.map((name, i) => `(looks[place + ${i}] ^ ${name})`);
     return `const ${parts.join(", ")}, look = ${this.#hasFaults ? "e" : "history"} + 1;
-  let hash = ${terms.join(" + ")};
-  ${hashFinish}
-  const place = (hash & lastLook) * ${names.length};
+  const place = (${terms.join(" + ")} >>> spareBits) * ${names.length};
   if ((${differences.join(" | ")}) !== 0) ${otherwise}`;
   }
 
@@ -119,6 +119,7 @@ export class EvaluatedLooks<V extends Vocabulary> {
     this.#entries = this.#arena.array(looks * length);
     this.#look = new Int32Array(length);
     this.#factors = Int32Array.from(hashFactors(length));
+    this.#spareBits = Math.clz32(looks - 1);
     this.#added = 0;
   }
 }

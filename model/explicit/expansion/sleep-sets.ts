@@ -25,7 +25,7 @@
  *
  * So it is enough that every transition in a sleep set really commutes; a smaller sleep set is
  * always correct. On the raft-election reference model, with 4 processes and term 1, 5.2 million
- * transitions are counted and 1.1 million of them are taken.
+ * transitions are counted and 0.7 million of them are taken.
  */
 
 import type { Vocabulary } from "../../../spec/vocabulary.ts";
@@ -40,11 +40,11 @@ import type { NumberedLists } from "../../util/numbered-lists.ts";
  *
  * @remarks
  * Nothing commutes under a bound on all processes together, and a representative has other transitions than its state.
- * With history variables, only steps that change no local state commute: Raft on a slow network takes 7 % less time
- * without sleep sets.
+ * With history variables, only steps that change no local state commute, and few processes have few of them at
+ * once. Without sleep sets, Raft took 7 % less time with three processes on a slow network, and a fifth more with four and reordered messages.
  */
 export function paysToSleep<V extends Vocabulary>(space: StateSpace<V>, representatives: Representatives): boolean {
-  return !space.isBoundedTogether && isTrivial(representatives) && space.evaluator.historyValues.histories.length === 0;
+  return !space.isBoundedTogether && isTrivial(representatives) && (space.evaluator.mayStillClose || space.size > 3);
 }
 
 /**

@@ -11,7 +11,6 @@ import {
 } from "../../state-space/cells.ts";
 import type { StateSpace } from "../../state-space/state-space.ts";
 import { type Arena, type ArenaArray, ArenaList } from "../../util/webassembly/arena.ts";
-import type { Layout } from "../visited/packing.ts";
 import { EnvironmentTable } from "./environment-table.ts";
 import { type Effect, InfluenceRows, noInfluence, spreadOut, tickInfluence } from "./influence-rows.ts";
 import { commuting, marksSentBy, sleepBits, surviving, type TransitionList, takenBy } from "./sleep-sets.ts";
@@ -85,18 +84,11 @@ export class SuccessorTable<V extends Vocabulary> {
     return this.starts[position]!.values[(cell << this.menuBits) | menu]! - 1;
   }
 
-  /**
-   * Ensures that `starts` has an entry for each cell that fits the layout, so that compiled code
-   * never reads beyond its end.
-   */
-  makeRoomFor(layout: Layout): void {
-    this.environments.makeRoomFor(layout);
-    for (const position of this.starts.keys()) this.#lengthen(position, 2 ** layout.widthOf(position));
-  }
-
-  /** Gives `starts` room for so many cells. */
-  #lengthen(position: number, cells: number): void {
-    this.starts[position]!.lengthen(cells << this.menuBits);
+  /** Ensures that there is a start for each cell and environment so far, so that compiled code never reads beyond an end. */
+  makeRoom(): void {
+    const { cells, environments, size } = this.#space;
+    this.environments.starts.lengthen(powerAbove(environments.size));
+    for (let i = 0; i < size; i++) this.starts[i]!.lengthen(powerAbove(cells.tables[i]!.size) << this.menuBits);
   }
 
   /** Gives `starts` room for one more menu. */
@@ -154,7 +146,7 @@ export class SuccessorTable<V extends Vocabulary> {
       if (evaluator.isClosedFor(change)) mask |= 1 << i;
       else isPending = true;
     }
-    if (isPending) this.#pending.push({ position, cell, menu });
+    if (isPending && evaluator.mayStillClose) this.#pending.push({ position, cell, menu });
     return mask;
   }
 
@@ -185,7 +177,6 @@ export class SuccessorTable<V extends Vocabulary> {
     values[start + 5] = (clock & timerArmed) === 0 ? 0 : 1 << position;
     // States with a cut have no sleep sets: which of their transitions are possible depends on it.
     if (this.bits > 0 && cut < 0) this.#addSleepMasks(position, cell, menu, start);
-    this.#lengthen(position, cell + 1);
     this.starts[position]!.values[(cell << this.menuBits) | menu] = start + 1;
     this.rows[position]!.add(cell, noInfluence);
     return start;
@@ -232,7 +223,7 @@ export class SuccessorTable<V extends Vocabulary> {
     if (influence === tickInfluence) return { after: cells.afterTick(position, cell), survivors: 0 };
     const { batch, forgets } = this.rows[position]!.influences[influence]!;
     const remaining = forgets ? cells.afterForgetting(position, cell) : cell;
-    const after = batch < 0 ? remaining : cells.afterBatch(position, remaining, batch);
+    const after = batch < 0 ? remaining : cells.withBatch(position, remaining, batch);
     if (this.bits === 0 || batch < 0 || forgets) return { after, survivors: 0 };
     const before = this.#listOf(position, cell);
     const then = this.#listOf(position, after);
@@ -263,6 +254,11 @@ export const kindShift = 21;
 /** The index of the influence of a process on another one, from the beginning of a transition. */
 export function influenceOn(position: number, other: number): number {
   return transitionEntryHeader + (other < position ? other : other - 1);
+}
+
+/** The least power of two above a number. */
+function powerAbove(number: number): number {
+  return 1 << (32 - Math.clz32(number));
 }
 
 /** The batch that a transition sends to a position, or -1. */

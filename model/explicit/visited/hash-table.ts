@@ -1,6 +1,5 @@
 /** The hash table by which states are merged one by one into a partition of the visited set. */
 import { grown, reserved } from "../../util/int-arrays.ts";
-import { finished } from "./hash.ts";
 
 /**
  * How full a table gets before it grows. With linear probing, a fuller table costs more in probes
@@ -76,6 +75,12 @@ export class HashTable {
     this.#reserved = grown("uint16", this.#reserved ?? reserved("uint16", length, mostNarrow), length);
     return this.#reserved.subarray(0, length).fill(0);
   }
+}
+
+/** Mixes the high bits of a hash, which differ most, into the low ones. */
+function finished(hash: number): number {
+  const mixed = Math.imul(hash ^ (hash >>> 15), 0x2c1b3c6d);
+  return mixed ^ (mixed >>> 13);
 }
 
 /** Reserved memory is taken in pages, so none is reserved for a table that fits one. */

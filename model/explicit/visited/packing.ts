@@ -221,10 +221,7 @@ interface Place {
   readonly mask: number;
 }
 
-/**
- * How wide {@link Layout.for} makes a field at most if it does not need more: tables by cell have
- * an entry for every number that fits the field.
- */
+/** How wide {@link Layout.for} makes a field at most if it does not need more: small searches then share their code. */
 const widest = 16;
 
 /** Adds the bits that are set in any of the states. This is faster than to unpack them. */

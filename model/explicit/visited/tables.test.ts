@@ -201,20 +201,15 @@ test.each<[string, Disk | undefined]>([
     }
   }
   visited.endLevel();
-  const state = new Int32Array(2);
-  const wrong = [...visited.ofLevel(0)].filter((place, i) => {
-    visited.read(place, state);
-    return visited.partitions[0]!.sleepSetsBefore[i] !== (sleepSetOf(state) & 0x0ffffff0);
-  });
+  const { sleepSetsBefore } = visited.partitions[0]!;
+  const wrong = Array.from(visited.ofLevel(0), sleepSetOf).filter(
+    (sleepSet, i) => sleepSetsBefore[i] !== (sleepSet & 0x0ffffff0),
+  );
   expect([visited.size, visited.partitions.length, wrong.length]).toEqual([150_000, 1, 0]);
 });
 
 function readLevel(visited: VisitedSet, level: number): string[] {
-  const fields = new Int32Array(visited.fields);
-  return [...visited.ofLevel(level)].map((place) => {
-    visited.read(place, fields);
-    return fields.join();
-  });
+  return Array.from(visited.ofLevel(level), (state) => state.join());
 }
 
 /** Calls `note` with each new state as text. */

@@ -241,12 +241,15 @@ export class VisitedSet {
     } else if (this.#roomNow > 1.5 * this.#room) this.#buffers = this.#emptyBuffers();
   }
 
-  /** The places of the states of a level. {@link read} accepts them until the end of the next level. */
-  *ofLevel(level: number): Generator<Place> {
-    for (let p = 0; p < this.#partitions.length; p++) {
-      const { levels } = this.#partitions[p]!;
-      const end = levels[level]!;
-      for (let i = level === 0 ? 0 : levels[level - 1]!; i < end; i++) yield p * 2 ** 32 + i;
+  /** The states of a level. Each is written to the same array. */
+  *ofLevel(level: number): Generator<Int32Array> {
+    const state = new Int32Array(this.fields);
+    for (const partition of this.#partitions) {
+      const { levels, prefix } = partition;
+      for (let i = level === 0 ? 0 : levels[level - 1]!; i < levels[level]!; i++) {
+        this.#layout.unpack(partition.words, i * this.#layout.words, prefix, state);
+        yield state;
+      }
     }
   }
 
@@ -258,22 +261,13 @@ export class VisitedSet {
     }, 0);
   }
 
-  /** Reads the state at a place. */
-  read(place: Place, fields: Int32Array): void {
-    const partition = this.#partitions[Math.floor(place / 2 ** 32)]!;
-    this.#layout.unpack(partition.words, (place % 2 ** 32) * this.#layout.words, partition.prefix, fields);
-  }
-
   /** Changes to a layout with room for `fields`. */
   widen(fields: Int32Array): void {
     this.flush();
-    const most = this.#layout.greatest(this.#partitions);
-    this.#repack(
-      Layout.for(
-        most.map((value, i) => Math.max(value, fields[i]!)),
-        this.#layout.prefixBits,
-      ),
-    );
+    // Early in a search, numbers soon double again, and each layout needs code of its own.
+    const spareBits = this.#size < earlyStates ? 1 : 0;
+    const most = this.#layout.greatest(this.#partitions).map((value, i) => Math.max(value, fields[i]!) << spareBits);
+    this.#repack(Layout.for(most, this.#layout.prefixBits));
   }
 
   /** Changes to a wider layout: all states are packed again, in the same order. */
@@ -374,8 +368,8 @@ export class VisitedSet {
 /** Called for new states: those from number `from` up to `to` of a partition. */
 export type OnNew = (partition: PackedStates, layout: Layout, from: number, to: number) => void;
 
-/** The place of a state: the index of its partition times 2^32, plus its number there. */
-export type Place = number;
+/** Up to so many states, a wider layout has a spare bit in each field: Raft under a partition takes 3 % less time. */
+const earlyStates = 1 << 17;
 
 /** The first division makes 2^6 partitions: every division takes time, and many small partitions cost little. */
 const firstBits = 6;

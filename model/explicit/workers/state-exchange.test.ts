@@ -23,13 +23,7 @@ function workerOf(
 }
 
 function found({ visited }: { visited: VisitedSet }): readonly string[] {
-  const state = new Int32Array(fields);
-  const all: string[] = [];
-  for (const place of visited.ofLevel(0)) {
-    visited.read(place, state);
-    all.push(state.join());
-  }
-  return all;
+  return Array.from(visited.ofLevel(0), (state) => state.join());
 }
 
 test.each([1, 2, 3, 5])("%i workers store each state once, although each of them finds all", (count) => {
