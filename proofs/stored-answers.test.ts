@@ -29,6 +29,14 @@ const histories = [votes, leadersOfEpochs] as readonly History<Raft, List>[];
 const scenario = { ...calmScenario, nodes: 2, losses: 2, partitions: 1, bounds: { term: 2 } };
 const someConditions = fc.array(fc.tuple(fc.nat(parts.length - 1), fc.nat(2)), { minLength: 1, maxLength: 3 });
 
+/** A history and a projection together are rare among random conditions. */
+const historyAndLeader = [1, 2].flatMap((leader) =>
+  [1, 1, 2, 2].map((length): [number, number][] => [
+    [0, length],
+    [2, leader],
+  ]),
+);
+
 test("claims that read different parts of a state are decided as if no answer were stored", () => {
   const depths = new Set<unknown>();
   fc.assert(
@@ -50,7 +58,7 @@ test("claims that read different parts of a state are decided as if no answer we
       expect(decided(true)).toEqual(expected);
       for (const depth of expected) depths.add(depth);
     }),
-    { seed: 1, numRuns: 20 },
+    { seed: 1, numRuns: 20, examples: [[historyAndLeader]] },
   );
   expect(depths.size).toBeGreaterThan(8);
 });
