@@ -17,7 +17,7 @@ title: Speed
 \`npm run bench\` measures these tables. These figures were recorded with \`--record\` on two processors of a shared machine, so compare
 ratios, not seconds: the same run can take a third longer a minute later. Run it again for your machine.
 
-- *Processor time* includes the compilation by the runtime. It is the best of three runs, or the only run of a long one.
+- *Processor time* includes the compilation by the runtime. It is the best of three runs, or the only run of a long one. Models run with the flags that the command line gives V8; the library sets none, and takes longer to warm up.
 - *Memory* is the peak of the process, minus what it used before the run. It varies by up to 10 MB with the heap of the runtime, so for a small model it says nothing about states.
 - Rows may have been measured on different days. Figures that are compared below were measured together.
 - *Diagrams* are sets of states (\`--strategy diagrams\`). All other rows explore state by state.
