@@ -15,8 +15,9 @@ import {
   type Scenario,
   type Verdict,
 } from "../model/index.ts";
-import { type Claim, everyStep, never } from "../spec/claim.ts";
+import { type Claim, everyStep, never, type StepClaim } from "../spec/claim.ts";
 import { oneCanLeadAgain, oneLeadsAgainAndAgain } from "../spec/claims/recovery.ts";
+import { leadersAreUpToDate } from "../spec/raft/claims.ts";
 import type { Raft } from "../spec/raft/vocabulary.ts";
 import { leads, type View } from "../spec/world.ts";
 import { exploreNaively } from "./naive/explore.ts";
@@ -214,5 +215,27 @@ describe("Raft in all terms, with symmetry", () => {
     const four = explore(raftModel, { ...calmScenario, nodes: 4 }, both);
     expect(four).toMatchObject({ states: 185_096, transitions: 1_260_548, depth: 49, cut: 0, exhaustive: true });
     expect(new Set(four.verdicts.map(({ verdict }) => verdict))).toEqual(new Set(["holds"]));
+  });
+
+  // This claim reads the votes only if a process begins to lead, so other steps are tested with one history alone.
+  test.each<[string, ExploreOptions]>([
+    ["relative epochs", { relativeEpochs: true }],
+    ["symmetry as well", both],
+  ])('has declarations that fit "leaders are up to date" with every history: %s', (_, options) => {
+    const callsOf = (alwaysReadsHistory: boolean): number => {
+      let calls = 0;
+      const claim: StepClaim<Raft> = {
+        ...leadersAreUpToDate,
+        holds(before, after, world) {
+          calls++;
+          if (alwaysReadsHistory && world.history === undefined) return false;
+          return leadersAreUpToDate.holds(before, after, world);
+        },
+      };
+      const { verdicts } = explore({ ...raftModel, claims: [claim] }, { ...calmScenario, crashes: 1 }, options);
+      expect(new Set(verdicts.map(({ verdict }) => verdict))).toEqual(new Set(["holds"]));
+      return calls;
+    };
+    expect(callsOf(true)).toBeGreaterThan(callsOf(false));
   });
 });
