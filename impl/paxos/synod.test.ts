@@ -128,6 +128,13 @@ describe("Lamport 2001, section 2.2, phase 2: a proposer with the promises of a 
       after: proposing(7, 2),
       effects: [...both(accept(7, 2)), setTimer("proposal")],
     },
+    {
+      name: "the accepted value with the highest number, even if it has accepted another one itself",
+      before: preparing(7, { accepted: proposal(3, 3), highest: proposal(3, 3) }),
+      event: receive(3, promise(7, proposal(5, 2))),
+      after: proposing(7, 2),
+      effects: [...both(accept(7, 2)), setTimer("proposal")],
+    },
     { name: "and does not count promises of an earlier ballot", before: preparing(4), event: receive(3, promise(1)) },
     { name: "and does not count a promise twice", before: preparing(4), event: receive(1, promise(4)) },
     { name: "and ignores further promises", before: proposing(4, 1), event: receive(3, promise(4)) },
