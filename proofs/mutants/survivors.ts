@@ -38,20 +38,6 @@ export const survivors: readonly Survivor[] = [
     reason: "Candidates and leaders have voted for themselves, so that their vote is refused there, too.",
   },
   {
-    file: "impl/raft/raft.ts",
-    line: '.with([P._, P.union({ type: "timeout" }, { type: "receive" })], () => [state])',
-    original: '{ type: "timeout" }',
-    replacement: "{}",
-    reason: "Every other kind of event has been matched before: what remains are time-outs and messages.",
-  },
-  {
-    file: "impl/raft/raft.ts",
-    line: '.with([P._, P.union({ type: "timeout" }, { type: "receive" })], () => [state])',
-    original: '{ type: "receive" }',
-    replacement: "{}",
-    reason: "Every other kind of event has been matched before: what remains are time-outs and messages.",
-  },
-  {
     file: "impl/ring/chang-roberts.ts",
     line: ".with([racing, id(P.number.lt(cluster.self))], () => [state])",
     original: "[racing, id(P.number.lt(cluster.self))]",
@@ -82,10 +68,10 @@ export const survivors: readonly Survivor[] = [
   },
   {
     file: "impl/paxos/synod.ts",
-    line: "return (a?.ballot ?? 0) < (b?.ballot ?? 0) ? b : a;",
-    original: "(a?.ballot ?? 0) < (b?.ballot ?? 0)",
-    replacement: "(a?.ballot ?? 0) <= (b?.ballot ?? 0)",
-    reason: "Two proposals of one number are one proposal (claim: one value per ballot), and none is none.",
+    line: "return a === null || (b !== null && a.ballot < b.ballot) ? b : a;",
+    original: "a.ballot < b.ballot",
+    replacement: "a.ballot <= b.ballot",
+    reason: "Two proposals of one number are one proposal (claim: one value per ballot).",
   },
   {
     file: "impl/paxos/paxos.ts",
