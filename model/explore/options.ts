@@ -177,8 +177,9 @@ export interface ExploreOptions extends JobOptions, StrategyOptions {
   /** Storage for states that do not fit in memory; breadth first only. The results are the same; it takes longer. */
   readonly disk?: Disk;
   /**
-   * Whether the engine compiles WebAssembly for the search: from the beginning, or never. By default it does so once the
-   * search is large, if the runtime allows it. The results are the same; a trace may be another one of the same length.
+   * Whether the engine compiles WebAssembly for the search: from the beginning, or never. By default it does so in all but
+   * the smallest searches, if the runtime allows it. The results are the same; a trace may be another one of the
+   * same length.
    */
   readonly generate?: boolean;
   /** Other threads that explore as well, breadth first only: see `interregnum/model/threads`. None by default. */
