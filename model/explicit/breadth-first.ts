@@ -8,7 +8,7 @@ import { canCompile } from "../util/webassembly/index.ts";
 import { ifThereIsRoom } from "../util/webassembly/runtime.ts";
 import { BatchExpander } from "./expansion/batch.ts";
 import { ClaimFilter } from "./expansion/claim-filter.ts";
-import { paysToSleep } from "./expansion/sleep-sets.ts";
+import { usesSleepSets } from "./expansion/sleep-sets.ts";
 import type { Disk } from "./visited/disk.ts";
 import type { Partition } from "./visited/partition.ts";
 import { VisitedSet } from "./visited/visited-set.ts";
@@ -301,7 +301,7 @@ export class BreadthFirstSearch<V extends Vocabulary> implements Levels {
       get buffers() {
         return search.visited.buffers;
       },
-      hasSleepSets: paysToSleep(this.#space, representatives),
+      hasSleepSets: usesSleepSets(this.#space, representatives),
       mergeFull: () => this.visited.mergeFull(),
       widen: (state) => this.visited.widen(state),
       evaluateStep: (change, before, next, environment) => {
@@ -368,7 +368,7 @@ export class BreadthFirstSearch<V extends Vocabulary> implements Levels {
  * long again when they began late.
  */
 function compiledFrom<V extends Vocabulary>(space: StateSpace<V>, representatives: Representatives): number {
-  return paysToSleep(space, representatives) && space.scenario.timing === "asynchronous" ? 0 : 2_000;
+  return usesSleepSets(space, representatives) && space.scenario.timing === "asynchronous" ? 0 : 2_000;
 }
 
 /** The state of a search between two levels: with the stored states, it is enough to resume the search. */

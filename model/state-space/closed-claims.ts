@@ -1,4 +1,4 @@
-/** Stores which claims decide nothing, by the least that their predicates have read. */
+/** Caches which claims a state cannot decide. The key has only the parts of the state that the claim has read. */
 import type { Claim } from "../../spec/claim.ts";
 import type { Vocabulary } from "../../spec/vocabulary.ts";
 import { PairMap, VectorMap } from "../util/int-maps.ts";
@@ -19,7 +19,7 @@ export class ClosedClaims<V extends Vocabulary> {
   readonly #numbers: VectorMap;
   /** The claims as bits, by that number and by a value plus one. Each is 0 if it was not read. */
   readonly #closed = new PairMap();
-  /** Those of the last call of {@link in}. */
+  /** Those of the last call of {@link lookUp}. */
   #projections = 0;
   #values: readonly number[] = [];
 
@@ -32,7 +32,7 @@ export class ClosedClaims<V extends Vocabulary> {
   }
 
   /** The claims that are known to decide nothing in the states with these projections and history values. */
-  in(projections: Int32Array, historyValues: number): number {
+  lookUp(projections: Int32Array, historyValues: number): number {
     const known = this.#numbers.getOrAdd(projections, this.#numbers.size + 1);
     this.#projections = known < 0 ? this.#numbers.size : known;
     this.#values = this.#historyValues.parts(historyValues);
@@ -44,7 +44,7 @@ export class ClosedClaims<V extends Vocabulary> {
     return claims;
   }
 
-  /** Adds a claim to those of the last call of {@link in}. It has read no local states, messages or faults. */
+  /** Adds a claim to those of the last call of {@link lookUp}. It has read no local states, messages or faults. */
   add(claim: number, { world, history }: ReadSet): void {
     const which = history ? this.#historyOf[claim]! : -1;
     const value = which < 0 ? 0 : this.#values[which]! + 1;

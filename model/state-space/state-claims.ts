@@ -116,7 +116,8 @@ export class StateClaims<V extends Vocabulary> {
     const predicates = this.#predicates;
     const { lastRead } = predicates;
     predicates.setState(vector, environment);
-    let byProjections = closedByProjections | (this.#evaluated & (this.#closed?.in(projected, projected[size]!) ?? 0));
+    let byProjections =
+      closedByProjections | (this.#evaluated & (this.#closed?.lookUp(projected, projected[size]!) ?? 0));
     let byObservations = closedByObservations;
     for (let left = this.#evaluated & ~byProjections; left !== 0; left &= left - 1) {
       const claim = 31 - Math.clz32(left & -left);

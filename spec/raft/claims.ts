@@ -30,6 +30,7 @@ export const termsNeverGoBack: Claim<Raft> = epochsNeverGoBack<Raft>((state) => 
 /** Claims that a majority voted for each leader in its term, according to the voters and not to the leader's count. */
 export const leadersWereElected: StateClaim<Raft> = always<Raft, readonly Vote[]>(
   "leaders were elected",
+  // The history is read only if a process leads. Otherwise the explorer reuses the answer for all histories.
   (world) =>
     world.processes.every((view) => !leads(view) || isQuorum(view.cluster.processes, votersOf(view, world.history))),
   {

@@ -115,7 +115,7 @@ export function expansionOf(settings: CodeSettings): string {
     ${packed(layout, size, isReplaced ? "p" : "n", "0")}
   }`;
 
-  const hasRecords = isTimely || hasFaults;
+  const hasGlobalActions = isTimely || hasFaults;
   return `function expand(from, to, prefix, ${parameters.join(", ")}) {
 let transitions = 0, cut = 0, terminal = 0, isFull = 0, s = from;
 states: for (; s < to; s++) {
@@ -131,7 +131,7 @@ states: for (; s < to; s++) {
   const count = ${each((i) => `code[s${i}]`, " + ")};
   if (count > ${slack / 2}) break;
   ${each(transitions)}
-  ${hasRecords ? together : ""}
+  ${hasGlobalActions ? together : ""}
   const over = ${each((i) => `code[s${i} + 1]`, " + ")};
   transitions += count - beyond + acted;
   cut += over + beyond;

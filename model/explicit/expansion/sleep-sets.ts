@@ -43,7 +43,7 @@ import type { NumberedLists } from "../../util/numbered-lists.ts";
  * With history variables, only steps that change no local state commute, and few processes have few of them at
  * once. Without sleep sets, Raft took 7 % less time with three processes on a slow network, and a fifth more with four and reordered messages.
  */
-export function paysToSleep<V extends Vocabulary>(space: StateSpace<V>, representatives: Representatives): boolean {
+export function usesSleepSets<V extends Vocabulary>(space: StateSpace<V>, representatives: Representatives): boolean {
   return !space.isBoundedTogether && isTrivial(representatives) && (space.evaluator.mayStillClose || space.size > 3);
 }
 

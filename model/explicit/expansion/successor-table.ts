@@ -173,7 +173,7 @@ export class SuccessorTable<V extends Vocabulary> {
     const { values } = this.code.array;
     values[start] = (this.code.length - start - listHeader) / this.stride;
     values[start + 1] = beyond;
-    values[start + 4] = ((clock & timerDue) | (isAwaited ? 1 << awaitedFrom : 0)) << position;
+    values[start + 4] = (((clock & timerDue) === 0 ? 0 : 1) | (isAwaited ? 1 << awaitedFrom : 0)) << position;
     values[start + 5] = (clock & timerArmed) === 0 ? 0 : 1 << position;
     // States with a cut have no sleep sets: which of their transitions are possible depends on it.
     if (this.bits > 0 && cut < 0) this.#addSleepMasks(position, cell, menu, start);

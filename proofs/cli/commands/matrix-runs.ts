@@ -5,7 +5,7 @@ import type { Progress } from "../../../model/index.ts";
 import { beginThread } from "../../../model/threads/begin.ts";
 import { type Answer, answering, type Question } from "../../catalogue/findings.ts";
 import { catalogue, type Entry } from "../../catalogue/index.ts";
-import { inlineLess, memoryTaken } from "../process/memory.ts";
+import { compileFaster, memoryTaken } from "../process/memory.ts";
 import { Pace } from "../process/pace.ts";
 import { progressLine, watched } from "../process/progress.ts";
 import type { ExitStatus } from "../process/stage.ts";
@@ -50,7 +50,7 @@ export async function gathered(
   const isKnown = entries.every((entry) => entriesOfTheMatrix.includes(entry));
   const gather = terminal.processors > 1 && isKnown ? sideBySide : oneByOne;
   const job = { entries, question, onFound };
-  inlineLess();
+  compileFaster();
   return terminal.interruptible((signal) => gather(job, terminal, signal), mostSeconds);
 }
 

@@ -48,7 +48,7 @@ let known = { at: Number.NEGATIVE_INFINITY, heap: 0, bytes: 0, there: Number.POS
  * - The young generation of JavaScript's heap does not grow. A search makes little garbage after it has met all
  *   cells, and V8 does not return the memory. The reference model of the benchmark took 53 MB instead of 79 MB,
  *   and a tenth less processor time.
- * - V8 compiles faster: see {@link inlineLess}. Raft under a partition took a seventh less processor time, and the
+ * - V8 compiles faster: see {@link compileFaster}. Raft under a partition took a seventh less processor time, and the
  *   reference model a twentieth.
  * - Node 20 optimises a function later, since the inner loops of a search are WebAssembly. Raft under a partition took
  *   3 to 6 % less. Later versions do not know this flag.
@@ -57,7 +57,7 @@ let known = { at: Number.NEGATIVE_INFINITY, heap: 0, bytes: 0, there: Number.POS
  */
 export function prepareForSearch(): void {
   setFlagsFromString("--semi-space-growth-factor=1");
-  inlineLess();
+  compileFaster();
   if (process.versions.node.startsWith("20.")) setFlagsFromString("--interrupt-budget=300000");
 }
 
@@ -68,7 +68,7 @@ export function prepareForSearch(): void {
  * Compiling takes a quarter of the time of the short matrix. It took a tenth less processor time with the first flag.
  * Each of the others saves 2 to 3 % for Raft under a partition.
  */
-export function inlineLess(): void {
+export function compileFaster(): void {
   setFlagsFromString("--max-inlined-bytecode-size-cumulative=150");
   setFlagsFromString("--no-turbo-loop-peeling");
   setFlagsFromString("--no-turbo-inline-array-builtins");
