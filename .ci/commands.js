@@ -8,7 +8,7 @@ import { execFile } from "node:child_process";
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { availableParallelism } from "node:os";
 
-const started = `"${process.execPath}" proofs/cli/bin.js`;
+const started = `"${process.execPath}" model/cli/bin.js`;
 
 /** The commands of a page, each with the line that runs it here. */
 function commandsOf(page, index) {

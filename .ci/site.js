@@ -5,8 +5,8 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 import { chromium as driver } from "playwright-core";
-import { registry } from "../proofs/registry.ts";
-import { chromium, chromiumOptions } from "../proofs/testing/runtimes/runtimes.ts";
+import { chromium, chromiumOptions } from "../impl/hosts/test/runtimes/runtimes.ts";
+import { registry } from "../model/catalogue/registry.ts";
 
 const phone = { width: 360, height: 740 };
 

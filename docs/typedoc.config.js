@@ -16,14 +16,14 @@ const config = {
   tsconfig: "tsconfig.json",
   // `tsc -b` checks the same files.
   skipErrorChecking: true,
-  plugin: ["./plugin.ts"],
+  plugin: ["./generator/plugin.ts"],
   out: "site",
   theme: "interregnum",
   readme: "../README.md",
   // Their places in the navigation: typedoc/groups.ts.
   projectDocuments: ["*.md", "algorithms/*.md", "generated/**/*.md"],
-  customCss: "style.css",
-  customJs: "script.js",
+  customCss: "generator/style.css",
+  customJs: "generator/script.js",
   highlightLanguages: [...OptionDefaults.highlightLanguages, "diff"],
   blockTags: [...OptionDefaults.blockTags, "@invariant", "@premise", "@evidence"],
   useFirstParagraphOfCommentAsSummary: true,

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { registry } from "../../proofs/registry.ts";
+import { registry } from "../../model/catalogue/registry.ts";
 import { epochAt, raised } from "./first-epoch.ts";
 import { createMemoryCluster } from "./memory/index.ts";
 

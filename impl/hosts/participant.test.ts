@@ -1,6 +1,6 @@
 /** Tests the common interface of all electors with the one in memory. */
 import { describe, expect, test } from "vitest";
-import { raftModel } from "../raft/model.ts";
+import { raftModel } from "../algorithms/raft/model.ts";
 import { createMemoryCluster, type MemoryCluster, type MemoryProcess, type Participant } from "./memory/index.ts";
 
 const led = (

@@ -1,15 +1,15 @@
 /** Every proof, by its name. */
+
+import type { Conditions, Link } from "../../spec/proof/link.ts";
+import { algorithmOf } from "../../spec/proof/specification.ts";
 import type { Vocabulary } from "../../spec/vocabulary.ts";
-import { algorithmOf } from "./language/specification.ts";
-import { changRobertsLink } from "./link/chang-roberts.ts";
-import type { Conditions } from "./link/check.ts";
-import { garciaMolinaLink } from "./link/garcia-molina.ts";
-import { leaseLink } from "./link/lease.ts";
-import { leaseInTimeLink } from "./link/lease-time.ts";
-import type { Link } from "./link/link.ts";
-import { raftLink } from "./link/raft.ts";
-import { synodLink } from "./link/synod.ts";
-import { tokenRingLink } from "./link/token-ring.ts";
+import { changRobertsLink } from "./chang-roberts/link.ts";
+import { garciaMolinaLink } from "./garcia-molina/link.ts";
+import { leaseLink } from "./lease/link.ts";
+import { leaseInTimeLink } from "./lease-time/link.ts";
+import { raftLink } from "./raft/link.ts";
+import { synodLink } from "./synod/link.ts";
+import { tokenRingLink } from "./token-ring/link.ts";
 
 /** A proof, and the clusters on which the reducer is compared with it. */
 export interface Proof {

@@ -7,17 +7,16 @@
 
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { explore, type Scenario } from "../../model/index.ts";
+import { catalogue, type Pin } from "../../model/catalogue/index.ts";
+import { registry } from "../../model/catalogue/registry.ts";
+import { explore, type Scenario } from "../../model/checker/index.ts";
+import { exhibits } from "../../model/museum/index.ts";
 import type { Model } from "../../spec/model.ts";
-import { catalogue, type Pin } from "../catalogue/index.ts";
-import { exhibits } from "../museum/index.ts";
-import { registry } from "../registry.ts";
 import { judges } from "./subjects.ts";
 
-const pinned = JSON.parse(readFileSync(new URL("../catalogue/pinned.json", import.meta.url), "utf8")) as Record<
-  string,
-  Pin
->;
+const pinned = JSON.parse(
+  readFileSync(new URL("../../model/catalogue/pinned.json", import.meta.url), "utf8"),
+) as Record<string, Pin>;
 const sizeOf = ({ id }: { readonly id: string }): number => pinned[id]!.states;
 
 /** Up to how many states an entry of the catalogue is looked at: a mutant is not worth more. */

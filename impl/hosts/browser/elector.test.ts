@@ -1,6 +1,6 @@
 /** Electors of tabs and workers, with simulated parts of a browser. */
 import { afterEach, expect, test, vi } from "vitest";
-import { pageWith, type Records } from "../../../proofs/testing/page.ts";
+import { pageWith, type Records } from "../test/page.ts";
 import { createTabElector } from "./index.ts";
 
 afterEach(() => {

@@ -1,7 +1,7 @@
-import type { Lease } from "../../../spec/lease/vocabulary.ts";
+import type { Lease } from "../../../spec/algorithms/lease/vocabulary.ts";
 import type { Leadership, Protocol } from "../../../spec/protocol.ts";
 import type { ProcessId } from "../../../spec/vocabulary.ts";
-import { lease } from "../../lease/lease.ts";
+import { lease } from "../../algorithms/lease/lease.ts";
 import { Announcer } from "../announcer.ts";
 import { type Kind, mistakeIn } from "../known-options.ts";
 import type { ElectionEvents, Participant, Reign, Work } from "../participant.ts";

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import type { LeaseMessage } from "../../../spec/lease/vocabulary.ts";
-import { lease } from "../../lease/lease.ts";
+import type { LeaseMessage } from "../../../spec/algorithms/lease/vocabulary.ts";
+import { lease } from "../../algorithms/lease/lease.ts";
 import { attend, emptyRegister, enrol, grantorId, type Register } from "./register.ts";
 
 const ask: LeaseMessage = { type: "ask", gone: null };

@@ -6,10 +6,10 @@
  * is delivered only after the transaction. So the grantor takes one step at a time, and its state
  * is durable before it answers. The explorer has checked the same reducer.
  */
-import type { Lease, LeaseMessage } from "../../../spec/lease/vocabulary.ts";
+import type { Lease, LeaseMessage } from "../../../spec/algorithms/lease/vocabulary.ts";
 import type { Protocol } from "../../../spec/protocol.ts";
 import type { Cluster, ProcessId } from "../../../spec/vocabulary.ts";
-import { leaseEpochs } from "../../lease/epochs.ts";
+import { leaseEpochs } from "../../algorithms/lease/epochs.ts";
 import { epochAt, raised } from "../first-epoch.ts";
 import { boot, type Command, feed, type Hosted, type Input, type Turn } from "../interpreter.ts";
 import { mostTicks } from "../runner.ts";

@@ -1,5 +1,5 @@
 /** The database of an election: one record, which tabs change in one transaction at a time. */
-import type { Lease, LeaseMessage } from "../../../spec/lease/vocabulary.ts";
+import type { Lease, LeaseMessage } from "../../../spec/algorithms/lease/vocabulary.ts";
 import type { Protocol } from "../../../spec/protocol.ts";
 import type { ProcessId } from "../../../spec/vocabulary.ts";
 import { attend, type Errand, emptyRegister, enrol, type Register } from "./register.ts";

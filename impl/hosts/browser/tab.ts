@@ -3,7 +3,7 @@
  * ever has. A page that returns from the back-forward cache, or is a duplicate of another, joins
  * again.
  */
-import type { Lease, LeaseMessage } from "../../../spec/lease/vocabulary.ts";
+import type { Lease, LeaseMessage } from "../../../spec/algorithms/lease/vocabulary.ts";
 import type { Leadership, Protocol } from "../../../spec/protocol.ts";
 import type { Cluster, ProcessId } from "../../../spec/vocabulary.ts";
 import { Clock } from "../clock.ts";

@@ -1,8 +1,8 @@
 import { describe, expect, test } from "vitest";
-import { bullyModel } from "../../bully/model.ts";
-import { changRobertsModel } from "../../chang-roberts/model.ts";
-import { raftModel } from "../../raft/model.ts";
-import { tokenRingModel } from "../../token-ring/model.ts";
+import { bullyModel } from "../../algorithms/bully/model.ts";
+import { changRobertsModel } from "../../algorithms/chang-roberts/model.ts";
+import { raftModel } from "../../algorithms/raft/model.ts";
+import { tokenRingModel } from "../../algorithms/token-ring/model.ts";
 import { createMemoryCluster, type MemoryCluster } from "./index.ts";
 
 const leadersOf = (cluster: MemoryCluster): readonly number[] => cluster.leaders.map(({ id }) => id);

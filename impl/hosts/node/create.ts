@@ -1,9 +1,9 @@
-import { isRaftProductionMessage } from "../../../spec/raft-production/messages.ts";
-import type { RaftProduction } from "../../../spec/raft-production/vocabulary.ts";
+import { isRaftProductionMessage } from "../../../spec/algorithms/raft-production/messages.ts";
+import type { RaftProduction } from "../../../spec/algorithms/raft-production/vocabulary.ts";
 import type { ProcessId, Vocabulary } from "../../../spec/vocabulary.ts";
-import { plainParameters } from "../../raft-production/cluster.ts";
-import { raftProductionEpochs } from "../../raft-production/epochs.ts";
-import { raftProduction } from "../../raft-production/production.ts";
+import { plainParameters } from "../../algorithms/raft-production/cluster.ts";
+import { raftProductionEpochs } from "../../algorithms/raft-production/epochs.ts";
+import { raftProduction } from "../../algorithms/raft-production/production.ts";
 import { Elector } from "./elector.ts";
 import { HostError } from "./error.ts";
 import { Names, numberOf } from "./names.ts";

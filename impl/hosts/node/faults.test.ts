@@ -4,9 +4,9 @@ import { connect, createServer, type Server, type Socket } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, describe, expect, test } from "vitest";
-import { freePorts } from "../../../proofs/real-processes/cluster.ts";
-import { until } from "../../../proofs/real-processes/leader-watch.ts";
-import { plainParameters } from "../../raft-production/index.ts";
+import { freePorts } from "../../../model/cli/cluster/cluster.ts";
+import { until } from "../../../model/cli/cluster/leader-watch.ts";
+import { plainParameters } from "../../algorithms/raft-production/index.ts";
 import { Decoder, encoded, type Frame, greeting } from "./frames.ts";
 import { createElector, type DefaultElectorOptions, type Elector } from "./index.ts";
 import { nodeTime } from "./time.ts";
@@ -184,8 +184,8 @@ describe("processes that were started differently", () => {
     const errors: unknown[] = [];
     const electors = await Promise.all([1, 2].map((id) => begun({ id, processes, dataDir: scratch() })));
     expect(await until(() => followed(electors), 20_000)).toBe(true);
-    const { raftProductionModelWith } = await import("../../raft-production/model.ts");
-    const { isRaftProductionMessage: isMessage } = await import("../../../spec/raft-production/messages.ts");
+    const { raftProductionModelWith } = await import("../../algorithms/raft-production/model.ts");
+    const { isRaftProductionMessage: isMessage } = await import("../../../spec/algorithms/raft-production/messages.ts");
     const other = await createElector({
       id: 3,
       processes,

@@ -5,10 +5,10 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import fc from "fast-check";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { freePorts } from "../../../proofs/real-processes/cluster.ts";
-import { until } from "../../../proofs/real-processes/leader-watch.ts";
-import { isRaftMessage } from "../../../spec/raft/messages.ts";
-import { raftModel } from "../../raft/model.ts";
+import { freePorts } from "../../../model/cli/cluster/cluster.ts";
+import { until } from "../../../model/cli/cluster/leader-watch.ts";
+import { isRaftMessage } from "../../../spec/algorithms/raft/messages.ts";
+import { raftModel } from "../../algorithms/raft/model.ts";
 import { encoded, type Frame, mostBytes } from "./frames.ts";
 import { createElector, type Elector } from "./index.ts";
 

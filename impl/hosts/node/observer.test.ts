@@ -3,8 +3,8 @@ import { createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, describe, expect, test } from "vitest";
-import { freePorts } from "../../../proofs/real-processes/cluster.ts";
-import { until } from "../../../proofs/real-processes/leader-watch.ts";
+import { freePorts } from "../../../model/cli/cluster/cluster.ts";
+import { until } from "../../../model/cli/cluster/leader-watch.ts";
 import { createElector, createObserver, type Elector, type Observer, type ObserverOptions } from "./index.ts";
 
 const open: { close(): Promise<void> }[] = [];

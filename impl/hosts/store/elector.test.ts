@@ -1,7 +1,7 @@
 /** Electors over a store in memory, on a clock that the test advances. */
 import fc from "fast-check";
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
-import { Memory } from "../../../proofs/testing/stores/memory.ts";
+import { Memory } from "../test/stores/servers/memory.ts";
 import { createStoreElector, type Store, type StoredRecord, type StoreElector } from "./index.ts";
 
 const tickMs = 100;

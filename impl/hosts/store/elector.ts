@@ -1,12 +1,12 @@
-import type { Leadership } from "../../../spec/protocol.ts";
 import type {
   LeaseRecord,
   RecordLease,
   RecordLeaseMessage,
   RecordLeaseState,
-} from "../../../spec/record-lease/vocabulary.ts";
+} from "../../../spec/algorithms/record-lease/vocabulary.ts";
+import type { Leadership } from "../../../spec/protocol.ts";
 import type { Cluster, ProcessId } from "../../../spec/vocabulary.ts";
-import { recordLease } from "../../record-lease/record-lease.ts";
+import { recordLease } from "../../algorithms/record-lease/record-lease.ts";
 import { Announcer } from "../announcer.ts";
 import { Clock, mostWaitMs } from "../clock.ts";
 import { epochAt } from "../first-epoch.ts";

@@ -1,6 +1,6 @@
 /** An observer of an election over a store in memory, on a clock that the test advances. */
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
-import { Memory } from "../../../proofs/testing/stores/memory.ts";
+import { Memory } from "../test/stores/servers/memory.ts";
 import {
   createStoreElector,
   createStoreObserver,

@@ -1,0 +1,140 @@
+/** The package as its users see it: its entries exist, and an import brings nothing along that it does not need. */
+import { accessSync, constants, existsSync, readdirSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import { fileURLToPath } from "node:url";
+import { describe, expect, test } from "vitest";
+import { registry } from "../../model/catalogue/registry.ts";
+import { bundled, bundleOf, entries, entryNamed } from "./entries.ts";
+import { contents, files } from "./sources.ts";
+
+const root = fileURLToPath(new URL("../..", import.meta.url));
+const { bin } = JSON.parse(readFileSync(join(root, "package.json"), "utf8")) as {
+  bin: Readonly<Record<string, string>>;
+};
+const algorithms = Object.keys(registry);
+
+test("The package has an entry for the contract, two for each algorithm, one for each host, and the explorer", () => {
+  const hosts = readdirSync(join(root, "impl/hosts")).filter((name) =>
+    existsSync(join(root, "impl/hosts", name, "index.ts")),
+  );
+  const promised = [
+    "interregnum",
+    ...algorithms.flatMap((name) => [`interregnum/${name}`, `interregnum/${name}/model`]),
+    ...hosts.map((name) => `interregnum/hosts/${name}`),
+    "interregnum/model",
+    "interregnum/model/threads",
+  ];
+  expect(entries.map(({ name }) => name).sort()).toEqual(promised.sort());
+});
+
+test.each(entries)("$name was built: if not, `npm run build`", ({ types, code }) => {
+  expect([types, code].filter((file) => !existsSync(join(root, file)))).toEqual([]);
+});
+
+test("The command is a file that may be executed, and what it runs was built: if not, `npm run build`", () => {
+  const [command] = Object.values(bin);
+  expect(() => accessSync(join(root, command!), constants.X_OK)).not.toThrow();
+  expect(existsSync(join(root, "dist/cli/main.js"))).toBe(true);
+});
+
+test("The threads and processes that the command line starts were bundled beside it", () => {
+  const started = files
+    .filter((file) => /^model\/(cli|checker\/threads)\/.*(?<!\.test)\.ts$/.test(file))
+    .flatMap((file) => [
+      ...contents.get(file)!.matchAll(/\bbeginThread\("([^"]+)"|import\.meta\.url\.endsWith.*"\.\/(.+)\.js"/g),
+    ])
+    .map(([, thread, other]) => `${thread ?? other}.js`);
+  expect(started).toContain("matrix-thread.js");
+  expect(started).toContain("child.js");
+  expect(started.filter((name) => !existsSync(join(root, "dist/cli", name)))).toEqual([]);
+});
+
+test.each(Object.entries(registry))(
+  "%s is exported under its own name, and its model below it",
+  async (name, algorithm) => {
+    const { from, protocol, model } = algorithm.exported!;
+    expect(from).toBe(`interregnum/${name}`);
+    const exportedBy = async (entry: string): Promise<Readonly<Record<string, unknown>>> =>
+      import(join(root, entryNamed(entry).source));
+    expect((await exportedBy(from))[protocol]).toBe(algorithm.model.protocol);
+    expect((await exportedBy(`${from}/model`))[model]).toBe(algorithm.model);
+    const messageTest = Object.keys(await exportedBy(from)).find((one) => /^is\w+Message$/.test(one));
+    expect(typeof messageTest).toBe(name === "raft-log" ? "undefined" : "string");
+  },
+);
+
+test("A name stands for the same value in every entry", async () => {
+  const values = new Map<string, unknown>();
+  const elsewhere: string[] = [];
+  for (const { name: entry, source } of entries.filter((one) => !one.name.startsWith("interregnum/hosts/")))
+    for (const [name, value] of Object.entries(await import(join(root, source)))) {
+      if (values.has(name) && values.get(name) !== value) elsewhere.push(`${name} of ${entry}`);
+      values.set(name, value);
+    }
+  expect(values.size).toBeGreaterThan(200);
+  expect(elsewhere).toEqual([]);
+});
+
+/** The most bytes that everything exported by an algorithm's entry may have, minified and compressed. */
+const heaviestAlgorithm = 6_000;
+/**
+ * The limits for algorithms that do more than elect: this one replicates a log, compacts it, and changes its
+ * members.
+ */
+const heavierAlgorithms: Readonly<Record<string, number>> = { "raft-log": 6_500 };
+/** The most bytes that the model and its claims may add. */
+const heaviestModel = 6_000;
+/** The limits of the other entries. */
+const heaviest: Readonly<Record<string, number>> = {
+  interregnum: 4_000,
+  "interregnum/model": 113_000,
+  "interregnum/model/threads": 106_000,
+  "interregnum/hosts/memory": 6_000,
+  // This includes the algorithm that it runs by default.
+  "interregnum/hosts/node": 20_500,
+  "interregnum/hosts/browser": 10_000,
+};
+
+/** Files that the bundle of a reducer may contain: no claim, no model, no host. */
+const reducer = /^spec\/(?!claim)(?!.*claims\.ts$)|^impl\/(?!hosts\/)(?!.*model\.ts$)|^node_modules\/ts-pattern\//;
+const explored = /^(spec|impl)\/(?!hosts\/)|^node_modules\/ts-pattern\//;
+/** Files that the bundles of the other entries may contain. */
+const allowed: Readonly<Record<string, RegExp>> = {
+  interregnum: /^spec\//,
+  "interregnum/model": /^(spec|model\/checker)\//,
+  "interregnum/model/threads": /^(spec|model\/checker)\//,
+  "interregnum/hosts/memory": /^spec\/|^impl\/hosts\//,
+  "interregnum/hosts/node": /^spec\/|^impl\/(hosts|algorithms\/raft-production)\/|^node_modules\/ts-pattern\//,
+  "interregnum/hosts/browser": /^(spec|impl)\/|^node_modules\/ts-pattern\//,
+};
+
+describe("An entry, bundled for a platform without Node's modules unless it is made for Node:", () => {
+  test.each(algorithms)("interregnum/%s: contains only the contract and its reducer, and is small", async (name) => {
+    const { inputs, bytes, zipped } = await bundleOf(`interregnum/${name}`);
+    expect(inputs.filter((input) => !reducer.test(input))).toEqual([]);
+    expect(zipped).toBeGreaterThan(500);
+    expect(zipped, `${name}: ${bytes} bytes, ${zipped} zipped`).toBeLessThanOrEqual(
+      heavierAlgorithms[name] ?? heaviestAlgorithm,
+    );
+  });
+
+  test.each(algorithms)("interregnum/%s/model: adds only claims, and they are small", async (name) => {
+    const [alone, both] = [
+      await bundleOf(`interregnum/${name}`),
+      await bundleOf(`interregnum/${name}`, `interregnum/${name}/model`),
+    ];
+    expect(both.inputs.filter((input) => !explored.test(input))).toEqual([]);
+    expect(both.inputs).toContain("spec/claim.ts");
+    expect(both.zipped - alone.zipped).toBeLessThanOrEqual(heaviestModel);
+  });
+
+  test.each(Object.keys(allowed))("%s: contains only its own folders, and is small", async (name) => {
+    const { inputs, bytes, zipped } = await bundleOf(name);
+    expect(inputs.filter((input) => !allowed[name]!.test(input))).toEqual([]);
+    expect(zipped, `${name}: ${bytes} bytes, ${zipped} zipped`).toBeLessThan(heaviest[name]!);
+  });
+
+  test("cannot be bundled if it imports a module of Node", async () => {
+    await expect(bundled('export * from "./model/cli/process/version.ts";')).rejects.toThrow(/node:fs/);
+  });
+});

@@ -1,0 +1,161 @@
+/**
+ * This version opens what the first release stored. The first release wrote the
+ * files in `released`. Do not replace them: if a format changes, add new files,
+ * and keep reading these.
+ *
+ * | files | how they were made |
+ * |---|---|
+ * | `disks`, `logs` | Three electors of Raft, by `createElector` with `cluster: "stored"`. Process 1 was elected in term 1 and closed; process 2 was started again and elected in term 2 by process 3; then all were closed. |
+ * | `register.json` | The record in IndexedDB, by `createTabElector` in the page of `impl/hosts/test/page.ts`. Tab 2 led in epoch 1 and resigned; tab 3 led in epoch 2. |
+ * | `partition.trace.json` | `check bully --nodes 2 --network fifo --partitions 1 --claim at-most-one-leads --trace json --trace-out FILE` |
+ * | `endless.trace.json` | `check lelann --nodes 2 --losses 1 --network fifo --recovers --trace json --trace-out FILE` |
+ * | `late.trace.json` | `check lease --missed-ticks 6 --bound epoch=2 --claim at-most-one-leads --trace json --trace-out FILE`. The lease has changed since. |
+ * | `restart.checkpoint`, `orbits.checkpoint` | `check` with the options in the test below, `--max-states 200` or `100`, and `--checkpoint FILE` |
+ */
+import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { afterEach, expect, test, vi } from "vitest";
+import { isRaftMessage } from "../../../impl/algorithms/raft/index.ts";
+import { raftModel } from "../../../impl/algorithms/raft/model.ts";
+import { createTabElector } from "../../../impl/hosts/browser/index.ts";
+import { createElector, type Elector } from "../../../impl/hosts/node/index.ts";
+import { pageWith } from "../../../impl/hosts/test/page.ts";
+import { registry } from "../../../model/catalogue/registry.ts";
+import type { Exploration } from "../../../model/checker/index.ts";
+import { freePorts } from "../../../model/cli/cluster/cluster.ts";
+import { until } from "../../../model/cli/cluster/leader-watch.ts";
+import { recorded } from "../../../model/cli/fixtures/recorder.ts";
+
+const released = join(import.meta.dirname, "released");
+
+const cleanups: (() => unknown)[] = [];
+afterEach(async () => {
+  for (const cleanup of cleanups.splice(0).reverse()) await cleanup();
+});
+
+/** Runs a command that must write nothing to standard error, and returns its JSON. */
+async function jsonOf(...args: readonly string[]): Promise<unknown> {
+  const { out, err } = await recorded([...args, "--json"], { algorithms: registry });
+  expect(err).toBe("");
+  return JSON.parse(out);
+}
+
+test("electors boot from their files with the term and the vote that they had", async () => {
+  const directory = mkdtempSync(join(tmpdir(), "interregnum-stored-"));
+  cleanups.push(() => rmSync(directory, { recursive: true, force: true }));
+  const [dataDir, logDir] = [join(directory, "disks"), join(directory, "logs")];
+  cpSync(join(released, "disks"), dataDir, { recursive: true });
+  const ports = await freePorts(3);
+  const processes = Object.fromEntries(ports.map((port, i) => [i + 1, `127.0.0.1:${port}`]));
+  const start = async (id: number, tickMs: number): Promise<Elector> => {
+    const options = { id, processes, algorithm: raftModel, isMessage: isRaftMessage, cluster: "stored" };
+    const elector = await createElector({ ...options, dataDir, logDir, tickMs });
+    cleanups.push(() => elector.close());
+    return elector;
+  };
+  // Process 3 gave its vote in term 2 to process 2, which is cut off. Process 1 was in term 1: it asks for
+  // a vote in term 2, does not get it, and can win from term 3 on only.
+  await start(3, 60_000);
+  (await start(2, 60_000)).cutOff([1, 3]);
+  const candidate = await start(1, 100);
+  expect(await until(() => candidate.reign !== null, 20_000)).toBe(true);
+  expect(candidate.reign!.epoch).toBeGreaterThan(2);
+  const boots = readdirSync(logDir)
+    .sort()
+    .map((file) => JSON.parse(readFileSync(join(logDir, file), "utf8").split("\n")[0]!).durable);
+  const log = { term: 0, index: 0 };
+  expect(boots).toEqual([
+    { term: 1, votedFor: 1, log },
+    { term: 2, votedFor: 2, log },
+    { term: 2, votedFor: 2, log },
+  ]);
+});
+
+test("a tab finds the register as it was: its numbers, who leads, and until when", async () => {
+  const register = JSON.parse(readFileSync(join(released, "register.json"), "utf8"));
+  const { until: end } = register.lease;
+  vi.useFakeTimers({ now: end - 1000, toFake: ["Date", "performance", "setTimeout", "clearTimeout"] });
+  cleanups.push(() => vi.useRealTimers());
+  const databases = new Map([["interregnum:stored", new Map([["grantor", register]])]]);
+  for (const [name, value] of Object.entries(pageWith(databases))) vi.stubGlobal(name, value);
+  cleanups.push(() => vi.unstubAllGlobals());
+  const errors: unknown[] = [];
+  const tab = createTabElector({
+    name: "stored",
+    tickMs: 1000,
+    locks: false,
+    onError: (error) => errors.push(error),
+  });
+  cleanups.push(() => tab.close());
+  await vi.advanceTimersByTimeAsync(500);
+  expect(errors).toEqual([]);
+  expect({ id: tab.id, leader: tab.leader, reign: tab.reign }).toEqual({ id: 4, leader: 3, reign: null });
+  // The lease of tab 3 had one second left of two minutes: soon the next epoch begins.
+  await vi.advanceTimersByTimeAsync(5000);
+  expect(errors).toEqual([]);
+  expect(tab.reign?.epoch).toBe(3);
+});
+
+test("logs are validated, from the first line to the last", async () => {
+  const { status, out, err } = await recorded(["validate", join(released, "logs")], { algorithms: registry });
+  expect({ status, err }).toEqual({ status: 0, err: "" });
+  expect(out).toContain("4 boots, 26 steps, 18 messages");
+  expect(out).toContain("1 (epoch 1), 2 (epoch 2)");
+});
+
+test("logs of a reducer that has changed since are shown whole, with a remark at the first difference", async () => {
+  const { raft } = registry as { readonly raft: (typeof registry)[string] };
+  const { protocol } = raft.model;
+  // Today's reducer sends no heartbeats.
+  const step: typeof protocol.step = (cluster, state, event) => {
+    const [next, ...effects] = protocol.step(cluster, state, event);
+    return [next, ...effects.filter((one) => one.type !== "setTimer" || one.timer !== "heartbeat")];
+  };
+  const algorithms = { ...registry, raft: { ...raft, model: { ...raft.model, protocol: { ...protocol, step } } } };
+  const { status, out } = await recorded(["validate", join(released, "logs"), "--steps"], { algorithms });
+  expect(status).toBe(1);
+  const [before, after, ...others] = out.split("! Here the reducer answers otherwise");
+  expect(others).toEqual([]);
+  expect(before!.replaceAll(/\s+/g, " ")).toMatch(/RequestVoteResponse \{term 1, voteGranted\} from 2: [^:]+ $/);
+  expect(after).toContain("process 2 boots");
+  expect(out.match(/^ +\d+\.\d{3} s {2}process \d /gm)).toHaveLength(4 + 26 + 4);
+});
+
+test.each(["partition", "endless"])("the trace file “%s” is replayed to the same steps", async (name) => {
+  const file = join(released, `${name}.trace.json`);
+  const { format, version, model, claims, fairness, ...shown } = JSON.parse(readFileSync(file, "utf8"));
+  expect(await jsonOf("replay", file)).toEqual(shown);
+});
+
+test("a trace of a protocol that has changed since is shown whole, with a remark at the first difference", async () => {
+  const file = join(released, "late.trace.json");
+  const { status, out, err } = await recorded(["replay", file], { algorithms: registry });
+  expect({ status, err }).toEqual({ status: 1, err: "" });
+  const [before, after, ...others] = out.split("! The protocol has changed: the protocol answers with the effects");
+  expect(others).toEqual([]);
+  expect(
+    before!
+      .trimEnd()
+      .split(/\n +(?=\d+ {2}\S)/)
+      .at(-1),
+  ).toContain("process 2 receives granted {epoch 2} from 1");
+  expect(after).toContain("leads: 2 (epoch 2), 3 (epoch 1)");
+});
+
+test.each([
+  ["restart", "--crashes 1 --restarts 1 --bound term=2", 200],
+  ["orbits", "--losses 1 --symmetry --relative-epochs --bound spread=1", 100],
+])("the checkpoint “%s” is resumed, and ends as an exploration without a break", async (name, options, states) => {
+  const check = ["check", "raft", "--nodes", "2", ...options.split(" ")];
+  const resume = ["--resume", join(released, `${name}.checkpoint`)];
+  const unbroken = (await jsonOf(...check)) as Exploration;
+  expect(unbroken.stopped).toBeNull();
+  expect(unbroken.states).toBeGreaterThan(states);
+  // The first release asked one claim more often, and its checkpoint has the cells on which it checked the reductions then.
+  const cells = unbroken.cells + (name === "orbits" ? 2 : 0);
+  expect(await jsonOf(...check, ...resume)).toEqual({ ...unbroken, cells, seconds: expect.any(Number) });
+  // It goes on from where it stood: with the lowest limit, it stops there and not at the beginning.
+  const stopped = (await jsonOf(...check, ...resume, "--max-states", "1")) as Exploration;
+  expect(stopped.depth).toBeGreaterThan(5);
+});

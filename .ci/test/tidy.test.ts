@@ -1,0 +1,170 @@
+/** Rules for the source that neither the compiler nor the linter checks. Each one says what to do instead. */
+import { dirname, join, normalize } from "node:path";
+import { describe, expect, test } from "vitest";
+import { contents, files, importsOf } from "./sources.ts";
+
+const isTest = (file: string): boolean => /\.test\.ts$|\/test\//.test(file);
+const modulesOf = (...rooms: readonly string[]): readonly string[] =>
+  files.filter((file) => file.endsWith(".ts") && rooms.some((room) => file.startsWith(`${room}/`)));
+
+/** A pattern that must not occur, and what to write instead. */
+interface Ban {
+  readonly what: RegExp;
+  readonly instead: string;
+  readonly within: readonly string[];
+}
+
+const code = modulesOf("spec", "impl", "model", "proofs", "docs", ".ci", ".config").filter(
+  (file) => file !== ".ci/test/tidy.test.ts",
+);
+
+/** Hosts that use clocks and random numbers, and so belong to a runtime. */
+const runtimes = /^impl\/hosts\/(node|browser|store)\//;
+const reducers = modulesOf("spec", "impl", "model/checker").filter((file) => !isTest(file));
+const pure = reducers.filter((file) => !runtimes.test(file));
+
+/** The words are put together from halves, so that this file can be checked, too. */
+const words = (...halves: readonly (readonly [string, string])[]): RegExp =>
+  new RegExp(`\\b(${halves.map((half) => half.join("")).join("|")})\\b`, "i");
+
+const bans: readonly Ban[] = [
+  {
+    what: /\bMath\.random\b/,
+    instead: "give the timer a range of ticks, or take the numbers from whoever calls",
+    within: pure,
+  },
+  {
+    what: /\bDate\.now\b|\bnew Date\b|\bDate\(\)/,
+    instead: "let time arrive as a timeout event",
+    within: pure,
+  },
+  {
+    what: /\b(globalThis|eval)\b|\bnew Function\b/,
+    instead:
+      "take what you need as an argument; fast code is compiled to WebAssembly, in model/checker/util/webassembly",
+    within: pure,
+  },
+  {
+    // Biome finds every `any`, except where it is told to ignore them.
+    what: /biome-ignore(-all|-start)? lint\/suspicious\/noExplicitAny/,
+    instead: "say what it is, or `unknown` and find out",
+    within: code,
+  },
+  {
+    what: /@ts-(ignore|nocheck)/,
+    instead: "`@ts-expect-error` with the reason behind it",
+    within: code,
+  },
+  {
+    what: words(["ser", "vers?"], ["pe", "ers?"]),
+    instead: "say *process*",
+    within: reducers,
+  },
+  {
+    what: words(["sess", "ions?"], ["chat", "bots?"], ["assis", "tants?"], ["L", "LM"], ["sub", "agents?"]),
+    instead: "say what the code does, not how it came about",
+    // A class of Node has such a name.
+    within: files.filter((file) => !file.endsWith("package-lock.json") && file !== "model/cli/process/inspector.ts"),
+  },
+  {
+    what: new RegExp(["/wo", "rk/|/ro", "ot/|/ho", "me/\\w|/t", "mp/\\w"].join("")),
+    instead: "a path from the root of the repository, or `os.tmpdir()`",
+    within: files,
+  },
+  {
+    what: new RegExp(["regis", "try\\.[\\w-]+\\.\\w+/|regis", 'try\\.(npmjs|yarnpkg)|"reso', 'lved": "'].join("")),
+    instead:
+      "nothing: npm knows its own; `npm config set omit-lockfile-registry-resolved true` keeps it out of the lock file",
+    within: files,
+  },
+];
+
+describe("Patterns that must not occur", () => {
+  test.each(bans)("$what, instead: $instead", ({ what, instead, within }) => {
+    expect(within.length).toBeGreaterThan(0);
+    const found = within.flatMap((file) =>
+      contents
+        .get(file)!
+        .split("\n")
+        .flatMap((line, index) =>
+          what.test(line) ? [`${file}:${index + 1}: ${line.trim()} - instead: ${instead}`] : [],
+        ),
+    );
+    expect(found).toEqual([]);
+  });
+
+  test.each([
+    ["const x = Math.random();", 0],
+    ["const now = Date.now();", 1],
+    ["// biome-ignore lint/suspicious/noExplicitAny: because", 3],
+    ["// @ts-ignore", 4],
+    ["the leader sends to its peers", 5],
+  ])("The ban finds %s", (line, ban) => {
+    expect(line).toMatch(bans[ban]!.what);
+  });
+});
+
+/** What each folder may import besides itself. Tests may import anything of the kit, and their tools. */
+const mayImport: Readonly<Record<string, readonly string[]>> = {
+  spec: [],
+  impl: ["spec", "ts-pattern"],
+  "impl/hosts/browser": ["spec", "impl"],
+  "impl/hosts/memory": ["spec", "impl"],
+  "impl/hosts/node": [
+    "spec",
+    "impl",
+    "node:crypto",
+    "node:fs",
+    "node:fs/promises",
+    "node:net",
+    "node:path",
+    "node:tls",
+  ],
+  "proofs/inductive": ["spec", "impl"],
+  "model/checker": ["spec"],
+  "model/output": ["spec", "model/checker", "node:util"],
+  "model/checker/threads": ["spec", "model/checker", "node:timers/promises", "node:v8", "node:worker_threads"],
+};
+
+/** The folder whose rules apply to a file. Threads, hosts and the parts of `model` and `proofs` have their own. */
+function roomOf(file: string): string {
+  return /^(model\/checker\/threads|model\/\w+|proofs\/\w+|impl\/hosts\/\w+)\//.exec(file)?.[1] ?? file.split("/")[0]!;
+}
+
+describe("Imports", () => {
+  test.each(Object.entries(mayImport))("%s imports nothing but itself and %j", (room, others) => {
+    const strangers = modulesOf(room.split("/")[0]!)
+      .filter((file) => !isTest(file) && roomOf(file) === room)
+      .flatMap((file) =>
+        importsOf(file)
+          .map((specifier) =>
+            specifier.startsWith(".")
+              ? roomOf(normalize(join(dirname(file), specifier)).replaceAll("\\", "/"))
+              : specifier,
+          )
+          .filter((target) => target !== room && !others.includes(target))
+          .map((target) => `${file} imports ${target}`),
+      );
+    expect(strangers).toEqual([]);
+  });
+
+  test("Relative imports name their file with .ts", () => {
+    const broken = code.flatMap((file) =>
+      importsOf(file)
+        .filter((specifier) => specifier.startsWith(".") && !specifier.endsWith(".ts"))
+        .map((specifier) => `${file} imports ${specifier} - instead: the file's name with .ts`),
+    );
+    expect(broken).toEqual([]);
+  });
+});
+
+/** Files with more than 400 lines, and why they are not split. */
+const reasons: Readonly<Record<string, string>> = {
+  "model/checker/explore/explore.test.ts":
+    "one small protocol, and everything that can be asked of the explorer about it",
+};
+
+test("A file has at most 400 lines, or a reason", () => {
+  const long = files.filter((file) => /\.(ts|js|md)$/.test(file) && contents.get(file)!.split("\n").length > 401);
+  expect(long.filter((file) => !(file in reasons))).toEqual([]);
+});

@@ -1,0 +1,43 @@
+import { fileURLToPath } from "node:url";
+import { defineConfig } from "vitest/config";
+import { BaseSequencer, type TestSpecification } from "vitest/node";
+
+/**
+ * The test files that take longest. They start first, because one of them at the end would leave all other
+ * processors idle.
+ */
+const longest =
+  /\/(recoveries|catalogue|pages|properties|tabs|stores|watchdog|run|symmetric-epochs|liveness|symmetry|reduction|workers|checkpoint|diagrams|retake|costs|non-claims|museum|recorded|main|weakened|link)\.test\.ts$/;
+
+class LongestFirst extends BaseSequencer {
+  override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
+    const sorted = await super.sort(files);
+    const isLong = ({ moduleId }: TestSpecification): boolean => longest.test(moduleId);
+    return [...sorted.filter(isLong), ...sorted.filter((file) => !isLong(file))];
+  }
+}
+
+export default defineConfig({
+  root: fileURLToPath(new URL("..", import.meta.url)),
+  test: {
+    include: ["{spec,impl,model,proofs,docs,.ci}/**/*.test.ts"],
+    setupFiles: [".config/seed.ts"],
+    sequence: { sequencer: LongestFirst },
+    // With `npm test`, the test files of a worker share their modules (`--no-isolate`), which saves two
+    // fifths of the time, and the long tests are left out.
+    //
+    // `npm run test:long` runs the long tests, and the random tests again. Each file has its own modules.
+    tags: [
+      {
+        name: "long",
+        description: "takes about five seconds of a processor, or belongs to a file that takes about ten",
+      },
+      { name: "random", description: "tries INTERREGNUM_RUNS random cases, or a share of them" },
+    ],
+    // By default, Vitest would leave one of two processors idle.
+    maxWorkers: "100%",
+    // Only tests that hang are stopped. A busy machine may take several times as long, and no test is about speed.
+    testTimeout: 600_000,
+    hookTimeout: 600_000,
+  },
+});

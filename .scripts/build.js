@@ -1,0 +1,78 @@
+// Compiles the rooms into dist: the files that `tsc -b` writes, but no type is checked,
+// since everybody who installs from a clone waits for this. `npm run check:types` checks
+// types, and `.ci/run` compares the files of both. The command line is then bundled.
+import { existsSync, readdirSync, rmSync } from "node:fs";
+import { createRequire } from "node:module";
+import { dirname, join, relative } from "node:path";
+import { fileURLToPath } from "node:url";
+import { setFlagsFromString } from "node:v8";
+
+// The compiler runs for seconds only: optimising it takes a third of the time, and does not pay.
+setFlagsFromString("--no-opt");
+setFlagsFromString("--sparkplug");
+// `import` would read its 9 MB once more, for the names of its exports.
+const ts = createRequire(import.meta.url)("typescript");
+
+const rooms = ["spec", "impl", "model", "proofs"];
+const root = fileURLToPath(new URL("..", import.meta.url));
+const host = {
+  getCanonicalFileName: (file) => file,
+  getCurrentDirectory: () => root,
+  getNewLine: () => ts.sys.newLine,
+};
+
+/** The files and options of a configuration file. */
+function projectOf(file) {
+  const { config, error } = ts.readConfigFile(file, ts.sys.readFile);
+  if (error !== undefined) throw new Error(ts.formatDiagnostic(error, host));
+  return ts.parseJsonConfigFileContent(config, ts.sys, dirname(file), undefined, file);
+}
+
+/** Some files, each of which is compiled by itself. */
+function programOf(files, options) {
+  return ts.createProgram(files, {
+    ...options,
+    rootDir: root,
+    outDir: join(root, "dist"),
+    composite: false,
+    // No file needs another one: `isolatedDeclarations` sees to that.
+    noCheck: true,
+    noResolve: true,
+    noLib: true,
+  });
+}
+
+/** Removes what was compiled of files that are gone: it would be packed. */
+function removeOutdated(directory) {
+  for (const entry of readdirSync(join(root, "dist", directory), { withFileTypes: true })) {
+    const file = join(directory, entry.name);
+    const source = join(root, file.replace(/(\.d\.ts|\.js)(\.map)?$/, ".ts"));
+    if (entry.isDirectory()) removeOutdated(file);
+    else if (!existsSync(source)) rmSync(join(root, "dist", file));
+  }
+}
+
+const { options, projectReferences } = projectOf(join(root, "tsconfig.json"));
+const files = projectReferences
+  .map(({ path }) => ts.resolveProjectReferencePath({ path }))
+  // Tests run from their sources.
+  .filter((file) => !file.endsWith("tsconfig.test.json"))
+  .flatMap((file) => projectOf(file).fileNames);
+const isCommand = (file) => !/^(spec|impl|model.checker)\b/.test(relative(root, file));
+const programs = [
+  programOf(
+    files.filter((file) => !isCommand(file)),
+    options,
+  ),
+  // No program imports the command line, so that nobody needs its declarations.
+  programOf(files.filter(isCommand), { ...options, declaration: false }),
+];
+// Where one file cannot be read, none is written: `prepare.js` takes what is there for complete.
+let errors = programs.flatMap((program) => program.getSyntacticDiagnostics());
+if (errors.length === 0) errors = programs.flatMap((program) => program.emit().diagnostics);
+if (errors.length === 0) {
+  for (const room of rooms) removeOutdated(room);
+  await import("./bundle.js");
+  await import("./page.js");
+} else console.error(ts.formatDiagnostics(errors, host));
+process.exitCode = errors.length === 0 ? 0 : 1;

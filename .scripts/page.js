@@ -1,0 +1,130 @@
+// Bundles the page of `interregnum explore` into dist/page, after everything else was compiled.
+// It needs no network, and works when it is opened from disk: there a browser loads no modules
+// and starts no worker from a file. So each script is a function, and the page starts its worker
+// from the text of these functions.
+import { copyFileSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { createRequire } from "node:module";
+import { basename, dirname, join } from "node:path";
+import { fileURLToPath } from "node:url";
+import { mapOf } from "../dist/model/catalogue/map.js";
+import { difference, exhibits, sourcesOf } from "../dist/model/museum/index.js";
+
+const root = fileURLToPath(new URL("..", import.meta.url));
+const source = join(root, "model/web");
+const target = join(root, "dist/page");
+// tsx brings esbuild along.
+const { build } = createRequire(createRequire(import.meta.url).resolve("tsx"))("esbuild");
+const pinned = (name) => JSON.parse(readFileSync(join(root, "model/catalogue", name), "utf8"));
+
+const shared = { absWorkingDir: source, bundle: true, minify: true, logLevel: "warning" };
+const script = {
+  ...shared,
+  format: "iife",
+  target: "es2022",
+  charset: "utf8",
+  legalComments: "none",
+  alias: { "node:util": "./node-util.ts" },
+};
+
+/** The page itself. */
+const page = {
+  ...script,
+  entryPoints: ["main.tsx"],
+  outfile: join(target, "page.js"),
+  metafile: true,
+  define: { interregnumMap: JSON.stringify(mapOf(pinned("pinned.json"), pinned("recoveries.json"))) },
+  banner: { js: "/* The licences of the packages in it: licences.txt */\nfunction interregnumPage(){" },
+  footer: { js: "}interregnumPage();" },
+};
+
+/** A reducer of the museum: the file that was changed, and those of its folder that import it. */
+const reducers = {
+  name: "reducers",
+  setup({ onResolve, onLoad }) {
+    onResolve({ filter: /^(buggy|mended):/ }, ({ path }) => {
+      const [version, name] = path.split(":");
+      const { place } = exhibits.find((exhibit) => exhibit.name === name);
+      return { path: join(root, place.exportedBy ?? place.file), namespace: path, pluginData: { version, name } };
+    });
+    onResolve({ filter: /^\./ }, ({ path, importer, namespace }) => {
+      if (!/^(buggy|mended):/.test(namespace)) return undefined;
+      const [, name] = namespace.split(":");
+      const file = join(dirname(importer), path);
+      const { place } = exhibits.find((exhibit) => exhibit.name === name);
+      const isBeside = place.exportedBy !== undefined && dirname(file) === dirname(join(root, place.file));
+      return { path: file, namespace: isBeside ? namespace : "file" };
+    });
+    onLoad({ filter: /.*/ }, ({ path, namespace }) => {
+      if (!/^(buggy|mended):/.test(namespace)) return undefined;
+      const [version, name] = namespace.split(":");
+      const exhibit = exhibits.find((other) => other.name === name);
+      const isChanged = path === join(root, exhibit.place.file);
+      const contents = isChanged ? sourcesOf(exhibit)[version] : readFileSync(path, "utf8");
+      return { contents, loader: "ts", resolveDir: dirname(path) };
+    });
+  },
+};
+
+/** The museum: reducers with a bug, and what is said about them. It is loaded when somebody visits it. */
+const museum = {
+  ...script,
+  stdin: {
+    resolveDir: source,
+    loader: "ts",
+    contents: [
+      'import { exhibited } from "./play/exhibited.ts";',
+      ...exhibits.flatMap(({ name, place: { protocol } }, i) => [
+        `import { ${protocol} as buggy${i} } from "buggy:${name}";`,
+        `import { ${protocol} as mended${i} } from "mended:${name}";`,
+      ]),
+      "export const algorithmsOf = (known) => exhibited(known, {",
+      ...exhibits.map(({ name, title, claim, place: { algorithm: of } }, i) => {
+        return `${JSON.stringify(name)}: ${JSON.stringify({ title, of, claim }).slice(0, -1)}, buggy: buggy${i}, mended: mended${i} },`;
+      }),
+      "});",
+    ].join("\n"),
+  },
+  outfile: join(target, "museum.js"),
+  plugins: [reducers],
+  globalName: "museum",
+  banner: { js: "function interregnumMuseum(known){" },
+  footer: {
+    js: `return museum.algorithmsOf(known)}interregnumMuseum.exhibits=${JSON.stringify(exhibits.map(shown))};`,
+  },
+};
+
+/** What the page says about an exhibit. */
+function shown(exhibit) {
+  const { name, title, story, seen, place, claim, steps, scenario, parameters, symmetry } = exhibit;
+  const { mended, buggy } = sourcesOf(exhibit);
+  const [before, after] = [mended, buggy].map((text) => text.replaceAll(/^import [^;]*;\n/gm, ""));
+  const lines = difference(before, after, 1);
+  return {
+    name,
+    title,
+    story,
+    seen,
+    claim,
+    steps,
+    scenario,
+    parameters,
+    symmetry,
+    lines,
+    ...{ of: place.algorithm, file: basename(place.file) },
+  };
+}
+
+mkdirSync(target, { recursive: true });
+const [{ metafile }] = await Promise.all([
+  build(page),
+  build(museum),
+  build({ ...shared, entryPoints: ["page.css"], outfile: join(target, "page.css") }),
+]);
+const packages = Object.keys(metafile.inputs).flatMap(
+  (file) => /node_modules\/((?:@[^/]+\/)?[^/]+)/.exec(file)?.[1] ?? [],
+);
+const licences = [...new Set(packages)].map((name) => {
+  return `${name}\n\n${readFileSync(join(root, "node_modules", name, "LICENSE"), "utf8")}`;
+});
+writeFileSync(join(target, "licences.txt"), licences.join("\n\n"));
+copyFileSync(join(source, "index.html"), join(target, "index.html"));

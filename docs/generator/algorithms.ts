@@ -1,0 +1,115 @@
+/** What the pages on algorithms show of explorations: pictures, and a table of claims. Their tests write both. */
+import { readFileSync } from "node:fs";
+import { registry } from "../../model/catalogue/registry.ts";
+import { plainName } from "../../model/output/text/words.ts";
+import { proofOfClaim } from "../../proofs/inductive/index.ts";
+import { crises } from "../../spec/crisis.ts";
+import { long, table } from "./markdown.ts";
+import type { PlayedRun } from "./pictures/elections.ts";
+import { roleDiagram } from "./pictures/role-diagram.ts";
+import type { Role, Roles } from "./pictures/roles.ts";
+import { sequenceDiagram } from "./pictures/sequence.ts";
+import { count, counted } from "./words.ts";
+
+/** The parts of a page that are written by its test, each between two comments. */
+export type Part = "roles" | "election" | "failure" | "claims";
+
+/** A part of a page: its text, and its picture if it has one. */
+export interface Shown {
+  readonly markdown: string;
+  readonly picture?: string;
+}
+
+/** Names of roles that say more than those in the states. */
+const roleNames: Readonly<Record<string, Readonly<Record<string, string>>>> = {
+  viewstamped: { normal: "backup", "normal, leads": "primary" },
+  zookeeper: { leading: "leading, no majority yet", "leading, leads": "leading" },
+};
+
+/** The diagram of roles. */
+export function rolesPart(algorithm: string, title: string, { changes, states }: Roles): Shown {
+  const all = changes.flatMap(({ from, to }) => (from === null ? [to] : [from, to]));
+  const nameOf = ({ name, leads }: Role): string => {
+    const isBoth = all.some((other) => other.name === name && other.leads !== leads);
+    const plain = name.replaceAll(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`);
+    const full = isBoth && leads ? `${plain}, leads` : plain;
+    return roleNames[algorithm]?.[full] ?? full;
+  };
+  const hasEpochs = changes.some(({ causes }) => causes.some(({ isNewEpoch }) => isNewEpoch));
+  const signs = ["● start, also after a crash", "blue: leads", ...(hasEpochs ? ["↑ the epoch rises"] : [])];
+  const alt = `The roles of ${title}, and the events that lead from one to another`;
+  return {
+    picture: roleDiagram(changes, nameOf, alt),
+    markdown: `![${alt}](../pictures/${algorithm}-roles.svg)
+
+*Every change of role in ${count(states)} states: three processes, with a crash and a return, or with a partition. ${signs.join("; ")}.*`,
+  };
+}
+
+/** A picture of a run. In the documentation site, it is a link to the run in the explorer. */
+function played(algorithm: string, part: Part, alt: string, { address }: PlayedRun): string {
+  return `[![${alt}](../pictures/${algorithm}-${part}.svg)](explore:${encodeURI(address)})`;
+}
+
+/** An election in which nothing goes wrong. */
+export function electionPart(algorithm: string, run: PlayedRun): Shown {
+  const { trace } = run;
+  const last = trace.steps.at(-1)!.after;
+  const leader = last.processes.find(({ process, leadership }) => leadership.leader === process)!.process;
+  const words = `process ${leader} leads, and the others follow it`;
+  const alt = `Sequence diagram: after ${counted(trace.steps.length, "step")} ${words}`;
+  return {
+    picture: sequenceDiagram(run.trace, alt),
+    markdown: `${played(algorithm, "election", alt, run)}
+
+*Nothing goes wrong. After ${counted(trace.steps.length, "step")} ${words}. To play an election yourself: \`npx interregnum explore ${algorithm}\`.* [What the signs mean](../which-algorithm.md#signs-in-the-diagrams)`,
+  };
+}
+
+/** The counterexample that the command below it prints. */
+export function failurePart(algorithm: string, claim: string, run: PlayedRun): Shown {
+  const { trace } = run;
+  const steps = counted(trace.steps.length, "step");
+  const how = trace.repeatsFrom === trace.steps.length ? `after ${steps} nothing happens any more` : steps;
+  const alt = `Sequence diagram: “${claim}” is violated`;
+  return {
+    picture: sequenceDiagram(run.trace, alt),
+    markdown: `${played(algorithm, "failure", alt, run)}
+
+*A shortest counterexample of “${claim}”: ${how}. This command prints it:*`,
+  };
+}
+
+const pinned: Readonly<Record<string, { readonly verdicts: Readonly<Record<string, string>> }>> = JSON.parse(
+  readFileSync(new URL("../../model/catalogue/pinned.json", import.meta.url), "utf8"),
+);
+
+/** The claims of an algorithm, and the faults under which they fail. */
+export function claimsPart(algorithm: string): Shown {
+  const { claims } = registry[algorithm]!.model;
+  const page = `../generated/invariants/${algorithm}.md`;
+  const rows = claims
+    .filter(({ kind }) => kind !== "sometimes")
+    .map(({ name, kind, words }) => {
+      const verdicts = crises.map((crisis) => {
+        return { fault: crisis.name, verdict: pinned[`${algorithm}, ${crisis.name}`]!.verdicts[name]! };
+      });
+      const failures = verdicts.filter(({ verdict }) => verdict.startsWith("violated")).map(({ fault }) => fault);
+      const isBounded = verdicts.some(({ verdict }) => verdict.startsWith("holds within bounds"));
+      const fails = failures.length > 0 ? failures.join(", ") : isBounded ? "no fault ≤" : "no fault";
+      const proof = proofOfClaim(algorithm, name) === undefined ? "" : `[yes](${page}#proof)`;
+      const anchor = plainName(kind === "never" ? `never ${name}` : name);
+      return [long(`[${words}](${page}#${anchor})`), long(fails), proof];
+    });
+  const isProved = rows.some(([, , proof]) => proof !== "");
+  const head = ["claim", "fails under", "proved"];
+  const shown = (cells: readonly string[]): readonly string[] => cells.slice(0, isProved ? 3 : 2);
+  const claimed = table(shown(head), rows.map(shown));
+  const notes = [
+    "Every fault of the [crisis matrix](../matrix.md) was explored with three processes.",
+    ...(claimed.includes("≤") ? ["≤: within bounds."] : []),
+    ...(isProved ? ["*Proved*: [for any number of processes](../proofs.md)."] : []),
+    `[Premises and results of each claim](${page})`,
+  ];
+  return { markdown: `${claimed}\n\n${notes.join(" ")}` };
+}

@@ -1,0 +1,136 @@
+/**
+ * Writes a page for each command into `generated/commands`, and one about all of them. They are made of the tables
+ * that `--help` prints.
+ */
+import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import type { Command } from "../../model/cli/options/command.ts";
+import { optionHead, optionText } from "../../model/cli/options/options.ts";
+import { commonOptions, ending, firstCalls, purpose } from "../../model/cli/overview.ts";
+import { commands } from "../../model/cli/run.ts";
+import { definitions, escaped } from "./typedoc/html.ts";
+import { capital } from "./words.ts";
+
+const here = new URL("../", import.meta.url);
+const generated = new URL("generated/", here);
+
+/** A page of the manual, which may explain commands. */
+export interface Guide {
+  /** Its path in `docs`. */
+  readonly file: string;
+  readonly title: string;
+  readonly text: string;
+}
+
+/** Writes the pages. */
+export async function writeCommandPages(): Promise<void> {
+  const all = await Promise.all(Object.values(commands).map((load) => load()));
+  const guides = allGuides();
+  rmSync(new URL("commands", generated), { recursive: true, force: true });
+  mkdirSync(new URL("commands", generated), { recursive: true });
+  writeFileSync(new URL("commands.md", generated), overviewPage(all));
+  for (const command of all) {
+    writeFileSync(new URL(`commands/${command.name}.md`, generated), commandPage(command, guidesTo(command, guides)));
+  }
+}
+
+/** The page about all commands: what `interregnum --help` prints. */
+function overviewPage(all: readonly Command[]): string {
+  const listed = all.map(({ name, summary }) => ({
+    term: `<a href="commands/${name}.md"><code>${name}</code></a>`,
+    text: prose(summary),
+  }));
+  return `# Commands
+
+${paragraph(purpose)}
+
+\`\`\`sh
+npx interregnum [command] [options]
+\`\`\`
+
+${definitions(listed)}
+
+## Options of all commands
+
+${definitions(commonOptions.map(([option, words]) => ({ term: code(option), text: prose(words) })))}
+
+## Examples
+
+${examples(firstCalls)}
+
+${paragraph(ending)}
+`;
+}
+
+/** The page about a command: what its `--help` prints, and the guides that use it. */
+export function commandPage(command: Command, guides: readonly Guide[]): string {
+  const { name, summary, usage, description, options } = command;
+  const names = new Set(options.flatMap(([, group]) => Object.keys(group)));
+  const links = guides.map(({ file, title }) => `[${title}](../../${file})`);
+  const groups = options.map(([title, group]) => {
+    const entries = Object.entries(group).map(([option, about]) => ({
+      id: `--${option}`,
+      term: code(optionHead(option, about)),
+      text: prose(capital(optionText(about)), names),
+    }));
+    return `## ${title}\n\n${definitions(entries)}`;
+  });
+  return `# interregnum ${name}
+
+${paragraph(`${capital(summary)}.`)}
+
+\`\`\`sh
+npx interregnum ${usage}
+\`\`\`
+
+${links.length === 0 ? "" : `Explained in ${links.join(", ")}.\n\n`}${description.map((text) => paragraph(text, names)).join("\n\n")}
+
+## Examples
+
+${examples(command.examples)}
+
+${groups.join("\n\n")}
+`;
+}
+
+function examples(calls: Command["examples"]): string {
+  return definitions(calls.map(([call, what]) => ({ term: code(`npx ${call}`), text: prose(capital(what)) })));
+}
+
+function paragraph(text: string, options?: ReadonlySet<string>): string {
+  return `<p>${prose(text, options)}</p>`;
+}
+
+function code(text: string): string {
+  return `<code>${escaped(text)}</code>`;
+}
+
+/** A text of the help, in which options of the same command and other commands are links. */
+function prose(text: string, options: ReadonlySet<string> = new Set()): string {
+  return escaped(text)
+    .replaceAll(/&#96;(.+?)&#96;/g, "<code>$1</code>")
+    .replaceAll(/--[a-z][a-z-]*/g, (option) =>
+      options.has(option.slice(2)) ? `<a href="#${option}">${code(option)}</a>` : code(option),
+    )
+    .replaceAll(/\binterregnum ([a-z]+)\b/g, (call, name: string) =>
+      options.size > 0 && Object.hasOwn(commands, name) ? `<a href="${name}.md">${code(call)}</a>` : call,
+    );
+}
+
+/** The guides of the manual. */
+function allGuides(): readonly Guide[] {
+  return readdirSync(here)
+    .filter((file) => file.endsWith(".md") && file !== "architecture.md")
+    .map((file) => {
+      const text = readFileSync(new URL(file, here), "utf8");
+      return { file, title: /^# (.+)$/m.exec(text)?.[1] ?? file, text };
+    });
+}
+
+/** The guides that call a command, at most three: first those that do it most often. */
+function guidesTo({ name }: Command, guides: readonly Guide[]): readonly Guide[] {
+  const calls = ({ text }: Guide): number => text.split(new RegExp(`interregnum ${name}\\b`)).length - 1;
+  return guides
+    .filter((guide) => calls(guide) > 0)
+    .sort((a, b) => calls(b) - calls(a))
+    .slice(0, 3);
+}

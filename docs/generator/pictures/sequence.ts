@@ -1,0 +1,80 @@
+/** Sequence diagrams that are narrow enough for a phone: the lanes of a trace, with a few words beside their marks. */
+import type { Action, Trace } from "../../../model/checker/index.ts";
+import { headingOf } from "../../../model/output/text/values.ts";
+import { type CausalStep, causalTraceOf } from "../../../model/output/trace/causes.ts";
+import { drawingOf } from "../../../model/output/trace/svg/diagram.ts";
+import { element, text } from "../../../model/output/trace/svg/elements.ts";
+import { bareLanesOf, type Plan } from "../../../model/output/trace/svg/layout.ts";
+import { isTick } from "../../../model/output/trace/svg/marks.ts";
+import { svgOf } from "./svg.ts";
+import { withSeparateValues, withValuesInNames } from "./values.ts";
+import { timeoutInWords } from "./words.ts";
+
+/** Where the first lane is, and how far the others are from each other, in pixels. */
+const firstLane = 108;
+const spacing = 122;
+const besideLast = 106;
+
+/** Draws a trace for a page that says in its own words what happens. */
+export function sequenceDiagram(trace: Trace, title: string): string {
+  const story = causalTraceOf(withValuesInNames(trace));
+  const { processes, episodes } = story;
+  const width = firstLane + spacing * (processes.length - 1) + besideLast;
+  const bare = bareLanesOf(story, width);
+  let top = bare.names.bottom + 6;
+  const rows = bare.rows.map((row) => {
+    const bottom = top + (isTick(row.episode.action) ? 22 : 36);
+    const lower = { ...row, top, bottom, middle: top + 12 };
+    top = bottom;
+    return lower;
+  });
+  const plan: Plan = {
+    ...bare,
+    rows,
+    height: top + 14,
+    end: top + 10,
+    laneOf: (process) => firstLane + spacing * processes.indexOf(process),
+    middleOf: (step) => rows[step - 1]?.middle ?? bare.names.bottom,
+  };
+  return svgOf(
+    { title, width, height: plan.height },
+    ...drawingOf(story, plan).map(withSeparateValues),
+    ...episodes.flatMap((step, i) => wordsAt(step, rows[i]!.middle, plan)),
+  );
+}
+
+/** What happens at a mark, unless a message arrives there, which has a name. */
+function wordsAt({ action, actor }: CausalStep, y: number, plan: Plan): readonly string[] {
+  const words = wordsFor(action);
+  if (words === null || actor === null) return [];
+  const isFault = ["crash", "tornStep", "lostWrite"].includes(action.type);
+  const x = plan.laneOf(actor);
+  // Beside the last lane is less room on the right.
+  const side = x + besideLast === plan.width ? { x: x - 13, "text-anchor": "end" } : { x: x + 13 };
+  return [element("text", { class: `small rim${isFault ? " fault" : ""}`, ...side, y: y + 4 }, text(words))];
+}
+
+function wordsFor(action: Action): string | null {
+  switch (action.type) {
+    case "timeout":
+      return timeoutInWords(action.timer);
+    case "crash":
+      return "crashes";
+    case "tornStep":
+      return "crashes while sending";
+    case "lostWrite":
+      return "crashes, loses a write";
+    case "restart":
+      return "returns";
+    case "amnesia":
+      return "returns, disk empty";
+    case "missedTick":
+      return "paused";
+    case "extraTick":
+      return "clock runs ahead";
+    case "request":
+      return headingOf(action.request);
+    default:
+      return null;
+  }
+}

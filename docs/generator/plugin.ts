@@ -1,0 +1,81 @@
+/** A plugin for TypeDoc: everything by which this site differs from what TypeDoc makes of the sources alone. */
+import { cpSync } from "node:fs";
+import { join } from "node:path";
+import {
+  type Application,
+  Comment,
+  type Context,
+  Converter,
+  type DeclarationReflection,
+  type DocumentReflection,
+  IndexEvent,
+  JSX,
+  type Reflection,
+  Renderer,
+} from "typedoc";
+import { exportedClaims } from "./claims.ts";
+import { writeCommandPages } from "./commands.ts";
+import type { Section } from "./search/section.ts";
+import { sectionsOf } from "./search/sections.ts";
+import { writeSearch } from "./search/write.ts";
+import { writeSourcePages } from "./sources.ts";
+import { describeClaims } from "./typedoc/claims.ts";
+import { withLinksFromHere } from "./typedoc/links.ts";
+import { wayTo } from "./typedoc/navigation.ts";
+import { describeReducers } from "./typedoc/reducers.ts";
+import { SiteTheme } from "./typedoc/theme.ts";
+
+/** Called by TypeDoc, before it reads any page. */
+export async function load(app: Application): Promise<void> {
+  app.renderer.defineTheme("interregnum", SiteTheme);
+  await writeCommandPages();
+  writeSourcePages();
+  const claims = await exportedClaims();
+
+  app.converter.on(Converter.EVENT_CREATE_DOCUMENT, (_context: unknown, document: DocumentReflection) => {
+    const [, heading] = /^# (.+)$/m.exec(Comment.combineDisplayParts(document.content)) ?? [];
+    if (heading !== undefined) document.name = heading;
+  });
+  app.converter.on(Converter.EVENT_RESOLVE_BEGIN, ({ project }: Context) => {
+    app.logger.info(`${describeClaims(project, claims)} exported claims carry their evidence`);
+    describeReducers(project);
+  });
+  // The address of the repository is unknown, so that there is nothing to link to.
+  app.converter.on(Converter.EVENT_RESOLVE_END, ({ project }: Context) => {
+    for (const reflection of Object.values(project.reflections)) {
+      for (const source of (reflection as DeclarationReflection).sources ?? []) delete source.url;
+    }
+  });
+
+  // The list of modules is about the API alone. All other pages are in the navigation.
+  app.renderer.on(Renderer.EVENT_BEGIN, ({ project }) => {
+    project.groups = project.groups?.filter(({ title }) => title !== "Documents") ?? [];
+  });
+  app.renderer.hooks.on("body.begin", () =>
+    JSX.createElement("a", { class: "skip", href: "#page-text" }, "Skip to the text"),
+  );
+  const sections: Section[] = [];
+  app.renderer.on(Renderer.EVENT_END_PAGE, (page) => {
+    if (page.contents === undefined) return;
+    page.contents = withLinksFromHere(page.contents, Object.values(app.options.getValue("navigationLinks")));
+    // A page may name places itself. Then TypeDoc knows of them, too, and finds links that lead nowhere.
+    const slugger = app.renderer.router?.getSlugger(page.model as Reflection);
+    for (const [, place] of page.contents.matchAll(/<(?:a|dt) id="([^"]+)"/g)) slugger?.slug(place!);
+    const way = wayTo((app.renderer.theme as SiteTheme).getNavigation(page.project), page.url);
+    if (way.length > 0)
+      sections.push(
+        ...sectionsOf(
+          page.contents,
+          page.url,
+          way.map(({ text }) => text),
+        ),
+      );
+  });
+  // The site has a search of its own.
+  app.renderer.on(IndexEvent.PREPARE_INDEX, ({ searchResults }) => searchResults.splice(0));
+  app.renderer.postRenderAsyncJobs.push(({ outputDirectory }) => writeSearch(outputDirectory, sections));
+  // The page of `interregnum explore` is a part of the documentation.
+  app.renderer.on(Renderer.EVENT_END, ({ outputDirectory }) => {
+    cpSync(new URL("../../dist/page", import.meta.url), join(outputDirectory, "explore"), { recursive: true });
+  });
+}

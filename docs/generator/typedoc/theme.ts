@@ -1,0 +1,94 @@
+/** TypeDoc's own theme, with the navigation and the front page of this site. */
+import {
+  DefaultTheme,
+  DefaultThemeRenderContext,
+  JSX,
+  type NavigationElement,
+  type PageEvent,
+  type ProjectReflection,
+  type Reflection,
+} from "typedoc";
+import { type Algorithm, registry } from "../../../model/catalogue/registry.ts";
+import { commands } from "../../../model/cli/run.ts";
+import { documentAt } from "./files.ts";
+import { grouped, wayTo } from "./navigation.ts";
+
+/** Where the front page leads to: an address or the file of a page, with a line about it. */
+const ways = [
+  ["explore/index.html", "See an election", "Crash a leader in your browser, and watch what happens."],
+  ["#start", "First steps", "Install the package, and check an algorithm."],
+  ["which-algorithm.md", "Which algorithm?", "Find the one for your system in a table."],
+  ["glossary.md", "Glossary", "Split brain, fencing token, quorum: what the words mean."],
+] as const;
+
+class Context extends DefaultThemeRenderContext {
+  constructor(...given: ConstructorParameters<typeof DefaultThemeRenderContext>) {
+    super(...given);
+    const layout = this.defaultLayout;
+    this.defaultLayout = (template, page) => inReadingOrder(layout(template, page));
+  }
+
+  /** The README, with the ways into the site before its first section. */
+  override indexTemplate = ({ model }: PageEvent<ProjectReflection>): JSX.Element => {
+    const links = ways.flatMap(([to, title, text]) => {
+      const page = to.endsWith(".md") ? documentAt(to, model) : undefined;
+      if (to.endsWith(".md") && page === undefined) return [];
+      return `<a href="${page === undefined ? to : this.urlTo(page)}"><strong>${title}</strong> ${text}</a>`;
+    });
+    const text = this.markdown(model.readme ?? []).replace("<h2", `<nav class="ways">${links.join("")}</nav><h2`);
+    return JSX.createElement("div", { class: "tsd-panel tsd-typography" }, raw(text));
+  };
+
+  /** What stands above a page in the navigation. */
+  override breadcrumbs = (model: Reflection): JSX.Element => {
+    const above = wayTo(this.getNavigation(), this.router.getFullUrl(model)).slice(0, -1);
+    const steps = above.map(({ text, path }) =>
+      JSX.createElement("li", null, path ? JSX.createElement("a", { href: this.relativeURL(path) }, text) : text),
+    );
+    return JSX.createElement("ul", { class: "tsd-breadcrumb", "aria-label": "Breadcrumb" }, steps);
+  };
+
+  override pageSidebar = (page: PageEvent<Reflection>): JSX.Element =>
+    JSX.createElement(JSX.Fragment, null, this.pageNavigation(page), this.settings());
+
+  /** The groups alone: the front page is one of their pages. */
+  override navigation = (): JSX.Element =>
+    JSX.createElement(
+      "nav",
+      { class: "tsd-navigation", "aria-label": "Pages" },
+      JSX.createElement("ul", { class: "tsd-small-nested-navigation", id: "tsd-nav-container" }),
+    );
+}
+
+function raw(html: string): JSX.Element {
+  return JSX.createElement(JSX.Raw, { html });
+}
+
+/** The order for the eye and for the keyboard: the pages of the site, what is on the page, and its text. */
+const reversed: readonly unknown[] = ["container container-main", "col-sidebar"];
+
+function inReadingOrder(element: JSX.Element): JSX.Element {
+  const { props, children } = element;
+  const name = props && "class" in props ? props.class : undefined;
+  const isElement = (child: JSX.Children): child is JSX.Element =>
+    typeof child === "object" && child !== null && "tag" in child;
+  const ordered = children.map((child) => (isElement(child) ? inReadingOrder(child) : child));
+  if (name === "col-content") return { tag: "main", props: { ...props, id: "page-text" }, children: ordered };
+  return { ...element, children: reversed.includes(name) ? ordered.reverse() : ordered };
+}
+
+/** The theme of the site. */
+export class SiteTheme extends DefaultTheme {
+  override ContextClass = Context;
+
+  override buildNavigation(project: ProjectReflection): NavigationElement[] {
+    const algorithms = Object.entries(registry).sort(([, a], [, b]) => placeOf(a) - placeOf(b));
+    const names = [...algorithms.map(([name]) => name), ...Object.keys(commands)];
+    return grouped(super.buildNavigation(project), project, names);
+  }
+}
+
+/** The algorithms of a family stand together. */
+function placeOf({ family }: Algorithm): number {
+  return Object.values(registry).findIndex((algorithm) => algorithm.family === family);
+}

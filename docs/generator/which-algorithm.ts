@@ -1,0 +1,80 @@
+/** The table of the page *Which algorithm?*: what a reader has, the algorithm for it, and what that one survives. */
+import { readFileSync } from "node:fs";
+import { changed } from "../../model/catalogue/entry.ts";
+import type { Leaders } from "../../model/catalogue/leaders.ts";
+import { mapOf, type PinnedVerdicts } from "../../model/catalogue/map.ts";
+import { type Recovery, recoveryClaims, recoveryIn } from "../../model/catalogue/recoveries.ts";
+import { registry } from "../../model/catalogue/registry.ts";
+import { calmScenario, explore } from "../../model/checker/index.ts";
+import { plainName } from "../../model/output/text/words.ts";
+import { long, table } from "./markdown.ts";
+
+/** What readers have or need, each with the algorithm to choose. Where several apply, the first is usually right. */
+const choices: readonly (readonly [need: string, algorithm: string])[] = [
+  ["a database or store that all processes use", "record-lease"],
+  ["one place that outlives the others, such as the storage of a browser", "lease"],
+  ["a network that may split, and a majority that is usually up", "raft-production"],
+  ["a network that may split, and decisions that must survive their leader", "raft-log"],
+  ["a network that may split, and processes that seldom leave", "raft"],
+  ["links that fail one by one, between data centres for example", "omni-paxos"],
+  ["no time to write to a disk, and half of the processes never fail together", "viewstamped"],
+  ["a log of your own that is expensive to copy", "zookeeper"],
+  ["quorums other than majorities", "paxos"],
+  ["a single decision that is never changed", "synod"],
+  ["a preferred leader, on a network that may split", "stoller"],
+  ["a preferred leader, on a reliable network", "garcia-molina"],
+  ["a preferred leader, and two at once do no harm", "bully"],
+  ["sides of a partition that should each continue, and merge later", "invitation"],
+  ["a ring in which the neighbour takes over, without a majority", "token-ring"],
+  ["a small reliable ring", "chang-roberts"],
+  ["a large reliable ring, with links one way and in order", "dolev-klawe-rodeh"],
+  ["a large reliable ring, with links both ways", "hirschberg-sinclair"],
+  ["a reliable ring of processes without names", "itai-rodeh"],
+  ["ring elections to understand, not to use", "lelann"],
+];
+
+/** The faults with a column of their own. */
+const faults = ["crash and return", "partition", "late messages", "amnesia"];
+
+const inWords: Readonly<Record<Leaders | "nobody", string>> = {
+  one: "one",
+  fenced: "fenced",
+  two: "**two**",
+  undecided: "undecided",
+  nobody: "nobody",
+};
+
+/** The table, from the results that are pinned. */
+export function choicesTable(): string {
+  const safety = pinned<PinnedVerdicts>("pinned.json");
+  const recovery = pinned<PinnedVerdicts & { readonly recovery: Recovery }>("recoveries.json");
+  const map = mapOf(safety, recovery);
+  const rows = choices.map(([need, algorithm]) => {
+    const page = readFileSync(new URL(`../algorithms/${algorithm}.md`, import.meta.url), "utf8");
+    const title = /^title: (.*)$/m.exec(page)![1]!;
+    const leaders = faults.map((fault) => {
+      const { leaders: most, isWithinBounds } = map[algorithm]![plainName(fault)]!;
+      return inWords[most] + (isWithinBounds ? " ≤" : "");
+    });
+    const isReplaced = recovery[`${algorithm}, leader crash`]!.recovery !== "never again";
+    const successor = isReplaced ? "yes" : successorUnlessOneStops(algorithm);
+    return [long(need), `[${title}](algorithms/${algorithm}.md)`, successor, ...leaders];
+  });
+  const head = ["you have", "choose", "new leader after a crash", ...faults];
+  return table(head, rows);
+}
+
+/** A lease depends on one process. Whether the others elect a new leader is explored anew, while that one cannot stop. */
+function successorUnlessOneStops(algorithm: string): string {
+  const { model, bounds } = registry[algorithm]!;
+  const [first, ...others] = [1, 2, 3] as const;
+  const name = model.processName?.(first, { processes: [first, ...others], parameters: model.parameters });
+  if (typeof name !== "string") return "**no**";
+  const scenario = { ...calmScenario, crashes: 1, crashing: others, bounds };
+  const recovers = recoveryIn(explore(changed(model, { claims: recoveryClaims() }), scenario)) === "surely";
+  return recovers ? `yes, unless<br>the ${name} stops` : "**no**";
+}
+
+function pinned<T>(file: string): Readonly<Record<string, T>> {
+  return JSON.parse(readFileSync(new URL(`../../model/catalogue/${file}`, import.meta.url), "utf8"));
+}

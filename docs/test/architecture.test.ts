@@ -1,0 +1,20 @@
+/** The files that the page on the architecture names exist. */
+import { existsSync, readFileSync } from "node:fs";
+import { fileURLToPath } from "node:url";
+import { expect, test } from "vitest";
+
+const root = fileURLToPath(new URL("../..", import.meta.url));
+const page = readFileSync(`${root}docs/architecture.md`, "utf8");
+/** Paths in code quotes: with a folder, and without a placeholder in capitals. */
+const paths = [...page.matchAll(/`([\w.-]+\/[\w./-]*)`/g)]
+  .map(([, path]) => path!)
+  .filter((path) => !/[A-Z]{2}/.test(path));
+
+test("It names files", () => {
+  expect(paths.length).toBeGreaterThan(30);
+});
+
+test.each([...new Set(paths)])("%s exists", (path) => {
+  // Paths of the explorer may begin at model/checker/.
+  expect([path, `model/checker/${path}`].some((place) => existsSync(root + place))).toBe(true);
+});

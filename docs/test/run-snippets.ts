@@ -1,0 +1,24 @@
+import { pathToFileURL } from "node:url";
+import { expect, test } from "vitest";
+import { complaintsAbout } from "../../.ci/test/compiled.ts";
+import { type Snippet, written } from "./snippets.ts";
+
+/**
+ * Tests that the programs in a page or a docstring compile and have the promised results.
+ *
+ * @param name - the name of the files into which they are written
+ */
+export function testSnippets(snippets: readonly Snippet[], name: string): void {
+  const files = written(snippets, name);
+
+  test("compile under the rules of the repository", { tags: "long" }, () => {
+    expect(complaintsAbout(files)).toEqual([]);
+  });
+
+  test.each(snippets.map(({ where }, index) => [where, files[index]!]))(
+    "run with the promised results: %s",
+    async (_where, file) => {
+      await import(pathToFileURL(file).href);
+    },
+  );
+}

@@ -1,0 +1,41 @@
+/** The page on speed is generated from the recorded figures, and the counts among them are correct. */
+import { readFileSync } from "node:fs";
+import { expect, test } from "vitest";
+import { goalsTable } from "../../model/bench/checker/goals.ts";
+import { speedPage } from "../../model/bench/checker/page.ts";
+import { readRecord } from "../../model/bench/checker/record.ts";
+import { reference, subjects } from "../../model/bench/checker/subjects.ts";
+import type { Pin } from "../../model/catalogue/index.ts";
+
+const record = readRecord();
+const pinned = JSON.parse(
+  readFileSync(new URL("../../model/catalogue/pinned.json", import.meta.url), "utf8"),
+) as Record<string, Pin>;
+
+test("docs/speed.md is what is written from docs/speed.json", () => {
+  expect(readFileSync(new URL("../speed.md", import.meta.url), "utf8")).toBe(speedPage(record));
+});
+
+test.each([
+  [3.9, 10.1, "**no**"],
+  [4.1, 9.9, "yes"],
+])("goals are reached by a ratio of %d and %d seconds: %s", (ratio, wallSeconds, answer) => {
+  const spin = [{ name: reference, states: 1, transitions: 1, cpuSeconds: 1, ratio, repeatedRatio: 1 }];
+  const commands = [{ name: "npx interregnum", words: "", cpuSeconds: 1, wallSeconds }];
+  const lines = goalsTable({ rows: [], teams: [], spin, commands }).split("\n").slice(2);
+  expect(lines.map((line) => line.split("|")[4]!.trim())).toEqual([answer, answer]);
+});
+
+test("what was measured is what the bench still measures, in the same words", () => {
+  const known = subjects.map(({ name, words }) => `${name}: ${words}`);
+  for (const { name, words } of record.rows) expect(known).toContain(`${name}: ${words}`);
+});
+
+test("the counts are the known answers, and Spin's", () => {
+  const known = pinned["known answer: raft election, 3 processes, term 2"]!;
+  const same = { states: known.states, transitions: known.transitions };
+  expect(record.rows.filter(({ name }) => name.startsWith("raft election, 3 processes, term 2"))).toEqual(
+    Array.from({ length: 3 }, () => expect.objectContaining(same)),
+  );
+  expect(record.spin.find(({ name }) => name === reference)).toMatchObject(same);
+});

@@ -1,0 +1,19 @@
+/** The page *Which algorithm?* says what the explorer found. `INTERREGNUM_PIN=1` writes its table anew. */
+import { readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { expect, test } from "vitest";
+import { withPart } from "../generator/parts.ts";
+import { choicesTable } from "../generator/which-algorithm.ts";
+
+const file = new URL("../which-algorithm.md", import.meta.url);
+const table = choicesTable();
+
+test("The table is what is pinned of the crisis matrix", () => {
+  const page = withPart(readFileSync(file, "utf8"), "choices", table);
+  if (process.env["INTERREGNUM_PIN"] !== undefined) writeFileSync(file, page);
+  expect(readFileSync(file, "utf8")).toBe(page);
+});
+
+test("Every algorithm can be chosen", () => {
+  const links = [...table.matchAll(/\(algorithms\/(.*?\.md)\)/g)].map(([, page]) => page);
+  expect(links.toSorted()).toEqual(readdirSync(new URL("../algorithms", import.meta.url)).toSorted());
+});

@@ -1,0 +1,15 @@
+/**
+ * The model of the Bully algorithm for the model checker: the protocol and its claims.
+ *
+ * @module interregnum/bully/model
+ */
+import { bullyClaims } from "../../../spec/algorithms/bully/claims.ts";
+import type { Bully } from "../../../spec/algorithms/bully/vocabulary.ts";
+import type { Model } from "../../../spec/model.ts";
+import { bully } from "./bully.ts";
+
+export * from "../../../spec/algorithms/bully/claims.ts";
+export * from "../../../spec/algorithms/bully/message-bounds.ts";
+
+/** The Bully algorithm with its claims. */
+export const bullyModel: Model<Bully> = { protocol: bully, claims: bullyClaims, parameters: null };

@@ -1,0 +1,8 @@
+/**
+ * Election in a ring by Hirschberg and Sinclair, 1980: in both directions, with *n* log *n* messages.
+ *
+ * @module interregnum/hirschberg-sinclair
+ */
+export * from "../../../spec/algorithms/hirschberg-sinclair/vocabulary.ts";
+export { isHirschbergSinclairMessage } from "../../../spec/algorithms/ring/messages.ts";
+export * from "./hirschberg-sinclair.ts";

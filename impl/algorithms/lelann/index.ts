@@ -1,0 +1,8 @@
+/**
+ * Election in a ring by Le Lann, 1977: every id travels all the way round.
+ *
+ * @module interregnum/lelann
+ */
+export * from "../../../spec/algorithms/lelann/vocabulary.ts";
+export { isLeLannMessage } from "../../../spec/algorithms/ring/messages.ts";
+export * from "./lelann.ts";

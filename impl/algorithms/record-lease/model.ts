@@ -1,0 +1,35 @@
+/**
+ * The model of the lease over a record for the model checker: the protocol and its claims.
+ *
+ * @module interregnum/record-lease/model
+ */
+
+import { recordLeaseClaims } from "../../../spec/algorithms/record-lease/claims.ts";
+import type { RecordLease, RecordLeaseState } from "../../../spec/algorithms/record-lease/vocabulary.ts";
+import type { Model } from "../../../spec/model.ts";
+import { recordLeaseEpochs } from "./epochs.ts";
+import { recordLease } from "./record-lease.ts";
+
+export * from "../../../spec/algorithms/record-lease/claims.ts";
+
+/**
+ * The lease over a record with its claims.
+ *
+ * @remarks
+ * The first process is the store. If a scenario has a budget for requests, every other process can
+ * be asked to resign. Epochs grow without limit: set the bound `epoch`, or explore relative epochs.
+ * Versions repeat after twelve writes in an epoch. No process remembers a version for that long.
+ */
+export const recordLeaseModel: Model<RecordLease> = {
+  protocol: recordLease,
+  claims: recordLeaseClaims,
+  parameters: { versions: 12 },
+  bounds: { epoch: greatestEpoch },
+  epochs: recordLeaseEpochs,
+  processName: (process, { processes }) => (process === processes[0] ? "store" : null),
+  requests: (process, { processes }) => (process === processes[0] ? [] : [{ type: "resign" }]),
+};
+
+function greatestEpoch(state: RecordLeaseState): number {
+  return Math.max("epoch" in state ? (state.epoch ?? 0) : 0, "seen" in state ? state.seen.epoch : 0);
+}

@@ -1,0 +1,110 @@
+/**
+ * The **lease over a record**: processes elect a leader through a store that has no support for
+ * elections.
+ *
+ * *Idea.* The first process of the cluster is the store. It keeps one record, and accepts a write
+ * only if the record has not changed since the writer read it. The others are candidates. A
+ * candidate writes itself into the record with the next epoch, and then writes it again and again
+ * as long as it wants to lead. The others read the record. One of them takes it if it has not
+ * changed for the duration of a lease.
+ *
+ * *Time.* No process reads the clock of another. A candidate measures by its own timer how long the
+ * record has not changed. A leader's tenure counts from when it sent its write. The tenure is
+ * shorter than the lease, so it ends before another process can take the record, however late the
+ * answer was.
+ *
+ * *Lost answers.* A write may succeed although its answer is lost. If the process repeats it, the
+ * store refuses it and returns the record. If the process finds its own write there, it renews it,
+ * and counts its tenure from that renewal.
+ *
+ * *Members.* Candidates do not know each other, so they can join and leave.
+ *
+ * *Premises.* At most one leader per epoch requires that the store keeps what it wrote. At most one
+ * leader at a time also requires that clocks run at similar rates, and that a process that was
+ * paused checks the time before it acts. To elect a leader in the end, the store must be up and
+ * answer soon enough.
+ *
+ * *Source.* C. Gray and D. Cheriton, "Leases: an efficient fault-tolerant mechanism for distributed
+ * file cache consistency", SOSP 1989. Kubernetes' client-go, package `leaderelection`, also judges
+ * a lease by how long it has not changed.
+ */
+import { match, P } from "ts-pattern";
+import type { RecordLease, RecordLeaseState } from "../../../spec/algorithms/record-lease/vocabulary.ts";
+import type { Event } from "../../../spec/event.ts";
+import type { Leadership, Protocol, Step } from "../../../spec/protocol.ts";
+import type { ProcessId } from "../../../spec/vocabulary.ts";
+import { consider, forget, lead, read, returnFrom, runOut, takeAgain, yieldTo } from "./candidate.ts";
+import { keep, leave, release, renew, renewAgain, resign, rest, stop, yieldLead } from "./leader.ts";
+import { recordOf, show, write } from "./store.ts";
+
+/** Election over a record: the process that is named there leads, as long as it renews the record. */
+export const recordLease: Protocol<RecordLease> = {
+  name: "record-lease",
+  init: ({ self, processes }, durable) => {
+    if (self !== processes[0]) return { role: "reading", epoch: null };
+    return { role: "store", ...(durable ?? { epoch: 0, version: 0, holder: null }) };
+  },
+
+  step: (cell, state, event) =>
+    match<[RecordLeaseState, Event<RecordLease>], Step<RecordLease>>([state, event])
+      .with([store, arrival("read")], ([record, { from }]) => show(record, from))
+      .with([store, arrival("write")], ([record, { from, message }]) => write(cell, record, from, message))
+
+      .with([reading, { type: "start" }], ([candidate]) => read(cell, candidate))
+      .with([idle, timeout("beat")], ([candidate]) => read(cell, candidate))
+      .with([idle, arrival("record")], ([candidate, { message }]) => consider(cell, candidate, message.record))
+      .with([watching, timeout("lease")], ([candidate]) => runOut(cell, candidate))
+      .with([watching, timeout("memory")], ([candidate]) => forget(candidate))
+
+      .with([taking, arrival("written")], ([candidate, { message }]) => lead(cell, candidate, message))
+      .with([taking, arrival("record")], ([candidate, { message }]) => yieldTo(cell, candidate, message.record))
+      .with([taking, timeout("beat")], ([candidate]) => takeAgain(cell, candidate))
+      .with([taking, timeout("tenure")], ([candidate]) => runOut(cell, candidate))
+
+      .with([holding, timeout("beat")], ([leader]) => renew(cell, leader))
+      .with([renewing, timeout("beat")], ([leader]) => renewAgain(cell, leader))
+      .with([renewing, arrival("written")], ([leader, { message }]) => keep(leader, message))
+      .with([renewing, arrival("record")], ([leader, { message }]) => yieldLead(cell, leader, message.record))
+      .with([leading, timeout("tenure")], ([leader]) => stop(cell, leader))
+      .with([leading, timeout("extension")], ([leader]) => stop(cell, leader))
+      .with([leading, { type: "request" }], ([leader]) => resign(cell, leader))
+
+      .with([leaving, arrival("written")], ([leaver, { message }]) => leave(cell, leaver, message.record))
+      .with([leaving, arrival("record")], ([leaver, { message }]) => leave(cell, leaver, message.record))
+      .with([leaving, timeout("beat")], ([leaver]) => release(cell, leaver))
+      .with([leaving, timeout("tenure")], ([leaver]) => rest(leaver))
+      .with([resting, timeout("rest")], ([rested]) => returnFrom(cell, rested))
+
+      // Everything else arrives too late or is for another role, so it is ignored.
+      .otherwise(() => [state]),
+
+  durable: (state) => (state.role === "store" ? recordOf(state) : null),
+  leadership: ({ self }, state) => leadershipOf(self, state),
+  // A tenure outlasts two lost renewals, and ends two ticks before the lease.
+  timers: () => ({ beat: 1, tenure: 4, extension: 4, lease: 6, memory: 4, rest: 3 }),
+};
+
+const store = { role: "store" } as const;
+const reading = { role: "reading" } as const;
+const watching = { role: "watching" } as const;
+const idle = { role: P.union("reading", "watching") } as const;
+const taking = { role: "taking" } as const;
+const holding = { role: "holding" } as const;
+const renewing = { role: "renewing" } as const;
+const leading = { role: P.union("holding", "renewing") } as const;
+const leaving = { role: "leaving" } as const;
+const resting = { role: "resting" } as const;
+const arrival = <const T>(type: T) => ({ type: "receive", message: { type } }) as const;
+const timeout = <const T>(timer: T) => ({ type: "timeout", timer }) as const;
+
+/** The leader as this process knows it. A candidate in the record does not lead until its write is answered. */
+function leadershipOf(self: ProcessId, state: RecordLeaseState): Leadership {
+  return match(state)
+    .with(store, ({ holder, epoch }) => ({ leader: holder, epoch }))
+    .with({ role: P.union("reading", "resting") }, () => ({ leader: null }))
+    .with(watching, ({ seen }) => ({ leader: seen.holder === self ? null : seen.holder, epoch: seen.epoch }))
+    .with(taking, ({ epoch }) => ({ leader: null, epoch }))
+    .with(leading, ({ seen }) => ({ leader: self, epoch: seen.epoch }))
+    .with(leaving, ({ seen }) => ({ leader: null, epoch: seen.epoch }))
+    .exhaustive();
+}

@@ -1,0 +1,33 @@
+/**
+ * The model of Viewstamped Replication for the model checker: the protocol and its claims.
+ *
+ * @module interregnum/viewstamped/model
+ */
+
+import { viewstampedClaims } from "../../../spec/algorithms/viewstamped/claims.ts";
+import type { Viewstamped } from "../../../spec/algorithms/viewstamped/vocabulary.ts";
+import type { Model } from "../../../spec/model.ts";
+import { viewstampedEpochs } from "./epochs.ts";
+import { viewstamped } from "./viewstamped.ts";
+
+export * from "../../../spec/algorithms/viewstamped/claims.ts";
+export * from "../../../spec/algorithms/viewstamped/commits.ts";
+
+/**
+ * Viewstamped Replication with its claims.
+ *
+ * @remarks
+ * Clients request one operation, named after the process that receives the request. If timers are
+ * timely, there are finitely many views. Otherwise set the bound `view`, or explore relative
+ * epochs.
+ */
+export const viewstampedModel: Model<Viewstamped> = {
+  protocol: viewstamped,
+  claims: viewstampedClaims,
+  bounds: {
+    view: ({ view }) => view,
+    log: (state) => (state.status === "recovering" ? 0 : state.operations.length),
+  },
+  requests: (process) => [`asked of ${process}`],
+  epochs: viewstampedEpochs,
+};

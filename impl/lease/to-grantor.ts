@@ -1,8 +1,0 @@
-import { type Effect, send } from "../../spec/effect.ts";
-import type { Lease, LeaseMessage } from "../../spec/lease/vocabulary.ts";
-import type { Cluster } from "../../spec/vocabulary.ts";
-
-/** A message to the grantor, the only other process that a candidate knows. */
-export function toGrantor({ processes }: Cluster<Lease>, message: LeaseMessage): Effect<Lease> {
-  return send(processes[0]!, message);
-}

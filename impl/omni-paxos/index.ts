@@ -1,8 +1,0 @@
-/**
- * Omni-Paxos' ballot leader election: a leader that a majority hears, even if links are missing.
- *
- * @module interregnum/omni-paxos
- */
-export * from "../../spec/omni-paxos/messages.ts";
-export * from "../../spec/omni-paxos/vocabulary.ts";
-export { omniPaxos } from "./omni-paxos.ts";

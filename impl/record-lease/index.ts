@@ -1,8 +1,0 @@
-/**
- * The lease over a record: any store that can write a record if nobody else has decides who leads.
- *
- * @module interregnum/record-lease
- */
-export * from "../../spec/record-lease/messages.ts";
-export * from "../../spec/record-lease/vocabulary.ts";
-export { recordLease } from "./record-lease.ts";

@@ -1,8 +1,0 @@
-/**
- * Stoller's Bully: the highest process leads, and the effects of false suspicions are repaired.
- *
- * @module interregnum/stoller
- */
-export * from "../../spec/stoller/messages.ts";
-export * from "../../spec/stoller/vocabulary.ts";
-export { stoller } from "./stoller.ts";

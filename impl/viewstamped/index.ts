@@ -1,9 +1,0 @@
-/**
- * Viewstamped Replication: processes take turns as the leader, and committed operations survive
- * each of them.
- *
- * @module interregnum/viewstamped
- */
-export * from "../../spec/viewstamped/messages.ts";
-export * from "../../spec/viewstamped/vocabulary.ts";
-export { viewstamped } from "./viewstamped.ts";

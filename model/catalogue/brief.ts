@@ -1,0 +1,73 @@
+/**
+ * The two answers of the matrix and nothing else: how many can lead at the same time, and whether one leads again.
+ *
+ * @remarks
+ * Other claims, traces and numbers of states are left out, and the answers are the same. This takes half of the time.
+ */
+
+import type { Claim } from "../../spec/claim.ts";
+import { type ExploreOptions, exploring, type Progress } from "../checker/index.ts";
+import { asymmetryOf } from "../checker/reduction/symmetry/asymmetry.ts";
+import type { Entry, Evidence } from "./entry.ts";
+import { leadersClaims, leadersIn, needsRuns, steppingDownClaims } from "./leaders.ts";
+import { exploringOnFifo, optionsOf } from "./prove.ts";
+import { areEnoughForSafety, type RecoveryEvidence, recovering, recoveryClaims } from "./recoveries.ts";
+
+type Limits = Pick<ExploreOptions, "signal" | "memory" | "maxStates">;
+
+/** Whether the states of an entry are explored only once for both answers. */
+export function isOnePass(entry: Entry): boolean {
+  return areEnoughForSafety(entry) && asymmetryOf(entry.model, entry.scenario) !== null;
+}
+
+/** Decides both in one pass. Yields progress. */
+export function* decidingBoth(
+  entry: Entry,
+  limits: Limits,
+  isTimed: boolean,
+): Generator<Progress, { readonly safety: Evidence; readonly recovery: RecoveryEvidence }> {
+  const claims = [...claimsOf(entry), ...recoveryClaims(), ...steppingDownClaims(entry.scenario.nodes)];
+  const recovery = yield* recovering(entry, limits, { claims, isShown: false, isTimed });
+  return { safety: { entry, exploration: recovery.exploration, onFifo: null }, recovery };
+}
+
+/**
+ * Decides how many processes can lead at the same time. Yields progress.
+ *
+ * @remarks
+ * It ends as soon as this is known, and states that differ only by the names of processes count as one.
+ */
+export function* countingLeaders(entry: Entry, limits: Limits): Generator<Progress, Evidence> {
+  const { model, scenario } = entry;
+  const symmetry = asymmetryOf(model, scenario) === null;
+  const options: ExploreOptions = { ...limits, ...optionsOf(entry), symmetry, traces: false };
+  const claims = claimsOf(entry).map(({ name }) => name);
+  const exploration = yield* exploring(model, scenario, { ...options, claims });
+  const { leaders, because } = leadersIn(exploration.verdicts, [], false);
+  // Only the counterexample to epochs is shown, by its length.
+  const shown = exploration.verdicts.filter(({ claim }) => leaders === "two" && claim === because);
+  const easier = exploringOnFifo(model, { ...exploration, verdicts: shown }, options);
+  return { entry, exploration, onFifo: easier === null ? null : yield* easier };
+}
+
+/**
+ * Decides whether one process leads again. Yields progress.
+ *
+ * @param safety - the result of {@link countingLeaders}, if there is one: it may depend on whether old leaders step down
+ */
+export function* decidingRecovery(
+  entry: Entry,
+  limits: Limits,
+  { safety, isTimed }: { readonly safety: Pick<Evidence, "exploration"> | undefined; readonly isTimed: boolean },
+): Generator<Progress, RecoveryEvidence> {
+  const areRunsAsked = safety !== undefined && needsRuns(safety.exploration.verdicts);
+  const hasHistory = entry.lookForRecovery?.saturation === undefined;
+  const stepping = areRunsAsked ? steppingDownClaims(entry.scenario.nodes, hasHistory) : [];
+  return yield* recovering(entry, limits, { claims: [...recoveryClaims(), ...stepping], isShown: false, isTimed });
+}
+
+/** The claims of an entry that say how many can lead. */
+function claimsOf({ model }: Entry): readonly Claim[] {
+  const names = new Set(leadersClaims(true).map(({ name }) => name));
+  return model.claims.filter(({ name }) => names.has(name));
+}

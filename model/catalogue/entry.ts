@@ -1,0 +1,121 @@
+import type { Model } from "../../spec/model.ts";
+import type { Exploration, Scenario } from "../checker/index.ts";
+import type { Graph } from "./graphs.ts";
+
+/** An entry of the catalogue: a model in a scenario, with everything that is claimed about it. */
+export interface Entry {
+  /** Unique and stable: the pinned results are stored under this name. */
+  readonly id: string;
+  /** The name of the algorithm in the registry, or of the known answer. */
+  readonly algorithm: string;
+  /** What is explored, in words. */
+  readonly title: string;
+  /** The row of the matrix to which it belongs; `null` if none. */
+  readonly row: string | null;
+  /** The name of the crisis that it shows; `null` if none. */
+  readonly crisis: string | null;
+  readonly scenario: Scenario;
+  /** Whether only the differences between epochs are stored, so that all epochs are covered. */
+  readonly relativeEpochs?: boolean;
+  /** How to explore it to decide whether it recovers; by default, as for safety. */
+  readonly lookForRecovery?: RecoveryLook;
+  readonly parameters?: unknown;
+  readonly model: Model;
+  /** For a user's own protocol: the same model with its own claims, if it has any. */
+  readonly own?: Model;
+  /** The claim that decides whether its row is safe. Absent if it belongs to no row. */
+  readonly promise?: string;
+  /** Why it is in the catalogue. Absent for cells of the matrix. */
+  readonly why?: string;
+}
+
+/**
+ * How to explore an entry to decide whether it recovers. Without `bounds` it is explored to the end, however
+ * many states there are.
+ */
+export interface RecoveryLook {
+  readonly bounds?: Scenario["bounds"];
+  /** How many ticks may pass while messages are in flight, if fewer than for safety. */
+  readonly lateTicks?: number;
+  /** Whether only the differences between epochs are stored. */
+  readonly relativeEpochs?: boolean;
+  /** Gaps between epochs of at least this width are merged, so that epochs may drift apart without end. */
+  readonly saturation?: number;
+  /** Whether it takes so long that only `--recovers` decides it, and the whole matrix leaves it undecided. */
+  readonly isLong?: boolean;
+}
+
+/** What the explorer found for an entry. */
+export interface Evidence {
+  readonly entry: Entry;
+  readonly exploration: Exploration;
+  /**
+   * The claims that were violated on the duplicating network, explored again on a FIFO network, whose traces
+   * are easier to follow. `null` if there are none.
+   */
+  readonly onFifo: Exploration | null;
+}
+
+/** The pinned results of an entry. */
+export interface Pin {
+  readonly states: number;
+  readonly transitions: number;
+  readonly depth: number;
+  readonly cut: number;
+  readonly verdicts: Readonly<Record<string, string>>;
+}
+
+/** The part of an exploration that is pinned. */
+export function pinOf({ states, transitions, depth, cut, verdicts }: Exploration): Pin {
+  const told = verdicts.map(({ claim, verdict, steps }) => {
+    return [claim, steps === undefined ? verdict : `${verdict}, ${steps} steps`] as const;
+  });
+  return { states, transitions, depth, cut, verdicts: Object.fromEntries(told) };
+}
+
+/** A row of the crisis matrix: an algorithm, or a variant of one. */
+export interface Row {
+  /** The name of the row. */
+  readonly id: string;
+  /** The name of the algorithm in the registry. */
+  readonly algorithm: string;
+  readonly title: string;
+  readonly model: Model;
+  readonly parameters?: unknown;
+  /** The claim that decides whether this row is safe: the main promise of the algorithm. */
+  readonly promise: string;
+  readonly bounds: Scenario["bounds"];
+  /** Other bounds for crises that have too many states with `bounds`, by the name of the crisis. */
+  readonly boundsIn?: Readonly<Record<string, Scenario["bounds"]>>;
+  /**
+   * How many ticks may pass while messages are in flight, in the crisis *late messages*. The default is in
+   * `crises.ts`.
+   */
+  readonly lateTicks?: number;
+  /**
+   * The crises in which only the differences between epochs are stored, each with its bounds. There are none
+   * if all epochs can be explored, and `spread` if a process can return any number of epochs behind the
+   * others.
+   */
+  readonly inAllEpochs?: Readonly<Record<string, Scenario["bounds"]>>;
+  /**
+   * Whether all epochs are explored without bounds on a graph of links, if nothing else goes wrong. For
+   * algorithms that do not allow this on every graph.
+   */
+  readonly isInAllEpochsOn?: (graph: Graph) => boolean;
+}
+
+/** A claim that is known to fail for an entry, with an explanation. */
+export interface NonClaim {
+  /** The entry of the catalogue. */
+  readonly entry: string;
+  readonly claim: string;
+  /** What the trace shows. */
+  readonly story: string;
+}
+
+/** A model with some members replaced. Inherited members are kept; a copy would lose them. */
+export function changed(model: Model, members: Partial<Model>): Model {
+  const properties = Object.entries(members).map(([name, value]) => [name, { value, enumerable: true }]);
+  return Object.create(model, Object.fromEntries(properties)) as Model;
+}

@@ -1,0 +1,108 @@
+/** Protocols without messages that have the answers *one*, *fenced* and *two*. */
+import { describe, expect, test } from "vitest";
+import { setTimer } from "../../spec/effect.ts";
+import type { Model } from "../../spec/model.ts";
+import type { Protocol } from "../../spec/protocol.ts";
+import { entriesFor } from "./any-protocol.ts";
+import { type Answer, answering } from "./findings.ts";
+import { isSteppingDown, type LeadersFinding, leadersIn } from "./leaders.ts";
+import { anyModel } from "./registry.ts";
+
+type Leading = { readonly leads: boolean; readonly epoch: number };
+interface Kings {
+  State: Leading;
+  Message: never;
+  Durable: null;
+  Timer: "later";
+  Request: never;
+  Parameters: null;
+}
+
+/**
+ * Process 1 leads from the start. Process 2 starts to lead after one tick. If process 1 retires, it stops
+ * after two.
+ */
+function twoReigns({ epochs, retires }: { epochs: readonly [number?, number?]; retires: boolean }): Model {
+  const protocol: Protocol<Kings> = {
+    name: "two reigns",
+    init: () => ({ leads: false, epoch: 0 }),
+    durable: () => null,
+    timers: ({ self }) => ({ later: self === 1 ? 2 : 1 }),
+    step: ({ self }, state, event) => {
+      if (event.type === "start") return self > 2 ? [state] : [{ ...state, leads: self === 1 }, setTimer("later")];
+      if (event.type !== "timeout") return [state];
+      return [{ ...state, leads: self === 2 || !retires }];
+    },
+    leadership: ({ self }, { leads }) => {
+      const epoch = epochs[self - 1];
+      return { leader: leads ? self : null, ...(epoch === undefined ? {} : { epoch }) };
+    },
+  };
+  return anyModel({ protocol, claims: [] });
+}
+
+function answersOf(model: Model): ReadonlyMap<string, LeadersFinding> {
+  const entries = entriesFor({ name: "two reigns", model, nodes: 3, bounds: {}, parameters: null });
+  return new Map(entries.slice(0, 2).map((entry) => [entry.crisis!, answerIn(run(entry))]));
+}
+
+function run(entry: Parameters<typeof answering>[0]): Answer {
+  const limits = { signal: { aborted: false }, memory: () => 0 };
+  const answer = answering(entry, { safety: true, recovery: true }, limits);
+  for (;;) {
+    const { done, value } = answer.next();
+    if (done === true) return value;
+  }
+}
+
+function answerIn({ safety, recovery }: Answer): LeadersFinding {
+  const runs = recovery!.exploration.verdicts.filter(({ claim }) => isSteppingDown(claim));
+  return leadersIn(safety!.exploration.verdicts, runs, true);
+}
+
+describe("two processes whose reigns overlap", () => {
+  test.each([
+    ["fenced if the later leader has the higher epoch and the older one steps down", [1, 2], true, "fenced"],
+    ["two if both stay, although their epochs differ", [1, 2], false, "two"],
+    ["two if the leader that stays has the lower epoch: a store refuses it", [2, 1], true, "two"],
+    ["two if they share an epoch", [1, 1], true, "two"],
+    ["two if they have no epochs", [], true, "two"],
+  ] as const)("are %s", (_title, epochs, retires, answer) => {
+    expect(answersOf(twoReigns({ epochs, retires })).get("calm")!.leaders).toBe(answer);
+  });
+});
+
+test("is one, and vacuous, if nobody ever leads", () => {
+  const model = twoReigns({ epochs: [], retires: true });
+  const nobody = { ...model.protocol, leadership: () => ({ leader: null }) };
+  expect(answersOf({ ...model, protocol: nobody }).get("calm")).toMatchObject({ leaders: "one", isVacuous: true });
+});
+
+describe("the answer from verdicts", () => {
+  const alone = (verdict: "violated" | "holds within bounds"): Found => ({ claim: "at most one leads", verdict });
+  const apart = (verdict: "holds" | "violated"): Found => ({ claim: "epochs tell leaders apart", verdict });
+  type Found = Parameters<typeof leadersIn>[0][number];
+  const staying: Found = { claim: "process 1 does not stay a refused leader", verdict: "undecided" };
+
+  test("is undecided if infinite runs were not explored, or not all of them", () => {
+    const safety = [alone("violated"), apart("holds")];
+    expect(leadersIn(safety, [], false).leaders).toBe("undecided");
+    expect(leadersIn(safety, [staying], false).leaders).toBe("undecided");
+  });
+
+  test("is fenced within bounds if only the bounds leave it open", () => {
+    expect(leadersIn([alone("violated"), apart("holds")], [staying], true)).toEqual({
+      leaders: "fenced",
+      isWithinBounds: true,
+      isVacuous: false,
+      because: "at most one leads",
+    });
+  });
+
+  test("is one within bounds if two leaders were not found within bounds", () => {
+    expect(leadersIn([alone("holds within bounds")], [], false)).toMatchObject({
+      leaders: "one",
+      isWithinBounds: true,
+    });
+  });
+});

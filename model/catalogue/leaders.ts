@@ -1,0 +1,110 @@
+/**
+ * The question about safety that is the same for all algorithms: can two processes lead at the same
+ * time, and if so, do epochs (fencing tokens) protect a store from one of them?
+ */
+
+import type { Claim, LivenessClaim } from "../../spec/claim.ts";
+import { atMostOneLeads, somebodyLeads } from "../../spec/claims/election.ts";
+import {
+  epochsTellLeadersApart,
+  ledEpochsAreKnown,
+  noOutdatedLeaderStays,
+  noRefusedLeaderStays,
+} from "../../spec/claims/fencing.ts";
+import type { Model } from "../../spec/model.ts";
+import type { Verdict } from "../checker/index.ts";
+import { mostNodes } from "../checker/semantics/check-scenario.ts";
+
+/**
+ * The answer.
+ *
+ * - `one`: two processes never lead at the same time
+ * - `fenced`: they can for a while, and a store that compares epochs refuses all but one of them
+ * - `two`: they can, and epochs do not protect a store
+ * - `undecided`: the bounds or limits left out what matters
+ */
+export type Leaders = "one" | "fenced" | "two" | "undecided";
+
+/** The answer with its reason. */
+export interface LeadersFinding {
+  readonly leaders: Leaders;
+  /** Whether it says nothing about states beyond the bounds. */
+  readonly isWithinBounds: boolean;
+  /** Whether nobody ever leads, so that the answer says little. */
+  readonly isVacuous: boolean;
+  /** The claim whose counterexample shows why it is not a better answer; `null` if there is none. */
+  readonly because: string | null;
+}
+
+/**
+ * The claims about states that answer it.
+ *
+ * @param isSaturated - whether the claims about infinite runs are decided with saturation, and so without
+ * history variables
+ */
+export function leadersClaims(isSaturated = false): readonly Claim[] {
+  return [atMostOneLeads([]), epochsTellLeadersApart(), ...(isSaturated ? [ledEpochsAreKnown()] : [])];
+}
+
+/**
+ * The claims about infinite runs that answer it, for a number of processes.
+ *
+ * @param hasHistory - whether history variables are possible; they are not with saturation
+ */
+export function steppingDownClaims(nodes: number, hasHistory = true): readonly LivenessClaim[] {
+  return Array.from({ length: nodes }, (_, position) =>
+    hasHistory ? noRefusedLeaderStays(position) : noOutdatedLeaderStays(position),
+  );
+}
+
+/** Whether a claim is one of {@link steppingDownClaims}. */
+export function isSteppingDown(claim: string): boolean {
+  return steppingDownNames.has(claim);
+}
+
+const steppingDownNames: ReadonlySet<string> = new Set(
+  [true, false].flatMap((hasHistory) => steppingDownClaims(mostNodes, hasHistory).map(({ name }) => name)),
+);
+
+/** The claims of a model and `added`, except those of `added` whose names the model already has. */
+export function withClaims({ claims }: Pick<Model, "claims">, added: readonly Claim[]): readonly Claim[] {
+  const known = new Set(claims.map(({ name }) => name));
+  return [...claims, ...added.filter(({ name }) => !known.has(name))];
+}
+
+type Found = Pick<Verdict, "claim" | "verdict">;
+
+/**
+ * Answers the question from the verdicts on its claims.
+ *
+ * @param safety - the verdicts on the claims about states
+ * @param runs - the verdicts on the claims about infinite runs; empty if they were not decided
+ * @param isWhole - whether `runs` were decided on all states within the bounds
+ */
+export function leadersIn(safety: readonly Found[], runs: readonly Found[], isWhole: boolean): LeadersFinding {
+  const of = (name: string): Found | undefined => safety.find(({ claim }) => claim === name);
+  const [alone, apart, known] = [atMostOneLeads(), epochsTellLeadersApart(), ledEpochsAreKnown()].map(({ name }) =>
+    of(name),
+  );
+  const isWithinBounds = [alone, apart, known].some((found) => found?.verdict === "holds within bounds");
+  const isVacuous = of(somebodyLeads.name)?.verdict === "violated";
+  const answer = (leaders: Leaders, because: Found | undefined, isBounded = false): LeadersFinding => {
+    return { leaders, isWithinBounds: isBounded, isVacuous, because: because?.claim ?? null };
+  };
+  if (alone === undefined || alone.verdict === "undecided") return answer("undecided", undefined);
+  if (alone.verdict !== "violated") return answer("one", undefined, alone.verdict === "holds within bounds");
+  if (apart?.verdict === "violated") return answer("two", apart);
+  const staying = runs.find(({ verdict }) => verdict === "violated");
+  if (staying !== undefined) return answer("two", staying);
+  const isKnown = known === undefined || known.verdict.startsWith("holds");
+  const isDecided = runs.length > 0 && isKnown && apart !== undefined && apart.verdict !== "undecided";
+  if (!isDecided || (!isWhole && runs.some(({ verdict }) => verdict === "undecided")))
+    return answer("undecided", alone);
+  return answer("fenced", alone, isWithinBounds || runs.some(({ verdict }) => verdict === "undecided"));
+}
+
+/** Whether the answer depends on the claims about infinite runs: two can lead, and epochs tell them apart. */
+export function needsRuns(safety: readonly Found[]): boolean {
+  const { leaders, because } = leadersIn(safety, [], false);
+  return leaders === "undecided" && because !== null;
+}

@@ -1,0 +1,172 @@
+/** The recovery half of the crisis matrix: whether exactly one process leads again after the faults of a crisis. */
+
+import type { Claim, LivenessClaim } from "../../spec/claim.ts";
+import { oneCanLeadAgain, oneLeadsAgainAndAgain, oneLeadsForGood } from "../../spec/claims/recovery.ts";
+import { crises } from "../../spec/crisis.ts";
+import type { Model } from "../../spec/model.ts";
+import {
+  type Exploration,
+  type ExploreOptions,
+  exploring,
+  type Progress,
+  type StaysAfter,
+  type Verdict,
+} from "../checker/index.ts";
+import { recoveryScenarioOf } from "./crises.ts";
+import { changed, type Entry } from "./entry.ts";
+import { steppingDownClaims } from "./leaders.ts";
+
+/**
+ * Whether exactly one process leads again.
+ *
+ * - `surely`: in every fair run
+ * - `almost surely`: with probability 1, because the durations of timers are random
+ * - `perhaps`: not in every fair run, but it is possible from every state
+ * - `perhaps within bounds`: not in every fair run, but it is possible from every state within the bounds
+ * - `not always`: not in every fair run; whether it is always possible was not decided
+ * - `never again`: a state can be reached from which it is impossible
+ * - `can within bounds`: it is possible from every state within the bounds; whether it happens in every fair
+ *   run was not decided
+ * - `undecided`: the bounds cut off states that could matter
+ */
+export type Recovery =
+  | "surely"
+  | "almost surely"
+  | "perhaps"
+  | "perhaps within bounds"
+  | "not always"
+  | "never again"
+  | "can within bounds"
+  | "undecided";
+
+/** Whether one process leads for good after the last fault. */
+export type Staying = "surely" | "almost surely" | "not always" | "undecided";
+
+/** What the explorer found about the recovery of an entry. */
+export interface RecoveryEvidence {
+  readonly entry: Entry;
+  readonly recovery: Recovery;
+  readonly stays: Staying;
+  readonly exploration: Exploration;
+}
+
+/** The limit on states if bounds cut off successors. A counterexample may be found, but recovery cannot be shown. */
+const mostStatesWithinBounds = 350_000;
+
+/** What is wanted besides the verdicts on recovery. */
+interface Wanted {
+  /** The claims to decide: those of {@link modelOf} by default. */
+  readonly claims?: readonly Claim[];
+  /** Whether runs in which no leader stays are shown; `true` by default. */
+  readonly isShown?: boolean;
+  /** Whether it is wanted how soon a leader stays; `true` by default. */
+  readonly isTimed?: boolean;
+}
+
+/**
+ * Explores whether an entry of the matrix recovers. Yields progress.
+ *
+ * @param limits - `maxStates` applies if bounds cut off successors anyway, or if the entry takes long.
+ * Entries that cover all epochs, or that have settings of their own for recovery, are explored to the end.
+ */
+export function* recovering(
+  given: Entry,
+  limits: Pick<ExploreOptions, "signal" | "memory" | "maxStates"> = {},
+  { claims, isShown = true, isTimed = true }: Wanted = {},
+): Generator<Progress, RecoveryEvidence> {
+  const { maxStates, ...others } = limits;
+  const entry = lookedAtForRecovery(given);
+  const { scenario, relativeEpochs = false, parameters } = entry;
+  const { saturation, isLong = false } = given.lookForRecovery ?? {};
+  const most = isToTheEnd(given) ? (isLong ? maxStates : undefined) : (maxStates ?? mostStatesWithinBounds);
+  const model = modelOf(entry);
+  const exploration = yield* exploring(claims === undefined ? model : changed(model, { claims }), scenario, {
+    ...others,
+    relativeEpochs,
+    staysAfter: isTimed,
+    traces: isShown,
+    ...(saturation === undefined ? {} : { saturation }),
+    ...(parameters === undefined ? {} : { parameters }),
+    ...(most === undefined ? {} : { maxStates: most }),
+  });
+  return { entry, recovery: recoveryIn(exploration), stays: stayingIn(exploration), exploration };
+}
+
+/** Whether all states are explored to decide whether an entry recovers, unless it takes long. */
+function isToTheEnd(given: Entry): boolean {
+  const { scenario, relativeEpochs = false } = lookedAtForRecovery(given);
+  return given.lookForRecovery !== undefined || (relativeEpochs && Object.keys(scenario.bounds).length === 0);
+}
+
+/**
+ * Whether the states that decide whether an entry recovers also decide how many can lead. They may go beyond the
+ * bounds within which that is decided otherwise.
+ */
+export function areEnoughForSafety(given: Entry): boolean {
+  const { scenario, relativeEpochs = false } = given;
+  const { scenario: other, relativeEpochs: areOthersRelative = false } = lookedAtForRecovery(given);
+  const { saturation, isLong = false } = given.lookForRecovery ?? {};
+  const isAlike = scenario.network === other.network && (scenario.lateTicks ?? 0) === (other.lateTicks ?? 0);
+  const isBounded = Object.keys(other.bounds).length > 0;
+  const isCovered = relativeEpochs === areOthersRelative && !isBounded;
+  return isAlike && isCovered && isToTheEnd(given) && saturation === undefined && !isLong;
+}
+
+/** An entry of the matrix with the settings that decide whether it recovers. */
+export function lookedAtForRecovery(entry: Entry): Entry {
+  const { lookForRecovery: look, scenario } = entry;
+  const { network } = recoveryScenarioOf(crises.find(({ name }) => name === entry.crisis)!);
+  if (look === undefined) return { ...entry, scenario: { ...scenario, network } };
+  const { bounds = {}, relativeEpochs = false, lateTicks = scenario.lateTicks ?? 0 } = look;
+  return { ...entry, relativeEpochs, scenario: { ...scenario, network, bounds, lateTicks } };
+}
+
+/** The model of an entry with the claims about recovery, and about old leaders that step down. */
+export function modelOf({
+  model,
+  scenario,
+  lookForRecovery,
+}: Pick<Entry, "model" | "scenario" | "lookForRecovery">): Model {
+  const hasHistory = lookForRecovery?.saturation === undefined;
+  return changed(model, { claims: [...recoveryClaims(), ...steppingDownClaims(scenario.nodes, hasHistory)] });
+}
+
+/** The claims about recovery, which are the same for all algorithms. */
+export function recoveryClaims(): readonly LivenessClaim[] {
+  return [oneLeadsForGood(), oneLeadsAgainAndAgain(), oneCanLeadAgain()];
+}
+
+type RecoveryVerdict = Pick<Verdict, "claim" | "verdict"> & { readonly liveness?: { readonly almostSurely: boolean } };
+
+interface Verdicts {
+  readonly verdicts: readonly RecoveryVerdict[];
+}
+
+/** Combines the verdicts on the claims about recovery. */
+export function recoveryIn({ verdicts }: Verdicts): Recovery {
+  const [again, can] = [verdictOn(oneLeadsAgainAndAgain(), verdicts), verdictOn(oneCanLeadAgain(), verdicts)];
+  if (can.verdict === "violated") return "never again";
+  const canWithinBounds = can.verdict === "holds within bounds";
+  if (again.verdict === "violated") {
+    return can.verdict === "holds" ? "perhaps" : canWithinBounds ? "perhaps within bounds" : "not always";
+  }
+  if (again.verdict !== "holds") return canWithinBounds ? "can within bounds" : "undecided";
+  return again.liveness?.almostSurely === true ? "almost surely" : "surely";
+}
+
+/** Whether one process leads for good. */
+export function stayingIn({ verdicts }: Verdicts): Staying {
+  const { verdict, liveness } = verdictOn(oneLeadsForGood(), verdicts);
+  if (verdict === "violated") return "not always";
+  if (verdict !== "holds") return "undecided";
+  return liveness?.almostSurely === true ? "almost surely" : "surely";
+}
+
+/** How soon one process leads for good; `null` if none does, or if this is not known. */
+export function soonIn({ verdicts }: Pick<Exploration, "verdicts">): StaysAfter | null {
+  return verdicts.find(({ claim }) => claim === oneLeadsForGood().name)?.liveness?.staysAfter ?? null;
+}
+
+function verdictOn({ name }: LivenessClaim, verdicts: readonly RecoveryVerdict[]): RecoveryVerdict {
+  return verdicts.find(({ claim }) => claim === name)!;
+}

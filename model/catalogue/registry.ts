@@ -1,0 +1,222 @@
+import { bullyModel } from "../../impl/algorithms/bully/model.ts";
+import { changRobertsModel } from "../../impl/algorithms/chang-roberts/model.ts";
+import { dolevKlaweRodehModel } from "../../impl/algorithms/dolev-klawe-rodeh/model.ts";
+import { garciaMolinaModel } from "../../impl/algorithms/garcia-molina/model.ts";
+import { hirschbergSinclairModel } from "../../impl/algorithms/hirschberg-sinclair/model.ts";
+import { invitationModel } from "../../impl/algorithms/invitation/model.ts";
+import { itaiRodehModel } from "../../impl/algorithms/itai-rodeh/model.ts";
+import { leaseModel } from "../../impl/algorithms/lease/model.ts";
+import { leLannModel } from "../../impl/algorithms/lelann/model.ts";
+import { omniPaxosModel } from "../../impl/algorithms/omni-paxos/model.ts";
+import { paxosModel } from "../../impl/algorithms/paxos/model.ts";
+import { raftModel } from "../../impl/algorithms/raft/model.ts";
+import { raftLogModel } from "../../impl/algorithms/raft-log/model.ts";
+import { raftProductionModel } from "../../impl/algorithms/raft-production/model.ts";
+import { recordLeaseModel } from "../../impl/algorithms/record-lease/model.ts";
+import { stollerModel } from "../../impl/algorithms/stoller/model.ts";
+import { synodModel } from "../../impl/algorithms/synod/model.ts";
+import { tokenRingModel } from "../../impl/algorithms/token-ring/model.ts";
+import { viewstampedModel } from "../../impl/algorithms/viewstamped/model.ts";
+import { zookeeperModel } from "../../impl/algorithms/zookeeper/model.ts";
+import type { Model } from "../../spec/model.ts";
+import type { Vocabulary } from "../../spec/vocabulary.ts";
+
+/** A built-in algorithm, or a user's own protocol. */
+export interface Algorithm {
+  readonly model: Model;
+  /** Its usual name, with its source. */
+  readonly title: string;
+  /** The common idea behind it, which decides its table in the crisis matrix. Every built-in algorithm has one. */
+  readonly family?: Family;
+  /** How it elects a leader, in one line. */
+  readonly line: string;
+  /**
+   * The package entry that exports the reducer (the model is in `/model` below it), and both names. Every
+   * built-in algorithm has it.
+   */
+  readonly exported?: { readonly from: string; readonly model: string; readonly protocol: string };
+  /** Default bounds, without which there would be infinitely many states. */
+  readonly bounds: Readonly<Record<string, number>>;
+}
+
+/** Groups of algorithms with a common idea. */
+export type Family = "ring" | "bully" | "raft" | "paxos" | "zookeeper" | "lease";
+
+/** The built-in algorithms by their names on the command line. */
+export const registry: Readonly<Record<string, Algorithm>> = {
+  "token-ring": {
+    model: anyModel(tokenRingModel),
+    exported: { from: "interregnum/token-ring", model: "tokenRingModel", protocol: "tokenRing" },
+    title: "Token ring",
+    family: "ring",
+    line: "The process that holds the token leads; a lost token is replaced.",
+    bounds: { generation: 10 },
+  },
+  lelann: {
+    model: anyModel(leLannModel),
+    exported: { from: "interregnum/lelann", model: "leLannModel", protocol: "leLann" },
+    title: "Le Lann, 1977",
+    family: "ring",
+    line: "Every name travels around the whole ring, so every process learns the highest.",
+    bounds: {},
+  },
+  "chang-roberts": {
+    model: anyModel(changRobertsModel),
+    exported: { from: "interregnum/chang-roberts", model: "changRobertsModel", protocol: "changRoberts" },
+    title: "Chang and Roberts, 1979",
+    family: "ring",
+    line: "Names travel around a ring, and only the highest returns to its owner.",
+    bounds: {},
+  },
+  "hirschberg-sinclair": {
+    model: anyModel(hirschbergSinclairModel),
+    exported: {
+      from: "interregnum/hirschberg-sinclair",
+      model: "hirschbergSinclairModel",
+      protocol: "hirschbergSinclair",
+    },
+    title: "Hirschberg and Sinclair, 1980",
+    family: "ring",
+    line: "Names travel in both directions, twice as far in each round, until they meet a higher one.",
+    bounds: {},
+  },
+  "dolev-klawe-rodeh": {
+    model: anyModel(dolevKlaweRodehModel),
+    exported: { from: "interregnum/dolev-klawe-rodeh", model: "dolevKlaweRodehModel", protocol: "dolevKlaweRodeh" },
+    title: "Dolev, Klawe and Rodeh, 1982",
+    family: "ring",
+    line: "At least half of the processes give up in each round, and the highest name remains.",
+    bounds: {},
+  },
+  "itai-rodeh": {
+    model: anyModel(itaiRodehModel),
+    exported: { from: "interregnum/itai-rodeh", model: "itaiRodehModel", protocol: "itaiRodeh" },
+    title: "Itai and Rodeh, 1990",
+    family: "ring",
+    line: "Processes without names draw random numbers until only one has the highest.",
+    bounds: { round: 2 },
+  },
+  bully: {
+    model: anyModel(bullyModel),
+    exported: { from: "interregnum/bully", model: "bullyModel", protocol: "bully" },
+    title: "Bully (Garcia-Molina, 1982)",
+    family: "bully",
+    line: "A process that hears from no higher process becomes the leader.",
+    bounds: {},
+  },
+  "garcia-molina": {
+    model: anyModel(garciaMolinaModel),
+    exported: { from: "interregnum/garcia-molina", model: "garciaMolinaModel", protocol: "garciaMolina" },
+    title: "Bully as published (Garcia-Molina, 1982)",
+    family: "bully",
+    line: "The highest process halts all others before it leads them.",
+    bounds: {},
+  },
+  stoller: {
+    model: anyModel(stollerModel),
+    exported: { from: "interregnum/stoller", model: "stollerModel", protocol: "stoller" },
+    title: "Bully for asynchronous systems (Stoller, 1997)",
+    family: "bully",
+    line: "Elections have numbers, and a leader corrects the effects of a wrong suspicion.",
+    bounds: { held: 2 },
+  },
+  invitation: {
+    model: anyModel(invitationModel),
+    exported: { from: "interregnum/invitation", model: "invitationModel", protocol: "invitation" },
+    title: "Invitation (Garcia-Molina, 1982)",
+    family: "bully",
+    line: "Processes form groups with a coordinator, and groups invite each other to merge.",
+    bounds: { counter: 2 },
+  },
+  raft: {
+    model: anyModel(raftModel),
+    exported: { from: "interregnum/raft", model: "raftModel", protocol: "raft" },
+    title: "Raft's leader election (Ongaro and Ousterhout, 2014)",
+    family: "raft",
+    line: "The process with a majority of the votes leads the term.",
+    bounds: { term: 2 },
+  },
+  "raft-log": {
+    model: anyModel(raftLogModel),
+    exported: { from: "interregnum/raft-log", model: "raftLogModel", protocol: "raftLog" },
+    title: "Raft with its log (Ongaro and Ousterhout, 2014)",
+    family: "raft",
+    line: "An elected leader has all committed entries.",
+    bounds: { term: 1, log: 1 },
+  },
+  synod: {
+    model: anyModel(synodModel),
+    exported: { from: "interregnum/synod", model: "synodModel", protocol: "synod" },
+    title: "The synod: single-decree Paxos (Lamport, 1998)",
+    family: "paxos",
+    line: "After a quorum has accepted a value, every later ballot proposes it again.",
+    bounds: { ballot: 7 },
+  },
+  paxos: {
+    model: anyModel(paxosModel),
+    exported: { from: "interregnum/paxos", model: "paxosModel", protocol: "paxos" },
+    title: "Election by Paxos (Lamport, 1998)",
+    family: "paxos",
+    line: "Single-decree Paxos decides the leader of each epoch; a timeout begins the next epoch.",
+    bounds: { epoch: 3, ballot: 7 },
+  },
+  "omni-paxos": {
+    model: anyModel(omniPaxosModel),
+    exported: { from: "interregnum/omni-paxos", model: "omniPaxosModel", protocol: "omniPaxos" },
+    title: "Omni-Paxos' leader election (Ng, Haridi and Carbone, 2023)",
+    family: "paxos",
+    line: "The leader is connected to a majority, even if other links are missing.",
+    bounds: { ballot: 24 },
+  },
+  viewstamped: {
+    model: anyModel(viewstampedModel),
+    exported: { from: "interregnum/viewstamped", model: "viewstampedModel", protocol: "viewstamped" },
+    title: "Viewstamped Replication (Liskov and Cowling, 2012)",
+    family: "paxos",
+    line: "Processes lead in turn, and a majority passes on what is committed.",
+    bounds: { view: 2, log: 1 },
+  },
+  "raft-production": {
+    model: anyModel(raftProductionModel),
+    exported: { from: "interregnum/raft-production", model: "raftProductionModel", protocol: "raftProduction" },
+    title: "Raft's leader election with the options of production (Ongaro, 2014)",
+    family: "raft",
+    line: "A process starts only elections that it can win, and a leader without a majority steps down.",
+    bounds: { term: 1, inflight: 4 },
+  },
+  zookeeper: {
+    model: anyModel(zookeeperModel),
+    exported: { from: "interregnum/zookeeper", model: "zookeeperModel", protocol: "zookeeper" },
+    title: "ZooKeeper's fast leader election (Medeiros, 2012)",
+    family: "zookeeper",
+    line: "The process with the most recent log is elected, and a quorum accepts its epoch.",
+    bounds: { epoch: 3, round: 4 },
+  },
+  lease: {
+    model: anyModel(leaseModel),
+    exported: { from: "interregnum/lease", model: "leaseModel", protocol: "lease" },
+    title: "Lease (Gray and Cheriton, 1989)",
+    family: "lease",
+    line: "One process grants the lead for a limited time.",
+    bounds: { epoch: 2 },
+  },
+  "record-lease": {
+    model: anyModel(recordLeaseModel),
+    exported: { from: "interregnum/record-lease", model: "recordLeaseModel", protocol: "recordLease" },
+    title: "Lease over a record, as in Kubernetes' client-go",
+    family: "lease",
+    line: "A record in a store names the leader, which must renew it in time.",
+    bounds: { epoch: 2 },
+  },
+};
+
+/**
+ * A model without the types of its vocabulary.
+ *
+ * @remarks
+ * These types are both inputs and outputs of a model, so the compiler accepts no specific model as a general
+ * one. The cast is safe because a model only ever gets back its own values.
+ */
+export function anyModel<V extends Vocabulary>(model: Model<V>): Model {
+  return model as unknown as Model;
+}

@@ -1,0 +1,237 @@
+import { itaiRodehModelWith } from "../../impl/algorithms/itai-rodeh/model.ts";
+import { tokenRingModelWith } from "../../impl/algorithms/token-ring/model.ts";
+import type { TokenRingParameters } from "../../spec/algorithms/token-ring/vocabulary.ts";
+import { raftProductionRow } from "./algorithms/raft-production.ts";
+import type { Row } from "./entry.ts";
+import type { Graph } from "./graphs.ts";
+import { anyModel, registry } from "./registry.ts";
+
+const oneLeads = "at most one leads";
+const oneLeaderPerEpoch = "one leader per epoch";
+
+/**
+ * The crises in which Raft is explored in all terms. Four are missing. After amnesia a process may forget its
+ * term. In a slow network there are always messages in flight. In a partition terms drift apart without end.
+ * After a lost write there are too many states with forgotten votes. In these four, the terms themselves are
+ * bounded.
+ */
+const raftInAllTerms: Row["inAllEpochs"] = {
+  calm: {},
+  "leader crash": {},
+  "crash and return": { spread: 2 },
+  "lost message": {},
+  "duplicated message": {},
+  "reordered messages": {},
+  "torn step": { spread: 2 },
+  "paused process": {},
+  "fast clock": {},
+  "missing link": {},
+  "late messages": { spread: 1, inflight: 4 },
+};
+
+/**
+ * The crises in which Raft with its log is explored in all terms: no election can fail in them once a log has
+ * an entry. The entry would keep its term while terms grow without end. After a crash terms do drift apart,
+ * so their differences are bounded. In the other crises the terms themselves are bounded, and so is the
+ * length of logs.
+ */
+const raftLogInAllTerms: Row["inAllEpochs"] = {
+  calm: {},
+  "leader crash": { spread: 2 },
+  "lost message": {},
+  "duplicated message": {},
+  "reordered messages": {},
+  "fast clock": {},
+  "late messages": { spread: 1, log: 1, inflight: 4 },
+};
+
+/**
+ * Whether Raft with its log keeps its leader for good on a graph of links. Only then are logs finite: each
+ * leader appends an entry, so logs grow forever if leaders come and go.
+ */
+function isCompleteOrStar({ size, edges }: Graph): boolean {
+  if (edges.length === (size * (size - 1)) / 2) return true;
+  return (
+    size > 3 && edges.length === size - 1 && edges[0]!.some((middle) => edges.every((edge) => edge.includes(middle)))
+  );
+}
+
+/**
+ * The crises in which Itai and Rodeh's ring is explored in all rounds. Missing are those in which a process
+ * returns, because it starts again with the first round, and a slow network, where messages of every round
+ * stay in flight forever.
+ */
+const itaiRodehInAllRounds: Row["inAllEpochs"] = {
+  calm: {},
+  "leader crash": {},
+  "lost message": {},
+  "duplicated message": {},
+  "reordered messages": {},
+  partition: {},
+  "paused process": {},
+  "fast clock": {},
+  "missing link": {},
+  "late messages": {},
+};
+
+/**
+ * The crises in which the lease over a record is explored in all epochs. Missing are those in which the store
+ * forgets them (amnesia, a lost write), and a slow network, where there are always messages in flight.
+ */
+const recordLeaseInAllEpochs: Row["inAllEpochs"] = {
+  calm: {},
+  "leader crash": {},
+  "crash and return": {},
+  "lost message": {},
+  "duplicated message": {},
+  "reordered messages": {},
+  partition: {},
+  "torn step": {},
+  "paused process": {},
+  "fast clock": {},
+  "missing link": {},
+  "late messages": {},
+};
+
+/**
+ * The rows of the crisis matrix.
+ *
+ * @remarks
+ * Messages are late by as many ticks as the longest timer of an algorithm runs, unless this gives more than
+ * about 300,000 states.
+ */
+export const rows: readonly Row[] = [
+  { ...builtIn("lelann"), promise: oneLeads },
+  { ...builtIn("chang-roberts"), promise: oneLeads },
+  { ...builtIn("hirschberg-sinclair"), promise: oneLeads },
+  { ...builtIn("dolev-klawe-rodeh"), promise: oneLeads },
+  { ...builtIn("itai-rodeh"), promise: oneLeads, inAllEpochs: itaiRodehInAllRounds },
+  itaiRodehWithoutRounds(),
+  ring("bare", { generations: false, skip: false, regenerate: false }),
+  ring("skip", { generations: false, skip: true, regenerate: false }),
+  ring("skip, regenerate", { generations: false, skip: true, regenerate: true }),
+  // If links are missing, tokens are regenerated without end.
+  {
+    ...builtIn("token-ring"),
+    promise: oneLeaderPerEpoch,
+    boundsIn: { "late messages": { generation: 4 } },
+    lateTicks: 7,
+    inAllEpochs: { "missing link": {} },
+  },
+  { ...builtIn("bully"), promise: oneLeads },
+  { ...builtIn("garcia-molina"), promise: oneLeads, boundsIn: { "slow network": { inflight: 10 } } },
+  {
+    ...builtIn("stoller"),
+    promise: oneLeaderPerEpoch,
+    bounds: { held: 4 },
+    boundsIn: { "slow network": { held: 1 }, "late messages": { held: 4, inflight: 5 } },
+    lateTicks: 3,
+  },
+  {
+    ...builtIn("invitation"),
+    promise: oneLeaderPerEpoch,
+    bounds: { counter: 8 },
+    boundsIn: { "slow network": { counter: 2, inflight: 14 } },
+  },
+  {
+    ...builtIn("raft"),
+    promise: oneLeaderPerEpoch,
+    inAllEpochs: raftInAllTerms,
+    lateTicks: 3,
+  },
+  { ...raftProductionRow, promise: oneLeaderPerEpoch },
+  {
+    ...builtIn("raft-log"),
+    promise: oneLeaderPerEpoch,
+    inAllEpochs: raftLogInAllTerms,
+    isInAllEpochsOn: isCompleteOrStar,
+  },
+  {
+    ...builtIn("synod"),
+    promise: "agreement",
+    boundsIn: { "slow network": { ballot: 3 }, "late messages": { ballot: 7, inflight: 6 } },
+    lateTicks: 3,
+  },
+  {
+    ...builtIn("paxos"),
+    promise: oneLeaderPerEpoch,
+    boundsIn: { "slow network": { epoch: 1, ballot: 3 }, "late messages": { epoch: 2, ballot: 4, inflight: 5 } },
+    lateTicks: 5,
+    // In the other crises the number of epochs is finite. In a partition, the number of ballots is not.
+    inAllEpochs: { "missing link": {} },
+  },
+  {
+    ...builtIn("omni-paxos"),
+    promise: oneLeaderPerEpoch,
+    boundsIn: { "slow network": { ballot: 5, inflight: 8, depth: 12 } },
+  },
+  {
+    ...builtIn("viewstamped"),
+    promise: "committed operations stay",
+    // In the other crises the number of views is finite.
+    inAllEpochs: { "missing link": {} },
+  },
+  // In the other crises neither bound is reached.
+  {
+    ...builtIn("zookeeper"),
+    promise: oneLeaderPerEpoch,
+    boundsIn: { "slow network": { epoch: 1, round: 1 }, "late messages": { epoch: 2, inflight: 6 } },
+  },
+  // With timely timing, at most five leases are granted before the last fault.
+  {
+    ...builtIn("lease"),
+    promise: oneLeaderPerEpoch,
+    bounds: { epoch: 5 },
+    boundsIn: { "slow network": { epoch: 2 }, "late messages": { epoch: 3, inflight: 3 } },
+    lateTicks: 6,
+  },
+  {
+    ...builtIn("record-lease"),
+    promise: oneLeaderPerEpoch,
+    bounds: { epoch: 5 },
+    boundsIn: { "slow network": { epoch: 2, inflight: 12 } },
+    inAllEpochs: recordLeaseInAllEpochs,
+    lateTicks: 2,
+  },
+];
+
+function builtIn(name: string): Omit<Row, "promise"> {
+  const { model, title, bounds } = registry[name]!;
+  return { id: name, algorithm: name, title, model, bounds };
+}
+
+/**
+ * Itai and Rodeh's algorithm without numbers for rounds, as published by Fokkink and Pang.
+ *
+ * @remarks
+ * Its state space is finite, but too large on a network that repeats every message. So at most nine messages
+ * in flight are explored there. No other crisis reaches this bound.
+ */
+function itaiRodehWithoutRounds(): Row {
+  const parameters = { identities: 2, rounds: false, uncounted: 0 };
+  const model = anyModel(itaiRodehModelWith(parameters));
+  return {
+    ...builtIn("itai-rodeh"),
+    id: "itai-rodeh (no rounds)",
+    title: `${registry["itai-rodeh"]!.title}, without numbers for rounds`,
+    model,
+    parameters,
+    promise: oneLeads,
+    bounds: { inflight: 9 },
+  };
+}
+
+/** A token ring without generations, and so without epochs, with some of the other mechanisms. */
+function ring(mechanisms: string, parameters: TokenRingParameters): Row {
+  const { title } = registry["token-ring"]!;
+  const model = anyModel(tokenRingModelWith(parameters));
+  return {
+    id: `token-ring (${mechanisms})`,
+    algorithm: "token-ring",
+    title: `${title}, ${mechanisms}`,
+    model,
+    parameters,
+    promise: oneLeads,
+    bounds: {},
+  };
+}

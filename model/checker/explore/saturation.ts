@@ -1,0 +1,77 @@
+/** The option `saturation`: decides claims on a graph in which wide gaps between epochs are merged. */
+import { isLiveness, type LivenessClaim } from "../../../spec/claim.ts";
+import type { Vocabulary } from "../../../spec/vocabulary.ts";
+import { decide, type LivenessFinding, premisesOf } from "../liveness/decide.ts";
+import { Graph } from "../liveness/state-graph.ts";
+import { saturatingGaps } from "../reduction/epochs/index.ts";
+import { type LivenessQuestion, questionsOf, withPredicates } from "../state-space/claims.ts";
+import type { Progress } from "../state-space/limits.ts";
+import { canonical } from "../util/canonical-json.ts";
+import type { Job } from "./options.ts";
+import type { Exploration } from "./result.ts";
+import { countsOf, resultOf } from "./verdicts.ts";
+
+/**
+ * Decides claims on a graph in which wide gaps between epochs are merged. A claim that
+ * holds there holds for the protocol; any other claim is undecided.
+ *
+ * @remarks
+ * The graph is an over-approximation (see `reduction/epochs/saturation.ts`): every run of
+ * the protocol is a run of the graph, so that a claim about all runs of the graph is true
+ * for all runs of the protocol. A run of the graph may not be one of the protocol, so that
+ * no claim is reported as violated.
+ *
+ * Such a graph does not preserve reachability, which `recoverable` claims are about. They
+ * are decided as `alwaysEventually` instead: if a good state occurs again and again in
+ * every fair run, or with probability 1, it can be reached from every state, since a fair
+ * run continues from each of them.
+ *
+ * @param widest - the width from which on gaps are merged: an integer of at least 2
+ */
+export function* saturated<V extends Vocabulary>(job: Job<V>, widest: number): Generator<Progress, Exploration> {
+  const { model, space, claims, options } = job;
+  const questions = questionsOf(claims);
+  const watched = withPredicates(claims);
+  const check = saturatingGaps(space, model, watched, widest);
+  const graph = new Graph(space);
+  yield* graph.build(2 ** watched.length - 1, options);
+  check();
+  const isWhole = graph.unfinished !== "interrupted" && graph.unfinished !== "memory";
+  const found = isWhole ? concluded(graph, questions, options) : [];
+  const isMet = (claim: number): boolean => graph.answers.some((answer) => ((answer >> claim) & 1) === 1);
+  const result = resultOf(job, countsOf(graph), () => undefined, {
+    stopped: graph.unfinished,
+    findings: { of: new Map(found), unfinished: graph.unfinished },
+    strategy: "breadth",
+    relativeEpochs: true,
+  });
+  const verdicts = result.verdicts.map((verdict, i) =>
+    isLiveness(claims[i]!) || !isMet(i) ? verdict : { ...verdict, verdict: "undecided" as const },
+  );
+  return { ...result, verdicts, saturation: widest };
+}
+
+/** The results for the liveness claims, by number. */
+function concluded<V extends Vocabulary>(
+  graph: Graph<V>,
+  questions: readonly LivenessQuestion<V>[],
+  options: Job<V>["options"],
+): readonly (readonly [number, LivenessFinding])[] {
+  // Often a `recoverable` and an `alwaysEventually` claim have the same predicate: it is decided once.
+  const known = new Map<string, readonly [LivenessClaim<V>["holds"], LivenessFinding]>();
+  return questions.map((question) => {
+    const { claim, good } = question;
+    const isAboutReaching = claim.kind === "recoverable";
+    const kind = isAboutReaching ? "alwaysEventually" : claim.kind;
+    const fairness = premisesOf(question, options);
+    const key = canonical([kind, fairness]);
+    const before = known.get(key);
+    const found =
+      before?.[0] === claim.holds && kind === "alwaysEventually"
+        ? before[1]
+        : decide(graph, { ...question, claim: { ...claim, kind } }, { fairness, isShown: false, isTimed: false });
+    known.set(key, [claim.holds, found]);
+    const about = isAboutReaching ? { ...found.about, fairness: null, almostSurely: false } : found.about;
+    return [good, { verdict: found.verdict === "holds" ? "holds" : "undecided", about }];
+  });
+}

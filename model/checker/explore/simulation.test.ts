@@ -1,0 +1,73 @@
+import { expect, test } from "vitest";
+import { bullyModel } from "../../../impl/algorithms/bully/model.ts";
+import { raftModel } from "../../../impl/algorithms/raft/model.ts";
+import { calmScenario, choosingBy, type Scenario } from "../index.ts";
+import { explore } from "./explore.ts";
+import { walk } from "./simulate.ts";
+import { type Place, pathTo, Simulation } from "./simulation.ts";
+
+const crashing: Scenario = { ...calmScenario, crashes: 1, restarts: 1 };
+
+test("The successors are those that a walk chooses from", () => {
+  const { trace } = walk(bullyModel, crashing, choosingBy(7), { steps: 40 });
+  const simulation = new Simulation(bullyModel, crashing);
+  let [place] = simulation.initial() as [Place];
+  for (const { action, after } of trace.steps) {
+    const next = simulation.successors(place).find((other) => {
+      const { taken } = other.from!;
+      return JSON.stringify([taken.action, simulation.snapshot(other)]) === JSON.stringify([action, after]);
+    });
+    expect(next, JSON.stringify(action)).toBeDefined();
+    place = next!;
+  }
+  expect(pathTo(place)).toHaveLength(trace.steps.length + 1);
+  expect(simulation.trace(place)).toEqual(trace);
+});
+
+test("An exploration from an initial state finds what explore finds", () => {
+  const whole = explore(bullyModel, crashing, { claims: ["at most one leads"] });
+  const simulation = new Simulation(bullyModel, crashing, { claims: ["at most one leads"] });
+  const found = finished(simulation.exploringFrom(simulation.initial()[0]!));
+  expect(found.states).toBe(whole.states);
+  expect(found.verdicts[0]!.steps).toBe(whole.verdicts[0]!.steps);
+});
+
+test("From a later state, a counterexample begins there, and its end violates the claim", () => {
+  const options = { claims: ["at most one leads"] };
+  const simulation = new Simulation(bullyModel, crashing, options);
+  const crash = simulation.successors(simulation.initial()[0]!).find(({ from }) => {
+    const { action } = from!.taken;
+    return action.type === "crash" && action.process === 3;
+  })!;
+  const [verdict] = finished(simulation.exploringFrom(crash)).verdicts;
+  const { trace } = verdict!;
+  expect(trace!.initial).toEqual(simulation.snapshot(crash));
+  let place = crash;
+  for (const { action, after } of trace!.steps) {
+    expect(simulation.violatedAt(place)).toBe(0);
+    place = simulation.successors(place).find((other) => {
+      return JSON.stringify([other.from!.taken.action, simulation.snapshot(other)]) === JSON.stringify([action, after]);
+    })!;
+  }
+  expect(simulation.violatedAt(place)).toBe(1);
+});
+
+test("Bounds end an exploration, and no steps", () => {
+  const simulation = new Simulation(raftModel, { ...calmScenario, bounds: { term: 0 } });
+  const [start] = simulation.initial() as [Place];
+  const terms = new Set<unknown>();
+  let place = start;
+  for (let step = 0; step < 12; step++) {
+    place = simulation.successors(place)[0]!;
+    for (const { state } of simulation.snapshot(place).processes) terms.add((state as { term: number }).term);
+  }
+  expect(terms).toContain(1);
+  expect(finished(simulation.exploringFrom(start)).cut).toBeGreaterThan(0);
+});
+
+function finished<T>(search: Generator<unknown, T>): T {
+  for (;;) {
+    const { done, value } = search.next();
+    if (done === true) return value as T;
+  }
+}

@@ -1,0 +1,173 @@
+/** Interactive simulation: all successors of a state, one of which is chosen, and explorations that begin at any state. */
+import type { Claim } from "../../../spec/claim.ts";
+import type { Model } from "../../../spec/model.ts";
+import type { Vocabulary } from "../../../spec/vocabulary.ts";
+import { checkModel, configurationsOf } from "../semantics/check-model.ts";
+import { checkScenario } from "../semantics/check-scenario.ts";
+import type { Scenario } from "../semantics/scenario.ts";
+import type { Snapshot, Trace } from "../semantics/trace-types.ts";
+import { isAboutSteps, selectedClaims, withPredicates } from "../state-space/claims.ts";
+import type { Progress } from "../state-space/limits.ts";
+import { actionOf, snapshotOf, type TakenAction } from "../state-space/snapshots.ts";
+import { StateSpace } from "../state-space/state-space.ts";
+import { SuccessorEnumerator } from "../state-space/successors.ts";
+import { traceOfActions } from "../trace/trace.ts";
+import { bitsOf } from "../util/int-arrays.ts";
+import { breadthFirst } from "./breadth-first.ts";
+import type { ExploreOptions } from "./options.ts";
+import type { Exploration } from "./result.ts";
+
+/** A state that was reached, and how. */
+export interface Place {
+  readonly state: Int32Array;
+  /** The number of the change of the process's observation in the last step, or 0. */
+  readonly change: number;
+  /** The place before, and the step from there; `null` in an initial state. */
+  readonly from: { readonly place: Place; readonly taken: TakenAction } | null;
+}
+
+/** The options of a {@link Simulation}. */
+export interface SimulationOptions {
+  /** The names of the claims to evaluate; all claims of the model by default. Their witnesses are included. */
+  readonly claims?: readonly string[];
+  /** The parameters of the configurations; those of the model by default. */
+  readonly parameters?: unknown;
+}
+
+/**
+ * A state space in which somebody else chooses each step.
+ *
+ * @remarks
+ * Bounds of the scenario do not limit the steps that can be chosen, only {@link Simulation.exploringFrom}.
+ */
+export class Simulation<V extends Vocabulary = Vocabulary> {
+  /** The claims that are evaluated. */
+  readonly claims: readonly Claim<V>[];
+  readonly #model: Model<V>;
+  readonly #space: RootedStateSpace<V>;
+  readonly #parameters: unknown;
+  readonly #aboutStates: number;
+  readonly #aboutSteps: number;
+
+  /**
+   * @throws InputError if the model, the scenario or an option is invalid
+   */
+  constructor(model: Model<V>, scenario: Scenario, options: SimulationOptions = {}) {
+    const complete = checkModel<V>(model, "simulate");
+    checkScenario(complete, scenario);
+    this.#parameters = options.parameters ?? complete.parameters ?? null;
+    const configurations = configurationsOf(complete, scenario.nodes, this.#parameters);
+    this.claims = selectedClaims(complete, options.claims);
+    this.#model = complete;
+    this.#space = new RootedStateSpace(complete, configurations, scenario, withPredicates(this.claims));
+    this.#aboutStates = bitsOf(this.claims, ({ kind }) => kind === "always" || kind === "never");
+    this.#aboutSteps = bitsOf(this.claims, isAboutSteps);
+  }
+
+  /**
+   * The initial states, each once.
+   *
+   * @param most - how many are looked at; all by default
+   */
+  initial(most: number = Number.POSITIVE_INFINITY): readonly Place[] {
+    const found = new Map<string, Place>();
+    const states = this.#space.initial((vector, environment) => {
+      const state = Int32Array.of(...vector, environment);
+      found.set(state.join(), { state, change: 0, from: null });
+    });
+    for (const _ of states) if (found.size >= most) break;
+    return [...found.values()];
+  }
+
+  /** Everything that can happen next. An action with several outcomes, such as durations of timers, is there several times. */
+  successors(place: Place): readonly Place[] {
+    const found: Place[] = [];
+    const known = new Set<string>();
+    const { size } = this.#space;
+    const visitor = new SuccessorEnumerator(
+      this.#space,
+      {
+        take: (next, environment, change, transition) => {
+          const state = Int32Array.of(...next, environment);
+          const taken = actionOf(this.#space, place.state, transition);
+          found.push({ state, change, from: { place, taken } });
+        },
+        beyond: () => {},
+      },
+      { isBounded: false },
+    );
+    this.#space.expand(place.state.subarray(0, size), place.state[size]!, visitor);
+    // Equal messages on the same way give equal steps.
+    return found.filter(({ state, from }) => {
+      const key = `${state.join()} ${JSON.stringify(from!.taken.action)}`;
+      return !known.has(key) && known.add(key);
+    });
+  }
+
+  /** The state in the protocol's values. */
+  snapshot(place: Place): Snapshot {
+    return snapshotOf(this.#space, place.state);
+  }
+
+  /** All steps to a place. */
+  trace(place: Place): Trace {
+    const path = pathTo(place);
+    const actions = path.flatMap(({ from }) => (from === null ? [] : [from.taken]));
+    return traceOfActions(
+      this.#space,
+      path.map(({ state }) => state),
+      actions,
+    );
+  }
+
+  /** The numbers of the claims that this state, or the step to it, violates: as bits. */
+  violatedAt({ state, change, from }: Place): number {
+    const { evaluator, size } = this.#space;
+    const environment = state[size]!;
+    const byState = evaluator.decidedByState(this.#aboutStates, state, environment);
+    if (change === 0 || from === null) return byState;
+    return byState | evaluator.violatedByStep(this.#aboutSteps, change, from.place.state, state, environment);
+  }
+
+  /**
+   * Explores breadth first what can follow a place: counterexamples begin there, and are shortest.
+   *
+   * @remarks
+   * Use a simulation for one exploration only. Claims such as `eventually`, which depend on what was before, are decided as
+   * if the run began at the place.
+   *
+   * @param place - `null` for all initial states
+   */
+  exploringFrom(place: Place | null, options: ExploreOptions = {}): Generator<Progress, Exploration> {
+    this.#space.root = place?.state ?? null;
+    return breadthFirst({
+      model: this.#model,
+      space: this.#space,
+      claims: this.claims,
+      parameters: this.#parameters,
+      options: { ...options, claims: this.claims.map(({ name }) => name) },
+    });
+  }
+}
+
+/** The places from the initial state to this one. */
+export function pathTo(place: Place): readonly Place[] {
+  const path: Place[] = [];
+  for (let at: Place | undefined = place; at !== undefined; at = at.from?.place) path.push(at);
+  return path.reverse();
+}
+
+/** A state space that can begin at any of its states. */
+class RootedStateSpace<V extends Vocabulary> extends StateSpace<V> {
+  /** The only initial state; `null` for those of the model. */
+  root: Int32Array | null = null;
+
+  override *initial(take: (vector: Int32Array, environment: number) => void): Generator<void, void> {
+    const { root, size } = this;
+    if (root === null) yield* super.initial(take);
+    else {
+      take(root.slice(0, size), root[size]!);
+      yield;
+    }
+  }
+}

@@ -1,0 +1,156 @@
+/** Makes the result of an exploration from counts and decisions, whatever the strategy. */
+import { type Claim, isClaimed, isLiveness } from "../../../spec/claim.ts";
+import type { Model } from "../../../spec/model.ts";
+import type { Vocabulary } from "../../../spec/vocabulary.ts";
+import { type LivenessFinding, type LivenessFindings, noFindings } from "../liveness/decide.ts";
+import type { Graph } from "../liveness/state-graph.ts";
+import { circumstances } from "../semantics/scenario.ts";
+import type { Trace } from "../semantics/trace-types.ts";
+import type { VerdictName } from "../state-space/claims.ts";
+import { growthIn } from "../state-space/growth.ts";
+import type { StateSpace } from "../state-space/state-space.ts";
+import { retaken, traceOf } from "../trace/trace.ts";
+import { failedParts } from "./failed-parts.ts";
+import type { Job } from "./options.ts";
+import type { Exploration, Profile, Verdict } from "./result.ts";
+
+/** How many reducer calls are repeated at the end, to detect a protocol that keeps hidden state or reads a clock. */
+const mostRepeatedCalls = 5_000;
+
+/** The counts of a strategy: see the fields of the same names in {@link Exploration}. */
+export type Counted = Pick<Exploration, "states" | "initial" | "transitions" | "cut" | "terminal" | "depth">;
+
+/** The counts of a graph. Its states are numbered breadth first, so that the last one has the greatest depth. */
+export function countsOf<V extends Vocabulary>(graph: Graph<V>): Counted {
+  const { size, initial, expanded, offsets, targets, cut } = graph;
+  let terminal = 0;
+  for (let state = 0; state < expanded; state++) if (offsets[state] === offsets[state + 1]) terminal++;
+  const depth = graph.depthOf(size - 1);
+  return { states: size, initial, transitions: targets.length - cut, cut, terminal, depth };
+}
+
+/** The path that decided a claim. */
+export interface Decider {
+  readonly steps: number;
+  /** Undefined if the exploration was interrupted before the trace was found. */
+  trace(): Trace | undefined;
+}
+
+/** The other parts of a result. */
+export interface Outcome extends Pick<Exploration, "stopped" | "strategy" | "walks"> {
+  /** The results for liveness claims; none by default. */
+  readonly findings?: LivenessFindings;
+  /** Whether states represented their orbits under symmetry; `false` by default. */
+  readonly symmetry?: boolean;
+  /** Whether states represented all that differ by a shift of epochs; `false` by default. */
+  readonly relativeEpochs?: boolean;
+  /** Whether states represented those from which silent steps lead to them; `false` by default. */
+  readonly reduction?: boolean;
+  /** The number of threads; 1 by default. */
+  readonly workers?: number;
+  readonly profile?: Profile | undefined;
+}
+
+/**
+ * Makes the result of an exploration.
+ *
+ * @throws ProtocolError if a repeated call of a reducer gives another result than before
+ */
+export function resultOf<V extends Vocabulary>(
+  { model, space, claims, parameters, options: { examples = false, traces = true } }: Job<V>,
+  counted: Counted,
+  deciderOf: (claim: number) => Decider | undefined,
+  {
+    findings = noFindings,
+    stopped,
+    strategy,
+    symmetry = false,
+    relativeEpochs = false,
+    reduction = false,
+    workers = 1,
+    walks,
+    profile,
+  }: Outcome,
+): Exploration {
+  space.protocol.askAgain(mostRepeatedCalls);
+  const { states, initial, transitions, cut, terminal, depth } = counted;
+  const verdictOf = (claim: Claim<V>, index: number): Verdict => {
+    const found = findings.of.get(index);
+    const decider = isLiveness(claim) ? deciderIn(found, space, model) : deciderOf(index);
+    const needsTrace = traces && (claim.kind !== "sometimes" || examples);
+    const trace = needsTrace ? decider?.trace() : undefined;
+    const witnessOf = claims.filter(({ witness }) => witness?.name === claim.name).map(({ name }) => name);
+    return {
+      claim: claim.name,
+      kind: claim.kind,
+      verdict: isLiveness(claim)
+        ? (found?.verdict ?? "undecided")
+        : verdictName(claim, decider !== undefined, { stopped: stopped !== null, cut: cut > 0 }),
+      claimed: isClaimed(claim, circumstances(space.scenario)),
+      under: claim.under,
+      ...(witnessOf.length > 0 ? { witnessOf } : {}),
+      ...(decider === undefined ? {} : { steps: decider.steps }),
+      ...(trace === undefined ? {} : { trace }),
+      ...(trace === undefined ? {} : failedParts(model, space.scenario, claim, trace)),
+      ...(found === undefined ? {} : { liveness: found.about }),
+    };
+  };
+  const isEndless = stopped !== null && !["decided", "violated", "walks"].includes(stopped);
+  const growth = isEndless ? growthIn(space, model) : null;
+  const result: Exploration = {
+    algorithm: space.name,
+    scenario: space.scenario,
+    parameters,
+    strategy,
+    symmetry,
+    relativeEpochs,
+    reduction,
+    workers,
+    states,
+    initial,
+    transitions,
+    generated: transitions + initial,
+    depth,
+    levels: depth + 1,
+    cut,
+    terminal,
+    cells: space.cells.size,
+    localStates: space.protocol.locals.size,
+    messages: relativeEpochs ? space.protocol.sent : space.protocol.envelopes.size,
+    reducerCalls: space.protocol.steps,
+    exhaustive: stopped === null && cut === 0,
+    stopped,
+    ...(walks === undefined ? {} : { walks }),
+    ...(growth === null ? {} : { growth }),
+    verdicts: claims.map(verdictOf),
+    ...(profile === undefined ? {} : { profile }),
+  };
+  // Only traces speak of leaders. Of several workers each knows only what it saw itself.
+  const hasTraces = result.verdicts.some(({ trace }) => trace !== undefined);
+  const isLeaderless = hasTraces && workers === 1 && !space.protocol.knowsLeaders(mostRepeatedCalls);
+  return isLeaderless ? { ...result, leaderless: true } : result;
+}
+
+/** The infinite run that violates a liveness claim. */
+function deciderIn<V extends Vocabulary>(
+  found: LivenessFinding | undefined,
+  space: StateSpace<V>,
+  model: Model<V>,
+): Decider | undefined {
+  if (found?.counterexample === undefined) return undefined;
+  const { path, repeatsFrom, epochsRise = 0 } = found.counterexample;
+  const repeats = repeatsFrom === undefined ? {} : { repeatsFrom, ...(epochsRise === 0 ? {} : { epochsRise }) };
+  return { steps: path.transitions.length, trace: () => retaken(model, { ...traceOf(space, path), ...repeats }) };
+}
+
+function verdictName<V extends Vocabulary>(
+  claim: Claim<V>,
+  isDecided: boolean,
+  end: { readonly stopped: boolean; readonly cut: boolean },
+): VerdictName {
+  const isSometimes = claim.kind === "sometimes";
+  if (isDecided) return isSometimes ? "holds" : "violated";
+  if (end.stopped) return "undecided";
+  if (end.cut) return isSometimes ? "undecided" : "holds within bounds";
+  return isSometimes ? "violated" : "holds";
+}

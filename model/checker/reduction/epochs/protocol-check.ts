@@ -1,0 +1,298 @@
+/**
+ * Tests that the protocol and the history variables treat all epochs alike.
+ */
+import type { Event } from "../../../../spec/event.ts";
+import type { History } from "../../../../spec/history.ts";
+import type { Model } from "../../../../spec/model.ts";
+import type { Leadership } from "../../../../spec/protocol.ts";
+import type { Cluster, Vocabulary } from "../../../../spec/vocabulary.ts";
+import type { View } from "../../../../spec/world.ts";
+import type { CallLog, StepResult } from "../../semantics/protocol-cache.ts";
+import type { Part } from "../../state-space/epochs.ts";
+import type { Change } from "../../state-space/observations.ts";
+import type { StateSpace } from "../../state-space/state-space.ts";
+import { canonical, frozen, isEqual } from "../../util/canonical-json.ts";
+import { InputError, ProtocolError, shown } from "../../util/errors.ts";
+import { PairMap } from "../../util/int-maps.ts";
+import { alikeInAllEpochs, ascending, type Raising, type Trial } from "./gaps.ts";
+import type { RelativeEpochs } from "./relative.ts";
+
+/**
+ * Repeats every call of the protocol and of history variables with other epochs, and checks that
+ * the answer is the same, with these epochs.
+ *
+ * @remarks
+ * By default all epochs are higher by 1 and by 1,000 periods; saturation uses wider gaps. This is a
+ * test, not a proof: it does not detect a protocol that treats epoch 57 specially. It detects one
+ * that compares an epoch with a number, or takes it modulo a number.
+ */
+export class EpochsCheck<V extends Vocabulary> {
+  readonly #space: StateSpace<V>;
+  readonly #model: Model<V>;
+  readonly #relative: RelativeEpochs<V>;
+  readonly #trial: Trial;
+  /** The values of history variables whose changes were tested, by value and change. */
+  readonly #tried = new PairMap();
+  /** The bounds of the scenario that measure local states. */
+  readonly #bounds: readonly (readonly [name: string, measure: (state: V["State"]) => number])[];
+  /**
+   * What was found about values in this run: their epochs, and the same values with other epochs. The same states and
+   * messages occur in many calls.
+   */
+  readonly #found = new Map<unknown, Map<string, unknown>>();
+  readonly #done = { steps: 0, boots: 0, durables: 0, leaderships: 0, measured: 0, moved: 0 };
+
+  constructor(
+    space: StateSpace<V>,
+    model: Model<V>,
+    relative: RelativeEpochs<V>,
+    trial: Trial = alikeInAllEpochs(relative.shifting.period),
+  ) {
+    this.#space = space;
+    this.#trial = trial;
+    this.#model = model;
+    this.#relative = relative;
+    this.#bounds = Object.entries(model.bounds ?? {}).filter(([name]) => space.scenario.bounds[name] !== undefined);
+  }
+
+  /** Tests how the bounds of the scenario measure the states in which processes boot. */
+  beginnings(): void {
+    if (this.#bounds.length === 0) return;
+    const { protocol, size } = this.#space;
+    for (const configuration of protocol.configurations.keys()) {
+      for (let position = 0; position < size; position++) {
+        this.#measure(this.#model.protocol.init(protocol.cluster(configuration, position)));
+      }
+    }
+  }
+
+  /** Tests every call since the last run. */
+  run(): void {
+    const { callLog } = this.#space.protocol;
+    const { moved } = this.#space.evaluator;
+    const done = this.#done;
+    for (; done.steps < callLog.steps.length; done.steps++) this.#step(callLog.steps[done.steps]!);
+    for (; done.boots < callLog.boots.length; done.boots++) this.#boot(callLog.boots[done.boots]!);
+    for (; done.durables < callLog.durables.length; done.durables++) this.#durable(callLog.durables[done.durables]!);
+    for (; done.leaderships < callLog.leaderships.length; done.leaderships++)
+      this.#leadership(callLog.leaderships[done.leaderships]!);
+    const { locals } = this.#space.protocol;
+    if (this.#bounds.length > 0)
+      for (; done.measured < locals.size; done.measured++) this.#measure(locals.value(done.measured));
+    for (; done.moved < moved.length; done.moved++) this.#history(moved[done.moved]!);
+    this.#found.clear();
+  }
+
+  #step([configuration, position, local, numbered, result]: CallLog["steps"][number]): void {
+    if (this.#trial.isOfShifts && numbered.type === "start" && this.#isWhereEpochsBegin(local)) return;
+    const { protocol } = this.#space;
+    const cluster = protocol.cluster(configuration, position);
+    const before = protocol.locals.value(local);
+    const event = protocol.eventOf(configuration, numbered) as Event<V>;
+    protocol.checkOnce(this.#trial.problem, [configuration, position, local, numbered], () =>
+      this.#raiseStep(cluster, before, event, result),
+    );
+  }
+
+  #raiseStep(cluster: Cluster<V>, before: V["State"], event: Event<V>, result: StepResult): void {
+    const { protocol } = this.#space;
+    const message = event.type === "receive" ? this.#epochsIn("message", event.message) : [];
+    const epochs = ascending([...this.#epochsIn("state", before), ...message]);
+    // Equal messages become the same object, so that each is raised once.
+    const sent = result.sends.map(([, envelope]) =>
+      protocol.messages.value(protocol.envelopes.value(envelope).message),
+    );
+    const effects = result.effects.map((effect) =>
+      effect.type === "send" ? { ...effect, message: sent.shift() } : effect,
+    );
+    const first = [protocol.locals.value(result.local), ...result.effects];
+    // By the epochs in its arguments, each call with its answer. Above the greatest of them, a wider gap changes no
+    // argument: for saturation this saves two of three calls.
+    const answers = new Map<string, readonly unknown[]>([[epochs.join(), first]]);
+    for (const by of this.#trial.raisingsOf(() => epochs)) {
+      const key = epochs.map(by.shift).join();
+      const answered = answers.get(key) ?? [
+        ...this.#model.protocol.step(cluster, this.#raised("state", before, by), this.#raisedEvent(event, by)),
+      ];
+      answers.set(key, answered);
+      const expected = [
+        this.#raised("state", protocol.locals.value(result.local), by),
+        ...effects.map((effect) =>
+          effect.type === "send" ? { ...effect, message: this.#raised("message", effect.message, by) } : effect,
+        ),
+      ];
+      if (isEqual(answered, expected) || canonical(answered) === canonical(expected)) continue;
+      throw this.#error("step", by, [
+        `process ${cluster.self} in the state ${shown(before)}`,
+        `  at the event ${shown(event)}`,
+        `  answered ${shown([protocol.locals.value(result.local), ...result.effects])};`,
+        `with ${by.words} it answered ${shown(answered)},`,
+        `  but ${shown(expected)} was expected`,
+      ]);
+    }
+  }
+
+  /**
+   * Whether a state is at the start of its epochs, where the start step may treat them specially.
+   * As long as a process has not started and has an epoch too low to be shifted, no state is
+   * shifted. So the process never starts with another epoch.
+   */
+  #isWhereEpochsBegin(local: number): boolean {
+    const { scenario } = this.#space;
+    const { shifting: epochs } = this.#relative;
+    return scenario.restarts === 0 && epochs.ofValue("state", local).least < epochs.period;
+  }
+
+  #boot([configuration, position, durable, local]: CallLog["boots"][number]): void {
+    // The first boot sets the first epochs.
+    if (durable < 0) return;
+    const { protocol } = this.#space;
+    const cluster = protocol.cluster(configuration, position);
+    const disk = protocol.durables.value(durable);
+    const state = protocol.locals.value(local);
+    for (const by of this.#raisings(["durable", disk])) {
+      const booted = this.#model.protocol.init(cluster, this.#raised("durable", disk, by));
+      this.#compare("init", by, disk, state, booted, this.#raised("state", state, by));
+    }
+  }
+
+  #durable([, , local, durable]: CallLog["durables"][number]): void {
+    const { protocol } = this.#space;
+    const state = protocol.locals.value(local);
+    const disk = protocol.durables.value(durable);
+    for (const by of this.#raisings(["state", state])) {
+      const kept = this.#model.protocol.durable(this.#raised("state", state, by));
+      this.#compare("durable", by, state, disk, kept, this.#raised("durable", disk, by));
+    }
+  }
+
+  #leadership([configuration, position, local, leadership]: CallLog["leaderships"][number]): void {
+    const { protocol } = this.#space;
+    const cluster = protocol.cluster(configuration, position);
+    const state = protocol.locals.value(local);
+    protocol.checkOnce(this.#trial.problem, [configuration, position, local, null], () => {
+      for (const by of this.#raisings(["state", state])) {
+        const other = this.#model.protocol.leadership(cluster, this.#raised("state", state, by));
+        this.#compare("leadership", by, state, leadership, other, raisedLeadership(leadership, by));
+      }
+    });
+  }
+
+  /**
+   * A bound may measure anything except epochs: a stored state has other epochs than the states
+   * that it represents.
+   */
+  #measure(state: V["State"]): void {
+    for (const by of this.#raisings(["state", state])) {
+      const other = this.#raised("state", state, by);
+      const bound = this.#bounds.find(([, measure]) => measure(state) !== measure(other));
+      if (bound === undefined) continue;
+      throw new InputError(
+        "epochs-bound",
+        `${this.#space.name}: the bound ${bound[0]} distinguishes epochs, but relative epochs store states with other epochs than they have\n  It measures ${shown(state)} differently with ${by.words}.\n  Bound the difference between epochs instead (spread), or explore without relative epochs.`,
+      );
+    }
+  }
+
+  #history([values, number, after]: readonly [number, number, number]): void {
+    const { evaluator } = this.#space;
+    const { historyValues } = evaluator;
+    const parts = historyValues.parts(values);
+    for (const [i, value] of parts.entries()) {
+      // Many combinations of history variables contain the same value.
+      if (this.#tried.get(value, number) >= 0) continue;
+      this.#tried.add(value, number, 0);
+      this.#historyStep(
+        historyValues.histories[i]!,
+        evaluator.change(number),
+        historyValues.value(values, i),
+        historyValues.value(after, i),
+      );
+    }
+  }
+
+  #historyStep(history: History<V, unknown>, change: Change, value: unknown, after: unknown): void {
+    for (const by of this.#raisings()) {
+      const [before, then] = [change.before, change.after].map((observation) => this.#raisedView(observation, by));
+      const shifted = history.shift!(value, by.shift);
+      const other = history.next(shifted, before!, then!);
+      // In most steps nothing changes, in both cases.
+      if (other === shifted && after === value) continue;
+      const expected = history.shift!(after, by.shift);
+      if (canonical(other) === canonical(expected)) continue;
+      throw new InputError(
+        "epochs-history",
+        `the history variable ${shown(history.name)} distinguishes epochs\n  from ${shown(value)} it changed to ${shown(after)};\n  with ${by.words} it changed to ${shown(other)},\n  but ${shown(expected)} was expected\n  Use differences of epochs only, and make sure that shift replaces every epoch; or explore without relative epochs.`,
+      );
+    }
+  }
+
+  /** A view of an observation with other epochs. */
+  #raisedView(observation: number, by: Raising): View<V> {
+    const view = this.#space.observations.view(observation);
+    const { process, cluster, status, leadership, state } = view;
+    const durable = view.status === "down" ? view.durable : undefined;
+    return {
+      process,
+      cluster,
+      status,
+      leadership: raisedLeadership(leadership, by),
+      inbox: [],
+      ...(state === undefined ? {} : { state: this.#raised("state", state, by) }),
+      ...(durable === undefined ? {} : { durable: this.#raised("durable", durable, by) }),
+    } as unknown as View<V>;
+  }
+
+  #raisedEvent(event: Event<V>, by: Raising): Event<V> {
+    if (event.type !== "receive") return event;
+    return { ...event, message: this.#raised("message", event.message, by) };
+  }
+
+  /** The other epochs to test for a call with these values as arguments. */
+  #raisings(...values: readonly (readonly [part: Part, value: unknown])[]): readonly Raising[] {
+    return this.#trial.raisingsOf(() => ascending(values.flatMap(([part, value]) => this.#epochsIn(part, value))));
+  }
+
+  /** The epochs in a value. */
+  #epochsIn(part: Part, value: unknown): readonly number[] {
+    return this.#known(value, part, () => this.#relative.shifting.epochsIn(part, value));
+  }
+
+  #raised<T>(part: Part, value: T, by: Raising): T {
+    return this.#known(value, `${part} with ${by.words}`, () =>
+      frozen(this.#relative.shifting.text(part, value, by.shift)),
+    );
+  }
+
+  /** What was found about a value, computed once in a run. */
+  #known<T>(value: unknown, what: string, find: () => T): T {
+    let known = this.#found.get(value);
+    if (known === undefined) this.#found.set(value, (known = new Map()));
+    if (!known.has(what)) known.set(what, find());
+    return known.get(what) as T;
+  }
+
+  #compare(name: string, by: Raising, input: unknown, output: unknown, other: unknown, expected: unknown): void {
+    if (canonical(other) === canonical(expected)) return;
+    throw this.#error(name, by, [
+      `for ${shown(input)} it returned ${shown(output)};`,
+      `with ${by.words} it returned ${shown(other)},`,
+      `  but ${shown(expected)} was expected`,
+    ]);
+  }
+
+  #error(name: string, by: Raising, lines: readonly string[]): ProtocolError {
+    return new ProtocolError(
+      this.#trial.code,
+      [
+        `${this.#space.name}: ${name} ${this.#trial.problem} (tested with ${by.words})`,
+        ...lines.map((line) => `  ${line}`),
+        `  ${this.#trial.remedy}`,
+      ].join("\n"),
+    );
+  }
+}
+
+function raisedLeadership(leadership: Leadership, by: Raising): Leadership {
+  return leadership.epoch === undefined ? leadership : { ...leadership, epoch: by.shift(leadership.epoch) };
+}

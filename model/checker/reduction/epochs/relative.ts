@@ -1,0 +1,93 @@
+/**
+ * Relative epochs: stores only the differences between epochs.
+ */
+import type { Vocabulary } from "../../../../spec/vocabulary.ts";
+import { keyOf, type Shifting, shiftBy, shiftedText } from "../../state-space/epochs.ts";
+import type { EpochNormalisation } from "../../state-space/representatives.ts";
+import type { StateSpace } from "../../state-space/state-space.ts";
+import { PairMap } from "../../util/int-maps.ts";
+
+/**
+ * Shifts all epochs of a state so that the least one is 0, or below the period if epochs have one.
+ * One stored state represents all states that differ by such a shift.
+ *
+ * @remarks
+ * A shift is a bisimulation if the protocol, the claims and the history variables treat all epochs
+ * alike. `protocol-check.ts` and `claim-check.ts` test this. Then a state and its representative
+ * have the same successors, up to the same shift, and claims are decided alike. So every verdict is
+ * true of all epochs, and a trace of representatives is as long as a real one.
+ *
+ * With symmetry, a state is shifted first and then renamed. The order makes no difference: a value
+ * has the same least and greatest epoch whatever its names are, and renaming commutes with
+ * shifting. Both are tested on every value that occurs and on all its images
+ * (`symmetry/epoch-check.ts`); a model in which they fail is refused. So all states that differ by
+ * names and by a shift have one representative. Claims are evaluated on a state, on its images, and
+ * on the same states with epochs higher by one period.
+ *
+ * Only epochs of processes that can still act and of messages in flight count for the least epoch.
+ * If nobody restarts, the start step of a process may treat epochs below the period in any way: no
+ * state is shifted until that process has started.
+ */
+export class RelativeEpochs<V extends Vocabulary> implements EpochNormalisation {
+  readonly shifting: Shifting<V>;
+  readonly #space: StateSpace<V>;
+  /** The values of all history variables after a shift, by their number and {@link keyOf} the shift. */
+  readonly #historyValues = new PairMap();
+  /** The value of one history variable after a shift, by its number and {@link keyOf} the shift. */
+  readonly #values = new PairMap();
+
+  constructor(space: StateSpace<V>, epochs: Shifting<V>) {
+    this.#space = space;
+    this.shifting = epochs;
+  }
+
+  normalise(state: Int32Array): number {
+    const least = this.shifting.least(state);
+    if (least < this.shifting.period) return 0;
+    const by = least - (least % this.shifting.period);
+    this.shift(state, -by);
+    return by;
+  }
+
+  /** Shifts all epochs of a state, in place; what histories remember of epochs that come out below 0 they forget. */
+  shift(state: Int32Array, by: number): void {
+    const { size, environments } = this.#space;
+    for (let i = 0; i < size; i++) state[i] = this.shifting.cell(i, state[i]!, by);
+    const environment = state[size]!;
+    state[size] = environments.withHistoryValues(
+      environment,
+      this.shiftedHistories(environments.historyValues[environment]!, by),
+    );
+  }
+
+  /** All history variables with their epochs shifted, by number. */
+  shiftedHistories(values: number, by: number): number {
+    if (by === 0) return values;
+    const key = keyOf(by);
+    const known = this.#historyValues.get(values, key);
+    return known >= 0 ? known : this.#historyValues.add(values, key, this.#shiftedValues(values, by));
+  }
+
+  #shiftedValues(values: number, by: number): number {
+    const { historyValues } = this.#space.evaluator;
+    return historyValues.number(historyValues.parts(values).map((value) => this.#shiftedValue(value, by)));
+  }
+
+  /** The value of one history variable with its epochs shifted, by number. */
+  #shiftedValue(number: number, by: number): number {
+    const known = this.#values.get(number, keyOf(by));
+    if (known >= 0) return known;
+    const { historyValues } = this.#space.evaluator;
+    const { history: which, value } = historyValues.values.value(number);
+    const history = historyValues.histories[which]!;
+    const text = shiftedText(
+      `shift of the history variable “${history.name}”`,
+      () => history.shift!(value, shiftBy(by)),
+      value,
+    );
+    const after = historyValues.rememberText(which, text);
+    this.#values.add(number, keyOf(by), after);
+    this.shifting.listener?.shift("history", number, after, (other) => this.#shiftedValue(other, by));
+    return after;
+  }
+}

@@ -1,0 +1,225 @@
+/** Evaluates claims and history variables on states and steps, as rarely as possible. */
+import { type Claim, isLiveness } from "../../../spec/claim.ts";
+import type { Vocabulary } from "../../../spec/vocabulary.ts";
+import { bitsOf } from "../util/int-arrays.ts";
+import { PairMap } from "../util/int-maps.ts";
+import type { Cells } from "./cells.ts";
+import { type Decided, type EvaluationListener, isAboutSteps } from "./claims.ts";
+import type { Environments } from "./environments.ts";
+import { HistoryValues } from "./histories.ts";
+import type { Change, Observations, ReadSet } from "./observations.ts";
+import { Predicates } from "./predicates.ts";
+import { StateClaims } from "./state-claims.ts";
+import { StepClaims } from "./step-claims.ts";
+
+/**
+ * The claims of one exploration. Sets of claims are numbers with a bit for each claim.
+ *
+ * @remarks
+ * A predicate is called once for all states or steps that look the same to it. What it reads is not
+ * declared, but recorded when it is called: see {@link StateClaims} and {@link StepClaims}.
+ */
+export class ClaimEvaluator<V extends Vocabulary> {
+  /** The history variables of the claims. */
+  readonly historyValues: HistoryValues<V>;
+  /** They get each answer of a claim, in this order. */
+  readonly listeners: EvaluationListener[] = [];
+  /** How changes have changed the history variables so far, in the order in which this was computed. */
+  readonly moved: (readonly [historyValues: number, change: number, after: number])[] = [];
+
+  readonly #claims: readonly Claim<V>[];
+  readonly #environments: Environments;
+  readonly #observations: Observations<V>;
+  readonly #predicates: Predicates<V>;
+  readonly #states: StateClaims<V>;
+  readonly #steps: StepClaims<V>;
+  /** Whether claims about steps or history variables read what changes. If not, the number of every change is 0. */
+  readonly readsChanges: boolean;
+  readonly #changes: Change[] = [{ position: -1, before: -1, after: -1 }];
+  /** By the observations before and after it. An observation belongs to one position. */
+  readonly #changeNumbers = new PairMap();
+  /** The history variables after a change, by their values before it and by change. */
+  readonly #afterChange = new PairMap();
+
+  constructor(
+    claims: readonly Claim<V>[],
+    size: number,
+    environments: Environments,
+    observations: Observations<V>,
+    readSet: ReadSet,
+  ) {
+    this.#claims = claims;
+    this.#environments = environments;
+    this.#observations = observations;
+    this.historyValues = new HistoryValues(claims, readSet);
+    const hasHistories = this.historyValues.histories.length > 0;
+    this.readsChanges = hasHistories || claims.some(isAboutSteps);
+    const { listeners } = this;
+    const predicates = new Predicates(claims, environments, observations, this.historyValues, readSet);
+    this.#predicates = predicates;
+    this.#states = new StateClaims(claims, size, environments, observations, this.historyValues, predicates, listeners);
+    this.#steps = new StepClaims(claims, this.#changes, hasHistories, environments, predicates, listeners);
+    this.reopen();
+  }
+
+  /** Sets the cells, which need the evaluator themselves; call it once, before anything else. */
+  attach(cells: Cells<V>): void {
+    this.#predicates.attach(cells);
+    this.#states.attach(cells);
+  }
+
+  /** What claims have read so far: see {@link Predicates.reads}. */
+  get reads(): Predicates<V>["reads"] {
+    return this.#predicates.reads;
+  }
+
+  /** By change, whether it needs an evaluation: see {@link StepClaims.due}. */
+  get due(): Uint8Array {
+    return this.#steps.due;
+  }
+
+  /** See {@link StepClaims.dueVersion}. */
+  get dueVersion(): number {
+    return this.#steps.dueVersion;
+  }
+
+  /** The claims that are not decided yet. */
+  get open(): number {
+    return this.#states.open | this.#steps.open;
+  }
+
+  /** Closes claims that were decided elsewhere. */
+  close(claims: number): void {
+    this.#states.open &= ~claims;
+    if ((this.#steps.open & claims) !== 0) this.#steps.setOpen(this.#steps.open & ~claims);
+  }
+
+  /** Opens all claims again, for another run; answers that are stored stay valid. */
+  reopen(): void {
+    // No single state and no step decides a claim about infinite runs.
+    this.#states.open = bitsOf(this.#claims, (claim) => !isAboutSteps(claim) && !isLiveness(claim));
+    this.#steps.setOpen(bitsOf(this.#claims, isAboutSteps));
+  }
+
+  /**
+   * The number of a change of an observation; 0 if nothing reads it.
+   *
+   * @remarks
+   * It does not depend on whether claims are still open: a claim that is decided is evaluated again on
+   * a shorter trace.
+   */
+  changeOf(position: number, before: number, after: number): number {
+    if (before === after || !this.readsChanges) return 0;
+    const known = this.#changeNumbers.get(before, after);
+    if (known >= 0) return known;
+    const number = this.#changes.push({ position, before, after }) - 1;
+    this.#changeNumbers.add(before, after, number);
+    this.#steps.add(number);
+    return number;
+  }
+
+  /** The change with this number. */
+  change(number: number): Change {
+    return this.#changes[number]!;
+  }
+
+  /** The environment after a change, which may change history variables. */
+  afterChange(environment: number, change: number): number {
+    if (this.historyValues.histories.length === 0) return environment;
+    const values = this.#environments.historyValues[environment]!;
+    const after = this.historyValuesAfter(values, change);
+    return after === values ? environment : this.#environments.withHistoryValues(environment, after);
+  }
+
+  /** The values of all history variables after a change, by number. */
+  historyValuesAfter(values: number, change: number): number {
+    const known = this.#afterChange.get(values, change);
+    return known >= 0 ? known : this.#move(values, change);
+  }
+
+  #move(values: number, change: number): number {
+    const { before, after } = this.#changes[change]!;
+    const views = () => [this.#observations.view(before), this.#observations.view(after)] as const;
+    const found = this.historyValues.moved(values, views, change);
+    this.#afterChange.add(values, change, found);
+    this.moved.push([values, change, found]);
+    return found;
+  }
+
+  /**
+   * The changes for which some claims hold, whatever the rest of the state is, with these claims:
+   * either for certain values of the history variables, or for any (-1).
+   */
+  closedChanges(): Generator<readonly [change: Change, historyValues: number, claims: number], void> {
+    return this.#steps.closedChanges();
+  }
+
+  /** Whether a claim must be evaluated for a change, because it may read more than the change. */
+  needsEvaluation(change: number, environment: number): boolean {
+    return this.#steps.needsEvaluation(change, environment);
+  }
+
+  /** Whether a change needs no evaluation in any step: no claim about steps is open for it, and there are no history variables. */
+  isClosedFor(change: number): boolean {
+    return this.#steps.isClosedFor(change);
+  }
+
+  /** Whether more changes may get closed during the exploration. */
+  get mayStillClose(): boolean {
+    return this.historyValues.histories.length === 0;
+  }
+
+  /** See {@link StateClaims.dependsOnFaults}. */
+  get dependsOnFaults(): boolean {
+    return this.#states.dependsOnFaults;
+  }
+
+  /** Evaluates the open claims on a step from the state `before` to the state `vector`, and reports those that it violates. */
+  evaluateStep(
+    change: number,
+    before: ArrayLike<number>,
+    vector: ArrayLike<number>,
+    environment: number,
+    decided: Decided,
+  ): void {
+    this.#steps.evaluate(change, before, vector, environment, decided);
+  }
+
+  /** Which of these claims a step violates. */
+  violatedByStep(
+    claims: number,
+    change: number,
+    before: ArrayLike<number>,
+    vector: ArrayLike<number>,
+    environment: number,
+  ): number {
+    return this.#steps.violatedBy(claims, change, before, vector, environment);
+  }
+
+  /**
+   * Evaluates the open claims on a state, and reports those that it decides.
+   *
+   * @returns whether no claim needs an evaluation in other states with the same projections and history variables
+   */
+  evaluateState(vector: ArrayLike<number>, environment: number, decided: Decided): boolean {
+    return this.#states.evaluate(vector, environment, decided);
+  }
+
+  /** Which of these claims a state decides. */
+  decidedByState(claims: number, vector: ArrayLike<number>, environment: number): number {
+    return this.#states.decidedBy(claims, vector, environment);
+  }
+
+  /** Like {@link decidedByState}, for a caller that asks the same claims of all states; reports the answers to the listeners. */
+  checkedByState(claims: number, vector: ArrayLike<number>, environment: number): number {
+    return this.#states.answer(claims, vector, environment);
+  }
+
+  /**
+   * Whether all claims about steps hold for a change from one observation to another, whatever the rest
+   * of the state is. The change may be impossible, so its answers are not stored.
+   */
+  holdsAnywhere(before: number, after: number): boolean {
+    return this.#steps.holdAnywhere(before, after);
+  }
+}

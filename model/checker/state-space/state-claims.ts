@@ -1,0 +1,158 @@
+/** Evaluates the claims about states, once for all states that look the same to them. */
+import type { Claim } from "../../../spec/claim.ts";
+import type { Vocabulary } from "../../../spec/vocabulary.ts";
+import { eachOf } from "../util/int-arrays.ts";
+import { VectorMap } from "../util/int-maps.ts";
+import type { Cells } from "./cells.ts";
+import type { Decided, EvaluationListener } from "./claims.ts";
+import { ClosedClaims } from "./closed-claims.ts";
+import type { Environments } from "./environments.ts";
+import type { HistoryValues } from "./histories.ts";
+import { LookMap, maxStored } from "./looks.ts";
+import type { Observations } from "./observations.ts";
+import type { Predicates } from "./predicates.ts";
+
+/**
+ * The claims about states. Sets of claims are numbers with a bit for each claim.
+ *
+ * @remarks
+ * An answer is stored by what the predicate has read. If it read projections only (status and
+ * leadership), the answer is true of all states with the same projections and history variables. If
+ * it read local states as well, it is true of all states with the same observations. If it read
+ * messages or faults, it is not stored. This is sound because a predicate is a function of what it
+ * reads: if all of that is equal, it reads the same again and returns the same.
+ */
+export class StateClaims<V extends Vocabulary> {
+  /** The claims that are not decided yet. */
+  open = 0;
+  /** Whether a claim has read faults or the partition in a state that did not decide it. */
+  dependsOnFaults = false;
+
+  readonly #claims: readonly Claim<V>[];
+  readonly #size: number;
+  readonly #environments: Environments;
+  readonly #observations: Observations<V>;
+  readonly #predicates: Predicates<V>;
+  readonly #listeners: readonly EvaluationListener[];
+  #cells!: Cells<V>;
+
+  /** By projections, and by observations, each with the history variables: the claims that decide nothing there. */
+  readonly #byProjections: VectorMap;
+  readonly #byObservations: VectorMap;
+  /** The keys of the last state for these two. */
+  readonly #projected: Int32Array;
+  readonly #observed: Int32Array;
+  /** Null without history variables: it would know no more than `#byProjections`. */
+  readonly #closed: ClosedClaims<V> | null;
+  /** By look and by the claims that were asked: those that a state decides. */
+  #answers!: LookMap<V>;
+
+  /** The claims that were evaluated on the last state, because no answer was stored. */
+  #evaluated = 0;
+  /** The claims that decide nothing in any state with the projections and history variables of the last one. */
+  #closedByProjections = 0;
+
+  constructor(
+    claims: readonly Claim<V>[],
+    size: number,
+    environments: Environments,
+    observations: Observations<V>,
+    historyValues: HistoryValues<V>,
+    predicates: Predicates<V>,
+    listeners: readonly EvaluationListener[],
+  ) {
+    this.#claims = claims;
+    this.#size = size;
+    this.#environments = environments;
+    this.#observations = observations;
+    this.#predicates = predicates;
+    this.#listeners = listeners;
+    this.#byProjections = new VectorMap(size + 1);
+    this.#byObservations = new VectorMap(size + 1);
+    this.#projected = new Int32Array(size + 1);
+    this.#observed = new Int32Array(size + 1);
+    this.#closed = historyValues.histories.length === 0 ? null : new ClosedClaims(claims, size, historyValues);
+  }
+
+  /** Sets the cells; call it once, before anything else. */
+  attach(cells: Cells<V>): void {
+    this.#cells = cells;
+    this.#answers = new LookMap(cells, this.#observations, this.#predicates.reads);
+  }
+
+  /** See {@link ClaimEvaluator.evaluateState}. */
+  evaluate(vector: ArrayLike<number>, environment: number, decided: Decided): boolean {
+    if (this.open === 0) return true;
+    const found = this.decidedBy(this.open, vector, environment);
+    const closed = this.#closedByProjections;
+    const evaluated = this.#evaluated;
+    if (evaluated !== 0) {
+      for (const listener of this.#listeners) listener.state(evaluated, found, vector, environment);
+      this.open &= ~found;
+      eachOf(found, decided);
+    }
+    return (this.open & ~closed) === 0;
+  }
+
+  /** Which of these claims a state decides. */
+  decidedBy(claims: number, vector: ArrayLike<number>, environment: number): number {
+    const projected = this.#projected;
+    const observed = this.#observed;
+    const size = this.#size;
+    projected[size] = observed[size] = this.#environments.historyValues[environment]!;
+    for (let i = 0; i < size; i++) {
+      observed[i] = this.#cells.tables[i]!.observation[vector[i]!]!;
+      projected[i] = this.#observations.projection[observed[i]!]!;
+    }
+    const closedByProjections = Math.max(0, this.#byProjections.get(projected));
+    this.#closedByProjections = closedByProjections;
+    this.#evaluated = claims & ~closedByProjections;
+    if (this.#evaluated === 0) return 0;
+    const closedByObservations = Math.max(0, this.#byObservations.get(observed));
+    this.#evaluated &= ~closedByObservations;
+    if (this.#evaluated === 0) return 0;
+
+    let found = 0;
+    const predicates = this.#predicates;
+    const { lastRead } = predicates;
+    predicates.setState(vector, environment);
+    let byProjections =
+      closedByProjections | (this.#evaluated & (this.#closed?.lookUp(projected, projected[size]!) ?? 0));
+    let byObservations = closedByObservations;
+    for (let left = this.#evaluated & ~byProjections; left !== 0; left &= left - 1) {
+      const claim = 31 - Math.clz32(left & -left);
+      const isDecisive = predicates.ofState(claim) === (this.#claims[claim]!.kind !== "always");
+      if (isDecisive) found |= 1 << claim;
+      else if (lastRead.environment) this.dependsOnFaults = true;
+      else if (lastRead.inbox) continue;
+      else if (lastRead.state) byObservations |= 1 << claim;
+      else {
+        byProjections |= 1 << claim;
+        this.#closed?.add(claim, lastRead);
+      }
+    }
+    if (byObservations !== closedByObservations && this.#byObservations.size < maxStored)
+      this.#byObservations.set(observed, byObservations);
+    if (byProjections !== closedByProjections) this.#byProjections.set(projected, byProjections);
+    this.#closedByProjections = byProjections;
+    return found;
+  }
+
+  /**
+   * See {@link ClaimEvaluator.checkedByState}.
+   *
+   * @remarks
+   * Claims that are true of a state are stored, too, since most states of a graph look like another one. For Raft
+   * under a partition, predicates took two fifths of the time without this.
+   */
+  answer(claims: number, vector: ArrayLike<number>, environment: number): number {
+    const known = this.#answers.get(vector, environment, claims);
+    const found = known >= 0 ? known : this.decidedBy(claims, vector, environment);
+    if (known < 0) this.#answers.setLast(found);
+    for (let i = 0; i < this.#listeners.length; i++) {
+      const listener = this.#listeners[i]!;
+      if (known < 0 || listener.needsEveryState) listener.state(claims, found, vector, environment);
+    }
+    return found;
+  }
+}

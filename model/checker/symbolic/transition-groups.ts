@@ -1,0 +1,207 @@
+/** Groups the transitions of single processes, so that one relation on sets of states represents many of them. */
+import type { Vocabulary } from "../../../spec/vocabulary.ts";
+import type { Cell } from "../semantics/cell.ts";
+import {
+  duplicating,
+  kindCount,
+  returning,
+  type TransitionKind,
+  transitionKinds,
+} from "../semantics/transition-kinds.ts";
+import { consumedBy, type Transition, Transitions } from "../semantics/transitions.ts";
+import type { StateSpace } from "../state-space/state-space.ts";
+import type { Relation, Relations, Targets } from "./relations.ts";
+import type { VectorLayout } from "./state-vector.ts";
+
+/**
+ * A group of transitions of one process that differ only in its core before and after.
+ *
+ * @remarks
+ * They receive the same message, send the same messages, and have the same change of observation.
+ */
+export interface TransitionGroup {
+  readonly kind: TransitionKind;
+  readonly position: number;
+  /** The position of the sender of the message that arrives, or -1. */
+  readonly from: number;
+  /** The number of the change of observation, or 0. */
+  readonly change: number;
+  /** Whether they lead beyond a bound: then they are counted, but not taken. */
+  readonly isBeyond: boolean;
+  readonly chain: number;
+  /** The chain that also forgets all processes that are down. */
+  readonly forgetting: number;
+}
+
+/** A group with its relation on cores, which grows as new cores are found. */
+interface GrowingGroup extends TransitionGroup {
+  readonly targets: (number | number[])[];
+}
+
+/**
+ * The transition groups of a state space.
+ *
+ * @remarks
+ * They are learned from the cores and messages that occur together in some state. The protocol is
+ * never called for other combinations.
+ */
+export class TransitionGroups<V extends Vocabulary> {
+  /** By kind, in the order in which they were learned. */
+  readonly byKind: readonly (readonly TransitionGroup[])[];
+
+  /** The cores with new transitions: what was computed from their relations must be computed again. */
+  readonly #grown: (readonly [field: number, core: number])[] = [];
+
+  readonly #byKind: GrowingGroup[][] = Array.from({ length: kindCount }, () => []);
+  readonly #byKey = new Map<string, GrowingGroup>();
+  readonly #learned = new Set<string>();
+  readonly #onChannels = new Map<string, Relation>();
+  readonly #space: StateSpace<V>;
+  readonly #fields: VectorLayout<V>;
+  readonly #relations: Relations;
+  readonly #transitions: Transitions<V>;
+  /** By position: the relation on cores that forgets all processes that are down. */
+  readonly #forget: readonly Relation[];
+
+  constructor(space: StateSpace<V>, fields: VectorLayout<V>, relations: Relations) {
+    this.byKind = this.#byKind;
+    this.#space = space;
+    this.#fields = fields;
+    this.#relations = relations;
+    this.#transitions = new Transitions(space.scenario, space.protocol);
+    this.#forget = fields.coreOf.map((_, position) => (core) => space.cells.afterForgetting(position, core));
+  }
+
+  /** Learns the transitions of a process with this core that need no message. */
+  learnAlone(kind: TransitionKind, position: number, core: number): void {
+    if (!this.#isNew(`${kind} ${position} ${core}`)) return;
+    const cell = this.#space.cells.cell(position, core);
+    for (const transition of this.#transitions.of(kind, cell, position)) {
+      this.#learn(kind, position, core, transition, -1);
+    }
+  }
+
+  /** Learns the transitions of a process with this core when an envelope arrives or is lost. */
+  learnArrival(kind: TransitionKind, position: number, core: number, envelope: number): void {
+    if (!this.#isNew(`${kind} ${position} ${core} ${envelope}`)) return;
+    const cell: Cell = { ...this.#space.cells.cell(position, core), inbox: [envelope] };
+    for (const transition of this.#transitions.of(kind, cell, position)) {
+      // Transitions that need no message are learned in `learnAlone`.
+      if (transition.from < 0 && consumedBy(transition.label) < 0) continue;
+      this.#learn(kind, position, core, transition, envelope);
+    }
+  }
+
+  /** The cores with new transitions since the last call, by field; some may occur twice. */
+  takeGrown(): readonly (readonly [field: number, core: number])[] {
+    return this.#grown.splice(0);
+  }
+
+  #isNew(key: string): boolean {
+    if (this.#learned.has(key)) return false;
+    this.#learned.add(key);
+    return true;
+  }
+
+  #learn(kind: TransitionKind, position: number, core: number, transition: Transition, envelope: number): void {
+    const { cells, evaluator } = this.#space;
+    const { target } = transition;
+    const isBeyond = cells.exceeded(target) !== undefined;
+    const toSelf = isBeyond ? [] : this.#sentToSelf(kind, position, target, envelope);
+    const sends = isBeyond ? [] : [...transition.sends].sort(([a], [b]) => a - b);
+    const after = isBeyond ? core : this.#fields.core(position, target);
+    const { observation } = cells.tables[position]!;
+    const change = isBeyond ? 0 : evaluator.changeOf(position, observation[core]!, observation[after]!);
+    const key = [kind, position, transition.from, envelope, isBeyond, change, toSelf.join("."), sends.join(";")].join(
+      "/",
+    );
+    let group = this.#byKey.get(key);
+    if (group === undefined) {
+      const targets: (number | number[])[] = [];
+      const links = [
+        [this.#fields.coreOf[position]!, (value: number): Targets => targets[value] ?? null] as const,
+        ...this.#linksOfChannels(kind, position, envelope, toSelf, sends),
+      ];
+      const others = this.#forget.flatMap((forget, other) =>
+        other === position ? [] : [[this.#fields.coreOf[other]!, forget] as const],
+      );
+      const isReturn = returning.has(kind);
+      const chain = this.#relations.chain(links);
+      group = {
+        kind,
+        position,
+        from: transition.from,
+        change,
+        isBeyond,
+        chain,
+        forgetting: isReturn ? this.#relations.chain([...links, ...others]) : chain,
+        targets,
+      };
+      this.#byKey.set(key, group);
+      this.#byKind[kind]!.push(group);
+    }
+    this.#grown.push([this.#fields.coreOf[position]!, core]);
+    const known = group.targets[core];
+    if (known === undefined) group.targets[core] = after;
+    else if (typeof known === "number") group.targets[core] = [known, after];
+    else known.push(after);
+  }
+
+  /**
+   * The messages that a process has sent to itself, found in its inbox after a step before which it
+   * had at most one envelope.
+   */
+  #sentToSelf(kind: TransitionKind, position: number, { inbox }: Cell, envelope: number): readonly number[] {
+    const { network, senderOf } = this.#fields;
+    const own = this.#fields.sentBy(position, inbox);
+    if (envelope < 0 || senderOf(envelope) !== position) return own;
+    // If the network absorbs copies, a copy that was sent leaves no trace here, and has no effect.
+    const stays = duplicating.has(kind) || network.keeps;
+    return stays ? own.slice(0, own.indexOf(envelope)).concat(own.slice(own.indexOf(envelope) + 1)) : own;
+  }
+
+  /** The changes of channels: an envelope leaves one, and others are added to those from the process. */
+  #linksOfChannels(
+    kind: TransitionKind,
+    position: number,
+    envelope: number,
+    toSelf: readonly number[],
+    sends: readonly (readonly [to: number, envelopes: readonly number[]])[],
+  ): readonly (readonly [field: number, relation: Relation])[] {
+    const changes = new Map<number, { leaves: number; sent: readonly number[] }>();
+    for (const [to, sent] of sends) changes.set(this.#fields.channelOf(to, position), { leaves: -1, sent });
+    if (toSelf.length > 0) changes.set(this.#fields.channelOf(position, position), { leaves: -1, sent: toSelf });
+    if (envelope >= 0) {
+      const field = this.#fields.channelOf(position, this.#fields.senderOf(envelope));
+      changes.set(field, { leaves: envelope, sent: changes.get(field)?.sent ?? [] });
+    }
+    const fate = duplicating.has(kind) ? "stays" : kind === transitionKinds.lose ? "lose" : "take";
+    return [...changes].map(([field, { leaves, sent }]) => [field, this.#onChannel(field, leaves, fate, sent)]);
+  }
+
+  /** The relation on a channel that removes an envelope, unless it stays, and adds others. */
+  #onChannel(field: number, leaves: number, fate: "stays" | "take" | "lose", sent: readonly number[]): Relation {
+    const key = `${field} ${leaves} ${fate} ${sent.join()}`;
+    const known = this.#onChannels.get(key);
+    if (known !== undefined) return known;
+    const { network, senderOf, channels } = this.#fields;
+    const targets: Targets[] = [];
+    const become = (value: number): Targets => {
+      let inbox = channels[field]!.contents.value(value);
+      if (leaves >= 0) {
+        if (!network.deliverable(inbox, senderOf).includes(leaves)) return null;
+        if (fate !== "stays") inbox = network[fate](inbox, leaves);
+      }
+      for (const envelope of sent) inbox = network.send(inbox, envelope, senderOf);
+      return this.#fields.contents(field, inbox);
+    };
+    const relation = (value: number): Targets => {
+      const target = targets[value];
+      if (target !== undefined) return target;
+      while (targets.length < value) targets.push(undefined as unknown as Targets);
+      return (targets[value] = become(value));
+    };
+    this.#onChannels.set(key, relation);
+    return relation;
+  }
+}

@@ -1,0 +1,234 @@
+/** Checks the claims of a protocol on the events of a real cluster. */
+
+import { type Claim, isClaimed, isLiveness } from "../../../spec/claim.ts";
+import type { Circumstances, Hazard } from "../../../spec/crisis.ts";
+import type { Model } from "../../../spec/model.ts";
+import type { Cluster, Configuration, ProcessId } from "../../../spec/vocabulary.ts";
+import type { Faults, View, World } from "../../../spec/world.ts";
+import { type Action, canonical, type Snapshot, type Trace, type TraceStep } from "../../checker/index.ts";
+import type { Merged } from "./merge-logs.ts";
+import type { LoggedEvent } from "./replay-log.ts";
+
+/** The result for a claim. */
+export interface ClaimCheck {
+  readonly claim: string;
+  readonly kind: Claim["kind"];
+  /** `null` if the claim was not checked. */
+  readonly isKept: boolean | null;
+  /** Why it was not checked. */
+  readonly why?: string;
+  /** The violation, if there is one: the last steps before it, and the step that caused it. */
+  readonly trace?: Trace;
+  /** The number of steps before those of the trace. */
+  readonly skipped?: number;
+}
+
+/** The number of steps that are shown before a violation. */
+const shown = 30;
+
+/** All faults that real processes can have. The logs show whether a disk was emptied. */
+const reality: readonly Hazard[] = [
+  "crash",
+  "restart",
+  "loss",
+  "reordering",
+  "asynchrony",
+  "partition",
+  "pause",
+  "fast clock",
+  "torn step",
+];
+
+/** The faults that may have happened, as far as the logs show. */
+export function circumstancesOf({ items }: Merged): Circumstances {
+  const forgot = items.some((item) => item.kind === "taken" && item.action.type === "amnesia");
+  return { hazards: forgot ? [...reality, "amnesia"] : reality, times: Number.MAX_SAFE_INTEGER };
+}
+
+/** Checks every claim of the model that is made under all these faults. */
+export function judged(model: Model, configuration: Configuration, merged: Merged): readonly ClaimCheck[] {
+  const circumstances = circumstancesOf(merged);
+  const isWhole = beginsWithNothing(merged);
+  return model.claims
+    .filter(({ kind }) => kind !== "sometimes")
+    .map((claim): ClaimCheck => {
+      const about = { claim: claim.name, kind: claim.kind };
+      if (isLiveness(claim)) return { ...about, isKept: null, why: "it is about infinite runs" };
+      if (!isClaimed(claim, circumstances)) {
+        return {
+          ...about,
+          isKept: null,
+          why: "it is not claimed under all the faults that real processes can have",
+        };
+      }
+      if (claim.history !== undefined && !isWhole) {
+        return { ...about, isKept: null, why: "it needs the history since the first epoch, and the logs begin later" };
+      }
+      try {
+        return { ...about, ...new Court(model, configuration, merged, claim).hear() };
+      } catch (error) {
+        if (error !== looksAtMessages) throw error;
+        return {
+          ...about,
+          isKept: null,
+          why: "it depends on the messages in flight, and logs do not show when a message was lost",
+        };
+      }
+    });
+}
+
+/** Whether every process started with an empty disk and at the first epoch. */
+function beginsWithNothing({ items }: Merged): boolean {
+  const firsts = new Map<ProcessId, LoggedEvent>();
+  for (const item of items) if (!firsts.has(item.process)) firsts.set(item.process, item);
+  const isRaised = items.some(({ journal }) => journal.boot.isRaised === true);
+  return !isRaised && [...firsts.values()].every(({ journal }) => journal.boot.durable === undefined);
+}
+
+/** Thrown if a claim reads an inbox. */
+const looksAtMessages = new Error("a claim looks at messages in flight");
+
+const noFaults: Faults = {
+  crashes: 0,
+  restarts: 0,
+  amnesia: 0,
+  losses: 0,
+  duplicates: 0,
+  partitions: 0,
+  requests: 0,
+  missedTicks: 0,
+  extraTicks: 0,
+  tornSteps: 0,
+  lostWrites: 0,
+};
+
+/** Checks one claim on all events. */
+class Court {
+  readonly #model: Model;
+  readonly #configuration: Configuration;
+  readonly #merged: Merged;
+  readonly #claim: Claim;
+  readonly #views: Map<ProcessId, View>;
+  #faults: Faults = noFaults;
+  #history: unknown;
+
+  constructor(model: Model, configuration: Configuration, merged: Merged, claim: Claim) {
+    this.#model = model;
+    this.#configuration = configuration;
+    this.#merged = merged;
+    this.#claim = claim;
+    this.#history = claim.history?.initial;
+    this.#views = new Map(configuration.processes.map((process) => [process, this.#waiting(process)]));
+  }
+
+  hear(): Pick<ClaimCheck, "isKept" | "trace" | "skipped"> {
+    for (const [place, item] of this.#merged.items.entries()) {
+      if (!this.#isKeptBy(item)) return { isKept: false, ...this.#traceTo(place) };
+    }
+    return { isKept: true };
+  }
+
+  /** Applies an event. Returns whether the claim still holds. */
+  #isKeptBy(item: LoggedEvent): boolean {
+    const claim = this.#claim;
+    const before = this.#views.get(item.process)!;
+    const after = viewAfter(this.#model, before, item);
+    this.#views.set(item.process, after);
+    this.#faults = faultsAfter(this.#faults, item);
+    if (before.status === after.status && canonical(before.state ?? null) === canonical(after.state ?? null))
+      return true;
+    if (claim.history !== undefined) this.#history = claim.history.next(this.#history, before, after);
+    const world: World = {
+      processes: [...this.#views.values()],
+      history: this.#history,
+      faults: this.#faults,
+      partitioned: false,
+    };
+    if (claim.kind === "everyStep" || claim.kind === "monotone") return claim.holds(before, after, world);
+    if (claim.kind === "always") return claim.holds(world);
+    return claim.kind === "never" ? !claim.holds(world) : true;
+  }
+
+  #waiting(self: ProcessId): View {
+    const cluster: Cluster = { ...this.#configuration, self };
+    const first = this.#merged.items.find((item) => item.process === self);
+    const durable = first?.journal.boot.durable;
+    const { protocol } = this.#model;
+    const state = durable === undefined ? protocol.init(cluster) : protocol.init(cluster, durable);
+    return withoutInbox({ process: self, cluster, leadership: { leader: null }, status: "waiting", state });
+  }
+
+  /** The events up to this place as a trace, with at most `shown` steps. */
+  #traceTo(place: number): Pick<ClaimCheck, "trace" | "skipped"> {
+    const from = Math.max(0, place + 1 - shown);
+    const { items, sentBy } = this.#merged;
+    const views = new Map(this.#configuration.processes.map((process) => [process, this.#waiting(process)]));
+    const letters = new Map<number, { at: number; to: ProcessId; from: ProcessId; message: unknown }>();
+    for (const [at, by] of sentBy) {
+      const { action } = items[at] as LoggedEvent & { kind: "taken" };
+      if (action.type === "deliver")
+        letters.set(at, { at: by, to: action.process, from: action.from, message: action.message });
+    }
+    const snapshot = (now: number): Snapshot => ({
+      processes: [...views.values()].map(({ process, status, state, leadership }) => ({
+        process,
+        status,
+        leadership,
+        ...(state === undefined ? {} : { state }),
+        timers: {},
+        inbox: [...letters]
+          .filter(([arrives, letter]) => letter.at <= now && arrives > now && letter.to === process)
+          .map(([, letter]) => ({ from: letter.from, message: letter.message })),
+      })),
+      cut: null,
+      histories: {},
+    });
+    let initial = snapshot(-1);
+    const steps: TraceStep[] = [];
+    for (const [now, item] of items.slice(0, place + 1).entries()) {
+      views.set(item.process, viewAfter(this.#model, views.get(item.process)!, item));
+      if (now < from - 1) continue;
+      const after = snapshot(now);
+      if (now === from - 1) initial = after;
+      else {
+        const action: Action = item.kind === "taken" ? item.action : { type: "crash", process: item.process };
+        steps.push({ step: steps.length + 1, action, effects: item.kind === "taken" ? item.effects : [], after });
+      }
+    }
+    return { trace: { initial, parameters: this.#configuration.parameters, steps }, skipped: from };
+  }
+}
+
+function viewAfter({ protocol }: Model, { process, cluster }: View, item: LoggedEvent): View {
+  if (item.kind === "taken") {
+    const { state } = item;
+    return withoutInbox({ process, cluster, leadership: protocol.leadership(cluster, state), status: "up", state });
+  }
+  const { durable } = item;
+  const state = durable === undefined ? protocol.init(cluster) : protocol.init(cluster, durable);
+  return withoutInbox({
+    process,
+    cluster,
+    leadership: { leader: null },
+    status: "down",
+    durable: durable ?? null,
+    state,
+  });
+}
+
+/** A view whose inbox is unknown. */
+function withoutInbox(view: object): View {
+  return Object.defineProperty({ ...view }, "inbox", {
+    get: () => {
+      throw looksAtMessages;
+    },
+  }) as View;
+}
+
+function faultsAfter(faults: Faults, item: LoggedEvent): Faults {
+  if (item.kind === "crashed") return { ...faults, crashes: faults.crashes + 1 };
+  const { type } = item.action;
+  if (type === "restart") return { ...faults, restarts: faults.restarts + 1 };
+  if (type === "amnesia") return { ...faults, amnesia: faults.amnesia + 1 };
+  return type === "request" ? { ...faults, requests: faults.requests + 1 } : faults;
+}

@@ -1,0 +1,87 @@
+/** Reads the logs of hosts, checks that they belong to one cluster, and orders the boots of each process. */
+
+import { type BootEntry, type LogEntry, readLog } from "../../../impl/hosts/log.ts";
+import type { ProcessId } from "../../../spec/vocabulary.ts";
+import { canonical, InputError } from "../../checker/index.ts";
+
+/** The log of a process from one boot to its end. */
+export interface Journal {
+  /** The path as the user typed it. */
+  readonly path: string;
+  readonly boot: BootEntry;
+  /** The first entry is the boot. Entry *i*, counted from 1, is on line *i*. */
+  readonly entries: readonly LogEntry[];
+}
+
+/** The logs of a cluster, by process. Those of a process are in the order of its boots. */
+export type Journals = ReadonlyMap<ProcessId, readonly Journal[]>;
+
+/** An error in a log, with its line. */
+export function problemAt(path: string, line: number, why: string, remedy: string): InputError {
+  return new InputError("log-refused", `${path}, line ${line}: ${why}\n${remedy}`);
+}
+
+/**
+ * Reads a log.
+ *
+ * @param mayLackEnd - whether the process may have been killed, so that the log has no last line
+ * @throws InputError `log-refused` if the log was edited or cut off
+ */
+export function journalOf(path: string, text: string, mayLackEnd: boolean): Journal {
+  const { entries, problem } = readLog(text);
+  if (problem !== null) throw problemAt(path, problem.line, problem.why, "Give the log as the host wrote it.");
+  const ends = entries.findIndex(({ type }) => type === "end");
+  if (ends >= 0 && ends < entries.length - 1)
+    throw problemAt(path, ends + 2, "it comes after the end", "Give the log as the host wrote it.");
+  if (ends < 0 && !mayLackEnd) {
+    throw problemAt(
+      path,
+      entries.length + 1,
+      "the log has no last line: it was truncated, or its process did not end normally",
+      "If the process was killed or is still running, add --crashed.",
+    );
+  }
+  return { path, boot: entries[0] as BootEntry, entries };
+}
+
+/**
+ * Combines the logs of a cluster.
+ *
+ * @throws InputError `log-refused` if they belong to different clusters, or if one of them occurs twice
+ */
+export function journalsOf(all: readonly Journal[]): Journals {
+  const [first] = all;
+  if (first === undefined)
+    throw new InputError(
+      "argument-missing",
+      "validate: no log is named\nName the logs of all processes of a cluster, or their directory.",
+    );
+  const by = new Map<ProcessId, Journal[]>();
+  for (const journal of all) {
+    const { boot, path } = journal;
+    for (const part of ["cluster", "protocol", "processes", "parameters"] as const) {
+      if (canonical(boot[part]) === canonical(first.boot[part])) continue;
+      const texts = [boot, first.boot].map((entry) => canonical(entry[part]));
+      throw problemAt(
+        path,
+        1,
+        `its ${part} is ${texts[0]}, and that of ${first.path} is ${texts[1]}`,
+        "Give the logs of one cluster.",
+      );
+    }
+    if (!boot.processes.includes(boot.process))
+      throw problemAt(path, 1, `its process ${boot.process} is none of the cluster`, "Give the logs of one cluster.");
+    const known = by.get(boot.process) ?? [];
+    const twin = known.find((other) => other.boot.incarnation === boot.incarnation);
+    if (twin !== undefined)
+      throw problemAt(
+        path,
+        1,
+        `${twin.path} is of the same boot of process ${boot.process}`,
+        "Give each log once; if both are whole, two programs ran as the same process.",
+      );
+    by.set(boot.process, [...known, journal]);
+  }
+  for (const journals of by.values()) journals.sort((a, b) => a.boot.incarnation - b.boot.incarnation);
+  return by;
+}

@@ -1,0 +1,212 @@
+/** Replays the steps of logs through the reducer, and checks that each has the result in the log. */
+
+import type { StepEntry, WrittenEntry } from "../../../impl/hosts/log.ts";
+import type { Effect } from "../../../spec/effect.ts";
+import type { Protocol } from "../../../spec/protocol.ts";
+import type { Cluster, ProcessId } from "../../../spec/vocabulary.ts";
+import { canonical, type StepAction } from "../../checker/index.ts";
+import { stepActionOf } from "../../checker/semantics/step-action.ts";
+import { actionInWords } from "../../output/text/actions.ts";
+import type { Journal } from "./logs.ts";
+
+/** An event of a process, from its log. */
+export type LoggedEvent = LoggedStep | Crashed;
+
+interface AnyItem {
+  readonly process: ProcessId;
+  readonly journal: Journal;
+  readonly line: number;
+  readonly at: number;
+}
+
+/** A step whose state is on the disk. */
+export interface LoggedStep extends AnyItem {
+  readonly kind: "taken";
+  readonly action: StepAction;
+  readonly effects: readonly Effect[];
+  readonly state: unknown;
+  /** The boot of the process in which it was taken. */
+  readonly incarnation: number;
+  /** For a received message, the boot of its sender. */
+  readonly sender: number | null;
+  /** Whether its messages were sent. They were not if the process crashed right after the write. */
+  readonly isSent: boolean;
+}
+
+/** The process crashed, or stopped regularly. */
+export interface Crashed extends AnyItem {
+  readonly kind: "crashed";
+  readonly durable: unknown;
+}
+
+/** A difference between a log and the checked code. */
+export interface Deviation {
+  readonly path: string;
+  readonly line: number;
+  readonly process: ProcessId;
+  readonly why: string;
+  /** The state before the wrong step, and the steps of the same boot before it. */
+  readonly state?: unknown;
+  readonly recent?: readonly {
+    readonly line: number;
+    readonly action: StepAction;
+    readonly effects: readonly Effect[];
+  }[];
+  /** The effects from the reducer and those in the log, if these differ. */
+  readonly answers?: { readonly reducer: readonly Effect[]; readonly log: readonly Effect[] };
+}
+
+/** The number of steps that are shown before a deviation. */
+const shown = 5;
+
+/** The events in the logs of one process, or the first entry that is impossible. */
+export function replayed(protocol: Protocol, journals: readonly Journal[]): readonly LoggedEvent[] | Deviation {
+  const items: LoggedEvent[] = [];
+  let left: Left | null = null;
+  for (const journal of journals) {
+    const replay = new Replay(protocol, journal);
+    const how = left === null ? "start" : bootedFrom(left, journal);
+    if (typeof how !== "string") return how;
+    if (left !== null) {
+      // The last write before the crash reached the disk, although the log does not confirm it.
+      if (how === "restart" && left.unsure !== null && !isSame(journal.boot.durable, left.durable))
+        items.push(left.unsure);
+      items.push({ ...left.where, kind: "crashed", durable: journal.boot.durable });
+    }
+    const deviation = replay.run(how);
+    if (deviation !== null) return deviation;
+    items.push(...replay.items);
+    left = replay.left();
+  }
+  // At the end, a process without a further boot is down, after a crash or a regular stop.
+  if (left !== null) items.push({ ...left.where, kind: "crashed", durable: left.durable });
+  return items;
+}
+
+/** The state that a process leaves for its next boot. */
+interface Left {
+  readonly where: AnyItem;
+  /** The content of its disk, as far as the log shows; undefined if nothing was written. */
+  readonly durable: unknown;
+  /** The last step, if the log does not show whether it reached the disk. */
+  readonly unsure: LoggedStep | null;
+  readonly unsureDurable: unknown;
+}
+
+/** How a process booted after its last end. Its disk must contain what was written. */
+function bootedFrom(left: Left, { boot, path }: Journal): "restart" | "amnesia" | Deviation {
+  if (boot.durable === undefined) return left.durable === undefined ? "restart" : "amnesia";
+  // The process started at a later epoch than the one on its disk. That cannot break a promise.
+  if (boot.isRaised === true) return left.durable === undefined ? "restart" : "amnesia";
+  if (isSame(boot.durable, left.durable)) return "restart";
+  if (left.unsure !== null && isSame(boot.durable, left.unsureDurable)) return "restart";
+  const why = `it boots from ${canonical(boot.durable)}, and its last boot left ${left.durable === undefined ? "nothing" : canonical(left.durable)} on the disk`;
+  return { path, line: 1, process: boot.process, why };
+}
+
+function isSame(a: unknown, b: unknown): boolean {
+  return a === undefined || b === undefined ? a === b : canonical(a) === canonical(b);
+}
+
+/** Replays one log, step by step. */
+class Replay {
+  readonly items: LoggedStep[] = [];
+  readonly #protocol: Protocol;
+  readonly #cluster: Cluster;
+  readonly #journal: Journal;
+  readonly #armed = new Set<string>();
+  #state: unknown;
+  #durable: unknown;
+  #answers: NonNullable<Deviation["answers"]> | null = null;
+  #pending: { readonly item: LoggedStep; readonly durable: unknown } | null = null;
+
+  constructor(protocol: Protocol, journal: Journal) {
+    const { process: self, processes, parameters, durable } = journal.boot;
+    this.#protocol = protocol;
+    this.#journal = journal;
+    this.#cluster = { self, processes, parameters };
+    this.#durable = durable;
+    this.#state = durable === undefined ? protocol.init(this.#cluster) : protocol.init(this.#cluster, durable);
+  }
+
+  run(how: "start" | "restart" | "amnesia"): Deviation | null {
+    for (const [index, entry] of this.#journal.entries.entries()) {
+      const line = index + 1;
+      const why =
+        entry.type === "step" ? this.#step(entry, line, how) : entry.type === "written" ? this.#written(entry) : null;
+      if (why !== null) {
+        const { path, boot } = this.#journal;
+        const recent = this.items.slice(-shown).map(({ line: at, action, effects }) => ({ line: at, action, effects }));
+        const answers = this.#answers === null ? {} : { answers: this.#answers };
+        return { path, line, process: boot.process, why, state: this.#state, recent, ...answers };
+      }
+    }
+    return null;
+  }
+
+  left(): Left {
+    const { entries, boot } = this.#journal;
+    const where = { process: boot.process, journal: this.#journal, line: entries.length, at: entries.at(-1)!.at };
+    const unsure = this.#pending === null ? null : { ...this.#pending.item, isSent: false };
+    return { where, durable: this.#durable, unsure, unsureDurable: this.#pending?.durable };
+  }
+
+  /** Checks a step. Returns why it is impossible, or `null`. */
+  #step(
+    { event, effects, incarnation: sender, at }: StepEntry,
+    line: number,
+    how: "start" | "restart" | "amnesia",
+  ): string | null {
+    const isFirst = line === 2;
+    if (this.#pending !== null) return "a step was taken during a write, which must end before anything else happens";
+    if (isFirst !== (event.type === "start")) return "a process starts once, before anything else";
+    if (event.type === "timeout" && !this.#armed.delete(event.timer))
+      return `the timer ${event.timer} fired, and was not armed`;
+    const [state, ...answered] = this.#protocol.step(this.#cluster, this.#state, event);
+    if (canonical(answered) !== canonical(effects)) {
+      this.#answers = { reducer: answered, log: effects };
+      return `the reducer answers otherwise when ${actionInWords(stepActionOf(this.#cluster.self, event, how))}`;
+    }
+    const { incarnation, process } = this.#journal.boot;
+    const action = stepActionOf(process, event, how);
+    const item: LoggedStep = {
+      kind: "taken",
+      process,
+      journal: this.#journal,
+      line,
+      at,
+      action,
+      effects,
+      state,
+      incarnation,
+      sender,
+      isSent: true,
+    };
+    const durable = this.#protocol.durable(state);
+    if (isFirst || canonical(durable) !== canonical(this.#protocol.durable(this.#state)))
+      this.#pending = { item, durable };
+    else this.#commit(item);
+    return null;
+  }
+
+  /** Checks a write. Returns why it is impossible, or `null`. */
+  #written({ durable }: WrittenEntry): string | null {
+    if (this.#pending === null) return "something was written that no step changed";
+    const { item, durable: asked } = this.#pending;
+    if (canonical(asked) !== canonical(durable))
+      return `${canonical(durable)} was written in place of ${canonical(asked)}`;
+    this.#pending = null;
+    this.#durable = durable;
+    this.#commit(item);
+    return null;
+  }
+
+  #commit(item: LoggedStep): void {
+    this.#state = item.state;
+    for (const effect of item.effects) {
+      if (effect.type === "setTimer") this.#armed.add(effect.timer);
+      else if (effect.type === "cancelTimer") this.#armed.delete(effect.timer);
+    }
+    this.items.push(item);
+  }
+}

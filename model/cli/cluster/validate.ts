@@ -1,0 +1,74 @@
+/**
+ * Validates the logs of real hosts: their steps are replayed through the reducers and
+ * merged into one order, on which the claims are checked.
+ */
+import type { Model } from "../../../spec/model.ts";
+import type { ProcessId } from "../../../spec/vocabulary.ts";
+import { type ClaimCheck, judged } from "./check-claims.ts";
+import type { Journals } from "./logs.ts";
+import { type Merged, merged } from "./merge-logs.ts";
+import { type Deviation, type LoggedEvent, replayed } from "./replay-log.ts";
+
+export type { ClaimCheck as Judgement } from "./check-claims.ts";
+export { type Journals, journalOf, journalsOf } from "./logs.ts";
+export type { Deviation } from "./replay-log.ts";
+
+/** The results for the logs of a cluster. */
+export interface Validation {
+  readonly deviation: Deviation | null;
+  readonly judgements: readonly ClaimCheck[];
+  readonly boots: number;
+  readonly steps: number;
+  readonly messages: number;
+  /** The leader of each epoch, in order. Without epochs, all changes of the leader. */
+  readonly leaders: readonly { readonly process: ProcessId; readonly epoch?: number }[];
+}
+
+/** Replays the steps of the logs, and merges them into a possible order. */
+export function ordered(model: Model, journals: Journals): Merged | Deviation {
+  const byProcess = new Map<ProcessId, readonly LoggedEvent[]>();
+  for (const [process, logs] of journals) {
+    const items = replayed(model.protocol, logs);
+    if ("why" in items) return items;
+    byProcess.set(process, items);
+  }
+  return merged(byProcess);
+}
+
+/** Validates the logs of a cluster against a model. */
+export function validated(model: Model, journals: Journals): Validation {
+  const boots = [...journals.values()].flat().length;
+  const all = ordered(model, journals);
+  if ("why" in all) return { judgements: [], boots, steps: 0, messages: 0, leaders: [], deviation: all };
+  const { processes, parameters } = [...journals.values()][0]![0]!.boot;
+  return {
+    deviation: null,
+    judgements: judged(model, { processes, parameters }, all),
+    boots,
+    steps: all.items.filter(({ kind }) => kind === "taken").length,
+    messages: all.sentBy.size,
+    leaders: leadersIn(model, { processes, parameters }, all.items),
+  };
+}
+
+function leadersIn(
+  model: Model,
+  configuration: { processes: readonly ProcessId[]; parameters: unknown },
+  items: readonly LoggedEvent[],
+): Validation["leaders"] {
+  const reigns: { process: ProcessId; epoch?: number }[] = [];
+  const leading = new Map<ProcessId, string>();
+  for (const item of items) {
+    const { process } = item;
+    const { leader, epoch } =
+      item.kind === "taken"
+        ? model.protocol.leadership({ ...configuration, self: process }, item.state)
+        : { leader: null, epoch: undefined };
+    const reign = leader === process ? String(epoch) : undefined;
+    if (reign !== undefined && leading.get(process) !== reign)
+      reigns.push({ process, ...(epoch === undefined ? {} : { epoch }) });
+    if (reign === undefined) leading.delete(process);
+    else leading.set(process, reign);
+  }
+  return reigns;
+}

@@ -1,0 +1,99 @@
+/** `interregnum certificates`: writes the certificates with which processes trust each other. */
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { join, resolve } from "node:path";
+import { InputError } from "../../checker/index.ts";
+import { said } from "../../checker/util/errors.ts";
+import { authority, type Identity, signedBy } from "../cluster/x509.ts";
+import { type Command, type Context, helpOf, helpOption } from "../options/command.ts";
+import { parsed } from "../options/options.ts";
+import type { ExitStatus } from "../process/stage.ts";
+
+const options = { ...helpOption } as const;
+
+/** The common name of the authority. */
+const issuer = "interregnum";
+/** How long certificates are valid, in days. */
+const days = 3_650;
+/** The longest common name that TLS libraries accept, without the prefix. */
+const longest = 64 - "process-".length;
+
+/** The command `certificates`. */
+export const certificates: Command = {
+  name: "certificates",
+  summary: "Create TLS certificates for processes on several machines",
+  usage: "certificates <directory> <process>...",
+  description: [
+    "Writes a certificate and a key for each process, and the certificate of the authority that signed them. Pass these files to createElector in its option credentials. Use the same names as in its option processes.",
+    "If the directory already contains an authority, it signs the new certificates. No file is overwritten. Keep authority.key secret: anyone who has it can take part in the election.",
+    "Certificates are valid for ten years.",
+    "Exit status: 0 the files were written, 2 they were not.",
+  ],
+  options: [["Options", options]],
+  examples: [
+    ["interregnum certificates tls 1 2 3", "Write process-1.pem, process-1.key and so on to the directory tls."],
+    ["interregnum certificates tls web-3", "Add a certificate for another process."],
+  ],
+  run,
+};
+
+async function run(args: readonly string[], context: Context): Promise<ExitStatus> {
+  const { given, positionals } = parsed("certificates", options, Number.POSITIVE_INFINITY, args);
+  const { terminal } = context;
+  if (given.help) {
+    terminal.out(helpOf(certificates, context));
+    return 0;
+  }
+  const [path, ...processes] = positionals;
+  if (path === undefined || path.trim() === "" || processes.length === 0)
+    throw new InputError(
+      "argument-missing",
+      "certificates: the directory or the processes are missing\nFor example: interregnum certificates tls 1 2 3",
+    );
+  for (const name of processes) checkName(name);
+  const directory = resolve(terminal.directory, path);
+  const taken = processes.find((name) => existsSync(join(directory, `process-${name}.pem`)));
+  if (taken !== undefined)
+    throw new InputError(
+      "file-exists",
+      `certificates: ${path} already contains a certificate for process ${taken}\nDelete it first.`,
+    );
+  try {
+    mkdirSync(directory, { recursive: true });
+    const ca = authorityIn(directory);
+    for (const name of new Set(processes))
+      write(directory, `process-${name}`, signedBy(issuer, ca.key, `process-${name}`, days));
+  } catch (error) {
+    throw new InputError("file-unwritable", `certificates: ${path} cannot be used: ${said(error)}`);
+  }
+  terminal.out(
+    [
+      `${path} contains a certificate and a key for each process. In process ${processes[0]}, use:`,
+      "",
+      `  const read = (file) => readFileSync(\`${path}/\${file}\`);`,
+      `  const credentials = { cert: read("process-${processes[0]}.pem"), key: read("process-${processes[0]}.key"), ca: read("authority.pem") };`,
+    ].join("\n"),
+  );
+  return 0;
+}
+
+function checkName(name: string): void {
+  if (/^[\w.-]+$/.test(name) && name.length <= longest) return;
+  throw new InputError(
+    "process-name",
+    `certificates: “${name}” cannot be the name of a process in a certificate\nUse at most ${longest} letters, digits, dots, hyphens and underscores.`,
+  );
+}
+
+/** The authority in a directory, or a new one if there is none. */
+function authorityIn(directory: string): Identity {
+  const [cert, key] = [join(directory, "authority.pem"), join(directory, "authority.key")];
+  if (existsSync(cert)) return { cert: readFileSync(cert, "utf8"), key: readFileSync(key, "utf8") };
+  const made = authority(issuer, days);
+  write(directory, "authority", made);
+  return made;
+}
+
+function write(directory: string, name: string, { cert, key }: Identity): void {
+  writeFileSync(join(directory, `${name}.key`), key, { flag: "wx", mode: 0o600 });
+  writeFileSync(join(directory, `${name}.pem`), cert, { flag: "wx" });
+}

@@ -1,0 +1,370 @@
+/** `interregnum check`: explores one algorithm in one scenario. */
+import { resolve } from "node:path";
+import type { Model } from "../../../spec/model.ts";
+import { recoveryScenarioOf, scenarioOf } from "../../catalogue/crises.ts";
+import { exploringOnFifo } from "../../catalogue/prove.ts";
+import {
+  checkScenario,
+  type Exploration,
+  type ExploreOptions,
+  exploring,
+  InputError,
+  ProtocolError,
+  type Scenario,
+  withWitnesses,
+} from "../../checker/index.ts";
+import { wrapped } from "../../output/text/layout.ts";
+import { checkpointOptions, keepingFrom } from "../options/checkpoint.ts";
+import { claimsAndRecoveries, commonClaimAsked, recoveryOptions, withRecoveryClaims } from "../options/claims.ts";
+import { type Command, type Context, helpOf, helpOption } from "../options/command.ts";
+import { diskFrom, diskOptions } from "../options/disk.ts";
+import { fairnessFor, fairnessOptions } from "../options/fairness.ts";
+import { limitOptions, limitsFrom, mostMemory } from "../options/limits.ts";
+import { isPath } from "../options/load.ts";
+import { parsed } from "../options/options.ts";
+import { parametersFrom } from "../options/parameters.ts";
+import { boundOptions, budgetOptions, scenarioFrom, scenarioOptions } from "../options/scenario.ts";
+import { strategyFrom, strategyOptions } from "../options/strategy.ts";
+import { type Subject, subjectOf } from "../options/subject.ts";
+import { workerOptions, workersFrom } from "../options/workers.ts";
+import { prepareForSearch, whatWasFull } from "../process/memory.ts";
+import { type Watching, watched } from "../process/progress.ts";
+import { type ExitStatus, enter } from "../process/stage.ts";
+import { runOnChange } from "../process/watch.ts";
+import { exploringWithDiagrams } from "../process/with-diagrams.ts";
+import { EarlyTraces } from "../report/early.ts";
+import { EndlessWarning } from "../report/growth.ts";
+import { otherForms, writeForCi, writeGraph } from "../report/other-forms.ts";
+import { reportOf, type Told } from "../report/report.ts";
+import { isExpected } from "../report/summary.ts";
+import {
+  choiceInWords,
+  isWithinReport,
+  renderedTrace,
+  traceOptions,
+  traceRequestFrom,
+  tracesOf,
+  writeTrace,
+} from "../report/trace-output.ts";
+
+const claimOptions = {
+  claim: {
+    takes: "words",
+    value: "NAME",
+    words: "Decide only this claim and its witness. Write hyphens or spaces between words. Repeatable",
+  },
+  claimed: {
+    takes: "flag",
+    words: "Decide only the claims that are made for the faults of this scenario",
+  },
+  ...recoveryOptions,
+} as const;
+
+const modelOptions = {
+  set: {
+    takes: "pairs",
+    value: "name=value",
+    words: "Set a parameter of the algorithm to a word or a JSON value. Repeatable",
+  },
+  ...boundOptions,
+  symmetry: {
+    takes: "flag",
+    words: "Store states that differ only by names of processes once. The model must declare where names occur",
+  },
+  "relative-epochs": {
+    takes: "flag",
+    words:
+      "Store states that differ only by a shift of all epochs once. No bound on epochs is needed then; --bound spread=N limits their differences. The model must declare where epochs occur",
+  },
+  saturation: {
+    takes: "number",
+    value: "n",
+    least: 2,
+    words:
+      "Like --relative-epochs, and treat gaps of n or more between epochs as equal, so that they may grow without end. A claim that does not hold is undecided, never violated",
+  },
+  reduction: {
+    takes: "flag",
+    words:
+      "Partial-order reduction: explore only one order of steps whose order has no effect. Traces are then not the shortest",
+  },
+  "end-at-violation": { takes: "flag", words: "End at the first violation of a claim that is made in this scenario" },
+  "to-the-end": { takes: "flag", words: "Explore all states, even after every claim is decided" },
+} as const;
+
+const outputOptions = {
+  profile: {
+    takes: "flag",
+    words: "Also print how often each event was handled in each role, which events never came, and what each bound cut",
+  },
+  watch: { takes: "flag", words: "Check again whenever you save your file or one that it imports, until Ctrl-C" },
+  progress: { takes: "flag", words: "Print the progress every ten seconds if standard error is not a terminal" },
+  ...traceOptions,
+  json: { takes: "flag", words: "Print the whole result as JSON" },
+  ...otherForms,
+  smoke: {
+    takes: "flag",
+    words:
+      "End with status 0 if no violation was found, even if not all states were explored. For quick tests with random walks",
+  },
+  ...helpOption,
+} as const;
+
+const options = {
+  ...scenarioOptions,
+  ...budgetOptions,
+  ...claimOptions,
+  ...fairnessOptions,
+  ...modelOptions,
+  ...strategyOptions,
+  ...limitOptions,
+  ...workerOptions,
+  ...checkpointOptions,
+  ...diskOptions,
+  ...outputOptions,
+} as const;
+
+/** The command `check`. */
+export const check: Command = {
+  name: "check",
+  summary: "Check the claims of an algorithm or of your own protocol",
+  usage: "check <algorithm | ./file.ts> [options]",
+  description: [
+    "Explores every state that the algorithm can reach, and decides each claim. If a claim is violated, you see a shortest counterexample. Ctrl-C ends the run and shows what was found so far.",
+    "Your file may be TypeScript or JavaScript. Its default export is a model, an object with `protocol` and `claims`, or the file exports `protocol` and `claims` by name. To start with an example: interregnum new my-protocol.ts",
+    "The counterexample of a claim about infinite runs ends with a loop, or with a state in which nothing happens any more. The report says which fairness was assumed.",
+    "Exit status: 0 no claim is violated, 1 a claim is violated (even if it is not made in this scenario: see --claimed), 2 bad input, 3 not finished.",
+  ],
+  options: [
+    ["Scenario", scenarioOptions],
+    ["Faults (none by default)", budgetOptions],
+    ["Claims (all by default)", claimOptions],
+    ["Infinite runs", fairnessOptions],
+    ["Model", modelOptions],
+    ["Search strategy", strategyOptions],
+    ["Limits", limitOptions],
+    ["Threads", workerOptions],
+    ["Long runs", { ...checkpointOptions, ...diskOptions }],
+    ["Output", outputOptions],
+  ],
+  examples: [
+    ["interregnum check raft --crisis crash-and-return", "Does the election survive a crash?"],
+    [
+      "interregnum check bully --crisis slow-network --claim at-most-one-leads",
+      "How a wrong suspicion leads to two leaders.",
+    ],
+    [
+      "interregnum check ./my-protocol.ts --nodes 2 --losses 1 --bound inflight=4",
+      "Your own protocol, on a network that may lose one message.",
+    ],
+    ["interregnum check raft --losses 1 --relative-epochs", "All terms, without a bound."],
+    ["interregnum check raft --nodes 4 --symmetry", "Four processes, with fewer states to explore."],
+    [
+      "interregnum check raft --crisis crash-and-return --saturation 2 --recovers",
+      "Does it recover, even if the difference between terms grows without end?",
+    ],
+    ["interregnum check raft --nodes 4 --symmetry --relative-epochs", "Four processes, in all terms."],
+    ["interregnum check bully --crisis slow-network --recovers", "Does one process lead again after the last fault?"],
+    ["interregnum check raft --reduction", "Fewer states: only one order of messages whose order has no effect."],
+    [
+      "interregnum check raft --nodes 7 --losses 3 --strategy walk --walks 50",
+      "Random walks, since seven processes have too many states.",
+    ],
+    ["interregnum check raft --crisis partition --trace svg --trace-out raft.svg", "The counterexample as a diagram."],
+    [
+      "interregnum check raft --nodes 4 --losses 1 --checkpoint raft.kept",
+      "Saves a long run. To continue it, add --resume raft.kept.",
+    ],
+    ["interregnum check raft --bound term=3 --claimed --json", "The claims that are made without faults, as JSON."],
+  ],
+  run,
+};
+
+async function run(args: readonly string[], context: Context): Promise<ExitStatus> {
+  const { given, positionals } = parsed("check", options, 1, args);
+  const { terminal } = context;
+  if (given.help) {
+    terminal.out(helpOf(check, context));
+    return 0;
+  }
+  const [argument] = positionals;
+  if (argument === undefined || argument.trim() === "") {
+    throw new InputError(
+      "argument-missing",
+      `check: the algorithm is missing\nName an algorithm (${Object.keys(context.algorithms).join(", ")}) or a file: interregnum check ./my-protocol.ts`,
+    );
+  }
+  if (given.watch) {
+    if (!isPath(argument)) {
+      throw new InputError(
+        "option-conflict",
+        `check: --watch works only for a protocol in a file, and ${argument} is built in\nLeave out --watch.`,
+      );
+    }
+    const rest = args.filter((word) => word !== "--watch");
+    return runOnChange(["check", ...rest], resolve(terminal.directory, argument), terminal);
+  }
+  const asked = await subjectOf(argument, context);
+  const addsClaim = commonClaimAsked(given, asked);
+  const subject = addsClaim === undefined ? asked : withRecoveryClaims(asked);
+  const { model } = subject;
+  // The default bounds of a built-in model are on epochs.
+  const relativeEpochs = given["relative-epochs"] || given.saturation !== undefined;
+  const scenario = scenarioFrom(
+    given,
+    relativeEpochs ? { ...subject, bounds: {} } : subject,
+    given.recovers ? recoveryScenarioOf : scenarioOf,
+  );
+  checkedScenario(model, scenario);
+  const processes = Array.from({ length: scenario.nodes }, (_, i) => i + 1);
+  const parameters = parametersFrom(given.set, model, subject.isBuiltIn ? processes : undefined);
+  const claims = claimsAndRecoveries(given, subject, scenario);
+  const strategy = strategyFrom(given);
+  const limits: ExploreOptions = limitsFrom(given);
+  const request = traceRequestFrom(given, terminal.directory);
+  const { tellStopped, named, ...checkpoints } = keepingFrom(given, terminal);
+  const { disk, close } = diskFrom(given, terminal, mostMemory(given));
+  const chosen: ExploreOptions = {
+    claims,
+    parameters,
+    toTheEnd: given["to-the-end"],
+    endAtViolation: given["end-at-violation"],
+    symmetry: given.symmetry,
+    relativeEpochs,
+    ...(given.saturation === undefined ? {} : { saturation: given.saturation }),
+    reduction: given.reduction,
+    examples: request !== null,
+    profile: given.profile,
+    staysAfter: true,
+    fairness: fairnessFor(
+      given,
+      model.claims.filter(({ name }) => claims.includes(name)),
+    ),
+    ...strategy,
+    ...limits,
+    ...checkpoints,
+    ...(disk === undefined ? {} : { disk }),
+  };
+  // The graph comes first: if there are too many states for it, the user should not wait for the rest.
+  writeGraph(given, model, scenario, { claims, parameters }, terminal);
+  prepareForSearch();
+  const crew = workersFrom({ workers: given.workers, addsClaim }, chosen, argument, subject, terminal.directory);
+  const begun = process.cpuUsage();
+  enter("exploring");
+  // If only the crisis sets the network, a trace may be shown on a simpler network.
+  const isAlongWith = given.crisis !== undefined && given.network === undefined && given.timing === undefined;
+  const isEasier = isAlongWith && strategy.strategy === "breadth";
+  const endless = new EndlessWarning();
+  const warn: Watching["warn"] = (progress, now) => {
+    const warning = endless.note(progress, now);
+    return warning === null ? null : [...wrapped(warning, terminal.width), ""].join("\n");
+  };
+  const watching: Watching = { isAsked: given.progress, warn };
+  const early = new EarlyTraces(withWitnesses(model.claims), terminal);
+  const isShownEarly = !given.json && request === null && !isEasier;
+  const telling = isShownEarly ? { tell: early.note.bind(early) } : {};
+  const { result, onFifo } = await terminal
+    .interruptible(
+      async (signal) => {
+        const together = { ...chosen, signal, ...(crew === undefined ? {} : { crew }) };
+        const isChosen = given.strategy !== undefined || given.workers !== undefined;
+        const exploration = (isChosen ? exploring : exploringWithDiagrams)(model, scenario, together);
+        const result = await watched(exploration, terminal, { ...watching, ...telling }).finally(() => crew?.dismiss());
+        const easier = isEasier
+          ? exploringOnFifo(model, result, { ...limits, parameters, symmetry: given.symmetry, signal })
+          : null;
+        return { result, onFifo: easier === null ? undefined : await watched(easier, terminal, watching) };
+      },
+      subject.isBuiltIn ? undefined : (given["max-call"] ?? 10),
+    )
+    .catch((error: unknown) => {
+      throw withParameters(named(error), given.set, parameters);
+    })
+    .finally(close);
+  enter("writing the result");
+  const memory = { full: whatWasFull(mostMemory(given)), hasDisk: given.disk !== undefined };
+  const { user, system } = process.cpuUsage(begun);
+  const seconds = (user + system) / 1e6;
+  const report = (): string =>
+    given.json
+      ? JSON.stringify({ ...result, ...(onFifo && { onFifo }), seconds }, null, 2)
+      : reportOf(
+          result,
+          {
+            ...told(subject, seconds),
+            ...memory,
+            shown: early.shown,
+            isNamed: advice.isNamed,
+            ...(onFifo && { onFifo }),
+          },
+          terminal,
+        );
+  const advice = { ...told(subject, seconds), isNamed: given.claim.length > 0 || given.recovers };
+  writeForCi(given, result, advice, subject.isBuiltIn ? undefined : argument, terminal);
+  const status = statusOf(result, given.smoke);
+  const isFinished = isDone(result);
+  if (request === null || isWithinReport(request)) {
+    terminal.out(report());
+    if (!isFinished) tellStopped();
+    return status;
+  }
+  const traces = tracesOf(result, onFifo);
+  const [first] = traces;
+  const text = first === undefined ? null : renderedTrace(request, first, subject, terminal.directory);
+  if (text !== null && request.out !== undefined) writeTrace(text, request.out);
+  terminal.out(text !== null && request.out === undefined ? text.trimEnd() : report());
+  if (!isFinished) tellStopped();
+  const choice = choiceInWords(traces, request);
+  if (choice !== "") terminal.err(choice);
+  return status;
+}
+
+function checkedScenario(model: Model, scenario: Scenario): void {
+  try {
+    checkScenario(model, scenario);
+  } catch (error) {
+    if (!(error instanceof InputError)) throw error;
+    throw new InputError(error.code, `check: ${error.message}`);
+  }
+}
+
+/** Adds the parameters that were set to an error from a protocol, because they may be the cause. */
+function withParameters(error: unknown, set: Readonly<Record<string, string>>, parameters: unknown): unknown {
+  if (!(error instanceof ProtocolError) || Object.keys(set).length === 0) return error;
+  const [what, ...rest] = error.message.split("\n");
+  const lines = [what, `The parameters were: ${JSON.stringify(parameters)}`, ...rest];
+  return new InputError(error.code, lines.join("\n"));
+}
+
+/** The description of each claim, by its name. */
+function wordsOf({ claims }: Model): Readonly<Record<string, string>> {
+  return Object.fromEntries(withWitnesses(claims).map(({ name, words }) => [name, words]));
+}
+
+function told({ title, model }: Subject, seconds: number): Told {
+  return {
+    title,
+    seconds,
+    words: wordsOf(model),
+    hasEpochs: model.epochs !== undefined,
+    noClaims: `${model.claims.length === 0 ? "There are no claims" : "No claim is made in this scenario"}. The states were only counted.`,
+  };
+}
+
+/** Whether the exploration answered everything that was asked. */
+function isDone({ stopped }: Pick<Exploration, "stopped">): boolean {
+  return stopped === null || stopped === "decided" || stopped === "violated";
+}
+
+/**
+ * The exit status of `check`. An interruption comes before a violation, because the rest was not explored.
+ *
+ * @param isSmoke - whether an unfinished exploration also ends with 0 if it found no violation
+ */
+export function statusOf({ verdicts, stopped }: Exploration, isSmoke = false): ExitStatus {
+  if (stopped === "interrupted") return 3;
+  const expected = verdicts.filter(isExpected);
+  if (expected.some(({ verdict }) => verdict === "violated")) return 1;
+  if (isSmoke) return 0;
+  return isDone({ stopped }) && expected.every(({ verdict }) => verdict !== "undecided") ? 0 : 3;
+}

@@ -1,0 +1,234 @@
+/** `interregnum connectivity`: who can elect a leader if some links are missing. */
+
+import {
+  type Ability,
+  Elections,
+  endings,
+  isInAllEpochs,
+  onGraph,
+  type Share,
+} from "../../catalogue/connectivity/elect.ts";
+import { connectedGraphs, type Graph } from "../../catalogue/graphs.ts";
+import { type Row, rows } from "../../catalogue/index.ts";
+import { bothWays, InputError } from "../../checker/index.ts";
+import { hanging, padded, wrapped } from "../../output/text/layout.ts";
+import { linksAsTyped, linksInWords } from "../../output/text/links.ts";
+import { counted, insteadOf, plainName } from "../../output/text/words.ts";
+import { type Command, type Context, helpOf, helpOption } from "../options/command.ts";
+import { parsed } from "../options/options.ts";
+import { watched } from "../process/progress.ts";
+import type { ExitStatus } from "../process/stage.ts";
+import type { Terminal } from "../process/terminal.ts";
+import { flagsOf } from "../report/check-command.ts";
+import type { Found } from "../sweep/part.ts";
+import { type Sweep, sweepOptions, swept } from "../sweep/sweep.ts";
+
+const mostStates = 300_000;
+
+const options = {
+  nodes: { takes: "choice", choices: ["2", "3", "4", "5"], words: "The number of processes; 3 by default" },
+  "max-states": {
+    takes: "number",
+    least: 1,
+    words: `The most states to explore for each placement of the processes; ${mostStates} by default`,
+  },
+  json: { takes: "flag", words: "Print the table as JSON" },
+  ...sweepOptions,
+  ...helpOption,
+} as const;
+
+/** The command `connectivity`. */
+export const connectivity: Command = {
+  name: "connectivity",
+  summary: "Show which algorithms can elect a leader if some links are missing",
+  usage: "connectivity [ALGORITHM] [options]",
+  description: [
+    "Explores every connected graph of links, with every relevant placement of the processes on it. For each algorithm it shows in how many placements a leader can be elected, all processes can follow one leader, the main claim is violated, and how elections end. There are no other faults.",
+    "Exit status: 0 everything is decided, 2 bad input, 3 not finished.",
+  ],
+  options: [["Options", options]],
+  examples: [
+    ["interregnum connectivity", "Three processes: a chain and a triangle."],
+    ["interregnum connectivity bully --nodes 4", "One algorithm with four processes, on six graphs."],
+    ["interregnum connectivity --nodes 4 --json", "All algorithms, as JSON."],
+    ["interregnum check bully --links 1-2,1-3 --claim at-most-one-leads", "One graph, with a counterexample."],
+  ],
+  run,
+};
+
+/** What one algorithm can do on one graph. */
+interface FoundOn {
+  readonly graph: Graph;
+  readonly row: Row;
+  readonly ability: Ability;
+  readonly maxStates: number;
+}
+
+async function run(args: readonly string[], context: Context): Promise<ExitStatus> {
+  const { given, positionals } = parsed("connectivity", options, 1, args);
+  const { terminal } = context;
+  if (given.help) {
+    terminal.out(helpOf(connectivity, context));
+    return 0;
+  }
+  const graphs = connectedGraphs(Number(given.nodes ?? 3));
+  const chosen = rowsOf(positionals[0]);
+  const maxStates = given["max-states"] ?? mostStates;
+  const sweep: Sweep<readonly Ability[]> = {
+    // One run covers an algorithm on all graphs, so that equal elections on two graphs are explored once.
+    runs: chosen.length,
+    gather: (numbers, terminal) => abilitiesOn(graphs, chosen, numbers, maxStates, terminal),
+    report: (found, _seconds) => {
+      const all = graphs.flatMap((graph, i) =>
+        found.flatMap(([number, abilities]) => {
+          const ability = abilities[i];
+          return ability === undefined ? [] : [{ graph, row: chosen[number]!, ability, maxStates }];
+        }),
+      );
+      terminal.out(given.json ? JSON.stringify(all.map(asJson), null, 2) : asText(graphs, all, terminal));
+      return all.length === graphs.length * chosen.length && all.every(isDecided) ? 0 : 3;
+    },
+  };
+  return swept(sweep, given, ["connectivity", ...args], context);
+}
+
+/** The rows for a name: an algorithm with its variants, or a single variant. Without a name, all rows. */
+function rowsOf(name: string | undefined): readonly Row[] {
+  const chosen = rows.filter(({ id, algorithm }) => name === undefined || name === id || name === algorithm);
+  if (chosen.length > 0) return chosen;
+  const names = [...new Set(rows.map(({ algorithm }) => algorithm))];
+  throw new InputError(
+    "algorithm-unknown",
+    `connectivity: there is no algorithm “${name}”\n${insteadOf(name!, names, "algorithms")}`,
+  );
+}
+
+function isDecided({ ability: { elects, unites, breaks, ends } }: FoundOn): boolean {
+  return [elects, unites, breaks].every(({ open }) => open === 0) && ends.open === 0;
+}
+
+/** What the chosen algorithms can do on each graph, in the order of the graphs, until an interruption. */
+async function abilitiesOn(
+  graphs: readonly Graph[],
+  chosen: readonly Row[],
+  numbers: readonly number[],
+  maxStates: number,
+  terminal: Terminal,
+): Promise<readonly Found<readonly Ability[]>[]> {
+  const elections = numbers.map((number) => ({ number, of: new Elections(chosen[number]!), all: [] as Ability[] }));
+  await terminal.interruptible(async (signal) => {
+    for (const [i, graph] of graphs.entries()) {
+      for (const { number, of, all } of elections) {
+        const what = `graph ${i + 1} of ${graphs.length}, ${chosen[number]!.id}: `;
+        const ability = await watched(of.on(graph, { maxStates, signal }), terminal, { what, patience: 0 });
+        if (ability === null) return;
+        all.push(ability);
+      }
+    }
+  });
+  return elections.map(({ number, all }) => [number, all]);
+}
+
+function asJson({ graph, row, maxStates, ability: { broken, livelocked, ...numbers } }: FoundOn): unknown {
+  return {
+    nodes: graph.size,
+    links: linksAsTyped(bothWays(graph.edges)),
+    algorithm: row.id,
+    promise: row.promise,
+    maxStates,
+    ...numbers,
+    broken: broken === null ? null : linksAsTyped(bothWays(broken.edges)),
+    livelocked: livelocked === null ? null : linksAsTyped(bothWays(livelocked.edges)),
+  };
+}
+
+const nameWidth = 32;
+const cellWidth = 9;
+
+function asText(graphs: readonly Graph[], all: readonly FoundOn[], { paint, width }: Terminal): string {
+  const line = (name: string, cells: readonly string[], ends: string): string =>
+    `${padded(name, nameWidth)}${cells.map((cell) => padded(cell, cellWidth)).join("")} ${ends}`.trimEnd();
+  return [
+    ...wrapped("On each graph of links, in how many placements of the processes does this happen?", width),
+    ...graphs.flatMap((graph) => [
+      "",
+      paint("bold", linksInWords(bothWays(graph.edges))),
+      line("", ["elects", "unites", "breaks"], "elections end"),
+      ...all
+        .filter((found) => found.graph === graph)
+        .map(({ row, ability }) => line(`  ${row.id}`, cellsOf(ability, paint), endsOf(ability))),
+    ]),
+    "",
+    ...legend.flatMap(([word, meaning]) => hanging(`${word.padEnd(11)} `, meaning, width)),
+    ...firstOf(all, ({ broken }) => broken).flatMap((found) => ["", ...brokenLines(found, width)]),
+    ...firstOf(all, ({ livelocked }) => livelocked).flatMap((found) => ["", ...livelockLines(found, width)]),
+  ].join("\n");
+}
+
+const legend = [
+  ["elects", "a leader can be elected"],
+  ["unites", "all processes can follow the same leader"],
+  ["breaks", "the main claim of the algorithm is violated"],
+  ["for good", "in every fair run, or with probability 1, exactly one process leads from some moment on"],
+  ["again", "in every fair run, or with probability 1, exactly one leads again and again, but not for good"],
+  ["livelock", "a leader can be elected, but in some fair run there is never exactly one for good"],
+  ["standstill", "a leader can be elected, but some run stops without exactly one leader"],
+  ["nobody", "nobody can be elected"],
+  ["?2", "2 more are undecided, because of a bound or the limit on states"],
+] as const;
+
+function cellsOf({ placements, elects, unites, breaks }: Ability, paint: Terminal["paint"]): readonly string[] {
+  const cell = ({ count, open }: Share, isGood: boolean): string =>
+    paint(isGood ? "green" : "yellow", `${count}/${placements}`) + (open > 0 ? ` ?${open}` : "");
+  return [
+    cell(elects, elects.count === placements),
+    cell(unites, unites.count === placements),
+    cell(breaks, breaks.count === 0),
+  ];
+}
+
+/** The number of placements for each ending, such as `2 for good, 1 livelock`. */
+function endsOf({ ends }: Ability): string {
+  return endings
+    .filter((ending) => ends[ending] > 0)
+    .map((ending) => (ending === "open" ? `?${ends[ending]}` : `${ends[ending]} ${ending}`))
+    .join(", ");
+}
+
+/** For each row, the first placement of the processes that `placedIn` finds. */
+function firstOf(
+  all: readonly FoundOn[],
+  placedIn: (ability: Ability) => Graph | null,
+): readonly { readonly row: Row; readonly placed: Graph }[] {
+  const first = new Map<string, { readonly row: Row; readonly placed: Graph }>();
+  for (const { row, ability } of all) {
+    const placed = placedIn(ability);
+    if (placed !== null && !first.has(row.id)) first.set(row.id, { row, placed });
+  }
+  return [...first.values()];
+}
+
+function brokenLines({ row, placed }: ReturnType<typeof firstOf>[number], width: number): readonly string[] {
+  return [
+    ...hanging("✗ ", `${row.id} with ${counted(placed.edges.length, "link")}: “${row.promise}” is violated`, width),
+    `    ${commandOn(placed, row)} --claim ${plainName(row.promise)}`,
+  ];
+}
+
+function livelockLines({ row, placed }: ReturnType<typeof firstOf>[number], width: number): readonly string[] {
+  return [
+    ...hanging(
+      "↻ ",
+      `${row.id} with ${counted(placed.edges.length, "link")}: an infinite run without exactly one leader`,
+      width,
+    ),
+    `    ${commandOn(placed, row)} --recovers`,
+  ];
+}
+
+function commandOn(placed: Graph, row: Row): string {
+  const links = linksAsTyped(bothWays(placed.edges));
+  const relativeEpochs = isInAllEpochs(placed, row);
+  const flags = flagsOf({ ...row, relativeEpochs, scenario: onGraph(placed, row) });
+  return `npx interregnum check ${row.algorithm} --nodes ${placed.size} --links ${links}${flags}`;
+}

@@ -1,0 +1,105 @@
+/** Prepares the argument of `interregnum explore`: an algorithm, a protocol, a trace, or logs of real processes. */
+import { basename, resolve } from "node:path";
+import { InputError } from "../../checker/index.ts";
+import { asRun } from "../cluster/as-run.ts";
+import { journalOf, journalsOf, ordered } from "../cluster/validate.ts";
+import type { Context } from "../options/command.ts";
+import { isPath, type Loaded, statusOf } from "../options/load.ts";
+import { bundled } from "../options/own-script.ts";
+import { subjectOf } from "../options/subject.ts";
+import type { ServedFile, Service } from "../process/serve.ts";
+import type { Terminal } from "../process/terminal.ts";
+import { openedTrace } from "./replay.ts";
+import { filesIn } from "./validate.ts";
+
+/** What the page needs to show an argument. */
+export interface GivenToPage {
+  /** Scripts that the page loads before its own, by their paths. */
+  readonly scripts: ReadonlyMap<string, ServedFile>;
+  /** The fragment of the page's address. */
+  readonly hash: string;
+  /** Keeps the scripts up to date. Returns a function that ends it. */
+  watch(service: Service): Promise<() => void>;
+}
+
+const nothingToWatch = async (): Promise<() => void> => () => {};
+
+/**
+ * Prepares an argument for the page.
+ *
+ * @throws InputError if the argument names nothing, or something that cannot be played
+ */
+export async function givenBy(argument: string | undefined, context: Context): Promise<GivenToPage> {
+  if (argument === undefined) return { scripts: new Map(), hash: "", watch: nothingToWatch };
+  if (argument.endsWith(".json")) return traceIn(argument, context);
+  if (isLog(argument, context.terminal)) return logsIn(argument, context);
+  const { loaded } = await subjectOf(argument, context);
+  if (loaded === undefined) return { scripts: new Map(), hash: `#${argument}`, watch: nothingToWatch };
+  return { hash: "#own", ...ownScript(loaded, context.terminal) };
+}
+
+/** The script for a user's own protocol. */
+function ownScript(loaded: Loaded, terminal: Terminal): Pick<GivenToPage, "scripts" | "watch"> {
+  const title = basename(loaded.file);
+  let script = "";
+  return {
+    scripts: new Map([["/own.js", scriptOf(() => script)]]),
+    async watch(service) {
+      let isFirst = true;
+      return bundled(loaded, title, (result) => {
+        if ("script" in result) {
+          script = result.script;
+          if (!isFirst) terminal.err(`Loaded ${title} again.`);
+          service.tell("saved", "");
+        } else {
+          terminal.err(result.problem);
+          service.tell("problem", result.problem);
+        }
+        isFirst = false;
+      });
+    },
+  };
+}
+
+/** A trace from a file, with its protocol. */
+async function traceIn(path: string, context: Context): Promise<GivenToPage> {
+  const { file, subject, trace } = await openedTrace(path, undefined, context);
+  const { loaded, name } = subject;
+  const own = loaded === undefined ? null : ownScript(loaded, context.terminal);
+  const { scenario, parameters } = file;
+  const { initial, steps } = trace;
+  const run = runScript({ algorithm: own === null ? name : "own", scenario, parameters, initial, steps });
+  return { scripts: new Map([...(own?.scripts ?? []), run]), hash: "#trace", watch: own?.watch ?? nothingToWatch };
+}
+
+/** Whether an argument names logs of real processes: one log, or a directory. */
+function isLog(path: string, { directory }: Terminal): boolean {
+  return path.endsWith(".ndjson") || (isPath(path) && statusOf(resolve(directory, path), path)?.isDirectory() === true);
+}
+
+/** Logs of real processes, with their steps merged into a possible order. */
+async function logsIn(path: string, context: Context): Promise<GivenToPage> {
+  const files = filesIn(path, context.terminal.directory);
+  const journals = journalsOf(files.map((file) => journalOf(file.path, file.text, true)));
+  const { protocol } = [...journals.values()][0]![0]!.boot;
+  const { name, model } = await subjectOf(protocol, context);
+  const order = ordered(model, journals);
+  if ("why" in order) {
+    throw new InputError(
+      "log-deviation",
+      `${order.path}, line ${order.line}: ${order.why}\nThese logs cannot be played. For details: interregnum validate ${path}`,
+    );
+  }
+  const run = runScript({ algorithm: name, ...asRun(order, journals) });
+  return { scripts: new Map([run]), hash: "#trace", watch: nothingToWatch };
+}
+
+/** The script that passes a run to the page. */
+function runScript(run: object): readonly [path: string, file: ServedFile] {
+  const text = `interregnumTrace = ${JSON.stringify(run)};`;
+  return ["/trace.js", scriptOf(() => text)];
+}
+
+function scriptOf(content: () => string): ServedFile {
+  return { type: "text/javascript; charset=utf-8", content };
+}

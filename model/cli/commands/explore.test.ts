@@ -1,0 +1,113 @@
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { type IncomingMessage, request } from "node:http";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { text } from "node:stream/consumers";
+import { afterAll, describe, expect, test } from "vitest";
+import { registry } from "../../catalogue/registry.ts";
+import { type Recording, recorded } from "../fixtures/recorder.ts";
+import { exampleProtocol } from "./example-protocol.ts";
+
+const directory = mkdtempSync(join(tmpdir(), "interregnum-explore-"));
+afterAll(() => rmSync(directory, { recursive: true }));
+
+/** Runs the command, and interrupts it as Ctrl-C does when `visit` is done. */
+async function served(args: readonly string[], visit: (address: string) => Promise<void>): Promise<Recording> {
+  const lines: string[] = [];
+  return recorded(["explore", "--no-open", ...args], {
+    algorithms: registry,
+    directory,
+    out: (line) => void lines.push(line),
+    interruptible: async (work) => {
+      await visit(/http:\S+/.exec(lines.join("\n"))![0]);
+      return work({ aborted: true });
+    },
+  });
+}
+
+interface Answer {
+  readonly status: number;
+  readonly headers: IncomingMessage["headers"];
+  readonly body: string;
+}
+
+function ask(address: string, options: { readonly method?: string; readonly headers?: object } = {}): Promise<Answer> {
+  return new Promise((resolve, reject) => {
+    const asked = request(address, options as object, (response) => {
+      const { statusCode: status = 0, headers } = response;
+      text(response).then((body) => resolve({ status, headers, body }), reject);
+    });
+    asked.on("error", reject).end();
+  });
+}
+
+describe("The page", () => {
+  test("is served only on this machine, and only to requests for its own host name", async () => {
+    const { status } = await served(["raft"], async (address) => {
+      expect(address).toMatch(/^http:\/\/127\.0\.0\.1:\d+\/#raft$/);
+      const { port } = new URL(address);
+      const page = await ask(address);
+      expect(page.body).toContain('<script src="page.js">');
+      expect(page.headers["content-security-policy"]).toContain("default-src 'none'");
+      expect(page.headers["cross-origin-resource-policy"]).toBe("same-origin");
+      for (const file of ["page.js", "page.css", "museum.js"]) {
+        expect((await ask(new URL(file, address).href)).status, file).toBe(200);
+      }
+      expect((await ask(address, { headers: { host: `localhost:${port}` } })).status).toBe(200);
+      for (const host of ["example.org", `example.org:${port}`, "127.0.0.1"]) {
+        expect((await ask(address, { headers: { host } })).status, host).toBe(403);
+      }
+      expect((await ask(address, { method: "POST" })).status).toBe(405);
+      expect((await ask(new URL("/package.json", address).href)).status).toBe(404);
+      const second = await recorded(["explore", "--no-open", "--port", port], { algorithms: registry });
+      expect(second).toMatchObject({ status: 2, err: expect.stringContaining("another program uses it") });
+    });
+    expect(status).toBe(0);
+  });
+
+  test("loads a user's own protocol, and reloads it when it is saved", async () => {
+    const file = join(directory, "mine.ts");
+    writeFileSync(file, exampleProtocol("mine", true));
+    await served(["./mine.ts"], async (address) => {
+      expect(address).toMatch(/#own$/);
+      const events = await new Promise<IncomingMessage>((resolve) => {
+        // The connection ends with the command.
+        request(new URL("/events", address), resolve)
+          .on("error", () => {})
+          .end();
+      });
+      events.on("error", () => {});
+      const told = new Promise<string>((resolve) => {
+        events.on("data", (part) => String(part).startsWith("event") && resolve(String(part)));
+      });
+      const script = async (): Promise<string> => (await ask(new URL("/own.js", address).href)).body;
+      expect((await ask(address)).body).toContain('<script src="own.js"></script><script src="page.js">');
+      expect(await script()).toMatch(/^function interregnumOwn\(\)/);
+      writeFileSync(file, `${readFileSync(file, "utf8")}\nconsole.info("changed");\n`);
+      expect(await told).toContain("event: saved");
+      expect(await script()).toContain("changed");
+    });
+  });
+
+  test("loads a trace from a file", async () => {
+    const check = ["check", "bully", "--crisis", "partition", "--claim", "at-most-one-leads"];
+    await recorded([...check, "--trace", "json", "--trace-out", "trace.json"], { algorithms: registry, directory });
+    await served(["trace.json"], async (address) => {
+      expect(address).toMatch(/#trace$/);
+      const { body } = await ask(new URL("/trace.js", address).href);
+      const { algorithm, steps } = JSON.parse(/= (.*);$/.exec(body)![1]!);
+      expect([algorithm, steps.length]).toEqual(["bully", 9]);
+    });
+  });
+});
+
+test.each([
+  [["--port", "70000"], "Give a number from 1 to 65535"],
+  [["buly"], "Did you mean bully?"],
+  [["./missing.ts"], "there is no file ./missing.ts"],
+  [["missing.json"], "there is no such file"],
+])("%j is refused", async (args, remedy) => {
+  const { status, err } = await recorded(["explore", "--no-open", ...args], { algorithms: registry, directory });
+  expect(status).toBe(2);
+  expect(err).toContain(remedy);
+});

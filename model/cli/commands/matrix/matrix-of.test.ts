@@ -1,0 +1,70 @@
+import { join } from "node:path";
+import { describe, expect, test } from "vitest";
+import { crises } from "../../../../spec/crisis.ts";
+import { registry } from "../../../catalogue/registry.ts";
+import { plainName } from "../../../output/text/words.ts";
+import { recorded } from "../../fixtures/recorder.ts";
+
+const surroundings = { algorithms: registry, directory: join(import.meta.dirname, "../../fixtures") };
+
+describe("the matrix of one protocol", () => {
+  test("has a line for each crisis, and commands that show the violations", async () => {
+    const { out, err, status } = await recorded(["matrix", "bully"], surroundings);
+    expect({ err, status }).toEqual({ err: "", status: 0 });
+    for (const { name } of crises) expect(out).toMatch(new RegExp(`^${name} +(one|fenced|two)`, "m"));
+    expect(out).toMatch(/^lost message +two 11 +stays 1$/m);
+    const commands = out.split("\n").filter((line) => line.startsWith("npx interregnum "));
+    expect(commands).toHaveLength(2);
+    for (const command of commands) {
+      const [, , ...args] = command.split(" ");
+      const shown = await recorded(args, surroundings);
+      expect(shown.status).toBe(1);
+      expect(shown.out).toMatch(/✗ (epochs tell leaders apart|one leads for good) +violated/);
+    }
+  });
+
+  test("accepts a protocol in a file, and shows the results of its own claims", async () => {
+    const { out, status } = await recorded(["matrix", "./hasty.ts", "--nodes", "2"], surroundings);
+    expect(status).toBe(1);
+    expect(out).toContain("2 processes");
+    expect(out).toMatch(/^calm +two \d+ +stuck +not “at most one leads” \d+/m);
+  });
+
+  test("of a protocol without leaders shows only the results of its claims, with a command for each violation", async () => {
+    const { out, status } = await recorded(["matrix", "./lock.ts", "--nodes", "2"], surroundings);
+    expect(status).toBe(1);
+    expect(out).toMatch(/^crisis +its claims$/m);
+    expect(out).toMatch(/^calm +hold$/m);
+    expect(out).toMatch(/^leader crash +not “the lock is safe” 5$/m);
+    expect(out).not.toContain("nobody");
+    const [command = ""] = out.split("\n").filter((line) => line.startsWith("npx interregnum "));
+    const shown = await recorded(command.split(" ").slice(2), surroundings);
+    expect(shown).toMatchObject({ status: 1, out: expect.stringContaining("violated in 5 steps") as string });
+  });
+
+  test("ends for a protocol with infinitely many states, and says what grows", async () => {
+    const args = ["matrix", "./endless.ts", "--nodes", "2", "--max-states", "2000"];
+    const { out, status } = await recorded(args, surroundings);
+    expect(status).toBe(3);
+    expect(out).toContain("The number of states seems to grow without end");
+  });
+
+  test("as JSON has the same cells as the whole matrix", async () => {
+    const { out } = await recorded(["matrix", "lelann", "--json"], surroundings);
+    const { rows } = JSON.parse(out) as { rows: { id: string; cells: { crisis: string; leaders: string }[] }[] };
+    expect(rows.map(({ id }) => id)).toEqual(["lelann"]);
+    expect(rows[0]!.cells.map(({ crisis }) => plainName(crisis))).toEqual(crises.map(({ name }) => plainName(name)));
+    expect(rows[0]!.cells[0]!.leaders).toBe("one");
+  });
+
+  test.each([
+    [["matrix", "./nowhere.ts"], "file-missing"],
+    [["matrix", "nobody"], "algorithm-unknown"],
+    [["matrix", "--nodes", "2"], "matrix-protocol"],
+    [["matrix", "bully", "--bound", "term=2"], "bound-unknown"],
+  ])("is refused for %j", async (args, code) => {
+    const { err, status } = await recorded(args, surroundings);
+    expect(status).toBe(2);
+    expect(err).toContain(`[${code}]`);
+  });
+});

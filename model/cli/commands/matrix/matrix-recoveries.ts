@@ -1,0 +1,117 @@
+/** `interregnum --recovers`: whether every algorithm recovers from every crisis. */
+import { type Answer, recoveryEvidenceIn } from "../../../catalogue/findings.ts";
+import { type Entry, rows } from "../../../catalogue/index.ts";
+import type { RecoveryEvidence } from "../../../catalogue/recoveries.ts";
+import { hanging, wrapped } from "../../../output/text/layout.ts";
+import { grouped, short } from "../../../output/text/words.ts";
+import { breachInWords, fairnessInWords } from "../../options/fairness.ts";
+import type { Terminal } from "../../process/terminal.ts";
+import { recoveryLegend, recoveryMark } from "../../report/answers.ts";
+import { checkCommand } from "../../report/check-command.ts";
+import { grid } from "../../report/grid.ts";
+import { traceLines } from "../../report/trace.ts";
+import type { Sweep } from "../../sweep/sweep.ts";
+import { entriesOfTheMatrix, sweepOf } from "./matrix-runs.ts";
+
+/**
+ * Explores, as a sweep, whether each entry of the matrix recovers.
+ *
+ * @remarks
+ * The exit status is 0, or 3 after an interruption. It is never 1, because recovery is reported and not claimed.
+ */
+export function recoveries(
+  { json, trace }: { readonly json: boolean; readonly trace: boolean },
+  terminal: Terminal,
+): Sweep<Answer> {
+  return sweepOf({ safety: false, recovery: true }, (gathered, seconds) => {
+    const all = gathered.flatMap(({ entry, answer }) => recoveryEvidenceIn(answer, entry) ?? []);
+    terminal.out(json ? JSON.stringify(asJson(all, seconds), null, 2) : asText(all, { seconds, trace }, terminal));
+    const isInterrupted = all.some(({ exploration }) => exploration.stopped === "interrupted");
+    return isInterrupted || all.length < entriesOfTheMatrix.length ? 3 : 0;
+  });
+}
+
+function asJson(all: readonly RecoveryEvidence[], seconds: number): unknown {
+  const cell = (evidence: RecoveryEvidence): unknown => ({
+    crisis: evidence.entry.crisis,
+    ...recoveryAsJson(evidence),
+  });
+  const found = rows.map(({ id, algorithm, title }) => {
+    return { id, algorithm, title, cells: all.filter(({ entry }) => entry.row === id).map(cell) };
+  });
+  return { rows: found, seconds };
+}
+
+/** The result for a recovery, as JSON. */
+export function recoveryAsJson({ recovery, stays, exploration }: RecoveryEvidence): Readonly<Record<string, unknown>> {
+  const { algorithm, scenario, states, cut, stopped, verdicts } = exploration;
+  return { recovery, stays, model: algorithm, scenario, states, cut, stopped, verdicts };
+}
+
+function asText(
+  all: readonly RecoveryEvidence[],
+  { seconds, trace }: { readonly seconds: number; readonly trace: boolean },
+  terminal: Terminal,
+): string {
+  const { width, paint } = terminal;
+  const states = all.reduce((sum, { exploration }) => sum + exploration.states, 0);
+  const cell = (row: string, crisis: string): readonly [string, string] => {
+    const evidence = all.find(({ entry }) => entry.row === row && entry.crisis === crisis);
+    if (evidence === undefined) return [paint("yellow", "–"), ""];
+    return [recoveryMark(evidence, paint), short(evidence.exploration.states)];
+  };
+  return [
+    ...wrapped("3 processes under every fault. Does one lead for good after the last fault?", width),
+    "",
+    ...grid(cell, terminal),
+    "",
+    ...recoveryLegend(all, terminal),
+    "",
+    ...premises(all, width),
+    "",
+    ...recoveryBreaches(all, terminal),
+    ...(trace ? [...all.flatMap((evidence) => breachLines(evidence, terminal)), ""] : []),
+    ...wrapped(`${grouped(states)} states in ${seconds.toFixed(1)} s of processor time.`, width),
+  ].join("\n");
+}
+
+/** The commands that show runs without recovery, one for each that was found. */
+export function recoveryBreaches(all: readonly RecoveryEvidence[], { width, paint }: Terminal): readonly string[] {
+  const breaches = all.filter(({ stays }) => stays === "not always");
+  if (breaches.length === 0) return [];
+  return [
+    ...wrapped(paint("bold", "No leader stays, and the commands that show how"), width),
+    ...breaches.map(({ entry }) => `    ${checkCommand(entry)} --recovers`),
+    "",
+  ];
+}
+
+/** The fairness assumptions of the explored runs, and the simplifications of the model. */
+export function premises(all: readonly RecoveryEvidence[], width: number): readonly string[] {
+  const owed = new Set(
+    all
+      .flatMap(({ exploration: { verdicts } }) => verdicts.flatMap(({ liveness }) => liveness?.fairness ?? []))
+      .map(fairnessInWords),
+  );
+  return [
+    ...[...owed].flatMap((words) => hanging("In a fair run: ", `${words}.`, width)),
+    ...wrapped("Only the differences between epochs count, so elections without end have finitely many states.", width),
+    ...wrapped(
+      "For recovery, a slow network delivers messages at any time and in any order, but neither loses nor repeats them.",
+      width,
+    ),
+  ];
+}
+
+/** The counterexamples to a recovery: a run that never recovers, or a trace to a state without a way back. */
+export function breachLines({ entry, exploration }: RecoveryEvidence, { width, paint }: Terminal): readonly string[] {
+  return exploration.verdicts.flatMap((verdict) => {
+    if (verdict.liveness === undefined || verdict.trace === undefined) return [];
+    const head = `${nameOf(entry)}: “${verdict.claim}” is ${breachInWords(verdict)}`;
+    return ["", ...hanging(`${paint("red", "✗")} `, head, width), "", ...traceLines(verdict.trace, { width, paint })];
+  });
+}
+
+function nameOf({ row, crisis }: Entry): string {
+  return `${row}, ${crisis}`;
+}

@@ -1,0 +1,174 @@
+/** Explores the entries of the matrix, one after the other or in several threads. */
+
+import type { Worker } from "node:worker_threads";
+import { type Answer, answering, type Question } from "../../../catalogue/findings.ts";
+import { catalogue, type Entry } from "../../../catalogue/index.ts";
+import type { Progress } from "../../../checker/index.ts";
+import { beginThread } from "../../../checker/threads/begin.ts";
+import { compileFaster, memoryTaken } from "../../process/memory.ts";
+import { Pace } from "../../process/pace.ts";
+import { progressLine, watched } from "../../process/progress.ts";
+import type { ExitStatus } from "../../process/stage.ts";
+import type { Terminal } from "../../process/terminal.ts";
+import type { Sweep } from "../../sweep/sweep.ts";
+
+/** An entry of the matrix, with its results. */
+export interface Gathered {
+  readonly entry: Entry;
+  readonly answer: Answer;
+}
+
+/** The entries that the matrix shows, in the order of its rows. */
+export const entriesOfTheMatrix: readonly Entry[] = catalogue.filter(({ row }) => row !== null);
+
+/** The limit of states for a recovery with bounds. Without it, these cells would take longer than all the others. */
+export const mostStatesForARecovery = 25_000;
+
+/** The question and the entries that it is about. */
+export interface Job extends Question {
+  /** All entries of the matrix by default. */
+  readonly entries?: readonly Entry[];
+  /** The time limit for one call of a user's function, in seconds, if such functions are called. */
+  readonly mostSeconds?: number | undefined;
+  /** Called with each entry as soon as its results are there. */
+  readonly onFound?: (found: Gathered) => void;
+}
+
+/**
+ * Answers the question for each entry, until it is interrupted.
+ *
+ * @remarks
+ * Threads find the entries of the matrix by their numbers. Other entries are explored one after the other.
+ *
+ * @returns the entries that were started, in the given order
+ */
+export async function gathered(
+  { mostSeconds, onFound = () => undefined, ...rest }: Job,
+  terminal: Terminal,
+): Promise<readonly Gathered[]> {
+  const { entries = entriesOfTheMatrix, ...question } = rest;
+  const isKnown = entries.every((entry) => entriesOfTheMatrix.includes(entry));
+  const gather = terminal.processors > 1 && isKnown ? sideBySide : oneByOne;
+  const job = { entries, question, onFound };
+  compileFaster();
+  return terminal.interruptible((signal) => gather(job, terminal, signal), mostSeconds);
+}
+
+/**
+ * A sweep over entries of the matrix. Each entry is a run, and its results are plain data.
+ *
+ * @param report - prints the results, and returns the exit status
+ */
+export function sweepOf(job: Job, report: (all: readonly Gathered[], seconds: number) => ExitStatus): Sweep<Answer> {
+  const { entries = entriesOfTheMatrix } = job;
+  return {
+    runs: entries.length,
+    gather: async (numbers, terminal) => {
+      const some = await gathered({ ...job, entries: numbers.map((number) => entries[number]!) }, terminal);
+      return some.map(({ entry, answer }) => [entries.indexOf(entry), answer]);
+    },
+    report: (found, seconds) =>
+      report(
+        found.map(([number, answer]) => ({ entry: entries[number]!, answer })),
+        seconds,
+      ),
+  };
+}
+
+interface Gathering {
+  readonly entries: readonly Entry[];
+  readonly question: Question;
+  readonly onFound: (found: Gathered) => void;
+}
+
+type Signal = Parameters<Parameters<Terminal["interruptible"]>[0]>[0];
+
+async function oneByOne(
+  { entries, question, onFound }: Gathering,
+  terminal: Terminal,
+  signal: Signal,
+): Promise<readonly Gathered[]> {
+  const all: Gathered[] = [];
+  for (const [index, entry] of entries.entries()) {
+    if (signal.aborted) break;
+    const answer = answering(entry, question, { signal, memory: memoryTaken });
+    const found = { entry, answer: await watched(answer, terminal, { what: place(entries, index), patience: 0 }) };
+    all.push(found);
+    onFound(found);
+  }
+  return all;
+}
+
+/** The interval between checks for an interruption, in milliseconds. */
+const lookingPause = 50;
+
+async function sideBySide(
+  { entries, question, onFound }: Gathering,
+  terminal: Terminal,
+  signal: Signal,
+): Promise<readonly Gathered[]> {
+  const all: (Gathered | undefined)[] = [];
+  const stop = new Int32Array(new SharedArrayBuffer(4));
+  const look = (): boolean => signal.aborted && Atomics.store(stop, 0, 1) === 1;
+  const looking = setInterval(look, lookingPause);
+  const running = new Map<number, Pace>();
+  const show = (index: number, progress: Progress, seconds: number): void => {
+    running.get(index)!.note(progress, seconds);
+    // There is one progress line. It shows the running entry that was started first.
+    if (index !== Math.min(...running.keys())) return;
+    const what = place(entries, index);
+    const width = terminal.width - what.length;
+    terminal.progress?.(what + progressLine(progress, running.get(index)!, process.memoryUsage.rss(), width));
+  };
+  let next = 0;
+  const threads = Array.from({ length: Math.min(terminal.processors, entries.length) }, () => {
+    return beginThread("matrix-thread", import.meta.url, { workerData: stop });
+  });
+  const workThrough = async (thread: Worker): Promise<void> => {
+    while (next < entries.length && !look()) {
+      const index = next++;
+      running.set(index, new Pace());
+      const entry = entries[index]!;
+      const number = entriesOfTheMatrix.indexOf(entry);
+      const answer = await asked(thread, { ...question, index: number }, (...told) => show(index, ...told));
+      running.delete(index);
+      const found = { entry, answer };
+      all[index] = found;
+      onFound(found);
+    }
+  };
+  try {
+    await Promise.all(threads.map(workThrough));
+  } finally {
+    clearInterval(looking);
+    terminal.progress?.(null);
+    await Promise.all(threads.map((thread) => thread.terminate()));
+  }
+  return all.filter((found) => found !== undefined);
+}
+
+/** Sends a question to a thread. The promise rejects if the thread fails. */
+function asked(
+  thread: Worker,
+  question: Question & { readonly index: number },
+  onProgress: (progress: Progress, seconds: number) => void,
+): Promise<Answer> {
+  return new Promise((resolve, reject) => {
+    thread.removeAllListeners();
+    thread.on("message", (message: Message) => {
+      if ("answer" in message) resolve(message.answer);
+      else onProgress(message.progress, message.seconds);
+    });
+    thread.on("error", reject);
+    thread.on("exit", (status) => reject(new Error(`a thread ended with status ${status} before it had answered`)));
+    thread.postMessage(question);
+  });
+}
+
+/** The number of an entry, the number of all entries, and the entry's name. */
+function place(entries: readonly Entry[], index: number): string {
+  return `${index + 1}/${entries.length} ${entries[index]!.id}: `;
+}
+
+/** A message from a thread: its progress with an entry and the seconds since the start, or the results. */
+export type Message = { readonly progress: Progress; readonly seconds: number } | { readonly answer: Answer };

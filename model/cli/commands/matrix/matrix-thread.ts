@@ -1,0 +1,36 @@
+/** Runs in each thread that explores entries of the matrix. */
+
+import { parentPort, workerData } from "node:worker_threads";
+import { answering, type Question } from "../../../catalogue/findings.ts";
+import { memoryTaken } from "../../process/memory.ts";
+import { entriesOfTheMatrix, type Message } from "./matrix-runs.ts";
+
+/** The time between two progress messages, in milliseconds. */
+const pause = 100;
+
+const stop = workerData as Int32Array;
+const signal = {
+  get aborted(): boolean {
+    return Atomics.load(stop, 0) === 1;
+  },
+};
+
+parentPort!.on("message", ({ index, ...question }: Question & { readonly index: number }) => {
+  const answer = answering(entriesOfTheMatrix[index]!, question, { signal, memory: memoryTaken });
+  const begun = performance.now();
+  let due = begun;
+  for (;;) {
+    const { done, value } = answer.next();
+    if (done === true) return tell({ answer: value });
+    const now = performance.now();
+    if (now < due) continue;
+    due = now + pause;
+    // These two are computed by functions on demand, and a message cannot contain functions.
+    const { violations: _, growth: __, ...progress } = value;
+    tell({ progress, seconds: (now - begun) / 1000 });
+  }
+});
+
+function tell(message: Message): void {
+  parentPort!.postMessage(message);
+}

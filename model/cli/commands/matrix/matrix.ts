@@ -1,0 +1,284 @@
+/** `interregnum` alone: every algorithm under every crisis. */
+
+import { isOnePass } from "../../../catalogue/brief.ts";
+import { type Evidence, type Row, rows } from "../../../catalogue/index.ts";
+import { InputError, type Verdict } from "../../../checker/index.ts";
+import { hanging, wrapped } from "../../../output/text/layout.ts";
+import { counted, grouped } from "../../../output/text/words.ts";
+import { type Command, type Context, helpOf, helpOption } from "../../options/command.ts";
+import { type Given, parsed } from "../../options/options.ts";
+import { boundOptions } from "../../options/scenario.ts";
+import type { Subject } from "../../options/subject.ts";
+import type { ExitStatus } from "../../process/stage.ts";
+import type { Terminal } from "../../process/terminal.ts";
+import { leadersLegend, recoveryLegend } from "../../report/answers.ts";
+import { cellOf, commandOf, type Found, foundIn, leadersOf, shownOf } from "../../report/found.ts";
+import { grid, gridWidth } from "../../report/grid.ts";
+import { lateTicksLegend } from "../../report/late-ticks.ts";
+import { failuresIn } from "../../report/own-claims.ts";
+import { traceLines } from "../../report/trace.ts";
+import { sweepOptions, swept } from "../../sweep/sweep.ts";
+import { protocolFrom, textOf } from "./matrix-of.ts";
+import { breachLines, premises, recoveries, recoveryAsJson, recoveryBreaches } from "./matrix-recoveries.ts";
+import { entriesOfTheMatrix, mostStatesForARecovery, sweepOf } from "./matrix-runs.ts";
+import { shortMatrix } from "./matrix-short.ts";
+
+/** The options that only make sense for one protocol. */
+const protocolOptions = {
+  nodes: { takes: "number", least: 1, words: "For one protocol: the number of processes; 3 by default" },
+  "late-ticks": {
+    takes: "number",
+    least: 1,
+    words: "For one protocol: the most ticks that pass while messages are in flight, under the crisis late-messages",
+  },
+  set: {
+    takes: "pairs",
+    value: "name=value",
+    words: "For one protocol: set a parameter to a word or a JSON value. Repeatable",
+  },
+  ...boundOptions,
+  "max-states": {
+    takes: "number",
+    least: 1,
+    words: "For one protocol: the most states to explore for each cell; 100,000 by default",
+  },
+  "max-call": {
+    takes: "number",
+    value: "SECONDS",
+    least: 1,
+    words: "For your own protocol: end with status 2 if one call of a function takes longer than this; 10 by default",
+  },
+} as const;
+
+const options = {
+  all: { takes: "flag", words: "Explore every algorithm and variant, not only the best-known four" },
+  safe: { takes: "flag", words: "Show only how many can lead at the same time. Takes half of the time" },
+  recovers: {
+    takes: "flag",
+    words: `Show only whether one process leads again after the last fault. Also explores cells with bounds beyond ${grouped(mostStatesForARecovery)} states`,
+  },
+  trace: { takes: "flag", words: "Also print every counterexample, step by step" },
+  json: { takes: "flag", words: "Print the matrix as JSON, with every result and the counterexamples" },
+  ...protocolOptions,
+  ...sweepOptions,
+  ...helpOption,
+} as const;
+
+type GivenToMatrix = Given<typeof options>;
+
+/** The command `matrix`, which is also what happens without a command. */
+export const matrix: Command = {
+  name: "matrix",
+  summary: "Show which faults each algorithm survives (the default command)",
+  usage: "[matrix] [algorithm | ./file.ts] [options]",
+  description: [
+    "Explores algorithms under every crisis, a named set of faults, and answers two questions. How many processes can lead at the same time? Does one process lead for good after the last fault?",
+    "Without an argument, it explores the four best-known algorithms; with --all, every algorithm. Below the matrix there are commands that show the counterexamples.",
+    "As text, it decides only these two questions. With --json or --trace it decides every claim of every algorithm, which takes about twice as long.",
+    "Exit status: 0 no claim is violated, 1 a claim is violated, 2 bad input, 3 not finished.",
+  ],
+  options: [["Options", options]],
+  examples: [
+    ["interregnum", "Four algorithms under every crisis."],
+    ["interregnum --all", "Every algorithm under every crisis."],
+    ["interregnum matrix ./my-protocol.ts", "Your own protocol under every crisis."],
+    ["interregnum matrix --trace", "Every algorithm, with every counterexample."],
+    ["interregnum --json", "Every algorithm, as JSON."],
+  ],
+  run,
+};
+
+async function run(args: readonly string[], context: Context): Promise<ExitStatus> {
+  const { given, positionals } = parsed("matrix", options, 1, args);
+  const { terminal } = context;
+  if (given.help) {
+    terminal.out(helpOf(matrix, context));
+    return 0;
+  }
+  if (given.recovers && given.safe) {
+    throw new InputError(
+      "matrix-halves",
+      "matrix: --safe and --recovers each show one half of the matrix\nGive one of them, or neither for both halves.",
+    );
+  }
+  const [argument] = positionals;
+  const command = ["matrix", ...args];
+  if (argument !== undefined) return runOne(argument, given, command, context);
+  for (const name of Object.keys(protocolOptions) as (keyof typeof protocolOptions)[]) {
+    const value = given[name];
+    if (value === undefined || (typeof value === "object" && Object.keys(value).length === 0)) continue;
+    throw new InputError(
+      "matrix-protocol",
+      `matrix: --${name} works only for one protocol\nName an algorithm or a file: interregnum matrix ./my-protocol.ts --${name} …`,
+    );
+  }
+  if (given.recovers) return swept(recoveries(given, terminal), given, command, context);
+  if (!(given.all || given.safe || given.trace || given.json)) {
+    if (given.shard !== undefined || given.queue !== undefined) {
+      throw new InputError(
+        "matrix-short",
+        "matrix: the short matrix is too small for --shard and --queue\nAdd --all for the whole matrix, or name a protocol.",
+      );
+    }
+    const { all, count } = await shortMatrix(mostStatesForARecovery, terminal);
+    return statusOf(all, count);
+  }
+  const isBrief = !(given.json || given.trace);
+  const question = { safety: true, recovery: !given.safe, mostStates: mostStatesForARecovery, isBrief };
+  const sweep = sweepOf(question, (gathered, seconds) => {
+    const all = gathered.map(foundIn);
+    terminal.out(
+      given.json
+        ? JSON.stringify(asJson(all, seconds), null, 2)
+        : asText(all, { seconds, traces: given.trace }, terminal),
+    );
+    return statusOf(all, entriesOfTheMatrix.length);
+  });
+  return swept(sweep, given, command, context);
+}
+
+/** One protocol under every crisis. */
+async function runOne(
+  argument: string,
+  given: GivenToMatrix,
+  command: readonly string[],
+  context: Context,
+): Promise<ExitStatus> {
+  const { terminal } = context;
+  const { subject, question, ...job } = await protocolFrom(argument, given, context);
+  const sweep = sweepOf({ ...question, ...job }, (gathered, seconds) => {
+    const all = gathered.map(foundIn);
+    terminal.out(
+      given.json
+        ? JSON.stringify(asJson(all, seconds, rowsFor(subject, all)), null, 2)
+        : textOf(subject, all, terminal),
+    );
+    // A violation is certain, even if other cells are unfinished because the protocol is too large.
+    const count = job.entries.length;
+    return all.length === count && all.some(isViolated) ? 1 : statusOf(all, count);
+  });
+  return swept(sweep, given, command, context);
+}
+
+/** Whether a claim that is made in the scenario is violated. */
+function isViolated({ exploration, own }: Found): boolean {
+  return failuresIn(exploration).length > 0 || (own !== undefined && failuresIn(own).length > 0);
+}
+
+/** @param count - the number of cells that were to be explored */
+function statusOf(all: readonly Found[], count: number): ExitStatus {
+  if (all.length < count || all.some(isUnfinished)) return 3;
+  return all.some(isViolated) ? 1 : 0;
+}
+
+/** Whether a required exploration is unfinished. A recovery with bounds may stop at its limit of states. */
+function isUnfinished({ exploration, recovery, own }: Found): boolean {
+  const stopped = recovery?.exploration.stopped;
+  if (own !== undefined && !["decided", null].includes(own.stopped)) return true;
+  return !["decided", null].includes(exploration.stopped) || stopped === "interrupted" || stopped === "memory";
+}
+
+/** The verdict on the main claim of an entry's algorithm. */
+function promiseOf({ entry, exploration }: Evidence): Verdict {
+  return exploration.verdicts.find(({ claim }) => claim === entry.promise)!;
+}
+
+type JsonRow = Pick<Row, "id" | "algorithm" | "title" | "promise" | "parameters">;
+
+/** The rows of one protocol. */
+function rowsFor({ title }: Subject, all: readonly Found[]): readonly JsonRow[] {
+  const ids = [...new Set(all.map(({ entry }) => entry.row!))];
+  return ids.map((id) => {
+    const { algorithm, promise, parameters } = all.find(({ entry }) => entry.row === id)!.entry;
+    return { id, algorithm, title, promise: promise!, parameters };
+  });
+}
+
+function asJson(all: readonly Found[], seconds: number, shown: readonly JsonRow[] = rows): unknown {
+  const cell = (evidence: Found): unknown => {
+    const { entry, exploration, recovery } = evidence;
+    const { verdicts, scenario, states, transitions, depth, cut, exhaustive, stopped } = exploration;
+    const { verdict, exploration: shown } = shownOf(evidence, entry.promise!);
+    return {
+      crisis: entry.crisis,
+      verdict: promiseOf(evidence).verdict,
+      ...leadersOf(evidence),
+      ...{ states, transitions, depth, cut, exhaustive, stopped, scenario },
+      ...(verdict.trace === undefined
+        ? {}
+        : { counterexample: { network: shown.scenario.network, steps: verdict.steps, trace: verdict.trace } }),
+      verdicts: verdicts.map(briefly),
+      ...(recovery === undefined ? {} : { recovers: recoveryAsJson(recovery) }),
+      ...(evidence.own === undefined ? {} : { own: evidence.own.verdicts.map(briefly) }),
+    };
+  };
+  const rowOf = ({ id, algorithm, title, promise, parameters }: JsonRow): unknown => ({
+    ...{ id, algorithm, title, promise, parameters: parameters ?? null },
+    cells: all.filter(({ entry }) => entry.row === id).map(cell),
+  });
+  return { rows: shown.map(rowOf), seconds };
+}
+
+/** A verdict without its trace. */
+function briefly({ claim, kind, verdict, claimed, steps }: Verdict): unknown {
+  return { claim, kind, verdict, claimed, steps };
+}
+
+function asText(
+  all: readonly Found[],
+  { seconds, traces }: { readonly seconds: number; readonly traces: boolean },
+  terminal: Terminal,
+): string {
+  const width = gridWidth(terminal);
+  const recoveries = all.flatMap(({ recovery }) => recovery ?? []);
+  const explored = all.flatMap(({ entry, exploration, recovery }) => {
+    const isOnce = recovery === undefined || (!traces && isOnePass(entry));
+    return isOnce ? exploration : [exploration, recovery.exploration];
+  });
+  const states = explored.reduce((sum, exploration) => sum + exploration.states, 0);
+  const asWide: Terminal = { ...terminal, width };
+  const how = recoveries.length > 0 ? "Below: does one lead for good after the last fault?" : "";
+  return [
+    ...wrapped(`3 processes under every fault. How many can lead at the same time? ${how}`.trimEnd(), width),
+    "",
+    ...grid(
+      (row, crisis) =>
+        cellOf(
+          all.find(({ entry }) => entry.row === row && entry.crisis === crisis),
+          terminal.paint,
+        ),
+      terminal,
+    ),
+    "",
+    ...leadersLegend(all.map(leadersOf), asWide),
+    ...(recoveries.length > 0 ? ["", ...recoveryLegend(recoveries, asWide)] : []),
+    "",
+    ...hanging(
+      "  ≤         ",
+      "within bounds: epochs can grow without end, so they were explored up to a bound",
+      width,
+    ),
+    ...lateTicksLegend(all, asWide),
+    ...(recoveries.length > 0 ? ["", ...premises(recoveries, width)] : []),
+    "",
+    ...violationLines(all, traces, width, terminal),
+    ...recoveryBreaches(recoveries, asWide),
+    ...(traces ? [...recoveries.flatMap((evidence) => breachLines(evidence, asWide)), ""] : []),
+    ...wrapped(`${grouped(states)} states in ${seconds.toFixed(1)} s of processor time.`, width),
+  ].join("\n");
+}
+
+/** Why a store is not protected: the counterexamples, each with a command on one line so that it can be copied. */
+function violationLines(all: readonly Found[], traces: boolean, width: number, { paint }: Terminal): readonly string[] {
+  const lines = all.flatMap((found) => {
+    const { leaders, because } = leadersOf(found);
+    if (leaders !== "two") return [];
+    const { verdict } = shownOf(found, because!);
+    const length = verdict.steps === undefined ? "" : ` in ${counted(verdict.steps, "step")}`;
+    const where = `${found.entry.row}, ${found.entry.crisis}: “${verdict.claim}” is violated${length}`;
+    const trace = traces && verdict.trace !== undefined ? ["", ...traceLines(verdict.trace, { width, paint }), ""] : [];
+    return [...hanging(`${paint("red", "✗")} `, where, width), `    ${commandOf(found, because!)}`, ...trace];
+  });
+  if (lines.length === 0) return [];
+  return [paint("bold", "Two leaders, and the commands that show how"), ...lines, ""];
+}

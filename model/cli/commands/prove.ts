@@ -1,0 +1,206 @@
+/** `interregnum prove`: proves invariants for any number of processes, and compares the reducers with the proofs. */
+import { mkdirSync, writeFileSync } from "node:fs";
+import { dirname, join, resolve } from "node:path";
+import { type Proof, proofs, proofsAbout } from "../../../proofs/inductive/index.ts";
+import type { Specification } from "../../../spec/proof/specification.ts";
+import { InputError } from "../../checker/index.ts";
+import { said } from "../../checker/util/errors.ts";
+import { counted, insteadOf, plainName } from "../../output/text/words.ts";
+import { compareAll } from "../../prover/comparison/check.ts";
+import { clusterOf, successfulRun } from "../../prover/finite/cluster.ts";
+import { type Counterexample, smallestCounterexample } from "../../prover/finite/smallest.ts";
+import { type Decided, deciding } from "../../prover/prove.ts";
+import { type Condition, conditionsFor, scriptOf } from "../../prover/solver/conditions.ts";
+import { installedSolver, solverNames } from "../../prover/solver/installed.ts";
+import type { Solver } from "../../prover/solver/solver.ts";
+import { partsOf } from "../../prover/weakened.ts";
+import { type Command, type Context, helpOf, helpOption } from "../options/command.ts";
+import { parsed } from "../options/options.ts";
+import { type ExitStatus, enter } from "../process/stage.ts";
+import type { Terminal } from "../process/terminal.ts";
+import { type Proved, proofAsJson, proofText, wholeProofText } from "../report/proof.ts";
+
+const options = {
+  without: {
+    takes: "word",
+    value: "PART",
+    words: "Leave out an invariant, or a part of an action such as “vote: condition 2”, to see what breaks",
+  },
+  smt: {
+    takes: "word",
+    value: "DIR",
+    words: "Write the conditions to this directory as SMT-LIB files, and do not prove them",
+  },
+  solver: {
+    takes: "choice",
+    choices: solverNames,
+    words: "The solver; by default the first of these that is installed",
+  },
+  json: { takes: "flag", words: "Print the result as JSON" },
+  ...helpOption,
+} as const;
+
+/** The command `prove`. */
+export const prove: Command = {
+  name: "prove",
+  summary: "Prove invariants for any number of processes",
+  usage: "prove [proof] [options]",
+  description: [
+    "Proves invariants by induction: each is true in the initial state, and each action preserves it, for any number of processes. A solver checks these conditions. Without the name of a proof, all proofs are checked.",
+    "With a name, the command also prints the actions, the invariants and an election that succeeds. It then compares the code of the algorithm with the proof, on every transition of small clusters.",
+    "If a condition fails, you see the smallest state in which an action breaks the invariant. If the algorithm cannot reach this state, the proof needs another invariant that excludes it.",
+    "Exit status: 0 everything is proved, 1 a condition or the comparison fails, 2 bad input, 3 not finished.",
+  ],
+  options: [["Options", options]],
+  examples: [
+    ["interregnum prove", "Check every proof."],
+    ["interregnum prove raft", "Check one proof, with all details."],
+    ['interregnum prove raft --without "vote: condition 2"', "See what breaks if a process votes twice."],
+    ["interregnum prove raft --smt conditions", "Write the conditions for another solver, which must answer unsat."],
+  ],
+  run,
+};
+
+async function run(args: readonly string[], context: Context): Promise<ExitStatus> {
+  const { given, positionals } = parsed("prove", options, 1, args);
+  const { terminal } = context;
+  if (given.help) {
+    terminal.out(helpOf(prove, context));
+    return 0;
+  }
+  const [name] = positionals;
+  const chosen = name === undefined ? Object.values(proofs) : proofsNamed(name, given.without !== undefined, context);
+  if (given.without !== undefined && name === undefined) {
+    throw new InputError(
+      "proof-missing",
+      "prove: --without needs the name of a proof\nFor example: interregnum prove raft --without …",
+    );
+  }
+  const parts = chosen.map(({ link }) => partOf(link.specification, given.without));
+  if (given.smt !== undefined) {
+    const files = written(parts, resolve(terminal.directory, given.smt), given.smt);
+    const count = counted(files.length, "file");
+    terminal.out(
+      given.json
+        ? JSON.stringify({ files }, null, 2)
+        : `${given.smt} contains ${count}, one for each condition. The solver must answer unsat to each.`,
+    );
+    return 0;
+  }
+  enter("exploring");
+  const solver = await installedSolver(given.solver);
+  try {
+    return await terminal.interruptible(async (signal) => {
+      const all: Proved[] = [];
+      for (const [i, proof] of chosen.entries()) {
+        const isWhole = name !== undefined && given.without === undefined;
+        const proved = await proving(parts[i]!, isWhole ? proof : null, solver, terminal, signal);
+        if (proved === null) return 3;
+        all.push(proved);
+        if (!given.json) {
+          const text = isWhole ? wholeProofText(proved, terminal) : proofText(proved, terminal);
+          terminal.out(i === 0 ? text : `\n${text}`);
+        }
+      }
+      if (given.json) terminal.out(JSON.stringify({ solver: solver.name, proofs: all.map(proofAsJson) }, null, 2));
+      return statusOf(all);
+    });
+  } finally {
+    await solver.close();
+  }
+}
+
+/** Decides every condition, and compares the reducer with the proof if `compared` is given; `null` after a Ctrl-C. */
+async function proving(
+  specification: Specification,
+  compared: Proof | null,
+  solver: Solver,
+  { progress }: Terminal,
+  signal: { readonly aborted: boolean },
+): Promise<Proved | null> {
+  const decided: Decided[] = [];
+  const counterexamples = new Map<Decided, Counterexample | null>();
+  const all = conditionsFor(specification).length;
+  try {
+    for await (const one of deciding(specification, solver)) {
+      if (signal.aborted) return null;
+      decided.push(one);
+      progress?.(`${specification.name}: ${decided.length} of ${counted(all, "condition")}`);
+      if (one.outcome !== "violated") continue;
+      counterexamples.set(one, await smallestCounterexample(specification, one.condition, solver));
+    }
+  } finally {
+    progress?.(null);
+  }
+  const universe = clusterOf(specification, 3, proofs[specification.name]!.success);
+  return {
+    specification,
+    decided,
+    counterexamples,
+    success: { universe, run: successfulRun(universe) },
+    compared: (compared?.explored ?? []).map((conditions) => ({
+      conditions,
+      result: compareAll(compared!.link, conditions),
+    })),
+  };
+}
+
+/** The proof with this name and, unless `isOne`, all other proofs about the algorithm with this name. */
+function proofsNamed(name: string, isOne: boolean, { algorithms }: Context): readonly Proof[] {
+  const found = Object.hasOwn(proofs, plainName(name)) ? proofs[plainName(name)] : undefined;
+  if (found !== undefined)
+    return [found, ...(isOne ? [] : proofsAbout(plainName(name)).filter((proof) => proof !== found))];
+  const what = Object.hasOwn(algorithms, name) ? `there is no proof of ${name} yet` : `there is no algorithm “${name}”`;
+  throw new InputError("proof-unknown", `prove: ${what}\n${insteadOf(name, Object.keys(proofs), "proofs")}`);
+}
+
+/** The specification without one part, or the whole specification. */
+function partOf(specification: Specification, without: string | undefined): Specification {
+  if (without === undefined) return specification;
+  const parts = partsOf(specification);
+  const part = parts.find(({ name }) => plainName(name) === plainName(without));
+  if (part !== undefined) return part.rest;
+  throw new InputError(
+    "part-unknown",
+    `prove: ${specification.name} has no part “${without}”\n${insteadOf(
+      without,
+      parts.map(({ name }) => name),
+      "parts",
+    )}`,
+  );
+}
+
+/** Writes a file for each condition, and returns the paths. */
+function written(specifications: readonly Specification[], directory: string, typed: string): readonly string[] {
+  const files = specifications.flatMap((specification) =>
+    conditionsFor(specification).map((condition) => ({
+      path: join(directory, specification.name, fileNameOf(condition)),
+      condition,
+    })),
+  );
+  try {
+    for (const { path, condition } of files) {
+      mkdirSync(dirname(path), { recursive: true });
+      writeFileSync(path, scriptOf(condition));
+    }
+  } catch (error) {
+    throw new InputError(
+      "file-unwritable",
+      `prove: ${typed} cannot be written: ${said(error)}\nName a directory that you may write to.`,
+    );
+  }
+  return files.map(({ path }) => path);
+}
+
+function fileNameOf({ action, invariant }: Condition): string {
+  return `${plainName(action?.name ?? "begin")}.${plainName(invariant.name)}.smt2`;
+}
+
+function statusOf(all: readonly Proved[]): ExitStatus {
+  const outcomes = all.flatMap(({ decided }) => decided.map(({ outcome }) => outcome));
+  const isDifferent = all.some(
+    ({ compared, success }) => success.run === null || compared.some(({ result }) => result.difference !== undefined),
+  );
+  if (outcomes.includes("violated") || isDifferent) return 1;
+  return outcomes.includes("undecided") ? 3 : 0;
+}

@@ -1,0 +1,174 @@
+/** `interregnum validate`: compares the logs of real hosts with the reducers and the claims. */
+
+import { existsSync, readdirSync } from "node:fs";
+import { join, resolve } from "node:path";
+import { InputError } from "../../checker/index.ts";
+import { said } from "../../checker/util/errors.ts";
+import { actionInWords } from "../../output/text/actions.ts";
+import { claimInWords } from "../../output/text/claims.ts";
+import { hanging } from "../../output/text/layout.ts";
+import { inWords } from "../../output/text/values.ts";
+import { counted, printable } from "../../output/text/words.ts";
+import {
+  type Deviation,
+  type Judgement,
+  journalOf,
+  journalsOf,
+  type Validation,
+  validated,
+} from "../cluster/validate.ts";
+import { type Command, type Context, helpOf, helpOption } from "../options/command.ts";
+import { statusOf } from "../options/load.ts";
+import { parsed } from "../options/options.ts";
+import { subjectOf } from "../options/subject.ts";
+import { readText } from "../process/read-text.ts";
+import type { ExitStatus } from "../process/stage.ts";
+import { effectsInWords, journalLines } from "../report/journals.ts";
+import { type Page, traceLines } from "../report/trace.ts";
+
+const options = {
+  model: {
+    takes: "word",
+    value: "NAME",
+    words: "The algorithm or file that repeats the steps; by default the one that the logs name",
+  },
+  crashed: {
+    takes: "flag",
+    words: "Accept logs without a last line, of processes that were killed or are still running",
+  },
+  steps: { takes: "flag", words: "Also print every step in the logs, in the order of the clocks" },
+  json: { takes: "flag", words: "Print the result as JSON" },
+  ...helpOption,
+} as const;
+
+/** The command `validate`. */
+export const validate: Command = {
+  name: "validate",
+  summary: "Check the logs of real processes",
+  usage: "validate <log | directory>... [options]",
+  description: [
+    "Repeats every logged step with the code of the algorithm, in a possible order, and evaluates the claims that are made under all faults. It reports the first step that the algorithm would not take, message that no process sent, or disk content that was never written, and every violated claim.",
+    "Give log files, a directory with .ndjson files, or the directory of run --out. A log that was edited or truncated, or that belongs to another cluster, is refused.",
+    "Logs of an earlier version may contain a step that the current version does not take. Steps after it cannot be checked; --steps still prints them.",
+    "Exit status: 0 no problem was found, 1 a step or a claim is wrong, 2 bad input.",
+  ],
+  options: [["Options", options]],
+  examples: [["interregnum validate logs --crashed", "Check all logs in a directory, also of killed processes."]],
+  run,
+};
+
+async function run(args: readonly string[], context: Context): Promise<ExitStatus> {
+  const { given, positionals } = parsed("validate", options, Number.POSITIVE_INFINITY, args);
+  const { terminal } = context;
+  if (given.help) {
+    terminal.out(helpOf(validate, context));
+    return 0;
+  }
+  const files = positionals.flatMap((path) => filesIn(path, terminal.directory));
+  const journals = journalsOf(files.map(({ path, text }) => journalOf(path, text, given.crashed)));
+  const { protocol } = [...journals.values()][0]![0]!.boot;
+  const { model } = await subjectOf(given.model ?? protocol, context);
+  const validation = validated(model, journals);
+  const steps = given.steps && !given.json ? [...journalLines(journals, validation.deviation, terminal), ""] : [];
+  terminal.out(
+    given.json
+      ? JSON.stringify(validation, null, 2)
+      : [...steps, ...validationLines(protocol, validation, terminal)].join("\n"),
+  );
+  return validation.deviation !== null || validation.judgements.some(({ isKept }) => isKept === false) ? 1 : 0;
+}
+
+/** The log files that an argument names, with their texts. */
+export function filesIn(path: string, directory: string): readonly { readonly path: string; readonly text: string }[] {
+  const absolute = resolve(directory, path);
+  const status = statusOf(absolute, path);
+  if (status === undefined) {
+    throw new InputError(
+      "log-unreadable",
+      `${path} cannot be read: there is no such file\nName log files, or a directory with logs.`,
+    );
+  }
+  try {
+    if (!status.isDirectory()) return [{ path, text: readText(absolute) }];
+    // `run --out` writes the logs to a directory of their own, `logs`.
+    for (const within of [".", "logs"].filter((name) => existsSync(join(absolute, name)))) {
+      const names = readdirSync(join(absolute, within)).filter((name) => name.endsWith(".ndjson"));
+      if (names.length === 0) continue;
+      return names
+        .sort()
+        .map((name) => join(within, name))
+        .map((name) => ({ path: join(path, name), text: readText(join(absolute, name)) }));
+    }
+  } catch (error) {
+    throw new InputError(
+      "log-unreadable",
+      `${path} cannot be read: ${said(error)}\nName log files, or a directory with logs.`,
+    );
+  }
+  throw new InputError("log-unreadable", `${path} contains no .ndjson files\nName the directory with the logs.`);
+}
+
+/** The result of a validation, as lines of text. */
+export function validationLines(
+  protocol: string,
+  { deviation, judgements, boots, steps, messages, leaders }: Validation,
+  page: Page,
+): readonly string[] {
+  const { width, paint } = page;
+  if (deviation !== null) return deviationLines(protocol, deviation, page);
+  const epochs = leaders.map(({ process, epoch }) =>
+    epoch === undefined ? `${process}` : `${process} (epoch ${epoch})`,
+  );
+  return [
+    ...hanging(
+      "",
+      `${paint("bold", printable(protocol))}: ${counted(boots, "boot")}, ${counted(steps, "step")}, ${counted(messages, "message")} received; every step is a step of the algorithm`,
+      width,
+    ),
+    ...hanging("  led  ", epochs.length === 0 ? "nobody" : epochs.join(", "), width),
+    "",
+    ...judgements.flatMap((check) => judgementLines(check, page)),
+  ];
+}
+
+/** A step that the checked code does not take, as lines of text: the steps before it, and the reason. */
+function deviationLines(protocol: string, deviation: Deviation, { width, paint }: Page): readonly string[] {
+  const { path, line, process, why, state, recent = [], answers } = deviation;
+  return [
+    ...hanging(
+      "",
+      `${paint("red", "✗")} ${paint("bold", printable(path))}, line ${line}: process ${process} took a step that ${printable(protocol)} does not take`,
+      width,
+    ),
+    ...recent.flatMap((step) =>
+      hanging(
+        `  line ${String(step.line).padEnd(6)}`,
+        `${actionInWords(step.action)}: ${effectsInWords(step.effects)}`,
+        width,
+      ),
+    ),
+    ...(state === undefined ? [] : hanging("  its state  ", inWords(state), width)),
+    ...hanging(`  line ${String(line).padEnd(6)}`, paint("bold", printable(why)), width),
+    ...(answers === undefined
+      ? []
+      : [
+          ...hanging("  expected     ", effectsInWords(answers.reducer), width),
+          ...hanging("  in the log   ", effectsInWords(answers.log), width),
+        ]),
+  ];
+}
+
+function judgementLines({ claim, kind, isKept, why, trace, skipped = 0 }: Judgement, page: Page): readonly string[] {
+  const { width, paint } = page;
+  const name = printable(claimInWords(claim, kind));
+  if (isKept === null) return hanging(`${paint("dim", "–")} `, `${name}: not asked, ${why}`, width);
+  if (isKept) return hanging(`${paint("green", "✓")} `, `${name}: kept`, width);
+  return [
+    ...hanging(
+      `${paint("red", "✗")} `,
+      `${name}: violated after ${counted(skipped + (trace?.steps.length ?? 0), "step")}${skipped > 0 ? ", of which the last are shown" : ""}`,
+      width,
+    ),
+    ...(trace === undefined ? [] : ["", ...traceLines(trace, page), ""]),
+  ];
+}

@@ -1,0 +1,123 @@
+/** Reads and writes checkpoint files. */
+
+import { closeSync, fsyncSync, openSync, readSync, renameSync, rmSync, statSync, writeSync } from "node:fs";
+import { dirname, resolve } from "node:path";
+import { InputError } from "../../checker/index.ts";
+import { said } from "../../checker/util/errors.ts";
+
+/** The number of bytes that are read at once. */
+const chunkLength = 1 << 20;
+
+/** The path of a file as the user typed it, and as an absolute path. */
+export interface CheckpointPath {
+  readonly path: string;
+  readonly absolute: string;
+}
+
+/** Resolves a path that was typed, relative to `directory`. */
+export function checkpointPath(path: string, directory: string): CheckpointPath {
+  return { path, absolute: resolve(directory, path) };
+}
+
+/**
+ * Checks early that a checkpoint can be written to a path. The first one may be written hours later.
+ *
+ * @throws InputError with the code `checkpoint-file` if it cannot
+ */
+export function checkWritable({ path, absolute }: CheckpointPath): void {
+  const part = partOf(absolute);
+  try {
+    if (statSync(absolute, { throwIfNoEntry: false })?.isDirectory() === true) {
+      throw Object.assign(new Error(), { code: "EISDIR" });
+    }
+    closeSync(openSync(part, "w"));
+    rmSync(part);
+  } catch (error) {
+    throw new InputError(
+      "checkpoint-file",
+      `check: --checkpoint ${path} cannot be written: ${reason(error)}\nName a file in a directory that exists and can be written to.`,
+    );
+  }
+}
+
+/** Whether there is a file under a path. */
+export function exists({ absolute }: CheckpointPath): boolean {
+  return statSync(absolute, { throwIfNoEntry: false }) !== undefined;
+}
+
+/**
+ * Writes a checkpoint completely or not at all. It goes to a file beside the old one, and
+ * replaces that file when all of it is on the disk.
+ *
+ * @throws Error from the file system; the old file is unchanged then
+ */
+export function writeWhole({ absolute }: CheckpointPath, chunks: Iterable<Uint8Array>): void {
+  const part = partOf(absolute);
+  try {
+    synced(part, "w", (file) => {
+      for (const chunk of chunks) {
+        for (let from = 0; from < chunk.length; ) from += writeSync(file, chunk, from);
+      }
+    });
+    renameSync(part, absolute);
+  } catch (error) {
+    rmSync(part, { force: true });
+    throw error;
+  }
+  // The new name is on the disk only after its directory is synchronized. Windows cannot open directories.
+  if (process.platform !== "win32") synced(dirname(absolute), "r", () => {});
+}
+
+/**
+ * The bytes of a checkpoint. Each chunk is overwritten by the next.
+ *
+ * @throws InputError with the code `checkpoint-file` if it cannot be read
+ */
+export function* readChunks({ path, absolute }: CheckpointPath): Generator<Uint8Array, void> {
+  const chunk = new Uint8Array(chunkLength);
+  let file: number | undefined;
+  try {
+    file = openSync(absolute, "r");
+    for (let length = readSync(file, chunk); length > 0; length = readSync(file, chunk))
+      yield chunk.subarray(0, length);
+  } catch (error) {
+    throw new InputError(
+      "checkpoint-file",
+      `check: --resume ${path} cannot be read: ${reason(error)}\nName a file that --checkpoint has written; its path is relative to the current directory.`,
+    );
+  } finally {
+    if (file !== undefined) closeSync(file);
+  }
+}
+
+/** Explains an error from the file system. */
+export function reason(error: unknown): string {
+  const { code = "" } = error as NodeJS.ErrnoException;
+  return reasons[code] ?? said(error);
+}
+
+const reasons: Readonly<Record<string, string>> = {
+  EACCES: "permission denied",
+  EPERM: "permission denied",
+  EROFS: "the file system is read-only",
+  EISDIR: "it is a directory",
+  ENOENT: "there is no such file or directory",
+  ENOTDIR: "a part of the path is a file, not a directory",
+  ENOSPC: "the disk is full",
+  EDQUOT: "the disk quota is used up",
+  EFBIG: "the file is too large",
+};
+
+function partOf(absolute: string): string {
+  return `${absolute}.part`;
+}
+
+function synced(path: string, flags: "r" | "w", work: (file: number) => void): void {
+  const file = openSync(path, flags);
+  try {
+    work(file);
+    fsyncSync(file);
+  } finally {
+    closeSync(file);
+  }
+}

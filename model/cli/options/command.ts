@@ -1,0 +1,64 @@
+/** The interface of a command, and the text of its help. */
+import type { Algorithm } from "../../catalogue/registry.ts";
+import { hanging, wrapped } from "../../output/text/layout.ts";
+import type { Hashes } from "../process/imported-files.ts";
+import type { ExitStatus } from "../process/stage.ts";
+import type { Terminal } from "../process/terminal.ts";
+import { type Options, optionLines } from "./options.ts";
+
+/** What a command gets from its environment. */
+export interface Context {
+  readonly terminal: Terminal;
+  /** The built-in algorithms by their names. */
+  readonly algorithms: Readonly<Record<string, Algorithm>>;
+  /** The results of all runs of a sweep, if they exist already. Then the command only reports them. */
+  readonly merged?: Merged;
+}
+
+/** The results of all runs of a sweep. */
+export interface Merged {
+  /** The user's files that were imported. */
+  readonly files: Hashes;
+  /** The result of each run, after its number. */
+  readonly found: readonly (readonly [run: number, found: unknown])[];
+  /** The processor time. */
+  readonly seconds: number;
+}
+
+/** A command: its arguments, its help, and its function. */
+export interface Command {
+  readonly name: string;
+  /** What the command does, for its line in the overview. */
+  readonly summary: string;
+  /** The arguments after `interregnum`. */
+  readonly usage: string;
+  /** What the command does, in paragraphs. */
+  readonly description: readonly string[];
+  /** The options in groups, each under a title. */
+  readonly options: readonly (readonly [title: string, options: Options])[];
+  /** Example calls, each with its purpose. */
+  readonly examples: readonly (readonly [call: string, what: string])[];
+  /**
+   * @throws InputError if the input is invalid
+   */
+  run(args: readonly string[], context: Context): Promise<ExitStatus>;
+}
+
+/** The options that every command has. */
+export const helpOption: { readonly help: { readonly takes: "flag"; readonly short: "h"; readonly words: string } } = {
+  help: { takes: "flag", short: "h", words: "Print this help" },
+};
+
+/** The help of a command. */
+export function helpOf(command: Command, { terminal: { width, paint } }: Context): string {
+  const title = (text: string): string => paint("bold", text);
+  const lines = [
+    `${title("Usage:")} interregnum ${command.usage}`,
+    ...command.description.flatMap((paragraph) => ["", ...wrapped(paragraph, width)]),
+    ...command.options.flatMap(([name, options]) => ["", title(name), ...optionLines(options, width)]),
+    "",
+    title("Examples"),
+    ...command.examples.flatMap(([call, what]) => [`  ${call}`, ...hanging("      ", what, width)]),
+  ];
+  return lines.join("\n");
+}

@@ -1,0 +1,44 @@
+import { describe, expect, test } from "vitest";
+import { registry } from "../../catalogue/registry.ts";
+import { withFile } from "../fixtures/program.ts";
+import { recorded } from "../fixtures/recorder.ts";
+
+const checking = (...args: readonly string[]) => recorded(["check", ...args], { algorithms: registry });
+
+describe("check --recovers", () => {
+  test("shows an infinite run without a lasting leader, and ends with status 1", async () => {
+    const { out, status } = await checking("bully", "--crisis", "missing-link", "--recovers");
+    expect(status).toBe(1);
+    expect(out).toMatch(/✗ one leads again and again +violated: a loop of 5 steps after 7 steps/);
+    expect(out).toMatch(/✗ one can lead again +violated/);
+    expect(out).not.toContain("leaders outrank followers");
+  });
+
+  test("also decides the algorithm's own claims if they are named", async () => {
+    const { out, status } = await checking("bully", "--recovers", "--claim", "leaders-outrank-followers");
+    expect(status).toBe(0);
+    for (const name of ["one leads again and again", "one can lead again", "leaders outrank followers"]) {
+      expect(out).toMatch(new RegExp(`✓ ${name} +holds`));
+    }
+  });
+
+  test("works for a model in a file whose claims have only a name and a predicate", async () => {
+    const source = `export default {
+      protocol: { name: "first", init: () => 0, step: (_cluster, state) => [state], durable: () => null,
+        leadership: () => ({ leader: 1 }), timers: () => ({}) },
+      claims: [{ name: "true", kind: "always", holds: () => true }],
+      parameters: { size: 3 },
+    }`;
+    await withFile("first.mjs", source, async (file) => {
+      const { out, err, status } = await checking(file, "--recovers", "--json");
+      expect({ status, err }).toEqual({ status: 0, err: "" });
+      expect(JSON.parse(out)).toMatchObject({ algorithm: "first", parameters: { size: 3 } });
+    });
+  });
+
+  test("uses a single worker", async () => {
+    const { err, status } = await checking("bully", "--recovers", "--workers", "2");
+    expect(status).toBe(2);
+    expect(err).toContain("--workers 2 does not work with --recovers");
+  });
+});

@@ -1,0 +1,189 @@
+/** Makes a scenario from options. */
+
+import { type Crisis, crises } from "../../../spec/crisis.ts";
+import { scenarioOf } from "../../catalogue/crises.ts";
+import { type Budgets, boundsOf, calmScenario, InputError, type Scenario } from "../../checker/index.ts";
+import { linksFrom, linksInWords } from "../../output/text/links.ts";
+import { counted, insteadOf, listed, plainName } from "../../output/text/words.ts";
+import { type Given, wholeNumber } from "./options.ts";
+import type { Subject } from "./subject.ts";
+
+/** The options that make a scenario. */
+export const scenarioOptions = {
+  crisis: {
+    takes: "choice",
+    choices: crises.map(({ name }) => plainName(name)) as readonly string[],
+    words: "Start from the scenario of a crisis; other options change it",
+  },
+  nodes: { takes: "number", least: 1, words: "The number of processes; 3 by default" },
+  network: {
+    takes: "choice",
+    choices: ["unordered", "set", "fifo", "duplicating"],
+    words: "How messages travel; fifo by default",
+  },
+  links: {
+    takes: "word",
+    value: "1-2,2:3",
+    words:
+      "The links that work; all by default. 1-2 works both ways, 2:3 only from 2 to 3. Messages on other links are lost",
+  },
+  crashing: { takes: "word", value: "2,3", words: "The processes that may crash; all by default" },
+  timing: {
+    takes: "choice",
+    choices: ["asynchronous", "timely"],
+    words: "Whether timers run out at any moment, or after their number of ticks; timely by default",
+  },
+  start: {
+    takes: "choice",
+    choices: ["together", "staggered"],
+    words: "Whether the processes start at the same time or one by one; together by default",
+  },
+  "cut-messages": {
+    takes: "choice",
+    choices: ["lost", "wait"],
+    words: "Whether messages on a cut link are lost, or may wait until the partition has healed; lost by default",
+  },
+} as const;
+
+/** The options that limit how often each fault happens. */
+export const budgetOptions = {
+  crashes: { takes: "number", words: "At most N crashes" },
+  restarts: { takes: "number", words: "At most N restarts of crashed processes, with their disks" },
+  amnesia: { takes: "number", words: "At most N restarts of crashed processes, with empty disks" },
+  losses: { takes: "number", words: "At most N lost messages" },
+  duplicates: { takes: "number", words: "At most N messages that arrive a second time" },
+  partitions: { takes: "number", words: "At most N partitions of the processes into two groups, which heal again" },
+  "missed-ticks": {
+    takes: "number",
+    words: "At most N ticks that one process misses, because it is paused or its clock is slow",
+  },
+  "extra-ticks": { takes: "number", words: "At most N extra ticks of one process, because its clock is fast" },
+  "torn-steps": { takes: "number", words: "At most N of the crashes happen in the middle of a step" },
+  "lost-writes": { takes: "number", words: "At most N of the crashes lose the last write to the disk" },
+  requests: { takes: "number", words: "At most N requests from outside, if the protocol accepts any" },
+  "late-ticks": { takes: "number", words: "At most N ticks pass while messages are in flight, so messages are late" },
+} as const;
+
+/** The options that keep an exploration finite, and the options that change the model. */
+export const boundOptions = {
+  bound: {
+    takes: "pairs",
+    value: "name=N",
+    words:
+      "Explore no states beyond this bound, such as term=2, inflight=6 or depth=20. name=none removes a built-in bound. Repeatable",
+  },
+} as const;
+
+type ScenarioGiven = Given<typeof scenarioOptions & typeof budgetOptions & typeof boundOptions>;
+
+/**
+ * The scenario that was asked for: that of the crisis, or the calm one, with the changes from other options.
+ *
+ * @param inCrisis - returns the scenario of a crisis
+ * @throws InputError if a bound does not exist or is not a number
+ */
+export function scenarioFrom(
+  given: ScenarioGiven,
+  subject: Subject,
+  inCrisis: (crisis: Crisis) => Scenario = scenarioOf,
+): Scenario {
+  const { crisis, bound, links, crashing, ...rest } = given;
+  const base = crisis === undefined ? calmScenario : inCrisis(crisisOf(crisis));
+  const names = Object.keys(calmScenario) as readonly (keyof Scenario)[];
+  const explicit = Object.entries(rest)
+    .map(([option, value]) => [fieldOf(option), value] as const)
+    .filter(([name, value]) => value !== undefined && names.includes(name as keyof Scenario));
+  const linked = links === undefined ? {} : { links: linksFrom(links) };
+  const aimed = crashing === undefined ? {} : { crashing: processesFrom(crashing) };
+  return { ...base, ...linked, ...aimed, ...Object.fromEntries(explicit), bounds: boundsFrom(bound, subject) };
+}
+
+/** Reads a list of processes, such as `2,3`. */
+function processesFrom(text: string): readonly number[] {
+  const numbers = text.split(",").map((part) => part.trim());
+  if (numbers.every((part) => /^\d{1,3}$/.test(part))) return numbers.map(Number);
+  throw new InputError(
+    "option-crashing",
+    `check: --crashing cannot be “${text}”\nWrite the numbers of the processes that may crash, such as 2,3.`,
+  );
+}
+
+/** The field of a scenario that an option sets: `missedTicks` for `missed-ticks`. */
+function fieldOf(option: string): string {
+  return option.replaceAll(/-(.)/g, (_hyphen, letter: string) => letter.toUpperCase());
+}
+
+/** Finds a crisis by its name as it is typed, such as `leader-crash`. */
+function crisisOf(name: string): Crisis {
+  return crises.find((crisis) => plainName(crisis.name) === name)!;
+}
+
+/** The bounds that were given, added to the default bounds of a built-in model. */
+export function boundsFrom(
+  given: Readonly<Record<string, string>>,
+  { name, model, bounds }: Subject,
+): Scenario["bounds"] {
+  const known = boundsOf(model);
+  const all: Record<string, number> = { ...bounds };
+  for (const [bound, text] of Object.entries(given)) {
+    if (!known.includes(bound)) {
+      throw new InputError(
+        "bound-unknown",
+        `check: ${name} has no bound “${bound}”\n${insteadOf(bound, known, `bounds of ${name}`)}`,
+      );
+    }
+    if (text === "none") delete all[bound];
+    else
+      all[bound] = wholeNumber(
+        `--bound ${bound}`,
+        text,
+        0,
+        (code, message) => new InputError(code, `check: ${message}`),
+      );
+  }
+  return all;
+}
+
+/** A scenario in words, in parts: the processes and their network, the possible faults, the bounds. */
+export function scenarioInWords(scenario: Scenario): readonly string[] {
+  const { nodes, network, links, timing, start, bounds } = scenario;
+  const together = start === "together" ? "started together" : "starting one by one";
+  const faults = budgets
+    .map(([budget, one, many]) => [scenario[budget] ?? 0, one, many] as const)
+    .filter(([most]) => most > 0)
+    .map(([most, one, many]) => counted(most, one, many));
+  const limits = Object.entries(bounds).map(([name, most]) => `${name} ≤ ${most}`);
+  return [
+    `${counted(nodes, "process", "processes")}, ${network} network, ${timing} timers, ${together}`,
+    ...(links === null ? [] : [linksInWords(links)]),
+    ...faultsInWords(faults, network),
+    ...(scenario.crashing === undefined ? [] : [`only ${processesInWords(scenario.crashing)} may crash`]),
+    ...(scenario.cutMessages === "wait" ? ["messages on a cut link may wait until the partition has healed"] : []),
+    ...(limits.length === 0 ? [] : [`bounds: ${limits.join(", ")}`]),
+  ];
+}
+
+function processesInWords(processes: readonly number[]): string {
+  return `${processes.length === 1 ? "process" : "processes"} ${listed(processes)}`;
+}
+
+function faultsInWords(faults: readonly string[], network: Scenario["network"]): readonly string[] {
+  const free = network === "duplicating" ? ["any message may be lost, repeated or overtaken"] : [];
+  if (faults.length > 0) return [`at most ${listed(faults)}`, ...free];
+  return free.length > 0 ? free : ["no faults"];
+}
+
+const budgets: readonly (readonly [keyof Budgets | "lateTicks", one: string, many: string])[] = [
+  ["crashes", "crash", "crashes"],
+  ["restarts", "restart", "restarts"],
+  ["amnesia", "restart with an empty disk", "restarts with an empty disk"],
+  ["losses", "lost message", "lost messages"],
+  ["duplicates", "duplicated message", "duplicated messages"],
+  ["partitions", "partition", "partitions"],
+  ["missedTicks", "tick that one process misses", "ticks that one process misses"],
+  ["extraTicks", "extra tick of one process", "extra ticks of one process"],
+  ["lateTicks", "tick that passes while messages are in flight", "ticks that pass while messages are in flight"],
+  ["tornSteps", "crash in the middle of a step", "crashes in the middle of a step"],
+  ["lostWrites", "crash that loses a write", "crashes that lose a write"],
+  ["requests", "request", "requests"],
+];

@@ -1,0 +1,74 @@
+/** Verdicts in the formats that CI systems show. */
+import type { Exploration, Verdict } from "../../checker/index.ts";
+import { claimInWords } from "../../output/text/claims.ts";
+import { element, text } from "../../output/trace/svg/elements.ts";
+import { plainly } from "../process/terminal.ts";
+import { partsInWords } from "./failed-parts.ts";
+import { type Advice, isApart, isExpected } from "./summary.ts";
+import { traceLines } from "./trace.ts";
+
+/** The result of a claim as that of a test: a reason if it failed or was not decided. */
+function outcomeOf(verdict: Verdict, advice: Advice): { readonly failed?: string; readonly skipped?: string } {
+  const { verdict: name, steps, kind, failed } = verdict;
+  if (name === "undecided") return { skipped: "undecided" };
+  if (name !== "violated") return {};
+  if (isApart(verdict, advice) || !isExpected(verdict)) return { skipped: "not claimed in this scenario" };
+  if (kind === "sometimes") return { failed: "never seen" };
+  return { failed: (steps === undefined ? "violated" : `violated in ${steps} steps`) + partsInWords(failed) };
+}
+
+/**
+ * The verdicts as JUnit XML: a test for each claim, with the counterexample as text.
+ *
+ * @param seconds - the processor time
+ */
+export function junitOf({ algorithm, verdicts }: Exploration, advice: Advice, seconds: number): string {
+  const outcomes = verdicts.map((verdict) => ({ verdict, ...outcomeOf(verdict, advice) }));
+  const tests = outcomes.map(({ verdict: { claim, kind, trace }, failed, skipped }) => {
+    const lines = trace === undefined ? [] : traceLines(trace, { width: 100, paint: plainly });
+    return element(
+      "testcase",
+      { classname: algorithm, name: claimInWords(claim, kind) },
+      ...(failed === undefined ? [] : [element("failure", { message: failed }, text(lines.join("\n")))]),
+      ...(skipped === undefined ? [] : [element("skipped", { message: skipped })]),
+    );
+  });
+  const counts = {
+    name: algorithm,
+    tests: tests.length,
+    failures: outcomes.filter(({ failed }) => failed !== undefined).length,
+    skipped: outcomes.filter(({ skipped }) => skipped !== undefined).length,
+    time: seconds,
+  };
+  const suite = element("testsuite", counts, ...tests);
+  return `<?xml version="1.0" encoding="UTF-8"?>\n${element("testsuites", {}, suite)}\n`;
+}
+
+/**
+ * A line for each failed claim. GitHub Actions shows it as an annotation of a file.
+ *
+ * @param file - the protocol's file, relative to the current directory; `undefined` for a built-in algorithm
+ */
+export function annotationsOf(
+  { algorithm, verdicts }: Exploration,
+  advice: Advice,
+  file: string | undefined,
+): readonly string[] {
+  return verdicts.flatMap((verdict) => {
+    const { failed } = outcomeOf(verdict, advice);
+    if (failed === undefined) return [];
+    const where = file === undefined ? "" : `file=${property(file)},`;
+    return [
+      `::error ${where}title=${property(`${algorithm}: ${claimInWords(verdict.claim, verdict.kind)}`)}::${data(failed)}`,
+    ];
+  });
+}
+
+/** Escapes text for GitHub's runner, which would read a line break as the start of another command. */
+function data(value: string): string {
+  return value.replaceAll("%", "%25").replaceAll("\r", "%0D").replaceAll("\n", "%0A");
+}
+
+function property(value: string): string {
+  return data(value).replaceAll(":", "%3A").replaceAll(",", "%2C");
+}

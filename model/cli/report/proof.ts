@@ -1,0 +1,163 @@
+/** Prints a proof: which action preserves which invariant, and a counterexample if one does not. */
+
+import type { Conditions } from "../../../spec/proof/link.ts";
+import type { Specification } from "../../../spec/proof/specification.ts";
+import { actionText, formulaText } from "../../../spec/proof/text.ts";
+import { columns, hanging, padded } from "../../output/text/layout.ts";
+import { counted, grouped, listed } from "../../output/text/words.ts";
+import { type Compared, conditionsInWords } from "../../prover/comparison/check.ts";
+import type { Run } from "../../prover/finite/cluster.ts";
+import type { Counterexample } from "../../prover/finite/smallest.ts";
+import type { Universe } from "../../prover/finite/universe.ts";
+import { stepInWords } from "../../prover/finite/words.ts";
+import type { Decided, Outcome } from "../../prover/prove.ts";
+import { counterexampleAsJson, counterexampleLines } from "./induction.ts";
+import type { Page } from "./trace.ts";
+
+/** All results for a proof. */
+export interface Proved {
+  readonly specification: Specification;
+  readonly decided: readonly Decided[];
+  /** A counterexample for each violated condition; `null` if no small one was found. */
+  readonly counterexamples: ReadonlyMap<Decided, Counterexample | null>;
+  /** A run with a successful election, and its cluster. */
+  readonly success: { readonly universe: Universe; readonly run: Run | null };
+  /** The comparisons with the reducer; empty if only a part of the proof was checked. */
+  readonly compared: readonly { readonly conditions: Conditions; readonly result: Compared }[];
+}
+
+const marks = { holds: ["green", "✓"], violated: ["red", "✗"], undecided: ["yellow", "?"] } as const;
+
+/** The table of a proof, and its counterexamples. */
+export function proofText(proved: Proved, page: Page): string {
+  const { specification } = proved;
+  return [
+    ...hanging(`${page.paint("bold", specification.name)}  `, specification.title, page.width),
+    ...hanging("  ", specification.premises, page.width),
+    "",
+    ...table(proved, page),
+    ...failures(proved, page),
+    "",
+    ...summary(proved, page),
+  ].join("\n");
+}
+
+/** The table with all details: the actions, the invariants, an election, and the comparison with the reducer. */
+export function wholeProofText(proved: Proved, page: Page): string {
+  const { specification, success, compared } = proved;
+  const { width, paint } = page;
+  const title = (text: string): readonly string[] => ["", paint("bold", text)];
+  const run = success.run;
+  return [
+    proofText(proved, page),
+    ...title("Actions"),
+    ...specification.actions.flatMap((action) => hanging(`  ${padded(action.name, 10)}`, actionText(action), width)),
+    ...title("Invariants"),
+    ...specification.invariants.flatMap(({ name, words, formula, proves }) => [
+      `  ${name}`,
+      ...hanging("    ", words, width),
+      ...hanging("    ", formulaText(formula), width),
+      ...(proves === undefined ? [] : hanging("    ", paint("dim", `This is the claim “${proves}”.`), width)),
+    ]),
+    ...title("An election that succeeds"),
+    ...(run === null
+      ? ["  There is none: these actions cannot elect a leader."]
+      : run.steps.flatMap((step, i) => hanging(`  ${i + 1}. `, stepInWords(success.universe, step, run.facts), width))),
+    ...(compared.length === 0 ? [] : title("The code of the algorithm, compared with these actions")),
+    ...compared.flatMap(({ conditions, result }) => hanging("  ", comparisonInWords(conditions, result), width)),
+  ].join("\n");
+}
+
+function table({ specification, decided }: Proved, { width, paint }: Page): readonly string[] {
+  const { invariants, actions } = specification;
+  const label = Math.max(...invariants.map(({ name }) => columns(name))) + 4;
+  const heads = ["begin", ...actions.map(({ name }) => name)];
+  const outcomesOf = (name: string): readonly Outcome[] =>
+    decided.filter(({ condition }) => condition.invariant.name === name).map(({ outcome }) => outcome);
+  const mark = (outcome: Outcome): string => paint(marks[outcome][0], marks[outcome][1]);
+  if (label + heads.join("  ").length > width) {
+    return invariants.flatMap(({ name }) => {
+      const outcomes = outcomesOf(name);
+      const worst = (["violated", "undecided"] as const).find((one) => outcomes.includes(one)) ?? "holds";
+      const by = heads.filter((_, i) => outcomes[i] === worst).join(", ");
+      return hanging(
+        padded(`  ${mark(worst)} ${name}`, label + 2),
+        worst === "holds" ? "preserved by every action" : `${worst}: ${by}`,
+        width,
+      );
+    });
+  }
+  return [
+    paint("dim", (padded("", label) + heads.join("  ")).trimEnd()),
+    ...invariants.map(({ name }) => {
+      const cells = outcomesOf(name).map((outcome, i) => padded(mark(outcome), heads[i]!.length));
+      return (padded(`  ${name}`, label) + cells.join("  ")).trimEnd();
+    }),
+  ];
+}
+
+function failures({ counterexamples, decided }: Proved, page: Page): readonly string[] {
+  const violated = decided.filter(({ outcome }) => outcome === "violated");
+  return violated.flatMap((one) => ["", ...counterexampleLines(one.condition, counterexamples.get(one) ?? null, page)]);
+}
+
+function summary({ decided, success }: Proved, { width }: Page): readonly string[] {
+  const count = (wanted: Outcome): number => decided.filter(({ outcome }) => outcome === wanted).length;
+  const [violated, undecided] = [count("violated"), count("undecided")];
+  if (violated + undecided > 0) {
+    const rest = [
+      ...(violated === 0 ? [] : [counted(violated, "is violated", "are violated")]),
+      ...(undecided === 0 ? [] : [counted(undecided, "is undecided", "are undecided")]),
+    ];
+    return hanging("  ", `Of ${decided.length} conditions ${listed(rest)}, so nothing is proved.`, width);
+  }
+  const meaning =
+    success.run === null
+      ? "but no election can succeed, so this proves nothing."
+      : "so the invariants are true in every run of these actions, for any number of processes.";
+  return hanging("  ", `All ${decided.length} conditions hold, ${meaning}`, width);
+}
+
+function comparisonInWords(conditions: Conditions, { states, transitions, difference }: Compared): string {
+  const where = conditionsInWords(conditions);
+  const seen = `${grouped(transitions)} transitions between ${grouped(states)} states`;
+  return difference === undefined
+    ? `✓ ${where}: all ${seen} correspond to the actions above.`
+    : `✗ ${where}: a step of the algorithm does not correspond to the actions above (${JSON.stringify(difference.action ?? "at the beginning")}).`;
+}
+
+/** The same as JSON. */
+export function proofAsJson({ specification, decided, counterexamples, success, compared }: Proved): unknown {
+  return {
+    algorithm: specification.name,
+    title: specification.title,
+    premises: specification.premises,
+    invariants: specification.invariants.map(({ name, words, formula, proves }) => ({
+      name,
+      words,
+      formula: formulaText(formula),
+      ...(proves === undefined ? {} : { proves }),
+    })),
+    conditions: decided.map((one) => {
+      const { condition, outcome } = one;
+      const found = counterexamples.get(one);
+      return {
+        invariant: condition.invariant.name,
+        action: condition.action?.name ?? null,
+        outcome,
+        ...(found === undefined || found === null ? {} : { counterexample: counterexampleAsJson(found) }),
+      };
+    }),
+    election: success.run?.steps.map((step) => stepInWords(success.universe, step, success.run!.facts)) ?? null,
+    reducer: compared.map(({ conditions, result: { states, transitions, difference } }) => ({
+      ...{
+        processes: conditions.nodes,
+        bounds: conditions.bounds,
+        crashes: conditions.crashes ?? 0,
+        states,
+        transitions,
+      },
+      isExplained: difference === undefined,
+    })),
+  };
+}

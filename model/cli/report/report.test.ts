@@ -1,0 +1,331 @@
+import { expect, test } from "vitest";
+import { calm, everythingBut, leaderCrash, lostMessage } from "../../../spec/crisis.ts";
+import {
+  calmScenario,
+  type Exploration,
+  type Scenario,
+  type Snapshot,
+  type StaysAfter,
+  type Trace,
+  type Verdict,
+} from "../../checker/index.ts";
+import { columns } from "../../output/text/layout.ts";
+import { statusOf } from "../commands/check.ts";
+import { plainly } from "../process/terminal.ts";
+import { reportOf, type Told } from "./report.ts";
+import { type Advice, summaryLines } from "./summary.ts";
+
+const base: Exploration = {
+  algorithm: "toy",
+  scenario: calmScenario,
+  parameters: null,
+  symmetry: false,
+  relativeEpochs: false,
+  reduction: false,
+  workers: 1,
+  strategy: "breadth",
+  states: 2255243,
+  initial: 1,
+  transitions: 16946124,
+  generated: 16946125,
+  depth: 24,
+  levels: 25,
+  cut: 0,
+  terminal: 1,
+  cells: 5,
+  localStates: 4,
+  messages: 3,
+  reducerCalls: 12,
+  exhaustive: true,
+  stopped: null,
+  verdicts: [],
+};
+const told: Told = {
+  title: "A toy",
+  seconds: 1.25,
+  words: { safe: "Nothing bad happens." },
+  noClaims: "There are no claims. The states were only counted.",
+};
+const page = { width: 80, paint: plainly };
+const verdict = (rest: Partial<Verdict>): Verdict => ({
+  claim: "safe",
+  kind: "always",
+  verdict: "holds",
+  claimed: true,
+  under: everythingBut(),
+  ...rest,
+});
+const report = (result: Partial<Exploration>): string => reportOf({ ...base, ...result }, told, page);
+
+test("each count has its unit", () => {
+  expect(report({})).toBe(
+    `
+toy  A toy
+  3 processes, fifo network, timely timers, started together
+  no faults
+
+  explored  2,255,243 states, 16,946,124 transitions, depth 24
+  built of  5 cells, 4 local states, 3 messages, 12 reducer calls
+  ends      1 terminal state, 0 successors cut by bounds
+  time      1.25 s of processor time
+
+There are no claims. The states were only counted.
+Every reachable state was explored.`.slice(1),
+  );
+});
+
+test("every verdict has its mark and its text", () => {
+  const text = report({
+    verdicts: [
+      verdict({ claim: "a" }),
+      verdict({ claim: "b", verdict: "holds within bounds" }),
+      verdict({ claim: "c", verdict: "violated", steps: 1 }),
+      verdict({ claim: "d", verdict: "violated", steps: 0 }),
+      verdict({ claim: "e", verdict: "undecided" }),
+      verdict({ claim: "f", kind: "sometimes", steps: 3, witnessOf: ["a", "b"] }),
+      verdict({ claim: "g", kind: "sometimes", verdict: "violated", witnessOf: ["c"] }),
+      verdict({ claim: "h", kind: "sometimes", verdict: "undecided" }),
+    ],
+  });
+  expect(text).toContain(`
+Claims
+  ✓ a  holds
+  ✓ b  holds within bounds
+  ✗ c  violated in 1 step
+  ✗ d  violated in the initial state
+  ? e  undecided
+
+Seen at least once
+  ✓ f  after 3 steps; witness of “a” and “b”
+  ✗ g  never seen, so “c” may be trivially true here
+  ? h  undecided: not seen so far
+`);
+  expect(text).toContain(
+    "2 of 5 claims are violated, 1 is undecided. 2 of 3 states that should be seen at\nleast once were not seen so far.",
+  );
+});
+
+test("claims that are not made in the scenario are listed separately, unless they were selected by name", () => {
+  const verdicts = [
+    verdict({}),
+    verdict({ claim: "one leads", verdict: "violated", steps: 9, claimed: false, under: [leaderCrash] }),
+  ];
+  const scenario = { ...calmScenario, partitions: 1 };
+  const text = report({ scenario, verdicts });
+  expect(text).toContain(`
+Claims
+  ✓ safe  holds
+
+Not claimed here
+  – one leads  fails in 9 steps; not claimed under partition
+    To see how: --claim one-leads
+`);
+  expect(text).toContain(
+    "The claim holds. One claim that is not made in this scenario would be violated;\n--claimed leaves it out.",
+  );
+  const named = reportOf({ ...base, scenario, verdicts }, { ...told, isNamed: true }, page);
+  expect(named).toContain("  ✗ one leads  violated in 9 steps; not claimed under partition\n");
+  expect(named).toContain("1 of 2 claims is violated.");
+});
+
+test("a summary says if claims hold only within bounds", () => {
+  const bounded = (claim: string): Verdict => verdict({ claim, verdict: "holds within bounds" });
+  expect(report({ verdicts: [bounded("a")] })).toContain("\nThe claim holds within the bounds.\n");
+  expect(report({ verdicts: [bounded("a"), bounded("b")] })).toContain("\nAll 2 claims hold within the bounds.\n");
+  expect(report({ verdicts: [bounded("a"), bounded("b"), verdict({})] })).toContain(
+    "\n1 of 3 claims holds, and 2 hold within the bounds.\n",
+  );
+});
+
+test("a `sometimes` claim that was never seen does not count as a violated claim", () => {
+  const unseen = verdict({ claim: "two agree", kind: "sometimes", verdict: "violated", witnessOf: ["safe"] });
+  expect(report({ verdicts: [verdict({}), unseen] })).toContain(
+    "\nThe claim holds. 1 of 1 state that should be seen at least once was never seen.\n",
+  );
+  expect(report({ verdicts: [verdict({}), { ...unseen, verdict: "holds", steps: 3 }] })).toContain(
+    "\nThe claim holds.\n",
+  );
+  expect(report({ verdicts: [unseen] })).toContain("\nThe claim is violated.\n");
+});
+
+test("if a bound leaves an infinite run undecided, the summary says why, and which option needs no bound", () => {
+  const liveness = { fairness: null, almostSurely: false, vacuous: null, staysAfter: null, states: 1, edges: 1 };
+  const verdicts = [verdict({ verdict: "undecided", liveness })];
+  const summary = (rest: Partial<Exploration>, hasEpochs: boolean): string =>
+    reportOf(
+      { ...base, exhaustive: false, cut: 7, verdicts, ...rest },
+      { ...told, hasEpochs },
+      { ...page, width: 200 },
+    );
+  const why = "cut 7 successors. States beyond the bounds could decide the undecided claims.";
+  expect(summary({}, true)).toContain(`${why} --saturation 2 needs no bound on epochs.`);
+  expect(summary({}, false)).toMatch(/undecided claims\.$/);
+  expect(summary({ scenario: { ...calmScenario, crashes: 1, amnesia: 1 } }, true)).toMatch(/undecided claims\.$/);
+  expect(summary({ verdicts: [verdict({})] }, true)).toMatch(/successors\.$/);
+});
+
+test("a `never` claim is marked as such, and control characters in names are escaped", () => {
+  const text = report({ algorithm: "a\u001b[31m\nb", verdicts: [verdict({ claim: "inconsistent", kind: "never" })] });
+  expect(text).toContain("  ✓ never: inconsistent  holds");
+  expect(text).toContain("a\\u001b[31m\\u000ab  A toy");
+});
+
+test("if there is a trace on a FIFO network, it is shown instead of the original one, and the report says so", () => {
+  const violated = verdict({ verdict: "violated", steps: 1, trace: trace(1) });
+  const onFifo = { ...base, verdicts: [{ ...violated, steps: 2, trace: trace(2) }] };
+  const text = reportOf({ ...base, verdicts: [violated] }, { ...told, onFifo }, page);
+  expect(text).toContain("✗ safe  violated in 1 step\n");
+  expect(text).toContain("✗ safe: violated in 2 steps (shortest)\n");
+  expect(text).toContain("shown on a FIFO network");
+});
+
+test("a claim that is not made here is shown with the faults under which it is never made", () => {
+  const line = (under: Verdict["under"], faults: Partial<Scenario> = { crashes: 1, losses: 1 }): string | undefined =>
+    report({ scenario: { ...calmScenario, ...faults }, verdicts: [verdict({ claimed: false, under })] })
+      .split("\n")
+      .find((text) => text.includes("✓ safe"));
+  expect(line([calm, leaderCrash])).toBe("  ✓ safe  holds; not claimed under loss");
+  expect(line([leaderCrash, lostMessage])).toBe("  ✓ safe  holds; not claimed under crash and loss together");
+  expect(line([calm, leaderCrash], { crashes: 2, losses: 0 })).toBe(
+    "  ✓ safe  holds; claimed where it happens once, not 2 times",
+  );
+  expect(line([])).toBe("  ✓ safe  holds; not claimed under any crisis");
+});
+
+test("a `sometimes` claim that is not made in the scenario may be unseen", () => {
+  const unseen = verdict({
+    claim: "a leader after a crash",
+    kind: "sometimes",
+    verdict: "violated",
+    claimed: false,
+    under: [leaderCrash],
+  });
+  const text = report({ verdicts: [verdict({}), unseen] });
+  expect(text).toContain("  – a leader after a crash  never seen; expected under leader crash");
+  expect(text).toContain("The claim holds.");
+  expect(statusOf({ ...base, verdicts: [verdict({}), unseen] })).toBe(0);
+  expect(statusOf({ ...base, verdicts: [verdict({}), { ...unseen, claimed: true }] })).toBe(1);
+});
+
+test.each<[Partial<Exploration>, string]>([
+  [{ exhaustive: false, cut: 7 }, "Every state within the bounds was explored; the bounds cut 7 successors."],
+  [{ exhaustive: false, stopped: "decided" }, "The exploration ended early, since every claim is decided."],
+  [{ exhaustive: false, stopped: "interrupted" }, "Not finished: interrupted after 2,255,243 states, depth 24."],
+  [{ exhaustive: false, stopped: "memory" }, "Not finished: the memory was used up after 2,255,243 states, depth 24."],
+  [{ exhaustive: false, stopped: "walks" }, "Random walks explored only a part of the states: 2,255,243 states."],
+  [{ exhaustive: false, stopped: "depth" }, "Not finished: 2,255,243 states, and no path was followed for more than"],
+  [{ exhaustive: false, stopped: "cells" }, "Not finished: --max-cells was reached after 2,255,243 states, depth 24."],
+  [
+    { exhaustive: false, stopped: "states" },
+    "Not finished: --max-states was reached after 2,255,243 states, depth 24.",
+  ],
+])("the report says how much was explored: %j", (result, words) => {
+  expect(report(result)).toContain(words);
+});
+
+test("after the memory is used up, only options that give more of it are recommended", () => {
+  const result = { ...base, verdicts: [], exhaustive: false, stopped: "memory" } as const;
+  const advised = (advice: Pick<Advice, "full" | "hasDisk">): string =>
+    summaryLines(result, { noClaims: "", ...advice }, { width: 120, paint: plainly }).join(" ");
+  expect(advised({ full: "process" })).toContain("Raise --memory, use --disk, or set a --bound.");
+  expect(advised({ full: "process", hasDisk: true })).toContain("Raise --memory, or set a --bound.");
+  expect(advised({ full: "heap" })).toContain("The heap of JavaScript was full: set a --bound, or give Node more");
+  expect(advised({ full: "heap" })).not.toContain("--memory");
+  expect(advised({})).toMatch(/Raise --memory, use --disk, set a --bound, or give Node more/);
+});
+
+const snapshot: Snapshot = {
+  processes: [{ process: 1, status: "up", state: 0, leadership: { leader: null }, timers: {}, inbox: [] }],
+  cut: null,
+  histories: {},
+};
+const trace = (steps: number): Trace => ({
+  initial: snapshot,
+  parameters: null,
+  steps: Array.from({ length: steps }, (_, i) => ({
+    step: i + 1,
+    action: { type: "tick" },
+    effects: [],
+    after: snapshot,
+  })),
+});
+
+test("a trace that was already printed is not printed again", () => {
+  const text = report({
+    verdicts: [
+      verdict({ verdict: "violated", steps: 2, trace: trace(2) }),
+      verdict({ claim: "same", verdict: "violated", steps: 2, trace: trace(2) }),
+      verdict({ claim: "shorter", verdict: "violated", steps: 1, trace: trace(1) }),
+      verdict({ claim: "longer", verdict: "violated", steps: 3, trace: trace(3) }),
+    ],
+  });
+  expect(text).toContain("✗ safe: violated in 2 steps (shortest)\n  Nothing bad happens.\n\n   0  the beginning");
+  expect(text).toContain("See the trace of “safe” above.");
+  expect(text).toContain("See the first step of the trace of “safe” above.");
+  expect(text.split("the beginning")).toHaveLength(3);
+});
+
+test.each([40, 80, 120])("no line is wider than a page of %i columns", (width) => {
+  const long = "a claim with a name that somebody thought about for a long time";
+  const verdicts = [
+    verdict({ claim: long, verdict: "violated", steps: 2, trace: trace(2), claimed: false, under: [] }),
+    verdict({ claim: `${long}, twice`, kind: "sometimes", verdict: "violated", witnessOf: [long, long] }),
+  ];
+  const scenario = {
+    ...calmScenario,
+    crashes: 1,
+    restarts: 1,
+    amnesia: 1,
+    losses: 1,
+    duplicates: 1,
+    bounds: { term: 2, inflight: 6 },
+  };
+  const lines = reportOf({ ...base, scenario, verdicts }, told, { width, paint: plainly }).split("\n");
+  expect(Math.max(...lines.map(columns))).toBeLessThanOrEqual(width);
+});
+
+test("the exit status: an interruption takes precedence over a violation, and a violation over everything else", () => {
+  const violated = verdict({ verdict: "violated" });
+  const undecided = verdict({ verdict: "undecided" });
+  const status = (verdicts: readonly Verdict[], stopped: Exploration["stopped"] = null): number =>
+    statusOf({ ...base, verdicts, stopped });
+  expect(status([verdict({}), verdict({ verdict: "holds within bounds" })])).toBe(0);
+  expect(status([violated], "decided")).toBe(1);
+  expect(status([violated, undecided], "states")).toBe(1);
+  expect(status([undecided])).toBe(3);
+  expect(status([], "states")).toBe(3);
+  expect(status([verdict({})], "states")).toBe(3);
+  expect(status([violated], "interrupted")).toBe(3);
+});
+
+const onOneLine = (text: string): string => text.replace(/\s+/g, " ");
+
+test.each<[StaysAfter, string]>([
+  [
+    { since: "last fault", worst: 6, mean: 3.4142 },
+    "true for good at most 6 ticks after the last fault, 3.4 on average",
+  ],
+  [{ since: "start", worst: 1, mean: null }, "true for good at most 1 tick after the start"],
+  [{ since: "last fault", worst: 0, mean: null }, "true for good before a tick passes after the last fault"],
+  [
+    { since: "last fault", worst: null, mean: 12 },
+    "true for good 12.0 ticks after the last fault on average, without an upper limit",
+  ],
+])("a claim that becomes true for good says how soon: %j", (staysAfter, words) => {
+  const liveness = { fairness: null, almostSurely: false, vacuous: null, staysAfter, states: 1, edges: 1 };
+  const told = (rest: object): string =>
+    onOneLine(report({ verdicts: [verdict({ kind: "eventuallyAlways", liveness: { ...liveness, ...rest } })] }));
+  expect(told({})).toContain(`holds; ${words}`);
+  expect(told({ vacuous: "always good" })).not.toContain(words);
+});
+
+test("if no process ever led, traces do not mention leaders", () => {
+  const process = { process: 1, status: "up", state: 1, leadership: { leader: null }, timers: {}, inbox: [] } as const;
+  const initial: Snapshot = { processes: [process], cut: null, histories: {} };
+  const trace: Trace = { configuration: 0, parameters: null, initial, steps: [] } as unknown as Trace;
+  const verdicts = [verdict({ verdict: "violated", steps: 0, trace })];
+  expect(report({ verdicts })).toMatch(/leads: nobody[\s\S]*up, knows no leader/);
+  const text = report({ verdicts, leaderless: true });
+  expect(text).toMatch(/ 0 {2}the beginning\n {6}process 1 {2}is {6}up\n/);
+  expect(text).not.toMatch(/lead/);
+});

@@ -1,0 +1,174 @@
+/** The summary at the end of a report: the results of all claims, and how much was explored. */
+import type { Exploration, Verdict } from "../../checker/index.ts";
+import { wrapped } from "../../output/text/layout.ts";
+import { counted, grouped } from "../../output/text/words.ts";
+import type { Format } from "../process/terminal.ts";
+import { manyStates } from "../process/with-diagrams.ts";
+import { growthInWords } from "./growth.ts";
+import type { Page } from "./trace.ts";
+
+/**
+ * Whether the result of a claim affects the outcome.
+ *
+ * @remarks
+ * A `sometimes` claim that is not made in a scenario need not be seen there. For example,
+ * no process takes over from a crashed one in a scenario without crashes.
+ */
+export function isExpected({ kind, claimed }: Pick<Verdict, "kind" | "claimed">): boolean {
+  return kind !== "sometimes" || claimed;
+}
+
+/**
+ * Whether a claim is listed separately: it is not made in this scenario, and was not selected by name.
+ */
+export function isApart({ kind, claimed }: Verdict, { isNamed = false }: Pick<Advice, "isNamed">): boolean {
+  return kind !== "sometimes" && !claimed && !isNamed;
+}
+
+/** What the summary needs in addition to the exploration. */
+export interface Advice {
+  /** Whether the claims were selected by name; `false` by default. */
+  readonly isNamed?: boolean;
+  /** The text if no claims were explored. */
+  readonly noClaims: string;
+  /** Whether the model declares its epochs, so that no bound on them is necessary. */
+  readonly hasEpochs?: boolean;
+  /** What was full after the memory was used up, if known: JavaScript's heap, or the memory of the process. */
+  readonly full?: "heap" | "process" | undefined;
+  /** Whether states already go to a disk. */
+  readonly hasDisk?: boolean;
+}
+
+/** The results of all claims, how much of the state space was explored, and what could decide undecided claims. */
+export function summaryLines(result: Exploration, advice: Advice, { width, paint }: Page): readonly string[] {
+  const { verdicts, stopped } = result;
+  const expected = verdicts.filter((verdict) => isExpected(verdict) && !isApart(verdict, advice));
+  const isOpen = expected.some(({ verdict }) => verdict === "undecided") || unfinished(stopped);
+  const format: Format = expected.some(({ verdict }) => verdict === "violated") ? "red" : isOpen ? "yellow" : "green";
+  const others = verdicts.filter((verdict) => isApart(verdict, advice));
+  const nothing = others.length === 0 ? advice.noClaims : "No claim is made in this scenario.";
+  const outcome = (expected.length === 0 ? nothing : outcomeInWords(expected)) + othersInWords(others);
+  return [
+    ...wrapped(outcome, width).map((line) => paint(format, line)),
+    ...wrapped(`${extent(result, advice)}${remedy(result, advice)}`, width),
+    ...(result.growth === undefined ? [] : wrapped(growthInWords(result.growth), width)),
+  ];
+}
+
+/** The results of the claims that are made, and whether all `sometimes` claims were seen. */
+function outcomeInWords(expected: readonly Verdict[]): string {
+  const claims = expected.filter(({ kind }) => kind !== "sometimes");
+  const examples = expected.filter(({ kind }) => kind === "sometimes");
+  if (claims.length === 0) return countsInWords(examples);
+  const missing = examples.filter(({ verdict }) => verdict === "violated" || verdict === "undecided");
+  if (missing.length === 0) return countsInWords(claims);
+  const when = missing.some(({ verdict }) => verdict === "undecided") ? "not seen so far" : "never seen";
+  const what = `${grouped(missing.length)} of ${counted(examples.length, "state")} that should be seen at least once`;
+  return `${countsInWords(claims)} ${what} ${missing.length === 1 ? "was" : "were"} ${when}.`;
+}
+
+/** The number of violated claims that are not made in this scenario. */
+function othersInWords(others: readonly Verdict[]): string {
+  const failing = others.filter(({ verdict }) => verdict === "violated").length;
+  if (failing === 0) return "";
+  const [what, it] = failing === 1 ? ["One claim that is", "it"] : [`${grouped(failing)} claims that are`, "them"];
+  return ` ${what} not made in this scenario would be violated; --claimed leaves ${it} out.`;
+}
+
+/** What could decide claims over infinite runs if a bound cut off relevant states; otherwise an empty text. */
+function remedy(
+  { verdicts, stopped, cut, scenario, relativeEpochs }: Exploration,
+  { hasEpochs = false }: Advice,
+): string {
+  const isCutOff = verdicts.some(({ verdict, liveness }) => verdict === "undecided" && liveness !== undefined);
+  if (!isCutOff || stopped !== null || cut === 0) return "";
+  const why = " States beyond the bounds could decide the undecided claims.";
+  // After amnesia, a process starts at the first epoch again. Then the differences between epochs are not enough.
+  if (!hasEpochs || relativeEpochs || scenario.amnesia > 0) return why;
+  return `${why} --saturation 2 needs no bound on epochs.`;
+}
+
+/** The number of violated and undecided claims, such as `1 of 3 claims is violated, 1 is undecided.` */
+function countsInWords(verdicts: readonly Verdict[]): string {
+  const all = verdicts.length;
+  const count = (name: Verdict["verdict"]): number => verdicts.filter(({ verdict }) => verdict === name).length;
+  const [violated, undecided, bounded] = [count("violated"), count("undecided"), count("holds within bounds")];
+  const verb = (count: number): string => (count === 1 ? "is" : "are");
+  if (violated === 0 && undecided === 0) {
+    // States beyond a bound were not explored, so a summary must mention the bounds.
+    if (bounded > 0 && bounded < all) {
+      const rest = `${grouped(bounded)} ${bounded === 1 ? "holds" : "hold"} within the bounds`;
+      return `${grouped(all - bounded)} of ${grouped(all)} claims ${all - bounded === 1 ? "holds" : "hold"}, and ${rest}.`;
+    }
+    const within = bounded === 0 ? "" : " within the bounds";
+    return all === 1 ? `The claim holds${within}.` : `All ${grouped(all)} claims hold${within}.`;
+  }
+  if (all === 1) return `The claim is ${violated === 1 ? "violated" : "undecided"}.`;
+  const open = undecided === 0 ? "" : `${grouped(undecided)} ${verb(undecided)} undecided`;
+  const of = `of ${counted(all, "claim")}`;
+  if (violated === 0) return `None ${of} is violated, ${open}.`;
+  return `${grouped(violated)} ${of} ${verb(violated)} violated${open === "" ? "" : `, ${open}`}.`;
+}
+
+function unfinished(stopped: Exploration["stopped"]): boolean {
+  return stopped !== null && stopped !== "decided";
+}
+
+/** The unit of the count: states, or orbits of states. */
+export function unitOf({ symmetry }: Pick<Exploration, "symmetry">): string {
+  return symmetry ? "orbit" : "state";
+}
+
+/**
+ * Whether decision diagrams may help if there are too many states. States have little in common if ticks pass for all
+ * processes at once, and some claims cannot be decided on sets of states. A larger search has tried diagrams by itself.
+ */
+function mayBeSeenInSets(result: Exploration): boolean {
+  const { states, strategy, scenario, symmetry, relativeEpochs, reduction, verdicts } = result;
+  const isPlain = states < manyStates && strategy === "breadth" && !symmetry && !relativeEpochs && !reduction;
+  return isPlain && scenario.timing === "asynchronous" && verdicts.every(({ liveness }) => liveness === undefined);
+}
+
+/** How much of the state space was explored. */
+function extent(result: Exploration, { full, hasDisk = false }: Advice): string {
+  const { exhaustive, stopped, cut, states, symmetry, strategy, relativeEpochs, saturation, reduction, depth } = result;
+  const seen = counted(states, unitOf(result));
+  const alike = [
+    ...(symmetry ? ["names of processes"] : []),
+    ...(relativeEpochs ? ["shifts of all epochs"] : []),
+    ...(saturation === undefined ? [] : [`epoch gaps of ${saturation} or more`]),
+    ...(reduction ? ["the order of steps without effect"] : []),
+  ];
+  const names = alike.length === 0 ? "" : ` (apart from ${alike.join(" and ")})`;
+  const inSets = mayBeSeenInSets(result)
+    ? " try --strategy diagrams, which can explore billions of similar states,"
+    : "";
+  const moreMemory = (): string => {
+    const node = "give Node more memory with NODE_OPTIONS=--max-old-space-size=N, in megabytes";
+    if (full === "heap") return `The heap of JavaScript was full:${inSets} set a --bound, or ${node}.`;
+    const disk = strategy === "breadth" && !hasDisk ? " use --disk," : "";
+    const rest = full === "process" ? " or set a --bound" : ` set a --bound, or ${node}`;
+    return `Raise --memory,${disk}${inSets}${rest}.`;
+  };
+  if (exhaustive) return `Every reachable state was explored${names}.`;
+  switch (stopped) {
+    case null:
+      return `Every state within the bounds was explored${names}; the bounds cut ${counted(cut, "successor")}.`;
+    case "decided":
+      return "The exploration ended early, since every claim is decided. --to-the-end explores all states.";
+    case "violated":
+      return `The exploration ended at the first violation, after ${seen}. Leave out --end-at-violation to continue.`;
+    case "interrupted":
+      return `Not finished: interrupted after ${seen}, depth ${grouped(depth)}.`;
+    case "memory":
+      return `Not finished: the memory was used up after ${seen}, depth ${grouped(depth)}. ${moreMemory()}`;
+    case "cells":
+      return `Not finished: --max-cells was reached after ${seen}, depth ${grouped(depth)}. Raise it, or set a --bound.`;
+    case "depth":
+      return `Not finished: ${seen}, and no path was followed for more than ${grouped(depth)} steps. Raise --max-depth, or leave it out.`;
+    case "walks":
+      return `Random walks explored only a part of the states: ${seen}. More --walks, more --steps or another --seed may find more.`;
+    case "states":
+      return `Not finished: --max-states was reached after ${seen}, depth ${grouped(depth)}. Raise it,${inSets} or set a --bound.`;
+  }
+}

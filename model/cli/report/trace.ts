@@ -1,0 +1,175 @@
+/** Prints a trace as numbered steps: the action, its results, and the leader after it. */
+import type { Snapshot, Trace } from "../../checker/index.ts";
+import { actionInWords } from "../../output/text/actions.ts";
+import { atBothEnds, columns, hanging, padded, wrapped } from "../../output/text/layout.ts";
+import { namesIn } from "../../output/text/names.ts";
+import { leadersInWords, portraitOf } from "../../output/text/states.ts";
+import { inWords } from "../../output/text/values.ts";
+import { grouped } from "../../output/text/words.ts";
+import { type CausalStep, type CausalTrace, causalTraceOf, whyInWords } from "../../output/trace/causes.ts";
+import { laneNames, lanesAt, lanesOf, lanesWidth } from "../../output/trace/lanes.ts";
+import { type Fact, outcomeOf } from "../../output/trace/results.ts";
+import type { Paint } from "../process/terminal.ts";
+
+/** The page that a trace is printed on. */
+export interface Page {
+  /** The width in columns: at least 40. */
+  readonly width: number;
+  readonly paint: Paint;
+  /** Whether leaders are not mentioned, because the protocol has none; `false` by default. */
+  readonly isLeaderless?: boolean;
+}
+
+/** A remark on a step of a trace. Step 0 is the beginning. */
+export interface Remark {
+  readonly step: number;
+  readonly words: string;
+}
+
+/** The most steps that are all printed. Of a longer trace, only the first and the last ones are. */
+const most = 2_000;
+const fromEachEnd = 200;
+
+/** A trace as lines of text: the beginning, the steps, and the state of every process at the end. */
+export function traceLines(trace: Trace, page: Page, remark: Remark | null = null): readonly string[] {
+  const story = causalTraceOf(trace);
+  const lanes = lanesFor(story, page);
+  const { repeatsFrom } = trace;
+  const { length } = story.episodes;
+  const isLeftOut = (i: number): boolean => length > most && i >= fromEachEnd && i < length - fromEachEnd;
+  const gap = `${grouped(length - 2 * fromEachEnd)} steps are left out here; --trace json has all of them`;
+  const steps = story.episodes.flatMap((step, i) => [
+    ...(isLeftOut(i) && !isLeftOut(i - 1) ? ["", ...indented(wrapped(`… ${gap}`, page.width - indent))] : []),
+    ...(i === repeatsFrom ? repeatLines(againInWords(trace), page) : []),
+    ...(isLeftOut(i) ? [] : ["", ...stepLines(step, page, lanes)]),
+    ...remarkLines(remark, step.step, page),
+  ]);
+  return [
+    ...beginningLines(story, page, lanes),
+    ...remarkLines(remark, 0, page),
+    ...steps,
+    ...(repeatsFrom === undefined ? [] : repeatLines(endInWords(trace, repeatsFrom), page)),
+    ...(story.episodes.length === 0
+      ? []
+      : [
+          "",
+          `${" ".repeat(indent)}${page.paint("bold", "in the end")}`,
+          ...indented(portraitOf(story.episodes.at(-1)!.after, page.width - indent, page.isLeaderless, namesIn(trace))),
+        ]),
+  ];
+}
+
+/** The remark, if it is about this step. */
+export function remarkLines(remark: Remark | null, step: number, { width, paint }: Page): readonly string[] {
+  if (remark?.step !== step) return [];
+  return indented(wrapped(`! ${remark.words}`, width - indent).map((line) => paint("yellow", line)));
+}
+
+/** The heading of the steps that repeat. */
+function againInWords({ epochsRise = 0 }: Trace): string {
+  if (epochsRise === 0) return "these steps repeat forever:";
+  return `these steps repeat forever, each time with all epochs higher by ${epochsRise}:`;
+}
+
+/** How a trace begins, as lines of text. */
+export function beginningLines({ trace }: CausalTrace, page: Page, lanes: Lanes): readonly string[] {
+  const { initial, parameters } = trace;
+  const names = namesIn(trace);
+  const isKnown = parameters === null || parameters === undefined;
+  return [
+    ...headline(
+      0,
+      lanes.names,
+      "",
+      "the beginning",
+      page.isLeaderless === true ? "" : leadersInWords(initial, names),
+      page,
+    ),
+    ...(isKnown ? [] : indented(hanging("parameters  ", inWords(parameters), page.width - indent))),
+    ...indented(portraitOf(initial, page.width - indent, page.isLeaderless, names)),
+  ];
+}
+
+/** The lanes for a page; none if the page is too narrow, or if there is only one process. */
+export function lanesFor({ processes }: CausalTrace, { width }: Page): Lanes {
+  const hasRoom = processes.length > 1 && width - indent - lanesWidth(processes.length) - gap >= leastBesideLanes;
+  return hasRoom ? { names: laneNames(processes), of: lanesOf, at: lanesAt } : noLanes;
+}
+
+function repeatLines(text: string, { width, paint }: Page): readonly string[] {
+  return ["", ...wrapped(`↻ ${text}`, width - indent).map((line) => " ".repeat(indent) + paint("bold", line))];
+}
+
+/** The text after the last step of an infinite run. */
+function endInWords({ steps }: Trace, from: number): string {
+  if (from === steps.length) return "nothing happens any more";
+  const where = from === 0 ? "the initial state" : `the state after step ${from}`;
+  return `back to ${where}: continue with step ${from + 1}`;
+}
+
+/** The lanes beside the text, or none if the page is too narrow. */
+export interface Lanes {
+  readonly names: string;
+  of(snapshot: Snapshot): string;
+  at(step: CausalStep): string;
+}
+
+const noLanes: Lanes = { names: "", of: () => "", at: () => "" };
+
+/** The space between the lanes and the text, in columns. */
+const gap = 2;
+
+/** The least width of the text beside lanes, in columns. With less room, the lanes are left out. */
+const leastBesideLanes = 56;
+
+/** One step as lines of text. */
+export function stepLines(episode: CausalStep, page: Page, lanes: Lanes = noLanes): readonly string[] {
+  const { before, after, action, step, names } = episode;
+  const changed = leadersInWords(before) !== leadersInWords(after);
+  const leaders = page.isLeaderless === true ? "" : page.paint(changed ? "bold" : "dim", leadersInWords(after, names));
+  const rest = behind(lanes.of(after));
+  const facts: readonly Fact[] = [["why", whyInWords(episode)], ...outcomeOf(episode)];
+  const details = facts
+    .filter(([, text]) => text !== "")
+    .flatMap(([label, text]) =>
+      hanging(page.paint("dim", padded(label, 8)), text, page.width - indent - rest.length).map(
+        (line) => " ".repeat(indent) + rest + line,
+      ),
+    );
+  return [
+    ...headline(step, lanes.at(episode), lanes.of(after), actionInWords(action, names), leaders, page),
+    ...details,
+  ];
+}
+
+/** The indentation of everything but a step's number, in columns. */
+const indent = 6;
+
+function indented(lines: readonly string[]): readonly string[] {
+  return lines.map((line) => " ".repeat(indent) + line);
+}
+
+function behind(lanes: string): string {
+  return lanes === "" ? "" : lanes + " ".repeat(gap);
+}
+
+/** The first lines of a step: the number, the lanes, the action and, on the right, the leader. */
+function headline(
+  number: number,
+  lanes: string,
+  below: string,
+  text: string,
+  right: string,
+  { width, paint }: Page,
+): readonly string[] {
+  const first = `${String(number).padStart(indent - 2)}  ${behind(lanes)}`;
+  const further = " ".repeat(indent) + behind(below.padEnd(lanes.length));
+  const lines = wrapped(text, width - first.length).map((line, i) => (i === 0 ? first : further) + paint("bold", line));
+  if (right === "") return lines;
+  const [last, over] = atBothEnds(lines.at(-1)!, right, width);
+  return [
+    ...lines.slice(0, -1),
+    last!,
+    ...(over === undefined ? [] : [further + over.trimStart().padStart(width - columns(further))]),
+  ];
+}

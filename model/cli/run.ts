@@ -1,0 +1,85 @@
+/** Runs the command that was typed, and explains errors. */
+import { InputError } from "../checker/util/errors.ts";
+import { insteadOf, printable } from "../output/text/words.ts";
+import type { Command, Context } from "./options/command.ts";
+import { unexpected } from "./process/last-resort.ts";
+import { withoutPasswords } from "./process/passwords.ts";
+import type { ExitStatus } from "./process/stage.ts";
+import { currentStage } from "./process/stage.ts";
+import type { Terminal } from "./process/terminal.ts";
+import { version } from "./process/version.ts";
+
+/** Every command by its name. Each is imported only when it is called: importing takes longer than most of them run. */
+export const commands: Readonly<Record<string, () => Promise<Command>>> = {
+  matrix: async () => (await import("./commands/matrix/matrix.ts")).matrix,
+  check: async () => (await import("./commands/check.ts")).check,
+  explore: async () => (await import("./commands/explore.ts")).explore,
+  new: async () => (await import("./commands/new.ts")).newProtocol,
+  claims: async () => (await import("./commands/claims.ts")).claims,
+  walks: async () => (await import("./commands/walks.ts")).walks,
+  connectivity: async () => (await import("./commands/connectivity.ts")).connectivity,
+  costs: async () => (await import("./commands/costs.ts")).costs,
+  replay: async () => (await import("./commands/replay.ts")).replay,
+  museum: async () => (await import("./commands/museum.ts")).museum,
+  prove: async () => (await import("./commands/prove.ts")).prove,
+  run: async () => (await import("./commands/run.ts")).realRun,
+  soak: async () => (await import("./commands/soak.ts")).soak,
+  validate: async () => (await import("./commands/validate.ts")).validate,
+  certificates: async () => (await import("./commands/certificates.ts")).certificates,
+  merge: async () => (await import("./commands/merge.ts")).merge,
+  worker: async () => (await import("./commands/worker.ts")).worker,
+};
+
+/**
+ * Runs a command line.
+ *
+ * @param args - the arguments after `interregnum`
+ * @param algorithms - loads the built-in algorithms by their names, if they are needed
+ * @returns the exit status. Bad input and all other errors are explained on standard error.
+ */
+export async function run(
+  args: readonly string[],
+  terminal: Terminal,
+  algorithms: () => Promise<Context["algorithms"]>,
+): Promise<ExitStatus> {
+  try {
+    const [first, ...rest] = args;
+    if (first === "--version" || first === "-v") {
+      terminal.out(version());
+      return 0;
+    }
+    return await dispatch(first, rest, { terminal, algorithms: await algorithms() });
+  } catch (error) {
+    terminal.err(problemText(unexpected(error, currentStage()), terminal));
+    return 2;
+  }
+}
+
+async function dispatch(first: string | undefined, rest: readonly string[], context: Context): Promise<ExitStatus> {
+  if (first === "--help" || first === "-h" || (first === "help" && rest.length === 0)) {
+    const { overview } = await import("./overview.ts");
+    context.terminal.out(overview(await Promise.all(Object.values(commands).map((load) => load())), context));
+    return 0;
+  }
+  if (first === undefined) return (await commands["matrix"]!()).run([], context);
+  if (first.startsWith("-")) return (await commands["matrix"]!()).run([first, ...rest], context);
+  if (first === "help") return (await commandNamed(rest[0]!, context)).run(["--help"], context);
+  return (await commandNamed(first, context)).run(rest, context);
+}
+
+async function commandNamed(name: string, { algorithms }: Context): Promise<Command> {
+  if (Object.hasOwn(commands, name)) return commands[name]!();
+  const { isPath } = await import("./options/load.ts");
+  const remedy =
+    Object.hasOwn(algorithms, name) || isPath(name)
+      ? `To explore it: interregnum check ${name}`
+      : `${insteadOf(name, Object.keys(commands), "commands")} See interregnum --help.`;
+  throw new InputError("command-unknown", `there is no command “${name}”\n${remedy}`);
+}
+
+/** The text of an error: what is wrong, and on lines of their own where and what to do. */
+export function problemText({ code, message }: InputError, { paintError }: Pick<Terminal, "paintError">): string {
+  const [what, ...rest] = withoutPasswords(message).split("\n").map(printable);
+  const lines = rest.map((line) => `  ${line}`);
+  return [`${paintError("red", "interregnum:")} ${what} ${paintError("dim", `[${code}]`)}`, ...lines].join("\n");
+}

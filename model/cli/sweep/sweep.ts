@@ -1,0 +1,130 @@
+/** Sweeps: many independent runs, done here, in shards, or by other machines through a queue. */
+import { InputError } from "../../checker/index.ts";
+import type { Context } from "../options/command.ts";
+import type { Given } from "../options/options.ts";
+import { importedFiles } from "../process/imported-files.ts";
+import type { ExitStatus } from "../process/stage.ts";
+import type { Terminal } from "../process/terminal.ts";
+import { build } from "../process/version.ts";
+import { differingFile, type Found, type Part, runsOf, shardFrom } from "./part.ts";
+
+/** The options that all sweeps have. */
+export const sweepOptions = {
+  shard: {
+    takes: "word",
+    value: "K/N",
+    words: "Do only part K of N, and print the results as JSON. interregnum merge combines the parts",
+  },
+  queue: {
+    takes: "word",
+    value: "URL",
+    words:
+      "Let other machines do the runs: those that run interregnum worker with the same URL, redis://host:port, or rediss:// for TLS",
+  },
+} as const;
+
+/** The runs of a command. */
+export interface Sweep<F = unknown> {
+  /** The number of runs. */
+  readonly runs: number;
+  /**
+   * Does the runs with these numbers until it is interrupted.
+   *
+   * @returns the results, as plain data, in the order of the numbers
+   */
+  readonly gather: (numbers: readonly number[], terminal: Terminal) => Promise<readonly Found<F>[]>;
+  /**
+   * Prints the results of all runs, and returns the exit status.
+   *
+   * @param seconds - the processor time
+   */
+  readonly report: (found: readonly Found<F>[], seconds: number) => ExitStatus;
+}
+
+/**
+ * Does the runs of a sweep where the options say, and reports the results.
+ *
+ * @param command - the command with its arguments
+ */
+export async function swept<F>(
+  { runs, gather, report }: Sweep<F>,
+  given: Given<typeof sweepOptions>,
+  command: readonly string[],
+  context: Context,
+): Promise<ExitStatus> {
+  const { terminal } = context;
+  const [name] = command as [string];
+  const shard = given.shard === undefined ? undefined : shardFrom(given.shard, name);
+  if (shard !== undefined && given.queue !== undefined) {
+    throw new InputError(
+      "option-conflict",
+      `${name}: --shard and --queue do not work together\nGive one of them. A queue divides the runs by itself.`,
+    );
+  }
+  const sweep = {
+    command: withoutOptions(command, Object.keys(sweepOptions)),
+    files: importedFiles(terminal.directory),
+  };
+  const known = context.merged;
+  if (known !== undefined) {
+    const changed = differingFile(known.files, sweep.files);
+    if (changed === undefined) return report(known.found as readonly Found<F>[], known.seconds);
+    throw new InputError(
+      "part-other",
+      `${changed} has changed since these parts were run\nRestore the file, or run the parts again.`,
+    );
+  }
+  if (given.queue !== undefined) {
+    const { queued } = await import("./queue.ts");
+    const part = await queued({ ...sweep, runs }, given.queue, terminal);
+    return typeof part === "number" ? part : report(part.found as readonly Found<F>[], part.seconds);
+  }
+  const begun = process.cpuUsage();
+  const secondsUsed = (): number => {
+    const { user, system } = process.cpuUsage(begun);
+    return (user + system) / 1e6;
+  };
+  if (shard === undefined) {
+    const all = Array.from({ length: runs }, (_, run) => run);
+    const found = await gather(all, terminal);
+    return report(found, secondsUsed());
+  }
+  const { noticed, wasInterrupted } = noticingInterruption(terminal);
+  const found = await gather(runsOf(shard, runs), noticed);
+  if (wasInterrupted()) {
+    terminal.err("interregnum: interrupted. A part is printed only when it is complete.");
+    return 3;
+  }
+  const part: Part = { interregnum: build(), ...sweep, ...shard, runs, seconds: secondsUsed(), found };
+  terminal.out(JSON.stringify(part));
+  return 0;
+}
+
+/** Removes some options and their values from the arguments. */
+function withoutOptions(args: readonly string[], names: readonly string[]): readonly string[] {
+  const flags = names.map((name) => `--${name}`);
+  return args.filter((word, i) => {
+    const isValue = flags.includes(args[i - 1] ?? "");
+    return !isValue && !flags.some((flag) => word === flag || word.startsWith(`${flag}=`));
+  });
+}
+
+/** A terminal that records whether its signal reported a Ctrl-C. */
+function noticingInterruption(terminal: Terminal): {
+  readonly noticed: Terminal;
+  readonly wasInterrupted: () => boolean;
+} {
+  let isAborted = false;
+  const interruptible: Terminal["interruptible"] = (work, seconds) =>
+    terminal.interruptible(
+      (signal) =>
+        work({
+          get aborted() {
+            isAborted ||= signal.aborted;
+            return isAborted;
+          },
+        }),
+      seconds,
+    );
+  return { noticed: { ...terminal, interruptible }, wasInterrupted: () => isAborted };
+}

@@ -1,0 +1,120 @@
+// @module-tag long
+/**
+ * For each exhibit, the corrected protocol keeps the claim, and the buggy one violates it with the pinned
+ * trace. `INTERREGNUM_PIN=1` in the environment rewrites the traces. They are reviewed as a diff.
+ */
+
+import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { fileURLToPath } from "node:url";
+import { describe, expect, test } from "vitest";
+import { complaintsAbout } from "../../.ci/test/compiled.ts";
+import type { Model } from "../../spec/model.ts";
+import { registry } from "../catalogue/registry.ts";
+import { explore } from "../checker/index.ts";
+import { exploreNaively } from "../checker/test/naive/explore.ts";
+import { expectWalk } from "../checker/test/support/expect-walk.ts";
+import { plainly } from "../cli/process/terminal.ts";
+import { traceLines } from "../cli/report/trace.ts";
+import { type Exhibit, exhibits, isKept, modelFrom, sourcesOf, verdictOf } from "./index.ts";
+
+const folder = new URL("./traces/", import.meta.url);
+const isPinning = process.env["INTERREGNUM_PIN"] === "1";
+const root = fileURLToPath(new URL("../..", import.meta.url));
+
+const each = exhibits.map((exhibit) => [exhibit.name, exhibit] as const);
+const found = (exhibit: Exhibit, model: Awaited<ReturnType<typeof modelFrom>>) => {
+  const { scenario, claim, symmetry = false } = exhibit;
+  return verdictOf(explore(model, scenario, { claims: [claim], symmetry }), exhibit);
+};
+
+const shipped = new Map<Exhibit, Promise<{ model: Model; finding: ReturnType<typeof found> }>>();
+
+/** An exhibit with its bug, and its verdict. Each one is explored once for all tests. */
+function asShipped(exhibit: Exhibit): Promise<{ model: Model; finding: ReturnType<typeof found> }> {
+  const exploring = async () => {
+    const model = await modelFrom(sourcesOf(exhibit).buggy, exhibit);
+    return { model, finding: found(exhibit, model) };
+  };
+  if (!shipped.has(exhibit)) shipped.set(exhibit, exploring());
+  return shipped.get(exhibit)!;
+}
+
+test("every exhibit has a unique name and an existing claim, and says where it was seen", () => {
+  expect(new Set(exhibits.map(({ name }) => name)).size).toBe(exhibits.length);
+  for (const { name, place, claim, seen } of exhibits) {
+    expect(name).toMatch(/^[a-z]+(-[a-z]+)*$/);
+    expect(registry[place.algorithm]!.model.claims.map((each) => each.name)).toContain(claim);
+    expect(seen.length).toBeGreaterThan(0);
+  }
+});
+
+describe("the corrected protocol keeps the claim, and the bug violates it as pinned", () => {
+  test.each(each)("%s", async (name, exhibit) => {
+    const { mended } = sourcesOf(exhibit);
+    expect(isKept(found(exhibit, await modelFrom(mended, exhibit)))).toBe(true);
+
+    const { verdict, steps, trace } = (await asShipped(exhibit)).finding;
+    expect({ verdict, steps }).toEqual({ verdict: "violated", steps: exhibit.steps });
+    const head = [`${exhibit.title}: not “${exhibit.claim}”, in ${steps} steps`, ""];
+    const text = `${[...head, ...traceLines(trace!, { width: 100, paint: plainly })].join("\n")}\n`;
+    const file = new URL(`${name}.txt`, folder);
+    if (isPinning) {
+      mkdirSync(folder, { recursive: true });
+      writeFileSync(file, text);
+    }
+    expect(text).toBe(readFileSync(file, "utf8"));
+  });
+});
+
+describe("the naive explorer can follow the trace, and finds the bug after as many steps", () => {
+  /** These have too many states for a naive search, so it only follows the trace. */
+  const tooLarge = [
+    "forgetful-candidate",
+    "own-vote-not-kept",
+    "figure-eight",
+    "single-change-too-early",
+    "stale-promise",
+  ];
+
+  test.each(each)("%s", async (name, exhibit) => {
+    const { scenario, claim } = exhibit;
+    const { model, finding } = await asShipped(exhibit);
+    const { steps, trace } = finding;
+    expectWalk(model, scenario, trace!);
+    // An infinite run has no length up to which to search.
+    if (tooLarge.includes(name) || finding.liveness !== undefined) return;
+    const upToHere = { ...scenario, bounds: { ...scenario.bounds, depth: steps! } };
+    const [verdict] = exploreNaively(model, upToHere, { claims: [claim] }).verdicts;
+    expect(verdict).toEqual({ claim, verdict: "violated", steps });
+  });
+});
+
+test("the compiler accepts all the bugs and the corrected versions", () => {
+  const texts = exhibits.flatMap((exhibit) => {
+    const { mended, buggy } = sourcesOf(exhibit);
+    // Without `ground`, the corrected version is the kit's own reducer, which is compiled anyway.
+    const versions = exhibit.ground === undefined ? { buggy } : { mended, buggy };
+    const folder = join(root, dirname(exhibit.place.file));
+    return Object.entries(versions).map(
+      ([version, text]) => [join(folder, `${exhibit.name}-${version}.ts`), text] as const,
+    );
+  });
+  expect(
+    complaintsAbout(
+      texts.map(([file]) => file),
+      new Map(texts),
+    ),
+  ).toEqual([]);
+});
+
+test("a reducer that has changed is reported with the missing piece of text", () => {
+  const changed = { ...exhibits[0]!, bug: [["no such line", "nothing"]] as const };
+  expect(() => sourcesOf(changed)).toThrow(
+    /“no such line” no longer stands in impl\/algorithms\/raft\/raft\.ts.*\n.*in line/,
+  );
+});
+
+test("every stored trace belongs to an exhibit", () => {
+  expect(readdirSync(folder).sort()).toEqual(exhibits.map(({ name }) => `${name}.txt`).sort());
+});

@@ -1,0 +1,37 @@
+/** Finds a solver on this machine. */
+import { InputError } from "../../checker/index.ts";
+import { packagedZ3 } from "./packaged-z3.ts";
+import { installedProgram } from "./program.ts";
+import type { Solver } from "./solver.ts";
+
+/** The solvers that can be used, in the order in which they are looked for. */
+export const solverNames: readonly ["z3-solver", "z3", "cvc5"] = ["z3-solver", "z3", "cvc5"];
+
+/** The name of a solver: a package, or a program on the path. */
+export type SolverName = (typeof solverNames)[number];
+
+const remedy =
+  "Install the package z3-solver (npm install --save-dev z3-solver), or the program z3 or cvc5 from your distribution.";
+
+/**
+ * Opens a solver; the first that is installed if none is named.
+ *
+ * @throws InputError `solver-missing` if it is not installed
+ */
+export async function installedSolver(name?: SolverName): Promise<Solver> {
+  for (const wanted of name === undefined ? solverNames : [name]) {
+    const solver = wanted === "z3-solver" ? await packaged() : installedProgram(wanted);
+    if (solver !== null) return solver;
+  }
+  const what = name === undefined ? "there is no solver on this machine" : `the solver ${name} is not installed`;
+  throw new InputError("solver-missing", `prove: ${what}\n${remedy}`);
+}
+
+async function packaged(): Promise<Solver | null> {
+  try {
+    return await packagedZ3();
+  } catch (error) {
+    if ((error as { readonly code?: unknown }).code === "ERR_MODULE_NOT_FOUND") return null;
+    throw error;
+  }
+}

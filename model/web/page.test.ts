@@ -1,0 +1,153 @@
+// @module-tag long
+/** Tests the page in a real Chromium, as users do. With INTERREGNUM_RUNTIMES=all, a missing browser is a failure. */
+import { existsSync, readFileSync } from "node:fs";
+import { fileURLToPath, pathToFileURL } from "node:url";
+import { gzipSync } from "node:zlib";
+import axe from "axe-core";
+import { type Browser, type BrowserContextOptions, chromium as driver, type Page } from "playwright-core";
+import { afterAll, afterEach, beforeAll, describe, expect, test } from "vitest";
+import { chromium, chromiumOptions } from "../../impl/hosts/test/runtimes/runtimes.ts";
+
+const built = fileURLToPath(new URL("../../dist/page/", import.meta.url));
+const isPassedOver = !existsSync(chromium) && process.env["INTERREGNUM_RUNTIMES"] !== "all";
+const why = isPassedOver ? `: passed over, since there is no ${chromium}` : "";
+
+test("The files that load before the first click have less than 300 kB, compressed", () => {
+  const bytes = ["index.html", "page.css", "page.js"].map((name) => gzipSync(readFileSync(built + name)).length);
+  expect(bytes.reduce((sum, size) => sum + size)).toBeLessThan(300_000);
+});
+
+describe.skipIf(isPassedOver)(`The page, opened from disk${why}`, () => {
+  let browser: Browser;
+  const problems: string[] = [];
+  beforeAll(async () => {
+    browser = await driver.launch({ executablePath: chromium, args: [...chromiumOptions] });
+  });
+  afterAll(() => browser?.close());
+  afterEach(() => expect(problems.splice(0)).toEqual([]));
+
+  /** Opens the page with reduced motion, so that a test need not wait for animations. */
+  async function opened(address = "", options: BrowserContextOptions = {}): Promise<Page> {
+    const context = await browser.newContext({ reducedMotion: "reduce", ...options });
+    const page = await context.newPage();
+    page.on("pageerror", ({ message }) => problems.push(message));
+    page.on("console", (message) => message.type() === "error" && problems.push(message.text()));
+    await page.goto(pathToFileURL(`${built}index.html`).href + address);
+    await page.getByRole("heading", { level: 1 }).waitFor();
+    return page;
+  }
+  const press = (page: Page, name: string | RegExp): Promise<void> =>
+    page.getByRole("button", { name }).first().click();
+  const says = (page: Page, text: string | RegExp): Promise<void> => page.getByText(text).first().waitFor();
+
+  test("Two processes can be made to lead at once in Bully, but not in Raft", async () => {
+    const page = await opened();
+    await press(page, "Process 3 leads");
+    await page.getByRole("dialog").getByRole("button", { name: "Process 3 crashes" }).click();
+    await says(page, "Nobody leads.");
+    await press(page, "Let it run");
+    await says(page, "Process 2 leads.");
+    await says(page, "Yes, in 1 step from here.");
+    await press(page, "Process 3 stopped");
+    await page
+      .getByRole("dialog")
+      .getByRole("button", { name: /^Process 3 restarts/ })
+      .click();
+    await says(page, "Two lead at once: 2 and 3.");
+    await says(page, "Why was it possible?");
+
+    await press(page, "Try the same with Raft");
+    await says(page, "Process 1 leads.");
+    await press(page, /^Process 1 crashes/);
+    await press(page, "Let it run");
+    await press(page, /^Process 1 restarts/);
+    await says(page, /^No\. Whatever happens next, it cannot\./);
+    await says(page, "A leader needs the support of a majority");
+  });
+
+  test("The keyboard is enough: it takes steps, goes back and forward, and returns the focus after a menu", async () => {
+    const page = await opened();
+    await page.keyboard.press("4");
+    await says(page, "Nobody leads.");
+    await page.keyboard.press("ArrowLeft");
+    await says(page, "Process 3 leads.");
+    await page.keyboard.press("ArrowRight");
+    await page.keyboard.press("Space");
+    await says(page, "Process 2 leads.");
+    const process = page.getByRole("button", { name: "Process 3 stopped" });
+    await process.focus();
+    await page.keyboard.press("Enter");
+    await page.getByRole("dialog").waitFor();
+    await page.keyboard.press("Escape");
+    expect(await process.evaluate((element) => element === element.ownerDocument.activeElement)).toBe(true);
+    await page.keyboard.press("Enter");
+    await page.keyboard.press("Enter");
+    await says(page, "Two lead at once: 2 and 3.");
+  });
+
+  test("The address contains the run, and an invalid address gives a message", async () => {
+    const page = await opened();
+    await press(page, /^Process 3 crashes/);
+    await press(page, "Let it run");
+    await says(page, "Process 2 leads.");
+    const same = await opened(new URL(page.url()).hash);
+    await says(same, "Process 2 leads.");
+    expect(await same.getByRole("button", { name: /^Process 3 crashes/ }).count()).toBe(1);
+    await says(await opened("#bully/crash-and-return/3/0.t!c9.t"), "Step 1 is not possible here");
+    await says(await opened("#buly"), "There is no algorithm “buly”");
+  });
+
+  test("Show me plays a shortest counterexample, and a hint marks its first step", async () => {
+    const page = await opened("#bully/partition");
+    const answer = await page.getByText(/^Yes, in \d+ steps from here/).textContent();
+    await press(page, "Give me a hint");
+    await says(page, /^hint$/);
+    await press(page, "Show me");
+    await says(page, "Two lead at once");
+    const steps = Number(/\d+/.exec(answer!)![0]);
+    const { hash } = new URL(page.url());
+    expect(hash.split("!")[1]!.split(".")).toHaveLength(steps);
+  });
+
+  test("The map opens a counterexample; the museum plays a bug and the corrected version", async () => {
+    const page = await opened("#map");
+    const row = page.getByRole("row", { name: /^Bully one/ });
+    await row.getByRole("button", { name: "two 9" }).click();
+    await says(page, "Two lead at once");
+    await page.getByRole("link", { name: "Museum" }).click();
+    await press(page, "A duplicated vote is counted twice");
+    await says(page, "Yes: it has happened.");
+    await press(page, "Mended");
+    await says(page, /^No(t|,|\.) /);
+  });
+
+  test("Infinite runs are shown, and so is the violation of a claim that a link names", async () => {
+    const page = await opened("#lelann/leader-crash");
+    await page.getByText("Does one always lead again?").click();
+    await says(page, /no, everything can stand still after 1 step/);
+    await page.getByRole("listitem").filter({ hasText: "One leads for good" }).getByRole("button").click();
+    await says(page, "It can stay like this forever");
+    const linked = await opened("#raft/amnesia/3/?one-vote-per-term");
+    await says(linked, "It has happened: this violates “one vote per term”");
+  });
+
+  test.each([
+    ["light", 1400, "#map"],
+    ["dark", 360, "#museum"],
+  ] as const)(
+    "The page passes the accessibility checks of axe, and is not wider than the screen: %s, %i pixels",
+    async (colorScheme, width, other) => {
+      for (const address of ["#bully/partition/3/0!d1-2.d3-1.d2-1.p1-2.x3-2.x1-3.x2-3.t.o2", other]) {
+        const page = await opened(address, { colorScheme, viewport: { width, height: 800 } });
+        if (address === "#museum") await says(page, "A duplicated vote is counted twice");
+        expect(await page.evaluate("document.documentElement.scrollWidth")).toBe(width);
+        await page.evaluate(axe.source);
+        const { violations } = await page.evaluate<{ violations: { id: string; nodes: { html: string }[] }[] }>(
+          "axe.run({ preload: false })",
+        );
+        expect(violations.map(({ id, nodes }) => [id, nodes[0]!.html])).toEqual([]);
+        await page.context().close();
+      }
+    },
+  );
+});

@@ -1,0 +1,125 @@
+/** The setting of a game: an algorithm, the number of processes, and the possible faults. */
+
+import { type Claim, isLiveness } from "../../../spec/claim.ts";
+import { type Crisis, crises } from "../../../spec/crisis.ts";
+import type { Model } from "../../../spec/model.ts";
+import { scenarioOf } from "../../catalogue/crises.ts";
+import { changed } from "../../catalogue/entry.ts";
+import { leadersClaims, withClaims } from "../../catalogue/leaders.ts";
+import { type Algorithm, registry } from "../../catalogue/registry.ts";
+import { Simulation } from "../../checker/explore/simulation.ts";
+import { bothWays, type Link, type Scenario, type Snapshot } from "../../checker/index.ts";
+import { plainName } from "../../output/text/words.ts";
+
+/** The settings that the user chooses. */
+export interface Setting {
+  /** The name of the algorithm in {@link algorithms}. */
+  readonly algorithm: string;
+  /** The names of crises as they are typed, such as `crash-and-return`. Each of their faults can happen once. */
+  readonly faults: readonly string[];
+  readonly nodes: number;
+  /**
+   * All other changes: fields of the scenario, the `parameters` of the algorithm, and whether the worker may use its
+   * `symmetry`.
+   */
+  readonly changes?: Readonly<Record<string, unknown>>;
+}
+
+/** An algorithm on the page. */
+export interface PlayedAlgorithm extends Algorithm {
+  /** Whether it belongs to the museum. Then only the claim that catches its bug is evaluated. */
+  readonly isExhibit?: true;
+}
+
+/** A setting that can be played. */
+export interface Game {
+  readonly setting: Setting;
+  readonly algorithm: PlayedAlgorithm;
+  readonly scenario: Scenario;
+  readonly simulation: Simulation;
+}
+
+/** All algorithms that can be played, by name. A user's own protocol is added to them. */
+export const algorithms: Record<string, PlayedAlgorithm> = { ...registry };
+
+/** The same setting with another algorithm. Parameters and bounds are left out, because they belong to the old one. */
+export function withAlgorithm({ faults: names, nodes, changes = {} }: Setting, algorithm: string): Setting {
+  const { parameters: _parameters, bounds: _bounds, symmetry: _symmetry, ...rest } = changes;
+  return { algorithm, faults: names, nodes, ...(Object.keys(rest).length === 0 ? {} : { changes: rest }) };
+}
+
+/** The possible faults, by the names that are typed. */
+export const faults: ReadonlyMap<string, Crisis> = new Map(crises.map((crisis) => [plainName(crisis.name), crisis]));
+
+/**
+ * Prepares a setting.
+ *
+ * @param bounds - the bounds of explorations; none by default
+ * @param claims - the claims to evaluate instead of the default ones
+ * @throws InputError if the algorithm cannot be played with this setting
+ */
+export function gameOf(setting: Setting, bounds: Scenario["bounds"] = {}, claims?: readonly Claim[]): Game {
+  const algorithm = algorithms[setting.algorithm]!;
+  const scenario = { ...scenarioWith(setting), bounds };
+  const { parameters } = setting.changes ?? {};
+  const usual = algorithm.isExhibit === true ? algorithm.model : playable(algorithm.model);
+  const model = claims === undefined ? usual : changed(algorithm.model, { claims });
+  const options = parameters === undefined ? {} : { parameters };
+  return { setting, algorithm, scenario, simulation: new Simulation(model, scenario, options) };
+}
+
+/** The scenario of a setting, without bounds. */
+export function scenarioWith({ faults: names, nodes, changes = {} }: Setting): Scenario {
+  const together = names.flatMap((name) => faults.get(name) ?? []);
+  const hazards = [...new Set(together.flatMap((crisis) => crisis.hazards))];
+  const { parameters: _parameters, symmetry: _symmetry, ...fields } = changes;
+  const scenario = scenarioOf({ name: "", words: "", times: "once", hazards });
+  return { ...scenario, nodes, links: scenario.links === null ? null : withoutOneLink(nodes), ...fields };
+}
+
+/** All links except the one between processes 2 and 3, as in the crisis *missing link*. */
+function withoutOneLink(nodes: number): Scenario["links"] {
+  const ids = Array.from({ length: nodes }, (_, i) => i + 1);
+  const pairs = ids.flatMap((one) => ids.slice(one).map((other): Link => [one, other]));
+  return bothWays(pairs.filter(([one, other]) => one !== 2 || other !== 3));
+}
+
+/**
+ * Adds algorithms that can be played: a user's own protocol, or a reducer with a bug.
+ *
+ * @remarks
+ * A worker needs them as well. So each script with algorithms is a function in the global object, and its text becomes
+ * a part of the worker's script.
+ */
+export function addAlgorithms(): void {
+  for (const script of additions()) Object.assign(algorithms, script(algorithms));
+}
+
+/** Makes algorithms, possibly from the known ones. */
+type Addition = (known: Readonly<Record<string, PlayedAlgorithm>>) => Record<string, PlayedAlgorithm>;
+
+/** The functions that make algorithms, from the scripts that were loaded. */
+export function additions(): readonly Addition[] {
+  const all = self as unknown as Partial<Record<string, Addition>>;
+  return ["interregnumOwn", "interregnumMuseum"].flatMap((name) => all[name] ?? []);
+}
+
+/** A model with its claims about states and steps, and the common claims about the number of leaders. */
+function playable(model: Model): Model {
+  const claims = withClaims(model, leadersClaims())
+    .filter((claim) => !isLiveness(claim) && claim.kind !== "sometimes")
+    .map(({ witness: _, ...claim }) => claim);
+  return changed(model, { claims });
+}
+
+/** The bounds of an exploration from a state: the algorithm's own bounds, added to the current epochs. */
+export function boundsFrom({ model, bounds }: Algorithm, { processes }: Snapshot): Scenario["bounds"] {
+  return Object.fromEntries(
+    Object.entries(bounds).flatMap(([name, most]) => {
+      const measure = model.bounds?.[name];
+      if (measure === undefined) return [];
+      const now = processes.flatMap(({ state }) => (state === undefined ? [] : [measure(state)]));
+      return [[name, Math.max(0, ...now) + most]];
+    }),
+  );
+}

@@ -1,0 +1,86 @@
+/** Opens recorded runs, from traces or logs. */
+import type { Place } from "../../checker/explore/simulation.ts";
+import { type Action, calmScenario, canonical, type Scenario, type Snapshot } from "../../checker/index.ts";
+import { plainName } from "../../output/text/words.ts";
+import type { Opened } from "./address.ts";
+import { type Game, gameOf, type Setting, scenarioWith } from "./game.ts";
+import { choicesAt, snapshotAt } from "./moves.ts";
+import { initialPlaces } from "./run.ts";
+
+/** A recorded step. */
+interface GivenStep {
+  readonly action: Action;
+  /** The state after it. */
+  readonly after?: Pick<Snapshot, "processes">;
+  /** The state of the process that took it, if nothing else is known. */
+  readonly state?: unknown;
+}
+
+/** The places that the steps lead to, without the first place. The list ends before a step that is impossible. */
+export function placesAlong(game: Game, from: Place, steps: readonly GivenStep[]): readonly Place[] {
+  const places: Place[] = [];
+  for (const step of steps) {
+    const action = canonical(step.action);
+    const moves = choicesAt(game.simulation, places.at(-1) ?? from).flatMap(({ outcomes }) => outcomes);
+    const move = moves.find((other) => canonical(other.action) === action && leadsTo(other.after(), step));
+    if (move === undefined) break;
+    places.push(move.to);
+  }
+  return places;
+}
+
+function leadsTo({ processes }: Snapshot, { action, after, state }: GivenStep): boolean {
+  if (after !== undefined) return canonical(processes) === canonical(after.processes);
+  if (state === undefined || !("process" in action)) return true;
+  return canonical(processes.find(({ process }) => process === action.process)?.state) === canonical(state);
+}
+
+/** The initial state of recorded steps; any initial state if theirs is unknown. */
+export function startOf(game: Game, { initial }: { readonly initial?: Snapshot | undefined }): Place {
+  const all = initialPlaces(game);
+  const wanted = canonical(initial?.processes ?? null);
+  return all.find((place) => canonical(snapshotAt(game.simulation, place).processes) === wanted) ?? all[0]!;
+}
+
+/** A run from files, as the command line passes it to the page. */
+export interface GivenRun {
+  readonly algorithm: string;
+  readonly scenario: Scenario;
+  readonly parameters: unknown;
+  readonly initial?: Snapshot;
+  readonly steps: readonly GivenStep[];
+}
+
+/** Opens a run at its start. */
+export function openGiven({ algorithm, scenario, parameters, initial, steps }: GivenRun): Opened {
+  const game = gameOf(settingFor(algorithm, null, scenario, parameters));
+  const start = startOf(game, { initial });
+  const places = [start, ...placesAlong(game, start, steps)];
+  const isWhole = places.length === steps.length + 1;
+  const problem = `Step ${places.length} of ${steps.length} is not possible here, so the run ends before it.`;
+  return { run: { game, places, begun: 0, at: 0 }, claim: null, problem: isWhole ? null : problem };
+}
+
+/** The differences between two scenarios, by default from the one without faults. Bounds are left out. */
+export function changesIn(scenario: Scenario, from: Scenario = calmScenario): Readonly<Record<string, unknown>> {
+  const usual: Readonly<Record<string, unknown>> = { ...from };
+  const changed = Object.entries(scenario).filter(([field, value]) => {
+    return !["nodes", "bounds"].includes(field) && canonical(value ?? null) !== canonical(usual[field] ?? null);
+  });
+  return Object.fromEntries(changed);
+}
+
+/** The setting for a known scenario. `crisis` is the name of the crisis that it belongs to, if any. */
+export function settingFor(
+  algorithm: string,
+  crisis: string | null,
+  scenario: Scenario,
+  parameters: unknown = null,
+): Setting {
+  const setting = { algorithm, faults: crisis === null ? [] : [plainName(crisis)], nodes: scenario.nodes };
+  const changes = {
+    ...changesIn(scenario, scenarioWith(setting)),
+    ...(parameters === null ? {} : { parameters }),
+  };
+  return Object.keys(changes).length === 0 ? setting : { ...setting, changes };
+}

@@ -1,0 +1,90 @@
+import { readFileSync } from "node:fs";
+import { describe, expect, test } from "vitest";
+import { createMemoryCluster } from "../../../impl/hosts/memory/index.ts";
+import { mapOf } from "../../catalogue/map.ts";
+import { registry } from "../../catalogue/registry.ts";
+import { asRun } from "../../cli/cluster/as-run.ts";
+import { journalOf, journalsOf, ordered } from "../../cli/cluster/validate.ts";
+import { addressOf, codesOf, open } from "./address.ts";
+import { exampleOf } from "./example.ts";
+import type { Setting } from "./game.ts";
+import { openGiven } from "./given.ts";
+import { lookAhead, type Report } from "./lookahead.ts";
+import { leadersIn } from "./ordinary.ts";
+import { begin, beginAtStart, ordinaryFrom, take } from "./run.ts";
+
+function answer(setting: Setting): Report {
+  const run = beginAtStart(setting);
+  const reports = [...lookAhead({ id: 1, setting, codes: codesOf(run), maxStates: 300_000, about: "beginning" })];
+  return reports.at(-1)!;
+}
+
+test.each(Object.keys(registry))("%s: an address opens the run that it was made from", (algorithm) => {
+  for (const fault of ["crash-and-return", "lost-message"]) {
+    const begun = begin({ algorithm, faults: [fault], nodes: 3 });
+    const run = take(begun, ...ordinaryFrom(begun).slice(0, 20));
+    const address = addressOf({ ...run, at: Math.floor(run.at / 2) });
+    const { run: same, problem } = open(address);
+    expect(problem).toBeNull();
+    expect(addressOf(same)).toBe(address);
+    expect(codesOf(same)).toEqual(codesOf(run));
+  }
+});
+
+test("An invalid address opens the start page, or the possible part of the run, and gives a message", () => {
+  expect(open("")).toMatchObject({ run: { at: 8 }, problem: null });
+  expect(open("buly").problem).toContain("There is no algorithm “buly”");
+  expect(open("bully/partition/3/0.zz!").problem).toContain("Step 1 is not possible here");
+  expect(open("bully//3/0!/{").problem).toContain("cannot be opened");
+  expect(open('bully//3/0!/{"crashes":-1}').problem).toContain("cannot be opened");
+  expect(open("bully/none/77").run.game.setting).toEqual({ algorithm: "bully", faults: [], nodes: 3 });
+});
+
+test("The worker finds the recorded shortest counterexamples", () => {
+  const read = (name: string) => JSON.parse(readFileSync(new URL(`../../catalogue/${name}`, import.meta.url), "utf8"));
+  const map = mapOf(read("pinned.json"), read("recoveries.json"));
+  const found = ["bully", "lelann"].flatMap((algorithm) =>
+    Object.entries(map[algorithm]!)
+      .filter(([, { steps, leaders }]) => leaders === "two" && steps !== null)
+      .map(([fault, { because, steps }]) => {
+        const way = answer({ algorithm, faults: [fault], nodes: 3 }).found.find(({ claim }) => claim === because);
+        return [algorithm, fault, way && way.codes.length - 1, steps] as const;
+      }),
+  );
+  expect(found.length).toBeGreaterThan(10);
+  expect(found.filter(([, , length, steps]) => length !== steps)).toEqual([]);
+});
+
+test.each([
+  ["leader-crash", "crash"],
+  ["lost-message", "drop"],
+  ["partition", "cut"],
+  ["amnesia", "amnesia"],
+  ["paused-process", "missedTick"],
+  ["late-messages", "lateTick"],
+])("An example with the fault %s contains a %s step, and has a leader at the end", (fault, type) => {
+  const { game, places } = exampleOf({ algorithm: "raft", faults: [fault], nodes: 3 });
+  expect(places.map(({ from }) => from?.taken.action.type)).toContain(type);
+  expect(leadersIn(game.simulation.snapshot(places.at(-1)!)).length).toBeGreaterThan(0);
+});
+
+describe("Logs of real hosts", () => {
+  test.each(["bully", "raft"])("%s: every step can be played", (name) => {
+    const { model } = registry[name]!;
+    const cluster = createMemoryCluster({ algorithm: model, size: 3, seed: 1, lossPercent: 5 });
+    cluster.advance(12);
+    cluster.leaders[0]?.crash();
+    cluster.advance(9);
+    for (const process of cluster.processes) if (!process.isUp) process.restart();
+    cluster.advance(9);
+    const texts = cluster.processes.flatMap(({ logs }) => logs);
+    const journals = journalsOf(texts.map((text, i) => journalOf(`log ${i}`, text, true)));
+    const order = ordered(model, journals);
+    if ("why" in order) throw new Error(order.why);
+    const logged = asRun(order, journals);
+    const { run, problem } = openGiven({ algorithm: name, ...logged });
+    expect(problem).toBeNull();
+    expect(run.places).toHaveLength(logged.steps.length + 1);
+    expect(logged.steps.length).toBeGreaterThan(60);
+  });
+});

@@ -1,0 +1,33 @@
+/** Suggests next steps to new players. */
+import type { Snapshot } from "../../checker/index.ts";
+import type { Names } from "../../output/text/names.ts";
+import type { Choice } from "../play/moves.ts";
+import { leadersIn } from "../play/ordinary.ts";
+
+/** A suggestion, or `null` if none is needed. */
+export function suggestionFor(snapshot: Snapshot, choices: readonly Choice[], { whole }: Names): string | null {
+  const leaders = leadersIn(snapshot);
+  if (leaders.length > 1 || choices.length === 0) return null;
+  const can = (type: string): boolean => choices.some(({ action }) => action.type === type);
+  const [leader] = leaders;
+  const down = snapshot.processes.find(({ status }) => status === "down")?.process;
+  if (down !== undefined) {
+    if (leader === undefined)
+      return "The others do not know it yet. Press “Let it run”: time passes until they elect another leader.";
+    if (can("restart") || can("amnesia"))
+      return `${capitalised(whole(leader))} has taken over. Now let ${whole(down)} come back: click it.`;
+    return null;
+  }
+  if (leader === undefined) return "Press “Let it run” to see an election.";
+  if (can("crash")) return `Try this: stop the leader. Click ${whole(leader)} in the picture.`;
+  if (can("cut")) return `Try this: cut the leader off from the others. Click ${whole(leader)} in the picture.`;
+  if (can("heal")) return "The sides cannot hear each other. Press “Let it run” to see what each of them does.";
+  if (choices.some(({ action }) => action.type === "drop" && action.cause === "lost")) {
+    return "Try this: lose a message. Click an envelope in the picture.";
+  }
+  return null;
+}
+
+function capitalised(text: string): string {
+  return text.charAt(0).toUpperCase() + text.slice(1);
+}

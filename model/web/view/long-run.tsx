@@ -1,0 +1,111 @@
+/** Shows for the current state whether one process always leads again in infinite runs. */
+import type { JSX } from "preact";
+import { useState } from "preact/hooks";
+import type { LivenessClaim } from "../../../spec/claim.ts";
+import type { MapOfCrises } from "../../catalogue/map.ts";
+import { counted, grouped } from "../../output/text/words.ts";
+import type { Way } from "../play/along.ts";
+import { endlessClaims, isAboutWhatFollows } from "../play/endless.ts";
+import type { Game } from "../play/game.ts";
+import type { EndlessFinding } from "../play/lookahead.ts";
+import type { Run } from "../play/run.ts";
+import { commandFor } from "./command.ts";
+import { useLookahead } from "./use-lookahead.ts";
+import { capital } from "./words.ts";
+
+/** Inserted by the build: see `.scripts/page.js`. */
+declare const interregnumMap: MapOfCrises;
+
+interface LongRunProps {
+  readonly run: Run;
+  readonly isPaused: boolean;
+  /** Plays a run whose last part can repeat. */
+  readonly onShow: (way: Way) => void;
+}
+
+/** The most states that are explored. This question needs all states that can follow, with all steps between them. */
+const mostStates = 100_000;
+
+export function LongRun({ run, isPaused, onShow }: LongRunProps): JSX.Element {
+  const { game } = run;
+  const [isOpen, setIsOpen] = useState(false);
+  // This network can repeat a message forever, and then no recovery is permanent.
+  const isAsked = game.scenario.network !== "duplicating";
+  const report = useLookahead(run, isPaused || !isOpen || !isAsked, mostStates, "runs");
+  const isLooking = isAsked && (report === null || report.end === null);
+  return (
+    <details class="claims" onToggle={({ currentTarget }) => setIsOpen(currentTarget.open)}>
+      <summary>Does one always lead again?</summary>
+      <ul>
+        {endlessClaims(game.setting).map((claim) => {
+          const finding = isLooking ? undefined : report?.endless?.find((one) => one.claim === claim.name);
+          const { sign, mood, text } = isLooking && isAboutWhatFollows(claim) ? looking : outcomeOf(finding);
+          const way = finding?.run;
+          return (
+            <li key={claim.name}>
+              <span class={`sign ${mood}`} aria-hidden="true">
+                {sign}
+              </span>
+              <div>
+                <strong>{capital(claim.name)}</strong>
+                <span class="faint">{`: ${text}`}</span>
+                {way !== undefined && way.codes.length > 0 && (
+                  <button type="button" class="small" onClick={() => onShow(way)}>
+                    Show me
+                  </button>
+                )}
+                <p class="faint">
+                  {claim.words}
+                  {sign === "?" && inMatrix(game, claim)}
+                </p>
+              </div>
+            </li>
+          );
+        })}
+      </ul>
+      <p class="faint">
+        {isLooking
+          ? `Looking at what can follow: ${grouped(report?.states ?? 0)} states.`
+          : "No more faults come than may go wrong here. To decide it from the beginning on:"}
+      </p>
+      <pre class="command">{commandFor(game, "--recovers")}</pre>
+    </details>
+  );
+}
+
+interface Outcome {
+  readonly sign: string;
+  readonly mood: "good" | "bad" | "warn";
+  readonly text: string;
+}
+
+const looking: Outcome = { sign: "…", mood: "warn", text: "not known yet" };
+
+function outcomeOf(finding: EndlessFinding | undefined): Outcome {
+  const { verdict = "undecided", isAlmostSure = false, run } = finding ?? {};
+  if (verdict === "holds") {
+    const text = isAlmostSure ? "yes, with probability 1: timers are random" : "yes, whatever happens next";
+    return { sign: "✓", mood: "good", text };
+  }
+  if (verdict === "holds within bounds") return { sign: "✓", mood: "good", text: "yes, as far as was looked" };
+  if (verdict === "undecided") return { sign: "?", mood: "warn", text: "not decided from here" };
+  const steps = run?.codes.length ?? 0;
+  const from = run?.repeatsFrom ?? null;
+  const after = (count: number): string => (count === 0 ? "from here on" : `after ${counted(count, "step")}`);
+  const text =
+    from === null
+      ? `no, it can be impossible ${after(steps)}`
+      : from === steps
+        ? `no, everything can stand still ${after(steps)}`
+        : `no, a loop of ${counted(steps - from, "step")} can go on forever ${after(from)}`;
+  return { sign: "✗", mood: "bad", text };
+}
+
+/** The result of the crisis matrix for a claim, if the matrix has this fault. */
+function inMatrix({ setting }: Game, { name }: LivenessClaim): string {
+  const { algorithm, faults, nodes, changes } = setting;
+  const cell = faults.length === 1 ? interregnumMap[algorithm]?.[faults[0]!] : undefined;
+  const verdict = cell?.recovers[name];
+  if (verdict === undefined || nodes !== 3 || changes !== undefined) return "";
+  return ` The crisis matrix decides it from the beginning on: ${verdict}.`;
+}

@@ -1,0 +1,165 @@
+/** Shows for each claim whether it holds now, and whether a violation can follow. */
+import type { ComponentChildren, JSX } from "preact";
+import { type Claim, isClaimed } from "../../../spec/claim.ts";
+import { circumstances } from "../../checker/index.ts";
+import { claimInWords } from "../../output/text/claims.ts";
+import { counted, grouped, listed } from "../../output/text/words.ts";
+import type { Way } from "../play/along.ts";
+import type { Game } from "../play/game.ts";
+import type { Report } from "../play/lookahead.ts";
+import { capital, oneLeads, shortTitleOf } from "./words.ts";
+
+interface ReachProps {
+  readonly game: Game;
+  /** The claim that is shown first. */
+  readonly focus: string;
+  /** The claims that are violated now, as bits. */
+  readonly violated: number;
+  readonly report: Report | null;
+  /** Whether the run is playing. Then nothing is explored. */
+  readonly isPaused: boolean;
+  readonly onShow: (way: Way) => void;
+  readonly onHint: (code: string) => void;
+  readonly onMore: () => void;
+  /** The content below the claims. */
+  readonly children?: ComponentChildren;
+}
+
+const toldApart = "epochs tell leaders apart";
+
+export function Reach(props: ReachProps): JSX.Element {
+  const { game, focus, violated, report, onMore } = props;
+  const { claims } = game.simulation;
+  const isNow = (name: string): boolean => (violated & (1 << claims.findIndex((claim) => claim.name === name))) !== 0;
+  const found = report?.found.find(({ claim }) => claim === focus);
+  const apart = report?.found.find(({ claim }) => claim === toldApart);
+  const { mood, answer, all } = answerTo(report, isNow(focus), found);
+  const text = report === null && props.isPaused && !isNow(focus) ? "The answer comes when the run stops." : answer;
+  const isHarmless =
+    focus === oneLeads && (found !== undefined || isNow(oneLeads)) && apart === undefined && !isNow(toldApart);
+  return (
+    <section class="card reach" aria-labelledby="reach">
+      <h2 id="reach">{focus === oneLeads ? "Can two lead at once?" : "Can it still be violated?"}</h2>
+      <p class={`answer ${mood}`}>{text}</p>
+      {all !== undefined && <p class="faint">{all}</p>}
+      {isHarmless && report?.end !== null && (
+        <p class="faint">
+          {report?.end === "all" && Object.keys(report.bounds).length === 0
+            ? "But never"
+            : "But not, as far as was looked,"}{" "}
+          with the same number of an election. The higher number counts, so a store can refuse the other leader.
+        </p>
+      )}
+      {found !== undefined && !isNow(focus) && <Ways way={found} {...props} />}
+      {report?.end === "limit" && report.problem === undefined && found === undefined && (
+        <button type="button" onClick={onMore}>
+          Look further
+        </button>
+      )}
+      <details class="claims">
+        <summary>
+          {`What is claimed of ${shortTitleOf(game.setting.algorithm)}`}
+          <Summary {...props} />
+        </summary>
+        <ul>
+          {claims.map((claim) => (
+            <ClaimLine key={claim.name} claim={claim} isNow={isNow(claim.name)} {...props} />
+          ))}
+        </ul>
+      </details>
+      {props.children}
+    </section>
+  );
+}
+
+/** The answer whether a claim can be violated. */
+function answerTo(
+  report: Report | null,
+  isNow: boolean,
+  found: Way | undefined,
+): { readonly mood: "bad" | "good" | "open"; readonly answer: string; readonly all?: string } {
+  if (isNow) return { mood: "bad", answer: "Yes: it has happened." };
+  if (found !== undefined && found.repeatsFrom !== null)
+    return { mood: "bad", answer: "Yes: from here it can go on forever like that." };
+  if (found !== undefined) return { mood: "bad", answer: `Yes, in ${counted(found.codes.length, "step")} from here.` };
+  if (report === null) return { mood: "open", answer: "Looking…" };
+  const { states, depth, end, bounds, problem } = report;
+  if (problem !== undefined) return { mood: "open", answer: `This could not be explored: ${problem}` };
+  if (end === null)
+    return { mood: "open", answer: `Not within the next ${depth} steps. Still looking: ${grouped(states)} states.` };
+  if (end === "limit")
+    return {
+      mood: "open",
+      answer: `Not within the next ${depth - 1} steps: ${grouped(states)} states were looked at.`,
+    };
+  const limits = Object.entries(bounds).map(([name, most]) => {
+    return name === "inflight" ? `${counted(most, "message")} on their way` : `${name} ${most}`;
+  });
+  const how =
+    limits.length === 0
+      ? "No. Whatever happens next, it cannot."
+      : `No, whatever happens next, up to ${listed(limits)}.`;
+  const all =
+    states === 1 ? "Nothing else can follow." : `All ${grouped(states)} states that can follow were looked at.`;
+  return { mood: "good", answer: how, all };
+}
+
+function Ways({ way, onShow, onHint }: Pick<ReachProps, "onShow" | "onHint"> & { readonly way: Way }): JSX.Element {
+  return (
+    <div class="row">
+      <button type="button" class="compact" onClick={() => onHint(way.codes[0]!)}>
+        Give me a hint
+      </button>
+      <button type="button" class="compact" onClick={() => onShow(way)}>
+        Show me
+      </button>
+    </div>
+  );
+}
+
+function Summary({ violated, report, game }: ReachProps): JSX.Element {
+  const now = game.simulation.claims.filter((_, i) => (violated & (1 << i)) !== 0).length;
+  const soon = (report?.found.length ?? 0) - now;
+  const text = now > 0 ? `${now} violated now` : soon > 0 ? `${soon} can be violated` : "all hold now";
+  return <span class={`badge ${now > 0 ? "bad" : soon > 0 ? "warn" : "good"}`}>{text}</span>;
+}
+
+function ClaimLine({
+  claim,
+  isNow,
+  game,
+  report,
+  onShow,
+}: ReachProps & { readonly claim: Claim; readonly isNow: boolean }): JSX.Element {
+  const found = report?.found.find((one) => one.claim === claim.name);
+  const isOurs = isClaimed(claim, circumstances(game.scenario));
+  const isSafe = report?.end === "all";
+  const state = isNow
+    ? "violated now"
+    : found !== undefined
+      ? `holds now, can be violated in ${counted(found.codes.length, "step")}`
+      : isSafe
+        ? "holds, whatever happens next"
+        : "holds now";
+  const sign = isNow ? "✗" : found !== undefined ? "!" : "✓";
+  return (
+    <li>
+      <span class={`sign ${isNow ? "bad" : found !== undefined ? "warn" : "good"}`} aria-hidden="true">
+        {sign}
+      </span>
+      <div>
+        <strong>{capital(claimInWords(claim.name, claim.kind))}</strong>
+        <span class="faint">{`: ${state}`}</span>
+        {found !== undefined && !isNow && (
+          <button type="button" class="small" onClick={() => onShow(found)}>
+            Show me
+          </button>
+        )}
+        <p class="faint">
+          {claim.words}
+          {!isOurs && " Nobody claims this if such things go wrong."}
+        </p>
+      </div>
+    </li>
+  );
+}

@@ -1,0 +1,75 @@
+/** Asks the worker what can follow the current state. */
+import { useEffect, useState } from "preact/hooks";
+import { codesOf } from "../play/address.ts";
+import { additions } from "../play/game.ts";
+import type { Question, Report, Topic } from "../play/lookahead.ts";
+import type { Run } from "../play/run.ts";
+
+/** The function around the whole script: see `.scripts/page.js`. */
+declare const interregnumPage: () => void;
+
+/** The most states that are explored before the user asks for more. */
+export const firstLimit = 300_000;
+
+/** The same limit for an exhibit. It is high enough to check the corrected reducers completely. */
+export const exhibitLimit = 500_000;
+
+/** The same limit for a counterexample that the user came to see. */
+export const wantedLimit = 1_000_000;
+
+/** The delay before the worker starts, in milliseconds. If the user continues within it, no answer is needed. */
+const pauseMs = 150;
+
+/** One worker explores states, and one infinite runs. Each answers only the latest question. */
+const workers: { steps?: Worker; runs?: Worker } = {};
+let lastId = 0;
+/** The results so far, by run and limit. After a step back, the answer is there at once. */
+const known = new Map<string, Report>();
+
+/** The script of the page and of everything that was loaded later. The functions keep their names. */
+function workerScript(): string {
+  return `${additions().join("\n")}\n(${interregnumPage})();`;
+}
+
+/** Starts a new worker for the next question, so that it knows the scripts that were loaded since. */
+export function renewWorker(): void {
+  for (const worker of Object.values(workers)) worker.terminate();
+  delete workers.steps;
+  delete workers.runs;
+}
+
+/**
+ * The results for the states that can follow.
+ *
+ * @param isPaused - whether no question is asked now, because the run is playing or the answer is not shown
+ * @param claim - the only claim to check; `null` for all
+ */
+export function useLookahead(
+  run: Run,
+  isPaused: boolean,
+  maxStates: number,
+  about: Topic = "steps",
+  claim: string | null = null,
+): Report | null {
+  const { setting } = run.game;
+  const codes = codesOf({ game: run.game, places: run.places.slice(0, run.at + 1) });
+  const key = JSON.stringify([setting, codes, maxStates, about, claim]);
+  const [state, setState] = useState<{ readonly key: string; readonly report: Report } | null>(null);
+  useEffect(() => {
+    if (isPaused || known.has(key)) return;
+    const pause = setTimeout(() => {
+      const question: Question = { id: ++lastId, setting, codes, maxStates, about, claim };
+      const kind = about === "runs" ? "runs" : "steps";
+      workers[kind] ??= new Worker(URL.createObjectURL(new Blob([workerScript()], { type: "text/javascript" })));
+      const worker = workers[kind];
+      worker.onmessage = ({ data: report }: { readonly data: Report }) => {
+        if (report.id !== question.id) return;
+        if (report.end !== null) known.set(key, report);
+        setState({ key, report });
+      };
+      worker.postMessage(question);
+    }, pauseMs);
+    return () => clearTimeout(pause);
+  }, [key, isPaused]);
+  return known.get(key) ?? (state?.key === key ? state.report : null);
+}

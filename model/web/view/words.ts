@@ -1,0 +1,113 @@
+/** Describes states in plain words. */
+
+import type { Claim } from "../../../spec/claim.ts";
+import type { Action, ProcessSnapshot, Snapshot, StepAction } from "../../checker/index.ts";
+import { actionInWords } from "../../output/text/actions.ts";
+import type { Names } from "../../output/text/names.ts";
+import { headingOf } from "../../output/text/values.ts";
+import { listed } from "../../output/text/words.ts";
+import { algorithms } from "../play/game.ts";
+import { leadersIn } from "../play/ordinary.ts";
+
+/** The default claim on the page. */
+export const oneLeads = "at most one leads";
+
+/**
+ * The condition of a cluster: `calm` if one leads, `open` if none does, `outdated` if several lead in different epochs,
+ * `two` if epochs do not distinguish the leaders.
+ */
+export type Mood = "calm" | "open" | "outdated" | "two";
+
+/** The headline for a state. */
+export interface Headline {
+  readonly mood: Mood;
+  readonly title: string;
+  readonly text: string;
+}
+
+/**
+ * Says who leads.
+ *
+ * @param canGoOn - whether a next step is possible
+ */
+export function headlineOf(snapshot: Snapshot, names: Names, canGoOn: boolean): Headline {
+  const leaders = leadersIn(snapshot);
+  const of = (process: number): ProcessSnapshot => snapshot.processes.find((other) => other.process === process)!;
+  const [first] = leaders;
+  if (first === undefined) {
+    const text = canGoOn ? "An election has to decide who is next." : "And nothing can happen any more.";
+    return { mood: "open", title: "Nobody leads.", text };
+  }
+  if (leaders.length === 1) {
+    const others = snapshot.processes.filter(({ process, status }) => process !== first && status === "up");
+    const unaware = others.filter(({ leadership }) => leadership.leader !== first).map(({ process }) => process);
+    const title = `${capital(names.whole(first))} leads.`;
+    if (others.length === 0) return { mood: "calm", title, text: "Nobody else is up." };
+    if (unaware.length === 0) return { mood: "calm", title, text: "All others that are up follow it." };
+    const who = listed(unaware.map(names.short));
+    return { mood: "calm", title, text: `${who} ${unaware.length === 1 ? "does" : "do"} not follow it.` };
+  }
+  const epochs = leaders.map((process) => of(process).leadership.epoch);
+  const title = `${leaders.length === 2 ? "Two" : leaders.length} lead at once: ${listed(leaders.map(names.short))}.`;
+  if (!epochs.includes(undefined) && new Set(epochs).size === epochs.length) {
+    const newest = leaders[epochs.indexOf(Math.max(...(epochs as number[])))]!;
+    const word = epochWordOf(of(newest));
+    return {
+      mood: "outdated",
+      title,
+      text: `But only one counts. ${capital(names.whole(newest))} leads in the latest ${word}, ${of(newest).leadership.epoch}. The older leader has not heard of it, and everything that compares ${word}s refuses it.`,
+    };
+  }
+  return {
+    mood: "two",
+    title,
+    text: "Each gives orders, and nothing tells which of them is right. Data can be lost now.",
+  };
+}
+
+/** The algorithm's own word for the epoch: the name of the field with it in a state. */
+export function epochWordOf({ state }: ProcessSnapshot): string {
+  const fields = typeof state === "object" && state !== null ? Object.keys(state) : [];
+  return ["term", "view", "ballot", "generation", "round"].find((word) => fields.includes(word)) ?? "epoch";
+}
+
+/** The role of a process, in two or three words. */
+export function roleOf({ process, status, state, leadership }: ProcessSnapshot, { short }: Names): string {
+  if (status === "down") return state === undefined ? "gone for good" : "stopped";
+  if (status === "waiting") return "not started";
+  if (leadership.leader === process) return "leads";
+  return leadership.leader === null ? "no leader" : `follows ${short(leadership.leader)}`;
+}
+
+/** The title of an algorithm without its source, such as `Raft`. */
+export function shortTitleOf(name: string): string {
+  const { title } = algorithms[name]!;
+  return title
+    .replace(/ \([^(]*\)$|, \d{4}$/, "")
+    .replace(/'s? (fast )?leader election/, "")
+    .replace("Bully for asynchronous systems", "Stoller's Bully")
+    .replace("the options of production", "options")
+    .replace(/^(Lease over a record).*/, "$1");
+}
+
+/** The task for the player, which is to violate the claim. */
+export function questionAbout({ name, kind }: Pick<Claim, "name" | "kind">): string {
+  if (name === oneLeads) return "Can you make two processes lead at once?";
+  return kind === "never" ? `Can this happen: ${name}?` : `Can you violate “${name}”?`;
+}
+
+/** A sentence with a capital letter. */
+export function capital(text: string): string {
+  return text.charAt(0).toUpperCase() + text.slice(1);
+}
+
+/** An action in a short sentence. Messages are shown only with their names. */
+export function briefly(action: Action, names: Names): string {
+  return capital(actionInWords(withBriefMessage(action), names));
+}
+
+function withBriefMessage(action: Action): Action {
+  if (action.type === "tornStep") return { ...action, step: withBriefMessage(action.step) as StepAction };
+  const isNamed = "message" in action && typeof action.message === "object";
+  return isNamed ? { ...action, message: headingOf(action.message) } : action;
+}

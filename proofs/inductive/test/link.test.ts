@@ -1,0 +1,144 @@
+/** The reducers take the steps of the proofs, and a reducer with a mistake does not. */
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { describe, expect, test } from "vitest";
+import { choosingBy } from "../../../model/checker/index.ts";
+import { patched, type Replacement } from "../../../model/museum/patch.ts";
+import { moduleOf } from "../../../model/museum/sources.ts";
+import { packageRoot } from "../../../model/package-root.ts";
+import { compareAll, compareWalks } from "../../../model/prover/comparison/check.ts";
+import type { Link } from "../../../spec/proof/link.ts";
+import type { Protocol } from "../../../spec/protocol.ts";
+import type { Vocabulary } from "../../../spec/vocabulary.ts";
+import { changRobertsLink } from "../chang-roberts/link.ts";
+import { garciaMolinaLink } from "../garcia-molina/link.ts";
+import { proofs } from "../index.ts";
+import { leaseLink } from "../lease/link.ts";
+import { leaseInTimeLink } from "../lease-time/link.ts";
+import { raftLink } from "../raft/link.ts";
+import { synodLink } from "../synod/link.ts";
+import { tokenRingLink } from "../token-ring/link.ts";
+
+describe.each(Object.entries(proofs))("%s", (_, { link, explored, walked }) => {
+  test("every transition of small clusters is a step of the proof, and every action of the proof is taken", () => {
+    const results = explored.map((conditions) => compareAll(link, conditions));
+    for (const { difference, transitions } of results) {
+      expect(difference).toBeUndefined();
+      expect(transitions).toBeGreaterThan(400);
+    }
+    const never = link.specification.actions.filter(({ name }) => results.every(({ taken }) => taken[name] === 0));
+    expect(never.map(({ name }) => name)).toEqual([]);
+  });
+
+  test("five processes take the steps of the proof on random walks", () => {
+    const { difference, transitions } = compareWalks(link, walked, 20, choosingBy(1979));
+    expect(difference).toBeUndefined();
+    expect(transitions).toBeGreaterThan(400);
+  });
+});
+
+/** A proof with a reducer whose source has a change. */
+async function changed<V extends Vocabulary>(
+  link: Link<V>,
+  [file, name, exportedBy = file]: readonly [file: string, name: string, exportedBy?: string],
+  ...changes: readonly Replacement[]
+): Promise<Link<V>> {
+  const text = patched(readFileSync(join(packageRoot(), file), "utf8"), changes, file);
+  const exports = await moduleOf<Readonly<Record<string, Protocol<V>>>>(text, file, exportedBy);
+  return { ...link, model: { ...link.model, protocol: exports[name]! } };
+}
+
+describe("a mistake in Raft's reducer is found", () => {
+  const term = { bounds: { term: 1 } };
+  const source = ["impl/algorithms/raft/raft.ts", "raft"] as const;
+
+  test("two votes as a quorum: not with three processes, but with four", async () => {
+    const wrong = await changed(raftLink, source, [
+      `tally(cluster.processes, votes) !== "won"`,
+      `votes.length < 2 || tally([1], [1]) !== "won"`,
+    ]);
+    expect(compareAll(wrong, { nodes: 3, ...term }).difference).toBeUndefined();
+    const { difference } = compareAll(wrong, { nodes: 4, ...term });
+    expect(difference).toMatchObject({ action: { type: "deliver", message: { voteGranted: true } } });
+  });
+
+  test("a second vote in a term", async () => {
+    const wrong = await changed(raftLink, source, [
+      "voter.votedFor === null || voter.votedFor === from",
+      "voter.votedFor !== 0 || from === 0",
+    ]);
+    const { difference } = compareAll(wrong, { nodes: 3, ...term });
+    expect(difference).toMatchObject({ action: { type: "deliver", message: { type: "RequestVote" } } });
+  });
+
+  test("a vote that is not on the disk", async () => {
+    const wrong = await changed(raftLink, source, [
+      "durable: ({ term, votedFor, log }) => ({ term, votedFor, log })",
+      "durable: ({ term, log }) => ({ term, votedFor: null, log })",
+    ]);
+    const { difference } = compareAll(wrong, { nodes: 3, ...term, crashes: 1, restarts: 1 });
+    expect(difference).toMatchObject({ action: { type: "crash" } });
+  });
+});
+
+describe("a mistake in another reducer is found", () => {
+  test("Chang and Roberts: a candidate passes on a lower id", async () => {
+    const wrong = await changed(
+      changRobertsLink,
+      ["impl/algorithms/chang-roberts/chang-roberts.ts", "changRoberts"],
+      [
+        "id(P.number.lt(cluster.self))], () => [state])",
+        "id(P.number.lt(cluster.self))], ([, { message }]) => [state, send(next(cluster), message)])",
+      ],
+    );
+    expect(compareAll(wrong, { nodes: 3, bounds: {} }).difference).toBeDefined();
+  });
+
+  test("token ring: a process makes a token that belongs to another one", async () => {
+    const wrong = await changed(
+      tokenRingLink,
+      ["impl/algorithms/token-ring/token-ring.ts", "tokenRing"],
+      [
+        "return generation + distance(processes, owner, self);",
+        "return generation + Math.min(1, distance(processes, owner, self));",
+      ],
+    );
+    expect(compareAll(wrong, { nodes: 3, bounds: { generation: 4 } }).difference).toBeDefined();
+  });
+
+  test("Garcia-Molina: a process that starts does not ask higher processes", async () => {
+    const wrong = await changed(
+      garciaMolinaLink,
+      ["impl/algorithms/garcia-molina/garcia-molina.ts", "garciaMolina"],
+      ["if (above.length === 0) return", "if (above.length >= 0) return"],
+    );
+    expect(compareAll(wrong, { nodes: 3, bounds: {}, crashes: 1, restarts: 1 }).difference).toBeDefined();
+  });
+
+  test("synod: a proposer proposes itself whatever was accepted", async () => {
+    const wrong = await changed(
+      synodLink,
+      ["impl/algorithms/synod/synod.ts", "synod"],
+      ["highest?.value ?? self", "self"],
+    );
+    expect(compareAll(wrong, { nodes: 3, bounds: { ballot: 2 } }).difference).toBeDefined();
+  });
+
+  test("lease: the grantor uses a number again", async () => {
+    const wrong = await changed(
+      leaseLink,
+      ["impl/algorithms/lease/grantor.ts", "lease", "impl/algorithms/lease/lease.ts"],
+      ["epoch: epoch + 1", "epoch: Math.max(1, epoch)"],
+    );
+    expect(compareAll(wrong, { nodes: 3, bounds: { epoch: 1 } }).difference).toBeDefined();
+  });
+
+  test("lease: a tenure outlasts the lease", async () => {
+    const wrong = await changed(
+      leaseInTimeLink,
+      ["impl/algorithms/lease/lease.ts", "lease"],
+      ["lease: 6 }", "lease: 3 }"],
+    );
+    expect(compareAll(wrong, { nodes: 3, bounds: { epoch: 2 } }).difference).toBeDefined();
+  });
+});

@@ -1,0 +1,57 @@
+/** Every proof is complete, is not vacuous, and proves claims of the package. */
+import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { registry } from "../../../model/catalogue/registry.ts";
+import { clusterOf, successfulRun } from "../../../model/prover/finite/cluster.ts";
+import { deciding } from "../../../model/prover/prove.ts";
+import type { Solver } from "../../../model/prover/solver/solver.ts";
+import { relationsIn } from "../../../spec/proof/formula.ts";
+import { algorithmOf, conditionsOf } from "../../../spec/proof/specification.ts";
+import { proofs } from "../index.ts";
+import { agreeingSolvers } from "./agreeing-solvers.ts";
+
+let solver: Solver;
+beforeAll(async () => {
+  solver = await agreeingSolvers();
+});
+afterAll(() => solver.close());
+
+describe.each(Object.entries(proofs))("%s", (name, { link: { specification }, success }) => {
+  test("every condition holds", async () => {
+    const failed: string[] = [];
+    for await (const { condition, outcome } of deciding(specification, solver)) {
+      if (outcome !== "holds")
+        failed.push(`${condition.action?.name ?? "begin"}: ${condition.invariant.name}: ${outcome}`);
+    }
+    expect(failed).toEqual([]);
+  });
+
+  test("the axioms are true of real clusters, and an election succeeds in them", () => {
+    for (const processes of [1, 2, 3, 4, 5]) {
+      const universe = clusterOf(specification, processes, success);
+      const facts = universe.factsAtTheBeginning();
+      const wrong = specification.given
+        .flatMap(({ axioms }) => axioms)
+        .filter(({ formula }) => !universe.isTrue(formula, facts));
+      expect(wrong.map((axiom) => axiom.name)).toEqual([]);
+    }
+    expect(successfulRun(clusterOf(specification, 3, success))?.steps.length).toBeGreaterThan(0);
+  });
+
+  test("relations that only the proof needs do not affect others", () => {
+    const isHistory = ({ kind }: { readonly kind: string }): boolean => kind === "history";
+    for (const action of specification.actions) {
+      expect(conditionsOf(action).flatMap(relationsIn).filter(isHistory)).toEqual([]);
+      const others = action.effect.filter(({ relation }) => !isHistory(relation));
+      expect(others.flatMap(({ becomes }) => relationsIn(becomes)).filter(isHistory)).toEqual([]);
+    }
+  });
+
+  test("it proves claims of the algorithm", () => {
+    const proved = specification.invariants.flatMap(({ proves }) => proves ?? []);
+    expect(specification.name).toBe(name);
+    expect(proved.length).toBeGreaterThan(0);
+    expect(registry[algorithmOf(specification)]!.model.claims.map((claim) => claim.name)).toEqual(
+      expect.arrayContaining(proved),
+    );
+  });
+});

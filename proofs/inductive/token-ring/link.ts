@@ -1,0 +1,19 @@
+import { tokenRingModel } from "../../../impl/algorithms/token-ring/model.ts";
+import type { TokenRing } from "../../../spec/algorithms/token-ring/vocabulary.ts";
+import type { Link } from "../../../spec/proof/link.ts";
+import { tokenRing } from "./proof.ts";
+
+/** The token ring with generations, as the proof sees it. Generation 1 is its first. */
+export const tokenRingLink: Link<TokenRing> = {
+  specification: tokenRing,
+  model: tokenRingModel,
+  sizes: ({ bounds }) => ({ generation: bounds["generation"]! }),
+  *facts({ process, state, inbox }) {
+    for (let generation = 1; generation <= state.generation; generation++) yield ["knows", process, generation - 1];
+    if (state.role === "leading") yield ["leads", process, state.generation - 1];
+    for (const { from, message } of inbox) {
+      if (message.type === "token") yield ["given", message.generation - 1, process];
+      else yield ["leads", from, message.generation - 1];
+    }
+  },
+};

@@ -1,0 +1,115 @@
+/** Claims about Raft's election. */
+import { always, type Claim, everyStep, type StateClaim, type StepClaim } from "../../claim.ts";
+import { epochsNeverGoBack, followersAgree, oneLeaderPerEpoch, somebodyLeads } from "../../claims/election.ts";
+import {
+  calm,
+  crashAndReturn,
+  duplicatedMessage,
+  everythingBut,
+  leaderCrash,
+  lostMessage,
+  reorderedMessages,
+} from "../../crisis.ts";
+import { isQuorum } from "../../quorum.ts";
+import type { ProcessId } from "../../vocabulary.ts";
+import { leads, type View, type World } from "../../world.ts";
+import { emptyLog, isUpToDate, type Raft } from "./vocabulary.ts";
+import { oneVotePerTerm, type Vote, votes } from "./votes.ts";
+
+export { oneVotePerTerm, type Vote, votes } from "./votes.ts";
+
+/** Claims that no term ever has two leaders. */
+export const oneLeaderPerTerm: Claim<Raft> = oneLeaderPerEpoch();
+
+/** Claims that two processes never know different leaders of the same term. */
+export const raftFollowersAgree: Claim<Raft> = followersAgree();
+
+/** Claims that the term of a process never decreases. */
+export const termsNeverGoBack: Claim<Raft> = epochsNeverGoBack<Raft>((state) => state.term);
+
+/** Claims that a majority voted for each leader in its term, according to the voters and not to the leader's count. */
+export const leadersWereElected: StateClaim<Raft> = always<Raft, readonly Vote[]>(
+  "leaders were elected",
+  // The history is read only if a process leads. Otherwise the explorer reuses the answer for all histories.
+  (world) =>
+    world.processes.every((view) => !leads(view) || isQuorum(view.cluster.processes, votersOf(view, world.history))),
+  {
+    words: "The leader of a term has the votes of a majority in that term.",
+    formula: "□ ∀p: leader(p) = p ⇒ |{q: voted(q, term(p), p)}| > n / 2",
+    under: everythingBut(),
+    history: votes,
+    witness: somebodyLeads,
+    source: "Ongaro and Ousterhout 2014, section 5.2",
+  },
+);
+
+/**
+ * Claims the election restriction: a new leader's log is at least as up to date as those of a
+ * majority.
+ *
+ * @remarks
+ * The claim uses the logs that the voters had when they voted. When the last vote arrives, a voter
+ * may already be in a later term, with entries that the new leader of the old term does not have.
+ */
+export const leadersAreUpToDate: StepClaim<Raft> = everyStep<Raft, readonly Vote[]>(
+  "leaders are up to date",
+  (before, after, world) => {
+    if (leads(before) || !leads(after) || after.state === undefined) return true;
+    const { log } = after.state;
+    const notAhead = world.history.filter((vote) => isUpToDate(log, vote.log));
+    return isQuorum(after.cluster.processes, votersOf(after, notAhead));
+  },
+  {
+    words:
+      "The log of a process that becomes the leader is at least as up to date as those of a majority were when they voted.",
+    formula:
+      "□[step] ∀p: leader(p) ≠ p ∧ leader′(p) = p ⇒ |{q: voted(q, term′(p), p) ∧ log(q) when it voted ≤ log′(p)}| > n / 2",
+    under: everythingBut(),
+    history: votes,
+    witness: somebodyLeads,
+    source: "Ongaro and Ousterhout 2014, section 5.4.1",
+  },
+);
+
+/**
+ * Claims that at most one process leads, if heartbeats arrive before election timers run out and
+ * all logs are equal.
+ *
+ * @remarks
+ * Raft only guarantees one leader per term, and needs no more: a deposed leader may not know yet
+ * that it is deposed. If the logs differ, a leader can be deposed although nothing goes wrong: a
+ * candidate whose log is behind wins a term, while a third process that refused it already stands
+ * for the next one. So the claim excludes such clusters.
+ */
+export const atMostOneRaftLeads: StateClaim<Raft> = always<Raft>(
+  "at most one leads",
+  (world) => world.processes.filter(leads).length <= 1 || !logsEndAlike(world),
+  {
+    words: "If all logs are equally up to date from the beginning, at most one process leads at any time.",
+    formula: "(∀p, q: log₀(p) = log₀(q)) ⇒ □ ∀p, q: leader(p) = p ∧ leader(q) = q ⇒ p = q",
+    under: [calm, leaderCrash, crashAndReturn, lostMessage, duplicatedMessage, reorderedMessages],
+    witness: somebodyLeads,
+  },
+);
+
+/** Every claim about Raft's election. */
+export const raftClaims: readonly Claim<Raft>[] = [
+  oneLeaderPerTerm,
+  raftFollowersAgree,
+  termsNeverGoBack,
+  oneVotePerTerm,
+  leadersWereElected,
+  leadersAreUpToDate,
+  atMostOneRaftLeads,
+];
+
+/** The processes that voted for the process of `view` in its term. */
+function votersOf({ process, state }: View<Raft>, given: readonly Vote[]): readonly ProcessId[] {
+  return given.filter(({ term, candidate }) => term === state?.term && candidate === process).map(({ voter }) => voter);
+}
+
+/** Whether all initial logs ended at the same position, and have not changed. */
+function logsEndAlike({ processes, faults }: World<Raft>): boolean {
+  const ends = processes.map(({ process, cluster }) => cluster.parameters.log[process] ?? emptyLog);
+  return faults.requests === 0 && ends.every(({ term, index }) => term === ends[0]?.term && index === ends[0].index);
+}

@@ -1,0 +1,14 @@
+import { type Field, type MessageTest, messageTest, natural, nullOr, processName, record } from "../../messages.ts";
+import type { RecordLease } from "./vocabulary.ts";
+
+const version: Field = (value, cluster) => typeof value === "string" || natural(value, cluster);
+const stamp: Field = record({ epoch: natural, version });
+const leaseRecord: Field = record({ epoch: natural, version, holder: nullOr(processName) });
+
+/** Whether a value is a message of the lease over a record. */
+export const isRecordLeaseMessage: MessageTest<RecordLease> = messageTest<RecordLease>({
+  read: {},
+  write: { over: stamp, epoch: natural, holder: nullOr(processName) },
+  record: { record: leaseRecord },
+  written: { over: stamp, record: leaseRecord },
+});
