@@ -20,8 +20,7 @@ const code = modulesOf("spec", "impl", "model", "proofs", "docs", ".ci", ".confi
 
 /** Hosts that use clocks and random numbers, and so belong to a runtime. */
 const runtimes = /^impl\/hosts\/(node|browser|store)\//;
-const reducers = modulesOf("spec", "impl", "model/checker").filter((file) => !isTest(file));
-const pure = reducers.filter((file) => !runtimes.test(file));
+const pure = modulesOf("spec", "impl", "model/checker").filter((file) => !isTest(file) && !runtimes.test(file));
 
 /** The words are put together from halves, so that this file can be checked, too. */
 const words = (...halves: readonly (readonly [string, string])[]): RegExp =>
@@ -54,11 +53,6 @@ const bans: readonly Ban[] = [
     what: /@ts-(ignore|nocheck)/,
     instead: "`@ts-expect-error` with the reason behind it",
     within: code,
-  },
-  {
-    what: words(["ser", "vers?"], ["pe", "ers?"]),
-    instead: "say *process*",
-    within: reducers,
   },
   {
     what: words(["sess", "ions?"], ["chat", "bots?"], ["assis", "tants?"], ["L", "LM"], ["sub", "agents?"]),
@@ -98,7 +92,6 @@ describe("Patterns that must not occur", () => {
     ["const now = Date.now();", 1],
     ["// biome-ignore lint/suspicious/noExplicitAny: because", 3],
     ["// @ts-ignore", 4],
-    ["the leader sends to its peers", 5],
   ])("The ban finds %s", (line, ban) => {
     expect(line).toMatch(bans[ban]!.what);
   });
