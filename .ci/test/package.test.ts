@@ -75,25 +75,12 @@ test("A name stands for the same value in every entry", async () => {
   expect(elsewhere).toEqual([]);
 });
 
-/** The most bytes that everything exported by an algorithm's entry may have, minified and compressed. */
-const heaviestAlgorithm = 6_000;
-/**
- * The limits for algorithms that do more than elect: this one replicates a log, compacts it, and changes its
- * members.
- */
-const heavierAlgorithms: Readonly<Record<string, number>> = { "raft-log": 6_500 };
-/** The most bytes that the model and its claims may add. */
-const heaviestModel = 6_000;
-/** The limits of the other entries. */
-const heaviest: Readonly<Record<string, number>> = {
-  interregnum: 4_000,
-  "interregnum/model": 113_000,
-  "interregnum/model/threads": 106_000,
-  "interregnum/hosts/memory": 6_000,
-  // This includes the algorithm that it runs by default.
-  "interregnum/hosts/node": 20_500,
-  "interregnum/hosts/browser": 10_000,
-};
+/** The most bytes of each entry, minified and compressed, as docs/sizes.md states them. */
+const heaviest: Readonly<Record<string, number>> = Object.fromEntries(
+  [...readFileSync(join(root, "docs/sizes.md"), "utf8").matchAll(/^\| `(.+?)` \|.*\| ([\d.]+) \|$/gm)].map(
+    ([, name, kB]) => [name, Number(kB) * 1000],
+  ),
+);
 
 /** Files that the bundle of a reducer may contain: no claim, no model, no host. */
 const reducer = /^spec\/(?!claim)(?!.*claims\.ts$)|^impl\/(?!hosts\/)(?!.*model\.ts$)|^node_modules\/ts-pattern\//;
@@ -105,6 +92,7 @@ const allowed: Readonly<Record<string, RegExp>> = {
   "interregnum/model/threads": /^(spec|model\/checker)\//,
   "interregnum/hosts/memory": /^spec\/|^impl\/hosts\//,
   "interregnum/hosts/node": /^spec\/|^impl\/(hosts|algorithms\/raft-production)\/|^node_modules\/ts-pattern\//,
+  "interregnum/hosts/store": /^spec\/|^impl\/(hosts|algorithms\/record-lease)\/|^node_modules\/ts-pattern\//,
   "interregnum/hosts/browser": /^(spec|impl)\/|^node_modules\/ts-pattern\//,
 };
 
@@ -114,7 +102,7 @@ describe("An entry, bundled for a platform without Node's modules unless it is m
     expect(inputs.filter((input) => !reducer.test(input))).toEqual([]);
     expect(zipped).toBeGreaterThan(500);
     expect(zipped, `${name}: ${bytes} bytes, ${zipped} zipped`).toBeLessThanOrEqual(
-      heavierAlgorithms[name] ?? heaviestAlgorithm,
+      heaviest[`interregnum/${name}`] ?? heaviest["interregnum/NAME"]!,
     );
   });
 
@@ -125,10 +113,12 @@ describe("An entry, bundled for a platform without Node's modules unless it is m
     ];
     expect(both.inputs.filter((input) => !explored.test(input))).toEqual([]);
     expect(both.inputs).toContain("spec/claim.ts");
-    expect(both.zipped - alone.zipped).toBeLessThanOrEqual(heaviestModel);
+    expect(both.zipped - alone.zipped).toBeLessThanOrEqual(heaviest["interregnum/NAME/model"]!);
   });
 
-  test.each(Object.keys(allowed))("%s: contains only its own folders, and is small", async (name) => {
+  const others = entries.map(({ name }) => name).filter((name) => !algorithms.includes(name.split("/")[1] ?? ""));
+
+  test.each(others)("%s: contains only its own folders, and is small", async (name) => {
     const { inputs, bytes, zipped } = await bundleOf(name);
     expect(inputs.filter((input) => !allowed[name]!.test(input))).toEqual([]);
     expect(zipped, `${name}: ${bytes} bytes, ${zipped} zipped`).toBeLessThan(heaviest[name]!);
