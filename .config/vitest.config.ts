@@ -7,7 +7,7 @@ import { BaseSequencer, type TestSpecification } from "vitest/node";
  * processors idle.
  */
 const longest =
-  /\/(recoveries|catalogue|pages|properties|tabs|stores|watchdog|run|symmetric-epochs|liveness|symmetry|reduction|workers|checkpoint|diagrams|retake|costs|non-claims|museum|recorded|main|weakened|link)\.test\.ts$/;
+  /\/(catalogue|matrix|pins|pages|properties|tabs|stores|watchdog|run|symmetric-epochs|liveness|symmetry|reduction|workers|checkpoint|diagrams|retake|costs|museum|recorded|main|weakened|link)\.test\.ts$/;
 
 class LongestFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
@@ -22,6 +22,8 @@ export default defineConfig({
   test: {
     include: ["{spec,impl,model,proofs,docs,.ci}/**/*.test.ts"],
     setupFiles: [".config/seed.ts"],
+    // A missing expected file fails its test. Only `npm run record` writes them.
+    update: "none",
     sequence: { sequencer: LongestFirst },
     // With `npm test`, the test files of a worker share their modules (`--no-isolate`), which saves two
     // fifths of the time, and the long tests are left out.

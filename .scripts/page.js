@@ -7,6 +7,7 @@ import { createRequire } from "node:module";
 import { basename, dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { mapOf } from "../dist/model/catalogue/map.js";
+import { pinned, pinnedRecoveries } from "../dist/model/catalogue/pins.js";
 import { difference, exhibits, sourcesOf } from "../dist/model/museum/index.js";
 
 const root = fileURLToPath(new URL("..", import.meta.url));
@@ -14,7 +15,6 @@ const source = join(root, "model/web");
 const target = join(root, "dist/page");
 // tsx brings esbuild along.
 const { build } = createRequire(createRequire(import.meta.url).resolve("tsx"))("esbuild");
-const pinned = (name) => JSON.parse(readFileSync(join(root, "model/catalogue", name), "utf8"));
 
 const shared = { absWorkingDir: source, bundle: true, minify: true, logLevel: "warning" };
 const script = {
@@ -32,7 +32,7 @@ const page = {
   entryPoints: ["main.tsx"],
   outfile: join(target, "page.js"),
   metafile: true,
-  define: { interregnumMap: JSON.stringify(mapOf(pinned("pinned.json"), pinned("recoveries.json"))) },
+  define: { interregnumMap: JSON.stringify(mapOf(pinned, pinnedRecoveries)) },
   banner: { js: "/* The licences of the packages in it: licences.txt */\nfunction interregnumPage(){" },
   footer: { js: "}interregnumPage();" },
 };

@@ -1,5 +1,5 @@
 /** What the pages on algorithms show of explorations: pictures, and a table of claims. Their tests write both. */
-import { readFileSync } from "node:fs";
+import { pinned } from "../../model/catalogue/pins.ts";
 import { registry } from "../../model/catalogue/registry.ts";
 import { plainName } from "../../model/output/text/words.ts";
 import { proofOfClaim } from "../../proofs/inductive/index.ts";
@@ -79,10 +79,6 @@ export function failurePart(algorithm: string, claim: string, run: PlayedRun): S
 *A shortest counterexample of “${claim}”: ${how}. This command prints it:*`,
   };
 }
-
-const pinned: Readonly<Record<string, { readonly verdicts: Readonly<Record<string, string>> }>> = JSON.parse(
-  readFileSync(new URL("../../model/catalogue/pinned.json", import.meta.url), "utf8"),
-);
 
 /** The claims of an algorithm, and the faults under which they fail. */
 export function claimsPart(algorithm: string): Shown {

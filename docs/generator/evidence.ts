@@ -6,7 +6,8 @@
  */
 
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
-import { catalogue, type Entry, type Pin, type Row, rows } from "../../model/catalogue/index.ts";
+import { catalogue, type Entry, type Row, rows } from "../../model/catalogue/index.ts";
+import { pinned } from "../../model/catalogue/pins.ts";
 import { registry } from "../../model/catalogue/registry.ts";
 import { canonical, circumstances, explore, type VerdictName, withWitnesses } from "../../model/checker/index.ts";
 import { checkCommand, flagsOf } from "../../model/cli/report/check-command.ts";
@@ -27,9 +28,6 @@ import { count } from "./words.ts";
 
 const exported = await exportedClaims();
 const generated = new URL("../generated/", import.meta.url);
-const pinned: Readonly<Record<string, Pin>> = JSON.parse(
-  readFileSync(new URL("../../model/catalogue/pinned.json", import.meta.url), "utf8"),
-);
 
 function saidBy(claim: Claim): Said {
   return {

@@ -2,8 +2,9 @@
 import { readFileSync } from "node:fs";
 import { changed } from "../../model/catalogue/entry.ts";
 import type { Leaders } from "../../model/catalogue/leaders.ts";
-import { mapOf, type PinnedVerdicts } from "../../model/catalogue/map.ts";
-import { type Recovery, recoveryClaims, recoveryIn } from "../../model/catalogue/recoveries.ts";
+import { mapOf } from "../../model/catalogue/map.ts";
+import { pinned, pinnedRecoveries } from "../../model/catalogue/pins.ts";
+import { recoveryClaims, recoveryIn } from "../../model/catalogue/recoveries.ts";
 import { registry } from "../../model/catalogue/registry.ts";
 import { calmScenario, explore } from "../../model/checker/index.ts";
 import { plainName } from "../../model/output/text/words.ts";
@@ -46,9 +47,7 @@ const inWords: Readonly<Record<Leaders | "nobody", string>> = {
 
 /** The table, from the results that are pinned. */
 export function choicesTable(): string {
-  const safety = pinned<PinnedVerdicts>("pinned.json");
-  const recovery = pinned<PinnedVerdicts & { readonly recovery: Recovery }>("recoveries.json");
-  const map = mapOf(safety, recovery);
+  const map = mapOf(pinned, pinnedRecoveries);
   const rows = choices.map(([need, algorithm]) => {
     const page = readFileSync(new URL(`../algorithms/${algorithm}.md`, import.meta.url), "utf8");
     const title = /^title: (.*)$/m.exec(page)![1]!;
@@ -56,7 +55,7 @@ export function choicesTable(): string {
       const { leaders: most, isWithinBounds } = map[algorithm]![plainName(fault)]!;
       return inWords[most] + (isWithinBounds ? " ≤" : "");
     });
-    const isReplaced = recovery[`${algorithm}, leader crash`]!.recovery !== "never again";
+    const isReplaced = pinnedRecoveries[`${algorithm}, leader crash`]!.recovery !== "never again";
     const successor = isReplaced ? "yes" : successorUnlessOneStops(algorithm);
     return [long(need), `[${title}](algorithms/${algorithm}.md)`, successor, ...leaders];
   });
@@ -73,8 +72,4 @@ function successorUnlessOneStops(algorithm: string): string {
   const scenario = { ...calmScenario, crashes: 1, crashing: others, bounds };
   const recovers = recoveryIn(explore(changed(model, { claims: recoveryClaims() }), scenario)) === "surely";
   return recovers ? `yes, unless<br>the ${name} stops` : "**no**";
-}
-
-function pinned<T>(file: string): Readonly<Record<string, T>> {
-  return JSON.parse(readFileSync(new URL(`../../model/catalogue/${file}`, import.meta.url), "utf8"));
 }

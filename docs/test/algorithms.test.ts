@@ -1,10 +1,6 @@
-/**
- * The pages on algorithms show what explorations found. `INTERREGNUM_PIN=1` writes their pictures and tables anew:
- *
- *     INTERREGNUM_PIN=1 npx vitest run --config .config/vitest.config.ts docs/test/algorithms.test.ts
- */
-import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
-import { describe, expect, test } from "vitest";
+/** The pictures and tables of the pages on algorithms show what explorations found. */
+import { readdirSync, readFileSync } from "node:fs";
+import { expect, test } from "vitest";
 import { registry } from "../../model/catalogue/registry.ts";
 import { recorded } from "../../model/cli/fixtures/recorder.ts";
 import { readTrace } from "../../model/output/trace/file.ts";
@@ -19,33 +15,32 @@ test("Every algorithm has a page", () => {
   expect(names.toSorted()).toEqual(Object.keys(registry).toSorted());
 });
 
-describe.each(names)("docs/algorithms/%s.md", (name) => {
-  const file = new URL(`../algorithms/${name}.md`, import.meta.url);
-  const read = (): string => readFileSync(file, "utf8");
-  const title = /^title: (.*)$/m.exec(read())![1]!;
-  const compare = (part: Part, shown: Shown): void => {
-    const picture = new URL(`../pictures/${name}-${part}.svg`, import.meta.url);
-    const page = withPart(read(), part, shown.markdown);
-    if (process.env["INTERREGNUM_PIN"] !== undefined) {
-      writeFileSync(file, page);
-      if (shown.picture !== undefined) writeFileSync(picture, shown.picture);
+test.each(names)(
+  "docs/algorithms/%s.md shows roles, an election, a failure and claims",
+  { tags: "long" },
+  async (name) => {
+    const file = `../algorithms/${name}.md`;
+    let page = readFileSync(new URL(file, import.meta.url), "utf8");
+    const title = /^title: (.*)$/m.exec(page)![1]!;
+    const parts: readonly (readonly [Part, Shown])[] = [
+      ["roles", rolesPart(name, title, rolesOf(name))],
+      ["election", electionPart(name, successfulElection(name))],
+      ["failure", await showFailure(name, page)],
+      ["claims", claimsPart(name)],
+    ];
+    for (const [part, { markdown, picture }] of parts) {
+      page = withPart(page, part, markdown);
+      if (picture !== undefined) await expect(picture).toMatchFileSnapshot(`../pictures/${name}-${part}.svg`);
     }
-    expect(read()).toBe(page);
-    expect(existsSync(picture) ? readFileSync(picture, "utf8") : undefined).toBe(shown.picture);
-  };
+    await expect(page).toMatchFileSnapshot(file);
+  },
+);
 
-  test("shows its roles", { tags: "long" }, () => compare("roles", rolesPart(name, title, rolesOf(name))));
-
-  test("shows an election", { tags: "long" }, () => compare("election", electionPart(name, successfulElection(name))));
-
-  test("shows the counterexample that the command below it prints", { tags: "long" }, async () => {
-    const [, command] = /<!-- end of failure -->\n\n```sh\nnpx interregnum (.*)\n/.exec(read())!;
-    const args = [...command!.split(" "), "--trace", "json"];
-    const { out, err } = await recorded(args, { algorithms: registry });
-    expect(err).not.toContain("interregnum:");
-    const file = readTrace(out, command!);
-    compare("failure", failurePart(name, file.claim, playable(file)));
-  });
-
-  test("says what is claimed", () => compare("claims", claimsPart(name)));
-});
+/** The counterexample that the command below this part of the page prints. */
+async function showFailure(name: string, page: string): Promise<Shown> {
+  const command = /<!-- end of failure -->\n\n```sh\nnpx interregnum (.*)\n/.exec(page)![1]!;
+  const { out, err } = await recorded([...command.split(" "), "--trace", "json"], { algorithms: registry });
+  expect(err).not.toContain("interregnum:");
+  const file = readTrace(out, command);
+  return failurePart(name, file.claim, playable(file));
+}

@@ -3,17 +3,14 @@ import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { readRecord } from "../../model/bench/checker/record.ts";
 import { reference } from "../../model/bench/checker/subjects.ts";
-import { catalogue, type Pin } from "../../model/catalogue/index.ts";
+import { catalogue } from "../../model/catalogue/index.ts";
 import { isSteppingDown, leadersIn } from "../../model/catalogue/leaders.ts";
+import { pinned, pinnedRecoveries } from "../../model/catalogue/pins.ts";
 import type { Verdict } from "../../model/checker/index.ts";
 
 const read = (file: string): string => readFileSync(new URL(file, import.meta.url), "utf8");
 const readme = read("../../README.md");
-const pinned = JSON.parse(read("../../model/catalogue/pinned.json")) as Readonly<Record<string, Pin>>;
 
-const recoveries = JSON.parse(read("../../model/catalogue/recoveries.json")) as Readonly<
-  Record<string, Pick<Pin, "verdicts">>
->;
 type Found = Pick<Verdict, "claim" | "verdict">;
 
 const [head, ...lines] = [...(/^\| fault.*\n(?:\|.*\n)+/m.exec(readme)?.[0] ?? "").matchAll(/^\| (.*) \|$/gm)].map(
@@ -25,7 +22,7 @@ const algorithms = (head ?? []).slice(1).map((name) => name.toLowerCase().replac
 function cellOf(algorithm: string, crisis: string): string {
   const { id } = catalogue.find((one) => one.row === algorithm && one.crisis === crisis)!;
   const verdicts = Object.entries(pinned[id]!.verdicts).map(told);
-  const runs = Object.entries(recoveries[id]!.verdicts).map(told);
+  const runs = Object.entries(pinnedRecoveries[id]!.verdicts).map(told);
   const stepping = runs.filter(({ claim }) => isSteppingDown(claim));
   const { leaders, because, isWithinBounds } = leadersIn(verdicts, stepping, true);
   return leaders === "two"

@@ -5,12 +5,9 @@ import { goalsTable } from "../../model/bench/checker/goals.ts";
 import { speedPage } from "../../model/bench/checker/page.ts";
 import { readRecord } from "../../model/bench/checker/record.ts";
 import { reference, subjects } from "../../model/bench/checker/subjects.ts";
-import type { Pin } from "../../model/catalogue/index.ts";
+import { pinned } from "../../model/catalogue/pins.ts";
 
 const record = readRecord();
-const pinned = JSON.parse(
-  readFileSync(new URL("../../model/catalogue/pinned.json", import.meta.url), "utf8"),
-) as Record<string, Pin>;
 
 test("docs/speed.md is what is written from docs/speed.json", () => {
   expect(readFileSync(new URL("../speed.md", import.meta.url), "utf8")).toBe(speedPage(record));

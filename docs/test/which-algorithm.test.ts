@@ -1,5 +1,5 @@
-/** The page *Which algorithm?* says what the explorer found. `INTERREGNUM_PIN=1` writes its table anew. */
-import { readdirSync, readFileSync, writeFileSync } from "node:fs";
+/** The page *Which algorithm?* says what the explorer found. */
+import { readdirSync, readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { withPart } from "../generator/parts.ts";
 import { choicesTable } from "../generator/which-algorithm.ts";
@@ -7,10 +7,9 @@ import { choicesTable } from "../generator/which-algorithm.ts";
 const file = new URL("../which-algorithm.md", import.meta.url);
 const table = choicesTable();
 
-test("The table is what is pinned of the crisis matrix", () => {
+test("The table is what is pinned of the crisis matrix", async () => {
   const page = withPart(readFileSync(file, "utf8"), "choices", table);
-  if (process.env["INTERREGNUM_PIN"] !== undefined) writeFileSync(file, page);
-  expect(readFileSync(file, "utf8")).toBe(page);
+  await expect(page).toMatchFileSnapshot("../which-algorithm.md");
 });
 
 test("Every algorithm can be chosen", () => {

@@ -1,61 +1,86 @@
 /**
- * Compares the catalogue with the pinned results. `INTERREGNUM_PIN=1` in the environment rewrites them. They
- * are reviewed as a diff, and a commit that changes one says why.
+ * Explores each entry of the catalogue, and compares everything that is recorded about it: counts, verdicts, traces
+ * of known failures, its recovery, and its cell of the matrix. Other tests read the pinned results.
  */
-import { readFileSync, writeFileSync } from "node:fs";
-import { afterAll, describe, expect, test } from "vitest";
-import { isLiveness } from "../../spec/claim.ts";
-import { exploreNaively } from "../checker/test/naive/explore.ts";
-import { catalogue, type Entry, explored, type Pin, pinOf } from "./index.ts";
+import { describe, expect } from "vitest";
+import { type Exploration, exploring, type Verdict } from "../checker/index.ts";
+import { mostStatesForARecovery } from "../cli/commands/matrix/matrix-runs.ts";
+import { plainly } from "../cli/process/terminal.ts";
+import { cellOf, type Found, leadersOf, shownOf } from "../cli/report/found.ts";
+import { traceLines } from "../cli/report/trace.ts";
+import { plainName } from "../output/text/words.ts";
+import type { NonClaim } from "./entry.ts";
+import { catalogue, type Entry, pinOf } from "./index.ts";
+import { nonClaims } from "./non-claims.ts";
+import { pinnedFile, type RecoveryPin, recoveriesFile } from "./pins.ts";
+import { exploringOnFifo, optionsOf } from "./prove.ts";
+import { type RecoveryEvidence, recovering } from "./recoveries.ts";
 import { testEach } from "./test/each-entry.ts";
+import { printedCellOf } from "./test/printed-matrix.ts";
+import { expectRecorded, isRecording } from "./test/recording.ts";
 
-const file = new URL("./pinned.json", import.meta.url);
-const isPinning = process.env["INTERREGNUM_PIN"] === "1";
-const pinned = (isPinning ? {} : JSON.parse(readFileSync(file, "utf8"))) as Record<string, Pin>;
-const found: Record<string, Pin> = {};
+const pins = { file: pinnedFile, keys: catalogue.map(({ id }) => id) };
+const recoveries = { file: recoveriesFile, keys: catalogue.filter(({ row }) => row !== null).map(({ id }) => id) };
 
-/**
- * Entries with up to this many states are also explored naively. INTERREGNUM_TWIN in the environment sets
- * another limit.
- */
-const mostStatesForTheTwin = Number(process.env["INTERREGNUM_TWIN"] ?? 2500);
-
-afterAll(() => {
-  if (isPinning) writeFileSync(file, `${JSON.stringify(found, null, 2)}\n`);
-});
-
-test("every entry has a unique name, and only entries are pinned", () => {
-  const ids = catalogue.map(({ id }) => id);
-  expect(new Set(ids).size).toBe(ids.length);
-  if (!isPinning) expect(Object.keys(pinned).sort()).toEqual([...ids].sort());
-});
-
-describe("the results are the pinned ones, and no claim is violated", () => {
-  const check = (id: string, entry: Entry): void => {
-    const exploration = explored(entry);
-    found[id] = pinOf(exploration);
-    if (!isPinning) expect(found[id]).toEqual(pinned[id]);
+describe("the results are the recorded ones, and no claim is violated:", () => {
+  testEach(catalogue, async (id, entry) => {
+    const exploration = finish(exploring(entry.model, entry.scenario, { ...optionsOf(entry), toTheEnd: true }));
     expect(exploration.stopped).toBeNull();
     const failing = exploration.verdicts.filter(({ claimed, verdict }) => claimed && verdict === "violated");
     expect(failing.map(({ claim }) => claim)).toEqual([]);
-  };
-  // All of them, however large: nothing else decides their claims.
-  testEach(catalogue, check, pinned, Number.POSITIVE_INFINITY);
-});
+    expectRecorded(pins, id, pinOf(exploration));
 
-describe.skipIf(isPinning)("the naive explorer finds the same", () => {
-  const small = catalogue.filter(({ id }) => (pinned[id]?.states ?? Infinity) <= mostStatesForTheTwin);
-  testEach(small, (id, { model, scenario, parameters, relativeEpochs = false }) => {
-    const withParameters = parameters === undefined ? model : { ...model, parameters };
-    const { states, transitions, depth, cut, verdicts } = exploreNaively(withParameters, scenario, {
-      relativeEpochs,
-    });
-    const told = verdicts.map(({ claim, verdict, steps }) => {
-      return [claim, steps === undefined ? verdict : `${verdict}, ${steps} steps`] as const;
-    });
-    // Another naive implementation checks claims about infinite runs. It is too slow for this test.
-    const endless = model.claims.filter(isLiveness).map(({ name }) => [name, pinned[id]!.verdicts[name]]);
-    const all = { ...Object.fromEntries(told), ...Object.fromEntries(endless) };
-    expect({ states, transitions, depth, cut, verdicts: all }).toEqual(pinned[id]);
+    const failures = nonClaims.filter((one) => one.entry === id);
+    const found = addTracesOnFifo(entry, exploration, failures);
+    for (const failure of failures) await expectTrace(found, failure);
+    if (entry.row === null) return;
+
+    const recovery = finish(recovering(entry));
+    expectRecorded(recoveries, id, recoveryPinOf(recovery));
+    // The matrix is recorded afterwards.
+    if (!isRecording()) expectCell(found, recovery);
   });
 });
+
+/** Looks for easier traces of the known failures, and of the claim that the matrix shows. */
+function addTracesOnFifo(entry: Entry, exploration: Exploration, failures: readonly NonClaim[]): Found {
+  const found = { entry, exploration, onFifo: null };
+  const { leaders, because } = leadersOf(found);
+  const shown = [...failures.map(({ claim }) => claim), ...(leaders === "two" ? [because] : [])];
+  const verdicts = exploration.verdicts.filter(({ claim }) => shown.includes(claim));
+  const search = exploringOnFifo(entry.model, { ...exploration, verdicts }, optionsOf(entry));
+  return search === null ? found : { ...found, onFifo: finish(search) };
+}
+
+async function expectTrace(found: Found, { entry, claim, story }: NonClaim): Promise<void> {
+  const { claimed, trace, steps } = shownOf(found, claim).verdict;
+  expect(claimed, "it must not be claimed where it is known to fail").toBe(false);
+  expect(trace!.steps).toHaveLength(steps!);
+  const lines = [`${entry}: not “${claim}”`, story, "", ...traceLines(trace!, { width: 100, paint: plainly })];
+  await expect(`${lines.join("\n")}\n`).toMatchFileSnapshot(`traces/${plainName(`${entry} ${claim}`)}.txt`);
+}
+
+/** The matrix takes the shortcuts of `brief.ts`. It must show what the full search finds. */
+function expectCell(found: Found, recovery: RecoveryEvidence): void {
+  const printed = printedCellOf(found.entry.id);
+  if (cellOf({ ...found, recovery }, plainly).join() === printed?.join()) return;
+  // The only excuse is that the matrix stops some searches earlier.
+  const limited = finish(recovering(found.entry, { maxStates: mostStatesForARecovery }));
+  expect(cellOf({ ...found, recovery: limited }, plainly), "its cell in docs/matrix.md").toEqual(printed);
+}
+
+function recoveryPinOf({ recovery, exploration: { states, cut, verdicts } }: RecoveryEvidence): RecoveryPin {
+  return { recovery, states, cut, verdicts: Object.fromEntries(verdicts.map(describeVerdict)) };
+}
+
+function describeVerdict({ claim, verdict, steps, trace, liveness }: Verdict): readonly [string, string] {
+  const stem = trace?.repeatsFrom ?? steps;
+  const surely = liveness?.almostSurely === true ? " almost surely" : "";
+  return [claim, `${verdict}${surely}${stem === undefined ? "" : `, stem of ${stem}`}`];
+}
+
+function finish<T>(search: Generator<unknown, T>): T {
+  let step = search.next();
+  while (step.done !== true) step = search.next();
+  return step.value;
+}

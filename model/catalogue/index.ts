@@ -24,7 +24,6 @@ import { anyModel, registry } from "./registry.ts";
 import { rows } from "./rows.ts";
 
 export { type Entry, type Evidence, type Pin, pinOf, type Row } from "./entry.ts";
-export { explored, prove } from "./prove.ts";
 export { rows } from "./rows.ts";
 
 /** The entries of the crisis matrix: every row under every crisis. */

@@ -1,5 +1,5 @@
 import type { Model } from "../../spec/model.ts";
-import { type Exploration, type ExploreOptions, explore, exploring, type Progress } from "../checker/index.ts";
+import { type Exploration, type ExploreOptions, exploring, type Progress } from "../checker/index.ts";
 import type { Entry, Evidence } from "./entry.ts";
 
 /** The limit for the search on a FIFO network, where heartbeats multiply without end under asynchronous timing. */
@@ -39,18 +39,4 @@ export function exploringOnFifo(
   const claims = violated.map(({ claim }) => claim);
   const maxStates = Math.min(options.maxStates ?? mostStatesForATrace, mostStatesForATrace);
   return exploring(model, { ...scenario, network: "fifo" }, { ...options, claims, maxStates });
-}
-
-/** Explores an entry to the end. */
-export function explored(entry: Entry): Exploration {
-  return explore(entry.model, entry.scenario, { ...optionsOf(entry), toTheEnd: true });
-}
-
-/** Explores an entry to the end, and then looks for traces that are easier to follow. */
-export function prove(entry: Entry): Evidence {
-  const run = proving(entry);
-  for (;;) {
-    const { done, value } = run.next();
-    if (done === true) return value;
-  }
 }

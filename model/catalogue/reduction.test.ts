@@ -3,14 +3,12 @@
  * may be refused.
  */
 
-import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { isLiveness } from "../../spec/claim.ts";
 import { explore } from "../checker/index.ts";
-import { catalogue, type Pin } from "./index.ts";
+import { catalogue } from "./index.ts";
+import { pinned } from "./pins.ts";
 import { testEach } from "./test/each-entry.ts";
-
-const pinned = JSON.parse(readFileSync(new URL("./pinned.json", import.meta.url), "utf8")) as Record<string, Pin>;
 
 /** Whether a claim of the entry reads messages, which makes every transition visible. */
 const seesMessages = ({ claims }: (typeof catalogue)[number]["model"]): boolean =>

@@ -1,13 +1,11 @@
 /** Explores the entries whose models declare a symmetry by orbits. The verdicts must be the pinned ones. */
 
-import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { isLiveness } from "../../spec/claim.ts";
 import { explore } from "../checker/index.ts";
-import { catalogue, type Entry, type Pin, pinOf } from "./index.ts";
+import { catalogue, type Entry, pinOf } from "./index.ts";
+import { pinned } from "./pins.ts";
 import { testEach } from "./test/each-entry.ts";
-
-const pinned = JSON.parse(readFileSync(new URL("./pinned.json", import.meta.url), "utf8")) as Record<string, Pin>;
 
 /** Entries of symmetric protocols whose processes are not interchangeable, and the message of the refusal. */
 const refused: Readonly<Record<string, RegExp>> = {

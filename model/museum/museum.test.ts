@@ -1,10 +1,10 @@
 // @module-tag long
 /**
  * For each exhibit, the corrected protocol keeps the claim, and the buggy one violates it with the pinned
- * trace. `INTERREGNUM_PIN=1` in the environment rewrites the traces. They are reviewed as a diff.
+ * trace.
  */
 
-import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { readdirSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { describe, expect, test } from "vitest";
@@ -19,7 +19,6 @@ import { traceLines } from "../cli/report/trace.ts";
 import { type Exhibit, exhibits, isKept, modelFrom, sourcesOf, verdictOf } from "./index.ts";
 
 const folder = new URL("./traces/", import.meta.url);
-const isPinning = process.env["INTERREGNUM_PIN"] === "1";
 const root = fileURLToPath(new URL("../..", import.meta.url));
 
 const each = exhibits.map((exhibit) => [exhibit.name, exhibit] as const);
@@ -58,12 +57,7 @@ describe("the corrected protocol keeps the claim, and the bug violates it as pin
     expect({ verdict, steps }).toEqual({ verdict: "violated", steps: exhibit.steps });
     const head = [`${exhibit.title}: not “${exhibit.claim}”, in ${steps} steps`, ""];
     const text = `${[...head, ...traceLines(trace!, { width: 100, paint: plainly })].join("\n")}\n`;
-    const file = new URL(`${name}.txt`, folder);
-    if (isPinning) {
-      mkdirSync(folder, { recursive: true });
-      writeFileSync(file, text);
-    }
-    expect(text).toBe(readFileSync(file, "utf8"));
+    await expect(text).toMatchFileSnapshot(`traces/${name}.txt`);
   });
 });
 

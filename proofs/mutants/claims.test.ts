@@ -5,18 +5,15 @@
  * is looked at.
  */
 
-import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { catalogue, type Pin } from "../../model/catalogue/index.ts";
+import { catalogue } from "../../model/catalogue/index.ts";
+import { pinned } from "../../model/catalogue/pins.ts";
 import { registry } from "../../model/catalogue/registry.ts";
 import { explore, type Scenario } from "../../model/checker/index.ts";
 import { exhibits } from "../../model/museum/index.ts";
 import type { Model } from "../../spec/model.ts";
 import { judges } from "./subjects.ts";
 
-const pinned = JSON.parse(
-  readFileSync(new URL("../../model/catalogue/pinned.json", import.meta.url), "utf8"),
-) as Record<string, Pin>;
 const sizeOf = ({ id }: { readonly id: string }): number => pinned[id]!.states;
 
 /** Up to how many states an entry of the catalogue is looked at: a mutant is not worth more. */

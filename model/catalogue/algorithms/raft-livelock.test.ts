@@ -2,13 +2,11 @@
  * Which options a chain of four needs, according to the pinned results: each one alone fails for some leader,
  * both work.
  */
-import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import type { Pin } from "../entry.ts";
-import { explored } from "../index.ts";
+import { explore } from "../../checker/index.ts";
+import { pinned } from "../pins.ts";
+import { optionsOf } from "../prove.ts";
 import { raftLivelockEntries } from "./raft-livelock.ts";
-
-const pinned = JSON.parse(readFileSync(new URL("../pinned.json", import.meta.url), "utf8")) as Record<string, Pin>;
 
 /** The verdicts on an entry's claims, without the lengths of traces. */
 function told(name: string): Readonly<Record<string, string>> {
@@ -43,8 +41,9 @@ test("with both options a leader stays: surely after one inside the chain, almos
   );
   const fromTheEnd = raftLivelockEntries.find(({ id }) =>
     id.includes("pre-vote, check-quorum; a chain led from its end"),
-  );
-  const { stopped, cut, verdicts } = explored(fromTheEnd!);
+  )!;
+  const options = { ...optionsOf(fromTheEnd), toTheEnd: true };
+  const { stopped, cut, verdicts } = explore(fromTheEnd.model, fromTheEnd.scenario, options);
   expect({ stopped, cut }).toEqual({ stopped: null, cut: 0 });
   const stays = verdicts.find(({ claim }) => claim === "a leader that a majority follows comes to stay");
   expect(stays).toMatchObject({ verdict: "holds", liveness: { almostSurely: true } });

@@ -1,41 +1,30 @@
 /**
  * Replays the recorded expensive runs, and compares their costs with the record.
  *
- * Search for them again and record them with
- * `INTERREGNUM_PIN=1 npx vitest run --config .config/vitest.config.ts model/catalogue/costs/dear.test.ts`.
- * This takes a minute of processor time. Then format the file with `npx biome check --write model/catalogue/costs`.
+ * `npm run record` searches for them again, which takes a minute of processor time.
  */
 
-import { writeFileSync } from "node:fs";
+import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
 import { atLeast, calmScenario } from "../../checker/index.ts";
-import { costOfDear, type DearRun, dearKeyOf, dearSearches, dearToRecord, dearUrl, readDear } from "./dear.ts";
+import { expectRecorded, isRecording } from "../test/recording.ts";
+import { costOfDear, dearKeyOf, dearSearches, dearToRecord, dearUrl, readDear } from "./dear.ts";
 import { costScenario } from "./reckon.ts";
 import { keyOf, readRecord, subjectOf } from "./record.ts";
 
-test.runIf(process.env["INTERREGNUM_PIN"] === "1")(
-  "the recorded runs are searched for again",
-  () => {
-    const found = dearSearches.flatMap((search): readonly (readonly [string, DearRun])[] => {
-      const run = dearToRecord(search);
-      return run === null ? [] : [[dearKeyOf(search), run]];
-    });
-    writeFileSync(dearUrl, `${JSON.stringify(Object.fromEntries(found))}\n`);
-  },
-  3_600_000,
-);
-
-const runs = readDear();
+const results = { file: fileURLToPath(dearUrl), keys: dearSearches.map(dearKeyOf) };
 
 test.each(dearSearches.map((search) => [dearKeyOf(search), search] as const))(
   "The run of %s can be replayed, and has the recorded cost",
   (key, search) => {
-    expect(costOfDear(search, runs[key]!)).toBe(runs[key]!.cost);
+    if (isRecording()) expectRecorded(results, key, dearToRecord(search) ?? undefined);
+    const run = readDear()[key]!;
+    expect(costOfDear(search, run)).toBe(run.cost);
   },
 );
 
 test("Runs are recorded for all searches, and for no election whose worst case is known", () => {
-  expect(Object.keys(runs)).toEqual(dearSearches.map(dearKeyOf));
+  expect(Object.keys(readDear())).toEqual(dearSearches.map(dearKeyOf));
   const { exact } = readRecord();
   for (const [algorithm, from, nodes] of dearSearches)
     expect(exact[keyOf([algorithm, from, 6], nodes)]).toBeUndefined();

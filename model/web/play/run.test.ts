@@ -1,7 +1,7 @@
-import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { createMemoryCluster } from "../../../impl/hosts/memory/index.ts";
 import { mapOf } from "../../catalogue/map.ts";
+import { pinned, pinnedRecoveries } from "../../catalogue/pins.ts";
 import { registry } from "../../catalogue/registry.ts";
 import { asRun } from "../../cli/cluster/as-run.ts";
 import { journalOf, journalsOf, ordered } from "../../cli/cluster/validate.ts";
@@ -41,8 +41,7 @@ test("An invalid address opens the start page, or the possible part of the run, 
 });
 
 test("The worker finds the recorded shortest counterexamples", () => {
-  const read = (name: string) => JSON.parse(readFileSync(new URL(`../../catalogue/${name}`, import.meta.url), "utf8"));
-  const map = mapOf(read("pinned.json"), read("recoveries.json"));
+  const map = mapOf(pinned, pinnedRecoveries);
   const found = ["bully", "lelann"].flatMap((algorithm) =>
     Object.entries(map[algorithm]!)
       .filter(([, { steps, leaders }]) => leaders === "two" && steps !== null)

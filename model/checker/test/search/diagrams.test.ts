@@ -3,7 +3,6 @@
  * with the naive explorer: on random protocols and scenarios, and on the pinned results of the catalogue.
  */
 
-import { readFileSync } from "node:fs";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { isLiveness, recoverable } from "../../../../spec/claim.ts";
@@ -11,6 +10,7 @@ import type { Model } from "../../../../spec/model.ts";
 import { leads } from "../../../../spec/world.ts";
 import { catalogue, type Entry, type Pin, pinOf } from "../../../catalogue/index.ts";
 import raftElection from "../../../catalogue/known/raft-election.ts";
+import { pinned } from "../../../catalogue/pins.ts";
 import {
   calmScenario,
   type Exploration,
@@ -131,8 +131,6 @@ function toldOf({ verdicts }: Exploration): unknown {
 }
 
 describe("diagrams find the pinned results of the catalogue", () => {
-  const known = JSON.parse(readFileSync(new URL("../../../catalogue/pinned.json", import.meta.url), "utf8"));
-  const pinned = known as Record<string, Pin>;
   const entries = catalogue.filter(({ id, model, relativeEpochs }) => {
     return relativeEpochs !== true && (pinned[id]?.states ?? 0) <= mostStates && decidable(model).length > 0;
   });

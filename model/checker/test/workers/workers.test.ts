@@ -3,14 +3,14 @@
  * the workers take turns is random, and the counts must not depend on it.
  */
 
-import { readFileSync } from "node:fs";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { raftModel } from "../../../../impl/algorithms/raft/model.ts";
 import type { Model } from "../../../../spec/model.ts";
 import type { Vocabulary } from "../../../../spec/vocabulary.ts";
-import { catalogue, type Pin, pinOf } from "../../../catalogue/index.ts";
+import { catalogue, pinOf } from "../../../catalogue/index.ts";
 import raftElection from "../../../catalogue/known/raft-election.ts";
+import { pinned } from "../../../catalogue/pins.ts";
 import { calmScenario, type Exploration, type ExploreOptions, explore, exploring, type Scenario } from "../../index.ts";
 import {
   arbitraryModel,
@@ -26,10 +26,6 @@ import { Interleaved } from "../support/interleaved.ts";
 const asynchronous: Scenario = { ...calmScenario, network: "set", timing: "asynchronous" };
 
 const runs = Math.ceil(Number(process.env["INTERREGNUM_RUNS"] ?? 500) / 4);
-
-const pinned = JSON.parse(readFileSync(new URL("../../../catalogue/pinned.json", import.meta.url), "utf8")) as Readonly<
-  Record<string, Pin>
->;
 
 /** With compiled code, without it, and until all claims are decided. */
 const modes: readonly ExploreOptions[] = [

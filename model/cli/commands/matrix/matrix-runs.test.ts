@@ -1,13 +1,8 @@
-import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { type Pin, pinOf } from "../../../catalogue/entry.ts";
+import { pinOf } from "../../../catalogue/entry.ts";
+import { pinned } from "../../../catalogue/pins.ts";
 import { plainly, type Terminal } from "../../process/terminal.ts";
 import { entriesOfTheMatrix, gathered } from "./matrix-runs.ts";
-
-const pinned = JSON.parse(readFileSync(new URL("../../../catalogue/pinned.json", import.meta.url), "utf8")) as Record<
-  string,
-  Pin
->;
 
 /** A terminal with this number of processors. The work is interrupted as soon as `isEnough` returns true. */
 function terminalWith(processors: number, told: string[], isEnough: () => boolean): Terminal {
