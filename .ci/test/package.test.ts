@@ -58,8 +58,7 @@ test.each(Object.entries(registry))(
       import(join(root, entryNamed(entry).source));
     expect((await exportedBy(from))[protocol]).toBe(algorithm.model.protocol);
     expect((await exportedBy(`${from}/model`))[model]).toBe(algorithm.model);
-    const messageTest = Object.keys(await exportedBy(from)).find((one) => /^is\w+Message$/.test(one));
-    expect(typeof messageTest).toBe(name === "raft-log" ? "undefined" : "string");
+    if (algorithm.isMessage !== null) expect(Object.values(await exportedBy(from))).toContain(algorithm.isMessage);
   },
 );
 

@@ -1,6 +1,6 @@
 /** What the pages on algorithms show of explorations: pictures, and a table of claims. Their tests write both. */
 import { pinned } from "../../model/catalogue/pins.ts";
-import { registry } from "../../model/catalogue/registry.ts";
+import { type ForSomeAlgorithms, registry } from "../../model/catalogue/registry.ts";
 import { plainName } from "../../model/output/text/words.ts";
 import { proofOfClaim } from "../../proofs/inductive/index.ts";
 import { crises } from "../../spec/crisis.ts";
@@ -24,7 +24,7 @@ export interface Shown {
 const roleNames: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   viewstamped: { normal: "backup", "normal, leads": "primary" },
   zookeeper: { leading: "leading, no majority yet", "leading, leads": "leading" },
-};
+} satisfies ForSomeAlgorithms<unknown>;
 
 /** The diagram of roles. */
 export function rolesPart(algorithm: string, title: string, { changes, states }: Roles): Shown {

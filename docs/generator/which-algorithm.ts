@@ -5,34 +5,34 @@ import type { Leaders } from "../../model/catalogue/leaders.ts";
 import { mapOf } from "../../model/catalogue/map.ts";
 import { pinned, pinnedRecoveries } from "../../model/catalogue/pins.ts";
 import { recoveryClaims, recoveryIn } from "../../model/catalogue/recoveries.ts";
-import { registry } from "../../model/catalogue/registry.ts";
+import { type AlgorithmName, registry } from "../../model/catalogue/registry.ts";
 import { calmScenario, explore } from "../../model/checker/index.ts";
 import { plainName } from "../../model/output/text/words.ts";
 import { long, table } from "./markdown.ts";
 
 /** What readers have or need, each with the algorithm to choose. Where several apply, the first is usually right. */
-const choices: readonly (readonly [need: string, algorithm: string])[] = [
-  ["a database or store that all processes use", "record-lease"],
-  ["one place that outlives the others, such as the storage of a browser", "lease"],
-  ["a network that may split, and a majority that is usually up", "raft-production"],
-  ["a network that may split, and decisions that must survive their leader", "raft-log"],
-  ["a network that may split, and processes that seldom leave", "raft"],
-  ["links that fail one by one, between data centres for example", "omni-paxos"],
-  ["no time to write to a disk, and half of the processes never fail together", "viewstamped"],
-  ["a log of your own that is expensive to copy", "zookeeper"],
-  ["quorums other than majorities", "paxos"],
-  ["a single decision that is never changed", "synod"],
-  ["a preferred leader, on a network that may split", "stoller"],
-  ["a preferred leader, on a reliable network", "garcia-molina"],
-  ["a preferred leader, and two at once do no harm", "bully"],
-  ["sides of a partition that should each continue, and merge later", "invitation"],
-  ["a ring in which the neighbour takes over, without a majority", "token-ring"],
-  ["a small reliable ring", "chang-roberts"],
-  ["a large reliable ring, with links one way and in order", "dolev-klawe-rodeh"],
-  ["a large reliable ring, with links both ways", "hirschberg-sinclair"],
-  ["a reliable ring of processes without names", "itai-rodeh"],
-  ["ring elections to understand, not to use", "lelann"],
-];
+const choices: Readonly<Record<AlgorithmName, string>> = {
+  "record-lease": "a database or store that all processes use",
+  lease: "one place that outlives the others, such as the storage of a browser",
+  "raft-production": "a network that may split, and a majority that is usually up",
+  "raft-log": "a network that may split, and decisions that must survive their leader",
+  raft: "a network that may split, and processes that seldom leave",
+  "omni-paxos": "links that fail one by one, between data centres for example",
+  viewstamped: "no time to write to a disk, and half of the processes never fail together",
+  zookeeper: "a log of your own that is expensive to copy",
+  paxos: "quorums other than majorities",
+  synod: "a single decision that is never changed",
+  stoller: "a preferred leader, on a network that may split",
+  "garcia-molina": "a preferred leader, on a reliable network",
+  bully: "a preferred leader, and two at once do no harm",
+  invitation: "sides of a partition that should each continue, and merge later",
+  "token-ring": "a ring in which the neighbour takes over, without a majority",
+  "chang-roberts": "a small reliable ring",
+  "dolev-klawe-rodeh": "a large reliable ring, with links one way and in order",
+  "hirschberg-sinclair": "a large reliable ring, with links both ways",
+  "itai-rodeh": "a reliable ring of processes without names",
+  lelann: "ring elections to understand, not to use",
+};
 
 /** The faults with a column of their own. */
 const faults = ["crash and return", "partition", "late messages", "amnesia"];
@@ -48,7 +48,7 @@ const inWords: Readonly<Record<Leaders | "nobody", string>> = {
 /** The table, from the results that are pinned. */
 export function choicesTable(): string {
   const map = mapOf(pinned, pinnedRecoveries);
-  const rows = choices.map(([need, algorithm]) => {
+  const rows = Object.entries(choices).map(([algorithm, need]) => {
     const page = readFileSync(new URL(`../algorithms/${algorithm}.md`, import.meta.url), "utf8");
     const title = /^title: (.*)$/m.exec(page)![1]!;
     const leaders = faults.map((fault) => {

@@ -8,6 +8,7 @@ import { isLiveness } from "../../spec/claim.ts";
 import { explore } from "../checker/index.ts";
 import { catalogue } from "./index.ts";
 import { pinned } from "./pins.ts";
+import type { AlgorithmName } from "./registry.ts";
 import { testEach } from "./test/each-entry.ts";
 
 /** Whether a claim of the entry reads messages, which makes every transition visible. */
@@ -27,7 +28,7 @@ const endless: readonly string[] = [
   "omni-paxos",
   "viewstamped",
   "record-lease",
-];
+] satisfies AlgorithmName[];
 
 /**
  * The synod has finitely many messages. With the ballots of its rows it takes seconds to find them, so one

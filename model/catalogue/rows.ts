@@ -4,7 +4,7 @@ import type { TokenRingParameters } from "../../spec/algorithms/token-ring/vocab
 import { raftProductionRow } from "./algorithms/raft-production.ts";
 import type { Row } from "./entry.ts";
 import type { Graph } from "./graphs.ts";
-import { anyModel, registry } from "./registry.ts";
+import { type AlgorithmName, anyModel, type ForSomeAlgorithms, registry } from "./registry.ts";
 
 const oneLeads = "at most one leads";
 const oneLeaderPerEpoch = "one leader per epoch";
@@ -94,106 +94,106 @@ const recordLeaseInAllEpochs: Row["inAllEpochs"] = {
 };
 
 /**
- * The rows of the crisis matrix.
+ * The row of each algorithm, as far as it differs from the registry, in the order of the matrix.
  *
  * @remarks
  * Messages are late by as many ticks as the longest timer of an algorithm runs, unless this gives more than
  * about 300,000 states.
  */
-export const rows: readonly Row[] = [
-  { ...builtIn("lelann"), promise: oneLeads },
-  { ...builtIn("chang-roberts"), promise: oneLeads },
-  { ...builtIn("hirschberg-sinclair"), promise: oneLeads },
-  { ...builtIn("dolev-klawe-rodeh"), promise: oneLeads },
-  { ...builtIn("itai-rodeh"), promise: oneLeads, inAllEpochs: itaiRodehInAllRounds },
-  itaiRodehWithoutRounds(),
-  ring("bare", { generations: false, skip: false, regenerate: false }),
-  ring("skip", { generations: false, skip: true, regenerate: false }),
-  ring("skip, regenerate", { generations: false, skip: true, regenerate: true }),
+const settings: Readonly<Record<AlgorithmName, Partial<Row> & Pick<Row, "promise">>> = {
+  lelann: { promise: oneLeads },
+  "chang-roberts": { promise: oneLeads },
+  "hirschberg-sinclair": { promise: oneLeads },
+  "dolev-klawe-rodeh": { promise: oneLeads },
+  "itai-rodeh": { promise: oneLeads, inAllEpochs: itaiRodehInAllRounds },
   // If links are missing, tokens are regenerated without end.
-  {
-    ...builtIn("token-ring"),
+  "token-ring": {
     promise: oneLeaderPerEpoch,
     boundsIn: { "late messages": { generation: 4 } },
     lateTicks: 7,
     inAllEpochs: { "missing link": {} },
   },
-  { ...builtIn("bully"), promise: oneLeads },
-  { ...builtIn("garcia-molina"), promise: oneLeads, boundsIn: { "slow network": { inflight: 10 } } },
-  {
-    ...builtIn("stoller"),
+  bully: { promise: oneLeads },
+  "garcia-molina": { promise: oneLeads, boundsIn: { "slow network": { inflight: 10 } } },
+  stoller: {
     promise: oneLeaderPerEpoch,
     bounds: { held: 4 },
     boundsIn: { "slow network": { held: 1 }, "late messages": { held: 4, inflight: 5 } },
     lateTicks: 3,
   },
-  {
-    ...builtIn("invitation"),
+  invitation: {
     promise: oneLeaderPerEpoch,
     bounds: { counter: 8 },
     boundsIn: { "slow network": { counter: 2, inflight: 14 } },
   },
-  {
-    ...builtIn("raft"),
+  raft: {
     promise: oneLeaderPerEpoch,
     inAllEpochs: raftInAllTerms,
     lateTicks: 3,
   },
-  { ...raftProductionRow, promise: oneLeaderPerEpoch },
-  {
-    ...builtIn("raft-log"),
+  "raft-production": { ...raftProductionRow, promise: oneLeaderPerEpoch },
+  "raft-log": {
     promise: oneLeaderPerEpoch,
     inAllEpochs: raftLogInAllTerms,
     isInAllEpochsOn: isCompleteOrStar,
   },
-  {
-    ...builtIn("synod"),
+  synod: {
     promise: "agreement",
     boundsIn: { "slow network": { ballot: 3 }, "late messages": { ballot: 7, inflight: 6 } },
     lateTicks: 3,
   },
-  {
-    ...builtIn("paxos"),
+  paxos: {
     promise: oneLeaderPerEpoch,
     boundsIn: { "slow network": { epoch: 1, ballot: 3 }, "late messages": { epoch: 2, ballot: 4, inflight: 5 } },
     lateTicks: 5,
     // In the other crises the number of epochs is finite. In a partition, the number of ballots is not.
     inAllEpochs: { "missing link": {} },
   },
-  {
-    ...builtIn("omni-paxos"),
+  "omni-paxos": {
     promise: oneLeaderPerEpoch,
     boundsIn: { "slow network": { ballot: 5, inflight: 8, depth: 12 } },
   },
-  {
-    ...builtIn("viewstamped"),
+  viewstamped: {
     promise: "committed operations stay",
     // In the other crises the number of views is finite.
     inAllEpochs: { "missing link": {} },
   },
   // In the other crises neither bound is reached.
-  {
-    ...builtIn("zookeeper"),
+  zookeeper: {
     promise: oneLeaderPerEpoch,
     boundsIn: { "slow network": { epoch: 1, round: 1 }, "late messages": { epoch: 2, inflight: 6 } },
   },
   // With timely timing, at most five leases are granted before the last fault.
-  {
-    ...builtIn("lease"),
+  lease: {
     promise: oneLeaderPerEpoch,
     bounds: { epoch: 5 },
     boundsIn: { "slow network": { epoch: 2 }, "late messages": { epoch: 3, inflight: 3 } },
     lateTicks: 6,
   },
-  {
-    ...builtIn("record-lease"),
+  "record-lease": {
     promise: oneLeaderPerEpoch,
     bounds: { epoch: 5 },
     boundsIn: { "slow network": { epoch: 2, inflight: 12 } },
     inAllEpochs: recordLeaseInAllEpochs,
     lateTicks: 2,
   },
-];
+};
+
+/** The rows of variants, by the algorithm whose row they follow. */
+const variantsAfter: Readonly<Record<string, readonly Row[]>> = {
+  "itai-rodeh": [
+    itaiRodehWithoutRounds(),
+    ring("bare", { generations: false, skip: false, regenerate: false }),
+    ring("skip", { generations: false, skip: true, regenerate: false }),
+    ring("skip, regenerate", { generations: false, skip: true, regenerate: true }),
+  ],
+} satisfies ForSomeAlgorithms<unknown>;
+
+/** The rows of the crisis matrix. */
+export const rows: readonly Row[] = Object.entries(settings).flatMap(([name, row]) => [
+  { ...builtIn(name), ...row },
+  ...(variantsAfter[name] ?? []),
+]);
 
 function builtIn(name: string): Omit<Row, "promise"> {
   const { model, title, bounds } = registry[name]!;

@@ -6,10 +6,30 @@ import { entriesOfTheMatrix, gathered, mostStatesForARecovery } from "../../cli/
 import { thisTerminal } from "../../cli/process/terminal.ts";
 import { firstCells } from "./commands.ts";
 
-const laterRows = ["garcia-molina", "omni-paxos", "viewstamped", "zookeeper", "record-lease"];
-const entries = entriesOfTheMatrix.filter(({ row, crisis }) => !laterRows.includes(row!) && crisis !== "late messages");
+const firstRows = [
+  "lelann",
+  "chang-roberts",
+  "hirschberg-sinclair",
+  "dolev-klawe-rodeh",
+  "itai-rodeh",
+  "itai-rodeh (no rounds)",
+  "token-ring (bare)",
+  "token-ring (skip)",
+  "token-ring (skip, regenerate)",
+  "token-ring",
+  "bully",
+  "stoller",
+  "invitation",
+  "raft",
+  "raft-production",
+  "raft-log",
+  "synod",
+  "paxos",
+  "lease",
+];
+const entries = entriesOfTheMatrix.filter(({ row, crisis }) => firstRows.includes(row!) && crisis !== "late messages");
 if (entries.length !== firstCells) {
-  throw new Error(`bench: ${entries.length} cells instead of ${firstCells}: leave new rows and crises out here`);
+  throw new Error(`bench: ${entries.length} cells instead of ${firstCells}: leave new crises out here`);
 }
 const job = { entries, safety: true, recovery: true, mostStates: mostStatesForARecovery, isBrief: true };
 const found = await gathered(

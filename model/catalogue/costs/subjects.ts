@@ -14,7 +14,7 @@ import {
 import type { Model } from "../../../spec/model.ts";
 import type { Configuration } from "../../../spec/vocabulary.ts";
 import type { Choose, CountedFrom } from "../../checker/index.ts";
-import { type Algorithm, anyModel, registry } from "../registry.ts";
+import { type Algorithm, type AlgorithmName, anyModel, type ForSomeAlgorithms, registry } from "../registry.ts";
 import { arrangements, arrangementsUpToRotation, drawnRing } from "./arrangements.ts";
 import { bullyAtRest } from "./at-rest.ts";
 import { fewLots, itaiRodehByLot, manyLots } from "./lots.ts";
@@ -60,19 +60,19 @@ const everyMessage = "every message that is sent";
  * Algorithms that declare their epochs, but are explored without relative epochs. They reach few epochs
  * before there is a leader, and this allows a reduction, which cannot be combined with relative epochs.
  */
-const withinBounds: readonly string[] = ["invitation", "lease", "stoller", "synod"];
+const withinBounds: readonly string[] = ["invitation", "lease", "stoller", "synod"] satisfies AlgorithmName[];
 
 /** Bounds that are needed even with relative epochs: epochs drift apart, or there are too many states. */
 const boundsInAllEpochs: Readonly<Record<string, Algorithm["bounds"]>> = {
   "raft-log": { spread: 2 },
   "raft-production": { inflight: 4, spread: 1 },
-};
+} satisfies ForSomeAlgorithms<unknown>;
 
 /** Bounds that no election of up to six processes reaches, so that nothing is cut off. */
 const wideBounds: Readonly<Record<string, CostSubject["bounds"]>> = {
   paxos: { epoch: 4, ballot: 30 },
   invitation: { counter: 6 },
-};
+} satisfies ForSomeAlgorithms<unknown>;
 
 const changRobertsSource = "Chang and Roberts, 1979, and n for the announcement";
 
@@ -112,7 +112,7 @@ const ringsOfIds: Readonly<Record<string, CostSubject>> = {
     of: (size) => dolevKlaweRodehMessagesAtMost(size) + announcementMessages(size),
     source: "Dolev, Klawe and Rodeh, 1982, and n for the announcement: a bound that need not be met",
   }),
-};
+} satisfies ForSomeAlgorithms<unknown>;
 
 const bullySubjects: readonly CostSubject[] = [
   beginningOf("bully"),
@@ -151,7 +151,7 @@ const special: Readonly<Record<string, readonly CostSubject[]>> = {
   ...Object.fromEntries(Object.entries(ringsOfIds).map(([name, subject]) => [name, [subject]])),
   "itai-rodeh": itaiRodehSubjects,
   bully: bullySubjects,
-};
+} satisfies ForSomeAlgorithms<unknown>;
 
 /** The elections of an algorithm whose costs are computed. */
 export function costSubjectsOf(algorithm: string): readonly CostSubject[] {

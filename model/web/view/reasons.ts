@@ -1,4 +1,6 @@
 /** Explains to beginners how each algorithm elects a leader, and why two can or cannot lead at once. */
+
+import type { AlgorithmName, ForSomeAlgorithms } from "../../catalogue/registry.ts";
 import { algorithms } from "../play/game.ts";
 
 /** The explanations for an algorithm. */
@@ -54,7 +56,7 @@ const exceptions: Readonly<Record<string, Partial<Reasons>>> = {
   viewstamped: {
     one: "Processes take turns, and a majority has to agree before it is the next one's turn. Two majorities always have a process in common, so they agree on whose turn it is.",
   },
-};
+} satisfies ForSomeAlgorithms<Partial<Reasons>>;
 
 const byFamily = {
   bully: byNumber,
@@ -95,7 +97,7 @@ const rules: Readonly<Record<string, string>> = {
   zookeeper: "The process with the most recent data leads, if a majority agrees.",
   lease: "Process 1 decides who leads, and for how long.",
   "record-lease": "A store keeps the name of the leader, which has to write it again in time.",
-};
+} satisfies Record<AlgorithmName, string>;
 
 /** The rule of an algorithm. For a user's own protocol, this is its own description. */
 export function ruleOf(name: string): string {
