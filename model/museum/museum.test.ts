@@ -24,7 +24,8 @@ const root = fileURLToPath(new URL("../..", import.meta.url));
 const each = exhibits.map((exhibit) => [exhibit.name, exhibit] as const);
 const found = (exhibit: Exhibit, model: Awaited<ReturnType<typeof modelFrom>>) => {
   const { scenario, claim, symmetry = false } = exhibit;
-  return verdictOf(explore(model, scenario, { claims: [claim], symmetry }), exhibit);
+  const exploration = explore(model, scenario, { claims: [claim], symmetry });
+  return { ...verdictOf(exploration, exhibit), states: exploration.states };
 };
 
 const shipped = new Map<Exhibit, Promise<{ model: Model; finding: ReturnType<typeof found> }>>();
@@ -62,22 +63,16 @@ describe("the corrected protocol keeps the claim, and the bug violates it as pin
 });
 
 describe("the naive explorer can follow the trace, and finds the bug after as many steps", () => {
-  /** These have too many states for a naive search, so it only follows the trace. */
-  const tooLarge = [
-    "forgetful-candidate",
-    "own-vote-not-kept",
-    "figure-eight",
-    "single-change-too-early",
-    "stale-promise",
-  ];
+  /** If the bug lies beyond this many states, the naive explorer only follows the trace. */
+  const mostStates = 15_000;
 
-  test.each(each)("%s", async (name, exhibit) => {
+  test.each(each)("%s", async (_, exhibit) => {
     const { scenario, claim } = exhibit;
     const { model, finding } = await asShipped(exhibit);
     const { steps, trace } = finding;
     expectWalk(model, scenario, trace!);
     // An infinite run has no length up to which to search.
-    if (tooLarge.includes(name) || finding.liveness !== undefined) return;
+    if (finding.states > mostStates || finding.liveness !== undefined) return;
     const upToHere = { ...scenario, bounds: { ...scenario.bounds, depth: steps! } };
     const [verdict] = exploreNaively(model, upToHere, { claims: [claim] }).verdicts;
     expect(verdict).toEqual({ claim, verdict: "violated", steps });
