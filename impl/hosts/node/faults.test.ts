@@ -1,5 +1,5 @@
 /** Faults between processes that once left an election without a leader, or with two. */
-import { mkdtempSync } from "node:fs";
+import { mkdtempSync, readdirSync, readFileSync } from "node:fs";
 import { connect, createServer, type Server, type Socket } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -261,20 +261,25 @@ describe("epochs", () => {
   });
 });
 
-test("a leader that closes transfers the lead, long before the others would notice its absence", async () => {
+test("a leader that closes transfers the lead: its successor stands because it is told to", {
+  tags: "long",
+}, async () => {
   const processes = await addresses(3);
-  const dataDir = scratch();
-  // No process stands for election within three seconds.
-  const electors = await Promise.all([1, 2, 3].map((id) => begun({ id, processes, dataDir, tickMs: 1_000 })));
+  const [dataDir, logDir] = [scratch(), scratch()];
+  const electors = await Promise.all([1, 2, 3].map((id) => begun({ id, processes, dataDir, logDir, tickMs: 1_000 })));
   expect(await until(() => followed(electors), 60_000)).toBe(true);
   const [leader] = leaders(electors);
   const others = electors.filter((elector) => elector !== leader);
-  const begin = performance.now();
+  const term = leader!.reign!.epoch! + 1;
   const closing = leader!.close();
   expect(leader!.reign).toBeNull();
   await closing;
   expect(await until(() => leaders(others).length === 1, 20_000)).toBe(true);
-  expect(performance.now() - begin).toBeLessThan(3_000);
+
+  const log = readdirSync(logDir).find((file) => file.startsWith(`process-${leaders(others)[0]!.id}-`))!;
+  const lines = readFileSync(join(logDir, log), "utf8").trimEnd().split("\n");
+  const candidacy = lines.find((line) => line.includes('"RequestVote"') && line.includes(`"term":${term}`));
+  expect(JSON.parse(candidacy!).event).toMatchObject({ from: leader!.id, message: { type: "TimeoutNow" } });
 });
 
 test("a leader that resigns and is closed twice at the same time is closed", async () => {
