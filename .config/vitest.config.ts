@@ -7,7 +7,7 @@ import { BaseSequencer, type TestSpecification } from "vitest/node";
  * processors idle.
  */
 const longest =
-  /\/(catalogue|matrix|pins|pages|properties|tabs|stores|watchdog|run|symmetric-epochs|liveness|symmetry|reduction|workers|checkpoint|diagrams|retake|costs|museum|recorded|main|weakened|link)\.test\.ts$/;
+  /\/(catalogue|matrix|pins|pages|schedules|tabs|stores|watchdog|run|symmetric-epochs|liveness|symmetry|reduction|workers|checkpoint|diagrams|retake|costs|museum|recorded|main|weakened|link)\.test\.ts$/;
 
 class LongestFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
@@ -32,10 +32,12 @@ export default defineConfig({
     tags: [
       {
         name: "long",
-        description: "takes about five seconds of a processor, or belongs to a file that takes about ten",
+        description: "takes about three seconds of a processor, or belongs to a file that takes about ten",
       },
       { name: "random", description: "tries INTERREGNUM_RUNS random cases, or a share of them" },
     ],
+    // Searches make many short-lived objects, and most tests are too short for much inlining to pay.
+    execArgv: ["--max-semi-space-size=64", "--max-inlined-bytecode-size-cumulative=150"],
     // By default, Vitest would leave one of two processors idle.
     maxWorkers: "100%",
     // Only tests that hang are stopped. A busy machine may take several times as long, and no test is about speed.

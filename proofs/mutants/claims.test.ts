@@ -12,7 +12,7 @@ import { registry } from "../../model/catalogue/registry.ts";
 import { explore, type Scenario } from "../../model/checker/index.ts";
 import { exhibits } from "../../model/museum/index.ts";
 import type { Model } from "../../spec/model.ts";
-import { judges } from "./subjects.ts";
+import { chosen, judges } from "./subjects.ts";
 
 const sizeOf = ({ id }: { readonly id: string }): number => pinned[id]!.states;
 
@@ -44,7 +44,8 @@ function expectAsClaimed(model: Model, scenario: Scenario, parameters: unknown, 
   expect([null, "decided"]).toContain(stopped);
 }
 
-test.each(rows.map((entry) => [entry.id, entry] as const))(
+// Without a mutant, the tests of the catalogue have explored these entries.
+test.runIf(chosen !== undefined).each(rows.map((entry) => [entry.id, entry] as const))(
   "what is claimed holds, and what must be seen is seen: %s",
   (_id, { model, scenario, parameters, relativeEpochs }) => {
     expectAsClaimed(model, scenario, parameters, relativeEpochs);

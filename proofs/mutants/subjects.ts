@@ -29,7 +29,7 @@ export const subjects: Readonly<Record<string, readonly string[]>> = {
 } satisfies Record<AlgorithmName, unknown>;
 
 /** The algorithm whose mutants are tried, as `main.ts` hands it down to the tests; all where the tests run by themselves. */
-const chosen = process.env["INTERREGNUM_MUTANTS_OF"];
+export const chosen: string | undefined = process.env["INTERREGNUM_MUTANTS_OF"];
 
 /** The algorithms that are judges now. */
 export const judges: readonly string[] = chosen === undefined ? Object.keys(subjects) : [chosen];

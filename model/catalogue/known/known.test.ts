@@ -11,7 +11,7 @@ describe("two-phase commit", () => {
   test.each([
     { nodes: 4, states: 288, transitions: 1_601, commits: 10, aborts: 3 },
     { nodes: 6, states: 8_832, transitions: 84_225, commits: 16, aborts: 5 },
-  ])("of $nodes processes has $states states", ({ nodes, states, transitions, commits, aborts }) => {
+  ])("of $nodes processes has $states states", { tags: "long" }, ({ nodes, states, transitions, commits, aborts }) => {
     expect(exploreNaively(twoPhaseCommit, { ...spontaneous, nodes })).toMatchObject({
       states,
       transitions,

@@ -38,7 +38,7 @@ const named: Readonly<Record<string, Model>> = {
   "Dolev, Klawe and Rodeh": anyModel(dolevKlaweRodehModel),
 };
 
-describe.each(Object.entries(named))("%s, in every ring of four", (_name, model) => {
+describe.each(Object.entries(named))("%s, in every ring of four", { tags: "long" }, (_name, model) => {
   test.each<Partial<Scenario>>([
     { start: "staggered" },
     { losses: 1 },

@@ -89,7 +89,9 @@ describe("a key", () => {
 describe("interregnum run", () => {
   const run = (...args: readonly string[]) => recorded(["run", ...args], { algorithms: registry });
 
-  test("executes a script on real processes, and ends with 0 if one leads at the end and the logs are valid", async () => {
+  test("executes a script on real processes, and ends with 0 if one leads at the end and the logs are valid", {
+    tags: "long",
+  }, async () => {
     const directory = mkdtempSync(join(tmpdir(), "interregnum-script-"));
     const script = join(directory, "crisis.txt");
     const out = join(directory, "evidence");

@@ -56,7 +56,9 @@ test("shows a worst-case schedule step by step", async () => {
   expect(out).toContain("crash");
 });
 
-test("estimates the mean for larger rings with its standard error; the same seed gives the same result", async () => {
+test("estimates the mean for larger rings with its standard error; the same seed gives the same result", {
+  tags: "long",
+}, async () => {
   const args = ["costs", "chang-roberts", "--simulate", "--nodes", "8,20", "--runs", "40", "--seed", "3"];
   const [first, again] = [await recorded(args, { algorithms }), await recorded(args, { algorithms })];
   expect(first).toMatchObject({ err: "", status: 0 });

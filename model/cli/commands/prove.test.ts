@@ -9,7 +9,7 @@ afterEach(() => {
   vi.unstubAllEnvs();
 });
 
-test("a proof is shown with its actions, an election and the steps of the reducer", async () => {
+test("a proof is shown with its actions, an election and the steps of the reducer", { tags: "long" }, async () => {
   const { status, out, err } = await recorded(["prove", "token-ring"]);
   expect({ status, err }).toEqual({ status: 0, err: "" });
   expect(out).toContain(`

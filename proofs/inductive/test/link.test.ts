@@ -20,7 +20,9 @@ import { synodLink } from "../synod/link.ts";
 import { tokenRingLink } from "../token-ring/link.ts";
 
 describe.each(Object.entries(proofs))("%s", (_, { link, explored, walked }) => {
-  test("every transition of small clusters is a step of the proof, and every action of the proof is taken", () => {
+  test("every transition of small clusters is a step of the proof, and every action of the proof is taken", {
+    tags: "long",
+  }, () => {
     const results = explored.map((conditions) => compareAll(link, conditions));
     for (const { difference, transitions } of results) {
       expect(difference).toBeUndefined();

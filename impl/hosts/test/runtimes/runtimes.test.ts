@@ -89,16 +89,18 @@ describe("The golden traces", () => {
 });
 
 describe("The reducers that were built take every step of the golden traces", () => {
+  let expected: Report | undefined;
   for (const { name, userAgent, missing, run } of runtimes) {
     if (missing !== null && !mustBeThere) {
       test.skip(`in ${name}: passed over, since ${missing}`, () => {});
       continue;
     }
-    test(`in ${name}`, async () => {
+    test(`in ${name}`, { tags: name === "Node" ? [] : ["long"] }, async () => {
       expect(missing).toBeNull();
       const result = JSON.parse(await run(script)) as Report & { readonly userAgent: string | null };
       expect(result.differs).toBeNull();
-      const { steps, digest } = play(golden, sources);
+      expected ??= play(golden, sources);
+      const { steps, digest } = expected;
       expect([result.steps, result.digest]).toEqual([steps, digest]);
       // Check that it ran in the runtime that was asked for.
       if (userAgent === null || result.userAgent === null) expect(["Node", "QuickJS"]).toContain(name);

@@ -145,7 +145,7 @@ describe("Raft in all terms", () => {
     expect(new Set(found.verdicts.map(({ verdict }) => verdict))).toEqual(new Set(["holds"]));
   });
 
-  test("has as many states in the naive explorer", () => {
+  test("has as many states in the naive explorer", { tags: "long" }, () => {
     const naive = exploreNaively(raftModel, calmScenario, { relativeEpochs: true });
     expect(naive).toMatchObject({ states: 8_590, transitions: 29_084, depth: 27, cut: 0 });
   });

@@ -57,7 +57,7 @@ test.each<readonly [stopped: string, limits: ExploreOptions]>([
   ["cells", { maxCells: 2_500 }],
   ["memory", { memory: () => 0.95 }],
   ["interrupted", { signal: afterLooks(1) }],
-])("endless silent transitions are stopped by the limit: %s", (stopped, limits) => {
+])("endless silent transitions are stopped by the limit: %s", { tags: "long" }, (stopped, limits) => {
   // Each message is answered by two, so the number of messages in flight grows without end.
   const found = explore(echoing(2, 0), pair, { ...limits, reduction: true });
   expect(found).toMatchObject({ stopped, exhaustive: false, reduction: true });

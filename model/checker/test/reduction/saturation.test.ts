@@ -103,7 +103,9 @@ test("random protocols have the same states and verdicts as in the naive impleme
   );
 });
 
-test("some of them have infinitely many states without saturation, and some of their claims hold", () => {
+test("some of them have infinitely many states without saturation, and some of their claims hold", {
+  tags: "long",
+}, () => {
   const sample = fc.sample(fc.tuple(arbitraryModel, arbitraryPair), { numRuns: 20, seed: 1 });
   const endless = sample.filter(([model, scenario]) => {
     return explore(model, scenario, { relativeEpochs: true, maxStates: 300 }).stopped === "states";

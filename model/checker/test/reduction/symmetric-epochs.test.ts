@@ -210,7 +210,7 @@ describe("Raft in all terms, with symmetry", () => {
   });
 
   // Almost six times fewer than with relative epochs alone, whose numbers are pinned in epochs.test.ts.
-  test("is small enough to explore for 3 processes with a crash, and for 4 without faults", () => {
+  test("is small enough to explore for 3 processes with a crash, and for 4 without faults", { tags: "long" }, () => {
     expect(explore(raftModel, { ...calmScenario, crashes: 1 }, both)).toMatchObject({ states: 4_666, cut: 0 });
     const four = explore(raftModel, { ...calmScenario, nodes: 4 }, both);
     expect(four).toMatchObject({ states: 185_096, transitions: 1_260_548, depth: 49, cut: 0, exhaustive: true });

@@ -130,7 +130,7 @@ function toldOf({ verdicts }: Exploration): unknown {
   return verdicts.map(({ claim, verdict, steps }) => [claim, verdict, steps ?? null]).sort();
 }
 
-describe("diagrams find the pinned results of the catalogue", () => {
+describe("diagrams find the pinned results of the catalogue", { tags: "long" }, () => {
   const entries = catalogue.filter(({ id, model, relativeEpochs }) => {
     return relativeEpochs !== true && (pinned[id]?.states ?? 0) <= mostStates && decidable(model).length > 0;
   });

@@ -10,7 +10,7 @@ class NoMemory {
   }
 }
 
-test("finds the same without compiled code if there is no memory for it", () => {
+test("finds the same without compiled code if there is no memory for it", { tags: "long" }, () => {
   const scenario = { ...calmScenario, partitions: 1, bounds: { term: 2 } };
   const options = { generate: true, toTheEnd: true };
   const refused = vi.spyOn(WebAssembly, "Memory").mockImplementation(NoMemory as unknown as typeof WebAssembly.Memory);

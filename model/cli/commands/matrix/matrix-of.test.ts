@@ -42,7 +42,7 @@ describe("the matrix of one protocol", () => {
     expect(shown).toMatchObject({ status: 1, out: expect.stringContaining("violated in 5 steps") as string });
   });
 
-  test("ends for a protocol with infinitely many states, and says what grows", async () => {
+  test("ends for a protocol with infinitely many states, and says what grows", { tags: "long" }, async () => {
     const args = ["matrix", "./endless.ts", "--nodes", "2", "--max-states", "2000"];
     const { out, status } = await recorded(args, surroundings);
     expect(status).toBe(3);
