@@ -41,7 +41,7 @@ function exportedNow(): ReadonlyMap<string, ReadonlySet<string>> {
   );
 }
 
-test("Every released name is still exported by its entry, as a value or as a type", () => {
+test("Every released name is still exported by its entry, as a value or as a type", { tags: "long" }, () => {
   const now = exportedNow();
   const missing = [...released].flatMap(([entry, names]) =>
     names.filter((name) => !now.get(entry)?.has(name)).map((name) => `${entry}: ${name}`),

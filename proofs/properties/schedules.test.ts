@@ -96,7 +96,7 @@ describe.each(Object.entries(registry))("%s on 4 to 9 processes", (_name, { mode
   });
 
   test("handles every event in every local state that was reached, gives the same answer twice, and changes no input", {
-    tags: "random",
+    tags: ["random", "long"],
   }, () => {
     fc.assert(
       fc.property(arbitraryWeather, fc.nat(), (scenario, seed) => {

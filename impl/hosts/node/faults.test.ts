@@ -217,7 +217,9 @@ describe("processes that were started differently", () => {
     expect(await until(() => followed(moved), 20_000)).toBe(true);
   });
 
-  test("while the list changes from 3 to 5, one process after the other: one leader at a time, with increasing epochs", async () => {
+  test("while the list changes from 3 to 5, one process after the other: one leader at a time, with increasing epochs", {
+    tags: "long",
+  }, async () => {
     const five = await addresses(5);
     const three = only(five, 1, 2, 3);
     const dataDir = scratch();

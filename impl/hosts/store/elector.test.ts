@@ -278,7 +278,9 @@ describe("a store that", () => {
     await Promise.all([first.close(), witness.close(), pass(10)]);
   });
 
-  test("fails, hangs, is late and repeats answers at random never has two leaders, and has one in the end", async () => {
+  test("fails, hangs, is late and repeats answers at random never has two leaders, and has one in the end", {
+    tags: "long",
+  }, async () => {
     const fate = fc.record({
       kind: fc.constantFrom("answer", "answer", "answer", "late", "lose", "lose the answer", "hang"),
       before: fc.nat({ max: 5 * tickMs }),

@@ -41,7 +41,7 @@ test("a list that becomes longer and longer is named, with the step that does it
   expect(found(result)!.most).toBeGreaterThan(1_000);
 });
 
-test("the bound that the model has for it is named, too", () => {
+test("the bound that the model has for it is named, too", { tags: "long" }, () => {
   const model = toy(logging, { bounds: { other: () => 1, entries: ({ log }) => log.length } });
   expect(found(explore(model, alone, { maxStates: 5_000 }))?.bound).toBe("entries");
   const terms = explore(raftModel, { ...calmScenario, timing: "asynchronous" }, { maxStates: 40_000 });

@@ -32,7 +32,7 @@ describe.each(Object.entries(proofs))("%s", (_, { link, explored, walked }) => {
     expect(never.map(({ name }) => name)).toEqual([]);
   });
 
-  test("five processes take the steps of the proof on random walks", () => {
+  test("five processes take the steps of the proof on random walks", { tags: "long" }, () => {
     const { difference, transitions } = compareWalks(link, walked, 20, choosingBy(1979));
     expect(difference).toBeUndefined();
     expect(transitions).toBeGreaterThan(400);

@@ -16,7 +16,7 @@ beforeAll(async () => {
 afterAll(() => solver.close());
 
 describe.each(Object.entries(proofs))("%s", (name, { link: { specification }, success }) => {
-  test("every condition holds", async () => {
+  test("every condition holds", { tags: name === "raft" ? [] : ["long"] }, async () => {
     const failed: string[] = [];
     for await (const { condition, outcome } of deciding(specification, solver)) {
       if (outcome !== "holds")

@@ -89,7 +89,9 @@ test("every counterexample is a run of the naive explorer, and fair by the naive
   );
 });
 
-test("they agree on games of chance, some of which end well almost surely but not surely", { tags: "random" }, () => {
+test("they agree on games of chance, some of which end well almost surely but not surely", {
+  tags: ["random", "long"],
+}, () => {
   const scenario = { ...calmScenario, nodes: 1 };
   let lucky = 0;
   fc.assert(

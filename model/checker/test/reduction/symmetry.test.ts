@@ -89,7 +89,7 @@ const mostlySymmetricScenario = fc.oneof(
 );
 
 test("a protocol that is declared symmetric, whether it is or not, is refused or gets the right verdicts", {
-  tags: "random",
+  tags: ["random", "long"],
 }, () => {
   const refused = new Map<string, number>();
   let explored = 0;

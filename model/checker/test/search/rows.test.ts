@@ -32,7 +32,7 @@ describe.each(Object.entries(searches))("a search %s", (_, search) => {
     };
   };
 
-  test.each([1 << 9, 1 << 12])("counts the same if its tables are full with %i integers", (most) => {
+  test.each([1 << 9, 1 << 12])("counts the same if its tables are full with %i integers", { tags: "long" }, (most) => {
     const [interpreted, whole, full] = [measured(false, 0), measured(true, 1 << 24), measured(true, most)];
     expect(whole.counts).toEqual(interpreted.counts);
     expect(full.counts).toEqual(interpreted.counts);

@@ -40,7 +40,7 @@ test("with and without compiled code, every count, verdict and length of trace i
 });
 
 test("they agree if messages are late or wait out a partition, which is rare in random scenarios", {
-  tags: "random",
+  tags: ["random", "long"],
 }, () => {
   fc.assert(
     fc.property(arbitraryRace, arbitrarySlowScenario, (model, scenario) => {

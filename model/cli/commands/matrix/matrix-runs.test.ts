@@ -28,6 +28,7 @@ function terminalWith(processors: number, told: string[], isEnough: () => boolea
 
 test.each([1, 2])(
   "with %i at a time, the results match the recorded ones, in the order of the matrix",
+  { tags: "long" },
   async (processors) => {
     const told: string[] = [];
     const isEnough = (): boolean => told.some((line) => Number.parseInt(line, 10) >= 12);
