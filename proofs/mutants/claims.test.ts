@@ -8,11 +8,14 @@
 import { expect, test } from "vitest";
 import { catalogue } from "../../model/catalogue/index.ts";
 import { pinned } from "../../model/catalogue/pins.ts";
-import { registry } from "../../model/catalogue/registry.ts";
+import { type AlgorithmName, registry } from "../../model/catalogue/registry.ts";
 import { explore, type Scenario } from "../../model/checker/index.ts";
 import { exhibits } from "../../model/museum/index.ts";
 import type { Model } from "../../spec/model.ts";
-import { chosen, judges } from "./subjects.ts";
+import { chosen, judges, subjects } from "./subjects.ts";
+
+// subjects.ts must name the files of every algorithm. It may not import the registry itself.
+subjects satisfies Record<AlgorithmName, unknown>;
 
 const sizeOf = ({ id }: { readonly id: string }): number => pinned[id]!.states;
 

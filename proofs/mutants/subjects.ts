@@ -1,11 +1,9 @@
-import type { AlgorithmName } from "../../model/catalogue/registry.ts";
-
 /**
  * The reducers whose mutants are tried, by the algorithm whose claims are their
  * judges. What stands around them, models and symmetry, is held to its word by
  * `model/checker/test/reduction/symmetry.test.ts` and the catalogue.
  */
-export const subjects: Readonly<Record<string, readonly string[]>> = {
+export const subjects = {
   synod: ["impl/algorithms/synod/synod.ts"],
   paxos: ["impl/algorithms/paxos/paxos.ts"],
   "omni-paxos": filesOf("omni-paxos", "omni-paxos", "ballots"),
@@ -26,7 +24,7 @@ export const subjects: Readonly<Record<string, readonly string[]>> = {
   "hirschberg-sinclair": ["impl/algorithms/hirschberg-sinclair/hirschberg-sinclair.ts"],
   "dolev-klawe-rodeh": ["impl/algorithms/dolev-klawe-rodeh/dolev-klawe-rodeh.ts"],
   "itai-rodeh": ["impl/algorithms/itai-rodeh/itai-rodeh.ts"],
-} satisfies Record<AlgorithmName, unknown>;
+};
 
 /** The algorithm whose mutants are tried, as `main.ts` hands it down to the tests; all where the tests run by themselves. */
 export const chosen: string | undefined = process.env["INTERREGNUM_MUTANTS_OF"];

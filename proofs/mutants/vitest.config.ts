@@ -2,7 +2,6 @@ import { basename, dirname } from "node:path";
 import { fileURLToPath } from "node:url";
 import { defineConfig } from "vitest/config";
 import { BaseSequencer, type TestSpecification } from "vitest/node";
-import { registry } from "../../model/catalogue/registry.ts";
 import { judges, subjects } from "./subjects.ts";
 
 const rankOf = ({ moduleId }: TestSpecification): number => (moduleId.endsWith("mutants/claims.test.ts") ? 1 : 0);
@@ -14,12 +13,14 @@ class QuickestFirst extends BaseSequencer {
   }
 }
 
-const rings = Object.keys(registry).filter((name) => registry[name]!.family === "ring");
 /** Algorithms that share code also share their tests. */
-const families = [`{ring,${rings.join(",")}}`, "{paxos,synod}"];
+const families = [
+  "{ring,chang-roberts,dolev-klawe-rodeh,hirschberg-sinclair,itai-rodeh,lelann,token-ring}",
+  "{paxos,synod}",
+];
 const familyOf = (name: string): string => families.find((family) => family.split(/[{,}]/).includes(name)) ?? name;
 
-const files = judges.flatMap((algorithm) => subjects[algorithm]!);
+const files = Object.entries(subjects).flatMap(([algorithm, files]) => (judges.includes(algorithm) ? files : []));
 
 /** What a mutant of a reducer has to survive: the reducers' own tests, and the claims. */
 export default defineConfig({
