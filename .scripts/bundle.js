@@ -1,17 +1,15 @@
 // Bundles the compiled command line into dist/cli: hundreds of small files take Node
 // four times as long to load. A command loads the files that it shares with no other
 // command only when it runs.
-import { readdirSync, rmSync } from "node:fs";
-import { createRequire } from "node:module";
+import { readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { fileURLToPath } from "node:url";
-
-// tsx brings esbuild along.
-const tsx = createRequire(import.meta.url).resolve("tsx");
-const { build } = createRequire(tsx)("esbuild");
+import { build } from "esbuild";
+import { collectLicences } from "./licences.js";
 
 const root = fileURLToPath(new URL("..", import.meta.url));
 const target = join(root, "dist/cli");
+const { dependencies, peerDependencies } = JSON.parse(readFileSync(join(root, "package.json"), "utf8"));
 
 // The program, and what it runs in threads and processes of their own. All lie in one
 // folder, so each finds the other beside itself, as their sources do.
@@ -34,11 +32,12 @@ const { metafile } = await build({
   format: "esm",
   platform: "node",
   target: "node20",
-  // What was installed is imported from where it is.
-  packages: "external",
+  // Users have only these packages. Development dependencies go into the bundle.
+  external: Object.keys({ ...dependencies, ...peerDependencies }),
   metafile: true,
 });
 
 // The names of shared parts change with their content. Whatever is new is there by now.
 const written = new Set(Object.keys(metafile.outputs).map((file) => basename(file)));
 for (const file of readdirSync(target)) if (!written.has(file)) rmSync(join(target, file), { recursive: true });
+writeFileSync(join(target, "licences.txt"), collectLicences(root, metafile));

@@ -3,18 +3,17 @@
 // and starts no worker from a file. So each script is a function, and the page starts its worker
 // from the text of these functions.
 import { copyFileSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
-import { createRequire } from "node:module";
 import { basename, dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
+import { build } from "esbuild";
 import { mapOf } from "../dist/model/catalogue/map.js";
 import { pinned, pinnedRecoveries } from "../dist/model/catalogue/pins.js";
 import { difference, exhibits, sourcesOf } from "../dist/model/museum/index.js";
+import { collectLicences } from "./licences.js";
 
 const root = fileURLToPath(new URL("..", import.meta.url));
 const source = join(root, "model/web");
 const target = join(root, "dist/page");
-// tsx brings esbuild along.
-const { build } = createRequire(createRequire(import.meta.url).resolve("tsx"))("esbuild");
 
 const shared = { absWorkingDir: source, bundle: true, minify: true, logLevel: "warning" };
 const script = {
@@ -120,11 +119,5 @@ const [{ metafile }] = await Promise.all([
   build(museum),
   build({ ...shared, entryPoints: ["page.css"], outfile: join(target, "page.css") }),
 ]);
-const packages = Object.keys(metafile.inputs).flatMap(
-  (file) => /node_modules\/((?:@[^/]+\/)?[^/]+)/.exec(file)?.[1] ?? [],
-);
-const licences = [...new Set(packages)].map((name) => {
-  return `${name}\n\n${readFileSync(join(root, "node_modules", name, "LICENSE"), "utf8")}`;
-});
-writeFileSync(join(target, "licences.txt"), licences.join("\n\n"));
+writeFileSync(join(target, "licences.txt"), collectLicences(source, metafile));
 copyFileSync(join(source, "index.html"), join(target, "index.html"));

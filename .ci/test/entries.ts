@@ -1,9 +1,10 @@
 /** The entries of the package, and what a bundle of each one contains. */
+
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { gzipSync } from "node:zlib";
-import { bundler } from "../../docs/generator/bundler.ts";
+import { build } from "esbuild";
 
 const root = fileURLToPath(new URL("../..", import.meta.url));
 
@@ -68,7 +69,7 @@ export async function bundleOf(...names: readonly string[]): Promise<Bundle> {
 
 /** Bundles a program with what it imports from the root of the repository. */
 export async function bundled(contents: string, platform: "neutral" | "node" = "neutral"): Promise<Bundle> {
-  const { metafile, outputFiles } = await bundler().build({
+  const { metafile, outputFiles } = await build({
     absWorkingDir: root,
     stdin: { contents, resolveDir: root },
     bundle: true,

@@ -1,23 +1,8 @@
 /** Bundles a user's own protocol for the page of `explore`, and again when one of its files is saved. */
 import { createRequire } from "node:module";
 import { dirname } from "node:path";
+import type { Plugin } from "esbuild";
 import type { Loaded } from "./load.ts";
-
-/** The part of esbuild that is needed here. tsx depends on esbuild. */
-interface Bundler {
-  context(options: object): Promise<{ watch(): Promise<void>; dispose(): Promise<void> }>;
-  formatMessages(messages: readonly object[], options: object): Promise<readonly string[]>;
-}
-
-interface Setup {
-  onResolve(to: { readonly filter: RegExp }, resolve: (from: { readonly path: string }) => object | undefined): void;
-  onEnd(
-    take: (result: {
-      readonly errors: readonly object[];
-      readonly outputFiles?: readonly { readonly text: string }[];
-    }) => Promise<void>,
-  ): void;
-}
 
 /** The last result: a script, or why there is none. */
 export type OwnScript = { readonly script: string } | { readonly problem: string };
@@ -30,11 +15,11 @@ export type OwnScript = { readonly script: string } | { readonly problem: string
  * @returns a function that stops watching the files
  */
 export async function bundled(loaded: Loaded, title: string, take: (result: OwnScript) => void): Promise<() => void> {
-  const { context, formatMessages } = bundler();
+  const { context, formatMessages } = await import("esbuild");
   const own = createRequire(import.meta.url);
-  const plugin = {
+  const plugin: Plugin = {
     name: "interregnum",
-    setup({ onResolve, onEnd }: Setup): void {
+    setup({ onResolve, onEnd }): void {
       // The package may not be installed where the file is.
       onResolve({ filter: /^interregnum(\/|$)/ }, ({ path }) => ({ path: own.resolve(path) }));
       onEnd(async ({ errors, outputFiles }) => {
@@ -72,9 +57,4 @@ function entryOf({ file, exported, parts }: Loaded, title: string): string {
     `import * as file from ${JSON.stringify(file)};`,
     `export const algorithms = { own: { model: ${model}, title: ${JSON.stringify(title)}, line: "", bounds: {} } };`,
   ].join("\n");
-}
-
-function bundler(): Bundler {
-  const tsx = createRequire(import.meta.url).resolve("tsx");
-  return createRequire(tsx)("esbuild") as Bundler;
 }

@@ -3,10 +3,11 @@
  * take the same steps as their sources did in the explorer. If a runtime is missing, its test is skipped with
  * the reason, or fails with INTERREGNUM_RUNTIMES=all.
  */
+
 import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
+import { build } from "esbuild";
 import { beforeAll, describe, expect, test } from "vitest";
-import { bundler } from "../../../../docs/generator/bundler.ts";
 import { registry } from "../../../../model/catalogue/registry.ts";
 import type { Protocol } from "../../../../spec/protocol.ts";
 import { goldenOf } from "./golden.ts";
@@ -38,7 +39,7 @@ beforeAll(async () => {
     "const userAgent = globalThis.navigator?.userAgent ?? null;",
     "globalThis.result = JSON.stringify({ ...report, userAgent });",
   ].join("\n");
-  const { metafile, outputFiles } = await bundler().build({
+  const { metafile, outputFiles } = await build({
     absWorkingDir: root,
     stdin: { contents, resolveDir: root },
     bundle: true,

@@ -1,13 +1,14 @@
 /** Tabs of a real browser. Each contains an elector of the built package. */
+
 import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
+import { build } from "esbuild";
 import { type Browser, type BrowserContext, type CDPSession, chromium as driver, type Page } from "playwright-core";
 import { expect, vi } from "vitest";
-import { bundler } from "../../../../docs/generator/bundler.ts";
 import { chromium, chromiumOptions } from "./runtimes.ts";
 
 const root = fileURLToPath(new URL("../../../..", import.meta.url));
@@ -78,7 +79,7 @@ const program = `
 
 /** The script of a page, including the built package. */
 async function bundled(): Promise<string> {
-  const { outputFiles } = await bundler().build({
+  const { outputFiles } = await build({
     absWorkingDir: root,
     stdin: { contents: program, resolveDir: root },
     bundle: true,

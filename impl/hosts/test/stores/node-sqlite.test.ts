@@ -1,8 +1,9 @@
 // @module-tag long
 /** SQLite with `node:sqlite`, which exists in Deno and in Node since version 22. */
+
 import { fileURLToPath } from "node:url";
+import { build } from "esbuild";
 import { expect, test } from "vitest";
-import { bundler } from "../../../../docs/generator/bundler.ts";
 import { runtimes } from "../runtimes/runtimes.ts";
 
 const { missing, run } = runtimes.find(({ name }) => name === "Deno")!;
@@ -20,7 +21,7 @@ test.skipIf(isPassedOver)("node:sqlite, as Deno has it, keeps the record of an e
     const late = await store.write("cron", record, first);
     const { version, ...after } = await store.read("cron");
     globalThis.result = JSON.stringify([before, late, version === second, after]);`;
-  const { outputFiles } = await bundler().build({
+  const { outputFiles } = await build({
     stdin: { contents, resolveDir: fileURLToPath(new URL("../../../..", import.meta.url)), loader: "ts" },
     bundle: true,
     format: "esm",
