@@ -3,20 +3,107 @@
  *
  * @module interregnum
  */
-export * from "./claim.ts";
-export * from "./claims/election.ts";
-export * from "./claims/fencing.ts";
-export * from "./claims/recovery.ts";
-export * from "./crisis.ts";
-export * from "./effect.ts";
-export * from "./epochs.ts";
-export * from "./event.ts";
-export * from "./fairness.ts";
-export * from "./history.ts";
-export * from "./messages.ts";
-export * from "./model.ts";
-export * from "./protocol.ts";
-export * from "./quorum.ts";
-export * from "./symmetry.ts";
-export * from "./vocabulary.ts";
-export * from "./world.ts";
+export {
+  type About,
+  type AboutRuns,
+  always,
+  alwaysEventually,
+  type Claim,
+  eventually,
+  eventuallyAlways,
+  everyStep,
+  isClaimed,
+  isLiveness,
+  type LivenessClaim,
+  leadsTo,
+  livenessKinds,
+  monotone,
+  never,
+  type OneOrSeveral,
+  recoverable,
+  type StateClaim,
+  type StepClaim,
+  sometimes,
+} from "./claim.ts";
+export {
+  atMostOneLeads,
+  epochsNeverGoBack,
+  followersAgree,
+  type LeadersOfEpochs,
+  leadersOfEpochs,
+  oneLeaderPerEpoch,
+  somebodyLeads,
+} from "./claims/election.ts";
+export {
+  epochOfStore,
+  epochsTellLeadersApart,
+  ledEpochsAreKnown,
+  noOutdatedLeaderStays,
+  noRefusedLeaderStays,
+} from "./claims/fencing.ts";
+export { oneCanLeadAgain, oneLeadsAgainAndAgain, oneLeadsForGood } from "./claims/recovery.ts";
+export {
+  amnesia,
+  type Circumstances,
+  type Crisis,
+  calm,
+  covers,
+  crashAndReturn,
+  crises,
+  duplicatedMessage,
+  everythingBut,
+  fastClock,
+  type Hazard,
+  hasHazard,
+  include,
+  lateMessages,
+  leaderCrash,
+  lostMessage,
+  lostWrite,
+  missingLink,
+  partition,
+  pausedProcess,
+  reorderedMessages,
+  slowNetwork,
+  tornStep,
+} from "./crisis.ts";
+export {
+  broadcast,
+  type CancelTimer,
+  cancelTimer,
+  type Effect,
+  type Send,
+  type SetTimer,
+  send,
+  setTimer,
+} from "./effect.ts";
+export type { Epochs, Shift } from "./epochs.ts";
+export type { Asked, Event, Receive, Start, Timeout } from "./event.ts";
+export { type Fairness, fair, type Obligation, unfair } from "./fairness.ts";
+export type { History } from "./history.ts";
+export {
+  type Field,
+  type MessageTest,
+  messageTest,
+  natural,
+  nullOr,
+  oneOf,
+  processName,
+  record,
+  truth,
+} from "./messages.ts";
+export type { Model } from "./model.ts";
+export type { Leadership, Protocol, Step } from "./protocol.ts";
+export { isQuorum, majority, type Tally, tally } from "./quorum.ts";
+export type { Rename, Symmetry } from "./symmetry.ts";
+export type { Cluster, Configuration, ProcessId, Ticks, Vocabulary } from "./vocabulary.ts";
+export {
+  type DownView,
+  type Envelope,
+  type Faults,
+  leads,
+  type UpView,
+  type View,
+  type WaitingView,
+  type World,
+} from "./world.ts";

@@ -27,6 +27,10 @@ test("The package has an entry for the contract, two for each algorithm, one for
   expect(entries.map(({ name }) => name).sort()).toEqual(promised.sort());
 });
 
+test.each(entries)("$name lists its exports by name: `export *` would publish whatever a file adds", ({ source }) => {
+  expect(contents.get(source)!.match(/^export\s+(type\s+)?\*.*/gm) ?? []).toEqual([]);
+});
+
 test.each(entries)("$name was built: if not, `npm run build`", ({ types, code }) => {
   expect([types, code].filter((file) => !existsSync(join(root, file)))).toEqual([]);
 });

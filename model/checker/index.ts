@@ -4,20 +4,41 @@
  * @module interregnum/model
  */
 
-export * from "./costs/index.ts";
+export {
+  type Arrival,
+  type AtLeast,
+  type AtLeastOptions,
+  allFollowOne,
+  atLeast,
+  type Cost,
+  type CostOptions,
+  type Costs,
+  type CountedFrom,
+  type Counts,
+  type Currency,
+  costing,
+  costs,
+  type GoingRound,
+  type GoingRoundOptions,
+  goingRound,
+  type MeanCosts,
+  type MeanOptions,
+  meanCosts,
+} from "./costs/index.ts";
 export type { Checkpoints } from "./explicit/checkpoint/index.ts";
 export type { Disk } from "./explicit/visited/disk.ts";
-export type { SharedMemory as TeamMemory } from "./explicit/workers/shared-memory.ts";
-export type { Workers as Crew, WorkerTask as Assignment } from "./explicit/workers/start.ts";
+export type { SharedMemory } from "./explicit/workers/shared-memory.ts";
+export type { Workers, WorkerTask } from "./explicit/workers/start.ts";
+export type { Assignment, Crew, MissionOptions, TeamMemory } from "./explore/deprecated.ts";
 export { explore, exploring } from "./explore/explore.ts";
 export {
   type ExploreOptions,
-  type JobOptions as MissionOptions,
+  type JobOptions,
   type StrategyName,
   type StrategyOptions,
   strategyNames,
 } from "./explore/options.ts";
-export * from "./explore/result.ts";
+export type { EventKind, Exploration, LargestCell, Profile, ProfileRow, Verdict } from "./explore/result.ts";
 export { type Retaken, type RetakeOptions, retake } from "./explore/retake.ts";
 export { type Walk, type WalkOptions, walk } from "./explore/simulate.ts";
 export { type StateGraph, type StateGraphOptions, stateGraph } from "./explore/state-graph.ts";
@@ -38,7 +59,7 @@ export {
   type StartName,
   type TimingName,
 } from "./semantics/scenario.ts";
-export * from "./semantics/trace-types.ts";
+export type { Action, ProcessSnapshot, Snapshot, StepAction, Trace, TraceStep } from "./semantics/trace-types.ts";
 export { type VerdictName, withWitnesses } from "./state-space/claims.ts";
 export type { Growth } from "./state-space/growth.ts";
 export type { Limits, Progress, Stopped, Violation } from "./state-space/limits.ts";

@@ -3,6 +3,14 @@
  *
  * @module interregnum/bully
  */
-export * from "../../../spec/algorithms/bully/messages.ts";
-export * from "../../../spec/algorithms/bully/vocabulary.ts";
+export { isBullyMessage } from "../../../spec/algorithms/bully/messages.ts";
+export type {
+  Bully,
+  BullyCandidate,
+  BullyDeferring,
+  BullyFollower,
+  BullyLeader,
+  BullyMessage,
+  BullyState,
+} from "../../../spec/algorithms/bully/vocabulary.ts";
 export { bully } from "./bully.ts";

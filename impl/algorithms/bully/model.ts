@@ -8,8 +8,16 @@ import type { Bully } from "../../../spec/algorithms/bully/vocabulary.ts";
 import type { Model } from "../../../spec/model.ts";
 import { bully } from "./bully.ts";
 
-export * from "../../../spec/algorithms/bully/claims.ts";
-export * from "../../../spec/algorithms/bully/message-bounds.ts";
+export {
+  atMostOneBullyLeads,
+  bullyClaims,
+  leadersOutrankFollowers,
+  nobodyReturnsAsTheLeader,
+  theFollowedLead,
+  theHighestLeads,
+  theLeadIsTakenOver,
+} from "../../../spec/algorithms/bully/claims.ts";
+export { bullyMessagesMax } from "../../../spec/algorithms/bully/message-bounds.ts";
 
 /** The Bully algorithm with its claims. */
 export const bullyModel: Model<Bully> = { protocol: bully, claims: bullyClaims, parameters: null };

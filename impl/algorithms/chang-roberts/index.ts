@@ -4,6 +4,11 @@
  *
  * @module interregnum/chang-roberts
  */
-export * from "../../../spec/algorithms/chang-roberts/vocabulary.ts";
+export type {
+  ChangRoberts,
+  ChangRobertsMessage,
+  ChangRobertsParameters,
+  ChangRobertsState,
+} from "../../../spec/algorithms/chang-roberts/vocabulary.ts";
 export { isChangRobertsMessage } from "../../../spec/algorithms/ring/messages.ts";
-export * from "./chang-roberts.ts";
+export { changRoberts } from "./chang-roberts.ts";

@@ -10,7 +10,11 @@ import type { Model } from "../../../spec/model.ts";
 import { falling } from "../ring/arrangements.ts";
 import { changRoberts } from "./chang-roberts.ts";
 
-export * from "../../../spec/algorithms/chang-roberts/claims.ts";
+export {
+  changRobertsClaims,
+  theHighestIsElected,
+  theOthersHaveLost,
+} from "../../../spec/algorithms/chang-roberts/claims.ts";
 export {
   announcementMessages,
   changRobertsMessagesAtLeast,

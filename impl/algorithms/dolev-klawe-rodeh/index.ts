@@ -3,6 +3,10 @@
  *
  * @module interregnum/dolev-klawe-rodeh
  */
-export * from "../../../spec/algorithms/dolev-klawe-rodeh/vocabulary.ts";
+export type {
+  DolevKlaweRodeh,
+  DolevKlaweRodehMessage,
+  DolevKlaweRodehState,
+} from "../../../spec/algorithms/dolev-klawe-rodeh/vocabulary.ts";
 export { isDolevKlaweRodehMessage } from "../../../spec/algorithms/ring/messages.ts";
-export * from "./dolev-klawe-rodeh.ts";
+export { dolevKlaweRodeh } from "./dolev-klawe-rodeh.ts";

@@ -10,7 +10,11 @@ import type { Model } from "../../../spec/model.ts";
 import { alternating } from "../ring/arrangements.ts";
 import { dolevKlaweRodeh } from "./dolev-klawe-rodeh.ts";
 
-export * from "../../../spec/algorithms/dolev-klawe-rodeh/claims.ts";
+export {
+  dolevKlaweRodehClaims,
+  higherAndHigher,
+  theHighestStaysInPlay,
+} from "../../../spec/algorithms/dolev-klawe-rodeh/claims.ts";
 export { announcementMessages, dolevKlaweRodehMessagesAtMost } from "../../../spec/algorithms/ring/message-bounds.ts";
 
 /**

@@ -4,6 +4,18 @@
  *
  * @module interregnum/garcia-molina
  */
-export * from "../../../spec/algorithms/garcia-molina/messages.ts";
-export * from "../../../spec/algorithms/garcia-molina/vocabulary.ts";
+export { isGarciaMolinaMessage } from "../../../spec/algorithms/garcia-molina/messages.ts";
+export type {
+  GarciaMolina,
+  GarciaMolinaCall,
+  GarciaMolinaCandidate,
+  GarciaMolinaCoordinator,
+  GarciaMolinaHalted,
+  GarciaMolinaHalting,
+  GarciaMolinaMember,
+  GarciaMolinaMessage,
+  GarciaMolinaReorganized,
+  GarciaMolinaReorganizer,
+  GarciaMolinaState,
+} from "../../../spec/algorithms/garcia-molina/vocabulary.ts";
 export { garciaMolina } from "./garcia-molina.ts";

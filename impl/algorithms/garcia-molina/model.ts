@@ -8,7 +8,13 @@ import type { GarciaMolina } from "../../../spec/algorithms/garcia-molina/vocabu
 import type { Model } from "../../../spec/model.ts";
 import { garciaMolina } from "./garcia-molina.ts";
 
-export * from "../../../spec/algorithms/garcia-molina/claims.ts";
+export {
+  atMostOneGarciaMolinaLeads,
+  coordinatorsAgree,
+  garciaMolinaClaims,
+  membersHaveHalted,
+  nobodyReturnsAsTheCoordinator,
+} from "../../../spec/algorithms/garcia-molina/claims.ts";
 
 /** Garcia-Molina's Bully algorithm with its claims. */
 export const garciaMolinaModel: Model<GarciaMolina> = {

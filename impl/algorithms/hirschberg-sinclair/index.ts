@@ -3,6 +3,11 @@
  *
  * @module interregnum/hirschberg-sinclair
  */
-export * from "../../../spec/algorithms/hirschberg-sinclair/vocabulary.ts";
+export type {
+  Direction,
+  HirschbergSinclair,
+  HirschbergSinclairMessage,
+  HirschbergSinclairState,
+} from "../../../spec/algorithms/hirschberg-sinclair/vocabulary.ts";
 export { isHirschbergSinclairMessage } from "../../../spec/algorithms/ring/messages.ts";
-export * from "./hirschberg-sinclair.ts";
+export { hirschbergSinclair } from "./hirschberg-sinclair.ts";

@@ -10,7 +10,10 @@ import type { Model } from "../../../spec/model.ts";
 import { alternating } from "../ring/arrangements.ts";
 import { hirschbergSinclair } from "./hirschberg-sinclair.ts";
 
-export * from "../../../spec/algorithms/hirschberg-sinclair/claims.ts";
+export {
+  hirschbergSinclairClaims,
+  winnersOfAPhaseStandApart,
+} from "../../../spec/algorithms/hirschberg-sinclair/claims.ts";
 export {
   announcementMessages,
   hirschbergSinclairMessagesAtMost,

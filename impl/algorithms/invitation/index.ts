@@ -3,6 +3,15 @@
  *
  * @module interregnum/invitation
  */
-export * from "../../../spec/algorithms/invitation/messages.ts";
-export * from "../../../spec/algorithms/invitation/vocabulary.ts";
+export { isInvitationMessage } from "../../../spec/algorithms/invitation/messages.ts";
+export type {
+  GroupNumber,
+  Invitation,
+  InvitationAccepting,
+  InvitationCoordinator,
+  InvitationInviter,
+  InvitationMember,
+  InvitationMessage,
+  InvitationState,
+} from "../../../spec/algorithms/invitation/vocabulary.ts";
 export { invitation } from "./invitation.ts";

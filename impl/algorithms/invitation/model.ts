@@ -9,7 +9,14 @@ import type { Model } from "../../../spec/model.ts";
 import { invitationEpochs } from "./epochs.ts";
 import { invitation } from "./invitation.ts";
 
-export * from "../../../spec/algorithms/invitation/claims.ts";
+export {
+  groupsAgree,
+  groupsNeverGoBack,
+  invitationClaims,
+  membersAreKnown,
+  oneCoordinatorInAll,
+  oneCoordinatorPerGroup,
+} from "../../../spec/algorithms/invitation/claims.ts";
 
 /**
  * The Invitation algorithm with its claims.

@@ -3,6 +3,12 @@
  *
  * @module interregnum/itai-rodeh
  */
-export * from "../../../spec/algorithms/itai-rodeh/vocabulary.ts";
+export type {
+  IdentityMessage,
+  ItaiRodeh,
+  ItaiRodehMessage,
+  ItaiRodehParameters,
+  ItaiRodehState,
+} from "../../../spec/algorithms/itai-rodeh/vocabulary.ts";
 export { isItaiRodehMessage } from "../../../spec/algorithms/ring/messages.ts";
-export * from "./itai-rodeh.ts";
+export { itaiRodeh } from "./itai-rodeh.ts";

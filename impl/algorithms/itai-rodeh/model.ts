@@ -10,7 +10,12 @@ import type { Model } from "../../../spec/model.ts";
 import { itaiRodehEpochs } from "./epochs.ts";
 import { itaiRodeh } from "./itai-rodeh.ts";
 
-export * from "../../../spec/algorithms/itai-rodeh/claims.ts";
+export {
+  itaiRodehClaimsWith,
+  somebodyIsElected,
+  somebodyStaysInTheRunning,
+  theElectedIsTheLast,
+} from "../../../spec/algorithms/itai-rodeh/claims.ts";
 export { announcementMessages, itaiRodehMessagesOfARoundAtMost } from "../../../spec/algorithms/ring/message-bounds.ts";
 
 /**

@@ -3,6 +3,17 @@
  *
  * @module interregnum/lease
  */
-export * from "../../../spec/algorithms/lease/messages.ts";
-export * from "../../../spec/algorithms/lease/vocabulary.ts";
+export { isLeaseMessage } from "../../../spec/algorithms/lease/messages.ts";
+export type {
+  Lease,
+  LeaseAsking,
+  LeaseGrantor,
+  LeaseHolding,
+  LeaseMessage,
+  LeaseRenewing,
+  LeaseRequest,
+  LeaseState,
+  LeaseTimer,
+  LeaseWaiting,
+} from "../../../spec/algorithms/lease/vocabulary.ts";
 export { lease } from "./lease.ts";

@@ -9,7 +9,13 @@ import type { Model } from "../../../spec/model.ts";
 import { leaseEpochs } from "./epochs.ts";
 import { lease } from "./lease.ts";
 
-export * from "../../../spec/algorithms/lease/claims.ts";
+export {
+  atMostOneHolderLeads,
+  grantsAreNumberedUpwards,
+  leadersWereGranted,
+  leaseClaims,
+  theLeasePassesOn,
+} from "../../../spec/algorithms/lease/claims.ts";
 
 /**
  * The lease with its claims.

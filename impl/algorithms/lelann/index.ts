@@ -3,6 +3,6 @@
  *
  * @module interregnum/lelann
  */
-export * from "../../../spec/algorithms/lelann/vocabulary.ts";
+export type { LeLann, LeLannMessage, LeLannState } from "../../../spec/algorithms/lelann/vocabulary.ts";
 export { isLeLannMessage } from "../../../spec/algorithms/ring/messages.ts";
-export * from "./lelann.ts";
+export { leLann } from "./lelann.ts";

@@ -10,7 +10,7 @@ import type { Model } from "../../../spec/model.ts";
 import { falling } from "../ring/arrangements.ts";
 import { leLann } from "./lelann.ts";
 
-export * from "../../../spec/algorithms/lelann/claims.ts";
+export { leLannClaims, whoeverDecidesKnowsAll } from "../../../spec/algorithms/lelann/claims.ts";
 export { leLannMessagesAtMost } from "../../../spec/algorithms/ring/message-bounds.ts";
 
 /** Le Lann's algorithm with its claims, in a ring in which ids decrease. */

@@ -3,6 +3,14 @@
  *
  * @module interregnum/omni-paxos
  */
-export * from "../../../spec/algorithms/omni-paxos/messages.ts";
-export * from "../../../spec/algorithms/omni-paxos/vocabulary.ts";
+export { isOmniPaxosMessage } from "../../../spec/algorithms/omni-paxos/messages.ts";
+export type {
+  Ballot,
+  Heard,
+  Heartbeat,
+  OmniPaxos,
+  OmniPaxosMessage,
+  OmniPaxosParameters,
+  OmniPaxosState,
+} from "../../../spec/algorithms/omni-paxos/vocabulary.ts";
 export { omniPaxos } from "./omni-paxos.ts";

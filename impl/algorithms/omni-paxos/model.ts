@@ -10,7 +10,17 @@ import type { Model } from "../../../spec/model.ts";
 import { omniPaxosEpochs } from "./epochs.ts";
 import { omniPaxos } from "./omni-paxos.ts";
 
-export * from "../../../spec/algorithms/omni-paxos/claims.ts";
+export {
+  atMostOneOfOmniPaxosLeads,
+  ballotsNeverGoBack,
+  candidatesAreConnected,
+  followedLeadersStay,
+  leadersHaveAMajority,
+  nobodyIsDeposed,
+  omniPaxosClaims,
+  omniPaxosFollowersAgree,
+  oneLeaderPerBallot,
+} from "../../../spec/algorithms/omni-paxos/claims.ts";
 
 /**
  * Omni-Paxos' ballot leader election with its claims.

@@ -11,7 +11,22 @@ import { configurations, highestBallot, usualParameters } from "../synod/cluster
 import { paxosEpochs } from "./epochs.ts";
 import { paxos } from "./paxos.ts";
 
-export * from "../../../spec/algorithms/paxos/claims.ts";
+export {
+  atMostOneOfPaxosLeads,
+  oneLeaderPerPaxosEpoch,
+  paxosAgreement,
+  paxosChosenStaysChosen,
+  paxosClaims,
+  paxosEpochsNeverGoBack,
+  paxosFollowersAgree,
+  paxosLearnedStaysLearned,
+  paxosOneValuePerBallot,
+  paxosOnlyChosenIsLearned,
+  paxosPromisesAreKept,
+  paxosPromisesNeverGoBack,
+  paxosValidity,
+  paxosValueRule,
+} from "../../../spec/algorithms/paxos/claims.ts";
 
 /**
  * Election by Paxos with its claims.

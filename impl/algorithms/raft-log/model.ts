@@ -14,9 +14,31 @@ import { raftLogEpochs } from "./epochs.ts";
 import { raftLog } from "./raft-log.ts";
 import { raftLogSymmetry } from "./symmetry.ts";
 
-export * from "../../../spec/algorithms/raft-log/claims.ts";
-export * from "../../../spec/algorithms/raft-log/commits.ts";
-export * from "../../../spec/algorithms/raft-log/membership-claims.ts";
+export {
+  electionSafety,
+  leaderAppendOnly,
+  leaderCompleteness,
+  logLeadersWereElected,
+  logMatching,
+  raftLogClaims,
+  stateMachineSafety,
+} from "../../../spec/algorithms/raft-log/claims.ts";
+export {
+  type Commit,
+  commits,
+  inLog,
+  isIn,
+  isSame,
+  renamedEntry,
+  renamedVoters,
+  shiftedEntry,
+} from "../../../spec/algorithms/raft-log/commits.ts";
+export {
+  changesOverlap,
+  commitsBeforeItChanges,
+  membershipClaimsWith,
+  newVotersHaveCaughtUp,
+} from "../../../spec/algorithms/raft-log/membership-claims.ts";
 
 /** The types of requests, in the order in which they are explored. */
 const allRequests: readonly RaftLogRequest["type"][] = ["propose", "compact", "reconfigure"];

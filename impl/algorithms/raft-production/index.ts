@@ -4,8 +4,23 @@
  *
  * @module interregnum/raft-production
  */
-export * from "../../../spec/algorithms/raft-production/messages.ts";
-export * from "../../../spec/algorithms/raft-production/vocabulary.ts";
+export { isRaftProductionMessage } from "../../../spec/algorithms/raft-production/messages.ts";
+export type {
+  Campaign,
+  PreCandidate,
+  ProductionFollower,
+  ProductionLeader,
+  ProductionMessage,
+  ProductionParameters,
+  ProductionRequestVote,
+  ProductionState,
+  RaftProduction,
+  RequestPreVote,
+  RequestPreVoteResponse,
+  Resign,
+  TimeoutNow,
+  Transfer,
+} from "../../../spec/algorithms/raft-production/vocabulary.ts";
 export { plainParameters } from "./cluster.ts";
 export { raftProduction } from "./production.ts";
 export { checkSetup } from "./setup.ts";

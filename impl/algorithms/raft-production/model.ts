@@ -14,7 +14,16 @@ import { raftProductionEpochs } from "./epochs.ts";
 import { raftProduction } from "./production.ts";
 import { raftProductionSymmetry } from "./symmetry.ts";
 
-export * from "../../../spec/algorithms/raft-production/claims.ts";
+export {
+  electedByVoters,
+  heardLeadersStay,
+  learnersNeverLead,
+  leaseReadsAreFresh,
+  noTermWithoutPreVotes,
+  preVotesChangeNoTerm,
+  raftProductionClaims,
+  whoHeardStays,
+} from "../../../spec/algorithms/raft-production/claims.ts";
 
 /** Raft's election with the given options, all others off, and its claims. */
 export function raftProductionModelWith(options: Partial<ProductionParameters>): Model<RaftProduction> {

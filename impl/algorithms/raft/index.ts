@@ -3,6 +3,23 @@
  *
  * @module interregnum/raft
  */
-export * from "../../../spec/algorithms/raft/messages.ts";
-export * from "../../../spec/algorithms/raft/vocabulary.ts";
+export { isRaftMessage } from "../../../spec/algorithms/raft/messages.ts";
+export {
+  type AppendEntries,
+  type AppendEntriesResponse,
+  type Appended,
+  emptyLog,
+  isUpToDate,
+  type LogPosition,
+  type Raft,
+  type RaftCandidate,
+  type RaftDurable,
+  type RaftFollower,
+  type RaftLeader,
+  type RaftMessage,
+  type RaftParameters,
+  type RaftState,
+  type RequestVote,
+  type RequestVoteResponse,
+} from "../../../spec/algorithms/raft/vocabulary.ts";
 export { raft } from "./raft.ts";

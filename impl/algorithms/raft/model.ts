@@ -11,7 +11,18 @@ import { raftEpochs } from "./epochs.ts";
 import { raft } from "./raft.ts";
 import { raftSymmetry } from "./symmetry.ts";
 
-export * from "../../../spec/algorithms/raft/claims.ts";
+export {
+  atMostOneRaftLeads,
+  leadersAreUpToDate,
+  leadersWereElected,
+  oneLeaderPerTerm,
+  oneVotePerTerm,
+  raftClaims,
+  raftFollowersAgree,
+  termsNeverGoBack,
+  type Vote,
+  votes,
+} from "../../../spec/algorithms/raft/claims.ts";
 
 /**
  * Raft's election with its claims.

@@ -3,6 +3,22 @@
  *
  * @module interregnum/record-lease
  */
-export * from "../../../spec/algorithms/record-lease/messages.ts";
-export * from "../../../spec/algorithms/record-lease/vocabulary.ts";
+export { isRecordLeaseMessage } from "../../../spec/algorithms/record-lease/messages.ts";
+export type {
+  LeaseRecord,
+  RecordHolding,
+  RecordLease,
+  RecordLeaseMessage,
+  RecordLeaseParameters,
+  RecordLeaseState,
+  RecordLeaseTimer,
+  RecordLeaving,
+  RecordReading,
+  RecordRenewing,
+  RecordResting,
+  RecordStamp,
+  RecordStore,
+  RecordTaking,
+  RecordWatching,
+} from "../../../spec/algorithms/record-lease/vocabulary.ts";
 export { recordLease } from "./record-lease.ts";

@@ -10,7 +10,13 @@ import type { Model } from "../../../spec/model.ts";
 import { recordLeaseEpochs } from "./epochs.ts";
 import { recordLease } from "./record-lease.ts";
 
-export * from "../../../spec/algorithms/record-lease/claims.ts";
+export {
+  atMostOneRecordHolderLeads,
+  leadersWereWritten,
+  recordedEpochsGrow,
+  recordLeaseClaims,
+  theRecordPassesOn,
+} from "../../../spec/algorithms/record-lease/claims.ts";
 
 /**
  * The lease over a record with its claims.

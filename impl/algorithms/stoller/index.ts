@@ -3,6 +3,16 @@
  *
  * @module interregnum/stoller
  */
-export * from "../../../spec/algorithms/stoller/messages.ts";
-export * from "../../../spec/algorithms/stoller/vocabulary.ts";
+export { isStollerMessage } from "../../../spec/algorithms/stoller/messages.ts";
+export type {
+  ElectionNumber,
+  Stoller,
+  StollerElec1,
+  StollerElec2,
+  StollerFollower,
+  StollerLeader,
+  StollerMessage,
+  StollerState,
+  StollerWait,
+} from "../../../spec/algorithms/stoller/vocabulary.ts";
 export { stoller } from "./stoller.ts";

@@ -10,7 +10,14 @@ import type { Model } from "../../../spec/model.ts";
 import { stollerEpochs } from "./epochs.ts";
 import { stoller } from "./stoller.ts";
 
-export * from "../../../spec/algorithms/stoller/claims.ts";
+export {
+  atMostOneStollerLeads,
+  electionsNeverGoBack,
+  followersFollowWinners,
+  oneStollerLeaderPerElection,
+  stollerClaims,
+  stollerFollowersAgree,
+} from "../../../spec/algorithms/stoller/claims.ts";
 
 /**
  * Stoller's Bully with its claims.

@@ -11,7 +11,20 @@ import { configurations, highestBallot, usualParameters } from "./clusters.ts";
 import { synodEpochs } from "./epochs.ts";
 import { synod } from "./synod.ts";
 
-export * from "../../../spec/algorithms/synod/claims.ts";
+export {
+  atMostOneOfSynodLeads,
+  synodAgreement,
+  synodChosenStaysChosen,
+  synodClaims,
+  synodLearnedStaysLearned,
+  synodLearnersAgree,
+  synodOneValuePerBallot,
+  synodOnlyChosenIsLearned,
+  synodPromisesAreKept,
+  synodPromisesNeverGoBack,
+  synodValidity,
+  synodValueRule,
+} from "../../../spec/algorithms/synod/claims.ts";
 
 /**
  * The synod with its claims.

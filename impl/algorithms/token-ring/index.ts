@@ -4,5 +4,11 @@
  * @module interregnum/token-ring
  */
 export { isTokenRingMessage } from "../../../spec/algorithms/ring/messages.ts";
-export * from "../../../spec/algorithms/token-ring/vocabulary.ts";
-export * from "./token-ring.ts";
+export type {
+  TokenRing,
+  TokenRingMessage,
+  TokenRingParameters,
+  TokenRingState,
+  TokenRingTimer,
+} from "../../../spec/algorithms/token-ring/vocabulary.ts";
+export { tokenRing } from "./token-ring.ts";

@@ -10,7 +10,17 @@ import type { Model } from "../../../spec/model.ts";
 import { tokenRingEpochs } from "./epochs.ts";
 import { tokenRing } from "./token-ring.ts";
 
-export * from "../../../spec/algorithms/token-ring/claims.ts";
+export {
+  aTokenIsGivenToOne,
+  crashedProcessIsSkipped,
+  leaderAfterCrash,
+  leaderAfterLoss,
+  oneNewestToken,
+  type ReceiversOfTokens,
+  receiversOfTokens,
+  tokenRingClaims,
+  tokenRingClaimsWith,
+} from "../../../spec/algorithms/token-ring/claims.ts";
 
 /**
  * The token ring with the mechanisms in `parameters`, and the claims that apply to them.

@@ -4,6 +4,19 @@
  *
  * @module interregnum/viewstamped
  */
-export * from "../../../spec/algorithms/viewstamped/messages.ts";
-export * from "../../../spec/algorithms/viewstamped/vocabulary.ts";
+export { isViewstampedMessage } from "../../../spec/algorithms/viewstamped/messages.ts";
+export type {
+  Ack,
+  Answer,
+  Change,
+  Log,
+  Normal,
+  Recovering,
+  ViewChange,
+  ViewNumber,
+  Viewstamped,
+  ViewstampedDurable,
+  ViewstampedMessage,
+  ViewstampedState,
+} from "../../../spec/algorithms/viewstamped/vocabulary.ts";
 export { viewstamped } from "./viewstamped.ts";

@@ -10,8 +10,20 @@ import type { Model } from "../../../spec/model.ts";
 import { viewstampedEpochs } from "./epochs.ts";
 import { viewstamped } from "./viewstamped.ts";
 
-export * from "../../../spec/algorithms/viewstamped/claims.ts";
-export * from "../../../spec/algorithms/viewstamped/commits.ts";
+export {
+  atMostOneOfViewstampedLeads,
+  committedOperationsStay,
+  leadersHaveWhatIsCommitted,
+  nobodyDeposesAPrimary,
+  oneLeaderPerView,
+  recoveredProcessesAreUpToDate,
+  viewsBeginWithAMajority,
+  viewsNeverGoBack,
+  viewsRiseWithAMajority,
+  viewstampedClaims,
+  viewstampedFollowersAgree,
+} from "../../../spec/algorithms/viewstamped/claims.ts";
+export { type ViewstampedCommit, viewstampedCommits } from "../../../spec/algorithms/viewstamped/commits.ts";
 
 /**
  * Viewstamped Replication with its claims.

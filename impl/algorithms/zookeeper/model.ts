@@ -10,7 +10,18 @@ import type { Model } from "../../../spec/model.ts";
 import { zookeeperEpochs } from "./epochs.ts";
 import { zookeeper } from "./zookeeper.ts";
 
-export * from "../../../spec/algorithms/zookeeper/claims.ts";
+export {
+  acceptedEpochsNeverGoBack,
+  atMostOneZookeeperLeads,
+  currentEpochsWereAccepted,
+  everybodyFindsTheLeader,
+  leadersAreFollowed,
+  leadersAreMostRecent,
+  leadersStayInTheirRound,
+  oneLeaderPerZookeeperEpoch,
+  zookeeperClaims,
+  zookeeperFollowersAgree,
+} from "../../../spec/algorithms/zookeeper/claims.ts";
 
 /**
  * ZooKeeper's fast leader election with its claims.

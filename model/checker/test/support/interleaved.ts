@@ -1,13 +1,13 @@
 import type { Model } from "../../../../spec/model.ts";
 import type { Vocabulary } from "../../../../spec/vocabulary.ts";
 import { runWorker } from "../../explicit/workers/worker.ts";
-import { type Crew, choosingBy } from "../../index.ts";
+import { choosingBy, type Workers } from "../../index.ts";
 
 /**
  * Several workers without threads. They take turns in a random order that depends on a seed, so every order
  * can be repeated.
  */
-export class Interleaved<V extends Vocabulary> implements Crew {
+export class Interleaved<V extends Vocabulary> implements Workers {
   readonly from = 0;
   readonly isAwaited = true;
   readonly longestRest = 0;
@@ -22,7 +22,7 @@ export class Interleaved<V extends Vocabulary> implements Crew {
     this.#choose = choosingBy(seed);
   }
 
-  call(...[memory, assignment]: Parameters<Crew["call"]>): void {
+  call(...[memory, assignment]: Parameters<Workers["call"]>): void {
     for (let me = 1; me < this.members; me++)
       this.#helpers.push(runWorker(this.#model, structuredClone(assignment), memory, me));
   }
