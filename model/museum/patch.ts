@@ -1,3 +1,4 @@
+import { diffArrays } from "diff";
 import { InputError } from "../checker/index.ts";
 
 /** A change of a text: a piece that occurs exactly once, and its replacement. */
@@ -33,34 +34,13 @@ export interface DiffLine {
  * @param context - how many equal lines to keep before and after each difference: an integer of at least 0
  */
 export function difference(before: string, after: string, context: number): readonly DiffLine[] {
-  const all = aligned(before.split("\n"), after.split("\n"));
+  const all = diffArrays(before.split("\n"), after.split("\n")).flatMap(({ added, removed, value }) =>
+    value.map((text): DiffLine => ({ kind: added ? "added" : removed ? "removed" : "kept", text })),
+  );
   const isNear = all.map((_, i) => all.slice(Math.max(0, i - context), i + context + 1).some((l) => l.kind !== "kept"));
   return all.flatMap((line, i): readonly DiffLine[] => {
     if (isNear[i]) return [line];
     const isBetween = isNear.slice(0, i).includes(true) && isNear.slice(i).includes(true);
     return isBetween && isNear[i - 1] ? [{ kind: "gap", text: "" }] : [];
   });
-}
-
-/** Both texts as one list of lines, with as many kept lines as possible: a longest common subsequence. */
-function aligned(before: readonly string[], after: readonly string[]): readonly DiffLine[] {
-  const longest = Array.from({ length: before.length + 1 }, () => new Array<number>(after.length + 1).fill(0));
-  for (let i = before.length - 1; i >= 0; i--) {
-    for (let j = after.length - 1; j >= 0; j--) {
-      const [here, below, right] = [longest[i]!, longest[i + 1]![j]!, longest[i]![j + 1]!];
-      here[j] = before[i] === after[j] ? longest[i + 1]![j + 1]! + 1 : Math.max(below, right);
-    }
-  }
-  const lines: DiffLine[] = [];
-  let [i, j] = [0, 0];
-  while (i < before.length || j < after.length) {
-    if (i < before.length && j < after.length && before[i] === after[j]) {
-      lines.push({ kind: "kept", text: before[i]! });
-      i += 1;
-      j += 1;
-    } else if (i < before.length && (j === after.length || longest[i + 1]![j]! >= longest[i]![j + 1]!)) {
-      lines.push({ kind: "removed", text: before[i++]! });
-    } else lines.push({ kind: "added", text: after[j++]! });
-  }
-  return lines;
 }

@@ -1,12 +1,7 @@
-/** Replaces `node:util` on the page: the two functions of it that texts and diagrams use. */
+/** Replaces `node:util` on the page: the one function of it that texts and diagrams use. */
 import { canonical } from "../checker/util/canonical-json.ts";
 
 /** Whether two plain values are equal. */
 export function isDeepStrictEqual(one: unknown, other: unknown): boolean {
   return one === other || (one !== undefined && other !== undefined && canonical(one) === canonical(other));
-}
-
-/** Returns the text unchanged, because texts on a page contain no terminal colours. */
-export function stripVTControlCharacters(text: string): string {
-  return text;
 }

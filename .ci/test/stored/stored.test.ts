@@ -10,8 +10,10 @@
  * | `partition.trace.json` | `check bully --nodes 2 --network fifo --partitions 1 --claim at-most-one-leads --trace json --trace-out FILE` |
  * | `endless.trace.json` | `check lelann --nodes 2 --losses 1 --network fifo --recovers --trace json --trace-out FILE` |
  * | `late.trace.json` | `check lease --missed-ticks 6 --bound epoch=2 --claim at-most-one-leads --trace json --trace-out FILE`. The lease has changed since. |
+ * | `tls` | `certificates tls 1`. This authority serves only the test below. |
  * | `restart.checkpoint`, `orbits.checkpoint` | `check` with the options in the test below, `--max-states 200` or `100`, and `--checkpoint FILE` |
  */
+import { X509Certificate } from "node:crypto";
 import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -158,4 +160,17 @@ test.each([
   // It goes on from where it stood: with the lowest limit, it stops there and not at the beginning.
   const stopped = (await jsonOf(...check, ...resume, "--max-states", "1")) as Exploration;
   expect(stopped.depth).toBeGreaterThan(5);
+});
+
+test("An authority signs more certificates", async () => {
+  const directory = mkdtempSync(join(tmpdir(), "interregnum-stored-"));
+  cleanups.push(() => rmSync(directory, { recursive: true }), vi.useRealTimers);
+  cpSync(join(released, "tls"), directory, { recursive: true });
+  const read = (file: string): X509Certificate => new X509Certificate(readFileSync(join(directory, file)));
+  const authority = read("authority.pem");
+  // The authority expires after ten years.
+  vi.setSystemTime(Date.parse(authority.validFrom));
+  expect(await recorded(["certificates", directory, "2"])).toMatchObject({ status: 0, err: "" });
+  const added = read("process-2.pem");
+  expect([added.checkIssued(authority), added.verify(authority.publicKey)]).toEqual([true, true]);
 });

@@ -1,8 +1,8 @@
-import { X509Certificate } from "node:crypto";
-import { mkdtempSync, readdirSync, readFileSync, statSync } from "node:fs";
+import { generateKeyPairSync, X509Certificate } from "node:crypto";
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { createElector, createObserver, type Elector } from "../../../impl/hosts/node/index.ts";
 import { freePorts } from "../cluster/cluster.ts";
 import { until } from "../cluster/leader-watch.ts";
@@ -61,4 +61,56 @@ test("overwrites nothing, and refuses names that a certificate cannot contain", 
     expect(err).toMatch(words);
   }
   expect(readdirSync(directory).map((file) => readFileSync(join(directory, file), "utf8"))).toEqual(before);
+});
+
+/** Changes one bit in the content of a PEM file. A negative place counts from the end. */
+function flipBit(file: string, place: number): void {
+  const [first, ...lines] = readFileSync(file, "utf8").trim().split("\n");
+  const last = lines.pop();
+  const bytes = Buffer.from(lines.join(""), "base64");
+  bytes[(bytes.length + place) % bytes.length]! ^= 1;
+  writeFileSync(file, [first, ...bytes.toString("base64").match(/.{1,64}/g)!, last, ""].join("\n"));
+}
+
+const cutShort = (file: string): void => writeFileSync(file, readFileSync(file).subarray(0, 100));
+const inflate = (file: string): void => writeFileSync(file, "\n".repeat(1_000_000), { flag: "a" });
+const copyOf = (name: string) => (file: string) => writeFileSync(file, readFileSync(join(file, "..", name)));
+
+function replaceByDirectory(file: string): void {
+  rmSync(file);
+  mkdirSync(file);
+}
+
+function replaceByEdwardsKey(file: string): void {
+  writeFileSync(file, generateKeyPairSync("ed25519").privateKey.export({ type: "pkcs8", format: "pem" }));
+}
+
+function letYearsPass(): void {
+  vi.setSystemTime(Date.now() + 3_651 * 24 * 60 * 60 * 1_000);
+  onTestFinished(() => void vi.useRealTimers());
+}
+
+test.each<[name: string, cause: string, damage: (file: string) => void]>([
+  ["authority.pem", "does not contain a certificate", cutShort],
+  ["authority.pem", "is larger than the limit of 1 MB", inflate],
+  ["authority.pem", "is not a regular file", replaceByDirectory],
+  ["authority.pem", "is not the certificate of an authority", copyOf("process-1.pem")],
+  ["authority.pem", "is damaged: its signature is wrong", (file) => flipBit(file, -1)],
+  ["authority.pem", "expired on", letYearsPass],
+  ["authority.key", "is missing", rmSync],
+  ["authority.key", "does not contain a private key", cutShort],
+  ["authority.key", "is larger than the limit of 1 MB", inflate],
+  ["authority.key", "is neither an RSA key nor", replaceByEdwardsKey],
+  ["authority.key", "is not the key of authority.pem", copyOf("process-1.key")],
+  // This byte belongs to the secret number. The public key behind it stays the same.
+  ["authority.key", "is not the key of authority.pem", (file) => flipBit(file, 50)],
+])("writes nothing if %s %s", async (name, cause, damage) => {
+  const directory = scratch();
+  await recorded(["certificates", directory, "1"]);
+  damage(join(directory, name));
+  const before = readdirSync(directory);
+  const { status, err } = await recorded(["certificates", directory, "2"]);
+  expect(status).toBe(2);
+  expect(err.replaceAll(/\s+/g, " ")).toContain(`${name} ${cause}`);
+  expect(readdirSync(directory)).toEqual(before);
 });

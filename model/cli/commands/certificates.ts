@@ -1,9 +1,9 @@
 /** `interregnum certificates`: writes the certificates with which processes trust each other. */
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, writeFileSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { InputError } from "../../checker/index.ts";
 import { said } from "../../checker/util/errors.ts";
-import { authority, type Identity, signedBy } from "../cluster/x509.ts";
+import { type Identity, readAuthority } from "../cluster/authority.ts";
 import { type Command, type Context, helpOf, helpOption } from "../options/command.ts";
 import { parsed } from "../options/options.ts";
 import type { ExitStatus } from "../process/stage.ts";
@@ -25,7 +25,7 @@ export const certificates: Command = {
   description: [
     "Writes a certificate and a key for each process, and the certificate of the authority that signed them. Pass these files to createElector in its option credentials. Use the same names as in its option processes.",
     "If the directory already contains an authority, it signs the new certificates. No file is overwritten. Keep authority.key secret: anyone who has it can take part in the election.",
-    "Certificates are valid for ten years.",
+    "Certificates are valid for ten years. An authority that is damaged or expired, or has a file of more than 1 MB, is refused.",
     "Exit status: 0 the files were written, 2 they were not.",
   ],
   options: [["Options", options]],
@@ -57,12 +57,17 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
       "file-exists",
       `certificates: ${path} already contains a certificate for process ${taken}\nDelete it first.`,
     );
+  // The overview of all commands imports this file, and should not wait for the library.
+  const { createAuthority, issueCertificate } = await import("../cluster/x509.ts");
   try {
     mkdirSync(directory, { recursive: true });
-    const ca = authorityIn(directory);
+    if (!existsSync(join(directory, "authority.pem")))
+      write(directory, "authority", await createAuthority(issuer, days));
+    const authority = readAuthority(directory);
     for (const name of new Set(processes))
-      write(directory, `process-${name}`, signedBy(issuer, ca.key, `process-${name}`, days));
+      write(directory, `process-${name}`, await issueCertificate(authority, `process-${name}`, days));
   } catch (error) {
+    if (error instanceof InputError) throw error;
     throw new InputError("file-unwritable", `certificates: ${path} cannot be used: ${said(error)}`);
   }
   terminal.out(
@@ -82,15 +87,6 @@ function checkName(name: string): void {
     "process-name",
     `certificates: “${name}” cannot be the name of a process in a certificate\nUse at most ${longest} letters, digits, dots, hyphens and underscores.`,
   );
-}
-
-/** The authority in a directory, or a new one if there is none. */
-function authorityIn(directory: string): Identity {
-  const [cert, key] = [join(directory, "authority.pem"), join(directory, "authority.key")];
-  if (existsSync(cert)) return { cert: readFileSync(cert, "utf8"), key: readFileSync(key, "utf8") };
-  const made = authority(issuer, days);
-  write(directory, "authority", made);
-  return made;
 }
 
 function write(directory: string, name: string, { cert, key }: Identity): void {

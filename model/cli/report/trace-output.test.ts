@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { registry } from "../../catalogue/registry.ts";
-import { readXml, textOf } from "../../checker/test/support/well-formed.ts";
+import { readXml } from "../../checker/test/support/well-formed.ts";
 import { readTrace } from "../../output/trace/file.ts";
 import { recorded } from "../fixtures/recorder.ts";
 
@@ -19,7 +19,7 @@ describe("a trace in another format than text", () => {
   test("is the only output, and the exit status is that of the check", async () => {
     const { status, out, err } = await recorded([...check, "--trace", "svg"]);
     expect({ status, err }).toEqual({ status: 1, err: "" });
-    expect(textOf(readXml(out))).toContain("hasty: “at most one leads” is violated in 3 steps");
+    expect(readXml(out).text).toContain("hasty: “at most one leads” is violated in 3 steps");
   });
 
   test("goes to a file if one is named, and the report is still printed", async () => {
@@ -34,7 +34,7 @@ describe("a trace in another format than text", () => {
   test("of an infinite run says which steps repeat, and can be replayed, but not written as a test", async () => {
     const about = ["check", "./patient.ts", "--claim", "one-leads-in-the-end"];
     const { out } = await recorded([...about, "--trace", "svg"]);
-    expect(textOf(readXml(out))).toContain("is violated: a loop of 2 steps after 2 steps");
+    expect(readXml(out).text).toContain("is violated: a loop of 2 steps after 2 steps");
     const path = join(directory, "patient.json");
     await recorded([...about, "--trace", "json", "--trace-out", path]);
     expect(await recorded(["replay", path])).toMatchObject({ status: 0, err: "" });

@@ -6,12 +6,33 @@ test("colours have no width", () => {
   expect(columns(padded("\u001b[31mred\u001b[39m", 5))).toBe(5);
 });
 
+test.each([
+  ["選挙", 4],
+  ["👑", 2],
+  ["👩‍👩‍👧", 2],
+  ["e\u0301", 1],
+  ["✓ → …", 5],
+])("%s takes %d columns", (text, width) => {
+  expect(columns(text)).toBe(width);
+  expect(padded(text, 6)).toBe(text + " ".repeat(6 - width));
+});
+
+test("a wide character that does not fit moves to the next line", () => {
+  expect(wrapped("選挙の結果", 5)).toEqual(["選挙", "の結", "果"]);
+});
+
+test("a colour code is never split, and each line has its own colour", () => {
+  const red = (text: string): string => `\u001b[31m${text}\u001b[39m`;
+  expect(wrapped(red("123456"), 4)).toEqual([red("1234"), red("56")]);
+  expect(wrapped(red("one two"), 4)).toEqual([red("one"), red("two")]);
+});
+
 test("lines break at spaces", () => {
   expect(wrapped("one two three", 8)).toEqual(["one two", "three"]);
 });
 
 test("a word that is wider than a line is broken at the end of the line", () => {
-  expect(wrapped("a 123456789", 4)).toEqual(["a", "1234", "5678", "9"]);
+  expect(wrapped("a 123456789", 4)).toEqual(["a 12", "3456", "789"]);
 });
 
 test("further lines are indented to the start of the first", () => {

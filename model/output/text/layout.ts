@@ -1,9 +1,10 @@
 /** Lays out text in columns. Only visible characters count, not colours. */
-import { stripVTControlCharacters } from "node:util";
+import stringWidth from "string-width";
+import wrapAnsi from "wrap-ansi";
 
-/** The width of `text` in columns. */
+/** The width of `text` in columns. Wide characters take two. */
 export function columns(text: string): number {
-  return [...stripVTControlCharacters(text)].length;
+  return stringWidth(text);
 }
 
 /** Pads `text` with spaces to `width` columns. */
@@ -16,27 +17,12 @@ export function padded(text: string, width: number): string {
  *
  * @remarks
  * A word that is wider than a line is broken at the end of the line. Such words are
- * data without spaces.
+ * data without spaces. A colour ends with each line, and begins again in the next one.
  *
  * @param width - the width in columns: an integer of at least 1
  */
 export function wrapped(text: string, width: number): readonly string[] {
-  const lines: string[] = [];
-  let line = "";
-  for (const word of text.split(" ")) {
-    const longer = line === "" ? word : `${line} ${word}`;
-    if (columns(longer) <= width) {
-      line = longer;
-      continue;
-    }
-    if (line !== "") lines.push(line);
-    line = word;
-    while (columns(line) > width) {
-      lines.push([...line].slice(0, width).join(""));
-      line = [...line].slice(width).join("");
-    }
-  }
-  return [...lines, line];
+  return wrapAnsi(text, width, { hard: true }).split("\n");
 }
 
 /**
