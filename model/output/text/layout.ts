@@ -49,7 +49,7 @@ export function atBothEnds(left: string, right: string, width: number): readonly
   return gap >= 2 ? [left + " ".repeat(gap) + right] : [left, " ".repeat(Math.max(0, width - columns(right))) + right];
 }
 
-/** Shortens `text` in the middle if it takes more than `most` columns. */
+/** Shortens `text` in the middle if it has more than `most` characters. */
 export function shortened(text: string, most: number): string {
   const letters = [...text];
   if (letters.length <= most) return text;
