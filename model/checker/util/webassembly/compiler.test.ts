@@ -143,6 +143,12 @@ describe("A compiled function", () => {
     expect(new Int32Array(memory.buffer)[1005]).toBe(5);
   });
 
+  test("takes an element as an index, also if the index of that element is a sum", () => {
+    const run = compiledOf("function f(i) { return bytes[bytes[i + 1]]; }", { bytes: { kind: "uint8", at: 0 } });
+    new Uint8Array(memory.buffer).set([0, 0, 3, 9]);
+    expect(run(1)).toBe(9);
+  });
+
   test.each([
     ["function f() { return x; }", "x"],
     ["function f() { return g(); }", "g()"],

@@ -17,7 +17,7 @@ export interface CompiledFunction {
  * The text is `function name(a, b) {…}`. It may have `let` and `const` with a value, assignments as
  * statements, `if`, `for`, `while`, labels, `break`, `continue`, `return`, blocks, and all operators on
  * integers, with `Math.imul`, `Math.clz32` and the conditional operator. All values are signed 32-bit integers, and a
- * comparison gives 1 or 0. Each index of an array must lie within it: nothing checks this. A sum with a number
+ * comparison gives 1 or 0. Each index of an array must lie within it: only tests check this. A sum with a number
  * is added to the address, so the rest of an index must not be negative.
  */
 export function compileFunction(source: string, surroundings: Surroundings): CompiledFunction {

@@ -26,6 +26,22 @@ export interface Surroundings {
   readonly calls: readonly string[];
 }
 
+/**
+ * If the calls include this name, that function is called before each access to an array: see {@link AccessCheck}. No
+ * text can call it, since it is no token.
+ */
+export const accessCheckName = "check access";
+
+/**
+ * Throws if an access is out of bounds.
+ *
+ * @param array - the position of the array among the arrays of the function
+ * @param at - where the code takes the array to begin, in bytes
+ * @param index - the index, without `added`
+ * @param added - a number at the end of the index, which is added to the address
+ */
+export type AccessCheck = (array: number, at: number, index: number, added: number) => void;
+
 /** The binary operators with how strongly they bind, and their instructions. Two of them are not one instruction. */
 const operators: ReadonlyMap<string, readonly [strength: number, instruction: number]> = new Map([
   ["||", [1, 0]],
@@ -170,11 +186,9 @@ export class ExpressionCompiler {
     this.expression();
     this.reader.expect("]");
     const { shift } = arrayKinds[array.kind];
-    let offset = typeof array.at === "number" ? array.at : 0;
-    if (this.#sum.to === this.code.length) {
-      this.code.length = this.#sum.from;
-      offset += this.#sum.number << shift;
-    }
+    const added = this.#takeAddedNumber();
+    const offset = (typeof array.at === "number" ? array.at : 0) + (added << shift);
+    this.#checkAccess(name, array, added);
     if (shift > 0) {
       this.constant(shift);
       this.code.push(opcodes.shiftLeft);
@@ -183,6 +197,31 @@ export class ExpressionCompiler {
       this.code.push(opcodes.getLocal, ...unsigned(this.variable(array.at)), opcodes.add);
     }
     return { array, offset };
+  }
+
+  /** If the code ends with the addition of a number, removes it and returns the number. Otherwise returns 0. */
+  #takeAddedNumber(): number {
+    const { from, to, number } = this.#sum;
+    if (to !== this.code.length) return 0;
+    this.code.length = from;
+    // Other code may grow to the same length.
+    this.#sum.to = -1;
+    return number;
+  }
+
+  /** Passes the index on the stack to the {@link AccessCheck}, if there is one. The stack stays the same. */
+  #checkAccess(name: string, { at }: ArrayInMemory, added: number): void {
+    const { arrays, calls } = this.#surroundings;
+    const check = calls.indexOf(accessCheckName);
+    if (check < 0) return;
+    const index = unsigned(this.variables++);
+    this.code.push(opcodes.teeLocal, ...index);
+    this.constant(Object.keys(arrays).indexOf(name));
+    if (typeof at === "number") this.constant(at);
+    else this.code.push(opcodes.getLocal, ...unsigned(this.variable(at)));
+    this.code.push(opcodes.getLocal, ...index);
+    this.constant(added);
+    this.code.push(opcodes.call, ...unsigned(check), opcodes.drop);
   }
 
   constant(value: number): void {

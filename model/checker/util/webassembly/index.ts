@@ -1,7 +1,7 @@
 /** Functions on integers in memory, compiled to WebAssembly from a text that looks like JavaScript. */
 import { type CompiledFunction, compileFunction } from "./compiler.ts";
 import { type Bytes, list, named, opcodes, sized, unsigned } from "./encoding.ts";
-import type { ArrayInMemory } from "./expressions.ts";
+import { type AccessCheck, type ArrayInMemory, accessCheckName } from "./expressions.ts";
 import { isShared, type Memory, mostPages, runtime } from "./runtime.ts";
 
 export type { ArrayInMemory } from "./expressions.ts";
@@ -16,8 +16,21 @@ export interface Setting {
   readonly calls?: Readonly<Record<string, Callable>>;
 }
 
+/** Sees each function before it is compiled, and may return a check for its accesses to arrays. */
+export type Inspector = (source: string, setting: Setting) => AccessCheck | null;
+
+let inspector: Inspector | null = null;
+
+/** Sets the inspector of all functions that are compiled from now on, or removes it. Only tests use this. */
+export function setInspector(next: Inspector | null): void {
+  inspector = next;
+}
+
 /** Compiles the text of a function: see {@link compileFunction}. The same text is compiled once for many explorations. */
-export function compiled<F>(source: string, { memory, arrays, calls = {} }: Setting): F {
+export function compiled<F>(source: string, setting: Setting): F {
+  const { memory, arrays } = setting;
+  const check = inspector?.(source, setting) ?? null;
+  const calls = { ...setting.calls, ...(check === null ? {} : { [accessCheckName]: check }) };
   const { Module, Instance } = runtime!;
   const names = Object.keys(calls);
   const key = JSON.stringify([source, arrays, names, isShared(memory)]);
