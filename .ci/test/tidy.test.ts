@@ -115,7 +115,7 @@ const mayImport: Readonly<Record<string, readonly string[]>> = {
   ],
   "proofs/inductive": ["spec", "impl"],
   "model/checker": ["spec"],
-  "model/output": ["spec", "model/checker", "node:util", "string-width", "wrap-ansi"],
+  "model/output": ["spec", "model/checker", "node:util", "node:v8", "string-width", "valibot", "wrap-ansi"],
   "model/checker/threads": ["spec", "model/checker", "node:timers/promises", "node:v8", "node:worker_threads"],
 };
 

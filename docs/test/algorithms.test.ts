@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { registry } from "../../model/catalogue/registry.ts";
 import { recorded } from "../../model/cli/fixtures/recorder.ts";
-import { readTrace } from "../../model/output/trace/file.ts";
+import { readTrace } from "../../model/output/trace/read-file.ts";
 import { claimsPart, electionPart, failurePart, type Part, rolesPart, type Shown } from "../generator/algorithms.ts";
 import { withPart } from "../generator/parts.ts";
 import { playable, successfulElection } from "../generator/pictures/elections.ts";

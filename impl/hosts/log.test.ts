@@ -1,6 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { type LogEntry, LogWriter, readLog } from "./log.ts";
+import { readLog } from "../../model/cli/cluster/read-log.ts";
+import { type LogEntry, LogWriter } from "./log.ts";
 
 const boot: LogEntry = {
   type: "boot",
@@ -49,7 +50,7 @@ describe("a log", () => {
       fc.property(fc.nat(text.length - 1), (length) => {
         const cut = text.slice(0, length);
         const { problem, entries: whole } = readLog(cut);
-        if (cut.endsWith("\n")) expect(problem).toBeNull();
+        if (cut.endsWith("\n") || text[length] === "\n") expect(problem).toBeNull();
         else expect(problem?.line).toBe(whole.length + 1);
       }),
     );

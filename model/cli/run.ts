@@ -79,7 +79,14 @@ async function commandNamed(name: string, { algorithms }: Context): Promise<Comm
 
 /** The text of an error: what is wrong, and on lines of their own where and what to do. */
 export function problemText({ code, message }: InputError, { paintError }: Pick<Terminal, "paintError">): string {
-  const [what, ...rest] = withoutPasswords(message).split("\n").map(printable);
+  const [what, ...rest] = shorten(withoutPasswords(message)).map(printable);
   const lines = rest.map((line) => `  ${line}`);
   return [`${paintError("red", "interregnum:")} ${what} ${paintError("dim", `[${code}]`)}`, ...lines].join("\n");
+}
+
+/** The lines of a message, without the middle of very long ones: a message may quote a damaged file. */
+function shorten(message: string): readonly string[] {
+  const text = message.length <= 3000 ? message : `${message.slice(0, 1500)} … ${message.slice(-500)}`;
+  const lines = text.split("\n");
+  return lines.length <= 60 ? lines : [...lines.slice(0, 5), "…", ...lines.slice(-2)];
 }

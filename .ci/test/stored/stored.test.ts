@@ -12,6 +12,7 @@
  * | `late.trace.json` | `check lease --missed-ticks 6 --bound epoch=2 --claim at-most-one-leads --trace json --trace-out FILE`. The lease has changed since. |
  * | `tls` | `certificates tls 1`. This authority serves only the test below. |
  * | `restart.checkpoint`, `orbits.checkpoint` | `check` with the options in the test below, `--max-states 200` or `100`, and `--checkpoint FILE` |
+ * | `parts` | The second release wrote these with `--shard`. Each `.json` names its command, and the `.txt` is what that release printed for `merge`. |
  */
 import { X509Certificate } from "node:crypto";
 import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
@@ -173,4 +174,19 @@ test("An authority signs more certificates", async () => {
   expect(await recorded(["certificates", directory, "2"])).toMatchObject({ status: 0, err: "" });
   const added = read("process-2.pem");
   expect([added.checkIssued(authority), added.verify(authority.publicKey)]).toEqual([true, true]);
+});
+
+test.each([
+  ["walks", 1],
+  ["connectivity", 0],
+  ["matrix", 0],
+  ["soak", 0],
+])("the parts of “%s” are merged to the same report, with a remark about their version", async (name, status) => {
+  const parts = join(released, "parts");
+  const files = readdirSync(parts).filter((file) => file.startsWith(name) && file.endsWith(".json"));
+  expect(await recorded(["merge", ...files], { algorithms: registry, directory: parts })).toEqual({
+    status,
+    out: readFileSync(join(parts, `${name}.txt`), "utf8").trimEnd(),
+    err: expect.stringMatching(/^These results are from interregnum 0\.1\.0-4b421688\./),
+  });
 });

@@ -12,7 +12,7 @@ export const groups: readonly Group[] = [
     title: "Guides",
     files: [
       ...["hosts.md", "store.md", "processes.md", "tabs.md", "memory.md", "hosting.md"],
-      ...["checking.md", "large-models.md", "machines.md", "proofs.md"],
+      ...["checking.md", "large-models.md", "machines.md", "files.md", "proofs.md"],
       // Any other page, too.
       "*.md",
     ],

@@ -1,12 +1,12 @@
 /** Executes a script of faults on a cluster, repairs everything at the end, and checks whether a process leads. */
-import { readdirSync, readFileSync } from "node:fs";
+import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import type { ProcessId } from "../../../spec/vocabulary.ts";
 import { registry } from "../../catalogue/registry.ts";
 import type { Cluster } from "./cluster.ts";
 import { settledLeader, until, type Watch } from "./leader-watch.ts";
 import type { Deed, Who } from "./script.ts";
-import { journalOf, journalsOf, type Validation, validated } from "./validate.ts";
+import { readJournals, type Validation, validated } from "./validate.ts";
 
 /** The processes that `who` means at this moment. */
 function meant(who: Who, { ids, leaders, members }: Cluster): readonly ProcessId[] {
@@ -83,9 +83,6 @@ export async function healed(cluster: Cluster, ms: number): Promise<ProcessId | 
 /** Validates the logs of a cluster against the algorithm, after all processes have ended. */
 export function validatedFleet(algorithm: string, cluster: Cluster): Validation {
   const names = readdirSync(cluster.logDirectory).filter((name) => name.endsWith(".ndjson"));
-  const logs = names.map((name) => {
-    const path = join(cluster.logDirectory, name);
-    return journalOf(path, readFileSync(path, "utf8"), true);
-  });
-  return validated(registry[algorithm]!.model, journalsOf(logs));
+  const logs = names.map((name) => join(cluster.logDirectory, name)).map((path) => ({ path, absolute: path }));
+  return validated(registry[algorithm]!.model, readJournals(logs, true));
 }

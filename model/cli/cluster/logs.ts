@@ -1,8 +1,11 @@
 /** Reads the logs of hosts, checks that they belong to one cluster, and orders the boots of each process. */
 
-import { type BootEntry, type LogEntry, readLog } from "../../../impl/hosts/log.ts";
+import type { BootEntry, LogEntry } from "../../../impl/hosts/log.ts";
 import type { ProcessId } from "../../../spec/vocabulary.ts";
 import { canonical, InputError } from "../../checker/index.ts";
+import { mostBytes } from "../../output/input/limits.ts";
+import { readPieces } from "../process/read-text.ts";
+import { emptyLog, readLog } from "./read-log.ts";
 
 /** The log of a process from one boot to its end. */
 export interface Journal {
@@ -21,14 +24,43 @@ export function problemAt(path: string, line: number, why: string, remedy: strin
   return new InputError("log-refused", `${path}, line ${line}: ${why}\n${remedy}`);
 }
 
+/** A log file. */
+export interface LogPath {
+  /** The path as the user typed it. */
+  readonly path: string;
+  readonly absolute: string;
+}
+
 /**
- * Reads a log.
+ * Reads the log files of a cluster.
+ *
+ * @param mayLackEnd - whether processes may have been killed. The log of one that was killed at once is empty.
+ * @throws InputError with a code `log-…` if one cannot be read or is damaged, or if they do not belong together
+ */
+export function readJournals(files: readonly LogPath[], mayLackEnd: boolean): Journals {
+  const remedy = "Name log files, or a directory with logs.";
+  const logs = files.map(({ path, absolute }) => {
+    const pieces = readPieces({ path, absolute, mostBytes: mostBytes.log, code: "log-unreadable", remedy });
+    return { path, log: readLog(pieces, path) };
+  });
+  const written = logs.filter(({ log }) => log.problem !== emptyLog);
+  const wanted = mayLackEnd && written.length > 0 ? written : logs;
+  return journalsOf(wanted.map(({ path, log }) => checkLog(path, log, mayLackEnd)));
+}
+
+/**
+ * Reads the text of a log.
  *
  * @param mayLackEnd - whether the process may have been killed, so that the log has no last line
  * @throws InputError `log-refused` if the log was edited or cut off
  */
 export function journalOf(path: string, text: string, mayLackEnd: boolean): Journal {
-  const { entries, problem } = readLog(text);
+  return checkLog(path, readLog(text, path), mayLackEnd);
+}
+
+function checkLog(path: string, { entries, problem }: ReturnType<typeof readLog>, mayLackEnd: boolean): Journal {
+  if (problem === emptyLog && !mayLackEnd)
+    throw problemAt(path, 1, problem.why, "If the process was killed before its first line, add --crashed.");
   if (problem !== null) throw problemAt(path, problem.line, problem.why, "Give the log as the host wrote it.");
   const ends = entries.findIndex(({ type }) => type === "end");
   if (ends >= 0 && ends < entries.length - 1)

@@ -2,6 +2,7 @@
 
 import type { ProcessId } from "../../../spec/vocabulary.ts";
 import { canonical } from "../../checker/index.ts";
+import { checkHeap } from "../../output/input/limits.ts";
 import type { Deviation, LoggedEvent, LoggedStep } from "./replay-log.ts";
 
 /** The events in a possible order. */
@@ -28,6 +29,8 @@ export function merged(byProcess: ReadonlyMap<ProcessId, readonly LoggedEvent[]>
     if (ready.length === 0) return unsent(earliest(heads) as LoggedStep, byProcess);
     const next = earliest(ready);
     const place = items.push(next) - 1;
+    // The list and the map are copied when they grow.
+    if (place % 4096 === 0) checkHeap(`${next.journal.path}, line ${next.line}`, 40 * place);
     places.set(next.process, places.get(next.process)! + 1);
     if (next.kind !== "taken") continue;
     const key = keyOf(next);

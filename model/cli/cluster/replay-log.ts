@@ -6,8 +6,10 @@ import type { Protocol } from "../../../spec/protocol.ts";
 import type { Cluster, ProcessId } from "../../../spec/vocabulary.ts";
 import { canonical, type StepAction } from "../../checker/index.ts";
 import { stepActionOf } from "../../checker/semantics/step-action.ts";
+import { placeOf, said } from "../../checker/util/errors.ts";
+import { checkHeap } from "../../output/input/limits.ts";
 import { actionInWords } from "../../output/text/actions.ts";
-import type { Journal } from "./logs.ts";
+import { type Journal, problemAt } from "./logs.ts";
 
 /** An event of a process, from its log. */
 export type LoggedEvent = LoggedStep | Crashed;
@@ -64,7 +66,7 @@ export function replayed(protocol: Protocol, journals: readonly Journal[]): read
   const items: LoggedEvent[] = [];
   let left: Left | null = null;
   for (const journal of journals) {
-    const replay = new Replay(protocol, journal);
+    const replay = callReducer(journal, 1, () => new Replay(protocol, journal));
     const how = left === null ? "start" : bootedFrom(left, journal);
     if (typeof how !== "string") return how;
     if (left !== null) {
@@ -75,12 +77,23 @@ export function replayed(protocol: Protocol, journals: readonly Journal[]): read
     }
     const deviation = replay.run(how);
     if (deviation !== null) return deviation;
-    items.push(...replay.items);
+    // A long log has more steps than a call can have arguments.
+    for (const item of replay.items) items.push(item);
     left = replay.left();
   }
   // At the end, a process without a further boot is down, after a crash or a regular stop.
   if (left !== null) items.push({ ...left.where, kind: "crashed", durable: left.durable });
   return items;
+}
+
+/** Runs code of the protocol on a line. No schema knows its messages and parameters, so it may fail on them. */
+function callReducer<T>({ path }: Journal, line: number, call: () => T): T {
+  try {
+    return call();
+  } catch (error) {
+    const why = `the protocol fails on it: ${said(error)}${placeOf(error)}`;
+    throw problemAt(path, line, why, "Give the log as the host wrote it, and the protocol that the host ran.");
+  }
 }
 
 /** The state that a process leaves for its next boot. */
@@ -132,8 +145,10 @@ class Replay {
   run(how: "start" | "restart" | "amnesia"): Deviation | null {
     for (const [index, entry] of this.#journal.entries.entries()) {
       const line = index + 1;
-      const why =
-        entry.type === "step" ? this.#step(entry, line, how) : entry.type === "written" ? this.#written(entry) : null;
+      if (line % 256 === 0) checkHeap(`${this.#journal.path}, line ${line}`);
+      const why = callReducer(this.#journal, line, () =>
+        entry.type === "step" ? this.#step(entry, line, how) : entry.type === "written" ? this.#written(entry) : null,
+      );
       if (why !== null) {
         const { path, boot } = this.#journal;
         const recent = this.items.slice(-shown).map(({ line: at, action, effects }) => ({ line: at, action, effects }));

@@ -40,7 +40,7 @@ export const scriptHelp: readonly (readonly [line: string, what: string])[] = [
  * @throws InputError `script` with the wrong line
  */
 export function scriptOf(text: string, path: string, ids: readonly ProcessId[]): readonly Deed[] {
-  return text.split("\n").flatMap((line, index) => {
+  return text.split(/\r\n?|\n/).flatMap((line, index) => {
     const words = line
       .replace(/#.*/, "")
       .trim()

@@ -5,10 +5,11 @@ import { join } from "node:path";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { raft } from "../../../impl/algorithms/raft/raft.ts";
-import { type LogEntry, LogWriter, readLog, type StepEntry } from "../../../impl/hosts/log.ts";
+import { type LogEntry, LogWriter, type StepEntry } from "../../../impl/hosts/log.ts";
 import { createMemoryCluster, type MemoryCluster } from "../../../impl/hosts/memory/index.ts";
 import { anyModel, registry } from "../../catalogue/registry.ts";
 import { recorded } from "../fixtures/recorder.ts";
+import { readLog } from "./read-log.ts";
 import { journalOf, journalsOf, type Validation, validated } from "./validate.ts";
 
 const model = registry["raft"]!.model;

@@ -10,7 +10,7 @@ import { type Merged, merged } from "./merge-logs.ts";
 import { type Deviation, type LoggedEvent, replayed } from "./replay-log.ts";
 
 export type { ClaimCheck as Judgement } from "./check-claims.ts";
-export { type Journals, journalOf, journalsOf } from "./logs.ts";
+export { type Journals, journalOf, journalsOf, readJournals } from "./logs.ts";
 export type { Deviation } from "./replay-log.ts";
 
 /** The results for the logs of a cluster. */

@@ -78,6 +78,8 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
     // One run covers an algorithm on all graphs, so that equal elections on two graphs are explored once.
     runs: chosen.length,
     gather: (numbers, terminal) => abilitiesOn(graphs, chosen, numbers, maxStates, terminal),
+    findMisfit: ([, abilities]) =>
+      abilities.length === graphs.length ? undefined : `does not have ${graphs.length} graphs`,
     report: (found, _seconds) => {
       const all = graphs.flatMap((graph, i) =>
         found.flatMap(([number, abilities]) => {

@@ -1,8 +1,9 @@
 /** Prepares the argument of `interregnum explore`: an algorithm, a protocol, a trace, or logs of real processes. */
 import { basename, resolve } from "node:path";
 import { InputError } from "../../checker/index.ts";
+import { checkHeap, formatSize, mostBytes } from "../../output/input/limits.ts";
 import { asRun } from "../cluster/as-run.ts";
-import { journalOf, journalsOf, ordered } from "../cluster/validate.ts";
+import { ordered, readJournals } from "../cluster/validate.ts";
 import type { Context } from "../options/command.ts";
 import { isPath, type Loaded, statusOf } from "../options/load.ts";
 import { bundled } from "../options/own-script.ts";
@@ -80,7 +81,7 @@ function isLog(path: string, { directory }: Terminal): boolean {
 /** Logs of real processes, with their steps merged into a possible order. */
 async function logsIn(path: string, context: Context): Promise<GivenToPage> {
   const files = filesIn(path, context.terminal.directory);
-  const journals = journalsOf(files.map((file) => journalOf(file.path, file.text, true)));
+  const journals = readJournals(files, true);
   const { protocol } = [...journals.values()][0]![0]!.boot;
   const { name, model } = await subjectOf(protocol, context);
   const order = ordered(model, journals);
@@ -90,7 +91,17 @@ async function logsIn(path: string, context: Context): Promise<GivenToPage> {
       `${order.path}, line ${order.line}: ${order.why}\nThese logs cannot be played. For details: interregnum validate ${path}`,
     );
   }
-  const run = runScript({ algorithm: name, ...asRun(order, journals) });
+  const logged = asRun(order, journals);
+  // The page gets the whole run as one text, with the state after each step.
+  const length = logged.steps.reduce((sum, step) => sum + JSON.stringify(step).length, 0);
+  if (length > mostBytes.json) {
+    throw new InputError(
+      "log-unreadable",
+      `${path} is too long to be played: its steps take more than ${formatSize(mostBytes.json)}\nCheck it with interregnum validate ${path}`,
+    );
+  }
+  checkHeap(path, 4 * length);
+  const run = runScript({ algorithm: name, ...logged });
   return { scripts: new Map([run]), hash: "#trace", watch: nothingToWatch };
 }
 

@@ -1,14 +1,16 @@
 /** `interregnum merge`: combines the parts that `--shard` printed. */
 import { resolve } from "node:path";
 import { InputError } from "../../checker/index.ts";
-import { said } from "../../checker/util/errors.ts";
+import { mostBytes } from "../../output/input/limits.ts";
+import { printable } from "../../output/text/words.ts";
 import { type Command, type Context, helpOf, helpOption } from "../options/command.ts";
 import { parsed } from "../options/options.ts";
 import { readText } from "../process/read-text.ts";
 import type { ExitStatus } from "../process/stage.ts";
 import { build } from "../process/version.ts";
-import { isJobData, type sweepingCommands } from "../sweep/jobs.ts";
-import { merged, type Part } from "../sweep/part.ts";
+import type { sweepingCommands } from "../sweep/jobs.ts";
+import { merged } from "../sweep/part.ts";
+import { checkResults, readPart } from "../sweep/read-part.ts";
 
 const options = { ...helpOption } as const;
 
@@ -19,7 +21,7 @@ export const merge: Command = {
   usage: "merge <part.json>...",
   description: [
     "Prints the same output as the command without --shard, and ends with the same status. Only measured times are sums. If the command used a protocol file, the unchanged file must be there.",
-    "Exit status: that of the command, or 2 if a part is missing or does not belong to the others.",
+    "Exit status: that of the command, or 2 if a part is missing, is damaged or does not belong to the others.",
   ],
   options: [["Options", options]],
   examples: [
@@ -46,30 +48,24 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
   if (positionals.length === 0) {
     throw new InputError("argument-missing", "merge: no part is named\nName the files with the output of --shard.");
   }
-  const parts = positionals.map((path) => ({ path, part: partIn(path, context.terminal.directory) }));
+  const parts = positionals.map((path) => {
+    const absolute = resolve(context.terminal.directory, path);
+    const text = readText({ path, absolute, mostBytes: mostBytes.json, code: "part-unreadable", remedy });
+    return { path, part: readPart(text, path, remedy) };
+  });
   const whole = merged(parts);
-  if (whole.interregnum !== build()) {
-    throw new InputError(
-      "part-version",
-      `these parts are from interregnum ${whole.interregnum}, and this is ${build()}\nUse the same version to merge them.`,
-    );
-  }
+  for (const { path, part } of parts) checkResults(part, path, "Run this part again.");
   const [name, ...rest] = whole.command as [keyof typeof commands, ...string[]];
-  return (await commands[name]()).run(rest, { ...context, merged: whole });
+  const status = await (await commands[name]()).run(rest, { ...context, merged: whole }).catch((error: unknown) => {
+    const others = parts.length > 1 ? " and the other parts" : "";
+    if (error instanceof InputError) error.message = `${positionals[0]}${others}: ${error.message}`;
+    throw error;
+  });
+  if (whole.interregnum !== build()) {
+    const from = printable(whole.interregnum);
+    context.terminal.err(`These results are from interregnum ${from}. This is ${build()}, whose results may differ.`);
+  }
+  return status;
 }
 
-/** Reads a part from a file. */
-function partIn(path: string, directory: string): Part {
-  let part: unknown;
-  try {
-    part = JSON.parse(readText(resolve(directory, path)));
-  } catch (error) {
-    throw new InputError(
-      "part-unreadable",
-      `${path} cannot be read: ${said(error)}\nName a file with the output of --shard.`,
-    );
-  }
-  const { found, runs } = (part ?? {}) as Partial<Part>;
-  if (isJobData(part) && Array.isArray(found) && typeof runs === "number") return part as Part;
-  throw new InputError("part-unreadable", `${path} is not a part\nName a file with the output of --shard.`);
-}
+const remedy = "Name a file with the output of --shard.";

@@ -3,13 +3,14 @@
 import { dirname, relative, resolve } from "node:path";
 import { livenessKinds } from "../../../spec/claim.ts";
 import { InputError } from "../../checker/index.ts";
-import { said } from "../../checker/util/errors.ts";
+import { mostBytes } from "../../output/input/limits.ts";
 import { claimInWords } from "../../output/text/claims.ts";
 import { hanging } from "../../output/text/layout.ts";
 import { portraitOf } from "../../output/text/states.ts";
 import { counted, printable } from "../../output/text/words.ts";
 import { type CausalTrace, causalTraceOf } from "../../output/trace/causes.ts";
-import { readTrace, type TraceFile } from "../../output/trace/file.ts";
+import type { TraceFile } from "../../output/trace/file.ts";
+import { readTrace } from "../../output/trace/read-file.ts";
 import { type OpenedTrace, opened } from "../../output/trace/verify-file.ts";
 import { withRecoveryClaims } from "../options/claims.ts";
 import { type Command, type Context, helpOf, helpOption } from "../options/command.ts";
@@ -96,24 +97,21 @@ export async function openedTrace(
 ): Promise<OpenedTrace & { readonly file: TraceFile; readonly subject: Subject }> {
   const { terminal } = context;
   const absolute = resolve(terminal.directory, path);
-  const file = readTrace(textOf(absolute, path), path);
-  const subject = await subjectOf(name ?? modelFrom(file, absolute, terminal), context);
+  const file = readTrace(readText({ path, absolute, ...traceFiles }), path);
+  const subject = await subjectOf(name ?? modelFrom(file, absolute, terminal), context).catch((error: unknown) => {
+    if (name === undefined && error instanceof InputError) error.message = `${path}, “model”: ${error.message}`;
+    throw error;
+  });
   // A trace of `check --recovers` is about a claim that the model itself may not have.
   const { model } = withRecoveryClaims(subject);
   return { file, subject, ...opened(file, model, path) };
 }
 
-function textOf(absolute: string, path: string): string {
-  try {
-    return readText(absolute);
-  } catch (error) {
-    const why = (error as NodeJS.ErrnoException).code === "ENOENT" ? "there is no such file" : said(error);
-    throw new InputError(
-      "trace-unreadable",
-      `${path} cannot be read: ${why}\nGive the path of a file that check wrote.`,
-    );
-  }
-}
+const traceFiles = {
+  mostBytes: mostBytes.json,
+  code: "trace-unreadable",
+  remedy: "Give the path of a file that check wrote.",
+};
 
 /** The algorithm or the file that a trace file names. A path in it is relative to the trace file. */
 function modelFrom({ model }: TraceFile, absolute: string, { directory }: Terminal): string {

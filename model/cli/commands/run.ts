@@ -5,6 +5,7 @@ import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { InputError } from "../../checker/index.ts";
 import { said } from "../../checker/util/errors.ts";
+import { mostBytes } from "../../output/input/limits.ts";
 import { Cluster } from "../cluster/cluster.ts";
 import { healed, perform, validatedFleet } from "../cluster/fault-injection.ts";
 import { Watch } from "../cluster/leader-watch.ts";
@@ -91,11 +92,9 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
 }
 
 function textOf(path: string, { directory }: Terminal): string {
-  try {
-    return readText(resolve(directory, path));
-  } catch (error) {
-    throw new InputError("script", `${path} cannot be read: ${said(error)}\nGive the path of a script file.`);
-  }
+  const absolute = resolve(directory, path);
+  const remedy = "Give the path of a script file.";
+  return readText({ path, absolute, mostBytes: mostBytes.script, code: "script", remedy });
 }
 
 /** The directory for disks and logs: the user's own, which must not contain logs yet, or a temporary one. */

@@ -62,6 +62,10 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
       progress?.(null);
       return all;
     },
+    findMisfit: ([number, one]) =>
+      one.seed === first + number && one.algorithm === algorithm && one.nodes === nodes && one.tickMs === tickMs
+        ? undefined
+        : "has another seed or other options",
     report: (found) => {
       const all = found.map(([, one]) => one);
       const page = { ...terminal, width: terminal.width };

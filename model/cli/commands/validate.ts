@@ -9,19 +9,12 @@ import { claimInWords } from "../../output/text/claims.ts";
 import { hanging } from "../../output/text/layout.ts";
 import { inWords } from "../../output/text/values.ts";
 import { counted, printable } from "../../output/text/words.ts";
-import {
-  type Deviation,
-  type Judgement,
-  journalOf,
-  journalsOf,
-  type Validation,
-  validated,
-} from "../cluster/validate.ts";
+import type { LogPath } from "../cluster/logs.ts";
+import { type Deviation, type Judgement, readJournals, type Validation, validated } from "../cluster/validate.ts";
 import { type Command, type Context, helpOf, helpOption } from "../options/command.ts";
 import { statusOf } from "../options/load.ts";
 import { parsed } from "../options/options.ts";
 import { subjectOf } from "../options/subject.ts";
-import { readText } from "../process/read-text.ts";
 import type { ExitStatus } from "../process/stage.ts";
 import { effectsInWords, journalLines } from "../report/journals.ts";
 import { type Page, traceLines } from "../report/trace.ts";
@@ -65,21 +58,26 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
     return 0;
   }
   const files = positionals.flatMap((path) => filesIn(path, terminal.directory));
-  const journals = journalsOf(files.map(({ path, text }) => journalOf(path, text, given.crashed)));
-  const { protocol } = [...journals.values()][0]![0]!.boot;
-  const { model } = await subjectOf(given.model ?? protocol, context);
+  const journals = readJournals(files, given.crashed);
+  const { boot, path } = [...journals.values()][0]![0]!;
+  const { protocol } = boot;
+  const { model } = await subjectOf(given.model ?? protocol, context).catch((error: unknown) => {
+    if (given.model === undefined && error instanceof InputError) error.message = `${path}, line 1: ${error.message}`;
+    throw error;
+  });
   const validation = validated(model, journals);
-  const steps = given.steps && !given.json ? [...journalLines(journals, validation.deviation, terminal), ""] : [];
+  if (given.steps && !given.json) {
+    for (const line of journalLines(journals, validation.deviation, terminal)) terminal.out(line);
+    terminal.out("");
+  }
   terminal.out(
-    given.json
-      ? JSON.stringify(validation, null, 2)
-      : [...steps, ...validationLines(protocol, validation, terminal)].join("\n"),
+    given.json ? JSON.stringify(validation, null, 2) : validationLines(protocol, validation, terminal).join("\n"),
   );
   return validation.deviation !== null || validation.judgements.some(({ isKept }) => isKept === false) ? 1 : 0;
 }
 
-/** The log files that an argument names, with their texts. */
-export function filesIn(path: string, directory: string): readonly { readonly path: string; readonly text: string }[] {
+/** The log files that an argument names. */
+export function filesIn(path: string, directory: string): readonly LogPath[] {
   const absolute = resolve(directory, path);
   const status = statusOf(absolute, path);
   if (status === undefined) {
@@ -89,7 +87,7 @@ export function filesIn(path: string, directory: string): readonly { readonly pa
     );
   }
   try {
-    if (!status.isDirectory()) return [{ path, text: readText(absolute) }];
+    if (!status.isDirectory()) return [{ path, absolute }];
     // `run --out` writes the logs to a directory of their own, `logs`.
     for (const within of [".", "logs"].filter((name) => existsSync(join(absolute, name)))) {
       const names = readdirSync(join(absolute, within)).filter((name) => name.endsWith(".ndjson"));
@@ -97,7 +95,7 @@ export function filesIn(path: string, directory: string): readonly { readonly pa
       return names
         .sort()
         .map((name) => join(within, name))
-        .map((name) => ({ path: join(path, name), text: readText(join(absolute, name)) }));
+        .map((name) => ({ path: join(path, name), absolute: join(absolute, name) }));
     }
   } catch (error) {
     throw new InputError(

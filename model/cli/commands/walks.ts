@@ -104,6 +104,7 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
   const subject = await subjectOf(argument, context);
   const { seed: first = 1, seeds = 100, walks: most = 100, steps = 1_000 } = given;
   const { scenario, parameters, claims } = inNameOf("walks", () => askedFrom(given, subject));
+  let firstClaims: string | undefined;
   const sweep: Sweep<OfSeed> = {
     runs: seeds,
     gather: (numbers, there) =>
@@ -124,6 +125,12 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
         },
         subject.isBuiltIn ? undefined : 10,
       ),
+    findMisfit: ([number, { seed, verdicts }]) => {
+      if (seed !== first + number) return `has the seed ${seed}`;
+      const own = JSON.stringify(verdicts.map(({ claim, kind, claimed }) => [claim, kind, claimed]));
+      firstClaims ??= own;
+      return own === firstClaims ? undefined : "has other claims than run 0";
+    },
     report: (found) => {
       const all = found.map(([, one]) => one);
       const page = { ...terminal, width: terminal.width };

@@ -1,6 +1,6 @@
 /** `interregnum worker`: takes runs of sweeps from a queue. */
 import { type ChildProcess, spawn } from "node:child_process";
-import { existsSync } from "node:fs";
+import { existsSync, statSync } from "node:fs";
 import { hostname } from "node:os";
 import { join } from "node:path";
 import { setTimeout } from "node:timers/promises";
@@ -13,7 +13,8 @@ import type { ExitStatus } from "../process/stage.ts";
 import type { Terminal } from "../process/terminal.ts";
 import { build } from "../process/version.ts";
 import type { Job } from "../sweep/bull.ts";
-import { isJobData, type JobData, packed, prefix, type Refusal } from "../sweep/jobs.ts";
+import { type JobData, packed, prefix, type Refusal } from "../sweep/jobs.ts";
+import { isJobData } from "../sweep/read-part.ts";
 import { addressOf, type Connected, connected } from "../sweep/redis.ts";
 
 const options = {
@@ -190,7 +191,8 @@ function refusalOf(data: unknown, directory: string): string | null {
       return `${printable(file)} is outside of the worker's directory`;
     const absolute = join(directory, file);
     if (!existsSync(absolute)) return `there is no ${printable(file)} in the worker's directory`;
-    if (hashOf(absolute) !== hash) return `the worker has a different ${printable(file)}`;
+    if (!statSync(absolute).isFile() || hashOf(absolute) !== hash)
+      return `the worker has a different ${printable(file)}`;
   }
   return null;
 }

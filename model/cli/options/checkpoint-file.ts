@@ -1,12 +1,9 @@
 /** Reads and writes checkpoint files. */
 
-import { closeSync, fsyncSync, openSync, readSync, renameSync, rmSync, statSync, writeSync } from "node:fs";
+import { closeSync, fsyncSync, openSync, renameSync, rmSync, statSync, writeSync } from "node:fs";
 import { dirname, resolve } from "node:path";
 import { InputError } from "../../checker/index.ts";
-import { said } from "../../checker/util/errors.ts";
-
-/** The number of bytes that are read at once. */
-const chunkLength = 1 << 20;
+import { readBytes, reason } from "../process/read-bytes.ts";
 
 /** The path of a file as the user typed it, and as an absolute path. */
 export interface CheckpointPath {
@@ -42,7 +39,12 @@ export function checkWritable({ path, absolute }: CheckpointPath): void {
 
 /** Whether there is a file under a path. */
 export function exists({ absolute }: CheckpointPath): boolean {
-  return statSync(absolute, { throwIfNoEntry: false }) !== undefined;
+  try {
+    return statSync(absolute, { throwIfNoEntry: false }) !== undefined;
+  } catch {
+    // Reading or writing it will give the reason.
+    return true;
+  }
 }
 
 /**
@@ -73,40 +75,15 @@ export function writeWhole({ absolute }: CheckpointPath, chunks: Iterable<Uint8A
  *
  * @throws InputError with the code `checkpoint-file` if it cannot be read
  */
-export function* readChunks({ path, absolute }: CheckpointPath): Generator<Uint8Array, void> {
-  const chunk = new Uint8Array(chunkLength);
-  let file: number | undefined;
-  try {
-    file = openSync(absolute, "r");
-    for (let length = readSync(file, chunk); length > 0; length = readSync(file, chunk))
-      yield chunk.subarray(0, length);
-  } catch (error) {
-    throw new InputError(
-      "checkpoint-file",
-      `check: --resume ${path} cannot be read: ${reason(error)}\nName a file that --checkpoint has written; its path is relative to the current directory.`,
-    );
-  } finally {
-    if (file !== undefined) closeSync(file);
-  }
+export function readChunks({ path, absolute }: CheckpointPath): Iterable<Uint8Array> {
+  return readBytes({
+    path: `check: --resume ${path}`,
+    absolute,
+    mostBytes: Number.POSITIVE_INFINITY,
+    code: "checkpoint-file",
+    remedy: "Name a file that --checkpoint has written; its path is relative to the current directory.",
+  });
 }
-
-/** Explains an error from the file system. */
-export function reason(error: unknown): string {
-  const { code = "" } = error as NodeJS.ErrnoException;
-  return reasons[code] ?? said(error);
-}
-
-const reasons: Readonly<Record<string, string>> = {
-  EACCES: "permission denied",
-  EPERM: "permission denied",
-  EROFS: "the file system is read-only",
-  EISDIR: "it is a directory",
-  ENOENT: "there is no such file or directory",
-  ENOTDIR: "a part of the path is a file, not a directory",
-  ENOSPC: "the disk is full",
-  EDQUOT: "the disk quota is used up",
-  EFBIG: "the file is too large",
-};
 
 function partOf(absolute: string): string {
   return `${absolute}.part`;

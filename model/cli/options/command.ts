@@ -17,6 +17,9 @@ export interface Context {
 
 /** The results of all runs of a sweep. */
 export interface Merged {
+  /** The version that computed the results. */
+  readonly interregnum: string;
+  readonly runs: number;
   /** The user's files that were imported. */
   readonly files: Hashes;
   /** The result of each run, after its number. */

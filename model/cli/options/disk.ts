@@ -5,7 +5,7 @@ import { join, resolve } from "node:path";
 import { type Disk, InputError } from "../../checker/index.ts";
 import { memoryThere } from "../process/memory.ts";
 import type { Terminal } from "../process/terminal.ts";
-import { reason } from "./checkpoint-file.ts";
+import { reason } from "../process/read-bytes.ts";
 import type { Given } from "./options.ts";
 
 /** The option of disks. */

@@ -2,7 +2,10 @@ import { mkdtempSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { isUtf16, readText } from "./read-text.ts";
+import type { InputFile } from "./read-bytes.ts";
+import { isUtf16, readPieces, readText } from "./read-text.ts";
+
+const input = (path: string): InputFile => ({ path, absolute: path, mostBytes: 2 ** 22, code: "test", remedy: "" });
 
 const text = '{ "claim": "höchstens einer führt ✓" }\r\n';
 const little = Buffer.from(text, "utf16le");
@@ -18,13 +21,23 @@ test.each([
 ])("a text in %s is read correctly", (_name, bytes, isWide) => {
   const file = join(mkdtempSync(join(tmpdir(), "interregnum-text-")), "file");
   writeFileSync(file, bytes);
-  expect(readText(file)).toBe(text);
+  expect(readText(input(file))).toBe(text);
+  expect([...readPieces(input(file))].join("")).toBe(text);
   expect(isUtf16(file)).toBe(isWide);
 });
 
 test("an empty file gives an empty text", () => {
   const file = join(mkdtempSync(join(tmpdir(), "interregnum-text-")), "file");
   writeFileSync(file, "");
-  expect(readText(file)).toBe("");
+  expect(readText(input(file))).toBe("");
   expect(isUtf16(file)).toBe(false);
+});
+
+test("a character that lies in two chunks is kept", () => {
+  const file = join(mkdtempSync(join(tmpdir(), "interregnum-text-")), "file");
+  const long = "✓".repeat(200_000);
+  writeFileSync(file, long);
+  const pieces = [...readPieces(input(file))];
+  expect(pieces.length).toBeGreaterThan(2);
+  expect(pieces.join("") === long).toBe(true);
 });

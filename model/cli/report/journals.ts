@@ -3,6 +3,7 @@
 import type { LogEntry } from "../../../impl/hosts/log.ts";
 import type { Effect } from "../../../spec/effect.ts";
 import { stepActionOf } from "../../checker/semantics/step-action.ts";
+import { checkHeap } from "../../output/input/limits.ts";
 import { actionInWords, sendsInWords } from "../../output/text/actions.ts";
 import { hanging } from "../../output/text/layout.ts";
 import { printable } from "../../output/text/words.ts";
@@ -19,22 +20,23 @@ export function effectsInWords(effects: readonly Effect[]): string {
 }
 
 /** All steps in the logs, ordered by the clocks of the processes, with a remark at the wrong step. */
-export function journalLines(journals: Journals, deviation: Deviation | null, page: Page): readonly string[] {
-  const entries = [...journals.values()]
-    .flat()
+export function* journalLines(journals: Journals, deviation: Deviation | null, page: Page): Generator<string, void> {
+  const all = [...journals.values()].flat();
+  checkHeap(all[0]!.path, 100 * all.reduce((sum, { entries }) => sum + entries.length, 0));
+  const entries = all
     .flatMap((journal) => journal.entries.map((entry, i) => ({ journal, entry, line: i + 1 })))
     .sort((a, b) => a.entry.at - b.entry.at);
   const first = entries[0]?.entry.at ?? 0;
-  return entries.flatMap(({ journal, entry, line }) => {
+  for (const { journal, entry, line } of entries) {
     const words = entryInWords(journal, entry);
     const isWrong = deviation?.path === journal.path && deviation.line === line;
-    return [
+    yield* [
       ...(words === null
         ? []
         : hanging(`  ${((entry.at - first) / 1000).toFixed(3).padStart(9)} s  `, words, page.width)),
       ...(isWrong ? hanging("  ! ", page.paint("bold", `Here ${printable(deviation.why)}`), page.width) : []),
     ];
-  });
+  }
 }
 
 /** An entry in words; `null` for a write, which belongs to the step before it. */

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { registry } from "../../catalogue/registry.ts";
 import { readXml } from "../../checker/test/support/well-formed.ts";
-import { readTrace } from "../../output/trace/file.ts";
+import { readTrace } from "../../output/trace/read-file.ts";
 import { recorded } from "../fixtures/recorder.ts";
 
 let directory: string;

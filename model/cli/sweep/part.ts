@@ -1,4 +1,5 @@
 /** The results of a part of a sweep, as data. `--shard` prints them, and the queue transports them. */
+import { createHash } from "node:crypto";
 import { InputError } from "../../checker/index.ts";
 import { counted, listed } from "../../output/text/words.ts";
 import type { Hashes } from "../process/imported-files.ts";
@@ -27,6 +28,20 @@ export interface Part extends SweepName, Shard {
   readonly seconds: number;
   /** The result of each run, after its number. */
   readonly found: readonly Found[];
+  /** See {@link computeSum}. Parts of earlier versions have none. */
+  readonly sum?: string;
+}
+
+/** The checksum of a part. It detects changes by accident, and does not depend on spaces or on the order of keys. */
+export function computeSum({ command, files, shard, of, runs, seconds, found }: Part): string {
+  const sortKeys = (_: string, value: unknown): unknown =>
+    typeof value !== "object" || value === null || Array.isArray(value)
+      ? value
+      : Object.fromEntries(Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1)));
+  const hash = createHash("sha256");
+  for (const piece of [[command, files, shard, of, runs, seconds], ...found])
+    hash.update(JSON.stringify(piece, sortKeys));
+  return hash.digest("hex").slice(0, 16);
 }
 
 /** The number of a run, from 0, and its result as plain data. */
@@ -99,7 +114,7 @@ export function merged(parts: readonly Named[]): Part {
 }
 
 /** The difference between the sweeps of two parts, if there is one. */
-function differenceBetween(a: Part, b: Part): string | undefined {
+export function differenceBetween(a: Omit<Part, "seconds" | "found">, b: Part): string | undefined {
   if (a.interregnum !== b.interregnum) return `one is of interregnum ${a.interregnum}, the other of ${b.interregnum}`;
   if (a.command.join("\0") !== b.command.join("\0"))
     return `one is of “${a.command.join(" ")}”, the other of “${b.command.join(" ")}”`;

@@ -2,14 +2,15 @@
 import { createHash } from "node:crypto";
 import { setTimeout } from "node:timers/promises";
 import { InputError } from "../../checker/index.ts";
-import { counted } from "../../output/text/words.ts";
+import { counted, printable } from "../../output/text/words.ts";
 import { timeInWords } from "../process/pace.ts";
 import type { ExitStatus } from "../process/stage.ts";
 import type { Terminal } from "../process/terminal.ts";
 import { build } from "../process/version.ts";
 import type { Job, Queue } from "./bull.ts";
-import { type JobData, mostJobs, prefix, type Refusal, unpacked } from "./jobs.ts";
+import { type JobData, mostJobs, prefix, type Refusal } from "./jobs.ts";
 import { merged, type Part, type SweepName } from "./part.ts";
+import { isRefusal, readResult } from "./read-part.ts";
 import { addressOf, type Connected, connected } from "./redis.ts";
 
 /** The seconds for which results are kept, so that the same command can join the sweep again. */
@@ -153,7 +154,7 @@ class Waiting {
         if (!isFirst) return job.failedReason;
         await job.remove();
         missing.push(shard);
-      } else if (job.returnvalue) this.#found.set(shard, unpacked(job.returnvalue));
+      } else if (job.returnvalue) this.#found.set(shard, await this.#read(job, shard));
       else this.#tellRefusal(job);
     }
     const { command, files } = this.#sweep;
@@ -165,6 +166,17 @@ class Waiting {
     }));
     if (added.length > 0) await this.#queue.addBulk(added);
     return undefined;
+  }
+
+  /** The result of a job. A damaged one is removed, so that the next command does its runs again. */
+  async #read(job: Job<JobData, Refusal>, shard: number): Promise<Part> {
+    const wanted = { ...this.#sweep, interregnum: build(), shard, of: this.#of };
+    try {
+      return readResult(job.returnvalue, wanted, `result ${shard}/${this.#of} at ${this.#shown}`);
+    } catch (error) {
+      if (error instanceof InputError && error.code !== "input-memory") await job.remove().catch(() => {});
+      throw error;
+    }
   }
 
   #idOf(shard: number): string {
@@ -181,8 +193,8 @@ class Waiting {
   }
 
   #tellRefusal({ progress }: Job<JobData, Refusal>): void {
-    if (typeof progress === "number") return;
-    this.#tell(`Worker ${progress.worker} cannot take these runs: ${progress.why}`);
+    if (!isRefusal(progress)) return;
+    this.#tell(printable(`Worker ${progress.worker} cannot take these runs: ${progress.why}`));
   }
 
   #tell(text: string): void {

@@ -89,5 +89,5 @@ test("A message that contains a URL does not show its password", async () => {
 
 test("A result is unchanged after the queue", () => {
   const part = { found: [[0, { text: "□ ∀p" }]] };
-  expect(unpacked(packed(JSON.stringify(part))!)).toEqual(part);
+  expect(JSON.parse(unpacked(packed(JSON.stringify(part))!).toString())).toEqual(part);
 });

@@ -6,7 +6,7 @@ import { importedFiles } from "../process/imported-files.ts";
 import type { ExitStatus } from "../process/stage.ts";
 import type { Terminal } from "../process/terminal.ts";
 import { build } from "../process/version.ts";
-import { differingFile, type Found, type Part, runsOf, shardFrom } from "./part.ts";
+import { computeSum, differingFile, type Found, type Part, runsOf, shardFrom } from "./part.ts";
 
 /** The options that all sweeps have. */
 export const sweepOptions = {
@@ -33,6 +33,8 @@ export interface Sweep<F = unknown> {
    * @returns the results, as plain data, in the order of the numbers
    */
   readonly gather: (numbers: readonly number[], terminal: Terminal) => Promise<readonly Found<F>[]>;
+  /** Says why a result from a file cannot be that of its run; undefined if it can. It has passed its schema. */
+  readonly findMisfit: (found: Found<F>) => string | undefined;
   /**
    * Prints the results of all runs, and returns the exit status.
    *
@@ -47,7 +49,7 @@ export interface Sweep<F = unknown> {
  * @param command - the command with its arguments
  */
 export async function swept<F>(
-  { runs, gather, report }: Sweep<F>,
+  { runs, gather, findMisfit, report }: Sweep<F>,
   given: Given<typeof sweepOptions>,
   command: readonly string[],
   context: Context,
@@ -68,11 +70,19 @@ export async function swept<F>(
   const known = context.merged;
   if (known !== undefined) {
     const changed = differingFile(known.files, sweep.files);
-    if (changed === undefined) return report(known.found as readonly Found<F>[], known.seconds);
-    throw new InputError(
-      "part-other",
-      `${changed} has changed since these parts were run\nRestore the file, or run the parts again.`,
-    );
+    if (changed !== undefined) {
+      throw new InputError(
+        "part-other",
+        `${changed} has changed since these parts were run\nRestore the file, or run the parts again.`,
+      );
+    }
+    const found = known.found as readonly Found<F>[];
+    if (known.runs !== runs) throw refuseResults(known, `there are ${known.runs} runs, and the command has ${runs}`);
+    for (const one of found) {
+      const misfit = findMisfit(one);
+      if (misfit !== undefined) throw refuseResults(known, `run ${one[0]} ${misfit}`);
+    }
+    return report(found, known.seconds);
   }
   if (given.queue !== undefined) {
     const { queued } = await import("./queue.ts");
@@ -96,8 +106,17 @@ export async function swept<F>(
     return 3;
   }
   const part: Part = { interregnum: build(), ...sweep, ...shard, runs, seconds: secondsUsed(), found };
-  terminal.out(JSON.stringify(part));
+  terminal.out(JSON.stringify({ ...part, sum: computeSum(part) }));
   return 0;
+}
+
+/** The error for merged results that are not those of their command. */
+function refuseResults({ interregnum }: Pick<Part, "interregnum">, why: string): InputError {
+  if (interregnum === build()) return new InputError("part-unreadable", `${why}\nRun the parts again.`);
+  return new InputError(
+    "part-version",
+    `${why}\nThese parts are from interregnum ${interregnum}, and this is ${build()}. Use the same version to merge them.`,
+  );
 }
 
 /** Removes some options and their values from the arguments. */

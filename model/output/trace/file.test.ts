@@ -19,7 +19,8 @@ import { arbitraryModel, arbitrarySensibleScenario } from "../../checker/test/ge
 import { expectWalk } from "../../checker/test/support/expect-walk.ts";
 import { type Hasty, default as hasty } from "../../cli/fixtures/hasty.ts";
 import { type Patient, default as patient } from "../../cli/fixtures/patient.ts";
-import { readTrace, type TraceFile, writtenTrace } from "./file.ts";
+import { type TraceFile, writtenTrace } from "./file.ts";
+import { readTrace } from "./read-file.ts";
 import { retaken } from "./verify-file.ts";
 
 const numRuns = Math.ceil(Number(process.env["INTERREGNUM_RUNS"] ?? 500) / 4);

@@ -1,5 +1,6 @@
 /** Replays the steps of a trace file and checks everything that the file says. */
 
+import * as v from "valibot";
 import { livenessKinds } from "../../../spec/claim.ts";
 import type { Model } from "../../../spec/model.ts";
 import {
@@ -13,9 +14,12 @@ import {
   withWitnesses,
 } from "../../checker/index.ts";
 import { isBack } from "../../checker/trace/trace.ts";
+import { findMismatch } from "../input/json.ts";
 import { actionInWords } from "../text/actions.ts";
 import { changes, inWords } from "../text/values.ts";
 import type { TraceFile } from "./file.ts";
+import { refuseShape } from "./read-file.ts";
+import { findStrangeProcess, scenarioSchema } from "./schemas.ts";
 
 /** Thrown if the protocol no longer does what a trace file says. */
 export class TraceDifference extends InputError {
@@ -44,6 +48,10 @@ export function opened(file: TraceFile, model: Model, path: string): OpenedTrace
     return { trace: retaken(file, model, path), difference: null };
   } catch (error) {
     if (!(error instanceof TraceDifference)) throw error;
+    // No reducer has confirmed the rest of the file, and it is shown all the same.
+    const problem =
+      findMismatch(v.object({ scenario: scenarioSchema }), file) ?? findStrangeProcess(file.trace, file.scenario.nodes);
+    if (problem !== undefined) throw refuseShape(path, problem);
     const { step, message } = error;
     // Leave out the name of the file, which is known, and the remedy, which is for edited files.
     const [what = "", why = ""] = message.replace(`${path}: `, "").split("\n");
@@ -88,7 +96,14 @@ export function retaken(file: TraceFile, model: Model, path: string): Trace {
     ...(file.fairness === undefined ? {} : { fairness: file.fairness }),
     epochsRise: (epochsRise ?? 0) > 0,
   };
-  const found = retake(model, scenario, scheduleOf(trace), { claims, parameters, ...(isEndless ? { endless } : {}) });
+  let found: Retaken;
+  try {
+    found = retake(model, scenario, scheduleOf(trace), { claims, parameters, ...(isEndless ? { endless } : {}) });
+  } catch (error) {
+    // The explorer does not know that the scenario and the parameters are from a file.
+    if (error instanceof InputError) error.message = `${path}: ${error.message}`;
+    throw error;
+  }
   checkSteps(trace, found, path);
   checkEnd(file, found, model, path);
   return { ...found.trace, ...(repeatsFrom === undefined ? {} : { repeatsFrom }), ...(epochsRise && { epochsRise }) };

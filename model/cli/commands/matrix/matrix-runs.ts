@@ -67,6 +67,15 @@ export function sweepOf(job: Job, report: (all: readonly Gathered[], seconds: nu
       const some = await gathered({ ...job, entries: numbers.map((number) => entries[number]!) }, terminal);
       return some.map(({ entry, answer }) => [entries.indexOf(entry), answer]);
     },
+    findMisfit: ([number, { safety, recovery, own }]) => {
+      const { id, model, promise, own: ownModel } = entries[number]!;
+      const isWhole = job.safety === !!safety && job.recovery === !!recovery && !!ownModel === !!own;
+      if (!isWhole) return `does not have the results that are needed for ${id}`;
+      if (safety === undefined) return undefined;
+      const { algorithm, verdicts } = safety.exploration;
+      const isOfEntry = algorithm === model.protocol.name && verdicts.some(({ claim }) => claim === promise);
+      return isOfEntry ? undefined : `is not about ${id}`;
+    },
     report: (found, seconds) =>
       report(
         found.map(([number, answer]) => ({ entry: entries[number]!, answer })),

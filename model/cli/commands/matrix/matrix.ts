@@ -114,7 +114,7 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
   }
   if (given.recovers) return swept(recoveries(given, terminal), given, command, context);
   if (!(given.all || given.safe || given.trace || given.json)) {
-    if (given.shard !== undefined || given.queue !== undefined) {
+    if (given.shard !== undefined || given.queue !== undefined || context.merged !== undefined) {
       throw new InputError(
         "matrix-short",
         "matrix: the short matrix is too small for --shard and --queue\nAdd --all for the whole matrix, or name a protocol.",

@@ -1,0 +1,129 @@
+/** The schemas of the results that each command has for one run. Fields that no report reads are not checked. */
+import * as v from "valibot";
+import { type Ability, endings } from "../../catalogue/connectivity/elect.ts";
+import type { Recovery } from "../../catalogue/recoveries.ts";
+import { count, integer, integerFrom, name, recordOf, type Schema } from "../../output/input/json.ts";
+import { findStrangeProcess, kindSchema, scenarioSchema, traceSchema } from "../../output/trace/schemas.ts";
+import type { Soaked } from "../cluster/soak.ts";
+import type { sweepingCommands } from "./jobs.ts";
+
+const briefVerdict = v.object({
+  claim: name,
+  kind: kindSchema,
+  verdict: v.picklist(["holds", "holds within bounds", "violated", "undecided"]),
+  claimed: v.boolean(),
+  steps: v.exactOptional(count),
+});
+
+const walks = v.object({
+  seed: integer,
+  walks: count,
+  steps: count,
+  verdicts: v.array(
+    v.pipe(
+      briefVerdict,
+      v.check(
+        ({ verdict, steps }) => (verdict === "undecided") === (steps === undefined),
+        "a verdict that has “steps” exactly if it is decided",
+      ),
+    ),
+  ),
+});
+
+const share = v.object({ count, open: count });
+const graph = v.nullable(v.object({ size: integerFrom(1), edges: v.array(v.strictTuple([count, count])) }));
+
+const ability: Schema<Ability> = v.pipe(
+  v.object({
+    ...v.entriesFromList(["placements", "explored", "states"], count),
+    ...v.entriesFromList(["elects", "unites", "breaks"], share),
+    ends: v.object(v.entriesFromList(endings, count)),
+    broken: graph,
+    livelocked: graph,
+  }),
+  v.check(
+    ({ placements, elects, unites, breaks, ends }) =>
+      [elects, unites, breaks].every((one) => one.count + one.open <= placements) &&
+      Object.values(ends).reduce((sum, one) => sum + one) === placements,
+    "a result whose counts agree with its “placements”",
+  ),
+);
+
+const soak: Schema<Soaked> = v.object({
+  algorithm: name,
+  ...v.entriesFromList(["nodes", "tickMs", "crises", "elections", "steps", "messages", "boots"], count),
+  seed: integer,
+  byKind: recordOf(count),
+  electionMs: v.object(v.entriesFromList(["median", "p99", "most"], v.nullable(v.number()))),
+  complaints: v.array(v.string()),
+});
+
+const trace = v.pipe(
+  traceSchema,
+  v.check(
+    (one) => findStrangeProcess(one, one.initial.processes.length) === undefined,
+    "a trace that names only its own processes",
+  ),
+);
+
+const liveness = v.object({
+  fairness: v.nullable(recordOf(name)),
+  almostSurely: v.boolean(),
+  vacuous: v.nullable(name),
+  staysAfter: v.nullable(recordOf(v.unknown())),
+  states: count,
+  edges: count,
+});
+
+const exploration = v.object({
+  algorithm: name,
+  scenario: scenarioSchema,
+  parameters: v.unknown(),
+  ...v.entriesFromList(["symmetry", "relativeEpochs", "exhaustive"], v.boolean()),
+  ...v.entriesFromList(["states", "transitions", "depth", "cut"], count),
+  stopped: v.nullable(
+    v.picklist(["decided", "violated", "states", "cells", "memory", "depth", "interrupted", "walks"]),
+  ),
+  verdicts: v.array(
+    v.object({
+      ...briefVerdict.entries,
+      under: v.array(v.unknown()),
+      witnessOf: v.exactOptional(v.array(name)),
+      failed: v.exactOptional(v.array(name)),
+      trace: v.exactOptional(trace),
+      liveness: v.exactOptional(liveness),
+    }),
+  ),
+});
+
+/** The compiler reports a result that is missing here. */
+const recoveries: Readonly<Record<Recovery, true>> = {
+  surely: true,
+  "almost surely": true,
+  perhaps: true,
+  "perhaps within bounds": true,
+  "not always": true,
+  "never again": true,
+  "can within bounds": true,
+  undecided: true,
+};
+
+const matrix = v.object({
+  safety: v.exactOptional(v.object({ exploration, onFifo: v.nullable(exploration) })),
+  recovery: v.exactOptional(
+    v.object({
+      recovery: v.picklist(Object.keys(recoveries)),
+      stays: v.picklist(["surely", "almost surely", "not always", "undecided"]),
+      exploration,
+    }),
+  ),
+  own: v.exactOptional(exploration),
+});
+
+/** The schema of the result of one run, by command. */
+export const resultSchemas: Readonly<Record<(typeof sweepingCommands)[number], Schema<unknown>>> = {
+  matrix,
+  connectivity: v.array(ability),
+  walks,
+  soak,
+};
