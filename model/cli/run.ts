@@ -1,6 +1,6 @@
 /** Runs the command that was typed, and explains errors. */
 import { InputError } from "../checker/util/errors.ts";
-import { insteadOf, printable } from "../output/text/words.ts";
+import { abridge, insteadOf, printable } from "../output/text/words.ts";
 import type { Command, Context } from "./options/command.ts";
 import { unexpected } from "./process/last-resort.ts";
 import { withoutPasswords } from "./process/passwords.ts";
@@ -84,9 +84,8 @@ export function problemText({ code, message }: InputError, { paintError }: Pick<
   return [`${paintError("red", "interregnum:")} ${what} ${paintError("dim", `[${code}]`)}`, ...lines].join("\n");
 }
 
-/** The lines of a message, without the middle of very long ones: a message may quote a damaged file. */
+/** The lines of a message, without the middle of a very long one. */
 function shorten(message: string): readonly string[] {
-  const text = message.length <= 3000 ? message : `${message.slice(0, 1500)} … ${message.slice(-500)}`;
-  const lines = text.split("\n");
+  const lines = abridge(message).split("\n");
   return lines.length <= 60 ? lines : [...lines.slice(0, 5), "…", ...lines.slice(-2)];
 }

@@ -53,8 +53,8 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
     const text = readText({ path, absolute, mostBytes: mostBytes.json, code: "part-unreadable", remedy });
     return { path, part: readPart(text, path, remedy) };
   });
-  const whole = merged(parts);
   for (const { path, part } of parts) checkResults(part, path, "Run this part again.");
+  const whole = merged(parts);
   const [name, ...rest] = whole.command as [keyof typeof commands, ...string[]];
   const status = await (await commands[name]()).run(rest, { ...context, merged: whole }).catch((error: unknown) => {
     const others = parts.length > 1 ? " and the other parts" : "";

@@ -8,7 +8,7 @@ import { actionInWords } from "../../output/text/actions.ts";
 import { claimInWords } from "../../output/text/claims.ts";
 import { hanging } from "../../output/text/layout.ts";
 import { inWords } from "../../output/text/values.ts";
-import { counted, printable } from "../../output/text/words.ts";
+import { abridge, counted, printable } from "../../output/text/words.ts";
 import type { LogPath } from "../cluster/logs.ts";
 import { type Deviation, type Judgement, readJournals, type Validation, validated } from "../cluster/validate.ts";
 import { type Command, type Context, helpOf, helpOption } from "../options/command.ts";
@@ -141,12 +141,12 @@ function deviationLines(protocol: string, deviation: Deviation, { width, paint }
     ...recent.flatMap((step) =>
       hanging(
         `  line ${String(step.line).padEnd(6)}`,
-        `${actionInWords(step.action)}: ${effectsInWords(step.effects)}`,
+        abridge(`${actionInWords(step.action)}: ${effectsInWords(step.effects)}`),
         width,
       ),
     ),
-    ...(state === undefined ? [] : hanging("  its state  ", inWords(state), width)),
-    ...hanging(`  line ${String(line).padEnd(6)}`, paint("bold", printable(why)), width),
+    ...(state === undefined ? [] : hanging("  its state  ", abridge(inWords(state)), width)),
+    ...hanging(`  line ${String(line).padEnd(6)}`, paint("bold", printable(abridge(why))), width),
     ...(answers === undefined
       ? []
       : [

@@ -6,7 +6,7 @@ import { stepActionOf } from "../../checker/semantics/step-action.ts";
 import { checkHeap } from "../../output/input/limits.ts";
 import { actionInWords, sendsInWords } from "../../output/text/actions.ts";
 import { hanging } from "../../output/text/layout.ts";
-import { printable } from "../../output/text/words.ts";
+import { abridge, printable } from "../../output/text/words.ts";
 import type { Journal, Journals } from "../cluster/logs.ts";
 import type { Deviation } from "../cluster/replay-log.ts";
 import type { Page } from "./trace.ts";
@@ -16,7 +16,7 @@ export function effectsInWords(effects: readonly Effect[]): string {
   const timers = effects.flatMap((effect) =>
     effect.type === "send" ? [] : [`${effect.type} ${printable(effect.timer)}`],
   );
-  return [...sendsInWords(effects), ...timers].join("; ") || "nothing";
+  return abridge([...sendsInWords(effects), ...timers].join("; ")) || "nothing";
 }
 
 /** All steps in the logs, ordered by the clocks of the processes, with a remark at the wrong step. */
@@ -33,8 +33,8 @@ export function* journalLines(journals: Journals, deviation: Deviation | null, p
     yield* [
       ...(words === null
         ? []
-        : hanging(`  ${((entry.at - first) / 1000).toFixed(3).padStart(9)} s  `, words, page.width)),
-      ...(isWrong ? hanging("  ! ", page.paint("bold", `Here ${printable(deviation.why)}`), page.width) : []),
+        : hanging(`  ${((entry.at - first) / 1000).toFixed(3).padStart(9)} s  `, abridge(words), page.width)),
+      ...(isWrong ? hanging("  ! ", page.paint("bold", `Here ${printable(abridge(deviation.why))}`), page.width) : []),
     ];
   }
 }

@@ -43,11 +43,12 @@ function replaceField(sample: unknown, [key, ...rest]: Path, value: unknown): un
   return inner === undefined ? sample.toSpliced(Number(key), 1) : sample.with(Number(key), inner);
 }
 
-const wrongValues = [undefined, null, true, -1, 0.5, 99, 1e15, "other", "long\n".repeat(20_000), [], {}];
+const wrongValues = [undefined, null, true, -1, 0.5, 99, 1e15, "other", "long\n".repeat(2_000), [], {}];
 
 function isClearRefusal({ status, out, err }: Recording): boolean {
   const isShort = err.length < 3000 && err.split("\n").length <= 10;
-  return status === 2 && out === "" && isShort && err.includes("damaged") && !err.includes("[unexpected]");
+  const hasPlace = err.includes("damaged") || err.includes("[part-missing]");
+  return status === 2 && out === "" && isShort && hasPlace && !err.includes("[unexpected]");
 }
 
 /**

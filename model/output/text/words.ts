@@ -89,3 +89,8 @@ export function insteadOf(typed: string, names: readonly string[], what: string)
 function quoted(name: string): string {
   return name.includes(" ") ? `"${name}"` : name;
 }
+
+/** Leaves out the middle of a text of more than 3,000 characters. A message may quote a damaged file of any size. */
+export function abridge(text: string): string {
+  return text.length <= 3000 ? text : `${text.slice(0, 1500)} … ${text.slice(-500)}`;
+}

@@ -17,6 +17,7 @@ import { isBack } from "../../checker/trace/trace.ts";
 import { findMismatch } from "../input/json.ts";
 import { actionInWords } from "../text/actions.ts";
 import { changes, inWords } from "../text/values.ts";
+import { abridge } from "../text/words.ts";
 import type { TraceFile } from "./file.ts";
 import { refuseShape } from "./read-file.ts";
 import { findStrangeProcess, scenarioSchema } from "./schemas.ts";
@@ -56,7 +57,7 @@ export function opened(file: TraceFile, model: Model, path: string): OpenedTrace
     // Leave out the name of the file, which is known, and the remedy, which is for edited files.
     const [what = "", why = ""] = message.replace(`${path}: `, "").split("\n");
     const words = why === "" || why === remedy || why.startsWith("Write") ? what : why;
-    return { trace: file.trace, difference: { step, words } };
+    return { trace: file.trace, difference: { step, words: abridge(words) } };
   }
 }
 
