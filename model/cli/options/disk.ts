@@ -4,8 +4,8 @@ import { closeSync, openSync, readSync, rmSync, statSync, writeSync } from "node
 import { join, resolve } from "node:path";
 import { type Disk, InputError } from "../../checker/index.ts";
 import { memoryThere } from "../process/memory.ts";
-import type { Terminal } from "../process/terminal.ts";
 import { reason } from "../process/read-bytes.ts";
+import type { Terminal } from "../process/terminal.ts";
 import type { Given } from "./options.ts";
 
 /** The option of disks. */

@@ -103,11 +103,12 @@ describe("Logs", () => {
 
   test("of a long run are validated, or refused if the heap is too small", { tags: "long" }, () => {
     const cluster = createMemoryCluster({ algorithm: registry["raft"]!.model, size: 2, seed: 1 });
-    cluster.advance(100_000);
+    // More steps in one log than a call of a function can have arguments.
+    cluster.advance(70_000);
     const files = cluster.processes.map((one, i) => write(`long-${i}`, one.logs[0]!));
     const { status, out } = runWithHeap(512, "validate", "--crashed", "--json", ...files);
     expect(status).toBe(0);
-    expect(JSON.parse(out).steps).toBeGreaterThan(250_000);
-    expect(runWithHeap(64, "validate", "--crashed", ...files)).toEqual(refusal("[input-memory]"));
+    expect(JSON.parse(out).steps).toBeGreaterThan(135_000);
+    expect(runWithHeap(48, "validate", "--crashed", ...files)).toEqual(refusal("[input-memory]"));
   });
 });

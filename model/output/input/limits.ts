@@ -20,10 +20,13 @@ export function formatSize(bytes: number): string {
   return `${Math.ceil(bytes / megabyte)} MB`;
 }
 
+/** The part of the heap that V8 keeps for new objects by default. Data that stays cannot use it. */
+const youngBytes = 48 * megabyte;
+
 /** The bytes of the heap that input may still take. A quarter stays free: Node aborts if the heap is full. */
 function measureFreeHeap(): number {
   const { used_heap_size: used, heap_size_limit: limit } = getHeapStatistics();
-  return 0.75 * limit - used;
+  return 0.75 * (limit - youngBytes) - used;
 }
 
 /**
@@ -34,7 +37,7 @@ function measureFreeHeap(): number {
  */
 export function checkHeap(place: string, bytes = 0): void {
   if (bytes < measureFreeHeap()) return;
-  const limit = getHeapStatistics().heap_size_limit;
+  const limit = getHeapStatistics().heap_size_limit - youngBytes;
   const enough = 2 ** Math.ceil(Math.log2((1.5 * (limit + bytes)) / megabyte));
   throw new InputError(
     "input-memory",
