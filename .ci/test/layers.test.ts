@@ -52,7 +52,7 @@ test("No import between the parts of the repository runs upward", () => {
 });
 
 /** The folders of the command line, from the highest layer to the lowest. */
-const commandLine: readonly string[] = ["commands", "sweep", "report", "options", "process", "cluster"];
+const commandLine: readonly string[] = ["commands", "sweep", "report", "options", "process", "cluster", "input"];
 
 test("No import in the command line runs upward", () => {
   const layerIn = (file: string): number => commandLine.indexOf(file.split("/")[2]!);

@@ -14,6 +14,8 @@
  * | `restart.checkpoint`, `orbits.checkpoint` | `check` with the options in the test below, `--max-states 200` or `100`, and `--checkpoint FILE` |
  * | `parts` | The second release wrote these with `--shard`. Each `.json` names its command, and the `.txt` is what that release printed for `merge`. |
  */
+
+import { spawnSync } from "node:child_process";
 import { X509Certificate } from "node:crypto";
 import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -181,12 +183,15 @@ test.each([
   ["connectivity", 0],
   ["matrix", 0],
   ["soak", 0],
-])("the parts of “%s” are merged to the same report, with a remark about their version", async (name, status) => {
+])("the parts of “%s” are merged to the same report, with a remark about their version", (name, status) => {
   const parts = join(released, "parts");
   const files = readdirSync(parts).filter((file) => file.startsWith(name) && file.endsWith(".json"));
-  expect(await recorded(["merge", ...files], { algorithms: registry, directory: parts })).toEqual({
+  // A process of its own: `merge` would notice the protocol files that other tests have imported.
+  const program = [join(import.meta.dirname, "../../../model/cli/bin.js"), "merge", ...files];
+  const env = { PATH: process.env["PATH"] };
+  expect(spawnSync(process.execPath, program, { cwd: parts, env, encoding: "utf8" })).toMatchObject({
     status,
-    out: readFileSync(join(parts, `${name}.txt`), "utf8").trimEnd(),
-    err: expect.stringMatching(/^These results are from interregnum 0\.1\.0-4b421688\./),
+    stdout: readFileSync(join(parts, `${name}.txt`), "utf8"),
+    stderr: expect.stringMatching(/^These results are from interregnum 0\.1\.0-4b421688\./),
   });
 });

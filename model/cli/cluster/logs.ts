@@ -4,7 +4,7 @@ import type { BootEntry, LogEntry } from "../../../impl/hosts/log.ts";
 import type { ProcessId } from "../../../spec/vocabulary.ts";
 import { canonical, InputError } from "../../checker/index.ts";
 import { mostBytes } from "../../output/input/limits.ts";
-import { readPieces } from "../process/read-text.ts";
+import { readPieces } from "../input/read-text.ts";
 import { emptyLog, readLog } from "./read-log.ts";
 
 /** The log of a process from one boot to its end. */

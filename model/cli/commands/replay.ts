@@ -12,6 +12,7 @@ import { type CausalTrace, causalTraceOf } from "../../output/trace/causes.ts";
 import type { TraceFile } from "../../output/trace/file.ts";
 import { readTrace } from "../../output/trace/read-file.ts";
 import { type OpenedTrace, opened } from "../../output/trace/verify-file.ts";
+import { readText } from "../input/read-text.ts";
 import { withRecoveryClaims } from "../options/claims.ts";
 import { type Command, type Context, helpOf, helpOption } from "../options/command.ts";
 import { breachInWords } from "../options/fairness.ts";
@@ -19,7 +20,6 @@ import { isPath } from "../options/load.ts";
 import { parsed } from "../options/options.ts";
 import { scenarioInWords } from "../options/scenario.ts";
 import { type Subject, subjectOf } from "../options/subject.ts";
-import { readText } from "../process/read-text.ts";
 import type { ExitStatus } from "../process/stage.ts";
 import type { Terminal } from "../process/terminal.ts";
 import {

@@ -3,7 +3,7 @@
 import { closeSync, fsyncSync, openSync, renameSync, rmSync, statSync, writeSync } from "node:fs";
 import { dirname, resolve } from "node:path";
 import { InputError } from "../../checker/index.ts";
-import { readBytes, reason } from "../process/read-bytes.ts";
+import { readBytes, reason } from "../input/read-bytes.ts";
 
 /** The path of a file as the user typed it, and as an absolute path. */
 export interface CheckpointPath {

@@ -1,6 +1,6 @@
 /** The options `--checkpoint` and `--resume`: when checkpoints are written, and what the user reads about them. */
 import { type Checkpoints, InputError } from "../../checker/index.ts";
-import { reason } from "../process/read-bytes.ts";
+import { reason } from "../input/read-bytes.ts";
 import type { Terminal } from "../process/terminal.ts";
 import {
   type CheckpointPath,

@@ -3,8 +3,8 @@
 import { closeSync, openSync, readSync, rmSync, statSync, writeSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { type Disk, InputError } from "../../checker/index.ts";
+import { reason } from "../input/read-bytes.ts";
 import { memoryThere } from "../process/memory.ts";
-import { reason } from "../process/read-bytes.ts";
 import type { Terminal } from "../process/terminal.ts";
 import type { Given } from "./options.ts";
 

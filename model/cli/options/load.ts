@@ -7,11 +7,11 @@ import type { Model } from "../../../spec/model.ts";
 import { checkModel, InputError } from "../../checker/index.ts";
 import { said } from "../../checker/util/errors.ts";
 import { listed } from "../../output/text/words.ts";
+import { isUtf16 } from "../input/read-text.ts";
 import { noted } from "../process/calls.ts";
 import { importProblem } from "../process/import-problem.ts";
 import { mayImport } from "../process/imported-files.ts";
 import { offerOwnPackage } from "../process/own-package.ts";
-import { isUtf16 } from "../process/read-text.ts";
 import { enter } from "../process/stage.ts";
 import { tellImport, tellRequired } from "../process/watch.ts";
 
