@@ -2,6 +2,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, describe, expect, test } from "vitest";
+import { entriesOfTheMatrix, sweepOf } from "../commands/matrix/matrix-runs.ts";
 import { recorded } from "../fixtures/recorder.ts";
 import { withoutPasswords } from "../process/passwords.ts";
 import { packed, unpacked } from "./jobs.ts";
@@ -58,6 +59,15 @@ describe("merge refuses", () => {
     expect(await refused(file)).toContain("is not a part");
     expect(await refused(join(directory, "nothing"))).toContain("cannot be read");
   });
+});
+
+test.each([true, false])("A result of the whole matrix fits its own run and no other; brief: %s", async (isBrief) => {
+  const run = entriesOfTheMatrix.findIndex(({ id }) => id === "stoller, calm");
+  const { out } = await recorded(["matrix", "--safe", ...(isBrief ? [] : ["--json"]), "--shard", `${run + 1}/999999`]);
+  const [[, answer]] = JSON.parse(out).found;
+  const { findMisfit } = sweepOf({ safety: true, recovery: false, isBrief }, () => 0);
+  expect(findMisfit([run, answer])).toBeUndefined();
+  expect(findMisfit([0, answer])).toContain("is not about");
 });
 
 test.each(["0/3", "4/3", "1", "a/b", "1/0"])("--shard %s is refused", async (shard) => {

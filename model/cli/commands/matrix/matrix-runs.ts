@@ -73,8 +73,9 @@ export function sweepOf(job: Job, report: (all: readonly Gathered[], seconds: nu
       if (!isWhole) return `does not have the results that are needed for ${id}`;
       if (safety === undefined) return undefined;
       const { algorithm, verdicts } = safety.exploration;
-      const isOfEntry = algorithm === model.protocol.name && verdicts.some(({ claim }) => claim === promise);
-      return isOfEntry ? undefined : `is not about ${id}`;
+      // A brief answer decides only how many lead.
+      const hasPromise = job.isBrief === true || verdicts.some(({ claim }) => claim === promise);
+      return algorithm === model.protocol.name && hasPromise ? undefined : `is not about ${id}`;
     },
     report: (found, seconds) =>
       report(
