@@ -37,7 +37,7 @@ export interface CodeSettings {
  * @remarks
  * These are its variables for process i. `c` is its cell and `s` the list of its transitions. `base`
  * is its place in each row of influences; if it has none, it is the first one, which is empty.
- * `a` are those of them that are in the sleep set, and `all` those that may be in one. `n` is the
+ * `all` are those of them that may be in a sleep set, and `a` those of these that are in it. `n` is the
  * cell in the successor. `t` says which transitions remain under an influence, and `f` is the
  * part of the successor's sleep set. `e` is the environment, and `ne` that of the successor. `x` is
  * the record of the environment: see `EnvironmentTable`.
@@ -125,7 +125,7 @@ states: for (; s < to; s++) {
   const menu = ${hasFaults ? "records[x]" : 0};
   ${each((i) => lookUp(`s${i}`, `starts${i}[c${i}${hasFaults ? " << menuBits | menu" : ""}]`, `learnList(${i}, c${i}, menu)`))}
   ${bits > 0 ? "const sleepSet = sleepSets[s];" : ""}
-  ${each((i) => `const a${i} = ${bits > 0 ? `(sleepSet >>> ${i * bits}) & ${mask}` : "0"}, all${i} = ${bits > 0 ? `code[s${i} + 2]` : 0}, base${i} = c${i} + 1 >> rowBits${i} ? 0 : c${i} + 1;`)}
+  ${each((i) => `const all${i} = ${bits > 0 ? `code[s${i} + 2]` : 0}, a${i} = ${bits > 0 ? `(sleepSet >>> ${i * bits}) & all${i}` : 0}, base${i} = c${i} + 1 >> rowBits${i} ? 0 : c${i} + 1;`)}
   ${isSet && bits > 0 ? each((i) => `const sent${i} = code[s${i} + 3];`) : ""}
   let beyond = 0, acted = 0;
   const count = ${each((i) => `code[s${i}]`, " + ")};

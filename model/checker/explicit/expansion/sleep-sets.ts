@@ -26,6 +26,12 @@
  * So it is enough that every transition in a sleep set really commutes; a smaller sleep set is
  * always correct. On the raft-election reference model, with 4 processes and term 1, 5.2 million
  * transitions are counted and 0.7 million of them are taken.
+ *
+ * The proof is about states only. Claims about steps and history variables read the *change* that a
+ * transition makes to its process, and *a* may make another change after *b* than before it. So a
+ * transition sleeps only if the change that it makes *in the state that is expanded* needs no
+ * evaluation (`ClaimEvaluator.isClosedFor`). The sleep set of each state is masked with these
+ * transitions before it is used or passed on.
  */
 
 import type { Vocabulary } from "../../../../spec/vocabulary.ts";
