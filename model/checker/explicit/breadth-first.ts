@@ -347,8 +347,8 @@ export class BreadthFirstSearch<V extends Vocabulary> implements Levels {
     this.visited.add(state);
   }
 
-  #evaluateState(state: Int32Array): boolean {
-    return this.#space.evaluator.evaluateState(state, state[this.#space.size]!, (claim) =>
+  #evaluateState(state: Int32Array): void {
+    this.#space.evaluator.evaluateState(state, state[this.#space.size]!, (claim) =>
       this.#decide(claim, state.slice(), null),
     );
   }

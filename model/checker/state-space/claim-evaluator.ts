@@ -57,7 +57,7 @@ export class ClaimEvaluator<V extends Vocabulary> {
     const { listeners } = this;
     const predicates = new Predicates(claims, environments, observations, this.historyValues, readSet);
     this.#predicates = predicates;
-    this.#states = new StateClaims(claims, size, environments, observations, this.historyValues, predicates, listeners);
+    this.#states = new StateClaims(claims, size, environments, observations, predicates, listeners);
     this.#steps = new StepClaims(claims, this.#changes, hasHistories, environments, predicates, listeners);
     this.reopen();
   }

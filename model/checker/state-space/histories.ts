@@ -5,12 +5,11 @@ import type { Claim } from "../../../spec/claim.ts";
 import type { History } from "../../../spec/history.ts";
 import type { Vocabulary } from "../../../spec/vocabulary.ts";
 import type { View } from "../../../spec/world.ts";
-import { frozen } from "../util/canonical-json.ts";
+import { canonical, frozen } from "../util/canonical-json.ts";
 import { InputError, said, shown } from "../util/errors.ts";
 import { PairMap } from "../util/int-maps.ts";
 import type { Register } from "../util/interner.ts";
 import { Interner } from "../util/interner.ts";
-import { SharedItems } from "../util/shared-items.ts";
 import type { ReadSet } from "./observations.ts";
 
 /** A process before and after a step. */
@@ -33,7 +32,6 @@ export class HistoryValues<V extends Vocabulary> {
 
   readonly #combinations = new Interner<readonly number[]>((key) => (key === "" ? [] : key.split(",").map(Number)));
   readonly #readSet: ReadSet;
-  readonly #items = new SharedItems();
   /** The value after a change, by value and change. Each variable has few values, but their combinations are many. */
   readonly #moved = new PairMap();
 
@@ -133,8 +131,7 @@ export class HistoryValues<V extends Vocabulary> {
 
   /** The number of a value of one history variable. */
   remember(history: number, value: unknown): number {
-    const { text, copy } = this.#items.write(value);
-    return this.values.number(`${history} ${text}`, () => ({ history, value: copy() }));
+    return this.rememberText(history, canonical(value));
   }
 
   /** The number of the value of one history variable with this canonical text. */

@@ -5,9 +5,7 @@ import { eachOf } from "../util/int-arrays.ts";
 import { VectorMap } from "../util/int-maps.ts";
 import type { Cells } from "./cells.ts";
 import type { Decided, EvaluationListener } from "./claims.ts";
-import { ClosedClaims } from "./closed-claims.ts";
 import type { Environments } from "./environments.ts";
-import type { HistoryValues } from "./histories.ts";
 import { LookMap, maxStored } from "./looks.ts";
 import type { Observations } from "./observations.ts";
 import type { Predicates } from "./predicates.ts";
@@ -42,8 +40,6 @@ export class StateClaims<V extends Vocabulary> {
   /** The keys of the last state for these two. */
   readonly #projected: Int32Array;
   readonly #observed: Int32Array;
-  /** Null without history variables: it would know no more than `#byProjections`. */
-  readonly #closed: ClosedClaims<V> | null;
   /** By look and by the claims that were asked: those that a state decides. */
   #answers!: LookMap<V>;
 
@@ -57,7 +53,6 @@ export class StateClaims<V extends Vocabulary> {
     size: number,
     environments: Environments,
     observations: Observations<V>,
-    historyValues: HistoryValues<V>,
     predicates: Predicates<V>,
     listeners: readonly EvaluationListener[],
   ) {
@@ -71,7 +66,6 @@ export class StateClaims<V extends Vocabulary> {
     this.#byObservations = new VectorMap(size + 1);
     this.#projected = new Int32Array(size + 1);
     this.#observed = new Int32Array(size + 1);
-    this.#closed = historyValues.histories.length === 0 ? null : new ClosedClaims(claims, size, historyValues);
   }
 
   /** Sets the cells; call it once, before anything else. */
@@ -116,20 +110,16 @@ export class StateClaims<V extends Vocabulary> {
     const predicates = this.#predicates;
     const { lastRead } = predicates;
     predicates.setState(vector, environment);
-    let byProjections =
-      closedByProjections | (this.#evaluated & (this.#closed?.lookUp(projected, projected[size]!) ?? 0));
+    let byProjections = closedByProjections;
     let byObservations = closedByObservations;
-    for (let left = this.#evaluated & ~byProjections; left !== 0; left &= left - 1) {
+    for (let left = this.#evaluated; left !== 0; left &= left - 1) {
       const claim = 31 - Math.clz32(left & -left);
       const isDecisive = predicates.ofState(claim) === (this.#claims[claim]!.kind !== "always");
       if (isDecisive) found |= 1 << claim;
       else if (lastRead.environment) this.dependsOnFaults = true;
       else if (lastRead.inbox) continue;
       else if (lastRead.state) byObservations |= 1 << claim;
-      else {
-        byProjections |= 1 << claim;
-        this.#closed?.add(claim, lastRead);
-      }
+      else byProjections |= 1 << claim;
     }
     if (byObservations !== closedByObservations && this.#byObservations.size < maxStored)
       this.#byObservations.set(observed, byObservations);

@@ -8,28 +8,21 @@ import { EvaluatedLooks } from "./evaluated-looks.ts";
 
 /**
  * Evaluates the claims for new states. After the first states, compiled code finds those for which no claim needs to be
- * evaluated any more, by their packed words.
- *
- * @remarks
- * Most claims read only statuses and leaderships. These have few combinations, so that the answers
- * fit a table. On the raft-election reference model, the filter reduces the evaluation of new
- * states from a tenth of the whole time to a fiftieth. Others read local states, messages or faults:
- * see {@link EvaluatedLooks}.
+ * evaluated any more, by their packed words: see {@link EvaluatedLooks}.
  */
 export class ClaimFilter<V extends Vocabulary> {
   readonly #space: StateSpace<V>;
-  readonly #evaluate: (state: Int32Array) => boolean;
+  readonly #evaluate: (state: Int32Array) => void;
   readonly #state: Int32Array;
   /** How many more states are evaluated without a filter. */
   #unfiltered: number;
   #filter: Filter<V> | null = null;
 
   /**
-   * @param evaluate - evaluates a state, and returns whether no claim needs to be evaluated any
-   *   more for states with its projections and history values
+   * @param evaluate - evaluates the claims for a state
    * @param unfiltered - how many states are evaluated before code is compiled; `Infinity` if it may not be
    */
-  constructor(space: StateSpace<V>, evaluate: (state: Int32Array) => boolean, unfiltered: number = usuallyUnfiltered) {
+  constructor(space: StateSpace<V>, evaluate: (state: Int32Array) => void, unfiltered: number = usuallyUnfiltered) {
     this.#space = space;
     this.#evaluate = evaluate;
     this.#state = new Int32Array(space.size + 1);
@@ -54,7 +47,8 @@ export class ClaimFilter<V extends Vocabulary> {
         next = filter.next(next, end - at, prefix);
         if (next === end - at) break;
         layout.unpack(words, (at + next) * layout.words, prefix, state);
-        filter.add(state, this.#evaluate(state));
+        this.#evaluate(state);
+        filter.add(state);
       }
     }
   }
@@ -80,20 +74,9 @@ class Filter<V extends Vocabulary> {
   readonly #space: StateSpace<V>;
   readonly #arena = new Arena();
   readonly #words: ArenaArray = this.#arena.array(mostInBatch);
-  /** By position and cell: the number of its projection at this position plus one, or 0 if it has none yet. */
-  readonly #projections: readonly ArenaArray[];
-  readonly #numbers: readonly Map<number, number>[];
   /** By environment: the number of its values of history variables. */
   readonly #historyValues: ArenaCopy;
-  /**
-   * In bits, by the projections of all positions and the history values: 1 if no claim needs to be evaluated any more.
-   * Empty if there are too many.
-   */
-  #done: ArenaArray;
   readonly #looks: EvaluatedLooks<V>;
-  /** How many bits the number of a projection takes, and that of history values. */
-  #projectionBits = 2;
-  #historyBits = 0;
   /** The values of {@link #parameters}, and the version of the arena for which they hold. */
   #values: readonly number[] = [];
   #version = -1;
@@ -101,12 +84,8 @@ class Filter<V extends Vocabulary> {
 
   constructor(space: StateSpace<V>) {
     this.#space = space;
-    this.#projections = space.cells.tables.map(() => this.#arena.array(64));
-    this.#numbers = space.cells.tables.map(() => new Map());
     this.#historyValues = new ArenaCopy(this.#arena, space.environments.historyValues);
     this.#looks = new EvaluatedLooks(space, this.#arena);
-    this.#done = this.#arena.array(1);
-    this.#clear();
   }
 
   /** Takes the states that are filtered next. */
@@ -114,8 +93,6 @@ class Filter<V extends Vocabulary> {
     this.#words.values.set(words);
     this.#historyValues.refresh();
     this.#looks.refresh();
-    const { tables } = this.#space.cells;
-    for (let i = 0; i < tables.length; i++) this.#projections[i]!.lengthen(tables[i]!.size);
     if (this.#code?.layout !== layout) this.#compile(layout);
   }
 
@@ -129,74 +106,24 @@ class Filter<V extends Vocabulary> {
     return this.#code!.pass(from, to, prefix, ...this.#values);
   }
 
-  /** Stores that a state was evaluated, and whether no claim needs to be evaluated for others like it. */
-  add(state: Int32Array, isDone: boolean): void {
+  /** Stores that a state was evaluated. */
+  add(state: Int32Array): void {
     this.#looks.add(state);
-    if (!isDone || !this.#hasTable) return;
-    const { size } = this.#space;
-    for (let i = 0; i < size; i++) if (this.#projections[i]!.values[state[i]!] === 0) this.#addProjection(i, state[i]!);
-    let key = this.#historyValues.array.values[state[size]!]!;
-    if (key >> this.#historyBits !== 0) {
-      this.#historyBits = 32 - Math.clz32(key);
-      this.#clear();
-    }
-    if (!this.#hasTable) return;
-    for (let i = size - 1; i >= 0; i--) {
-      key = (key << this.#projectionBits) | (this.#projections[i]!.values[state[i]!]! - 1);
-    }
-    this.#done.values[key >>> 5]! |= 1 << key;
-  }
-
-  #addProjection(position: number, cell: number): void {
-    const { values } = this.#projections[position]!;
-    const { cells, observations } = this.#space;
-    const projection = observations.projection[cells.tables[position]!.observation[cell]!]!;
-    const numbers = this.#numbers[position]!;
-    const number = numbers.get(projection) ?? numbers.size;
-    numbers.set(projection, number);
-    values[cell] = number + 1;
-    if (number >> this.#projectionBits !== 0) {
-      this.#projectionBits++;
-      this.#clear();
-    }
-  }
-
-  get #doneBits(): number {
-    return this.#space.size * this.#projectionBits + this.#historyBits;
-  }
-
-  get #hasTable(): boolean {
-    return this.#doneBits <= mostDoneBits;
-  }
-
-  /** Clears the table, since its indices have more bits now. Gives it up if they have too many. */
-  #clear(): void {
-    this.#done.discard();
-    this.#done = this.#arena.array(this.#hasTable ? Math.max(1, 2 ** this.#doneBits / 32) : 1);
   }
 
   /** What may change while the code stays the same, by name. The place of an array ends with `At`. */
   #parameters(): readonly (readonly [name: string, value: number])[] {
-    return [
-      ["doneAt", this.#done.at],
-      ["historyValuesAt", this.#historyValues.array.at],
-      ["projectionBits", this.#projectionBits],
-      ["mostHistoryValues", this.#hasTable ? 2 ** this.#historyBits : 0],
-      ...this.#projections.map(({ at }, i) => [`projections${i}At`, at] as const),
-      ...this.#looks.parameters(),
-    ];
+    return [["historyValuesAt", this.#historyValues.array.at], ...this.#looks.parameters()];
   }
 
   #compile(layout: Layout): void {
-    const all = this.#projections.map((_, i) => i);
+    const cells = Array.from({ length: this.#space.size }, (_, i) => `c${i}`);
     const parameters = this.#parameters().map(([name]) => name);
     const places = parameters.filter((name) => name.endsWith("At"));
-    const key = all.reduceRight((rest, i) => `(${rest} << projectionBits | p${i})`, "history");
     const source = `function pass(from, to, prefix, ${parameters.join(", ")}) {
 for (let i = from, at = from * ${layout.words}; i < to; i++, at += ${layout.words}) {
-  ${layout.readingOf([...all.map((i) => `c${i}`), "e"])}
-  const ${all.map((i) => `p${i} = projections${i}[c${i}] - 1`).join(", ")}, history = historyValues[e], key = ${key};
-  if ((${all.map((i) => `p${i}`).join(" | ")}) >= 0 && history < mostHistoryValues && done[key >>> 5] >>> key & 1) continue;
+  ${layout.readingOf([...cells, "e"])}
+  const history = historyValues[e];
   ${this.#looks.test("return i;")}
 }
 return to;
@@ -214,6 +141,3 @@ return to;
 
 /** See {@link Filter.next}. */
 type Pass = (from: number, to: number, prefix: number, ...parameters: number[]) => number;
-
-/** How many bits an index of the table `done` has at most: it takes up to 512 kB. */
-const mostDoneBits = 22;

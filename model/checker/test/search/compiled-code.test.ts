@@ -90,7 +90,7 @@ test("Searches stay within their arrays while tables grow and layouts change", {
   const accessed = ["expand: sleepSets", "find: isKnown", "collect: waiting", "hash: words"];
   expect(accessed.filter((name) => !lengths.has(name))).toEqual([]);
   const grown = ["code", "starts0", "rows0", "records", "changes", "waiting"].map((name) => `expand: ${name}`);
-  expect([...grown, "pass: done", "pass: looks"].filter((name) => lengths.get(name)!.size < 2)).toEqual([]);
+  expect([...grown, "pass: looks"].filter((name) => lengths.get(name)!.size < 2)).toEqual([]);
 });
 
 test("The text that expands states is as recorded", async () => {
