@@ -4,13 +4,13 @@
  */
 import { spawnSync } from "node:child_process";
 import { fileURLToPath } from "node:url";
-import { type LivenessMutant, livenessMutants, livenessTests } from "./mutants.ts";
+import { chosenMutants, type LivenessMutant, livenessTests } from "./mutants.ts";
 
 /**
  * How much processor time a file of tests may take before a change is taken for one
  * that never comes to an end; how long it takes says nothing on a busy machine.
  */
-const mostSeconds = 60;
+const mostSeconds = 180;
 
 const root = fileURLToPath(new URL("../../../..", import.meta.url));
 const vitest = ["node_modules/vitest/vitest.mjs", "run", "--config", "model/checker/test/mutants/vitest.config.ts"];
@@ -18,7 +18,7 @@ const environment = { INTERREGNUM_RUNS: "200", ...process.env };
 
 /** The tests that fail, with a change or with none; undefined where none does. */
 function noticing(number?: number): string | undefined {
-  const mutant = number === undefined ? undefined : livenessMutants[number];
+  const mutant = number === undefined ? undefined : chosenMutants[number];
   return livenessTests(mutant).find((tests) => {
     const command = [process.execPath, ...vitest, tests.replace("*.test.ts", "")];
     const { status } = spawnSync("sh", ["-c", `ulimit -t ${mostSeconds} && exec "$@"`, "sh", ...command], {
@@ -39,10 +39,10 @@ if (failing !== undefined) {
   process.exit(2);
 }
 const wanted = process.argv.slice(2).map(Number);
-const numbers = wanted.length > 0 ? wanted : [...livenessMutants.keys()];
+const numbers = wanted.length > 0 ? wanted : [...chosenMutants.keys()];
 let unexplained = 0;
 for (const number of numbers) {
-  const mutant = livenessMutants[number]!;
+  const mutant = chosenMutants[number]!;
   const by = noticing(number);
   const noticed = by !== undefined;
   const isHarmless = mutant.harmless !== undefined;

@@ -1,13 +1,21 @@
-/** The changes by hand of the liveness checker fit what they change. */
+/** The listed changes of the checker fit what they change, and the manual lists the same shortcuts. */
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { livenessMutants } from "./mutants.ts";
+import { livenessMutants, shortcutMutants } from "./mutants.ts";
+import { shortcuts } from "./shortcuts.ts";
 
-test.each(livenessMutants.map((mutant) => [mutant.file, mutant.original, mutant] as const))(
-  "in %s there is once: %s",
-  (file, original, { replacement }) => {
-    const text = readFileSync(new URL(`../../../../${file}`, import.meta.url), "utf8");
-    expect(text.split(original)).toHaveLength(2);
-    expect(replacement).not.toBe(original);
-  },
-);
+const read = (file: string): string => readFileSync(new URL(`../../../../${file}`, import.meta.url), "utf8");
+
+test.each([
+  ...[...livenessMutants, ...shortcutMutants].map(({ file, original, replacement }) => [file, original, replacement]),
+  ...shortcuts.flatMap(({ gain }) => (gain === undefined ? [] : [gain.off.with(0, `model/checker/${gain.off[0]}`)])),
+])("in %s there is once: %s", (file, original, replacement) => {
+  expect(read(file!).split(original!)).toHaveLength(2);
+  expect(replacement).not.toBe(original);
+});
+
+test("docs/correctness.md has a row for each shortcut, with the test that notices its weakened conditions", () => {
+  const rows = [...read("docs/correctness.md").matchAll(/^\| \*\*(.+?)\*\*.* `(\S+)` \| [^|]+ \|$/gm)];
+  expect(rows.map(([, name, test]) => [name, test])).toEqual(shortcuts.map(({ name, test }) => [name, test]));
+  expect(shortcuts.filter(({ weakened }) => weakened.length === 0)).toEqual([]);
+});

@@ -4,6 +4,7 @@
  * epochs by their differences that it rests on, each a mistake that one could make.
  * `npm run mutants:liveness` tries them all.
  */
+import { shortcuts } from "./shortcuts.ts";
 
 /** One change, in a file of model. */
 export interface LivenessMutant {
@@ -13,6 +14,8 @@ export interface LivenessMutant {
   readonly replacement: string;
   /** Why it is no harm that nobody notices it, where nobody does. */
   readonly harmless?: string;
+  /** The test that must notice it. Without one, {@link livenessTests} chooses some. */
+  readonly test?: string;
 }
 
 const inFile = (file: string, ...changes: readonly (readonly [string, string, string?])[]): readonly LivenessMutant[] =>
@@ -294,6 +297,16 @@ export const livenessMutants: readonly LivenessMutant[] = [
   ),
 ];
 
+/** The weakened conditions of shortcuts. */
+export const shortcutMutants: readonly LivenessMutant[] = shortcuts.flatMap(({ test, weakened }) =>
+  weakened.flatMap(([file, ...change]) =>
+    inFile(file, change).map((mutant) => ({ ...mutant, test: `model/checker/test/${test}` })),
+  ),
+);
+
+/** The changes that this run tries: those of shortcuts if `INTERREGNUM_MUTANTS` says so. */
+export const chosenMutants = process.env["INTERREGNUM_MUTANTS"] === "shortcuts" ? shortcutMutants : livenessMutants;
+
 const engine = ["model/checker/test/reduction/epochs.test.ts", "model/checker/test/reduction/symmetric-epochs.test.ts"];
 const retaking = ["model/checker/test/liveness/doubts.test.ts"];
 const timing = ["model/checker/test/liveness/stays-after.test.ts"];
@@ -308,6 +321,8 @@ const liveness = [
 
 /** The tests that a change has to pass unnoticed, those first that take the least time; all of them without a change. */
 export function livenessTests(mutant: LivenessMutant | undefined): readonly string[] {
+  if (mutant?.test !== undefined) return [mutant.test];
+  if (chosenMutants === shortcutMutants) return [...new Set(shortcutMutants.map(({ test }) => test!))];
   if (mutant === undefined) return [...liveness, ...engine.slice(1), ...retaking, ...timing];
   if (mutant.file === "model/checker/liveness/check-lasso.ts") return retaking;
   if (/(stays-after|expected-ticks|linear-equations|longest-paths)\.ts$/.test(mutant.file)) return timing;

@@ -1,11 +1,11 @@
 import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { defineConfig } from "vitest/config";
-import { livenessMutants, livenessTests } from "./mutants.ts";
+import { chosenMutants, livenessTests } from "./mutants.ts";
 
 const root = fileURLToPath(new URL("../../../..", import.meta.url));
 const chosen = process.env["INTERREGNUM_MUTANT"];
-const mutant = chosen === undefined ? undefined : livenessMutants[Number(chosen)];
+const mutant = chosen === undefined ? undefined : chosenMutants[Number(chosen)];
 
 /** What a mutant of the liveness checker has to survive. The change is made as the file is loaded: nothing is written. */
 export default defineConfig({

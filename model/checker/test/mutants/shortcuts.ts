@@ -1,0 +1,176 @@
+// biome-ignore-all lint/suspicious/noTemplateCurlyInString: what looks like a template is a piece of code.
+/**
+ * The shortcuts of the explorer, as the table in docs/correctness.md lists them. `npm run mutants:shortcuts` weakens
+ * the condition of each, and `npm run bench:shortcuts` turns each off.
+ */
+
+/** A change of a file of `model/checker`. The original text stands there once. */
+export type Edit = readonly [file: string, original: string, replacement: string];
+
+/** A way in which the explorer leaves out work. */
+export interface Shortcut {
+  readonly name: string;
+  /** The test that notices each of `weakened`, in `model/checker/test`. */
+  readonly test: string;
+  readonly weakened: readonly Edit[];
+  /** How to turn it off, and a name in `workloads.ts` on which that costs time. Absent if users choose it. */
+  readonly gain?: { readonly off: Edit; readonly workload: string };
+}
+
+const code = "explicit/expansion/expansion-code.ts";
+const sleepSets = "explicit/expansion/sleep-sets.ts";
+const table = "explicit/expansion/successor-table.ts";
+const filter = "explicit/expansion/claim-filter.ts";
+const looks = "explicit/expansion/evaluated-looks.ts";
+const states = "state-space/state-claims.ts";
+const steps = "state-space/step-claims.ts";
+const search = "search/shown.test.ts";
+const reduction = "reduction/shown.test.ts";
+
+export const shortcuts: readonly Shortcut[] = [
+  {
+    name: "compiled code",
+    test: search,
+    weakened: [
+      [table, "forgets ? cells.afterForgetting(position, cell) : cell", "cell"],
+      ["explicit/expansion/batch.ts", "if (!isOpen) this.#changes.add", "this.#changes.add"],
+    ],
+    gain: { off: ["explicit/breadth-first.ts", "mayCompile !== false && canCompile", "false"], workload: "reference" },
+  },
+  {
+    name: "sleep sets",
+    test: search,
+    weakened: [
+      [code, "(sleepSet >>> ${i * bits}) & all${i}", "(sleepSet >>> ${i * bits}) & ${mask}"],
+      [table, "if (evaluator.isClosedFor(change)) mask", "if (change >= 0) mask"],
+      [sleepSets, "if (code[bAfterA + target] !== code[aAfterB + target]) continue;", ""],
+      [sleepSets, "if (!sendsAlike(code, atA, aAfterB) || !sendsAlike(code, atB, bAfterA)) continue;", ""],
+    ],
+    gain: { off: [sleepSets, "return !space.isBoundedTogether &&", "return false &&"], workload: "reference" },
+  },
+  {
+    name: "steps to the same state",
+    test: search,
+    weakened: [[code, '${each((j) => `(n${j} ^ c${j})`, " | ")} | (ne ^ e)', "(ne ^ e)"]],
+    gain: { off: [code, "if (${isIdle(i)}) continue;", ""], workload: "Raft, slow network" },
+  },
+  {
+    name: "stored answers about states",
+    test: search,
+    weakened: [
+      [states, "else if (lastRead.state) byObservations |= 1 << claim;", ""],
+      [states, "else if (lastRead.inbox) continue;", ""],
+      [states, "else if (lastRead.environment) this.dependsOnFaults = true;", ""],
+    ],
+    gain: {
+      off: [states, "else if (lastRead.inbox) continue;", "else if (claim >= 0) continue;"],
+      workload: "Raft, depth first",
+    },
+  },
+  {
+    name: "stored answers about steps",
+    test: search,
+    weakened: [
+      [steps, "!lastRead.world && !lastRead.inbox", "!lastRead.inbox"],
+      [steps, "!lastRead.world && !lastRead.inbox", "!lastRead.world"],
+      [steps, "if (lastRead.history) closed", "if (false) closed"],
+    ],
+    gain: { off: [steps, "!lastRead.world && !lastRead.inbox", "false"], workload: "Raft, partition" },
+  },
+  {
+    name: "stored answers about infinite runs",
+    test: search,
+    weakened: [["state-space/looks.ts", "key[tables.length] = environment;", ""]],
+    gain: { off: ["state-space/looks.ts", "if (inboxOf >= 0) return -1;", "return -1;"], workload: "recovery" },
+  },
+  {
+    name: "filter of new states",
+    test: search,
+    weakened: [
+      [looks, "evaluator.reads.inboxOf >= 0 && this.parts.length === size", "false"],
+      [states, "this.dependsOnFaults = true;", "continue;"],
+    ],
+    gain: { off: [filter, "this.#looks.add(state);", ""], workload: "token ring, late messages" },
+  },
+  {
+    name: "one pass",
+    test: search,
+    weakened: [["explore/runs-only.ts", "!(traces || isAboutSteps(claim))", "!traces"]],
+    gain: { off: ["explore/runs-only.ts", "return !needsSearch &&", "return false &&"], workload: "Paxos, recovery" },
+  },
+  {
+    name: "shared checks of calls",
+    test: "search/shared-checks.test.ts",
+    weakened: [["semantics/checked-calls.ts", "byEpochs.get(model.epochs)", "[...byEpochs.values()][0]"]],
+    gain: {
+      off: ["semantics/checked-calls.ts", "if (!(isSharing in model)) return null;", "return null;"],
+      workload: "small cells",
+    },
+  },
+  {
+    name: "filter of parents",
+    test: "trace/parent-filter.test.ts",
+    weakened: [
+      ["trace/parent-filter.ts", "withCore.get(coreOf[cell]!)) | withGone[i]!", "withCore.get(coreOf[cell]!))"],
+    ],
+    gain: {
+      off: ["trace/parent-filter.ts", "return (state) => {", "return (state) => { return true;"],
+      workload: "Raft, counterexample",
+    },
+  },
+  {
+    name: "workers",
+    test: search,
+    weakened: [["explicit/workers/coordinator.ts", "      return isThrough;", "      return true;"]],
+  },
+  {
+    name: "decision diagrams",
+    test: search,
+    weakened: [
+      ["symbolic/claims.ts", "if (!isSettled) this.#needingObservations.add(environment);", ""],
+      ["symbolic/claims.ts", "`${depth} ${environment} ${change}`", "`${depth} ${environment}`"],
+    ],
+  },
+  {
+    name: "symmetry",
+    test: "reduction/symmetry.test.ts",
+    weakened: [
+      ["reduction/claim-check.ts", "throw this.#error(found ^ decided, decided, [state], [image]);", "continue;"],
+    ],
+  },
+  {
+    name: "relative epochs",
+    test: "reduction/epochs.test.ts",
+    weakened: [
+      [
+        "reduction/epochs/index.ts",
+        "listeners.push(new ClaimCheck(space, claims, invariantUnderShifts(relative), [...listeners]));",
+        "",
+      ],
+    ],
+  },
+  {
+    name: "merged gaps between epochs",
+    test: "reduction/saturation.test.ts",
+    weakened: [
+      [
+        "reduction/epochs/saturation.ts",
+        "before === null ? [] : openingsIn(this.#sets.value(before), this.widest)",
+        "[]",
+      ],
+    ],
+  },
+  {
+    name: "partial-order reduction",
+    test: reduction,
+    weakened: [
+      ["reduction/partial-order/visibility.ts", "projection[before] === projection[after] && ", ""],
+      ["reduction/partial-order/index.ts", "(!reads.states && visibility.isRight())", "visibility.isRight()"],
+      [
+        "reduction/partial-order/visibility.ts",
+        "return this.#space.evaluator.holdsAnywhere(before, after);",
+        "return true;",
+      ],
+    ],
+  },
+];
