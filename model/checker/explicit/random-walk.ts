@@ -23,15 +23,27 @@ export interface WalkStep extends TakenAction {
 }
 
 /** The enabled actions of one kind of one process. */
-interface LocalChoices extends LocalKind {
+export interface LocalChoices extends LocalKind {
   readonly position: number;
   readonly enabledActions: readonly EnabledAction[];
 }
 
 /** An enabled action of the whole cluster, and the environment afterwards. */
-interface GlobalChoice {
+export interface GlobalChoice {
   readonly action: GlobalAction;
   readonly after: number;
+}
+
+/** Makes some actions more likely than others: see `aim.ts`. */
+export interface Aim {
+  /** Called before each walk. */
+  begin(choose: Choose): void;
+  /** One of the enabled actions. A choice of a process comes back with a single action. */
+  pick(
+    state: Int32Array,
+    choices: readonly (LocalChoices | GlobalChoice)[],
+    choose: Choose,
+  ): LocalChoices | GlobalChoice;
 }
 
 /** The order in which actions of the whole cluster are counted. The walks of a seed depend on it. */
@@ -54,7 +66,7 @@ const globalOrder: readonly GlobalTransition[] = [
  * expanded, and not if one of a hundred successors is needed: a walk of 300 steps
  * of nine Bully processes takes a small part of the time without it.
  *
- * Each enabled action has the same probability. If an action has several outcomes,
+ * Without an aim, each enabled action has the same probability. If an action has several outcomes,
  * such as the durations of a timer that it sets, one of them is chosen next.
  */
 export class RandomWalker<V extends Vocabulary> {
@@ -66,14 +78,18 @@ export class RandomWalker<V extends Vocabulary> {
   /** Called for each of these with the state beyond the bound, the state before it, and the transition. */
   onBeyond: ((next: Int32Array, before: Int32Array, by: WalkStep["by"]) => void) | undefined;
 
-  constructor(space: StateSpace<V>) {
+  readonly #aim: Aim | undefined;
+
+  constructor(space: StateSpace<V>, aim?: Aim) {
     this.#space = space;
+    this.#aim = aim;
     this.#last = Array.from({ length: space.size }, () => ({ cell: -1, byKind: [] }));
   }
 
   /** A random initial state: under `start: together` with one random outcome of each start step. */
   begin(choose: Choose): Int32Array {
     const { protocol, cells, environments, scenario, size, evaluator } = this.#space;
+    this.#aim?.begin(choose);
     const configuration = chosen(choose, protocol.configurations.length);
     const histories = evaluator.historyValues.initial();
     let state: Int32Array = new Int32Array(size + 1);
@@ -94,6 +110,14 @@ export class RandomWalker<V extends Vocabulary> {
   step(state: Int32Array, choose: Choose): WalkStep | null | "quiet" {
     const choices = this.#choicesIn(state);
     if (choices.length === 0) return "quiet";
+    const aimed = this.#aim?.pick(state, choices, choose);
+    if (aimed !== undefined) {
+      const step =
+        "action" in aimed
+          ? this.#globalStep(state, aimed)
+          : this.#localStep(state, aimed, aimed.enabledActions[0]!, choose);
+      if (step !== null) return step;
+    }
     while (choices.length > 0) {
       let index = chosen(
         choose,

@@ -36,10 +36,12 @@ export interface StrategyOptions {
   readonly steps?: number;
   /** For `walk`: the seed of the random choices. The same seed gives the same walks. An integer of at least 0. Default: 1. */
   readonly seed?: number;
+  /** For `walk`: whether most walks hold faults back until somebody leads, and then starve the leader. Default: `false`. */
+  readonly aimed?: boolean;
 }
 
 /** The strategies that have options of their own, with the names of these. */
-const optionsOf = { depth: ["maxDepth"], walk: ["walks", "steps", "seed"] } as const;
+const optionsOf = { depth: ["maxDepth"], walk: ["walks", "steps", "seed", "aimed"] } as const;
 
 /** An option of another strategy than the chosen one, with the strategy that takes it; or `undefined`. */
 export function misplacedOption(

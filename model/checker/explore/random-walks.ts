@@ -1,5 +1,6 @@
 /** The strategy `walk`: takes random walks within its limits, and makes the result. */
 import type { Vocabulary } from "../../../spec/vocabulary.ts";
+import { AimAtLeader } from "../explicit/aim.ts";
 import { CheckedWalk, RandomWalker } from "../explicit/random-walk.ts";
 import { limitReached, type Progress, type Stopped } from "../state-space/limits.ts";
 import { type ActionPath, minimised } from "../trace/minimise.ts";
@@ -32,7 +33,7 @@ export function* randomWalks<V extends Vocabulary>(job: Job<V>): Generator<Progr
   const { space, claims, options } = job;
   const { walks = 1_000, steps = 1_000, seed = 1 } = options;
   const most = Math.min(steps, space.scenario.bounds["depth"] ?? Number.POSITIVE_INFINITY);
-  const walker = new RandomWalker(space);
+  const walker = new RandomWalker(space, options.aimed === true ? new AimAtLeader(space) : undefined);
   const totals = options.profile === true ? new TransitionCounts(space) : undefined;
   if (totals !== undefined) walker.onBeyond = (next, before, by) => totals.beyondOf(next, before, by);
   const seen = new StateMap(space.size + 1);

@@ -1,0 +1,98 @@
+/** Tries to refute claims that hold within bounds, by searches beyond the bounds. */
+import { isLiveness } from "../../../spec/claim.ts";
+import type { Model } from "../../../spec/model.ts";
+import type { Vocabulary } from "../../../spec/vocabulary.ts";
+import type { Scenario } from "../semantics/scenario.ts";
+import type { Snapshot, Trace } from "../semantics/trace-types.ts";
+import type { Progress } from "../state-space/limits.ts";
+import { mostStatesForAProbe, type ProbeOptions, raiseBounds } from "./chance.ts";
+import { exploring } from "./explore.ts";
+import type { ExploreOptions } from "./options.ts";
+import type { Exploration, Verdict } from "./result.ts";
+
+/** The options of {@link refuting}. */
+export interface RefuteOptions extends ProbeOptions {
+  /** The names of the claims; all by default. Only claims about states and steps are tried. */
+  readonly claims?: readonly string[];
+  /** The number of aimed walks on each network; 200 by default. */
+  readonly walks?: number;
+  /** The most steps of a walk; 150 by default. */
+  readonly steps?: number;
+}
+
+/** A counterexample beyond the bounds. */
+export interface Refutation {
+  /** The violated claim, with its trace. The trace need not be a shortest one. */
+  readonly verdict: Verdict;
+  /** A scenario with the same faults that has this run: its bounds are higher, and its network may be a simpler one. */
+  readonly scenario: Scenario;
+  /** The search that found it. */
+  readonly exploration: Exploration;
+}
+
+/**
+ * Looks for counterexamples by aimed walks without bounds, then with each bound raised, then with all. Yields progress.
+ *
+ * @remarks
+ * The same input gives the same result. Finding nothing proves nothing: each search ends at `maxStates`.
+ *
+ * @returns a refutation for each claim that was refuted
+ */
+export function* refuting<V extends Vocabulary>(
+  model: Model<V>,
+  scenario: Scenario,
+  { claims: names, ...options }: RefuteOptions = {},
+): Generator<Progress, readonly Refutation[]> {
+  const found: Refutation[] = [];
+  let claims = model.claims
+    .filter((claim) => !isLiveness(claim) && claim.kind !== "sometimes" && (names?.includes(claim.name) ?? true))
+    .map(({ name }) => name);
+  for (const [beyond, search] of listAttempts(scenario, options)) {
+    if (claims.length === 0 || options.signal?.aborted === true) break;
+    const exploration = yield* exploring(model, beyond, { ...search, claims });
+    for (const verdict of exploration.verdicts) {
+      if (verdict.verdict !== "violated" || !claims.includes(verdict.claim)) continue;
+      claims = claims.filter((name) => name !== verdict.claim);
+      const { trace } = verdict;
+      const isWalk = search.strategy === "walk" && trace !== undefined;
+      const bounds = isWalk ? fitBounds(model, scenario.bounds, trace) : beyond.bounds;
+      found.push({ verdict, scenario: { ...beyond, bounds }, exploration });
+    }
+  }
+  return found;
+}
+
+/** The searches, the cheapest first. */
+function listAttempts(
+  scenario: Scenario,
+  { walks = 200, steps = 150, relativeEpochs = false, maxStates = mostStatesForAProbe, ...common }: RefuteOptions,
+): readonly (readonly [Scenario, ExploreOptions])[] {
+  // A duplicating network keeps every message, so a walk would mostly repeat old ones. It has the runs of the others.
+  const networks = scenario.network === "duplicating" ? (["fifo", "unordered"] as const) : [scenario.network];
+  const walking = { ...common, strategy: "walk", aimed: true, walks, steps } as const;
+  const names = Object.keys(scenario.bounds);
+  const rises = [...names.map((name) => [name]), ...(names.length > 1 ? [names] : [])];
+  return [
+    ...networks.map((network) => [{ ...scenario, network, bounds: {} }, walking] as const),
+    ...rises.map((some) => [raiseBounds(scenario, some), { ...common, relativeEpochs, maxStates }] as const),
+  ];
+}
+
+/** The bounds, raised as far as a trace needs. Those that cannot be read from it are left out. */
+function fitBounds<V extends Vocabulary>(
+  model: Model<V>,
+  bounds: Scenario["bounds"],
+  trace: Trace,
+): Scenario["bounds"] {
+  const snapshots = [trace.initial, ...trace.steps.map(({ after }) => after)];
+  const fitted = Object.entries(bounds).flatMap(([name, most]) => {
+    const measure = model.bounds?.[name];
+    if (measure === undefined && name !== "inflight") return [];
+    const measureAll = ({ processes }: Snapshot): readonly number[] =>
+      measure === undefined
+        ? [processes.flatMap(({ inbox }) => inbox).length]
+        : processes.flatMap(({ state }) => (state === undefined ? [] : measure(state)));
+    return [[name, Math.max(most, ...snapshots.flatMap(measureAll))] as const];
+  });
+  return Object.fromEntries(fitted);
+}
