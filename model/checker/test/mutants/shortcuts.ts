@@ -101,7 +101,10 @@ export const shortcuts: readonly Shortcut[] = [
   {
     name: "shared checks of calls",
     test: "search/shared-checks.test.ts",
-    weakened: [["semantics/checked-calls.ts", "byEpochs.get(model.epochs)", "[...byEpochs.values()][0]"]],
+    weakened: [
+      ["semantics/protocol-cache.ts", "checked.of(canonical(cluster))", "checked.of(String(cluster.self))"],
+      ["semantics/protocol-cache.ts", ".of(this.messages.key(message))", ""],
+    ],
     gain: {
       off: ["semantics/checked-calls.ts", "if (!(isSharing in model)) return null;", "return null;"],
       workload: "small cells",

@@ -5,9 +5,11 @@
 
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
+import { never } from "../../../../spec/claim.ts";
 import type { Model } from "../../../../spec/model.ts";
 import type { Rename } from "../../../../spec/symmetry.ts";
 import type { Vocabulary } from "../../../../spec/vocabulary.ts";
+import { leads } from "../../../../spec/world.ts";
 import raftElection from "../../../catalogue/known/raft-election.ts";
 import { calmScenario, type Exploration, explore, InputError, type Scenario } from "../../index.ts";
 import { arbitraryModel, arbitraryScenario, arbitrarySymmetricScenario } from "../generators/random-protocol.ts";
@@ -80,6 +82,14 @@ describe("random symmetric protocols", () => {
     );
     expect(reduced).toBeGreaterThan(runs / 10);
   });
+});
+
+test("a claim about states that names a process is refused", () => {
+  const claims = [never("process 1 leads", ({ processes }) => leads(processes[0]!))];
+  const model = { ...raftElection, claims } as typeof raftElection;
+  expect(() => explore(model, { ...election, bounds: { term: 1 } }, { symmetry: true })).toThrow(
+    /distinguishes processes/,
+  );
 });
 
 /** Scenarios that symmetry accepts, and some with missing links or torn steps. */

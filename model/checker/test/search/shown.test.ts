@@ -7,7 +7,7 @@ import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { everyStep, monotone } from "../../../../spec/claim.ts";
 import type { Model } from "../../../../spec/model.ts";
 import { Layout } from "../../explicit/visited/packing.ts";
-import { calmScenario, explore, exploring, InputError, type Scenario } from "../../index.ts";
+import { calmScenario, type Exploration, explore, exploring, InputError, type Scenario } from "../../index.ts";
 import {
   arbitraryRumourTable,
   arbitraryWideScenario,
@@ -34,7 +34,11 @@ import {
 
 const runs = Number(process.env["INTERREGNUM_RUNS"] ?? 500);
 
-type Search = (model: Model, scenario: Scenario) => unknown;
+type Search = (model: Model, scenario: Scenario) => Counts;
+
+type Counts = Pick<Exploration, "states" | "transitions">;
+
+const countsOf = ({ states, transitions }: Counts): Counts => ({ states, transitions });
 
 const compiled = { generate: true, toTheEnd: true };
 
@@ -89,11 +93,13 @@ function expectShownAlike(
       const limited = { maxStates: 300, toTheEnd: true, generate: false };
       const { states, stopped } = explore({ ...model, claims: [] }, scenario, limited);
       fc.pre(stopped === null && states >= 6);
-      const expected = collectShown(model, asStateProbes(probes), (probed) => exploreNaively(probed, scenario));
+      const counts: Counts[] = [];
+      const count = (search: Search) => (probed: Model) => counts.push(countsOf(search(probed, scenario)));
+      const expected = collectShown(model, asStateProbes(probes), count(exploreNaively));
       values += expected.length;
       for (const name of names) {
-        const shown = collectShown(model, probes, (probed) => searches[name](probed, scenario));
-        expect(shown, name).toEqual(expected);
+        expect(collectShown(model, probes, count(searches[name])), name).toEqual(expected);
+        expect(counts.at(-1), name).toEqual(counts[0]);
       }
     }),
     { numRuns: Math.ceil(numRuns) },
@@ -124,18 +130,20 @@ describe("random protocols show the values of the naive explorer", { tags: "rand
   });
 });
 
+/** Process 1 hears rumour 0 early, and rumour 1 after a timer. */
+const twoRumours: RumourTable = {
+  merge: "union",
+  rumours: [
+    { news: 2, hops: 0, receivers: [3], waits: false },
+    { news: 0, hops: 0, receivers: [0], waits: false },
+    { news: 1, hops: 0, receivers: [0], waits: true },
+  ],
+  stride: 0,
+  retells: false,
+};
+const fourAtAnyTime: Scenario = { ...calmScenario, nodes: 4, timing: "asynchronous" };
+
 describe("a step that sleeps", () => {
-  /** Process 1 hears rumour 0 early, and rumour 1 after a timer. */
-  const twoRumours: RumourTable = {
-    merge: "union",
-    rumours: [
-      { news: 2, hops: 0, receivers: [3], waits: false },
-      { news: 0, hops: 0, receivers: [0], waits: false },
-      { news: 1, hops: 0, receivers: [0], waits: true },
-    ],
-    stride: 0,
-    retells: false,
-  };
   const claims = [
     everyStep<Rumours>("rumour 0 never comes second", (before, after) => !(before.state === 2 && after.state === 3)),
     monotone<Rumours>("only rumour 0 after rumour 1 lowers this", ({ state }) => [0, 1, 3, 2, 0][state ?? 0]!),
@@ -143,9 +151,21 @@ describe("a step that sleeps", () => {
 
   test.each(claims)("is shown to $kind if it makes another change after a step that it commutes with", (claim) => {
     const model = { ...buildRumourModel(twoRumours), claims: [claim] };
-    const scenario: Scenario = { ...calmScenario, nodes: 4, timing: "asynchronous" };
-    expect(explore(model, scenario, compiled).verdicts).toMatchObject([{ verdict: "violated", steps: 3 }]);
+    expect(explore(model, fourAtAnyTime, compiled).verdicts).toMatchObject([{ verdict: "violated", steps: 3 }]);
   });
+});
+
+test("steps that do not commute are taken in both orders", () => {
+  const model = { ...buildRumourModel({ ...twoRumours, merge: "latest" }), claims: [] };
+  expect(countsOf(explore(model, fourAtAnyTime, compiled))).toEqual(countsOf(exploreNaively(model, fourAtAnyTime)));
+});
+
+test("a step that only sends is no step to the same state", () => {
+  // A duplicating network keeps a message, so hearing a known rumour changes only the inbox of the next process.
+  const rumours = [0, 0].map((news) => ({ news, hops: 1, receivers: [0], waits: false }));
+  const model = buildRumourModel({ merge: "greatest", rumours, stride: 1, retells: true });
+  const scenario: Scenario = { ...fourAtAnyTime, network: "duplicating" };
+  expect(countsOf(explore(model, scenario, compiled))).toEqual(countsOf(exploreNaively(model, scenario)));
 });
 
 describe("a large space, in which tables grow and the layout of states changes,", { tags: "long" }, () => {
