@@ -1,30 +1,83 @@
-/** Detects unknown options. Otherwise a typo such as `tickMS` would be ignored, and the default would apply. */
+/**
+ * Reads the options of a host. Programs take options from the environment, or pass their whole
+ * configuration, so this accepts all that has a clear meaning. It warns about what it ignores:
+ * otherwise a typo such as `tickMS` would go unnoticed.
+ */
 
 /** The type of an option, as in `typeof`. A list, an object or a buffer is an `object`. */
 export type Kind = "string" | "number" | "boolean" | "function" | "object" | "unknown";
 
+/** The function whose options are read. */
+export interface Caller {
+  readonly name: string;
+  /** Creates the error for a message. */
+  fail(message: string): Error;
+  /** Prints a warning. It must not go to `onError`, where many programs end. */
+  warn(message: string): void;
+}
+
+/** The warnings that were printed. A test may create thousands of clusters with the same options. */
+const printed = new Set<string>();
+
 /**
- * The first error in the names and types of options; `null` if there is none. An undefined option
- * counts as not set.
+ * Returns the known options, each converted to its type. An option that is `undefined` or `null` is
+ * left out. Options may also be inherited, as the getters of a class are.
+ *
+ * @throws the error of `caller` if a value cannot be converted
  */
-export function mistakeIn(options: object, known: Readonly<Record<string, Kind>>): string | null {
-  for (const [name, value] of Object.entries(options)) {
-    const kind = Object.hasOwn(known, name) ? known[name] : undefined;
-    if (kind === undefined) {
-      const near = nearest(name, Object.keys(known));
-      const instead = near === null ? `The options are ${Object.keys(known).join(", ")}.` : `Did you mean ${near}?`;
-      return `there is no option ${name}\n${instead}`;
-    }
-    if (value === undefined || kind === "unknown") continue;
-    const found = value === null ? "null" : typeof value;
-    if (found !== kind)
-      return `${name} is ${shown(value)}\nGive ${kind === "object" ? "an" : "a"} ${kind}, not ${found === "null" ? found : `a ${found}`}.`;
+export function readOptions<Options extends object>(
+  given: Options,
+  known: Readonly<Record<string, Kind>>,
+  caller: Caller,
+): Options {
+  const fail = (what: string): Error => caller.fail(`${caller.name}: ${what}`);
+  const warn = (what: string): void => {
+    const message = `interregnum: ${caller.name} ignores ${what}`;
+    if (!printed.has(message)) caller.warn(message);
+    printed.add(message);
+  };
+  if (Object(given) !== given) throw fail("there are no options\nGive an object.");
+  const names = Object.keys(known);
+  const unknown = Object.keys(given).filter((name) => !names.includes(name));
+  if (unknown.length > 0) warn(describeUnknown(unknown, names));
+
+  const options: Record<string, unknown> = {};
+  for (const [name, kind] of Object.entries(known)) {
+    const value = (given as Readonly<Record<string, unknown>>)[name];
+    const converted = convert(value, kind);
+    if (converted !== undefined) options[name] = converted;
+    else if (value === undefined || value === null || (value === false && kind === "function")) continue;
+    // A configuration may have a key of its own with this name, such as `log: "info"`.
+    else if (kind === "function") warn(`the option ${name}, which is no function.`);
+    else throw fail(`${name} is ${shown(value)}\nGive ${kind === "object" ? "an" : "a"} ${kind}.`);
   }
-  return null;
+  return options as Options;
+}
+
+/** A value as the given type; `undefined` if it has no such meaning. */
+function convert(value: unknown, kind: Kind): unknown {
+  if (value === undefined) return undefined;
+  if (kind === "boolean")
+    return typeof value === "string" ? !/^(false|no|off|0|)$/i.test(value.trim()) : Boolean(value);
+  if (value === null) return undefined;
+  if (kind === "unknown" || typeof value === kind) return value;
+  if (kind === "object" && typeof value === "function") return value;
+  if (kind === "string" && typeof value === "number") return String(value);
+  const isNumeral = typeof value === "string" && value.trim() !== "" && !Number.isNaN(Number(value));
+  return kind === "number" && isNumeral ? Number(value) : undefined;
+}
+
+/** Names unknown options, but not their values: these may be secrets. */
+function describeUnknown(unknown: readonly string[], known: readonly string[]): string {
+  const meant = [...new Set(unknown.flatMap((name) => nearest(name, known) ?? []))];
+  const instead = meant.length === 0 ? `The options are ${known.join(", ")}.` : `Did you mean ${meant.join(", ")}?`;
+  return `the unknown option${unknown.length === 1 ? "" : "s"} ${unknown.join(", ")}. ${instead}`;
 }
 
 function shown(value: unknown): string {
-  return typeof value === "function" ? "a function" : (JSON.stringify(value) ?? String(value));
+  if (typeof value === "object" || typeof value === "function")
+    return Array.isArray(value) ? "a list" : `of type ${typeof value}`;
+  return typeof value === "string" ? JSON.stringify(value) : String(value);
 }
 
 /** The option that was probably meant, if at most a third of the letters differ. */

@@ -8,11 +8,6 @@ afterEach(() => {
   vi.useRealTimers();
 });
 
-test("An unknown option is refused, with the one that was probably meant", () => {
-  const options = { name: "mistaken", tickMS: 1000, onError: () => {} };
-  expect(() => createTabElector(options)).toThrow(/there is no option tickMS\nDid you mean tickMs\?/);
-});
-
 test("A worker is elected, and a second one once it is gone", async () => {
   vi.useFakeTimers({ now: Date.UTC(2026, 0, 1), toFake: ["Date", "performance", "setTimeout", "clearTimeout"] });
   const { document: _, ...worker } = pageWith(new Map<string, Records>());

@@ -3,7 +3,7 @@ import type { Leadership, Protocol } from "../../../spec/protocol.ts";
 import type { ProcessId } from "../../../spec/vocabulary.ts";
 import { lease } from "../../algorithms/lease/lease.ts";
 import { Announcer } from "../announcer.ts";
-import { type Kind, mistakeIn } from "../known-options.ts";
+import { type Kind, readOptions } from "../known-options.ts";
 import type { ElectionEvents, Participant, Reign, Work } from "../participant.ts";
 import { Tab } from "./tab.ts";
 
@@ -179,16 +179,19 @@ export class TabElector implements Participant<AbortSignal> {
 /**
  * Takes part in the election of one leading tab among all tabs of this origin.
  *
- * @throws TypeError if the name is empty, or if there is no such option
+ * @throws TypeError if the name is empty, or if an option has the wrong type
  * @throws RangeError if `tickMs` is out of its range
  */
 export function createTabElector(options: TabElectorOptions): TabElector {
-  const { name, tickMs = 20_000, locks = true, algorithm = lease, onError = reportError } = options;
+  const given = readOptions(options, kinds, {
+    name: "createTabElector",
+    fail: (message) => new TypeError(message),
+    warn: (message) => console.warn(message),
+  });
+  const { name, tickMs = 20_000, locks = true, algorithm = lease, onError = reportError } = given;
   if (typeof name !== "string" || name === "") {
     throw new TypeError(`name is ${JSON.stringify(name)}: give the election a name that is not empty`);
   }
-  const mistake = mistakeIn(options, kinds);
-  if (mistake !== null) throw new TypeError(`createTabElector: ${mistake}`);
   if (!(tickMs >= 10 && tickMs <= 600_000)) {
     throw new RangeError(`tickMs is ${tickMs}: give a number of milliseconds from 10 to 600000`);
   }

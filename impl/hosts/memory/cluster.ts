@@ -1,7 +1,7 @@
 import type { Model } from "../../../spec/model.ts";
 import type { Configuration, ProcessId, Vocabulary } from "../../../spec/vocabulary.ts";
 import { Announcer } from "../announcer.ts";
-import { type Kind, mistakeIn } from "../known-options.ts";
+import { type Kind, readOptions } from "../known-options.ts";
 import { latest, Observer } from "../observer.ts";
 import { Agenda, chances } from "./agenda.ts";
 import { type Mail, MemoryProcess } from "./process.ts";
@@ -194,7 +194,12 @@ export class MemoryCluster {
  * cluster.leaders.length; // 1
  * ```
  */
-export function createMemoryCluster<V extends Vocabulary>(options: MemoryOptions<V>): MemoryCluster {
+export function createMemoryCluster<V extends Vocabulary>(given: MemoryOptions<V>): MemoryCluster {
+  const options = readOptions(given, kinds, {
+    name: "createMemoryCluster",
+    fail: (message) => new RangeError(message),
+    warn: (message) => console.warn(message),
+  });
   const {
     algorithm,
     size,
@@ -207,8 +212,7 @@ export function createMemoryCluster<V extends Vocabulary>(options: MemoryOptions
   const check = (isFine: boolean, what: string): void => {
     if (!isFine) throw new RangeError(`createMemoryCluster: ${what}`);
   };
-  const mistake = mistakeIn(options, kinds);
-  check(mistake === null, mistake ?? "");
+  check(algorithm !== undefined, "algorithm is missing: give a model, such as raftModel");
   check(Number.isInteger(size) && size >= 1, `size is ${size}: give a whole number of at least 1`);
   check(Number.isSafeInteger(seed) && seed >= 0, `seed is ${seed}: give a whole number of at least 0`);
   check(

@@ -123,7 +123,6 @@ describe("a cluster in memory", () => {
   });
 
   test.each([
-    [{ size: 3, sead: 1 }, /there is no option sead\nDid you mean seed\?/],
     [{ size: 0 }, /size is 0: give a whole number/],
     [{ size: 3, seed: -1 }, /seed is -1/],
     [{ size: 3, latencyTicks: [0, 1] as const }, /latencyTicks is \[0, 1\]/],

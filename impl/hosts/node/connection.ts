@@ -14,6 +14,7 @@ export type ConnectionRefusal =
   | "another protocol"
   | "other members"
   | "other parameters"
+  | "other tick"
   | "an older incarnation connects"
   | "the same process runs already"
   | "certificate of another process"

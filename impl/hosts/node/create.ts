@@ -4,10 +4,11 @@ import type { ProcessId, Vocabulary } from "../../../spec/vocabulary.ts";
 import { plainParameters } from "../../algorithms/raft-production/cluster.ts";
 import { raftProductionEpochs } from "../../algorithms/raft-production/epochs.ts";
 import { raftProduction } from "../../algorithms/raft-production/production.ts";
+import { readOptions } from "../known-options.ts";
 import { Elector } from "./elector.ts";
-import { HostError } from "./error.ts";
+import { describeCaller, HostError } from "./error.ts";
 import { Names, numberOf } from "./names.ts";
-import { checked, type ElectorOptions } from "./options.ts";
+import { checked, type ElectorOptions, kinds } from "./options.ts";
 
 /** The options if processes have names, such as `web-0`. */
 export interface NamedElectorOptions<V extends Vocabulary> extends Omit<ElectorOptions<V>, "id" | "processes"> {
@@ -48,7 +49,8 @@ const standard: ElectorOptions<RaftProduction>["algorithm"] = {
 export function createElector(options: DefaultElectorOptions): Promise<Elector>;
 export function createElector<V extends Vocabulary>(options: NamedElectorOptions<V>): Promise<Elector>;
 export function createElector<V extends Vocabulary>(options: ElectorOptions<V>): Promise<Elector>;
-export async function createElector(given: DefaultElectorOptions | NamedElectorOptions<Vocabulary>): Promise<Elector> {
+export async function createElector(unread: DefaultElectorOptions | NamedElectorOptions<Vocabulary>): Promise<Elector> {
+  const given = readOptions(unread, kinds, describeCaller("createElector"));
   const { algorithm = standard } = given;
   const isStandard = algorithm.protocol?.name === standard.protocol.name;
   // The types are lost here, but values of a vocabulary only go to the protocol that they come from.

@@ -12,6 +12,8 @@ export interface Kept {
   readonly durable: unknown;
   /** The processes of the election, in ascending order; absent in files of the first release. */
   readonly members?: readonly ProcessId[];
+  /** The length of the tick in milliseconds; absent in files of the first two releases. */
+  readonly tickMs?: number;
   /** Earlier lists of processes, as long as processes with these lists may still take part. */
   readonly former?: readonly (readonly ProcessId[])[];
 }

@@ -150,9 +150,7 @@ describe("an elector is refused", () => {
     ["option", { processes: { 1: "127.0.0.1:7001", 0: "127.0.0.1:7002" } }, /numbered 0/],
     ["option", { tickMs: 0 }, /tickMs is 0/],
     ["option", { tickMs: 1e9 }, /tickMs is 1000000000\nGive at most 178956970/],
-    ["option", { tickMS: 100 }, /there is no option tickMS\nDid you mean tickMs\?/],
-    ["option", { colour: 1 }, /there is no option colour\nThe options are id, processes/],
-    ["option", { tickMs: "100" }, /tickMs is "100"\nGive a number, not a string/],
+    ["option", { tickMs: "fast" }, /tickMs is "fast"\nGive a number/],
     ["option", { id: "web-0" }, /id is web-0, and processes names 1, 2/],
     ["option", { processes: undefined }, /processes is missing/],
     ["option", { processes: { 1: "127.0.0.1:7001", 2: "127.0.0.1:7001" } }, /gives the address 127.0.0.1:7001 twice/],
@@ -165,6 +163,7 @@ describe("an elector is refused", () => {
     ["address", { processes: { 1: "127.0.0.1:7001", 2: "7002" } }, /address of process 2 is “7002”/],
     ["address", { processes: { 1: "127.0.0.1:70010", 2: "[::1]:7002" } }, /70010/],
     ["insecure", { processes: { 1: "127.0.0.1:7001", 2: "10.0.0.2:7002" } }, /10\.0\.0\.2:7002 can be reached/],
+    ["insecure", { listen: "0.0.0.0:7001", credentials: null, insecure: "false" }, /there are no credentials/],
     ["insecure", { listen: "0.0.0.0:7001" }, /0\.0\.0\.0:7001 can be reached/],
   ])("%s: %j", async (code, change, message) => {
     await expect(createElector(options(change))).rejects.toMatchObject({

@@ -1,8 +1,10 @@
+import type { Caller } from "../known-options.ts";
+
 /** An error because of which a host cannot run. Programs can rely on its code. */
 export class HostError extends Error {
   /**
    * `address`, `disk-damaged`, `disk-foreign`, `disk-unreadable`, `disk-unwritable`, `duplicate`,
-   * `insecure`, `listen`, `locked`, `log`, `members`, `option` or `parameters`.
+   * `insecure`, `listen`, `locked`, `log`, `members`, `option`, `parameters` or `tick`.
    */
   readonly code: string;
 
@@ -11,6 +13,11 @@ export class HostError extends Error {
     this.name = "HostError";
     this.code = code;
   }
+}
+
+/** The errors and warnings about the options of a function. */
+export function describeCaller(name: string): Caller {
+  return { name, fail: (message) => new HostError("option", message), warn: (message) => console.warn(message) };
 }
 
 /** The functions that handle errors. */

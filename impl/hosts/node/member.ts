@@ -15,6 +15,7 @@ import type { Names } from "./names.ts";
 import { Network } from "./network.ts";
 import type { Checked, ElectorOptions } from "./options.ts";
 import type { Terms } from "./terms.ts";
+import { Ticks } from "./ticks.ts";
 import { nodeTime } from "./time.ts";
 import { transferTo } from "./transfer.ts";
 
@@ -39,6 +40,7 @@ export class Member {
   readonly #clock = new Clock(nodeTime);
   readonly #names: Names;
   readonly #admission: Admission;
+  readonly #ticks: Ticks;
   /** The number of this boot. */
   #incarnation = 0;
   /** Is called when another process leads, after this one has transferred the lead. */
@@ -65,6 +67,12 @@ export class Member {
     this.#names = names;
     this.#admission = new Admission(id, ids, parameters, names);
     this.#tickMs = tickMs;
+    this.#ticks = new Ticks(
+      this.#protocol.name,
+      this.#cluster,
+      { tickMs, isDefault: options.tickMs === undefined },
+      names,
+    );
     const { dataDir, logDir = null } = options;
     this.#files = new Files({ dataDir, logDir, cluster, protocol: this.#protocol.name }, id);
     this.#announcer = announcer;
@@ -80,7 +88,7 @@ export class Member {
         credentials,
         tickMs,
         queueMost,
-        terms: () => this.#admission.terms(this.#epoch()),
+        terms: () => ({ ...this.#admission.terms(this.#epoch()), tickMs }),
       },
       {
         agreed: (other, terms) => this.#agreed(other, terms),
@@ -156,8 +164,10 @@ export class Member {
       await this.#network.close();
       throw error;
     }
+    const rest = this.#ticks.restAfter(this.#files.kept?.tickMs);
+    if (rest > 0) this.#restFor(rest, () => this.#bootOrEnd());
     // Boot later, so that the caller can add its listeners first.
-    setImmediate(() => this.#bootOrEnd());
+    else setImmediate(() => this.#bootOrEnd());
   }
 
   #bootOrEnd(): void {
@@ -234,7 +244,12 @@ export class Member {
   }
 
   /** Another process has sent its terms. */
-  #agreed(other: Other, terms: Terms): ConnectionRefusal | null {
+  #agreed(other: Other, terms: Terms | null): ConnectionRefusal | null {
+    const mismatch = this.#ticks.judge(this.#incarnation, other, terms);
+    if (mismatch?.withdraws) this.#pause();
+    if (mismatch?.error) this.#errors.report(mismatch.error);
+    if (mismatch !== null) return "other tick";
+    if (terms === null) return null;
     const { refusal, error } = this.#admission.judge(this.#incarnation, other, terms);
     // Otherwise processes with this list could elect one of them, in addition to the leader of the list in use.
     if (error !== null && refusal === "other members") this.#pause();
@@ -282,7 +297,7 @@ export class Member {
     return {
       write: (durable, done) => {
         const isFirst = this.#files.kept?.incarnation !== incarnation;
-        const kept = { incarnation, durable, members: this.#admission.members };
+        const kept = { incarnation, durable, members: this.#admission.members, tickMs: this.#tickMs };
         this.#files.save(
           kept,
           () => this.#written(isFirst, done),

@@ -11,6 +11,7 @@ import { encoded, type Frame } from "./frames.ts";
 import { Link } from "./link.ts";
 import type { Names } from "./names.ts";
 import type { Terms } from "./terms.ts";
+import { computeBeatMs } from "./ticks.ts";
 import { nodeTime } from "./time.ts";
 
 /** The events of the network. */
@@ -18,8 +19,8 @@ export interface NetworkReports {
   meeting(other: ProcessId, incarnation: number): void;
   /** The connection to another process has ended. */
   parted(other: ProcessId): void;
-  /** Another process has sent its terms. Returns why it is refused, or `null`. */
-  agreed(other: Other, terms: Terms): ConnectionRefusal | null;
+  /** Another process has sent its terms; the first release has none. Returns why it is refused, or `null`. */
+  agreed(other: Other, terms: Terms | null): ConnectionRefusal | null;
   /** Process `by` has refused this one for this reason. */
   turnedAway(by: ProcessId, why: string): void;
   message(frame: Frame): void;
@@ -75,8 +76,7 @@ export class Network {
     this.#reports = reports;
     const { self, others, tickMs, queueMost, credentials } = options;
     const retry = { leastMs: Math.max(5, Math.min(250, tickMs / 4)), mostMs: Math.max(20, Math.min(500, 10 * tickMs)) };
-    // With a shorter beat, a busy program would look like one that has ended.
-    this.#beatMs = Math.max(125, Math.ceil(tickMs));
+    this.#beatMs = computeBeatMs(tickMs);
     this.#links = new Map(
       [...others.keys()].map((other) => {
         const dial = other > self ? () => this.#dial(other) : null;
@@ -214,7 +214,7 @@ export class Network {
     const made: Connection = new Connection(socket, party, {
       greeted: (connection, other) => this.#greeted(connection, socket, expected, other),
       agreed: (connection, other, terms) => {
-        const refusal = terms === null ? null : this.#reports.agreed(other, terms);
+        const refusal = this.#reports.agreed(other, terms);
         if (refusal === null) this.#admit(connection, other);
         return refusal;
       },

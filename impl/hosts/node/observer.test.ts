@@ -86,7 +86,6 @@ describe("an observer of processes", () => {
 
   test.each([
     [{}, "processes names nobody"],
-    [{ processes: {}, clustre: "a" }, "Did you mean cluster?"],
     [{ processes: { "web-0": "here" } }, "the address of process web-0"],
     [{ processes: { "web-0": "10.0.0.1:7000" } }, "there are no credentials"],
   ])("refuses wrong options: %o", async (options, message) => {

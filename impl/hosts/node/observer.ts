@@ -1,10 +1,10 @@
 import type { ProcessId } from "../../../spec/vocabulary.ts";
 import { Announcer } from "../announcer.ts";
-import { type Kind, mistakeIn } from "../known-options.ts";
+import { type Kind, readOptions } from "../known-options.ts";
 import { latest, Observer } from "../observer.ts";
 import { addressOf } from "./addresses.ts";
 import { type Credentials, checkSecurity } from "./credentials.ts";
-import { errorsOf, HostError } from "./error.ts";
+import { describeCaller, errorsOf, HostError } from "./error.ts";
 import { Names, numberOf } from "./names.ts";
 import { Observation } from "./observation.ts";
 
@@ -47,16 +47,15 @@ const patienceMs = 1_000;
  */
 export async function createObserver(options: ObserverOptions): Promise<Observer<AbortSignal>> {
   const fail = (what: string): HostError => new HostError("option", `createObserver: ${what}`);
-  const mistake = mistakeIn(options, kinds);
-  if (mistake !== null) throw fail(mistake);
-  const { processes, cluster = "interregnum", credentials, insecure = false } = options;
+  const given = readOptions(options, kinds, describeCaller("createObserver"));
+  const { processes, cluster = "interregnum", credentials, insecure = false } = given;
   const all = Object.entries(processes ?? {});
   if (all.length === 0) throw fail("processes names nobody\nGive the address of each process by its name.");
   const addresses = all.map(([name, address]) => addressOf(address, `process ${name}`));
   checkSecurity(addresses, credentials, insecure);
 
   const names = new Names(all.map(([name]) => name));
-  const { report } = errorsOf(options.onError);
+  const { report } = errorsOf(given.onError);
   const nobody: ProcessId = 0;
   const announcer = new Announcer<AbortSignal>(nobody, () => new AbortController(), report);
   const observer = new Observer(announcer, () => {

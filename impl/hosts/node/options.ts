@@ -2,7 +2,7 @@ import type { MessageTest } from "../../../spec/messages.ts";
 import type { Model } from "../../../spec/model.ts";
 import type { ProcessId, Vocabulary } from "../../../spec/vocabulary.ts";
 import { mostWaitMs } from "../clock.ts";
-import { type Kind, mistakeIn } from "../known-options.ts";
+import type { Kind } from "../known-options.ts";
 import { restTicks } from "../runner.ts";
 import { type Address, addressOf } from "./addresses.ts";
 import { type Credentials, checkSecurity } from "./credentials.ts";
@@ -29,7 +29,8 @@ export interface ElectorOptions<V extends Vocabulary> {
   readonly dataDir: string;
   /**
    * The length of a tick in milliseconds: more than 0, 250 by default. It must be several times as
-   * long as a message and a write take.
+   * long as a message and a write take. If the algorithm relies on time, processes with different
+   * ticks refuse each other.
    */
   readonly tickMs?: number;
   /** The parameters; those of the algorithm by default. */
@@ -70,8 +71,9 @@ export interface ElectorOptions<V extends Vocabulary> {
   readonly onError?: (error: unknown) => void;
 }
 
-const kinds: Readonly<Record<keyof ElectorOptions<Vocabulary>, Kind>> = {
-  id: "number",
+/** The types of the options. `id` is a number or a name. */
+export const kinds: Readonly<Record<keyof ElectorOptions<Vocabulary>, Kind>> = {
+  id: "unknown",
   processes: "object",
   algorithm: "object",
   isMessage: "function",
@@ -119,8 +121,6 @@ export function checked<V extends Vocabulary>(options: ElectorOptions<V>, names:
   const check = (isFine: boolean, what: string): void => {
     if (!isFine) throw new HostError("option", `createElector: ${what}`);
   };
-  const mistake = mistakeIn(options, kinds);
-  check(mistake === null, mistake ?? "");
   check(id !== undefined, "id is missing\nGive the number of this process.");
   check(processes !== undefined, "processes is missing\nGive the address of each process by its number.");
   check(

@@ -11,6 +11,8 @@ export interface Terms {
   readonly epoch: number | null;
   /** How often the sender sends a sign of life, in milliseconds: at least 1. */
   readonly beatMs: number;
+  /** The length of the sender's tick in milliseconds. The first two releases do not send it. */
+  readonly tickMs?: number;
 }
 
 /** The values that must be the same in all processes. */
@@ -19,7 +21,7 @@ type Setup = Pick<Terms, "members" | "parameters">;
 /** Parses terms from the content of their frame; `null` if they are invalid. */
 export function termsOf(content: unknown): Terms | null {
   if (typeof content !== "object" || content === null) return null;
-  const { members, parameters = null, epoch, beatMs } = content as Partial<Record<keyof Terms, unknown>>;
+  const { members, parameters = null, epoch, beatMs, tickMs } = content as Partial<Record<keyof Terms, unknown>>;
   const areMembers = Array.isArray(members) && members.every((member) => Number.isSafeInteger(member));
   const isBeat = Number.isSafeInteger(beatMs) && (beatMs as number) >= 1;
   if (!areMembers || !isBeat || !(epoch === null || Number.isSafeInteger(epoch))) return null;
@@ -28,6 +30,7 @@ export function termsOf(content: unknown): Terms | null {
     parameters,
     epoch: epoch as number | null,
     beatMs: beatMs as number,
+    ...(typeof tickMs === "number" && tickMs > 0 ? { tickMs } : {}),
   };
 }
 

@@ -331,12 +331,10 @@ describe("wrong options are reported", () => {
   test.each([
     [{ name: "cron" }, "store has no functions"],
     [{ store, name: "" }, 'name is ""'],
-    [{ store, name: "cron", tickMS: 5 }, "no option tickMS"],
-    [{ store, name: "cron", tickMs: "100" }, 'tickMs is "100"'],
+    [{ store, name: "cron", tickMs: "fast" }, 'tickMs is "fast"'],
     [{ store, name: "cron", tickMs: 1e9 }, "tickMs is 1000000000"],
     [{ store, name: "cron", firstEpoch: 0 }, "firstEpoch is 0"],
     [{ store, name: "cron", label: "" }, 'label is ""'],
-    [{ store, name: "cron", onError: 1 }, "onError is no function"],
   ])("%o", async (options, message) => {
     const wrong = createStoreElector(options as unknown as Parameters<typeof createStoreElector>[0]);
     await expect(wrong).rejects.toThrow(message);

@@ -1,5 +1,6 @@
 import { hostname } from "node:os";
-import { HostError } from "../node/error.ts";
+import { type Kind, readOptions } from "../known-options.ts";
+import { describeCaller, HostError } from "../node/error.ts";
 import type { Store } from "./store.ts";
 
 /** The options of a process in an election over a store. */
@@ -40,7 +41,18 @@ export interface StoreElectorOptions {
 /** The options of an observer of an election over a store. */
 export type StoreObserverOptions = Omit<StoreElectorOptions, "label" | "firstEpoch">;
 
-const observed: readonly string[] = ["store", "name", "tickMs", "onError"];
+const observerKinds: Readonly<Record<keyof StoreObserverOptions, Kind>> = {
+  store: "object",
+  name: "string",
+  tickMs: "number",
+  onError: "function",
+};
+
+const kinds: Readonly<Record<keyof StoreElectorOptions, Kind>> = {
+  ...observerKinds,
+  label: "string",
+  firstEpoch: "number",
+};
 
 /**
  * Returns the options of a function with their defaults.
@@ -48,14 +60,11 @@ const observed: readonly string[] = ["store", "name", "tickMs", "onError"];
  * @throws HostError `option`
  */
 export function checkedOptions(
-  options: StoreElectorOptions,
+  given: StoreElectorOptions,
   of: "createStoreElector" | "createStoreObserver",
 ): Required<Omit<StoreElectorOptions, "firstEpoch">> & Pick<StoreElectorOptions, "firstEpoch"> {
-  const known = of === "createStoreElector" ? [...observed, "label", "firstEpoch"] : observed;
   const fail = (what: string): HostError => new HostError("option", `${of}: ${what}`);
-  if (typeof options !== "object" || options === null) throw fail("there are no options\nGive a store and a name.");
-  const unknown = Object.keys(options).find((key) => !known.includes(key));
-  if (unknown !== undefined) throw fail(`there is no option ${unknown}\nThe options are ${known.join(", ")}.`);
+  const options = readOptions(given, of === "createStoreElector" ? kinds : observerKinds, describeCaller(of));
   const { store, name, tickMs = 350, label = hostname(), firstEpoch } = options;
   const { onError = (error: unknown) => console.error(error) } = options;
   if (typeof store?.read !== "function" || typeof store.write !== "function") {
@@ -75,6 +84,5 @@ export function checkedOptions(
   if (firstEpoch !== undefined && !(Number.isSafeInteger(firstEpoch) && firstEpoch >= 1)) {
     throw fail(`firstEpoch is ${JSON.stringify(firstEpoch)}\nGive a whole number from 1.`);
   }
-  if (typeof onError !== "function") throw fail("onError is no function\nGive one that takes an error.");
   return { store, name, tickMs, label, onError, ...(firstEpoch === undefined ? {} : { firstEpoch }) };
 }
