@@ -9,7 +9,7 @@ test("epochs of the clock grow by four a second, and fit into 32 bits until 2037
   expect(epochAt(0)).toBe(0);
 });
 
-const algorithms = ["raft", "raft-production", "raft-log", "paxos", "zookeeper", "token-ring", "lease"];
+const algorithms = ["raft", "raft-production", "raft-log", "paxos", "zookeeper", "token-ring", "lease", "stoller"];
 
 describe("a first epoch", () => {
   test.each(algorithms)("is the lowest epoch of a leader of %s", (name) => {
@@ -22,12 +22,22 @@ describe("a first epoch", () => {
     expect(epoch).toBeLessThan(1_000_100);
   });
 
-  test.each(["omni-paxos", "viewstamped"])("is not given to %s, which would then behave as after a restart", (name) => {
-    const { model } = registry[name]!;
-    const cluster = createMemoryCluster({ algorithm: model, size: 3, seed: 1, firstEpoch: 1_000_001 });
+  test.each(Object.keys(registry))("is never ignored by %s", (name) => {
+    const options = { algorithm: registry[name]!.model, size: 3, seed: 1, firstEpoch: 1_000_001 };
+    if (["omni-paxos", "viewstamped"].includes(name)) {
+      expect(() => createMemoryCluster(options)).toThrow(`firstEpoch is 1000001, and ${name} cannot begin there`);
+      return;
+    }
+    const cluster = createMemoryCluster(options);
     cluster.advance(50);
     expect(cluster.leaders).toHaveLength(1);
-    expect(cluster.leaders[0]!.reign!.epoch).toBeLessThan(100);
+    expect(cluster.leaders[0]!.reign!.epoch ?? 1_000_001).toBeGreaterThanOrEqual(1_000_001);
+  });
+
+  test("is refused if the algorithm does not say where its epochs are", () => {
+    const { protocol, parameters } = registry["raft"]!.model;
+    const options = { algorithm: { protocol, parameters }, size: 3, firstEpoch: 5 };
+    expect(() => createMemoryCluster(options)).toThrow(/algorithm has no epochs.durable\nGive the model/);
   });
 
   test("changes nothing if the disk has a later one", () => {

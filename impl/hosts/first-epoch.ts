@@ -1,5 +1,6 @@
 /** Epochs that never start again from the beginning, even if disks are lost. */
 import type { Model } from "../../spec/model.ts";
+import type { Protocol } from "../../spec/protocol.ts";
 import type { Cluster, Vocabulary } from "../../spec/vocabulary.ts";
 
 /** The beginning of 2020, in milliseconds since 1970. */
@@ -33,17 +34,35 @@ export function raised<V extends Vocabulary>(
   first: number,
 ): V["Durable"] | undefined {
   const state = durable === undefined ? protocol.init(cluster) : protocol.init(cluster, durable);
-  const { epoch } = protocol.leadership(cluster, state);
-  if (epoch === undefined || epochs?.durable === undefined || epoch >= first) return durable;
-  // With some algorithms, a process that finds anything on its disk has to ask the others for what it missed.
-  const isFirstBoot = durable === undefined;
-  if (isFirstBoot && !isSame(protocol.init(cluster, protocol.durable(state)), state)) return undefined;
+  if (epochs?.durable === undefined) return durable;
   const size = cluster.processes.length;
+  const found: number[] = [];
+  epochs.durable(protocol.durable(state), (each) => found.push(each) && each, size);
+  // Some algorithms report an epoch only together with a leader.
+  const epoch = protocol.leadership(cluster, state).epoch ?? (found.length === 0 ? first : Math.max(...found));
+  if (epoch >= first || (durable === undefined && !startsFromDisk(protocol, cluster))) return durable;
   const period = epochs.period?.(size) ?? 1;
   const by = period * Math.ceil((first - epoch) / period);
   return epochs.durable(protocol.durable(state), (each) => each + by, size);
 }
 
-function isSame(a: unknown, b: unknown): boolean {
-  return JSON.stringify(a) === JSON.stringify(b);
+/** Why a process without a disk cannot begin with the epoch `first`, and the remedy; `null` if it can. */
+export function findFirstEpochMistake<V extends Vocabulary>(
+  { protocol, epochs }: Pick<Model<V>, "protocol" | "epochs">,
+  cluster: Cluster<V>,
+  first: number,
+): string | null {
+  // Without epochs, there is none that could be too low.
+  if ((protocol.leadership(cluster, protocol.init(cluster)).epoch ?? first) >= first) return null;
+  const what = `firstEpoch is ${first}, and ${protocol.name} cannot begin there`;
+  if (epochs?.durable === undefined)
+    return `${what}: algorithm has no epochs.durable\nGive the model of the algorithm, or leave firstEpoch out.`;
+  if (startsFromDisk(protocol, cluster)) return null;
+  return `${what}: it would behave as after a restart\nLeave firstEpoch out, and add ${first} to the epoch where you use it.`;
+}
+
+/** With some algorithms, a process that finds anything on its disk has to ask the others for what it missed. */
+function startsFromDisk<V extends Vocabulary>(protocol: Protocol<V>, cluster: Cluster<V>): boolean {
+  const state = protocol.init(cluster);
+  return JSON.stringify(protocol.init(cluster, protocol.durable(state))) === JSON.stringify(state);
 }

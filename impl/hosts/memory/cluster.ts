@@ -1,6 +1,7 @@
 import type { Model } from "../../../spec/model.ts";
 import type { Configuration, ProcessId, Vocabulary } from "../../../spec/vocabulary.ts";
 import { Announcer } from "../announcer.ts";
+import { findFirstEpochMistake } from "../first-epoch.ts";
 import { type Kind, readOptions } from "../known-options.ts";
 import { latest, Observer } from "../observer.ts";
 import { Agenda, chances } from "./agenda.ts";
@@ -230,8 +231,12 @@ export function createMemoryCluster<V extends Vocabulary>(given: MemoryOptions<V
   const anyAlgorithm = algorithm as unknown as Pick<Model, "protocol" | "parameters" | "configurations" | "epochs">;
   const parameters = options.parameters ?? algorithm.parameters ?? null;
   const processes = Array.from({ length: size }, (_, index) => index + 1);
-  const [configuration] = anyAlgorithm.configurations?.(size, parameters) ?? [{ processes, parameters }];
-  return new MemoryCluster(anyAlgorithm, configuration ?? { processes, parameters }, anyOptions);
+  const configuration = anyAlgorithm.configurations?.(size, parameters)[0] ?? { processes, parameters };
+  for (const self of configuration.processes) {
+    const tooLate = findFirstEpochMistake(anyAlgorithm, { ...configuration, self }, firstEpoch);
+    check(tooLate === null, tooLate ?? "");
+  }
+  return new MemoryCluster(anyAlgorithm, configuration, anyOptions);
 }
 
 function thrown(error: unknown): never {

@@ -1,11 +1,13 @@
 /** Checks the claims of a protocol on the events of a real cluster. */
 
 import { type Claim, isClaimed, isLiveness } from "../../../spec/claim.ts";
+import { leadersOfEpochs } from "../../../spec/claims/election.ts";
 import type { Circumstances, Hazard } from "../../../spec/crisis.ts";
 import type { Model } from "../../../spec/model.ts";
 import type { Cluster, Configuration, ProcessId } from "../../../spec/vocabulary.ts";
 import type { Faults, View, World } from "../../../spec/world.ts";
 import { type Action, canonical, type Snapshot, type Trace, type TraceStep } from "../../checker/index.ts";
+import { clusterOf, type Journal, listOf } from "./logs.ts";
 import type { Merged } from "./merge-logs.ts";
 import type { LoggedEvent } from "./replay-log.ts";
 
@@ -46,9 +48,13 @@ export function circumstancesOf({ items }: Merged): Circumstances {
 }
 
 /** Checks every claim of the model that is made under all these faults. */
-export function judged(model: Model, configuration: Configuration, merged: Merged): readonly ClaimCheck[] {
+export function judged(
+  model: Model,
+  configuration: Configuration,
+  merged: Merged,
+  isWhole: boolean = beginsWithNothing(merged),
+): readonly ClaimCheck[] {
   const circumstances = circumstancesOf(merged);
-  const isWhole = beginsWithNothing(merged);
   return model.claims
     .filter(({ kind }) => kind !== "sometimes")
     .map((claim): ClaimCheck => {
@@ -75,6 +81,37 @@ export function judged(model: Model, configuration: Configuration, merged: Merge
         };
       }
     });
+}
+
+/**
+ * Checks the claims on the logs of a cluster whose list of processes has changed. A claim is about one list, so it is
+ * checked for each. Only the leaders of epochs are compared across the lists.
+ *
+ * @param lists - one log for each list
+ */
+export function judgeResize(model: Model, lists: readonly Journal[], merged: Merged): readonly ClaimCheck[] {
+  const { parameters } = lists[0]!.boot;
+  const processes = [...new Set(lists.flatMap(({ boot }) => boot.processes))];
+  const parts = lists.map((list) => ({ processes: list.boot.processes, events: keepList(merged, listOf(list)) }));
+  return model.claims.flatMap((claim) => {
+    const one = { ...model, claims: [claim] };
+    if ("history" in claim && claim.history === leadersOfEpochs)
+      return judged(one, { processes, parameters }, merged, true);
+    const checks = parts.flatMap((part) => judged(one, { processes: part.processes, parameters }, part.events, false));
+    return checks.find(({ isKept }) => isKept === false) ?? checks.find(({ isKept }) => !isKept) ?? checks.slice(0, 1);
+  });
+}
+
+/** The events of the processes that had this list. They exchanged no messages with others. */
+function keepList({ items, sentBy }: Merged, list: string): Merged {
+  const journals = new Set([...new Set(items.map(({ journal }) => journal))].filter((one) => listOf(one) === list));
+  const kept = [...items.keys()].filter((place) => journals.has(items[place]!.journal));
+  const places = new Map(kept.map((place, index) => [place, index]));
+  const pairs = [...sentBy].filter(([at, by]) => places.has(at) && places.has(by));
+  return {
+    items: kept.map((place) => items[place]!),
+    sentBy: new Map(pairs.map(([at, by]) => [places.get(at)!, places.get(by)!])),
+  };
 }
 
 /** Whether every process started with an empty disk and at the first epoch. */
@@ -132,7 +169,7 @@ class Court {
   #isKeptBy(item: LoggedEvent): boolean {
     const claim = this.#claim;
     const before = this.#views.get(item.process)!;
-    const after = viewAfter(this.#model, before, item);
+    const after = viewAfter(this.#model, item);
     this.#views.set(item.process, after);
     this.#faults = faultsAfter(this.#faults, item);
     if (before.status === after.status && canonical(before.state ?? null) === canonical(after.state ?? null))
@@ -186,7 +223,7 @@ class Court {
     let initial = snapshot(-1);
     const steps: TraceStep[] = [];
     for (const [now, item] of items.slice(0, place + 1).entries()) {
-      views.set(item.process, viewAfter(this.#model, views.get(item.process)!, item));
+      views.set(item.process, viewAfter(this.#model, item));
       if (now < from - 1) continue;
       const after = snapshot(now);
       if (now === from - 1) initial = after;
@@ -199,7 +236,8 @@ class Court {
   }
 }
 
-function viewAfter({ protocol }: Model, { process, cluster }: View, item: LoggedEvent): View {
+function viewAfter({ protocol }: Model, item: LoggedEvent): View {
+  const [process, cluster] = [item.process, clusterOf(item.journal)];
   if (item.kind === "taken") {
     const { state } = item;
     return withoutInbox({ process, cluster, leadership: protocol.leadership(cluster, state), status: "up", state });

@@ -1,7 +1,7 @@
 /** Reads the logs of hosts, checks that they belong to one cluster, and orders the boots of each process. */
 
 import type { BootEntry, LogEntry } from "../../../impl/hosts/log.ts";
-import type { ProcessId } from "../../../spec/vocabulary.ts";
+import type { Cluster, ProcessId } from "../../../spec/vocabulary.ts";
 import { canonical, InputError } from "../../checker/index.ts";
 import { mostBytes } from "../../output/input/limits.ts";
 import { readPieces } from "../input/read-text.ts";
@@ -89,10 +89,12 @@ export function journalsOf(all: readonly Journal[]): Journals {
       "validate: no log is named\nName the logs of all processes of a cluster, or their directory.",
     );
   const by = new Map<ProcessId, Journal[]>();
+  const related = findRelatedLists(all, first);
   for (const journal of all) {
     const { boot, path } = journal;
     for (const part of ["cluster", "protocol", "processes", "parameters"] as const) {
-      if (canonical(boot[part]) === canonical(first.boot[part])) continue;
+      if (part === "processes" ? related.has(listOf(journal)) : canonical(boot[part]) === canonical(first.boot[part]))
+        continue;
       const texts = [boot, first.boot].map((entry) => canonical(entry[part]));
       throw problemAt(
         path,
@@ -116,4 +118,33 @@ export function journalsOf(all: readonly Journal[]): Journals {
   }
   for (const journals of by.values()) journals.sort((a, b) => a.boot.incarnation - b.boot.incarnation);
   return by;
+}
+
+/** The cluster as the process of a log saw it. */
+export function clusterOf({ boot: { process: self, processes, parameters } }: Journal): Cluster {
+  return { self, processes, parameters };
+}
+
+/** The processes with which a log was written, as a text that does not depend on their order. */
+export function listOf({ boot }: Journal): string {
+  return [...boot.processes].sort((a, b) => a - b).join(", ");
+}
+
+/** One log for each list of processes. There are several if the cluster was resized. */
+export function pickOnePerList(journals: Journals): readonly Journal[] {
+  return [...new Map([...journals.values()].flat().map((journal) => [listOf(journal), journal])).values()];
+}
+
+/** The list of processes of `first`, and all to which or from which a process has changed, step by step. */
+function findRelatedLists(all: readonly Journal[], first: Journal): ReadonlySet<string> {
+  const listsBy = new Map<ProcessId, Set<string>>();
+  for (const journal of all) {
+    const { process } = journal.boot;
+    listsBy.set(process, (listsBy.get(process) ?? new Set<string>()).add(listOf(journal)));
+  }
+  const related = new Set([listOf(first)]);
+  // The loop also visits what it adds.
+  for (const list of related)
+    for (const lists of listsBy.values()) if (lists.has(list)) for (const other of lists) related.add(other);
+  return related;
 }

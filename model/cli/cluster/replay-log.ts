@@ -9,7 +9,7 @@ import { stepActionOf } from "../../checker/semantics/step-action.ts";
 import { placeOf, said } from "../../checker/util/errors.ts";
 import { checkHeap } from "../../output/input/limits.ts";
 import { actionInWords } from "../../output/text/actions.ts";
-import { type Journal, problemAt } from "./logs.ts";
+import { type Journal, listOf, problemAt } from "./logs.ts";
 
 /** An event of a process, from its log. */
 export type LoggedEvent = LoggedStep | Crashed;
@@ -71,9 +71,11 @@ export function replayed(protocol: Protocol, journals: readonly Journal[]): read
     if (typeof how !== "string") return how;
     if (left !== null) {
       // The last write before the crash reached the disk, although the log does not confirm it.
-      if (how === "restart" && left.unsure !== null && !isSame(journal.boot.durable, left.durable))
-        items.push(left.unsure);
-      items.push({ ...left.where, kind: "crashed", durable: journal.boot.durable });
+      if (how === "restart" && left.unsure !== null && isSame(journal.boot.durable, left.unsureDurable)) {
+        if (!isSame(journal.boot.durable, left.durable)) items.push(left.unsure);
+      }
+      const isResized = listOf(journal) !== listOf(left.where.journal);
+      items.push({ ...left.where, kind: "crashed", durable: isResized ? left.durable : journal.boot.durable });
     }
     const deviation = replay.run(how);
     if (deviation !== null) return deviation;
@@ -107,8 +109,11 @@ interface Left {
 }
 
 /** How a process booted after its last end. Its disk must contain what was written. */
-function bootedFrom(left: Left, { boot, path }: Journal): "restart" | "amnesia" | Deviation {
+function bootedFrom(left: Left, journal: Journal): "restart" | "amnesia" | Deviation {
+  const { boot, path } = journal;
   if (boot.durable === undefined) return left.durable === undefined ? "restart" : "amnesia";
+  // With another list of processes, the host keeps the disk and raises its epoch.
+  if (boot.isRaised === true && listOf(journal) !== listOf(left.where.journal)) return "restart";
   // The process started at a later epoch than the one on its disk. That cannot break a promise.
   if (boot.isRaised === true) return left.durable === undefined ? "restart" : "amnesia";
   if (isSame(boot.durable, left.durable)) return "restart";

@@ -4,8 +4,8 @@
  */
 import type { Model } from "../../../spec/model.ts";
 import type { ProcessId } from "../../../spec/vocabulary.ts";
-import { type ClaimCheck, judged } from "./check-claims.ts";
-import type { Journals } from "./logs.ts";
+import { type ClaimCheck, judged, judgeResize } from "./check-claims.ts";
+import { clusterOf, type Journals, pickOnePerList } from "./logs.ts";
 import { type Merged, merged } from "./merge-logs.ts";
 import { type Deviation, type LoggedEvent, replayed } from "./replay-log.ts";
 
@@ -40,29 +40,26 @@ export function validated(model: Model, journals: Journals): Validation {
   const boots = [...journals.values()].flat().length;
   const all = ordered(model, journals);
   if ("why" in all) return { judgements: [], boots, steps: 0, messages: 0, leaders: [], deviation: all };
-  const { processes, parameters } = [...journals.values()][0]![0]!.boot;
+  const lists = pickOnePerList(journals);
+  const { processes, parameters } = lists[0]!.boot;
   return {
     deviation: null,
-    judgements: judged(model, { processes, parameters }, all),
+    judgements: lists.length === 1 ? judged(model, { processes, parameters }, all) : judgeResize(model, lists, all),
     boots,
     steps: all.items.filter(({ kind }) => kind === "taken").length,
     messages: all.sentBy.size,
-    leaders: leadersIn(model, { processes, parameters }, all.items),
+    leaders: leadersIn(model, all.items),
   };
 }
 
-function leadersIn(
-  model: Model,
-  configuration: { processes: readonly ProcessId[]; parameters: unknown },
-  items: readonly LoggedEvent[],
-): Validation["leaders"] {
+function leadersIn(model: Model, items: readonly LoggedEvent[]): Validation["leaders"] {
   const reigns: { process: ProcessId; epoch?: number }[] = [];
   const leading = new Map<ProcessId, string>();
   for (const item of items) {
     const { process } = item;
     const { leader, epoch } =
       item.kind === "taken"
-        ? model.protocol.leadership({ ...configuration, self: process }, item.state)
+        ? model.protocol.leadership(clusterOf(item.journal), item.state)
         : { leader: null, epoch: undefined };
     const reign = leader === process ? String(epoch) : undefined;
     if (reign !== undefined && leading.get(process) !== reign)

@@ -3,6 +3,7 @@ import { basename, resolve } from "node:path";
 import { InputError } from "../../checker/index.ts";
 import { checkHeap, formatSize, mostBytes } from "../../output/input/limits.ts";
 import { asRun } from "../cluster/as-run.ts";
+import { listOf, pickOnePerList } from "../cluster/logs.ts";
 import { ordered, readJournals } from "../cluster/validate.ts";
 import type { Context } from "../options/command.ts";
 import { isPath, type Loaded, statusOf } from "../options/load.ts";
@@ -84,6 +85,13 @@ async function logsIn(path: string, context: Context): Promise<GivenToPage> {
   const journals = readJournals(files, true);
   const { protocol } = [...journals.values()][0]![0]!.boot;
   const { name, model } = await subjectOf(protocol, context);
+  const lists = pickOnePerList(journals).map((journal) => `[${listOf(journal)}]`);
+  if (lists.length > 1) {
+    throw new InputError(
+      "log-refused",
+      `${path} cannot be played: its list of processes changes: ${lists.join(" and ")}\nCheck it with interregnum validate ${path}`,
+    );
+  }
   const order = ordered(model, journals);
   if ("why" in order) {
     throw new InputError(
