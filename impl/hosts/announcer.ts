@@ -1,8 +1,8 @@
 /** Turns changes of leadership into the events of a `Participant`. All hosts use it. */
 import type { Leadership } from "../../spec/protocol.ts";
 import type { ProcessId } from "../../spec/vocabulary.ts";
-import { Duty } from "./duty.ts";
-import type { ElectionEvents, Reign, Work } from "./participant.ts";
+import { isPromise } from "./duty.ts";
+import type { ElectionEvents, Reign } from "./participant.ts";
 
 /** A signal and the function that aborts it: an AbortController. */
 export interface Controller<Signal> {
@@ -24,7 +24,6 @@ export class Announcer<Signal> {
     follower: new Set(),
     lost: new Set(),
   };
-  readonly #duties: Set<Duty<Signal>> = new Set();
   /** The callers that wait until this process leads. */
   readonly #waiting: Set<(reign: Reign<Signal> | null) => void> = new Set();
   #reign: Reign<Signal> | null = null;
@@ -59,26 +58,10 @@ export class Announcer<Signal> {
     return () => void this.#listeners[name].delete(listener);
   }
 
-  /**
-   * See `lead` of a participant.
-   *
-   * @param resign - gives up the lead
-   * @param fail - gets errors that the work throws; by default they are handled like those of
-   * listeners
-   */
-  lead(work: Work<Signal>, resign: () => void, fail: (error: unknown) => void = this.#fail): Promise<void> {
-    const duty = new Duty(work, { reign: () => this.#reign, resign, fail });
-    if (this.#isClosed) duty.close();
-    else {
-      this.#duties.add(duty);
-      duty.begin();
-    }
-    return duty.over;
-  }
-
   /** See `whenLeader` of a participant. */
   whenLeader(): Promise<Reign<Signal> | null> {
-    if (this.#isClosed || this.#reign !== null) return Promise.resolve(this.#reign);
+    if (this.#isClosed) return Promise.resolve(null);
+    if (this.#reign !== null) return Promise.resolve(this.#reign);
     return new Promise((resolve) => void this.#waiting.add(resolve));
   }
 
@@ -93,7 +76,6 @@ export class Announcer<Signal> {
       const reign = { ...withEpoch, signal: this.#controller.signal };
       this.#reign = reign;
       this.#emit("leader", reign);
-      for (const duty of [...this.#duties]) duty.begin();
       // A listener may have resigned.
       if (this.#reign === reign) this.#settle(reign);
     } else if (leader !== null) {
@@ -113,16 +95,18 @@ export class Announcer<Signal> {
     this.#emit("lost", reign.epoch === undefined ? {} : { epoch: reign.epoch });
   }
 
-  /** Ends the reign and all work: this process has left the election. */
-  close(): void {
-    this.end();
-    this.#isClosed = true;
-    this.#settle(null);
-    for (const duty of this.#duties) duty.close();
-    this.#duties.clear();
+  /** The last event about another leader no longer applies. */
+  forgetLeader(): void {
+    this.#following = null;
   }
 
-  /** This process takes part again after `close`. */
+  /** This process will not lead again: `whenLeader` returns `null` from now on. */
+  stopWaiting(): void {
+    this.#isClosed = true;
+    this.#settle(null);
+  }
+
+  /** This process takes part again after `stopWaiting`. */
   reopen(): void {
     this.#isClosed = false;
   }
@@ -136,9 +120,10 @@ export class Announcer<Signal> {
     for (const listener of [...this.#listeners[name]]) this.#guarded(() => listener(event));
   }
 
-  #guarded(action: () => void): void {
+  #guarded(action: () => unknown): void {
     try {
-      action();
+      const result = action();
+      if (isPromise(result)) result.then(undefined, this.#fail);
     } catch (error) {
       this.#fail(error);
     }

@@ -1,82 +1,76 @@
-/** The work of a leader: it runs once for each reign, and one run at a time. */
+/** One function that was given to `lead`. It runs this function, and tells how each run has ended. */
 import type { Reign, Work } from "./participant.ts";
 
-/** The functions that a duty needs from its process. */
-export interface Office<Signal> {
-  /** The reign of this process; `null` if it does not lead. */
-  reign(): Reign<Signal> | null;
-  /** Gives up the lead. */
-  resign(): void;
-  /** Gets errors that the work throws. */
-  fail(error: unknown): void;
-}
+/** Counts the duties of this program, so that each has a name of its own. */
+let duties = 0;
 
 export class Duty<Signal> {
   /** Is fulfilled once the process is closed and the last run has ended. */
   readonly over: Promise<void>;
   readonly #work: Work<Signal>;
-  readonly #office: Office<Signal>;
+  /** The name of the function that awaits a run. Stack traces show it. */
+  readonly #name = `interregnum_work_${++duties}_`;
   #end: () => void = () => {};
-  #isRunning = false;
+  #state: "idle" | "called" | "awaited" = "idle";
   #isClosed = false;
-  /** The last reign for which the work was run. */
-  #served: Reign<Signal> | null = null;
 
-  constructor(work: Work<Signal>, office: Office<Signal>) {
+  constructor(work: Work<Signal>) {
     this.#work = work;
-    this.#office = office;
     this.over = new Promise((resolve) => {
       this.#end = resolve;
     });
   }
 
-  /** Runs the work if the process leads and no earlier run is still in progress. */
-  begin(): void {
-    const reign = this.#office.reign();
-    if (this.#isClosed || this.#isRunning || reign === null || reign === this.#served) return;
-    this.#served = reign;
-    this.#isRunning = true;
+  /** Runs the work, and then calls `ended`, with the error if it has thrown one. */
+  run(reign: Reign<Signal>, ended: (failure: { readonly error: unknown } | null) => void): void {
+    const finish: typeof ended = (failure) => {
+      this.#state = "idle";
+      if (this.#isClosed) this.#end();
+      ended(failure);
+    };
+    let working: unknown;
+    this.#state = "called";
     try {
-      const working = this.#work(reign);
-      if (!isPromise(working)) this.#ended();
-      else
-        working.then(
-          () => this.#ended(),
-          (error: unknown) => this.#failed(reign, error),
-        );
+      working = this.#work(reign);
     } catch (error) {
-      this.#failed(reign, error);
+      finish({ error });
+      return;
     }
+    if (!isPromise(working)) {
+      finish(null);
+      return;
+    }
+    this.#state = "awaited";
+    const { [this.#name]: awaitRun } = { [this.#name]: async (): Promise<void> => void (await working) };
+    awaitRun!().then(
+      () => finish(null),
+      (error: unknown) => finish({ error }),
+    );
   }
 
-  /** Starts no further runs. */
+  /**
+   * Whether the code that runs now is part of this work.
+   *
+   * @remarks
+   * After an `await`, only the asynchronous stack trace shows this. V8 has one; with other engines the answer may be
+   * `false`. `AsyncLocalStorage` is missing in browsers, and slows down every promise of a program in Node 20.
+   */
+  isCaller(): boolean {
+    if (this.#state !== "awaited") return this.#state === "called";
+    const limit: unknown = Reflect.get(Error, "stackTraceLimit");
+    Reflect.set(Error, "stackTraceLimit", 200);
+    const { stack } = new Error();
+    Reflect.set(Error, "stackTraceLimit", limit);
+    return String(stack).includes(this.#name);
+  }
+
+  /** The process has left the election. */
   close(): void {
     this.#isClosed = true;
-    if (!this.#isRunning) this.#end();
-  }
-
-  #failed(reign: Reign<Signal>, error: unknown): void {
-    const leads = this.#office.reign() === reign;
-    try {
-      if (leads) this.#office.resign();
-      if (leads || !isAbort(error)) this.#office.fail(error);
-    } finally {
-      this.#ended();
-    }
-  }
-
-  #ended(): void {
-    this.#isRunning = false;
-    if (this.#isClosed) this.#end();
-    else this.begin();
+    if (this.#state === "idle") this.#end();
   }
 }
 
-function isPromise(value: unknown): value is PromiseLike<unknown> {
+export function isPromise(value: unknown): value is PromiseLike<unknown> {
   return typeof (value as PromiseLike<unknown> | null | undefined)?.then === "function";
-}
-
-/** Whether this is the error that `fetch`, timers and streams throw when their signal aborts. */
-function isAbort(error: unknown): boolean {
-  return (error as Error | null | undefined)?.name === "AbortError";
 }

@@ -21,6 +21,10 @@ export class Observer<Signal> implements Participant<Signal> {
   readonly #waiting: Set<(leadership: Leadership | null) => void> = new Set();
   #sight: Sight = { leader: null, name: null };
   #isClosed = false;
+  #hasClosed: () => void = () => {};
+  readonly #closed: Promise<void> = new Promise((resolve) => {
+    this.#hasClosed = resolve;
+  });
 
   /**
    * @param leave - stops the source of this observer's information
@@ -61,8 +65,8 @@ export class Observer<Signal> implements Participant<Signal> {
   }
 
   /** Never runs `work`. The promise is fulfilled when this observer is closed. */
-  lead(work: Work<Signal>): Promise<void> {
-    return this.#announcer.lead(work, () => {});
+  lead(_work: Work<Signal>): Promise<void> {
+    return this.#closed;
   }
 
   /** Returns `null` at once, since an observer never leads. See `whenLed`. */
@@ -79,7 +83,8 @@ export class Observer<Signal> implements Participant<Signal> {
     this.#isClosed = true;
     this.#sight = { leader: null, name: null };
     this.#leave();
-    this.#announcer.close();
+    this.#announcer.forgetLeader();
+    this.#hasClosed();
     this.#settle(null);
   }
 

@@ -53,7 +53,10 @@ export interface Participant<Signal> {
    *
    * @remarks
    * - `work` must stop when its signal aborts. The next run waits until the previous one has ended.
-   * - If `work` throws, `onError` gets the error, and this process gives up the lead. An
+   *   If that takes longer than the option `graceMs`, `onError` gets `work-stuck`, and this process
+   *   does not lead until the run has ended.
+   * - If `work` throws, `onError` gets the error, and this process gives up the lead. It does not
+   *   lead for 1 second, and for twice as long after each further failure, up to 30 seconds. An
    *   `AbortError` after the signal has aborted does not count as an error.
    * - If `work` returns, this process continues to lead.
    *
@@ -62,8 +65,18 @@ export interface Participant<Signal> {
   lead(work: Work<Signal>): Promise<void>;
   /** Waits until this process leads. The result is `null` if it is closed before that. */
   whenLeader(): Promise<Reign<Signal> | null>;
-  /** Gives up the lead if this process leads. It stays in the election. */
+  /**
+   * Gives up the lead if this process leads. It stays in the election.
+   *
+   * @remarks
+   * The signal aborts at once. Another process may lead when the work has ended, or after `graceMs`.
+   */
   resign(): void;
-  /** Leaves the election for good. */
+  /**
+   * Leaves the election for good. A leader gives up the lead as in `resign`, and no work starts any more.
+   *
+   * @returns a promise that is fulfilled when the work has ended or `graceMs` is over, and the process has left. If
+   * the work itself calls `close`, it is fulfilled at once, and the process leaves when the work has ended
+   */
   close(): Promise<void> | void;
 }

@@ -2,10 +2,14 @@ import type { Lease } from "../../../spec/algorithms/lease/vocabulary.ts";
 import type { Leadership, Protocol } from "../../../spec/protocol.ts";
 import type { ProcessId } from "../../../spec/vocabulary.ts";
 import { lease } from "../../algorithms/lease/lease.ts";
-import { Announcer } from "../announcer.ts";
+import type { Announcer } from "../announcer.ts";
 import { type Kind, readOptions } from "../known-options.ts";
+import { defaultGraceMs, findGraceMistake, Lifecycle } from "../lifecycle-runner.ts";
 import type { ElectionEvents, Participant, Reign, Work } from "../participant.ts";
+import { restTicks } from "../runner.ts";
+import { grantorId } from "./register.ts";
 import { Tab } from "./tab.ts";
+import { browserTime } from "./time.ts";
 
 /** The options of an election among tabs. */
 export interface TabElectorOptions {
@@ -17,17 +21,26 @@ export interface TabElectorOptions {
    * Browsers run the timers of hidden tabs only once a minute, which the default allows for.
    */
   readonly tickMs?: number;
+  /**
+   * How long the work in `lead` may take to stop after its signal has aborted, in milliseconds:
+   * 5,000 by default. `resign` and `close` keep the lead for this long.
+   */
+  readonly graceMs?: number;
   /** Whether to use Web Locks, if the browser has them, to notice at once that a tab is gone. Default: true. */
   readonly locks?: boolean;
   /** The algorithm. Default: `lease`. */
   readonly algorithm?: Protocol<Lease>;
-  /** Gets errors, for example if the database is full. The election continues. Default: `reportError`. */
+  /**
+   * Gets errors, for example if the database is full. The election continues. Default: `reportError`,
+   * but `no-leader` and `work-stuck` are only printed.
+   */
   readonly onError?: (error: unknown) => void;
 }
 
 const kinds: Readonly<Record<keyof TabElectorOptions, Kind>> = {
   name: "string",
   tickMs: "number",
+  graceMs: "number",
   locks: "boolean",
   algorithm: "object",
   onError: "function",
@@ -40,16 +53,42 @@ const me: ProcessId = 0;
 export class TabElector implements Participant<AbortSignal> {
   readonly #options: Required<TabElectorOptions>;
   readonly #announcer: Announcer<AbortSignal>;
+  readonly #lifecycle: Lifecycle<AbortSignal>;
   readonly #listeners = new AbortController();
   #tab: Tab | null = null;
   /** Aborts when the tab has to leave; `null` if it is not taking part. */
   #stay: AbortController | null = null;
   #leadership: Leadership = { leader: null };
+  /** Whether this tab leaves the lead to the others. */
+  #abstains = false;
+  /** The last error of the database or the algorithm since a tab has led. */
+  #failure: string | null = null;
 
   /** @internal */
-  constructor(options: Required<TabElectorOptions>) {
+  constructor(options: Required<TabElectorOptions>, warn: (error: unknown) => void) {
     this.#options = options;
-    this.#announcer = new Announcer<AbortSignal>(me, () => new AbortController(), options.onError);
+    const { algorithm, tickMs, graceMs, onError } = options;
+    this.#lifecycle = new Lifecycle({
+      self: me,
+      graceMs,
+      vacancyMs: restTicks(algorithm, { self: me, processes: [grantorId, me], parameters: null }) * tickMs,
+      makeController: () => new AbortController(),
+      wait: browserTime.wait,
+      release: () => this.#tab?.resign(),
+      leave: () => {
+        this.#listeners.abort();
+        this.#leave();
+      },
+      abstain: (abstains) => {
+        this.#abstains = abstains;
+        if (!abstains) this.#tab?.askNow();
+      },
+      explainVacancy: () => explainVacancy(this.#failure),
+      fail: onError,
+      report: onError,
+      warn,
+    });
+    this.#announcer = this.#lifecycle.announcer;
     this.#listen();
     this.#join();
   }
@@ -101,7 +140,7 @@ export class TabElector implements Participant<AbortSignal> {
   /** Runs `work` each time this tab becomes the leader, until it is closed: see `Participant`. */
   lead(work: Work<AbortSignal>): Promise<void> {
     this.#tab?.catchUp();
-    return this.#announcer.lead(work, () => this.resign());
+    return this.#lifecycle.lead(work);
   }
 
   /** Waits until this tab leads. The result is `null` if it is closed before that. */
@@ -110,23 +149,28 @@ export class TabElector implements Participant<AbortSignal> {
     return this.#announcer.whenLeader();
   }
 
-  /** Gives up the lead if this tab leads. It asks for the lead again after 2 ticks, unless it is closed. */
+  /**
+   * Gives up the lead if this tab leads. Another tab leads as soon as the work has ended. If there is
+   * none, this tab asks for the lead again after 2 ticks.
+   */
   resign(): void {
-    this.#tab?.resign();
+    this.#tab?.catchUp();
+    this.#lifecycle.resign();
   }
 
-  /** Leaves the election for good. */
-  close(): void {
-    this.#listeners.abort();
-    this.#leave();
-    this.#announcer.close();
+  /** Leaves the election for good: at once if no work runs, and otherwise when it has ended. */
+  close(): Promise<void> {
+    return this.#lifecycle.close();
   }
 
   /** Leaves before the page is frozen or cached, and joins again when it returns. */
   #listen(): void {
     const { signal } = this.#listeners;
     const catchUp = (): void => this.#tab?.catchUp();
-    const leave = (): void => this.#leave();
+    const leave = (): void => {
+      this.#leave();
+      this.#lifecycle.suspend();
+    };
     const join = (): void => this.#join();
     addEventListener("pagehide", leave, { signal, capture: true });
     addEventListener("pageshow", join, { signal, capture: true });
@@ -140,30 +184,43 @@ export class TabElector implements Participant<AbortSignal> {
 
   #join(): void {
     this.#tab?.catchUp();
-    if (this.#stay !== null) return;
+    if (this.#stay !== null || this.#listeners.signal.aborted) return;
     const stay = new AbortController();
     this.#stay = stay;
-    const { name, algorithm: protocol, tickMs, onError: fail } = this.#options;
+    this.#lifecycle.tell(this.#leadership);
+    const { name, algorithm: protocol, tickMs, onError } = this.#options;
+    const fail = (error: unknown): void => {
+      this.#failure = String(error);
+      onError(error);
+    };
     const locks = this.#options.locks && "locks" in navigator ? navigator.locks : null;
     const tell = ({ leader, epoch }: Leadership, self: ProcessId): void => {
       const withEpoch = epoch === undefined ? {} : { epoch };
       this.#leadership = { leader, ...withEpoch };
-      this.#announcer.tell({ leader: leader === self ? me : leader, ...withEpoch });
+      if (leader !== null) this.#failure = null;
+      this.#lifecycle.tell({ leader: leader === self ? me : leader, ...withEpoch });
     };
     const lost = (): void => {
       if (this.#stay !== stay) return;
       this.#leave();
       this.#join();
     };
-    Tab.join(name, { protocol, tickMs, locks, tell, fail, lost }, stay.signal).then(
+    // Without a database, or with an algorithm that throws, the tab cannot take part. It tries again later.
+    const broke = (error: unknown): void => {
+      if (this.#stay !== stay) return;
+      stay.signal.addEventListener("abort", browserTime.wait(tickMs, lost));
+      this.#tab = null;
+      this.#leadership = { leader: null };
+      this.#lifecycle.tell(this.#leadership);
+      fail(error);
+    };
+    const abstains = (): boolean => this.#abstains;
+    const hasFailed = (): boolean => this.#lifecycle.hasFailed;
+    Tab.join(name, { protocol, tickMs, locks, tell, fail, lost, broke, abstains, hasFailed }, stay.signal).then(
       (tab) => {
         if (!stay.signal.aborted) this.#tab = tab;
       },
-      (error: unknown) => {
-        fail(error);
-        // Without a database the tab cannot take part, so it tries again later.
-        setTimeout(lost, tickMs);
-      },
+      broke,
     );
   }
 
@@ -172,15 +229,22 @@ export class TabElector implements Participant<AbortSignal> {
     this.#stay = null;
     this.#tab = null;
     this.#leadership = { leader: null };
-    this.#announcer.end();
+    this.#lifecycle.tell(this.#leadership);
   }
+}
+
+/** The likely reason why no tab leads, and the remedy. */
+function explainVacancy(failure: string | null): string {
+  return failure === null
+    ? "IndexedDB does not answer in time, perhaps since another tab was stopped during a transaction\nClose or reload the other tabs of this site, or raise tickMs."
+    : `the election fails with ${failure}\nCheck that this site may use IndexedDB, and that it has free space.`;
 }
 
 /**
  * Takes part in the election of one leading tab among all tabs of this origin.
  *
  * @throws TypeError if the name is empty, or if an option has the wrong type
- * @throws RangeError if `tickMs` is out of its range
+ * @throws RangeError if `tickMs` or `graceMs` is out of its range
  */
 export function createTabElector(options: TabElectorOptions): TabElector {
   const given = readOptions(options, kinds, {
@@ -188,12 +252,23 @@ export function createTabElector(options: TabElectorOptions): TabElector {
     fail: (message) => new TypeError(message),
     warn: (message) => console.warn(message),
   });
-  const { name, tickMs = 20_000, locks = true, algorithm = lease, onError = reportError } = given;
+  const { name, tickMs = 20_000, locks = true, algorithm = lease, graceMs = defaultGraceMs } = given;
   if (typeof name !== "string" || name === "") {
     throw new TypeError(`name is ${JSON.stringify(name)}: give the election a name that is not empty`);
   }
   if (!(tickMs >= 10 && tickMs <= 600_000)) {
     throw new RangeError(`tickMs is ${tickMs}: give a number of milliseconds from 10 to 600000`);
   }
-  return new TabElector({ name, tickMs, locks, algorithm, onError });
+  const graceMistake = findGraceMistake(graceMs);
+  if (graceMistake !== null) throw new RangeError(`createTabElector: ${graceMistake}`);
+  // An error that `onError` throws must not reach the election.
+  const onError = (error: unknown): void => {
+    try {
+      (given.onError ?? reportError)(error);
+    } catch (thrown) {
+      reportError(thrown);
+    }
+  };
+  const warn = given.onError ? onError : (error: unknown): void => console.error(error);
+  return new TabElector({ name, tickMs, graceMs, locks, algorithm, onError }, warn);
 }

@@ -7,6 +7,7 @@ import type { Lease, LeaseMessage } from "../../../spec/algorithms/lease/vocabul
 import type { Leadership, Protocol } from "../../../spec/protocol.ts";
 import type { Cluster, ProcessId } from "../../../spec/vocabulary.ts";
 import { Clock } from "../clock.ts";
+import type { Input } from "../interpreter.ts";
 import { drawnTicks, Runner } from "../runner.ts";
 import { grantorId } from "./register.ts";
 import { Store } from "./store.ts";
@@ -24,6 +25,12 @@ export interface Surroundings {
   fail(error: unknown): void;
   /** The database was deleted: the tab has to leave, and may join again. */
   lost(): void;
+  /** The algorithm has thrown, and the tab has left. */
+  broke(error: unknown): void;
+  /** Whether the tab leaves the lead to the others. */
+  abstains(): boolean;
+  /** Whether its work has failed lately. */
+  hasFailed(): boolean;
 }
 
 /** How long it may take to get a lock that no other tab wants, in milliseconds. */
@@ -34,6 +41,9 @@ interface Farewell {
   readonly type: "gone";
   readonly tab: ProcessId;
 }
+
+/** The message of a tab that has got the lease or has given it back. The others then ask the grantor. */
+const news = "changed";
 
 /** One incarnation of a tab. */
 export class Tab {
@@ -50,6 +60,10 @@ export class Tab {
   #watch = new AbortController();
   /** Counts the messages to the grantor. Only an answer to the last one is used. */
   #errands = 0;
+  /** What to do after the answer to the last message; `null` if no answer is missing. */
+  #afterAnswer: (() => void)[] | null = null;
+  /** Lets a timer run out early. This does nothing if it no longer runs. */
+  readonly #rings: Map<Lease["Timer"], () => void> = new Map();
 
   private constructor(id: ProcessId, name: string, store: Store, surroundings: Surroundings) {
     this.id = id;
@@ -59,6 +73,10 @@ export class Tab {
     this.#channel = new BroadcastChannel(`interregnum:${name}`);
     this.#channel.onmessage = ({ data }: MessageEvent<unknown>) => {
       if (isFarewell(data)) this.#isGone(data.tab);
+      if (data !== news) return;
+      // Tabs whose work has failed ask later, and in a random order, so that each tab gets its turn.
+      if (surroundings.hasFailed()) this.#clock.arm(100 + 100 * Math.random(), () => this.askNow());
+      else this.askNow();
     };
     const { protocol, tickMs } = surroundings;
     const cluster: Cluster<Lease> = { self: id, processes: [grantorId, id], parameters: null };
@@ -66,8 +84,13 @@ export class Tab {
       // A tab has no durable state.
       write: (_durable, done) => done(),
       send: (_grantor, _incarnation, message) => void this.#send(message),
-      arm: (_timer, ticks, ring) => this.#clock.arm(drawnTicks(ticks, Math.random()) * tickMs, ring),
+      arm: (timer, ticks, ring) => {
+        const guarded = (): void => this.#guard(ring);
+        this.#rings.set(timer, guarded);
+        return this.#clock.arm(drawnTicks(ticks, Math.random()) * tickMs, guarded);
+      },
       tell: (_before, leadership) => {
+        if (leadership.leader === id) this.#channel.postMessage(news);
         surroundings.tell(leadership, id);
         this.#follow(leadership.leader);
       },
@@ -83,6 +106,7 @@ export class Tab {
       if (signal.aborted) throw signal.reason;
       const tab = new Tab(await store.enrol(), name, store, surroundings);
       signal.addEventListener("abort", () => tab.leave(), { once: true });
+      if (signal.aborted) tab.leave();
       const isAlive = await tab.#live();
       if (signal.aborted) return null;
       if (!isAlive) {
@@ -106,7 +130,14 @@ export class Tab {
   /** Gives up the lead if this tab leads. */
   resign(): void {
     this.#clock.catchUp();
-    this.#runner.feed({ type: "ask", request: { type: "resign" } });
+    this.#feed({ type: "ask", request: { type: "resign" } });
+  }
+
+  /** Asks for the lease now, if the tab waits. No claim of the algorithm depends on how long a candidate waits. */
+  askNow(): void {
+    this.#whenAnswered(() => {
+      for (const timer of ["answer", "patience"] as const) this.#rings.get(timer)?.();
+    });
   }
 
   /** Leaves at once and for good. This must not wait for anything, since the page may be frozen right afterwards. */
@@ -171,24 +202,53 @@ export class Tab {
 
   /** A tab has left for good. */
   #isGone(process: ProcessId): void {
-    this.#clock.catchUp();
-    this.#runner.feed({ type: "ask", request: { type: "gone", process } });
+    this.#whenAnswered(() => this.#feed({ type: "ask", request: { type: "gone", process } }));
   }
 
-  async #send(message: LeaseMessage): Promise<void> {
+  /** Waits for a missing answer. It may be a grant, which a further question would discard. */
+  #whenAnswered(action: () => void): void {
+    this.#clock.catchUp();
+    if (this.#afterAnswer === null) action();
+    else this.#afterAnswer.push(action);
+  }
+
+  async #send(wanted: LeaseMessage): Promise<void> {
+    const abstains = wanted.type === "ask" && this.#surroundings.abstains();
+    if (abstains && wanted.gone !== null) return;
+    // The grantor refuses to renew a lease that nobody has, and names the holder.
+    const message: LeaseMessage = abstains ? { type: "renew", epoch: 0 } : wanted;
     this.#errands += 1;
     const errand = this.#errands;
+    this.#afterAnswer ??= [];
+    let answers: readonly LeaseMessage[] = [];
     try {
-      const { tickMs, protocol: _protocol } = this.#surroundings;
-      const answers = await this.#store.attend({ from: this.id, message, tickMs });
-      // Run overdue timers first, so that an answer that is too late has no effect.
-      this.#clock.catchUp();
-      if (errand !== this.#errands) return;
-      for (const answer of answers) {
-        this.#runner.feed({ type: "arrival", from: grantorId, incarnation: 1, to: null, message: answer });
-      }
+      answers = await this.#store.attend({ from: this.id, message, tickMs: this.#surroundings.tickMs });
+      if (message.type === "resign") this.#channel.postMessage(news);
     } catch (error) {
       if (!this.#life.signal.aborted) this.#surroundings.fail(error);
+    }
+    // Run overdue timers first, so that an answer that is too late has no effect.
+    this.#clock.catchUp();
+    if (errand !== this.#errands) return;
+    const waiting = this.#afterAnswer ?? [];
+    this.#afterAnswer = null;
+    for (const answer of answers) {
+      this.#feed({ type: "arrival", from: grantorId, incarnation: 1, to: null, message: answer });
+    }
+    for (const action of waiting) this.#whenAnswered(action);
+  }
+
+  #feed(input: Input<Lease>): void {
+    this.#guard(() => this.#runner.feed(input));
+  }
+
+  /** If the algorithm throws, it is broken: the tab leaves. */
+  #guard(action: () => void): void {
+    try {
+      action();
+    } catch (error) {
+      this.leave();
+      this.#surroundings.broke(error);
     }
   }
 

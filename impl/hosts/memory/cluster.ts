@@ -1,6 +1,7 @@
 import type { Model } from "../../../spec/model.ts";
 import type { Configuration, ProcessId, Vocabulary } from "../../../spec/vocabulary.ts";
 import { Announcer } from "../announcer.ts";
+import type { HostError } from "../error.ts";
 import { findFirstEpochMistake } from "../first-epoch.ts";
 import { type Kind, readOptions } from "../known-options.ts";
 import { latest, Observer } from "../observer.ts";
@@ -30,7 +31,15 @@ export interface MemoryOptions<V extends Vocabulary> {
   readonly name?: string;
   /** The lowest epoch: a whole number of at least 0, 0 by default. For algorithms that can start at any epoch. */
   readonly firstEpoch?: number;
-  /** Gets errors of listeners and of the leader's work. By default such an error is thrown by `advance`. */
+  /**
+   * How long the work in `lead` may take to stop after its signal has aborted, in ticks: at least 0,
+   * 20 by default. `resign` and `close` keep the lead for this long.
+   */
+  readonly graceTicks?: number;
+  /**
+   * Gets errors of listeners and of the leader's work, and also `no-leader` and `work-stuck`. By default
+   * the first two are thrown by `advance`, `work-stuck` is printed, and `no-leader` is ignored.
+   */
   readonly onError?: (error: unknown) => void;
 }
 
@@ -44,6 +53,7 @@ const kinds: Readonly<Record<keyof MemoryOptions<Vocabulary>, Kind>> = {
   diskTicks: "number",
   name: "string",
   firstEpoch: "number",
+  graceTicks: "number",
   onError: "function",
 };
 
@@ -82,7 +92,9 @@ export class MemoryCluster {
       chance: this.#chance,
       diskTicks: options.diskTicks ?? 0.01,
       firstEpoch: options.firstEpoch ?? 0,
+      graceTicks: options.graceTicks ?? 20,
       fail: this.#fail,
+      warn: options.onError ?? printStuckWork,
       changed: () => this.#inform(),
       post: ({ from, to, ...mail }: Mail) => {
         this.#messages += 1;
@@ -209,6 +221,7 @@ export function createMemoryCluster<V extends Vocabulary>(given: MemoryOptions<V
     lossPercent = 0,
     diskTicks = 0.01,
     firstEpoch = 0,
+    graceTicks = 0,
   } = options;
   const check = (isFine: boolean, what: string): void => {
     if (!isFine) throw new RangeError(`createMemoryCluster: ${what}`);
@@ -226,6 +239,7 @@ export function createMemoryCluster<V extends Vocabulary>(given: MemoryOptions<V
     `firstEpoch is ${firstEpoch}: give a whole number of at least 0`,
   );
   check(diskTicks >= 0 && Number.isFinite(diskTicks), `diskTicks is ${diskTicks}: give a number of at least 0`);
+  check(graceTicks >= 0 && graceTicks <= 1e6, `graceTicks is ${graceTicks}: give a number from 0 to 1000000`);
   // The types are lost here, but values of a vocabulary only go to the protocol that they come from.
   const anyOptions = options as unknown as MemoryOptions<Vocabulary>;
   const anyAlgorithm = algorithm as unknown as Pick<Model, "protocol" | "parameters" | "configurations" | "epochs">;
@@ -237,6 +251,11 @@ export function createMemoryCluster<V extends Vocabulary>(given: MemoryOptions<V
     check(tooLate === null, tooLate ?? "");
   }
   return new MemoryCluster(anyAlgorithm, configuration, anyOptions);
+}
+
+/** A test causes times without a leader on purpose, so these are not printed. */
+function printStuckWork(error: HostError): void {
+  if (error.code === "work-stuck") console.error(error);
 }
 
 function thrown(error: unknown): never {

@@ -1,13 +1,22 @@
 import type { Model } from "../../../spec/model.ts";
 import type { Leadership, Protocol } from "../../../spec/protocol.ts";
 import type { Cluster, ProcessId, Vocabulary } from "../../../spec/vocabulary.ts";
-import { Announcer } from "../announcer.ts";
+import type { Announcer } from "../announcer.ts";
+import type { HostError } from "../error.ts";
 import { raised } from "../first-epoch.ts";
 import type { Refusal } from "../interpreter.ts";
+import { Lifecycle } from "../lifecycle-runner.ts";
 import { type BootEntry, bootEntry, type EndEntry, LogWriter, type StepEntry, type WrittenEntry } from "../log.ts";
 import type { ElectionEvents, Participant, Reign, Work } from "../participant.ts";
 import { drawnTicks, Runner, restTicks, type Surroundings } from "../runner.ts";
 import type { Agenda } from "./agenda.ts";
+import { watchForTurn } from "./turn.ts";
+
+/** The length of a tick for the delays after failures, in milliseconds. */
+const tickMs = 250;
+
+/** How long `close` waits for the work by the real clock, in milliseconds. A test that awaits it advances no time. */
+const realGraceMs = 1_000;
 
 /** A message in flight, with the incarnations of its sender and receiver. */
 export interface Mail {
@@ -27,6 +36,7 @@ export interface Shared {
   /** How long a write takes, in ticks. */
   readonly diskTicks: number;
   readonly firstEpoch: number;
+  readonly graceTicks: number;
   post(mail: Mail): void;
   /** Reports the incarnation of `from` to `to`. */
   introduce(to: ProcessId, from: ProcessId, incarnation: number): void;
@@ -34,6 +44,8 @@ export interface Shared {
   changed(): void;
   /** Gets errors of listeners and of the leader's work. */
   fail(error: unknown): void;
+  /** Gets `no-leader` and `work-stuck`. */
+  warn(error: HostError): void;
 }
 
 /**
@@ -47,6 +59,9 @@ export class MemoryProcess implements Participant<AbortSignal> {
   readonly #cluster: Cluster;
   readonly #shared: Shared;
   readonly #announcer: Announcer<AbortSignal>;
+  readonly #lifecycle: Lifecycle<AbortSignal>;
+  /** Cancels the boot that follows a resignation. */
+  #cancelBoot: () => void = () => {};
   /** The content of the disk; `null` if it is empty. */
   #disk: { readonly incarnation: number; readonly durable: unknown } | null = null;
   /** Counts the boots, even if the disk is wiped. */
@@ -58,6 +73,8 @@ export class MemoryProcess implements Participant<AbortSignal> {
   /** The inputs that arrived during a pause; `null` if the process is not paused. */
   #missed: (() => void)[] | null = null;
   #refused = 0;
+  /** The timers of `close` on the real clock. */
+  readonly #timeouts: ReturnType<typeof setTimeout>[] = [];
 
   /** @internal */
   constructor(algorithm: Pick<Model, "protocol" | "epochs">, cluster: Cluster, shared: Shared) {
@@ -66,7 +83,23 @@ export class MemoryProcess implements Participant<AbortSignal> {
     this.#protocol = algorithm.protocol;
     this.#cluster = cluster;
     this.#shared = shared;
-    this.#announcer = new Announcer<AbortSignal>(this.id, () => new AbortController(), shared.fail);
+    const vacancyTicks = 2 * restTicks(this.#protocol, cluster);
+    this.#lifecycle = new Lifecycle({
+      self: this.id,
+      graceMs: shared.graceTicks * tickMs,
+      vacancyMs: vacancyTicks * tickMs,
+      words: { grace: `${shared.graceTicks} ticks`, vacancy: `${vacancyTicks} ticks`, option: "graceTicks" },
+      makeController: () => new AbortController(),
+      wait: (ms, then, timer) => this.#wait(ms / tickMs, then, timer === "grace" ? watchForTurn() : () => true),
+      release: () => this.#release(),
+      leave: () => this.#leave(),
+      explainVacancy: () =>
+        "too many processes are down, paused or cut off, or too many messages are lost\nRestart or resume processes, or heal the cluster.",
+      fail: shared.fail,
+      report: shared.fail,
+      warn: shared.warn,
+    });
+    this.#announcer = this.#lifecycle.announcer;
     this.#boot();
   }
 
@@ -120,7 +153,7 @@ export class MemoryProcess implements Participant<AbortSignal> {
    * This continues after a crash and a restart.
    */
   lead(work: Work<AbortSignal>): Promise<void> {
-    return this.#announcer.lead(work, () => this.resign());
+    return this.#lifecycle.lead(work);
   }
 
   /** Waits until this process leads. The result is `null` if it is closed before that. */
@@ -139,7 +172,7 @@ export class MemoryProcess implements Participant<AbortSignal> {
     this.#runner = null;
     this.#missed = null;
     this.#leadership = { leader: null };
-    this.#announcer.end();
+    this.#lifecycle.suspend();
     this.#shared.changed();
   }
 
@@ -168,22 +201,21 @@ export class MemoryProcess implements Participant<AbortSignal> {
   }
 
   /**
-   * Gives up the lead: the process stops, stays silent until the others have elected another
-   * leader, and boots again.
+   * Gives up the lead: when the work has ended, the process stops, stays silent until the others
+   * have elected another leader, and boots again.
    */
   resign(): void {
-    if (this.reign === null) return;
-    this.crash();
-    this.#shared.agenda.after(restTicks(this.#protocol, this.#cluster), () => {
-      if (!this.isUp) this.#boot();
-    });
+    this.#lifecycle.resign();
   }
 
-  /** Stops the process normally. */
-  close(): void {
-    if (this.isUp) this.#note({ type: "end" });
-    this.crash();
-    this.#announcer.close();
+  /** Stops the process normally: at once if no work runs, and otherwise when it has ended. */
+  close(): Promise<void> {
+    const closed = this.#lifecycle.close();
+    if (this.#lifecycle.isDraining) {
+      const timeout = setTimeout(() => this.#lifecycle.abandon(true), realGraceMs);
+      this.#timeouts.push(timeout);
+    }
+    return closed;
   }
 
   /** @internal */
@@ -196,8 +228,45 @@ export class MemoryProcess implements Participant<AbortSignal> {
     this.#happens(() => this.#runner?.feed({ type: "meeting", with: other, incarnation }));
   }
 
+  #release(): void {
+    this.#cancelBoot = this.#shared.agenda.after(restTicks(this.#protocol, this.#cluster), () => this.#boot());
+    this.crash();
+  }
+
+  #leave(): void {
+    for (const timeout of this.#timeouts.splice(0)) clearTimeout(timeout);
+    this.#cancelBoot();
+    if (this.isUp) this.#note({ type: "end" });
+    this.crash();
+  }
+
+  /**
+   * A timer of the lifecycle. Asynchronous work cannot end while the test runs without an `await`. So its limit does
+   * not expire until it has had a turn, and the process keeps the lead for such work for only one tick.
+   */
+  #wait(ticks: number, then: () => void, hadTurn: () => boolean): () => void {
+    const { agenda } = this.#shared;
+    const end = agenda.now + ticks;
+    let cancel = (): void => {};
+    const look = (): void => {
+      if (this.#missed !== null) cancel = agenda.after(1, look);
+      else if (hadTurn() && agenda.now >= end - 1e-9) then();
+      else if (!hadTurn() && this.#lifecycle.isDraining) this.#lifecycle.abandon(false);
+      else plan();
+    };
+    const plan = (): void => {
+      // A test that awaits after each tick must not reach this.
+      const rest = hadTurn() ? Math.max(0, end - agenda.now) : 1.01;
+      cancel = agenda.after(rest, look);
+    };
+    plan();
+    return () => cancel();
+  }
+
   #boot(): void {
-    this.#announcer.reopen();
+    this.#lifecycle.reopen();
+    this.#cancelBoot();
+    this.#lifecycle.tell(this.#leadership);
     this.#boots += 1;
     const incarnation = this.#boots;
     const held = this.#disk?.durable;
@@ -227,7 +296,7 @@ export class MemoryProcess implements Participant<AbortSignal> {
       arm: (_timer, ticks, ring) => agenda.after(drawnTicks(ticks, chance()), () => this.#happens(ring)),
       tell: (_before, after) => {
         this.#leadership = after;
-        this.#announcer.tell(after);
+        this.#lifecycle.tell(after);
         this.#shared.changed();
       },
       refuse: (from: ProcessId, why: Refusal) => {

@@ -1,6 +1,6 @@
 import type { Leadership } from "../../../spec/protocol.ts";
 import type { ProcessId, Vocabulary } from "../../../spec/vocabulary.ts";
-import { Announcer } from "../announcer.ts";
+import type { Announcer } from "../announcer.ts";
 import type { ElectionEvents, Participant, Reign, Work } from "../participant.ts";
 import type { Counters } from "./counters.ts";
 import { errorsOf } from "./error.ts";
@@ -16,17 +16,14 @@ export class Elector implements Participant<AbortSignal> {
   readonly #member: Member;
   readonly #names: Names;
   readonly #cluster: string;
-  readonly #report: (error: unknown) => void;
 
   /** @internal */
   constructor(options: ElectorOptions<Vocabulary>, checked: Checked) {
-    const errors = errorsOf(options.onError);
     this.id = options.id;
     this.#names = checked.names;
     this.#cluster = checked.cluster;
-    this.#report = errors.report;
-    this.#announcer = new Announcer(options.id, () => new AbortController(), errors.fail);
-    this.#member = new Member(options, checked, this.#announcer, errors);
+    this.#member = new Member(options, checked, errorsOf(options.onError));
+    this.#announcer = this.#member.lifecycle.announcer;
   }
 
   /** The leader as this process knows it, and its epoch. */
@@ -98,7 +95,7 @@ export class Elector implements Participant<AbortSignal> {
    */
   lead(work: Work<AbortSignal>): Promise<void> {
     this.#catchUp();
-    return this.#announcer.lead(work, () => this.resign(), this.#report);
+    return this.#member.lifecycle.lead(work);
   }
 
   /** Waits until this process leads. The result is `null` if it is closed before that. */
@@ -113,7 +110,7 @@ export class Elector implements Participant<AbortSignal> {
   }
 
   /**
-   * Gives up the lead if this process leads.
+   * Gives up the lead if this process leads, once its work has ended: see `Participant`.
    *
    * @remarks
    * If the algorithm can transfer the lead, another process leads within a tick or two. Otherwise
@@ -122,7 +119,7 @@ export class Elector implements Participant<AbortSignal> {
    * others elect another leader. Then it boots again.
    */
   resign(): void {
-    if (this.reign !== null) this.#member.resign();
+    if (this.reign !== null) this.#member.lifecycle.resign();
   }
 
   /**
@@ -136,10 +133,11 @@ export class Elector implements Participant<AbortSignal> {
   /**
    * Leaves the election for good. Nothing in it keeps the program running any more.
    *
-   * @returns once another process leads, if the algorithm can transfer the lead, or after 3 ticks
+   * @returns once the work has ended or `graceMs` is over. If the algorithm can transfer the lead, it then
+   * waits until another process leads, for at most 3 ticks
    */
   close(): Promise<void> {
-    return this.#member.close();
+    return this.#member.lifecycle.close();
   }
 
   /** @internal */

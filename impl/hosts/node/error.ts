@@ -1,19 +1,7 @@
+import { HostError } from "../error.ts";
 import type { Caller } from "../known-options.ts";
 
-/** An error because of which a host cannot run. Programs can rely on its code. */
-export class HostError extends Error {
-  /**
-   * `address`, `disk-damaged`, `disk-foreign`, `disk-unreadable`, `disk-unwritable`, `duplicate`,
-   * `insecure`, `listen`, `locked`, `log`, `members`, `option`, `parameters` or `tick`.
-   */
-  readonly code: string;
-
-  constructor(code: string, message: string, options: ErrorOptions = {}) {
-    super(message, options);
-    this.name = "HostError";
-    this.code = code;
-  }
-}
+export { HostError };
 
 /** The errors and warnings about the options of a function. */
 export function describeCaller(name: string): Caller {
@@ -30,7 +18,7 @@ export interface Errors {
 
 /**
  * By default, errors for `report` are printed. Errors for `fail` are thrown, which ends the program
- * unless it handles uncaught exceptions.
+ * unless it handles uncaught exceptions. So is an error that `onError` throws: it never reaches the host.
  */
 export function errorsOf(onError: ((error: unknown) => void) | undefined): Errors {
   const fail = (error: unknown): void => {
@@ -38,5 +26,12 @@ export function errorsOf(onError: ((error: unknown) => void) | undefined): Error
       throw error;
     });
   };
-  return { report: onError ?? console.error, fail: onError ?? fail };
+  const report = (error: unknown): void => {
+    try {
+      (onError ?? console.error)(error);
+    } catch (thrown) {
+      fail(thrown);
+    }
+  };
+  return { report, fail: typeof onError === "function" ? report : fail };
 }

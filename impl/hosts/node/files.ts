@@ -10,6 +10,8 @@ export interface Place {
   readonly dataDir: string;
   /** `null` if there are no logs. */
   readonly logDir: string | null;
+  /** The most bytes of all logs of this process. */
+  readonly logBytesMost?: number | undefined;
   /** The name of the cluster. */
   readonly cluster: string;
   readonly protocol: string;
@@ -24,10 +26,12 @@ export class Files {
   readonly #disk: Disk;
   #kept: Kept | null = null;
   #writing: Promise<void> = Promise.resolve();
-  #log: LogFile | null = null;
+  readonly #log: LogFile | null;
   #unlock: () => Promise<void> = async () => {};
 
-  constructor(place: Place, id: ProcessId) {
+  /** @param report - gets errors of the log, after which the election continues */
+  constructor(place: Place, id: ProcessId, report: (error: unknown) => void) {
+    this.#log = place.logDir === null ? null : new LogFile(place.logDir, id, report);
     this.#place = place;
     this.#id = id;
     this.#disk = new Disk(place.dataDir, { cluster: place.cluster, process: id, protocol: place.protocol });
@@ -73,10 +77,9 @@ export class Files {
 
   /** Begins the log of an incarnation that boots with `durable`. */
   beginLog(cell: Cluster, incarnation: number, durable: unknown): void {
-    const { logDir, cluster, protocol } = this.#place;
-    if (logDir === null) return;
-    this.#log = new LogFile(logDir, cell.self, incarnation);
-    this.note(bootEntry({ protocol, cluster }, cell, incarnation, { durable, held: this.#kept?.durable }));
+    const { cluster, protocol } = this.#place;
+    const boot = bootEntry({ protocol, cluster }, cell, incarnation, { durable, held: this.#kept?.durable });
+    this.#log?.begin({ ...boot, at: Date.now() });
   }
 
   note(entry: Untimed<LogEntry>): void {
@@ -84,8 +87,7 @@ export class Files {
   }
 
   endLog(): void {
-    this.#log?.close();
-    this.#log = null;
+    this.#log?.end();
   }
 
   /** Waits for the last write, and unlocks the files. */

@@ -1,9 +1,9 @@
 import { randomInt } from "node:crypto";
 import type { Leadership, Protocol } from "../../../spec/protocol.ts";
 import type { Cluster, ProcessId, Vocabulary } from "../../../spec/vocabulary.ts";
-import type { Announcer } from "../announcer.ts";
 import { Clock } from "../clock.ts";
 import { raised } from "../first-epoch.ts";
+import { defaultGraceMs, Lifecycle } from "../lifecycle-runner.ts";
 import { drawnTicks, Runner, restTicks, type Surroundings } from "../runner.ts";
 import { Admission } from "./admission.ts";
 import type { ConnectionRefusal, Other } from "./connection.ts";
@@ -17,7 +17,8 @@ import type { Checked, ElectorOptions } from "./options.ts";
 import type { Terms } from "./terms.ts";
 import { Ticks } from "./ticks.ts";
 import { nodeTime } from "./time.ts";
-import { transferTo } from "./transfer.ts";
+import { Transfer, transferTo } from "./transfer.ts";
+import { explainVacancy } from "./vacancy.ts";
 
 /** The number of events that may wait for the disk. If there are more, messages are dropped. */
 const mostWaiting = 10_000;
@@ -25,13 +26,13 @@ const mostWaiting = 10_000;
 /** The core of an elector: it boots the algorithm, and connects it to files, network and clock. */
 export class Member {
   readonly id: ProcessId;
+  readonly lifecycle: Lifecycle<AbortSignal>;
   readonly #protocol: Protocol;
   readonly #cluster: Cluster;
   readonly #options: ElectorOptions<Vocabulary>;
   readonly #tickMs: number;
   readonly #network: Network;
   readonly #files: Files;
-  readonly #announcer: Announcer<AbortSignal>;
   readonly #count = new Count();
   #runner: Runner<Vocabulary> | null = null;
   #rest: NodeJS.Timeout | null = null;
@@ -43,8 +44,7 @@ export class Member {
   readonly #ticks: Ticks;
   /** The number of this boot. */
   #incarnation = 0;
-  /** Is called when another process leads, after this one has transferred the lead. */
-  #succeeded: ((hasHeir: boolean) => void) | null = null;
+  readonly #transfer = new Transfer();
   readonly #errors: Errors;
   /** The last reason why another process refused this one. */
   #refusal = "";
@@ -52,7 +52,6 @@ export class Member {
   constructor(
     options: ElectorOptions<Vocabulary>,
     { cluster, ids, names, tickMs, queueMost, listen, others }: Checked,
-    announcer: Announcer<AbortSignal>,
     errors: Errors,
   ) {
     const { id, algorithm } = options;
@@ -73,9 +72,22 @@ export class Member {
       { tickMs, isDefault: options.tickMs === undefined },
       names,
     );
-    const { dataDir, logDir = null } = options;
-    this.#files = new Files({ dataDir, logDir, cluster, protocol: this.#protocol.name }, id);
-    this.#announcer = announcer;
+    const { dataDir, logDir = null, logBytesMost } = options;
+    const place = { dataDir, logDir, logBytesMost, cluster, protocol: this.#protocol.name };
+    this.#files = new Files(place, id, errors.report);
+    this.lifecycle = new Lifecycle({
+      ...errors,
+      self: id,
+      graceMs: options.graceMs ?? defaultGraceMs,
+      // Connections take their time, however short a tick is.
+      vacancyMs: Math.max(3_000, 2 * restTicks(this.#protocol, this.#cluster) * tickMs),
+      makeController: () => new AbortController(),
+      wait: nodeTime.wait,
+      release: () => this.#handOver(),
+      leave: () => this.#leave(),
+      explainVacancy: () => explainVacancy([...others.keys()], this.connected, names, this.#refusal),
+      warn: errors.report,
+    });
     const { credentials = null } = options;
     this.#network = new Network(
       {
@@ -98,7 +110,7 @@ export class Member {
           this.#runner?.feed({ type: "meeting", with: other, incarnation });
         },
         parted: (other) => this.#log(`process ${names.of(other)} is not connected any more`),
-        message: (frame) => this.#receive(frame),
+        message: (frame) => this.#guarded(() => this.#receive(frame)),
         refused: (why) => this.#refuse(why),
       },
     );
@@ -129,31 +141,12 @@ export class Member {
     this.#runner?.feed({ type: "ask", request });
   }
 
-  /** See `resign` of an elector. */
-  resign(): void {
-    this.#handOver((hasHeir) => {
-      // It may have been stopped in the meantime.
-      if (!hasHeir && this.#runner !== null) this.#pause();
-    });
-  }
-
   /**
    * For tests of failures: drops all traffic between this process and these ones from now on. An
    * empty list ends this.
    */
   cutOff(processes: readonly ProcessId[]): void {
     this.#network.cutOff(processes);
-  }
-
-  /** See `close` of an elector. */
-  async close(): Promise<void> {
-    this.#isClosed = true;
-    if (this.#rest !== null) clearTimeout(this.#rest);
-    await new Promise<boolean>((resolve) => this.#handOver(resolve));
-    this.#stop();
-    this.#announcer.close();
-    await this.#network.close();
-    await this.#files.close();
   }
 
   async begin(): Promise<void> {
@@ -164,6 +157,7 @@ export class Member {
       await this.#network.close();
       throw error;
     }
+    this.lifecycle.tell(this.#leadership);
     const rest = this.#ticks.restAfter(this.#files.kept?.tickMs);
     if (rest > 0) this.#restFor(rest, () => this.#bootOrEnd());
     // Boot later, so that the caller can add its listeners first.
@@ -217,21 +211,25 @@ export class Member {
     });
   }
 
-  /** Ends the reign, and lets the algorithm transfer the lead, if it can. Then calls `done`. */
-  #handOver(done: (hasHeir: boolean) => void): void {
-    const transfer = transferTo(this.#options.algorithm, this.#cluster, this.connected);
-    if (this.#announcer.reign === null || transfer === undefined) {
-      done(false);
-      return;
-    }
-    const stop = this.#clock.arm(3 * this.#tickMs, () => this.#succeeded?.(false));
-    this.#succeeded = (hasHeir) => {
-      this.#succeeded = null;
-      stop();
-      done(hasHeir);
-    };
-    this.#announcer.end();
-    this.ask(transfer);
+  async #leave(): Promise<void> {
+    this.#isClosed = true;
+    if (this.#rest !== null) clearTimeout(this.#rest);
+    this.#handOver();
+    if (this.#transfer.over !== null) await this.#transfer.over;
+    this.#stop();
+    await this.#network.close();
+    await this.#files.close();
+  }
+
+  /** Transfers the lead if this process has it. If that is impossible or takes 3 ticks, the process pauses. */
+  #handOver(): void {
+    if (this.#leadership.leader !== this.id || this.#transfer.over !== null) return;
+    this.#guarded(() => {
+      const request = transferTo(this.#options.algorithm, this.#cluster, this.connected);
+      if (request === undefined) return this.#pause();
+      this.#transfer.begin(this.#clock, 3 * this.#tickMs, () => this.#pause());
+      this.ask(request);
+    });
   }
 
   /** The latest epoch that this process knows; `null` if its algorithm has none. */
@@ -281,8 +279,9 @@ export class Member {
   /** Stays silent until the others have elected another leader, and boots again. */
   #pause(): void {
     if (this.#isClosed || this.#rest !== null) return;
-    this.#stop();
+    // A listener of `lost` may close the process, which cancels this timer.
     this.#restFor(1, () => this.#bootOrEnd());
+    this.#stop();
   }
 
   #restFor(part: number, then: () => void): void {
@@ -315,9 +314,9 @@ export class Member {
         const leader = after.leader === null ? "nobody" : `process ${this.#names.of(after.leader)}`;
         this.#log(`${leader} leads${after.epoch === undefined ? "" : `, epoch ${after.epoch}`}`);
         // During a transfer, this process still leads for some time, but no longer reports it.
-        if (after.leader === this.id && this.#succeeded !== null) return;
-        this.#announcer.tell(after);
-        if (after.leader !== null) this.#succeeded?.(true);
+        if (after.leader === this.id && this.#transfer.over !== null) return;
+        if (after.leader !== null) this.#transfer.end(true);
+        this.lifecycle.tell(this.#leadership);
       },
       refuse: (_from, why) => this.#refuse(why),
       note: (entry) => this.#files.note(entry),
@@ -349,7 +348,7 @@ export class Member {
     else if (runner.backlog >= mostWaiting) this.#refuse("too busy");
     else {
       this.#count.received += 1;
-      this.#guarded(() => runner.feed({ type: "arrival", from, incarnation, to, message: content }));
+      runner.feed({ type: "arrival", from, incarnation, to, message: content });
     }
   }
 
@@ -383,14 +382,15 @@ export class Member {
     this.#files.endLog();
     this.#leadership = { leader: null };
     this.#network.inform(this.#leadership);
-    this.#announcer.end();
-    this.#succeeded?.(false);
+    this.lifecycle.tell(this.#leadership);
+    this.#transfer.end(false);
   }
 
   /** The process cannot continue: the content of the disk is unknown, or the protocol has thrown. */
   #end(error: unknown): void {
+    this.#isClosed = true;
     this.#stop();
-    void this.close();
+    void this.lifecycle.close();
     this.#errors.fail(error);
   }
 }

@@ -3,6 +3,7 @@ import type { Model } from "../../../spec/model.ts";
 import type { ProcessId, Vocabulary } from "../../../spec/vocabulary.ts";
 import { mostWaitMs } from "../clock.ts";
 import type { Kind } from "../known-options.ts";
+import { findGraceMistake } from "../lifecycle-runner.ts";
 import { restTicks } from "../runner.ts";
 import { type Address, addressOf } from "./addresses.ts";
 import { type Credentials, checkSecurity } from "./credentials.ts";
@@ -33,6 +34,11 @@ export interface ElectorOptions<V extends Vocabulary> {
    * ticks refuse each other.
    */
   readonly tickMs?: number;
+  /**
+   * How long the work in `lead` may take to stop after its signal has aborted, in milliseconds:
+   * 5,000 by default. `resign` and `close` keep the lead for this long.
+   */
+  readonly graceMs?: number;
   /** The parameters; those of the algorithm by default. */
   readonly parameters?: V["Parameters"];
   /**
@@ -56,6 +62,11 @@ export interface ElectorOptions<V extends Vocabulary> {
    * nothing is logged.
    */
   readonly logDir?: string;
+  /**
+   * The most bytes that the logs of this process take: at least 100,000, and 100 million by default.
+   * The oldest files are deleted.
+   */
+  readonly logBytesMost?: number;
   /** Gets a line of text when the leader or a connection changes, and for the first refusal of each kind. */
   readonly log?: (message: string) => void;
   /**
@@ -64,7 +75,8 @@ export interface ElectorOptions<V extends Vocabulary> {
    */
   readonly queueMost?: number;
   /**
-   * Gets each error. By default, errors of `lead` and refusals by other processes are printed.
+   * Gets each error. By default, errors of `lead` and of logs, `no-leader`, `work-stuck` and refusals
+   * by other processes are printed.
    * If a listener throws, or if the election cannot continue, for example because the disk is
    * full, the default is to throw the error, which ends the program.
    */
@@ -79,6 +91,7 @@ export const kinds: Readonly<Record<keyof ElectorOptions<Vocabulary>, Kind>> = {
   isMessage: "function",
   dataDir: "string",
   tickMs: "number",
+  graceMs: "number",
   parameters: "unknown",
   firstEpoch: "number",
   cluster: "string",
@@ -86,6 +99,7 @@ export const kinds: Readonly<Record<keyof ElectorOptions<Vocabulary>, Kind>> = {
   credentials: "object",
   insecure: "boolean",
   logDir: "string",
+  logBytesMost: "number",
   log: "function",
   queueMost: "number",
   onError: "function",
@@ -138,6 +152,10 @@ export function checked<V extends Vocabulary>(options: ElectorOptions<V>, names:
   const mostMs = Math.floor(mostWaitMs / restTicks(options.algorithm.protocol, cell));
   check(tickMs > 0, `tickMs is ${tickMs}\nGive a number of milliseconds above 0.`);
   check(tickMs <= mostMs, `tickMs is ${tickMs}\nGive at most ${mostMs}: no timer of Node runs for more than 24 days.`);
+  const graceMistake = findGraceMistake(options.graceMs);
+  check(graceMistake === null, graceMistake ?? "");
+  const { logBytesMost } = options;
+  check((logBytesMost ?? 1e5) >= 1e5, `logBytesMost is ${logBytesMost}\nGive at least 100000 bytes.`);
   check(Number.isInteger(queueMost) && queueMost >= 1, `queueMost is ${queueMost}\nGive a whole number of at least 1.`);
   check(
     Number.isSafeInteger(firstEpoch) && firstEpoch >= 0,

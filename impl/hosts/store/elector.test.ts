@@ -226,7 +226,10 @@ describe("a store that", () => {
     await pass(4);
     expect(leader()).toBeUndefined();
     await pass(50);
-    expect(errors.map(String)).toEqual(["HostError: the store did not answer within 600 ms"]);
+    expect(errors.map(String)).toEqual([
+      "HostError: the store did not answer within 600 ms",
+      expect.stringMatching(/no leader for 1800 ms: the store fails with .* did not answer/),
+    ]);
     store.deliver = async (act) => act();
     await pass(8);
     expect(leader()).toBeDefined();
@@ -251,7 +254,7 @@ describe("a store that", () => {
     await join(store);
     await pass(20);
     expect(leader()).toBeUndefined();
-    expect(errors.map(String)).toEqual([expect.stringContaining(message)]);
+    expect(errors.map(String)).toEqual([expect.stringContaining(message), expect.stringContaining("no leader")]);
   });
 
   test("loses its last write has two leaders for 4 ticks at most, and later epochs are above the lost one", async () => {

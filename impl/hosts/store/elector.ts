@@ -7,9 +7,10 @@ import type {
 import type { Leadership } from "../../../spec/protocol.ts";
 import type { Cluster, ProcessId } from "../../../spec/vocabulary.ts";
 import { recordLease } from "../../algorithms/record-lease/record-lease.ts";
-import { Announcer } from "../announcer.ts";
+import type { Announcer } from "../announcer.ts";
 import { Clock, mostWaitMs } from "../clock.ts";
 import { epochAt } from "../first-epoch.ts";
+import { Lifecycle } from "../lifecycle-runner.ts";
 import { nodeTime } from "../node/time.ts";
 import type { ElectionEvents, Participant, Reign, Work } from "../participant.ts";
 import { mostTicks, Runner } from "../runner.ts";
@@ -29,24 +30,19 @@ export class StoreElector implements Participant<AbortSignal> {
   readonly #options: ReturnType<typeof checkedOptions>;
   readonly #questions: Questions;
   readonly #announcer: Announcer<AbortSignal>;
+  readonly #lifecycle: Lifecycle<AbortSignal>;
   readonly #runner: Runner<RecordLease>;
   readonly #clock = new Clock(nodeTime);
   readonly #cluster: Cluster<RecordLease>;
-  /** The runs of the leader's work that have not ended. These promises are never rejected. */
-  readonly #works: Set<Promise<unknown>> = new Set();
   /** How long the holder of the record asks the others to wait, in milliseconds. */
   #leaseMs = 0;
   #leadership: Leadership = { leader: null };
   /** The holder in the record. */
   #holder: string | null = null;
-  /**
-   * Is fulfilled when the lease is given back, or when this was at least requested; `null` if no
-   * handover is in progress.
-   */
-  #handingOver: Promise<void> | null = null;
-  #closing: Promise<void> | null = null;
-  /** Whether this process reports no further events. */
-  #isClosed = false;
+  /** Whether this process leaves a free record to the others. */
+  #abstains = false;
+  /** Whether it has done so with the last record that it read. */
+  #hasPassed = false;
   /** Is called after the first request to the store. */
   #answered: () => void = () => {};
   /** Is called after each answer. */
@@ -55,21 +51,34 @@ export class StoreElector implements Participant<AbortSignal> {
   /** @internal */
   constructor(options: StoreElectorOptions) {
     this.#options = checkedOptions(options, "createStoreElector");
-    const { store, name, label, onError } = this.#options;
+    const { store, name, label, graceMs, onError } = this.#options;
     this.identity = identityOf(label);
     this.#id = numberOf(this.identity);
     this.#cluster = { self: this.#id, processes: [storeId, this.#id], parameters: { versions: 2 ** 31 } };
     this.#questions = new Questions(store, name, this.#ms("lease"), onError);
-    this.#announcer = new Announcer<AbortSignal>(this.#id, () => new AbortController(), onError);
+    this.#lifecycle = new Lifecycle({
+      self: this.#id,
+      graceMs,
+      vacancyMs: 3 * this.#ms("lease"),
+      makeController: () => new AbortController(),
+      wait: nodeTime.wait,
+      release: () => this.#release(),
+      leave: () => this.#leave(),
+      abstain: (abstains) => {
+        this.#abstains = abstains;
+      },
+      explainVacancy: () => explainVacancy(this.#questions.failure),
+      fail: onError,
+      report: onError,
+      warn: onError,
+    });
+    this.#announcer = this.#lifecycle.announcer;
     this.#runner = new Runner(recordLease, this.#cluster, {
       // A candidate has no durable state.
       write: (_durable, done) => done(),
       send: (_store, _incarnation, message) => void this.#send(message),
       arm: (timer, _ticks, ring) => this.#arm(timer, ring),
-      tell: (_before, leadership) => {
-        this.#leadership = leadership;
-        if (!this.#isClosed) this.#announcer.tell(leadership);
-      },
+      tell: (_before, leadership) => this.#tell(leadership),
       refuse: () => {},
       note: () => {},
     });
@@ -79,6 +88,7 @@ export class StoreElector implements Participant<AbortSignal> {
   begin(): Promise<void> {
     return new Promise((resolve) => {
       this.#answered = resolve;
+      this.#lifecycle.tell(this.#leadership);
       this.#runner.boot(1);
     });
   }
@@ -124,13 +134,7 @@ export class StoreElector implements Participant<AbortSignal> {
   /** Runs `work` each time this process becomes the leader, until it is closed: see `Participant`. */
   lead(work: Work<AbortSignal>): Promise<void> {
     this.#clock.catchUp();
-    const watched: Work<AbortSignal> = async (reign) => {
-      const working = (async () => work(reign))();
-      const over: Promise<unknown> = working.catch(() => {}).then(() => this.#works.delete(over));
-      this.#works.add(over);
-      return working;
-    };
-    return this.#announcer.lead(watched, () => this.resign());
+    return this.#lifecycle.lead(work);
   }
 
   /** Waits until this process leads. The result is `null` if it is closed before that. */
@@ -144,10 +148,10 @@ export class StoreElector implements Participant<AbortSignal> {
    *
    * @remarks
    * The signal of the functions that were given to `lead` aborts first. The record is free when
-   * they have returned, or when the lease would have run out.
+   * they have returned, or after `graceMs`.
    */
   resign(): void {
-    if (this.reign !== null) this.#handingOver = this.#handOver();
+    if (this.reign !== null) this.#lifecycle.resign();
   }
 
   /**
@@ -155,35 +159,29 @@ export class StoreElector implements Participant<AbortSignal> {
    * leads within a tick.
    */
   close(): Promise<void> {
-    this.#closing ??= this.#leave();
-    return this.#closing;
+    this.#clock.catchUp();
+    return this.#lifecycle.close();
+  }
+
+  #tell(leadership: Leadership): void {
+    this.#leadership = leadership;
+    this.#lifecycle.tell(leadership);
+  }
+
+  #release(): void {
+    this.#clock.catchUp();
+    this.#runner.feed({ type: "ask", request: { type: "resign" } });
   }
 
   async #leave(): Promise<void> {
-    this.resign();
-    await this.#handingOver;
-    this.#isClosed = true;
-    // It may have become the leader again while its work ended.
-    this.#announcer.end();
+    this.#abstains = true;
     // A write that makes this process the holder may be in flight. Then the lease must be given back, too.
     await this.#outOf("taking");
-    this.#runner.feed({ type: "ask", request: { type: "resign" } });
+    this.#release();
     await this.#outOf("leaving");
     this.#runner.stop();
     this.#clock.stop();
     this.#questions.close();
-    this.#announcer.close();
-  }
-
-  /** Ends the reign at once. The lease is given back when the work has ended. */
-  async #handOver(): Promise<void> {
-    const { epoch } = this.#leadership;
-    this.#announcer.end();
-    await atMost(this.#ms("lease"), Promise.all(this.#works));
-    this.#clock.catchUp();
-    this.#handingOver = null;
-    if (this.#leadership.leader !== this.#id || this.#leadership.epoch !== epoch) return;
-    this.#runner.feed({ type: "ask", request: { type: "resign" } });
   }
 
   /**
@@ -228,7 +226,24 @@ export class StoreElector implements Participant<AbortSignal> {
 
   async #read(): Promise<void> {
     const record = await this.#questions.read();
-    if (record !== undefined) this.#deliver({ type: "record", record: this.#recordOf(record) });
+    if (record === undefined) return;
+    const seen = this.#recordOf(record);
+    const hadPassed = this.#hasPassed;
+    // After a failure of its work, a process lets one tick pass, in which all others read the record.
+    this.#hasPassed = this.#wouldTake(seen) && (this.#abstains || (this.#lifecycle.hasFailed && !hadPassed));
+    // For the algorithm, the answer is then lost.
+    if (this.#hasPassed) return this.#tell({ leader: null });
+    this.#deliver({ type: "record", record: seen });
+    // The algorithm does not know that this process has reported no leader in the meantime.
+    const leadership = recordLease.leadership(this.#cluster, this.#runner.hosted!.state);
+    if (hadPassed && leadership.leader !== this.#leadership.leader) this.#tell(leadership);
+  }
+
+  /** Whether the algorithm would begin to compete for the lease if it got this record. */
+  #wouldTake(record: LeaseRecord): boolean {
+    const { state } = this.#runner.hosted!;
+    const event = { type: "receive", from: storeId, message: { type: "record", record } } as const;
+    return state.role !== "taking" && recordLease.step(this.#cluster, state, event)[0].role === "taking";
   }
 
   async #write({ over, epoch, holder }: RecordLeaseMessage & { readonly type: "write" }): Promise<void> {
@@ -264,6 +279,13 @@ export class StoreElector implements Participant<AbortSignal> {
     const number = holder === this.identity ? this.#id : holder === null ? null : numberOf(holder);
     return { epoch: Math.max(epoch, (firstEpoch ?? 1) - 1), version, holder: number };
   }
+}
+
+/** The likely reason why nobody leads, and the remedy. */
+function explainVacancy(failure: string | null): string {
+  return failure === null
+    ? "the store answers reads, but writes fail or come too late\nCheck that this process may write, and that the store is no replica; or raise tickMs."
+    : `the store fails with ${failure}\nCheck that the store runs, and that this process can reach it and may write.`;
 }
 
 /** Waits for a promise, but at most this number of milliseconds. */

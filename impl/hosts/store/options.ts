@@ -1,6 +1,7 @@
 import { hostname } from "node:os";
 import { type Kind, readOptions } from "../known-options.ts";
-import { describeCaller, HostError } from "../node/error.ts";
+import { findGraceMistake } from "../lifecycle-runner.ts";
+import { describeCaller, errorsOf, HostError } from "../node/error.ts";
 import type { Store } from "./store.ts";
 
 /** The options of a process in an election over a store. */
@@ -19,6 +20,11 @@ export interface StoreElectorOptions {
    */
   readonly tickMs?: number;
   /**
+   * How long the work in `lead` may take to stop after its signal has aborted, in milliseconds:
+   * 6 ticks by default. `resign` and `close` keep the lead for this long.
+   */
+  readonly graceMs?: number;
+  /**
    * The `leaderName` that others see while this process leads, such as its address. The name of
    * the machine by default. Two processes may have the same label.
    */
@@ -32,14 +38,14 @@ export interface StoreElectorOptions {
    */
   readonly firstEpoch?: number;
   /**
-   * Gets errors of the store, of listeners and of the leader's work. The election continues. By
-   * default errors are printed. A repeated error of the store is reported once.
+   * Gets errors of the store, of listeners and of the leader's work, and also `no-leader` and
+   * `work-stuck`. The election continues. By default errors are printed. A repeated error of the store is reported once.
    */
   readonly onError?: (error: unknown) => void;
 }
 
 /** The options of an observer of an election over a store. */
-export type StoreObserverOptions = Omit<StoreElectorOptions, "label" | "firstEpoch">;
+export type StoreObserverOptions = Omit<StoreElectorOptions, "label" | "firstEpoch" | "graceMs">;
 
 const observerKinds: Readonly<Record<keyof StoreObserverOptions, Kind>> = {
   store: "object",
@@ -51,6 +57,7 @@ const observerKinds: Readonly<Record<keyof StoreObserverOptions, Kind>> = {
 const kinds: Readonly<Record<keyof StoreElectorOptions, Kind>> = {
   ...observerKinds,
   label: "string",
+  graceMs: "number",
   firstEpoch: "number",
 };
 
@@ -84,5 +91,16 @@ export function checkedOptions(
   if (firstEpoch !== undefined && !(Number.isSafeInteger(firstEpoch) && firstEpoch >= 1)) {
     throw fail(`firstEpoch is ${JSON.stringify(firstEpoch)}\nGive a whole number from 1.`);
   }
-  return { store, name, tickMs, label, onError, ...(firstEpoch === undefined ? {} : { firstEpoch }) };
+  const { graceMs = 6 * tickMs } = options;
+  const graceMistake = findGraceMistake(graceMs);
+  if (graceMistake !== null) throw fail(graceMistake);
+  return {
+    store,
+    name,
+    tickMs,
+    graceMs,
+    label,
+    onError: errorsOf(onError).report,
+    ...(firstEpoch === undefined ? {} : { firstEpoch }),
+  };
 }

@@ -30,6 +30,11 @@ export class Questions {
     this.#fail = fail;
   }
 
+  /** The last error of the store as text; `null` if there was an answer after it. */
+  get failure(): string | null {
+    return this.#failure;
+  }
+
   /** Reads the record. Returns `undefined` if there was no answer. */
   read(): Promise<StoredRecord | null | undefined> {
     return this.#ask(async (signal) => checkedRecord(this.#election, await this.#store.read(this.#election, signal)));

@@ -1,0 +1,261 @@
+/** Runs the reducer of `lifecycle.ts` for one process. It is the `lead`, `resign` and `close` of all hosts. */
+import type { Leadership } from "../../spec/protocol.ts";
+import type { ProcessId } from "../../spec/vocabulary.ts";
+import { Announcer, type Controller } from "./announcer.ts";
+import { mostWaitMs } from "./clock.ts";
+import { Duty } from "./duty.ts";
+import { HostError } from "./error.ts";
+import {
+  computeRestMs,
+  type Life,
+  type LifeEffect,
+  type LifeEvent,
+  type LifeTimer,
+  newLife,
+  stepLife,
+} from "./lifecycle.ts";
+import type { Reign, Work } from "./participant.ts";
+
+/** What the lifecycle needs from a host. */
+export interface Office<Signal> {
+  readonly self: ProcessId;
+  /** How long work may take to stop after its signal has aborted, in milliseconds. */
+  readonly graceMs: number;
+  /** The time without a leader that is reported, in milliseconds. */
+  readonly vacancyMs: number;
+  makeController(): Controller<Signal>;
+  /** Calls `then` after `ms` milliseconds. Returns a function that cancels this. */
+  wait(ms: number, then: () => void, timer: LifeTimer): () => void;
+  /** Gives back the lead. The process stays in the election. */
+  release(): void;
+  /** Gives back the lead if the process has it, and frees everything. It is called once. */
+  leave(): Promise<void> | void;
+  /** Stops or continues to compete for the lead. Without it, the process passes on a lead that it cannot use. */
+  abstain?(abstains: boolean): void;
+  /** The likely reason why nobody leads, a line break, and the remedy. */
+  explainVacancy(): string;
+  /** For a host with simulated time: a duration in its own unit, and the name of its option for the limit. */
+  readonly words?: { readonly grace: string; readonly vacancy: string; readonly option: string };
+  /** Gets errors of listeners. */
+  fail(error: unknown): void;
+  /** Gets errors of the work. */
+  report(error: unknown): void;
+  /** Gets `no-leader` and `work-stuck`. Without an `onError`, these must not end the program. */
+  warn(error: HostError): void;
+}
+
+/** The default of `graceMs`, where ticks give none. It is half of the time that Docker gives a program to end. */
+export const defaultGraceMs = 5_000;
+
+/** What is wrong with the option `graceMs`; `null` if nothing is. */
+export function findGraceMistake(graceMs: unknown): string | null {
+  if (graceMs === undefined || (typeof graceMs === "number" && graceMs >= 0 && graceMs <= mostWaitMs)) return null;
+  return `graceMs is ${String(graceMs)}\nGive a number of milliseconds from 0 to ${mostWaitMs}.`;
+}
+
+export class Lifecycle<Signal> {
+  /** The events of this process, and its reign. */
+  readonly announcer: Announcer<Signal>;
+  readonly #office: Office<Signal>;
+  readonly #timers: Map<LifeTimer, () => void> = new Map();
+  readonly #effects: LifeEffect[] = [];
+  #life: Life = newLife;
+  #duties: Duty<Signal>[] = [];
+  #leadership: Leadership = { leader: null };
+  /** Is fulfilled when the process has left; `null` until `close`. */
+  #closed: Promise<void> | null = null;
+  #hasLeft: () => void = () => {};
+
+  constructor(office: Office<Signal>) {
+    this.#office = office;
+    this.announcer = new Announcer(office.self, office.makeController, office.fail);
+  }
+
+  /** Whether the work has failed lately. Such a process should let others ask for the lead first. */
+  get hasFailed(): boolean {
+    return this.#life.failures > 0;
+  }
+
+  /** Whether the process waits for work to stop, before it gives back the lead or leaves. */
+  get isDraining(): boolean {
+    return this.#life.lead === "draining" || this.#life.stage === "closing";
+  }
+
+  /** The leader as the algorithm knows it has changed, or its epoch. Call it at the start, too. */
+  tell(leadership: Leadership): void {
+    const [{ leader, epoch }, before] = [leadership, this.#leadership];
+    const leads = leader === this.#office.self;
+    if (leads && before.leader === leader && before.epoch === epoch) return;
+    this.#leadership = leadership;
+    this.announcer.forgetLeader();
+    this.#feed({ type: leads ? "elected" : leader === null ? "vacant" : "following" });
+    // A listener of `lost` may have closed the process.
+    if (!leads && this.#leadership === leadership && this.#life.stage !== "closed") this.announcer.tell(leadership);
+  }
+
+  /** The process takes no part until the next `tell`: it has crashed, or is frozen. */
+  suspend(): void {
+    this.#leadership = { leader: null };
+    this.announcer.forgetLeader();
+    this.#feed({ type: "absent" });
+  }
+
+  /** See `lead` of a participant. */
+  lead(work: Work<Signal>): Promise<void> {
+    if (this.#closed !== null) return this.#closed;
+    const duty = new Duty(work);
+    this.#feed({ type: "start", work: this.#duties.push(duty) - 1 });
+    return duty.over;
+  }
+
+  /** See `resign` of a participant. */
+  resign(): void {
+    this.#feed({ type: "resign" });
+  }
+
+  /** See `close` of a participant. */
+  close(): Promise<void> {
+    // Work that waits for its own end would only be ended by the limit.
+    const isFromWork = this.#duties.some((duty) => duty.isCaller());
+    this.#closed ??= new Promise((resolve) => {
+      this.#hasLeft = resolve;
+    });
+    const closed = this.#closed;
+    this.announcer.stopWaiting();
+    this.#feed({ type: "close" });
+    return isFromWork ? Promise.resolve() : closed;
+  }
+
+  /** Stops waiting for work whose signal has aborted. This is reported only if `isLate`. */
+  abandon(isLate: boolean): void {
+    if (isLate) this.#timers.get("grace")?.();
+    this.#feed(isLate ? { type: "timeout", timer: "grace" } : { type: "abandon" });
+  }
+
+  /** Takes part again after `close`, without the earlier work. */
+  reopen(): void {
+    if (this.#closed === null) return;
+    this.abandon(false);
+    [this.#life, this.#duties, this.#closed] = [newLife, [], null];
+    this.announcer.reopen();
+  }
+
+  /**
+   * Takes a step at once, and carries out all waiting effects in order. An effect may call the user's code, which may
+   * cause further steps. If `onError` throws, the remaining effects still happen.
+   */
+  #feed(event: LifeEvent): void {
+    const [life, ...effects] = stepLife(this.#life, event);
+    this.#life = life;
+    this.#effects.push(...effects);
+    this.#carryOutAll();
+  }
+
+  #carryOutAll(): void {
+    const effect = this.#effects.shift();
+    if (effect === undefined) return;
+    try {
+      this.#carryOut(effect);
+    } finally {
+      this.#carryOutAll();
+    }
+  }
+
+  #carryOut(effect: LifeEffect): void {
+    switch (effect.type) {
+      case "begin":
+        this.#begin();
+        break;
+      case "end":
+        this.announcer.end();
+        break;
+      case "run":
+        this.#run(effect.work, this.announcer.reign!);
+        break;
+      case "release":
+        this.#office.release();
+        break;
+      case "leave":
+        this.#leave();
+        break;
+      case "abstain":
+        this.#office.abstain?.(effect.abstains);
+        break;
+      case "arm":
+      case "disarm":
+        this.#setTimer(effect.timer, effect.type === "arm");
+        break;
+      case "report":
+        this.#office.warn(effect.what === "stuck" ? this.#describeStuckWork() : this.#describeVacancy());
+        break;
+    }
+  }
+
+  #begin(): void {
+    // A listener of `lost` may have caused further steps since this one.
+    if (this.#life.lead !== "reigning" || this.#leadership.leader !== this.#office.self) return;
+    this.announcer.tell(this.#leadership);
+    for (const work of this.#duties.keys()) this.#feed({ type: "start", work });
+  }
+
+  #run(work: number, reign: Reign<Signal>): void {
+    const duty = this.#duties[work]!;
+    duty.run(reign, (failure) => {
+      const hasFailed = failure !== null && (this.announcer.reign === reign || !isAbort(failure.error));
+      const isKnown = (): boolean => this.#duties[work] === duty;
+      try {
+        if (isKnown()) this.#feed({ type: "ended", work, hasFailed });
+        if (isKnown()) this.#feed({ type: "start", work });
+      } finally {
+        if (hasFailed) this.#office.report(failure.error);
+      }
+    });
+  }
+
+  #leave(): void {
+    const [duties, hasLeft] = [this.#duties, this.#hasLeft];
+    const leave = async (): Promise<void> => this.#office.leave();
+    void leave()
+      .catch(this.#office.report)
+      .finally(() => {
+        hasLeft();
+        for (const duty of duties) duty.close();
+      });
+  }
+
+  #setTimer(timer: LifeTimer, isOn: boolean): void {
+    this.#timers.get(timer)?.();
+    this.#timers.delete(timer);
+    if (!isOn) return;
+    const { graceMs: grace, vacancyMs: vacancy, wait } = this.#office;
+    const rest = computeRestMs(this.#life.failures);
+    const ms = { grace, vacancy, rest, decline: Math.min(rest, 4_000), steady: 30_000 }[timer];
+    this.#timers.set(
+      timer,
+      wait(Math.min(mostWaitMs, ms), () => this.#feed({ type: "timeout", timer }), timer),
+    );
+  }
+
+  #describeStuckWork(): HostError {
+    const { graceMs, words: { grace = `${graceMs} ms`, option = "graceMs" } = {} } = this.#office;
+    return new HostError(
+      "work-stuck",
+      `the work in lead() still runs ${grace} after its signal aborted: another process may lead now, and this one does not until the work has ended\nLet the work stop when its signal aborts, and not wait for close(); or raise ${option}.`,
+    );
+  }
+
+  #describeVacancy(): HostError {
+    const { vacancyMs, words: { vacancy = `${Math.round(vacancyMs)} ms` } = {} } = this.#office;
+    const { runs, isResting } = this.#life;
+    const own = runs.includes("stuck")
+      ? "its own work has not stopped, so it may not lead\nLet the work stop when its signal aborts, or restart the process."
+      : "its own work has failed, and it waits before the next try\nSee the earlier errors of the work.";
+    const why = runs.includes("stuck") || isResting ? own : this.#office.explainVacancy();
+    return new HostError("no-leader", `this process has known no leader for ${vacancy}: ${why}`);
+  }
+}
+
+/** Whether this is the error that `fetch`, timers and streams throw when their signal aborts. */
+function isAbort(error: unknown): boolean {
+  return (error as Error | null | undefined)?.name === "AbortError";
+}

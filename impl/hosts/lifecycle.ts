@@ -1,0 +1,202 @@
+/**
+ * The life of a leader's work, as a pure reducer. Every host runs it, through `lifecycle-runner.ts`.
+ *
+ * The algorithm decides who holds the lead. This reducer decides when the program hears of it, when
+ * its work runs, and when the lead is given back. `model/catalogue/lifecycle` explores it.
+ */
+
+/**
+ * The state of one function that was given to `lead`. It is `done` if it has returned in this reign,
+ * `stopping` if its signal has aborted, and `stuck` if that was longer ago than the limit.
+ */
+export type Run = "ready" | "running" | "done" | "stopping" | "stuck";
+
+export interface Life {
+  readonly stage: "open" | "closing" | "closed";
+  /**
+   * What the process does with the lead. If it is `idle`, it was elected but may not work. If it is
+   * `draining`, its reign has ended, and it keeps the lead until the work has stopped.
+   */
+  readonly lead: "none" | "idle" | "reigning" | "draining";
+  readonly runs: readonly Run[];
+  /** The failures of the work in a row, at most `mostFailures`. */
+  readonly failures: number;
+  /** Whether the delay after a failure runs. */
+  readonly isResting: boolean;
+  /** Whether the process knows no leader, and whether it has reported this. */
+  readonly vacancy: "none" | "begun" | "reported";
+}
+
+/**
+ * - `grace`: the limit for work whose signal has aborted
+ * - `rest`: the delay after a failure
+ * - `decline`: how long an idle process keeps the lead, so that such processes do not elect without a pause
+ * - `steady`: a reign of this length clears the failures
+ * - `vacancy`: the time without a leader that is reported
+ */
+export type LifeTimer = "grace" | "rest" | "decline" | "steady" | "vacancy";
+
+export type LifeEvent =
+  /** The algorithm says that this process leads in a new epoch, that another one leads, or that nobody does. */
+  | { readonly type: "elected" | "following" | "vacant" }
+  /** The process takes no part for now, and so cannot know who leads. */
+  | { readonly type: "absent" }
+  | { readonly type: "resign" | "close" }
+  /** The host cannot wait for the work any longer. */
+  | { readonly type: "abandon" }
+  /** A work would like to run. The next unused number adds a work. */
+  | { readonly type: "start"; readonly work: number }
+  | { readonly type: "ended"; readonly work: number; readonly hasFailed: boolean }
+  | { readonly type: "timeout"; readonly timer: LifeTimer };
+
+export type LifeEffect =
+  /** Begin a reign and send `start` for each work; end the reign and abort its signal. */
+  | { readonly type: "begin" | "end" }
+  | { readonly type: "run"; readonly work: number }
+  /** Give back the lead; leave the election, and give back the lead if the process has it. */
+  | { readonly type: "release" | "leave" }
+  /** Stop or continue to compete for the lead, if the host can. */
+  | { readonly type: "abstain"; readonly abstains: boolean }
+  | { readonly type: "arm" | "disarm"; readonly timer: LifeTimer }
+  | { readonly type: "report"; readonly what: "stuck" | "vacancy" };
+
+export type LifeStep = readonly [life: Life, ...effects: readonly LifeEffect[]];
+
+/** After this many failures the delay grows no more. */
+export const mostFailures = 6;
+
+export const newLife: Life = { stage: "open", lead: "none", runs: [], failures: 0, isResting: false, vacancy: "none" };
+
+/** Takes one step. Timers come first among the effects, since the others call the user's code. */
+export function stepLife(before: Life, event: LifeEvent): LifeStep {
+  if (before.stage === "closed") return [before];
+  const [after, ...effects] = chain(react(before, event), proceed);
+  return [after, ...adjustTimers(before, event, after), ...adjustAbstention(before, after), ...effects];
+}
+
+function react(life: Life, event: LifeEvent): LifeStep {
+  switch (event.type) {
+    case "elected":
+      return endReign(life, life.stage === "open" ? "idle" : "draining");
+    case "following":
+    case "absent":
+      return endReign({ ...life, vacancy: "none" }, "none");
+    case "vacant":
+      return endReign({ ...life, vacancy: life.vacancy === "none" ? "begun" : life.vacancy }, "none");
+    case "resign":
+      return life.lead === "reigning" ? endReign(life, "draining") : [life];
+    case "close":
+      return endReign({ ...life, stage: "closing" }, life.lead === "none" ? "none" : "draining");
+    case "abandon":
+      return stopWaiting(life);
+    case "start":
+      return startRun(life, event.work);
+    case "ended":
+      return endRun(life, event.work, event.hasFailed);
+    case "timeout":
+      return listTimers(life).includes(event.timer) ? expire(life, event.timer) : [life];
+  }
+}
+
+/** Takes the step that no longer has to wait for anything. */
+function proceed(life: Life): LifeStep {
+  if (life.lead === "idle" && !abstains(life))
+    return [{ ...life, lead: "reigning", vacancy: "none" }, { type: "begin" }];
+  if (life.runs.includes("stopping")) return [life];
+  if (life.stage === "closing") return [{ ...newLife, stage: "closed" }, { type: "leave" }];
+  return life.lead === "draining" ? [{ ...life, lead: "none" }, { type: "release" }] : [life];
+}
+
+/** Ends the reign, if there is one. Work that runs has to stop. */
+function endReign(life: Life, lead: Life["lead"]): LifeStep {
+  if (life.lead !== "reigning") return [{ ...life, lead }];
+  const runs = life.runs.map((run) => (run === "running" ? "stopping" : run === "done" ? "ready" : run));
+  return [{ ...life, lead, runs }, { type: "end" }];
+}
+
+/** A work runs once in each reign, and only after its last run has ended. */
+function startRun(life: Life, work: number): LifeStep {
+  const runs = work === life.runs.length ? [...life.runs, "ready" as const] : life.runs;
+  if (life.lead !== "reigning" || runs[work] !== "ready") return [{ ...life, runs }];
+  return [
+    { ...life, runs: runs.with(work, "running") },
+    { type: "run", work },
+  ];
+}
+
+/** A failure costs the lead and begins a delay. It does not count if the lead was already lost. */
+function endRun(life: Life, work: number, hasFailed: boolean): LifeStep {
+  const isCurrent = life.runs[work] === "running";
+  const ended = { ...life, runs: life.runs.with(work, isCurrent ? "done" : "ready") };
+  if (!hasFailed || life.isResting || !(isCurrent || life.lead === "draining")) return [ended];
+  return endReign({ ...ended, failures: Math.min(mostFailures, life.failures + 1), isResting: true }, "draining");
+}
+
+function expire(life: Life, timer: LifeTimer): LifeStep {
+  switch (timer) {
+    case "grace":
+      return [...stopWaiting(life), { type: "report", what: "stuck" }];
+    case "rest":
+      return [{ ...life, isResting: false }];
+    case "decline":
+      return [{ ...life, lead: "draining" }];
+    case "steady":
+      return [{ ...life, failures: 0 }];
+    case "vacancy":
+      return [
+        { ...life, vacancy: "reported" },
+        { type: "report", what: "vacancy" },
+      ];
+  }
+}
+
+/** Gives up on work that has not stopped. A later reign ends too, since this work cannot run in it. */
+function stopWaiting(life: Life): LifeStep {
+  if (!life.runs.includes("stopping")) return [life];
+  const stuck = { ...life, runs: life.runs.map((run) => (run === "stopping" ? "stuck" : run)) };
+  return life.lead === "reigning" ? endReign(stuck, "draining") : [stuck];
+}
+
+/** Whether the process should leave the lead to others. */
+export function abstains({ isResting, runs }: Life): boolean {
+  return isResting || runs.includes("stuck");
+}
+
+/** The timers that run in a state. */
+function listTimers(life: Life): readonly LifeTimer[] {
+  const isNeeded: Readonly<Record<LifeTimer, boolean>> = {
+    grace: life.runs.includes("stopping"),
+    rest: life.isResting,
+    decline: life.lead === "idle",
+    steady: life.lead === "reigning" && life.failures > 0,
+    vacancy: life.vacancy === "begun" && life.stage === "open",
+  };
+  return (Object.keys(isNeeded) as LifeTimer[]).filter((timer) => isNeeded[timer]);
+}
+
+function adjustTimers(before: Life, event: LifeEvent, after: Life): readonly LifeEffect[] {
+  const running = listTimers(before).filter((timer) => event.type !== "timeout" || timer !== event.timer);
+  const needed = listTimers(after);
+  // Each run gets the whole limit.
+  const hasAborted = after.runs.some((run, work) => run === "stopping" && before.runs[work] === "running");
+  const fresh = needed.filter((timer) => !running.includes(timer) || (timer === "grace" && hasAborted));
+  return [
+    ...running.filter((timer) => !needed.includes(timer)).map((timer) => ({ type: "disarm", timer }) as const),
+    ...fresh.map((timer) => ({ type: "arm", timer }) as const),
+  ];
+}
+
+function adjustAbstention(before: Life, after: Life): readonly LifeEffect[] {
+  const hasChanged = after.stage !== "closed" && abstains(before) !== abstains(after);
+  return hasChanged ? [{ type: "abstain", abstains: abstains(after) }] : [];
+}
+
+function chain([life, ...first]: LifeStep, next: (life: Life) => LifeStep): LifeStep {
+  const [after, ...second] = next(life);
+  return [after, ...first, ...second];
+}
+
+/** The delay after a number of failures in a row, in milliseconds: 1 second, doubled each time, up to 30. */
+export function computeRestMs(failures: number): number {
+  return Math.min(30_000, 1_000 * 2 ** Math.max(0, failures - 1));
+}
