@@ -95,6 +95,8 @@ const allowed: Readonly<Record<string, RegExp>> = {
   "interregnum/model/threads": /^(spec|model\/checker)\//,
   "interregnum/hosts/memory": /^spec\/|^impl\/hosts\//,
   "interregnum/hosts/node": /^spec\/|^impl\/(hosts|algorithms\/raft-production)\/|^node_modules\/ts-pattern\//,
+  "interregnum/hosts/portable":
+    /^spec\/|^impl\/(hosts(?!\/node)|algorithms\/raft-production)\/|^node_modules\/ts-pattern\//,
   "interregnum/hosts/store": /^spec\/|^impl\/(hosts|algorithms\/record-lease)\/|^node_modules\/ts-pattern\//,
   "interregnum/hosts/browser": /^(spec|impl)\/|^node_modules\/ts-pattern\//,
 };

@@ -19,7 +19,7 @@ const code = modulesOf("spec", "impl", "model", "proofs", "docs", ".ci", ".confi
 );
 
 /** Hosts that use clocks and random numbers, and so belong to a runtime. */
-const runtimes = /^impl\/hosts\/(node|browser|store)\//;
+const runtimes = /^impl\/hosts\/(node|portable|browser|store)\//;
 const pure = modulesOf("spec", "impl", "model/checker").filter((file) => !isTest(file) && !runtimes.test(file));
 
 /** The words are put together from halves, so that this file can be checked, too. */
@@ -103,9 +103,11 @@ const mayImport: Readonly<Record<string, readonly string[]>> = {
   impl: ["spec", "ts-pattern"],
   "impl/hosts/browser": ["spec", "impl"],
   "impl/hosts/memory": ["spec", "impl"],
+  "impl/hosts/portable": ["spec", "impl"],
   "impl/hosts/node": [
     "spec",
     "impl",
+    "impl/hosts/portable",
     "node:crypto",
     "node:fs",
     "node:fs/promises",

@@ -1,8 +1,9 @@
 /** An error of a host. Programs can rely on its code. */
 export class HostError extends Error {
   /**
-   * `address`, `disk-damaged`, `disk-foreign`, `disk-unreadable`, `disk-unwritable`, `duplicate`,
-   * `insecure`, `listen`, `locked`, `log`, `members`, `no-leader`, `option`, `parameters`, `tick` or `work-stuck`.
+   * `address`, `certificate`, `disk-damaged`, `disk-foreign`, `disk-unreadable`, `disk-unwritable`, `duplicate`,
+   * `insecure`, `listen`, `locked`, `log`, `members`, `no-leader`, `option`, `order`, `parameters`, `tick`,
+   * `transport` or `work-stuck`.
    */
   readonly code: string;
 

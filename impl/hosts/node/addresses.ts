@@ -1,4 +1,4 @@
-import { HostError } from "./error.ts";
+import { HostError } from "../portable/error.ts";
 
 /** The address on which a process listens. */
 export interface Address {

@@ -1,14 +1,13 @@
-import { isRaftProductionMessage } from "../../../spec/algorithms/raft-production/messages.ts";
 import type { RaftProduction } from "../../../spec/algorithms/raft-production/vocabulary.ts";
 import type { ProcessId, Vocabulary } from "../../../spec/vocabulary.ts";
-import { plainParameters } from "../../algorithms/raft-production/cluster.ts";
-import { raftProductionEpochs } from "../../algorithms/raft-production/epochs.ts";
-import { raftProduction } from "../../algorithms/raft-production/production.ts";
 import { readOptions } from "../known-options.ts";
-import { Elector } from "./elector.ts";
-import { describeCaller, HostError } from "./error.ts";
-import { Names, numberOf } from "./names.ts";
-import { checked, type ElectorOptions, kinds } from "./options.ts";
+import { Elector } from "../portable/elector.ts";
+import { describeCaller } from "../portable/error.ts";
+import { checkOption, checkOptions, type GivenOptions } from "../portable/options.ts";
+import { createFileStorage } from "./file-storage.ts";
+import { LogFile } from "./log-file.ts";
+import { checkTcpOptions, type ElectorOptions, kinds } from "./options.ts";
+import { Tcp } from "./tcp.ts";
 
 /** The options if processes have names, such as `web-0`. */
 export interface NamedElectorOptions<V extends Vocabulary> extends Omit<ElectorOptions<V>, "id" | "processes"> {
@@ -30,15 +29,6 @@ export interface DefaultElectorOptions extends Omit<NamedElectorOptions<RaftProd
   readonly isMessage?: undefined;
 }
 
-/** The model without its claims, which are needed only for exploration. */
-const standard: ElectorOptions<RaftProduction>["algorithm"] = {
-  protocol: raftProduction,
-  parameters: { ...plainParameters, preVote: true, checkQuorum: true, transfer: true },
-  epochs: raftProductionEpochs,
-  requests: (self, { processes }) =>
-    processes.filter((process) => process !== self).map((to) => ({ type: "transfer", to })),
-};
-
 /**
  * Takes part in an election with other processes over TCP.
  *
@@ -51,33 +41,16 @@ export function createElector<V extends Vocabulary>(options: NamedElectorOptions
 export function createElector<V extends Vocabulary>(options: ElectorOptions<V>): Promise<Elector>;
 export async function createElector(unread: DefaultElectorOptions | NamedElectorOptions<Vocabulary>): Promise<Elector> {
   const given = readOptions(unread, kinds, describeCaller("createElector"));
-  const { algorithm = standard } = given;
-  const isStandard = algorithm.protocol?.name === standard.protocol.name;
-  // The types are lost here, but values of a vocabulary only go to the protocol that they come from.
-  const options = {
-    ...given,
-    ...numbered(given),
-    algorithm,
-    isMessage: given.isMessage ?? (isStandard ? isRaftProductionMessage : undefined),
-  } as unknown as ElectorOptions<Vocabulary>;
-  const names = new Names([...Object.keys(given.processes ?? {}), String(given.id)]);
-  const elector = new Elector(options, checked(options, names));
+  const { processes, dataDir, logDir, logBytesMost } = given;
+  checkOption(processes !== undefined, "processes is missing\nGive the address of each process by its number.");
+  const checked = checkOptions(given as GivenOptions, Object.keys(processes));
+  checkOption(dataDir !== undefined && dataDir !== "", "dataDir is missing\nName a directory.");
+  checkOption((logBytesMost ?? 1e5) >= 1e5, `logBytesMost is ${logBytesMost}\nGive at least 100000 bytes.`);
+  const elector = new Elector(checked, {
+    transport: new Tcp(checkTcpOptions(given, checked)),
+    storage: createFileStorage(checked.id, dataDir),
+    createLog: (report) => (logDir === undefined ? null : new LogFile(logDir, checked.id, report)),
+  });
   await elector.begin();
   return elector;
-}
-
-/** The options with numbers instead of names. */
-function numbered({ id, processes }: Partial<Pick<DefaultElectorOptions, "id" | "processes">>): object {
-  const entries = Object.entries(processes ?? {}).map(([name, address]) => [numberOf(name), address] as const);
-  const names = Object.keys(processes ?? {});
-  const twice = names.find((name, i) => names.findIndex((other) => numberOf(other) === numberOf(name)) < i);
-  if (twice !== undefined)
-    throw new HostError(
-      "option",
-      `createElector: processes names ${twice} twice\nGive each process a name of its own.`,
-    );
-  return {
-    ...(typeof id === "string" ? { id: numberOf(id) } : {}),
-    ...(entries.length === 0 ? {} : { processes: Object.fromEntries(entries) }),
-  };
 }

@@ -56,7 +56,7 @@ async function electors(all: readonly (Credentials | null)[]): Promise<readonly 
   const begun = all.map((own, i) => {
     const dataDir = mkdtempSync(join(directory, "disk-"));
     const base = { id: i + 1, processes, dataDir, algorithm: raftModel, isMessage: isRaftMessage, tickMs: 30 };
-    return createElector(own === null ? base : { ...base, credentials: own });
+    return createElector({ ...base, onError: () => {}, ...(own === null ? {} : { credentials: own }) });
   });
   open.push(...(await Promise.all(begun)));
   return [...open];

@@ -1,12 +1,14 @@
-/** Opens connections to processes, and checks their identity. */
-import { connect as dialPlainly, type Socket } from "node:net";
-import { connect as dialSecurely, type TLSSocket } from "node:tls";
+/** The certificates of a process, and their renewal. */
+import { createSecureContext } from "node:tls";
+import { HostError } from "../portable/error.ts";
 import { type Address, isLoopback } from "./addresses.ts";
-import { HostError } from "./error.ts";
 
 /** The certificate and key of a process, and the authority that it trusts, all in PEM. */
 export interface Credentials {
-  /** The common name of its subject must be `process-N`, where N is the number or the name of the process. */
+  /**
+   * It must name the process N: by `process-N` as its common name, or by a subject alternative name that is N,
+   * `process-N`, or the host of its address if no other process has that host.
+   */
   readonly cert: string | Buffer;
   readonly key: string | Buffer;
   /** The authority that signed the certificates of all processes, and no others. */
@@ -18,11 +20,7 @@ export interface Credentials {
  *
  * @throws HostError `insecure` if an address can be reached from other machines without credentials
  */
-export function checkSecurity(
-  addresses: readonly Address[],
-  credentials: Credentials | undefined,
-  insecure: boolean,
-): void {
+export function checkSecurity(addresses: readonly Address[], credentials: unknown, insecure: boolean): void {
   const distant = addresses.find((address) => !isLoopback(address));
   if (distant === undefined || credentials !== undefined || insecure) return;
   throw new HostError(
@@ -31,16 +29,51 @@ export function checkSecurity(
   );
 }
 
-/** Opens a connection. The common name identifies the other process, whatever its address: see `isCertified`. */
-export function dialed({ host, port }: Address, credentials: Credentials | null): Socket {
-  return credentials === null
-    ? dialPlainly({ host, port })
-    : dialSecurely({ host, port, ...credentials, checkServerIdentity: () => undefined });
+/** The credentials that are in use. A function is asked again for each connection. */
+export class Renewal {
+  readonly #read: () => Credentials;
+  #current: Credentials;
+  #text: string;
+
+  /** @throws HostError `certificate` if TLS cannot use the credentials */
+  constructor(given: Credentials | (() => Credentials)) {
+    this.#read = typeof given === "function" ? given : () => given;
+    try {
+      this.#current = checkUsable(this.#read());
+    } catch (error) {
+      throw describeUnusable(error, "Give cert, key and ca in PEM format, and the key that belongs to cert.");
+    }
+    this.#text = joinParts(this.#current);
+  }
+
+  /**
+   * The latest credentials that TLS can use: the same object as long as they have not changed. During a renewal, a file
+   * may be missing, or the key may be newer than the certificate.
+   */
+  read(report: (error: HostError) => void = () => {}): Credentials {
+    try {
+      const next = this.#read();
+      const text = joinParts(next);
+      if (text !== this.#text) [this.#current, this.#text] = [checkUsable(next), text];
+    } catch (error) {
+      report(describeUnusable(error, "The earlier ones stay in use."));
+    }
+    return this.#current;
+  }
 }
 
-/** Whether the certificate of the other end is that of process `other`. Its signature was already checked. */
-export function isCertified(socket: Socket, other: string): boolean {
-  const { authorized } = socket as TLSSocket;
-  const { subject } = (socket as TLSSocket).getPeerCertificate();
-  return authorized && subject?.CN === `process-${other}`;
+function joinParts({ cert, key, ca }: Credentials): string {
+  return [cert, key, ca].join("\n");
+}
+
+function checkUsable(credentials: Credentials): Credentials {
+  if ("then" in credentials) throw new TypeError("they are a promise; read the files with readFileSync");
+  const copy = { ...credentials };
+  createSecureContext(copy);
+  return copy;
+}
+
+function describeUnusable(cause: unknown, remedy: string): HostError {
+  const why = cause instanceof Error ? cause.message : String(cause);
+  return new HostError("certificate", `the credentials cannot be used: ${why}\n${remedy}`, { cause });
 }

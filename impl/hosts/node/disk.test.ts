@@ -3,9 +3,33 @@ import * as files from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { Disk } from "./disk.ts";
+import { formatKept, type Kept, type Owner, parseKept } from "../portable/kept.ts";
+import { type FileSystem, Disk as TextFile } from "./disk.ts";
 
 const owner = { cluster: "c", process: 1, protocol: "raft" };
+
+/** The file of a process, read and written in the format of the host. */
+class Disk {
+  readonly path: string;
+  readonly #file: TextFile;
+  readonly #owner: Owner;
+
+  constructor(directory: string, whose: Owner, fs?: FileSystem) {
+    this.#file = new TextFile(directory, whose.process, fs);
+    this.#owner = whose;
+    this.path = this.#file.path;
+  }
+
+  async load(): Promise<Kept | null> {
+    const text = await this.#file.load();
+    return text === null ? null : parseKept(text, this.#owner, this.path);
+  }
+
+  save(kept: Kept): Promise<void> {
+    return this.#file.save(formatKept(kept, this.#owner));
+  }
+}
+
 const fresh = (): Disk => new Disk(mkdtempSync(join(tmpdir(), "interregnum-disk-")), owner);
 
 describe("the disk of a process", () => {

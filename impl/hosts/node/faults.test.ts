@@ -7,9 +7,10 @@ import { afterEach, describe, expect, test } from "vitest";
 import { freePorts } from "../../../model/cli/cluster/cluster.ts";
 import { until } from "../../../model/cli/cluster/leader-watch.ts";
 import { plainParameters } from "../../algorithms/raft-production/index.ts";
-import { Decoder, encoded, type Frame, greeting } from "./frames.ts";
+import { type Frame, greeting } from "../portable/frames.ts";
+import { hostTime } from "../portable/time.ts";
+import { encoded, FrameReader } from "../test/frames.ts";
 import { createElector, type DefaultElectorOptions, type Elector } from "./index.ts";
-import { nodeTime } from "./time.ts";
 
 const cleanups: (() => unknown)[] = [];
 afterEach(async () => {
@@ -94,7 +95,7 @@ test("a message that may be older than a few ticks is not delivered, but a recen
   expect(await until(() => elector.counters.writes > 0, 20_000)).toBe(true);
   const socket = connect(Number(processes[2]!.split(":")[1]), "127.0.0.1");
   cleanups.push(() => socket.destroy());
-  const decoder = new Decoder();
+  const decoder = new FrameReader();
   const heard: Frame[] = [];
   socket.on("data", (bytes) => heard.push(...decoder.push(bytes).frames));
   const send = (kind: Frame["kind"], content: unknown, toIncarnation: number | null = null): void => {
@@ -133,7 +134,7 @@ test("after a long computation, messages that have arrived are read before overd
   );
   await new Promise<void>((resolve) => socket.write("hello", () => resolve()));
   expect(await until(() => order.length === 1, 20_000)).toBe(true);
-  nodeTime.wait(20, () => order.push("timer"));
+  hostTime.wait(20, () => order.push("timer"));
   socket.write("heartbeat");
   block(100);
   expect(await until(() => order.length === 3, 20_000)).toBe(true);
@@ -149,8 +150,7 @@ describe("two processes with the same number", () => {
     expect(await until(() => followed(electors), 20_000)).toBe(true);
     const again = await begun({
       id: 2,
-      processes: three,
-      listen: processes[4]!,
+      processes: { ...three, 2: processes[4]! },
       dataDir: scratch(),
       onError: (error) => errors.push(error),
     });
@@ -164,6 +164,24 @@ describe("two processes with the same number", () => {
     expect([again.reign, again.leadership.leader]).toEqual([null, null]);
     await electors[1]!.close();
     expect(await until(() => again.connected.includes(3), 20_000)).toBe(true);
+  });
+
+  test("that start together: the one that is not at the address takes no part, and reports why", async () => {
+    const processes = await addresses(4);
+    const errors: unknown[] = [];
+    const shared = { processes: only(processes, 1, 2, 3) };
+    const onError = (error: unknown): unknown => errors.push(error);
+    const starting = [1, 2, 3].map((id) => begun({ id, ...shared, dataDir: scratch() }));
+    const twin = await begun({ id: 2, ...shared, listen: processes[4]!, dataDir: scratch(), onError });
+    const electors = await Promise.all(starting);
+    expect(await until(() => followed(electors) && errors.length > 0, 20_000)).toBe(true);
+    expect(errors[0]).toMatchObject({
+      code: "duplicate",
+      message: expect.stringMatching(/another program answers at the address of process 2/),
+    });
+    expect([twin.connected, twin.reign]).toEqual([[], null]);
+    await electors[1]!.close();
+    expect(await until(() => twin.connected.includes(3), 20_000)).toBe(true);
   });
 
   test("with the same directory: the later one is refused", async () => {

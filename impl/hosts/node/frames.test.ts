@@ -1,6 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { Decoder, encoded, type Frame, mostBytes } from "./frames.ts";
+import { type Frame, mostBytes } from "../portable/frames.ts";
+import { encoded, FrameReader } from "../test/frames.ts";
 
 const frame: Frame = {
   cluster: "c",
@@ -19,10 +20,10 @@ function framed(body: string): Buffer {
 }
 
 /** The result of a decoder that gets the bytes in pieces. */
-function found(bytes: Buffer, cuts: readonly number[]): ReturnType<Decoder["push"]> {
-  const decoder = new Decoder();
+function found(bytes: Buffer, cuts: readonly number[]): ReturnType<FrameReader["push"]> {
+  const decoder = new FrameReader();
   const frames: Frame[] = [];
-  let refusal: ReturnType<Decoder["push"]>["refusal"] = null;
+  let refusal: ReturnType<FrameReader["push"]>["refusal"] = null;
   const ends = [...cuts.map((cut) => cut % (bytes.length + 1)), bytes.length].sort((a, b) => a - b);
   ends.reduce((from, to) => {
     const pushed = decoder.push(bytes.subarray(from, to));
@@ -80,7 +81,7 @@ describe("frames", () => {
   test("are refused by their length, before their bytes have arrived", () => {
     const head = Buffer.alloc(4);
     head.writeUInt32BE(mostBytes + 1);
-    expect(new Decoder().push(head)).toEqual({ frames: [], refusal: "oversized frame" });
+    expect(new FrameReader().push(head)).toEqual({ frames: [], refusal: "oversized frame" });
     expect(encoded({ ...frame, content: "x".repeat(mostBytes) })).toBeNull();
   });
 

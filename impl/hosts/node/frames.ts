@@ -1,115 +1,30 @@
-/**
- * The format of messages between two hosts: frames, each with a length of four bytes and this
- * number of bytes of JSON.
- *
- * Every frame contains the version of this format, the cluster, the sender with its incarnation,
- * and the receiver. Every part of a frame is checked before it is used.
- *
- * The first release only knows `hello` and `message`. It ignores `toIncarnation` in a hello, so
- * later releases use this field for the version of the greeting. If both ends have one, they also
- * exchange `terms` and `pulse` frames.
- */
-import type { ProcessId } from "../../../spec/vocabulary.ts";
+/** Frames in a stream of bytes: each has a length of four bytes, and then this number of bytes of UTF-8. */
+import { mostBytes } from "../portable/frames.ts";
 
-/** The version of the format of frames. */
-export const wireVersion = 1;
-
-/** The version of the greeting in this release: see above. */
-export const greeting = 2;
-
-/** The longest JSON of a frame, in bytes. */
-export const mostBytes = 65_536;
-
-/** The content of a frame. */
-export interface Frame {
-  readonly cluster: string;
-  readonly from: ProcessId;
-  /** The incarnation of the sender. */
-  readonly incarnation: number;
-  readonly to: ProcessId;
-  /**
-   * The incarnation of the receiver; `null` if the sender knew of none. In a hello, the version of
-   * the sender's greeting, and `null` in the first release.
-   */
-  readonly toIncarnation: number | null;
-  readonly kind: FrameKind;
-  /** The message. In a hello, the name of the protocol. */
-  readonly content: unknown;
-}
-
-const kinds = ["hello", "terms", "pulse", "refusal", "message", "observe", "leader"] as const;
-
-/**
- * The type of a frame. The first one on a connection, from both ends, is a `hello`. `terms` contain
- * the configuration of the sender, a `pulse` is a sign of life, and a `refusal` says why the sender
- * closes the connection.
- *
- * An observer sends an `observe` instead of a hello, and nothing else. It gets a `leader` when the
- * leader changes, and every beat.
- */
-export type FrameKind = (typeof kinds)[number];
-
-/** Why bytes are refused. */
-export type FrameRefusal = "oversized frame" | "garbage" | "another version";
-
-/** The bytes of a frame; `null` if it would be too long. */
-export function encoded(frame: Frame): Buffer | null {
-  const { cluster, from, incarnation, to, toIncarnation, kind, content } = frame;
-  const body = JSON.stringify([wireVersion, cluster, from, incarnation, to, toIncarnation, kind, content]);
-  const length = Buffer.byteLength(body);
-  if (length > mostBytes) return null;
+/** The bytes of a frame. */
+export function encodeText(text: string): Buffer {
+  const length = Buffer.byteLength(text);
   const bytes = Buffer.allocUnsafe(4 + length);
   bytes.writeUInt32BE(length, 0);
-  bytes.write(body, 4);
+  bytes.write(text, 4);
   return bytes;
 }
 
-/**
- * Splits a stream of bytes into frames. It stops after the first refusal, since the start of the
- * next frame is then unknown.
- */
+/** Splits a stream of bytes into frames. It stops at one that is too long, without waiting for its bytes. */
 export class Decoder {
   #bytes: Buffer = Buffer.alloc(0);
-  #refusal: FrameRefusal | null = null;
 
-  /** The frames that are complete with these bytes, and why decoding stopped, if it did. */
-  push(bytes: Buffer): { readonly frames: readonly Frame[]; readonly refusal: FrameRefusal | null } {
-    const frames: Frame[] = [];
+  /** The texts of the frames that are complete with these bytes, and whether the next one is too long. */
+  push(bytes: Buffer): { readonly texts: readonly string[]; readonly isOversized: boolean } {
+    const texts: string[] = [];
     this.#bytes = this.#bytes.length === 0 ? bytes : Buffer.concat([this.#bytes, bytes]);
-    while (this.#refusal === null && this.#bytes.length >= 4) {
+    while (this.#bytes.length >= 4) {
       const length = this.#bytes.readUInt32BE(0);
-      if (length > mostBytes) this.#refusal = "oversized frame";
-      else if (this.#bytes.length < 4 + length) break;
-      else {
-        const frame = decoded(this.#bytes.toString("utf8", 4, 4 + length));
-        this.#bytes = this.#bytes.subarray(4 + length);
-        if (typeof frame === "string") this.#refusal = frame;
-        else frames.push(frame);
-      }
+      if (length > mostBytes) return { texts, isOversized: true };
+      if (this.#bytes.length < 4 + length) break;
+      texts.push(this.#bytes.toString("utf8", 4, 4 + length));
+      this.#bytes = this.#bytes.subarray(4 + length);
     }
-    return { frames, refusal: this.#refusal };
+    return { texts, isOversized: false };
   }
-}
-
-function decoded(body: string): Frame | FrameRefusal {
-  let parts: unknown;
-  try {
-    parts = JSON.parse(body);
-  } catch {
-    return "garbage";
-  }
-  if (!Array.isArray(parts) || parts.length === 0) return "garbage";
-  // A later version may have other parts, but its number must stay in this place.
-  if (parts[0] !== wireVersion) return Number.isSafeInteger(parts[0]) ? "another version" : "garbage";
-  if (parts.length !== 8) return "garbage";
-  const [, cluster, from, incarnation, to, toIncarnation, kind, content] = parts as readonly unknown[];
-  const isFine =
-    typeof cluster === "string" &&
-    Number.isSafeInteger(from) &&
-    Number.isSafeInteger(to) &&
-    Number.isSafeInteger(incarnation) &&
-    (toIncarnation === null || Number.isSafeInteger(toIncarnation)) &&
-    (kinds as readonly unknown[]).includes(kind);
-  if (!isFine) return "garbage";
-  return { cluster, from, incarnation, to, toIncarnation, kind, content } as Frame;
 }

@@ -9,7 +9,8 @@ import { freePorts } from "../../../model/cli/cluster/cluster.ts";
 import { until } from "../../../model/cli/cluster/leader-watch.ts";
 import { isRaftMessage } from "../../../spec/algorithms/raft/messages.ts";
 import { raftModel } from "../../algorithms/raft/model.ts";
-import { encoded, type Frame, mostBytes } from "./frames.ts";
+import { type Frame, mostBytes } from "../portable/frames.ts";
+import { encoded } from "../test/frames.ts";
 import { createElector, type Elector } from "./index.ts";
 
 /** Process 2 of three. Its timers are so long that only incoming frames have an effect. */

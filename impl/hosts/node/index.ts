@@ -7,12 +7,13 @@
 export type { Refusal } from "../interpreter.ts";
 export type { Observer } from "../observer.ts";
 export type { ElectionEvents, Participant, Reign, Work } from "../participant.ts";
-export type { ConnectionRefusal } from "./connection.ts";
-export type { Counters, ElectorRefusal } from "./counters.ts";
+export type { ConnectionRefusal } from "../portable/connection.ts";
+export type { Counters, ElectorRefusal } from "../portable/counters.ts";
+export { Elector } from "../portable/elector.ts";
+export { HostError } from "../portable/error.ts";
+export type { FrameRefusal } from "../portable/frames.ts";
+export type { CommonOptions } from "../portable/options.ts";
 export { createElector, type DefaultElectorOptions, type NamedElectorOptions } from "./create.ts";
 export type { Credentials } from "./credentials.ts";
-export { Elector } from "./elector.ts";
-export { HostError } from "./error.ts";
-export type { FrameRefusal } from "./frames.ts";
 export { createObserver, type ObserverOptions } from "./observer.ts";
 export type { ElectorOptions } from "./options.ts";

@@ -10,7 +10,7 @@
 import { stat } from "node:fs/promises";
 import { createServer } from "node:net";
 import type { ProcessId } from "../../../spec/vocabulary.ts";
-import { HostError } from "./error.ts";
+import { HostError } from "../portable/error.ts";
 
 const places: Partial<Record<NodeJS.Platform, string>> = { linux: "\0", win32: "\\\\.\\pipe\\" };
 

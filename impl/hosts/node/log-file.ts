@@ -1,8 +1,8 @@
 import { closeSync, ftruncateSync, mkdirSync, openSync, writeSync } from "node:fs";
 import { join } from "node:path";
 import type { ProcessId } from "../../../spec/vocabulary.ts";
+import { HostError } from "../error.ts";
 import { type BootEntry, type LogEntry, LogWriter } from "../log.ts";
-import { HostError } from "./error.ts";
 
 /** An open file, and the number of bytes in it. */
 interface Part {

@@ -1,18 +1,16 @@
-import type { Socket } from "node:net";
 import type { Leadership } from "../../../spec/protocol.ts";
 import type { ProcessId } from "../../../spec/vocabulary.ts";
-import type { Address } from "./addresses.ts";
-import { silentBeats } from "./connection.ts";
-import { type Credentials, dialed, isCertified } from "./credentials.ts";
-import { Decoder, encoded, type Frame } from "./frames.ts";
+import { silentBeats } from "../portable/connection.ts";
+import { type Frame, formatFrame, parseFrame } from "../portable/frames.ts";
+import type { Channel } from "../portable/transport.ts";
 
 /** The process that is asked. */
 export interface Observed {
   readonly id: ProcessId;
   readonly name: string;
-  readonly address: Address;
   readonly cluster: string;
-  readonly credentials: Credentials | null;
+  /** Opens a channel to it. */
+  connect(): Channel;
 }
 
 /**
@@ -29,7 +27,7 @@ export class Observation {
   readonly #observed: Observed;
   readonly #changed: () => void;
   readonly #refused: (why: string) => void;
-  #socket: Socket | null = null;
+  #channel: Channel | null = null;
   #timer: NodeJS.Timeout | undefined;
   #silence: NodeJS.Timeout | undefined;
 
@@ -47,23 +45,27 @@ export class Observation {
   close(): void {
     clearTimeout(this.#timer);
     clearTimeout(this.#silence);
-    const socket = this.#socket;
-    this.#socket = null;
-    socket?.destroy();
+    const channel = this.#channel;
+    this.#channel = null;
+    channel?.close();
   }
 
   #dial(): void {
-    const { id: to, cluster, address, credentials } = this.#observed;
-    const socket = dialed(address, credentials);
-    const decoder = new Decoder();
-    this.#socket = socket;
+    const { id: to, name, cluster, connect } = this.#observed;
+    const channel = connect();
+    let isCertified: boolean | undefined;
+    this.#channel = channel;
     this.#wait(patienceMs);
-    socket.on("error", () => {});
-    socket.on("close", () => this.#lost(socket));
-    socket.on("data", (bytes) => {
-      const { frames, refusal } = decoder.push(bytes);
-      if (refusal !== null) socket.destroy();
-      else for (const frame of frames) this.#take(frame, socket);
+    channel.start({
+      receive: (text) => {
+        if (this.#channel !== channel) return;
+        const frame = parseFrame(text);
+        isCertified ??= channel.isFrom?.(name) !== false;
+        if (typeof frame === "string" || !isCertified) this.#lost(channel);
+        else this.#take(frame);
+      },
+      drained: () => {},
+      closed: () => this.#lost(channel),
     });
     const question = {
       cluster,
@@ -74,13 +76,11 @@ export class Observation {
       kind: "observe",
       content: null,
     } as const;
-    socket.write(encoded(question)!);
+    channel.send(formatFrame(question)!);
   }
 
-  #take({ kind, content }: Frame, socket: Socket): void {
-    const { credentials, name } = this.#observed;
-    if (credentials !== null && !isCertified(socket, name)) socket.destroy();
-    else if (kind === "refusal") this.#refused(String(content));
+  #take({ kind, content }: Frame): void {
+    if (kind === "refusal") this.#refused(String(content));
     else if (kind === "leader" && isAnswer(content)) {
       const [leader, epoch, beatMs] = content;
       this.#wait(silentBeats * beatMs);
@@ -92,16 +92,15 @@ export class Observation {
   /** Waits this number of milliseconds for the next frame. */
   #wait(ms: number): void {
     clearTimeout(this.#silence);
-    this.#silence = setTimeout(() => this.#socket?.destroy(), ms);
+    this.#silence = setTimeout(() => this.#lost(this.#channel), ms);
   }
 
-  #lost(socket: Socket): void {
-    if (this.#socket !== socket) return;
-    clearTimeout(this.#silence);
-    this.#socket = null;
+  #lost(channel: Channel | null): void {
+    if (channel === null || this.#channel !== channel) return;
+    this.close();
     this.said = null;
-    this.#changed();
     this.#timer = setTimeout(() => this.#dial(), retryMs);
+    this.#changed();
   }
 }
 

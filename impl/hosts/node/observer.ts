@@ -2,11 +2,13 @@ import type { ProcessId } from "../../../spec/vocabulary.ts";
 import { Announcer } from "../announcer.ts";
 import { type Kind, readOptions } from "../known-options.ts";
 import { latest, Observer } from "../observer.ts";
+import { describeCaller, errorsOf, HostError, skipRepeats } from "../portable/error.ts";
+import { Names, numberOf } from "../portable/names.ts";
+import type { Channel } from "../portable/transport.ts";
 import { addressOf } from "./addresses.ts";
-import { type Credentials, checkSecurity } from "./credentials.ts";
-import { describeCaller, errorsOf, HostError } from "./error.ts";
-import { Names, numberOf } from "./names.ts";
+import { type Credentials, checkSecurity, Renewal } from "./credentials.ts";
 import { Observation } from "./observation.ts";
+import { dial, wrapSocket } from "./sockets.ts";
 
 /** The options of an observer of an election between processes. */
 export interface ObserverOptions {
@@ -16,9 +18,9 @@ export interface ObserverOptions {
   readonly cluster?: string;
   /**
    * The certificate of this program. It can have any name, but must be signed by the same authority
-   * as those of the processes.
+   * as those of the processes. A function is called for each new connection.
    */
-  readonly credentials?: Credentials;
+  readonly credentials?: Credentials | (() => Credentials);
   /** Allows addresses beyond this machine without credentials. `false` by default. */
   readonly insecure?: boolean;
   /** Gets errors of listeners, and refusals by the processes. By default they are printed. */
@@ -53,6 +55,7 @@ export async function createObserver(options: ObserverOptions): Promise<Observer
   if (all.length === 0) throw fail("processes names nobody\nGive the address of each process by its name.");
   const addresses = all.map(([name, address]) => addressOf(address, `process ${name}`));
   checkSecurity(addresses, credentials, insecure);
+  const renewal = credentials === undefined ? null : new Renewal(credentials);
 
   const names = new Names(all.map(([name]) => name));
   const { report } = errorsOf(given.onError);
@@ -65,16 +68,14 @@ export async function createObserver(options: ObserverOptions): Promise<Observer
     const known = latest(observations.flatMap(({ said }) => said ?? [])) ?? { leader: null };
     observer.tell({ ...known, name: known.leader === null ? null : names.of(known.leader) });
   };
+  const reportOnce = skipRepeats(report);
+  const byName = new Map(all.map(([name], index) => [name, addresses[index]!]));
+  const surroundings = { addresses: byName, report: reportOnce, refuse: () => {} };
   const refusals = new Set<string>();
-  const observations = all.map(([name], index) => {
-    const observed = {
-      id: numberOf(name),
-      name,
-      address: addresses[index]!,
-      cluster,
-      credentials: credentials ?? null,
-    };
-    return new Observation(observed, look, (why) => {
+  const observations = all.map(([name]) => {
+    const connect = (): Channel =>
+      wrapSocket(dial(name, renewal?.read(reportOnce) ?? null, surroundings), surroundings);
+    return new Observation({ id: numberOf(name), name, cluster, connect }, look, (why) => {
       if (refusals.has(why)) return;
       refusals.add(why);
       report(new HostError("refused", `process ${name} refuses this observer: ${why}\nIt tries again.`));

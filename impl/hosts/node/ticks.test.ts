@@ -12,9 +12,9 @@ import { isBullyMessage } from "../../algorithms/bully/index.ts";
 import { bullyModel } from "../../algorithms/bully/model.ts";
 import { isLeaseMessage } from "../../algorithms/lease/index.ts";
 import { leaseModel } from "../../algorithms/lease/model.ts";
+import { Names } from "../portable/names.ts";
+import { chooseTickPolicy, Ticks } from "../portable/ticks.ts";
 import { createElector, type DefaultElectorOptions, type Elector, type HostError } from "./index.ts";
-import { Names } from "./names.ts";
-import { chooseTickPolicy, Ticks } from "./ticks.ts";
 
 const open: Elector[] = [];
 afterEach(() => Promise.all(open.splice(0).map((elector) => elector.close())));

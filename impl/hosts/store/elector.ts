@@ -11,8 +11,8 @@ import type { Announcer } from "../announcer.ts";
 import { Clock, mostWaitMs } from "../clock.ts";
 import { epochAt } from "../first-epoch.ts";
 import { Lifecycle } from "../lifecycle-runner.ts";
-import { nodeTime } from "../node/time.ts";
 import type { ElectionEvents, Participant, Reign, Work } from "../participant.ts";
+import { hostTime } from "../portable/time.ts";
 import { mostTicks, Runner } from "../runner.ts";
 import { identityOf, labelOf, numberOf, storeId } from "./identity.ts";
 import { checkedOptions, type StoreElectorOptions } from "./options.ts";
@@ -32,7 +32,7 @@ export class StoreElector implements Participant<AbortSignal> {
   readonly #announcer: Announcer<AbortSignal>;
   readonly #lifecycle: Lifecycle<AbortSignal>;
   readonly #runner: Runner<RecordLease>;
-  readonly #clock = new Clock(nodeTime);
+  readonly #clock = new Clock(hostTime);
   readonly #cluster: Cluster<RecordLease>;
   /** How long the holder of the record asks the others to wait, in milliseconds. */
   #leaseMs = 0;
@@ -61,7 +61,7 @@ export class StoreElector implements Participant<AbortSignal> {
       graceMs,
       vacancyMs: 3 * this.#ms("lease"),
       makeController: () => new AbortController(),
-      wait: nodeTime.wait,
+      wait: hostTime.wait,
       release: () => this.#release(),
       leave: () => this.#leave(),
       abstain: (abstains) => {
@@ -214,7 +214,7 @@ export class StoreElector implements Participant<AbortSignal> {
     // A store never uses a version twice, so a record can be trusted after an outage of any length.
     if (timer === "memory") return () => {};
     if (timer !== "lease") return this.#clock.arm(ms, ring);
-    return nodeTime.wait(Math.min(mostWaitMs, Math.max(ms, this.#leaseMs)), ring);
+    return hostTime.wait(Math.min(mostWaitMs, Math.max(ms, this.#leaseMs)), ring);
   }
 
   /** Sends a request of the algorithm to the store. If there is no answer, the message is lost. */

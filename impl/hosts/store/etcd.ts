@@ -1,4 +1,4 @@
-import { HostError } from "../node/error.ts";
+import { HostError } from "../portable/error.ts";
 import type { ElectionRecord, Store } from "./store.ts";
 
 /** The options for etcd. */

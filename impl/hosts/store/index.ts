@@ -5,9 +5,9 @@
  * @module interregnum/hosts/store
  */
 export type { Address } from "../node/addresses.ts";
-export { HostError } from "../node/error.ts";
 export type { Observer } from "../observer.ts";
 export type { ElectionEvents, Participant, Reign, Work } from "../participant.ts";
+export { HostError } from "../portable/error.ts";
 export { createStoreElector, type StoreElector } from "./elector.ts";
 export { type EtcdOptions, etcd } from "./etcd.ts";
 export { type KubernetesLease, type KubernetesLeases, type KubernetesOptions, kubernetes } from "./kubernetes.ts";

@@ -1,7 +1,7 @@
 import { hostname } from "node:os";
 import { type Kind, readOptions } from "../known-options.ts";
 import { findGraceMistake } from "../lifecycle-runner.ts";
-import { describeCaller, errorsOf, HostError } from "../node/error.ts";
+import { describeCaller, errorsOf, HostError } from "../portable/error.ts";
 import type { Store } from "./store.ts";
 
 /** The options of a process in an election over a store. */

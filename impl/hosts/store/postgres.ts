@@ -1,5 +1,5 @@
 import { randomUUID } from "node:crypto";
-import { HostError } from "../node/error.ts";
+import { HostError } from "../portable/error.ts";
 import { OwnConnection, ownConnectionOf } from "./own-connection.ts";
 import type { Store } from "./store.ts";
 

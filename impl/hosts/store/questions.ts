@@ -2,7 +2,7 @@
  * The requests of one process to its store. A store may fail or never answer. For the algorithm
  * this is a lost message, and it asks again.
  */
-import { HostError } from "../node/error.ts";
+import { HostError } from "../portable/error.ts";
 import { checkedRecord, type ElectionRecord, type Store, type StoredRecord } from "./store.ts";
 
 /** The maximum number of requests that wait at a time. A second one may get a better connection. */

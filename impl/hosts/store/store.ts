@@ -2,7 +2,7 @@
  * The interface of a store for elections: it reads one record, and writes it on the condition that
  * it has not changed.
  */
-import { HostError } from "../node/error.ts";
+import { HostError } from "../portable/error.ts";
 
 /** The record of an election. */
 export interface ElectionRecord {

@@ -7,7 +7,7 @@
  * breaks.
  */
 import type { Socket } from "node:net";
-import { HostError } from "../node/error.ts";
+import { HostError } from "../portable/error.ts";
 
 export const requestTypes = { create: 1, getData: 4, setData: 5, sync: 9, ping: 11, auth: 100, close: -11 } as const;
 

@@ -1,6 +1,6 @@
 import { connect as dial, type Socket } from "node:net";
 import { type Address, addressOf } from "../node/addresses.ts";
-import { HostError } from "../node/error.ts";
+import { HostError } from "../portable/error.ts";
 import { OwnConnection } from "./own-connection.ts";
 import type { ElectionRecord, Store } from "./store.ts";
 import { expectedErrors, field, int, requestTypes, text, ZooKeeperConnection } from "./zookeeper-connection.ts";

@@ -1,12 +1,13 @@
 /** Sends many messages to a process, and prints how many per second it answered. The benchmark starts this program. */
 import { connect } from "node:net";
-import { Decoder, encoded, type Frame } from "../../../impl/hosts/node/frames.ts";
+import { Decoder, encodeText } from "../../../impl/hosts/node/frames.ts";
+import { type Frame, formatFrame, parseFrame } from "../../../impl/hosts/portable/frames.ts";
 
 const [, , port, count] = process.argv;
 const total = Number(count);
 const base = { cluster: "bench", from: 1, incarnation: 1, to: 2, toIncarnation: null } as const;
 const heartbeat: Frame = { ...base, kind: "message", content: { type: "AppendEntries", term: 1 } };
-const bytes = encoded(heartbeat)!;
+const bytes = encodeText(formatFrame(heartbeat)!);
 const decoder = new Decoder();
 const socket = connect({ port: Number(port), host: "127.0.0.1" });
 let begun = 0;
@@ -24,10 +25,10 @@ function write(): void {
 }
 
 socket.setNoDelay(true);
-socket.write(encoded({ ...base, kind: "hello", content: "raft" })!);
+socket.write(encodeText(formatFrame({ ...base, kind: "hello", content: "raft" })!));
 socket.on("data", (data) => {
-  for (const { kind } of decoder.push(data).frames) {
-    if (kind === "message") answered += 1;
+  for (const frame of decoder.push(data).texts.map(parseFrame)) {
+    if (typeof frame !== "string" && frame.kind === "message") answered += 1;
     else begun = performance.now();
   }
   write();

@@ -1,22 +1,23 @@
-import { randomInt } from "node:crypto";
 import type { Leadership, Protocol } from "../../../spec/protocol.ts";
 import type { Cluster, ProcessId, Vocabulary } from "../../../spec/vocabulary.ts";
 import { Clock } from "../clock.ts";
-import { raised } from "../first-epoch.ts";
+import { findFirstEpochMistake, raised } from "../first-epoch.ts";
 import { defaultGraceMs, Lifecycle } from "../lifecycle-runner.ts";
 import { drawnTicks, Runner, restTicks, type Surroundings } from "../runner.ts";
 import { Admission } from "./admission.ts";
 import type { ConnectionRefusal, Other } from "./connection.ts";
-import { Count, type Counters, type ElectorRefusal } from "./counters.ts";
+import type { Counters } from "./counters.ts";
 import { type Errors, HostError } from "./error.ts";
 import { Files } from "./files.ts";
 import type { Frame } from "./frames.ts";
-import type { Names } from "./names.ts";
 import { Network } from "./network.ts";
-import type { Checked, ElectorOptions } from "./options.ts";
+import { type Checked, type CommonOptions, checkOption } from "./options.ts";
+import { arrangeCluster } from "./order.ts";
+import { Reporter } from "./reporter.ts";
+import type { Services } from "./services.ts";
 import type { Terms } from "./terms.ts";
 import { Ticks } from "./ticks.ts";
-import { nodeTime } from "./time.ts";
+import { hostTime, runSoon } from "./time.ts";
 import { Transfer, transferTo } from "./transfer.ts";
 import { explainVacancy } from "./vacancy.ts";
 
@@ -28,53 +29,49 @@ export class Member {
   readonly id: ProcessId;
   readonly lifecycle: Lifecycle<AbortSignal>;
   readonly #protocol: Protocol;
-  readonly #cluster: Cluster;
-  readonly #options: ElectorOptions<Vocabulary>;
+  /** It changes when a process that has kept its earlier list of processes takes the new one. */
+  #cluster: Cluster;
+  readonly #options: CommonOptions<Vocabulary>;
   readonly #tickMs: number;
   readonly #network: Network;
   readonly #files: Files;
-  readonly #count = new Count();
   #runner: Runner<Vocabulary> | null = null;
-  #rest: NodeJS.Timeout | null = null;
+  #rest: ReturnType<typeof setTimeout> | null = null;
   #leadership: Leadership = { leader: null };
   #isClosed = false;
-  readonly #clock = new Clock(nodeTime);
-  readonly #names: Names;
+  readonly #clock = new Clock(hostTime);
   readonly #admission: Admission;
   readonly #ticks: Ticks;
   /** The number of this boot. */
   #incarnation = 0;
   readonly #transfer = new Transfer();
+  /** How often a boot was begun. Only the latest one continues after a wait. */
+  #boots = 0;
+  /** Whether this boot has met the others, and waits for enough of them. */
+  #isWaiting = false;
   readonly #errors: Errors;
-  /** The last reason why another process refused this one. */
-  #refusal = "";
+  readonly #reporter: Reporter;
 
   constructor(
-    options: ElectorOptions<Vocabulary>,
-    { cluster, ids, names, tickMs, queueMost, listen, others }: Checked,
+    { options, id, cluster, ids, names, tickMs, queueMost }: Checked,
+    { transport, storage, createLog }: Services,
     errors: Errors,
   ) {
-    const { id, algorithm } = options;
+    const { algorithm } = options;
     const parameters = options.parameters ?? algorithm.parameters ?? null;
-    // A model can have its own order of processes, such as that of a ring.
-    const order = algorithm.configurations?.(ids.length, parameters)[0]?.processes.map((place) => ids[place - 1]!);
     this.id = id;
     this.#options = options;
     this.#errors = errors;
     this.#protocol = algorithm.protocol;
-    this.#cluster = { self: id, processes: order ?? ids, parameters };
-    this.#names = names;
-    this.#admission = new Admission(id, ids, parameters, names);
+    this.#reporter = new Reporter(names, options.log, errors.report);
+    this.#cluster = arrangeCluster(algorithm, { self: id, processes: ids, parameters });
+    this.#admission = new Admission(id, ids, parameters, names, this.#protocol.name);
     this.#tickMs = tickMs;
-    this.#ticks = new Ticks(
-      this.#protocol.name,
-      this.#cluster,
-      { tickMs, isDefault: options.tickMs === undefined },
-      names,
-    );
-    const { dataDir, logDir = null, logBytesMost } = options;
-    const place = { dataDir, logDir, logBytesMost, cluster, protocol: this.#protocol.name };
-    this.#files = new Files(place, id, errors.report);
+    const tick = { tickMs, isDefault: options.tickMs === undefined };
+    this.#ticks = new Ticks(this.#protocol.name, this.#cluster, tick, names);
+    const owner = { cluster, process: id, protocol: this.#protocol.name };
+    this.#files = new Files(storage, createLog(errors.report), owner, names.of(id));
+    const listOthers = (): readonly ProcessId[] => this.#admission.order.filter((other) => other !== id);
     this.lifecycle = new Lifecycle({
       ...errors,
       self: id,
@@ -82,36 +79,36 @@ export class Member {
       // Connections take their time, however short a tick is.
       vacancyMs: Math.max(3_000, 2 * restTicks(this.#protocol, this.#cluster) * tickMs),
       makeController: () => new AbortController(),
-      wait: nodeTime.wait,
+      wait: hostTime.wait,
       release: () => this.#handOver(),
       leave: () => this.#leave(),
-      explainVacancy: () => explainVacancy([...others.keys()], this.connected, names, this.#refusal),
+      explainVacancy: () => explainVacancy(listOthers(), this.connected, names, this.#reporter.lastRefusal),
       warn: errors.report,
     });
-    const { credentials = null } = options;
     this.#network = new Network(
       {
         self: id,
         cluster,
         names,
         protocol: this.#protocol.name,
-        listen,
-        others,
-        credentials,
+        others: listOthers(),
+        transport,
         tickMs,
         queueMost,
         terms: () => ({ ...this.#admission.terms(this.#epoch()), tickMs }),
       },
       {
         agreed: (other, terms) => this.#agreed(other, terms),
-        turnedAway: (by, why) => this.#turnedAway(by, why),
+        turnedAway: (by, why) => this.#giveWay(`process ${names.of(by)} refuses process ${names.of(id)}: ${why}`),
+        foundTwin: () => this.#giveWay(`another program answers at the address of process ${names.of(id)}`),
+        failed: (error) => this.#reporter.reportOnce(error),
         meeting: (other, incarnation) => {
-          this.#log(`process ${names.of(other)} is connected`);
+          this.#reporter.log(`process ${names.of(other)} is connected`);
           this.#runner?.feed({ type: "meeting", with: other, incarnation });
         },
-        parted: (other) => this.#log(`process ${names.of(other)} is not connected any more`),
+        parted: (other) => this.#reporter.log(`process ${names.of(other)} is not connected any more`),
         message: (frame) => this.#guarded(() => this.#receive(frame)),
-        refused: (why) => this.#refuse(why),
+        refused: (why) => this.#reporter.refuse(why),
       },
     );
   }
@@ -133,7 +130,7 @@ export class Member {
 
   /** The numbers of messages, writes and refusals so far. */
   get counters(): Counters {
-    return this.#count.all(this.#network.dropped);
+    return this.#reporter.count.all(this.#network.dropped);
   }
 
   /** Sends a request of the protocol to the process. */
@@ -153,15 +150,20 @@ export class Member {
     await this.#network.listen();
     try {
       await this.#files.open();
+      const { algorithm, firstEpoch = 0 } = this.#options;
+      const isFirst = this.#files.kept?.durable === undefined;
+      const mistake = isFirst ? findFirstEpochMistake(algorithm, this.#cluster, firstEpoch) : null;
+      checkOption(mistake === null, mistake ?? "");
     } catch (error) {
       await this.#network.close();
+      await this.#files.close();
       throw error;
     }
     this.lifecycle.tell(this.#leadership);
     const rest = this.#ticks.restAfter(this.#files.kept?.tickMs);
     if (rest > 0) this.#restFor(rest, () => this.#bootOrEnd());
     // Boot later, so that the caller can add its listeners first.
-    else setImmediate(() => this.#bootOrEnd());
+    else runSoon(() => this.#bootOrEnd());
   }
 
   #bootOrEnd(): void {
@@ -169,33 +171,51 @@ export class Member {
   }
 
   async #boot(): Promise<void> {
+    const boot = ++this.#boots;
     await this.#files.settled;
-    if (this.#isClosed) return;
+    await this.#network.whenAlone();
+    // It may have paused in the meantime.
+    if (this.#isClosed || this.#rest !== null || boot !== this.#boots) return;
     const { kept } = this.#files;
     // A process that lost its disk does not know its last incarnation. The clock gives a later one, unless it was set
     // back.
     this.#incarnation = Math.max((kept?.incarnation ?? 0) + 1, Date.now());
-    this.#admission.boot(kept, this.#epoch() !== null);
-    const { change, members } = this.#admission;
-    if (change === null) return this.#start();
-    this.#log(
-      "the list of processes has changed: this one waits for a majority of the earlier list to have the new one",
+    const { algorithm } = this.#options;
+    const hasEpochs = this.#epoch() !== null;
+    this.#admission.boot(kept, hasEpochs, hasEpochs || algorithm.epochs?.durable !== undefined);
+    const { change, lists, order, mustWait } = this.#admission;
+    this.#cluster = arrangeCluster(algorithm, { ...this.#cluster, processes: order });
+    if (change === null && !mustWait) return this.#start();
+    this.#reporter.log(
+      change === null
+        ? "this process waits for a majority that lists the processes in the same order"
+        : "the list of processes has changed: this one waits for a majority of the earlier list to have the new one",
     );
     // The others must know that this process has a new list before it takes part.
-    const moved = { ...kept!, incarnation: this.#incarnation, members, former: change.former };
+    const moved = { durable: undefined, ...kept, incarnation: this.#incarnation, members: lists.members };
     const opened = (): void => {
-      if (this.#isClosed) return;
+      if (this.#isClosed || this.#rest !== null || boot !== this.#boots) return;
+      this.#isWaiting = true;
       this.#network.open(moved.incarnation);
       this.#startIfSafe();
     };
-    this.#files.save(moved, opened, (error) => this.#end(error));
+    const former = change === null ? {} : { former: change.former };
+    this.#files.save({ ...moved, ...former }, opened, (error) => this.#end(error));
   }
 
   #startIfSafe(): void {
-    const isReady = this.#runner === null && this.#rest === null && !this.#isClosed;
-    if (!isReady || this.#admission.change?.isSafe !== true) return;
+    if (this.#isClosed || this.#rest !== null) return;
+    if (this.#admission.mustMove && this.#runner !== null) {
+      this.#reporter.log("a majority of the new list of processes is ready: this one changes to it");
+      this.#stop();
+      this.#bootOrEnd();
+    }
+    if (!this.#isWaiting || this.#admission.mustWait) return;
+    this.#isWaiting = false;
+    const start = (): void => this.#guarded(() => this.#start());
+    if (this.#admission.change === null) start();
     // A leader of the old list may not have noticed yet that it has lost its majority.
-    this.#restFor(1 / 3, () => this.#guarded(() => this.#start()));
+    else this.#restFor(1 / 3, start);
   }
 
   #start(): void {
@@ -251,29 +271,17 @@ export class Member {
     const { refusal, error } = this.#admission.judge(this.#incarnation, other, terms);
     // Otherwise processes with this list could elect one of them, in addition to the leader of the list in use.
     if (error !== null && refusal === "other members") this.#pause();
-    if (error !== null) this.#reportOnce(error);
+    if (error !== null) this.#reporter.reportOnce(error);
     // The connection is complete only after this function.
-    if (refusal === null) setImmediate(() => this.#startIfSafe());
+    runSoon(() => this.#startIfSafe());
     return refusal;
   }
 
-  /** Process `by` refuses this one. */
-  #turnedAway(by: ProcessId, why: string): void {
-    const remedy = "It takes no part while the other one answers. Give each process a number of its own.";
+  /** Another program has the number of this process. */
+  #giveWay(what: string): void {
+    const remedy = "It takes no part while the other one answers. Give each process an id of its own.";
     this.#pause();
-    this.#reportOnce(
-      new HostError(
-        "duplicate",
-        `process ${this.#names.of(by)} refuses process ${this.#names.of(this.id)}: ${why}\n${remedy}`,
-      ),
-    );
-  }
-
-  /** Reports why other processes refuse this one. Repeated refusals are reported once, since it keeps trying. */
-  #reportOnce(error: HostError): void {
-    if (this.#refusal === error.message) return;
-    this.#refusal = error.message;
-    this.#errors.report(error);
+    this.#reporter.reportOnce(new HostError("duplicate", `${what}\n${remedy}`));
   }
 
   /** Stays silent until the others have elected another leader, and boots again. */
@@ -296,7 +304,7 @@ export class Member {
     return {
       write: (durable, done) => {
         const isFirst = this.#files.kept?.incarnation !== incarnation;
-        const kept = { incarnation, durable, members: this.#admission.members, tickMs: this.#tickMs };
+        const kept = { incarnation, durable, ...this.#admission.lists, tickMs: this.#tickMs };
         this.#files.save(
           kept,
           () => this.#written(isFirst, done),
@@ -304,38 +312,35 @@ export class Member {
         );
       },
       send: (to, toIncarnation, message) => this.#send(incarnation, to, toIncarnation, message),
-      arm: (_timer, ticks, ring) => {
-        const chance = randomInt(2 ** 32) / 2 ** 32;
-        return this.#clock.arm(drawnTicks(ticks, chance) * this.#tickMs, () => this.#guarded(ring));
-      },
+      arm: (_timer, ticks, ring) =>
+        this.#clock.arm(drawnTicks(ticks, Math.random()) * this.#tickMs, () => this.#guarded(ring)),
       tell: (_before, after) => {
         this.#leadership = after;
         this.#network.inform(after);
-        const leader = after.leader === null ? "nobody" : `process ${this.#names.of(after.leader)}`;
-        this.#log(`${leader} leads${after.epoch === undefined ? "" : `, epoch ${after.epoch}`}`);
+        this.#reporter.logLeader(after);
         // During a transfer, this process still leads for some time, but no longer reports it.
         if (after.leader === this.id && this.#transfer.over !== null) return;
         if (after.leader !== null) this.#transfer.end(true);
         this.lifecycle.tell(this.#leadership);
       },
-      refuse: (_from, why) => this.#refuse(why),
+      refuse: (_from, why) => this.#reporter.refuse(why),
       note: (entry) => this.#files.note(entry),
     };
   }
 
   /** The first write of an incarnation also stores its number. Only after that may other processes learn of it. */
   #written(isFirst: boolean, done: () => void): void {
-    this.#count.writes += 1;
+    this.#reporter.count.writes += 1;
     if (isFirst && this.#runner !== null) this.#network.open(this.#incarnation);
     this.#guarded(done);
   }
 
   #send(incarnation: number, to: ProcessId, toIncarnation: number | null, message: unknown): void {
-    this.#count.sent += 1;
+    this.#reporter.count.sent += 1;
     if (to === this.id) {
       const runner = this.#runner;
       const arrival = { type: "arrival", from: to, incarnation, to: incarnation, message } as const;
-      setImmediate(() => this.#guarded(() => runner?.feed(arrival)));
+      runSoon(() => this.#guarded(() => runner?.feed(arrival)));
     } else if (!this.#network.send(to, toIncarnation, message)) {
       this.#end(new RangeError(`a message to process ${to} is too long for a frame`));
     }
@@ -344,23 +349,11 @@ export class Member {
   #receive({ from, incarnation, toIncarnation: to, content }: Frame): void {
     const runner = this.#runner;
     if (runner === null) return;
-    if (!this.#options.isMessage(this.#cluster, content)) this.#refuse("not a message");
-    else if (runner.backlog >= mostWaiting) this.#refuse("too busy");
+    if (!this.#options.isMessage(this.#cluster, content)) this.#reporter.refuse("not a message");
+    else if (runner.backlog >= mostWaiting) this.#reporter.refuse("too busy");
     else {
-      this.#count.received += 1;
+      this.#reporter.count.received += 1;
       runner.feed({ type: "arrival", from, incarnation, to, message: content });
-    }
-  }
-
-  #refuse(why: ElectorRefusal): void {
-    if (this.#count.refuse(why)) this.#log(`refused for the first time: ${why}`);
-  }
-
-  #log(message: string): void {
-    try {
-      this.#options.log?.(message);
-    } catch (error) {
-      this.#errors.report(error);
     }
   }
 
@@ -377,6 +370,7 @@ export class Member {
   #stop(): void {
     this.#runner?.stop();
     this.#runner = null;
+    this.#isWaiting = false;
     this.#clock.stop();
     this.#network.rest();
     this.#files.endLog();

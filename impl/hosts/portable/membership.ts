@@ -13,7 +13,7 @@
 
 import { isQuorum } from "../../../spec/quorum.ts";
 import type { ProcessId } from "../../../spec/vocabulary.ts";
-import type { Kept } from "./disk.ts";
+import type { Kept } from "./kept.ts";
 
 export class Change {
   /** The earlier lists with which processes may still take part. */
@@ -36,6 +36,11 @@ export class Change {
     return former.length === 0 ? null : new Change(self, former, members);
   }
 
+  /** Waits for a majority that lists the same members in the same order. */
+  static ofOrder(self: ProcessId, members: readonly ProcessId[]): Change {
+    return new Change(self, [members], members);
+  }
+
   /** Another process also has the new list. `epoch` is the latest that it knows. */
   heard(other: ProcessId, epoch: number | null): void {
     this.#moved.add(other);
@@ -55,5 +60,41 @@ export class Change {
   /** The latest epoch that is known. */
   get epoch(): number {
     return this.#epoch;
+  }
+}
+
+/**
+ * The time before a change to a shorter list. The removed processes are stopped, so the others may need this one for a
+ * majority of the old list. It keeps the old list until a majority of the new list can change together.
+ *
+ * This adds nothing to what can happen: it is as if the process had been restarted with the new list later.
+ */
+export class Shrink {
+  /** The list that the process keeps for now, in ascending order. */
+  readonly former: readonly ProcessId[];
+  readonly #members: readonly ProcessId[];
+  readonly #ready: Set<ProcessId>;
+
+  private constructor(self: ProcessId, former: readonly ProcessId[], members: readonly ProcessId[]) {
+    this.former = former;
+    this.#members = members;
+    this.#ready = new Set([self]);
+  }
+
+  /** `null` unless the list on the disk was in use, and `members` only lacks some of its processes. */
+  static of(self: ProcessId, kept: Kept | null, members: readonly ProcessId[]): Shrink | null {
+    const former = kept?.former === undefined ? (kept?.members ?? []) : [];
+    const isShorter = members.length < former.length && members.every((process) => former.includes(process));
+    return isShorter ? new Shrink(self, former, members) : null;
+  }
+
+  /** Another process has this list, or wants to change to it. */
+  heard(other: ProcessId, members: readonly ProcessId[]): void {
+    if (members.join() === this.#members.join()) this.#ready.add(other);
+  }
+
+  /** Whether a majority of the new list is ready. */
+  get isOver(): boolean {
+    return isQuorum(this.#members, [...this.#ready]);
   }
 }

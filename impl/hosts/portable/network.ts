@@ -1,18 +1,16 @@
 /** All connections of one process. It accepts those of processes with lower numbers, and opens those to higher ones. */
-import { isIP, createServer as listenPlainly, type Socket } from "node:net";
-import { createServer as listenSecurely, type TLSSocket } from "node:tls";
 import type { Leadership } from "../../../spec/protocol.ts";
 import type { ProcessId } from "../../../spec/vocabulary.ts";
-import type { Address } from "./addresses.ts";
 import { Connection, type ConnectionRefusal, type Other, type Party, silentBeats } from "./connection.ts";
-import { type Credentials, dialed, isCertified } from "./credentials.ts";
-import { HostError } from "./error.ts";
-import { encoded, type Frame } from "./frames.ts";
+import { describeTransportError } from "./error.ts";
+import { type Frame, formatFrame } from "./frames.ts";
 import { Link } from "./link.ts";
-import type { Names } from "./names.ts";
+import { drawToken, type Names } from "./names.ts";
 import type { Terms } from "./terms.ts";
 import { computeBeatMs } from "./ticks.ts";
-import { nodeTime } from "./time.ts";
+import { hostTime } from "./time.ts";
+import type { Channel, Transport } from "./transport.ts";
+import { TwinCheck } from "./twin-check.ts";
 
 /** The events of the network. */
 export interface NetworkReports {
@@ -25,6 +23,10 @@ export interface NetworkReports {
   turnedAway(by: ProcessId, why: string): void;
   message(frame: Frame): void;
   refused(why: ConnectionRefusal): void;
+  /** Another process answers at the address of this one. */
+  foundTwin(): void;
+  /** The transport has an error, after which it continues. */
+  failed(error: Error): void;
 }
 
 /** The configuration of the network. */
@@ -33,10 +35,9 @@ export interface NetworkOptions {
   readonly cluster: string;
   readonly names: Names;
   readonly protocol: string;
-  readonly listen: Address;
   /** The other processes. */
-  readonly others: ReadonlyMap<ProcessId, Address>;
-  readonly credentials: Credentials | null;
+  readonly others: readonly ProcessId[];
+  readonly transport: Transport;
   /** The length of a tick in milliseconds. */
   readonly tickMs: number;
   /** The configuration of this process. */
@@ -44,12 +45,6 @@ export interface NetworkOptions {
   /** The maximum number of messages that wait for one process. */
   readonly queueMost: number;
 }
-
-/**
- * How long opening a connection may take, in milliseconds. TCP itself tries again after one second,
- * and then doubles the time. A new connection starts at once.
- */
-const dialMs = 1_000;
 
 /** The maximum number of connections whose other end has not identified itself. */
 const mostStrangers = 64;
@@ -66,32 +61,31 @@ export class Network {
   readonly #strangers: Set<Connection> = new Set();
   readonly #observers: Set<Connection> = new Set();
   #leadership: Leadership = { leader: null };
-  readonly #listener: ReturnType<typeof listenPlainly>;
+  /** All connections that are not closed. */
+  readonly #connections: Set<Connection> = new Set();
+  readonly #token = drawToken();
+  readonly #twins: TwinCheck;
   #party: Party | null = null;
-  #beating: NodeJS.Timeout | null = null;
+  #stopBeating: (() => void) | null = null;
+  #closing: Promise<void> | null = null;
   #cutOff: ReadonlySet<ProcessId> = new Set();
 
   constructor(options: NetworkOptions, reports: NetworkReports) {
     this.#options = options;
     this.#reports = reports;
-    const { self, others, tickMs, queueMost, credentials } = options;
+    const { self, others, tickMs, queueMost, cluster, names } = options;
     const retry = { leastMs: Math.max(5, Math.min(250, tickMs / 4)), mostMs: Math.max(20, Math.min(500, 10 * tickMs)) };
     this.#beatMs = computeBeatMs(tickMs);
     this.#links = new Map(
-      [...others.keys()].map((other) => {
+      others.map((other) => {
         const dial = other > self ? () => this.#dial(other) : null;
         return [other, new Link(other, dial, retry, { most: queueMost, mostMs: silentBeats * this.#beatMs })];
       }),
     );
-    const accept = (socket: Socket): void => this.#accept(socket);
-    this.#listener =
-      credentials === null
-        ? listenPlainly(accept)
-        : listenSecurely({ ...credentials, requestCert: true, rejectUnauthorized: true }, accept);
-    this.#listener.on("tlsClientError", (_error, socket: TLSSocket) => {
-      reports.refused("stranger");
-      socket.destroy();
-    });
+    this.#twins = new TwinCheck(
+      { cluster, self, name: names.of(self), token: this.#token, beatMs: this.#beatMs },
+      { connect: () => this.#connect(self), found: () => reports.foundTwin(), failed: (error) => this.#fail(error) },
+    );
   }
 
   /** The number of messages that were dropped before they were sent. */
@@ -106,58 +100,57 @@ export class Network {
 
   /**
    * Starts to listen. Connections are refused until `open` is called.
-   *
-   * @throws HostError `listen`
    */
   async listen(): Promise<void> {
-    const { listen, self, names } = this.#options;
-    await new Promise<void>((resolve, reject) => {
-      this.#listener.once("error", (error: NodeJS.ErrnoException) => {
-        const remedy =
-          error.code === "EADDRINUSE" ? "\nAnother program listens there; or this process runs already." : "";
-        const where = `${listen.host}:${listen.port}`;
-        reject(
-          new HostError("listen", `process ${names.of(self)} cannot listen at ${where}: ${error.message}${remedy}`, {
-            cause: error,
-          }),
-        );
-      });
-      // Workers of `node:cluster` would otherwise share the port, and each would get some of the connections.
-      this.#listener.listen({ port: listen.port, host: listen.host, exclusive: true }, resolve);
+    const { transport, self, others, names } = this.#options;
+    await transport.listen({
+      name: names.of(self),
+      others: others.map((other) => names.of(other)),
+      accept: (channel) => this.#accept(channel),
+      report: (error) => this.#reports.failed(error),
+      refuse: (why) => this.#reports.refused(why),
     });
+  }
+
+  /** Is fulfilled once no other process is known to answer at the address of this one, or the network is closed. */
+  async whenAlone(): Promise<void> {
+    if (this.#options.transport.mayHaveTwin === true) await this.#twins.whenAlone();
   }
 
   /** Connects to all others as this incarnation, which must already be on the disk. */
   open(incarnation: number): void {
-    const { cluster, protocol, self, terms } = this.#options;
-    const beatMs = this.#beatMs;
-    this.#party = { cluster, protocol, self, incarnation, beatMs, terms: () => ({ ...terms(), beatMs }) };
-    // Read arrived data first. Otherwise, after a long computation, the others would seem to be silent.
-    this.#beating ??= setInterval(() => setImmediate(() => this.#beat()), this.#beatMs);
+    // A second call must not open a second connection to each process.
+    if (this.#party?.incarnation === incarnation) return;
+    this.#party = this.#describeParty(incarnation);
+    if (this.#stopBeating === null) this.#beatLater();
     for (const link of this.#links.values()) if (!this.#cutOff.has(link.other)) link.open();
   }
 
   /** Closes all connections, and opens no others until `open` is called. */
   rest(): void {
     this.#party = null;
-    if (this.#beating !== null) clearInterval(this.#beating);
-    this.#beating = null;
+    this.#stopBeating?.();
+    this.#stopBeating = null;
     for (const link of this.#links.values()) link.close();
-    for (const connection of [...this.#strangers, ...this.#observers]) connection.close();
+    for (const connection of [...this.#connections]) connection.close();
   }
 
   async close(): Promise<void> {
-    this.rest();
-    if (this.#listener.listening) await new Promise<void>((resolve) => this.#listener.close(() => resolve()));
+    this.#closing ??= (async () => {
+      this.#twins.stop();
+      this.rest();
+      await this.#options.transport.close();
+    })().catch((error: unknown) => this.#fail(error));
+    await this.#closing;
   }
 
   /** Sends or queues a message. Returns whether it can be sent at all. */
   send(to: ProcessId, toIncarnation: number | null, message: unknown): boolean {
     if (this.#party === null) return true;
     const { cluster, self: from, incarnation } = this.#party;
-    const bytes = encoded({ cluster, from, incarnation, to, toIncarnation, kind: "message", content: message });
-    if (bytes === null) return false;
-    this.#links.get(to)?.send(toIncarnation, bytes);
+    const text = formatFrame({ cluster, from, incarnation, to, toIncarnation, kind: "message", content: message });
+    if (text === null) return false;
+    this.#links.get(to)?.send(toIncarnation, text);
     return true;
   }
 
@@ -177,48 +170,71 @@ export class Network {
     for (const observer of [...this.#observers]) observer.inform(leadership);
   }
 
-  #beat(): void {
-    for (const { connection } of this.#links.values()) connection?.beat();
-    this.inform(this.#leadership);
+  #describeParty(incarnation: number): Party {
+    const { cluster, protocol, self, terms } = this.#options;
+    const beatMs = this.#beatMs;
+    return { cluster, protocol, self, incarnation, beatMs, terms: () => ({ ...terms(), beatMs, token: this.#token }) };
   }
 
-  #accept(socket: Socket): void {
-    if (this.#party === null) {
-      socket.destroy();
-      return;
-    }
-    const connection = this.#connection(socket, this.#party, null);
+  /** The timer waits for arrived data. Otherwise, after a long computation, the others would seem to be silent. */
+  #beatLater(): void {
+    this.#stopBeating = hostTime.wait(this.#beatMs, () => {
+      this.#beatLater();
+      for (const { connection } of this.#links.values()) connection?.beat();
+      this.inform(this.#leadership);
+    });
+  }
+
+  #accept(channel: Channel): void {
+    // A process that rests only answers probes.
+    const connection = this.#connection(channel, this.#party ?? this.#describeParty(0), null);
     this.#strangers.add(connection);
-    if (this.#strangers.size > mostStrangers) connection.refuse("too many strangers");
+    connection.start();
+    if (this.#closing !== null) connection.close();
+    else if (this.#strangers.size > mostStrangers) connection.refuse("too many strangers");
   }
 
   #dial(other: ProcessId): void {
+    if (this.#party === null) return;
     const party = this.#party;
-    if (party === null) return;
-    const address = this.#options.others.get(other)!;
-    const { credentials } = this.#options;
-    const socket = dialed(address, credentials);
-    const connection = this.#connection(socket, party, other);
-    const begin = (): void => {
-      const stop = nodeTime.wait(dialMs, () => connection.close());
-      for (const end of ["connect", "close"]) socket.once(end, stop);
-    };
-    // The name is looked up first, which can take time.
-    if (isIP(address.host) === 0) socket.once("lookup", begin);
-    else begin();
-    socket.once(credentials === null ? "connect" : "secureConnect", () => connection.greet(other));
+    const connection = this.#connection(this.#connect(other), party, other);
+    connection.start();
+    connection.greet(other);
+  }
+
+  /** If the transport throws, so does the start of the channel, where errors are handled. */
+  #connect(to: ProcessId): Channel {
+    try {
+      return this.#options.transport.connect(this.#options.names.of(to));
+    } catch (error) {
+      const start = (): never => {
+        throw error;
+      };
+      return { start, send: () => {}, close: () => {} };
+    }
+  }
+
+  #fail(error: unknown): void {
+    this.#reports.failed(describeTransportError(error));
   }
 
   /** @param expected - the process to which this one connected; `null` if the other end opened the connection */
-  #connection(socket: Socket, party: Party, expected: ProcessId | null): Connection {
-    const made: Connection = new Connection(socket, party, {
-      greeted: (connection, other) => this.#greeted(connection, socket, expected, other),
+  #connection(channel: Channel, party: Party, expected: ProcessId | null): Connection {
+    const closeIfResting = (): boolean => {
+      if (party !== this.#party) made.close();
+      return made.isClosed;
+    };
+    const made: Connection = new Connection(channel, party, {
+      greeted: (connection, other) => (closeIfResting() ? null : this.#greeted(connection, channel, expected, other)),
+      probed: (token) => this.#twins.answer(token),
+      failed: (error) => this.#fail(error),
       agreed: (connection, other, terms) => {
         const refusal = this.#reports.agreed(other, terms);
-        if (refusal === null) this.#admit(connection, other);
+        if (refusal === null && !connection.isClosed) this.#admit(connection, other);
         return refusal;
       },
       observed: (connection) => {
+        if (closeIfResting()) return null;
         this.#strangers.delete(connection);
         if (this.#observers.size === mostObservers) return "too many observers";
         this.#observers.add(connection);
@@ -238,6 +254,7 @@ export class Network {
         if (other !== null) this.#links.get(other.id)?.drained();
       },
       closed: (connection) => {
+        this.#connections.delete(connection);
         this.#strangers.delete(connection);
         this.#observers.delete(connection);
         const other = connection.other?.id ?? expected;
@@ -248,12 +265,13 @@ export class Network {
         if (stood) this.#reports.parted(other);
       },
     });
+    this.#connections.add(made);
     return made;
   }
 
   #greeted(
     connection: Connection,
-    socket: Socket,
+    channel: Channel,
     expected: ProcessId | null,
     { id, incarnation, hasPulse }: Other,
   ): ConnectionRefusal | null {
@@ -261,8 +279,7 @@ export class Network {
     const link = this.#links.get(id);
     const mayCall = expected === null ? id < this.#options.self : id === expected;
     if (link === undefined || !mayCall) return "stranger";
-    if (this.#options.credentials !== null && !isCertified(socket, this.#options.names.of(id)))
-      return "certificate of another process";
+    if (channel.isFrom?.(this.#options.names.of(id)) === false) return "certificate of another process";
     if (this.#cutOff.has(id)) return "cut off";
     const standing = link.connection?.other?.incarnation;
     const isOlder = standing !== undefined && incarnation < standing;
@@ -285,7 +302,9 @@ export class Network {
       this.#reports.meeting(other.id, other.incarnation);
       link.adopt(connection, other.incarnation);
     };
-    if (standing?.other?.hasPulse !== true || standing.other.incarnation === other.incarnation) admit();
+    // Two programs that start in the same millisecond have the same incarnation.
+    const isSame = standing?.other?.incarnation === other.incarnation && standing.token === connection.token;
+    if (standing?.other?.hasPulse !== true || isSame) admit();
     else
       standing.challenge((isAlive) => {
         if (isAlive) connection.turnAway("the same process runs already");

@@ -4,7 +4,7 @@ import type { Connection } from "./connection.ts";
 /** A message that waits for a connection. */
 interface Waiting {
   readonly toIncarnation: number | null;
-  readonly bytes: Buffer;
+  readonly text: string;
   readonly since: number;
 }
 
@@ -41,7 +41,7 @@ export class Link {
   readonly #patience: Patience;
   #queue: Waiting[] = [];
   #connection: Connection | null = null;
-  #timer: NodeJS.Timeout | null = null;
+  #timer: ReturnType<typeof setTimeout> | null = null;
   #delayMs: number;
   #isOpen = false;
   #canWrite = true;
@@ -103,13 +103,13 @@ export class Link {
     this.#delayMs = Math.min(this.#retry.mostMs, 2 * this.#delayMs);
   }
 
-  send(toIncarnation: number | null, bytes: Buffer): void {
+  send(toIncarnation: number | null, text: string): void {
     if (!this.#isOpen) return;
     if (this.#queue.length === this.#patience.most) {
       this.#queue.shift();
       this.dropped += 1;
     }
-    this.#queue.push({ toIncarnation, bytes, since: performance.now() });
+    this.#queue.push({ toIncarnation, text, since: performance.now() });
     this.flush();
   }
 
@@ -118,7 +118,7 @@ export class Link {
     while (this.#connection !== null && this.#canWrite) {
       const next = this.#queue.shift();
       if (next === undefined) return;
-      this.#canWrite = this.#connection.write(next.bytes);
+      this.#canWrite = this.#connection.write(next.text);
     }
   }
 

@@ -1,9 +1,9 @@
-import type { Socket } from "node:net";
 import type { Leadership } from "../../../spec/protocol.ts";
 import type { ProcessId } from "../../../spec/vocabulary.ts";
-import { Decoder, encoded, type Frame, type FrameKind, type FrameRefusal, greeting } from "./frames.ts";
+import { type Frame, type FrameKind, type FrameRefusal, formatFrame, greeting, parseFrame } from "./frames.ts";
 import { beatOf, Pulse } from "./pulse.ts";
 import { type Terms, termsOf } from "./terms.ts";
+import type { Channel } from "./transport.ts";
 
 /** Why a connection or a frame was refused. */
 export type ConnectionRefusal =
@@ -13,6 +13,7 @@ export type ConnectionRefusal =
   | "another cluster"
   | "another protocol"
   | "other members"
+  | "other order"
   | "other parameters"
   | "other tick"
   | "an older incarnation connects"
@@ -55,7 +56,11 @@ export interface ConnectionReports {
   agreed(connection: Connection, other: Other, terms: Terms | null): ConnectionRefusal | null;
   /** The other end is an observer. Returns why it is refused, or `null`. */
   observed(connection: Connection): ConnectionRefusal | null;
+  /** The other end looks for a twin. Returns the answer, or `null` for none. */
+  probed(token: unknown): string | null;
   message(frame: Frame): void;
+  /** The transport has thrown. */
+  failed(error: unknown): void;
   /** This process has refused something. */
   refused(why: ConnectionRefusal): void;
   /** The other end has closed the connection for this reason. */
@@ -72,14 +77,14 @@ export const silentBeats = 4;
 
 /** One connection, from the moment when it was opened or accepted. */
 export class Connection {
-  readonly #socket: Socket;
+  readonly #channel: Channel;
   readonly #party: Party;
   readonly #reports: ConnectionReports;
   /** How long the other end may be silent, and how old a message may be, in milliseconds. */
   #silenceMs: number;
-  readonly #decoder = new Decoder();
   readonly #pulse = new Pulse();
-  #patience: NodeJS.Timeout;
+  readonly #patience: ReturnType<typeof setTimeout>;
+  #token: string | undefined;
   #other: Other | null = null;
   #greetedAt = 0;
   #hasAgreed = false;
@@ -89,19 +94,30 @@ export class Connection {
   /** The callers that wait for a sign of life from the other end. */
   #challenges: { readonly at: number; readonly answer: (isAlive: boolean) => void }[] = [];
 
-  constructor(socket: Socket, party: Party, reports: ConnectionReports) {
-    this.#socket = socket;
+  constructor(channel: Channel, party: Party, reports: ConnectionReports) {
+    this.#channel = channel;
     this.#party = party;
     this.#silenceMs = silentBeats * party.beatMs;
     this.#reports = reports;
     this.#patience = setTimeout(() => this.refuse("no hello"), patienceMs);
-    socket.setNoDelay(true);
-    socket.setKeepAlive(true, 10_000);
-    socket.on("data", (bytes) => this.#read(bytes));
-    socket.on("drain", () => reports.drained(this));
-    // The reason for an error does not matter: the connection is closed and replaced.
-    socket.on("error", () => this.close());
-    socket.on("close", () => this.close());
+  }
+
+  /** Starts to read. */
+  start(): void {
+    this.#callChannel(() =>
+      this.#channel.start({
+        receive: (text) => this.#read(text),
+        drained: () => {
+          if (!this.#isClosed) this.#reports.drained(this);
+        },
+        closed: () => this.close(),
+      }),
+    );
+  }
+
+  /** The token in the terms of the other end, if it has sent one. */
+  get token(): string | undefined {
+    return this.#token;
   }
 
   /** The other end; `null` before it has identified itself. */
@@ -119,9 +135,9 @@ export class Connection {
     this.#send("hello", to, this.#party.protocol, greeting);
   }
 
-  /** Writes bytes. Returns whether more may follow at once. */
-  write(bytes: Buffer): boolean {
-    return !this.#isClosed && this.#socket.write(bytes);
+  /** Sends the text of a frame. Returns whether more may follow at once. */
+  write(text: string): boolean {
+    return !this.#isClosed && this.#callChannel(() => this.#channel.send(text)) !== false;
   }
 
   /** Closes the connection if the other end is silent. Otherwise sends a sign of life. Called every beat. */
@@ -133,8 +149,7 @@ export class Connection {
 
   /** Reports the leader to an observer. An observer that does not read is disconnected. */
   inform({ leader, epoch }: Leadership): void {
-    this.#send("leader", 0, [leader, epoch ?? null, this.#party.beatMs]);
-    if (this.#socket.writableNeedDrain) this.close();
+    if (!this.#send("leader", 0, [leader, epoch ?? null, this.#party.beatMs])) this.close();
   }
 
   /**
@@ -162,26 +177,33 @@ export class Connection {
     const other = this.#other;
     if (this.#isObserved || other?.hasPulse === true) this.#send("refusal", other?.id ?? 0, why);
     this.#reports.refused(why);
-    this.#end(() => this.#socket.destroySoon());
+    this.close();
   }
 
   close(): void {
-    this.#end(() => this.#socket.destroy());
-  }
-
-  #end(destroy: () => void): void {
     if (this.#isClosed) return;
     this.#isClosed = true;
     clearTimeout(this.#patience);
-    destroy();
+    this.#callChannel(() => this.#channel.close());
     this.#reports.closed(this);
     for (const { answer } of this.#challenges.splice(0)) answer(false);
   }
 
-  #send(kind: FrameKind, to: ProcessId, content: unknown, toIncarnation: number | null = null): void {
+  /** If the channel throws, the connection is closed and replaced. */
+  #callChannel(call: () => unknown): unknown {
+    try {
+      return call();
+    } catch (error) {
+      this.close();
+      this.#reports.failed(error);
+      return false;
+    }
+  }
+
+  #send(kind: FrameKind, to: ProcessId, content: unknown, toIncarnation: number | null = null): boolean {
     const { cluster, self: from, incarnation } = this.#party;
-    const bytes = encoded({ cluster, from, incarnation, to, toIncarnation, kind, content });
-    if (bytes !== null) this.write(bytes);
+    const text = formatFrame({ cluster, from, incarnation, to, toIncarnation, kind, content });
+    return text !== null && this.write(text);
   }
 
   /** Sends a pulse, and returns the time in it. */
@@ -191,15 +213,12 @@ export class Connection {
     return at;
   }
 
-  #read(bytes: Buffer): void {
+  #read(text: string): void {
     if (this.#isClosed) return;
     this.#pulse.heard();
-    const { frames, refusal } = this.#decoder.push(bytes);
-    for (const frame of frames) {
-      if (this.#isClosed) return;
-      this.#take(frame);
-    }
-    if (refusal !== null) this.refuse(refusal);
+    const frame = parseFrame(text);
+    if (typeof frame === "string") this.refuse(frame);
+    else this.#take(frame);
   }
 
   #take(frame: Frame): void {
@@ -216,6 +235,12 @@ export class Connection {
     if (frame.kind === "observe") {
       clearTimeout(this.#patience);
       return this.#reports.observed(this);
+    }
+    if (frame.kind === "probe") {
+      const answer = this.#reports.probed(frame.content);
+      if (answer !== null) this.#send("probe", frame.from, answer);
+      this.close();
+      return null;
     }
     if (other === null) return this.#meet(frame);
     switch (frame.kind) {
@@ -252,13 +277,14 @@ export class Connection {
 
   #agree(other: Other, terms: Terms | null): ConnectionRefusal | null {
     this.#hasAgreed = true;
+    this.#token = terms?.token;
     clearTimeout(this.#patience);
     // All following frames were sent after the other end had read our hello.
     this.#pulse.take({ at: 0, echo: this.#greetedAt });
     if (other.hasPulse) this.#sendPulse(other);
     // A process with longer ticks sends signs of life less often.
     this.#silenceMs = silentBeats * Math.max(this.#party.beatMs, terms?.beatMs ?? 0);
-    return this.#reports.agreed(this, other, terms);
+    return this.#isClosed ? null : this.#reports.agreed(this, other, terms);
   }
 
   #answerChallenges(): void {
@@ -278,7 +304,7 @@ export class Connection {
     if (cluster !== this.#party.cluster) return "another cluster";
     if (this.#isObserved) return "garbage";
     if (to !== this.#party.self) return "stranger";
-    if (kind === "observe") return other === null ? null : "garbage";
+    if (kind === "observe" || kind === "probe") return other === null ? null : "garbage";
     if (kind === "leader") return "garbage";
     if ((kind === "hello") !== (other === null)) return "no hello";
     if (other === null) return content === this.#party.protocol ? null : "another protocol";

@@ -13,31 +13,47 @@ export interface Terms {
   readonly beatMs: number;
   /** The length of the sender's tick in milliseconds. The first two releases do not send it. */
   readonly tickMs?: number;
+  /** The processes as the sender has listed them, if that matters: see `order.ts`. */
+  readonly order?: readonly ProcessId[];
+  /** The shorter list to which the sender changes once enough others can follow: see `Shrink`. */
+  readonly next?: readonly ProcessId[];
+  /** Tells two programs apart that have the same number and the same incarnation. */
+  readonly token?: string;
 }
 
 /** The values that must be the same in all processes. */
-type Setup = Pick<Terms, "members" | "parameters">;
+type Setup = Pick<Terms, "members" | "parameters" | "order">;
 
 /** Parses terms from the content of their frame; `null` if they are invalid. */
 export function termsOf(content: unknown): Terms | null {
   if (typeof content !== "object" || content === null) return null;
-  const { members, parameters = null, epoch, beatMs, tickMs } = content as Partial<Record<keyof Terms, unknown>>;
-  const areMembers = Array.isArray(members) && members.every((member) => Number.isSafeInteger(member));
+  const given = content as Partial<Record<keyof Terms, unknown>>;
+  const { members, parameters = null, epoch, beatMs, tickMs, order, next, token } = given;
   const isBeat = Number.isSafeInteger(beatMs) && (beatMs as number) >= 1;
-  if (!areMembers || !isBeat || !(epoch === null || Number.isSafeInteger(epoch))) return null;
+  if (!isList(members) || !isBeat || !(epoch === null || Number.isSafeInteger(epoch))) return null;
   return {
-    members: members as readonly ProcessId[],
+    members,
     parameters,
     epoch: epoch as number | null,
     beatMs: beatMs as number,
     ...(typeof tickMs === "number" && tickMs > 0 ? { tickMs } : {}),
+    ...(isList(order) ? { order } : {}),
+    ...(isList(next) ? { next } : {}),
+    ...(typeof token === "string" ? { token } : {}),
   };
 }
 
+function isList(value: unknown): value is readonly ProcessId[] {
+  return Array.isArray(value) && value.every((member) => Number.isSafeInteger(member));
+}
+
 /** The difference between the terms of two processes; `null` if they agree. */
-export function difference(ours: Setup, theirs: Setup): "other parameters" | "other members" | null {
+export function difference(ours: Setup, theirs: Setup): "other parameters" | "other members" | "other order" | null {
   if (canonical(ours.parameters) !== canonical(theirs.parameters)) return "other parameters";
-  return canonical(ours.members) === canonical(theirs.members) ? null : "other members";
+  if (canonical(ours.members) !== canonical(theirs.members)) return "other members";
+  // Earlier releases do not send their order.
+  const areKnown = ours.order !== undefined && theirs.order !== undefined;
+  return areKnown && canonical(ours.order) !== canonical(theirs.order) ? "other order" : null;
 }
 
 /** JSON with sorted keys, so that equal values have the same text. */

@@ -1,6 +1,6 @@
 /** Converts names of processes to numbers, which algorithms use. */
-import { createHash } from "node:crypto";
 import type { ProcessId } from "../../../spec/vocabulary.ts";
+import { computeSha256 } from "./sha256.ts";
 
 /**
  * The number of a process. For `"3"` it is 3. For any other name it is computed from the name, so
@@ -12,7 +12,8 @@ import type { ProcessId } from "../../../spec/vocabulary.ts";
  */
 export function numberOf(name: string | number): ProcessId {
   if (typeof name === "number" || (name.trim() !== "" && !Number.isNaN(Number(name)))) return Number(name);
-  return 2 ** 47 + (createHash("sha256").update(name).digest().readUIntBE(0, 6) % 2 ** 47);
+  const [high, low] = computeSha256(name);
+  return 2 ** 47 + ((high! * 2 ** 16 + (low! >>> 16)) % 2 ** 47);
 }
 
 /** The names of the processes by their numbers. */
@@ -26,4 +27,9 @@ export class Names {
   of(id: ProcessId): string {
     return this.#names.get(id) ?? String(id);
   }
+}
+
+/** A text that tells this use of a name from every other one. It need not be secret. */
+export function drawToken(): string {
+  return [Math.random(), Math.random()].map((chance) => chance.toString(36).slice(2, 10)).join("");
 }

@@ -1,11 +1,18 @@
 import { HostError } from "../error.ts";
 import type { Caller } from "../known-options.ts";
+import { runSoon } from "./time.ts";
 
 export { HostError };
 
 /** The errors and warnings about the options of a function. */
 export function describeCaller(name: string): Caller {
   return { name, fail: (message) => new HostError("option", message), warn: (message) => console.warn(message) };
+}
+
+/** The error for a value that a transport has thrown. */
+export function describeTransportError(cause: unknown): HostError {
+  const message = `the transport fails: ${cause instanceof Error ? cause.message : String(cause)}`;
+  return new HostError("transport", `${message}\nMessages are lost until it works again.`, { cause });
 }
 
 /** The functions that handle errors. */
@@ -22,7 +29,7 @@ export interface Errors {
  */
 export function errorsOf(onError: ((error: unknown) => void) | undefined): Errors {
   const fail = (error: unknown): void => {
-    setImmediate(() => {
+    runSoon(() => {
       throw error;
     });
   };
@@ -34,4 +41,18 @@ export function errorsOf(onError: ((error: unknown) => void) | undefined): Error
     }
   };
   return { report, fail: typeof onError === "function" ? report : fail };
+}
+
+/** The number of messages that `skipRepeats` remembers. */
+const mostRemembered = 1_000;
+
+/** Passes each error on, unless one with the same message was passed on before. */
+export function skipRepeats(report: (error: Error) => void): (error: Error) => void {
+  const seen = new Set<string>();
+  return (error) => {
+    if (seen.has(error.message)) return;
+    if (seen.size === mostRemembered) seen.clear();
+    seen.add(error.message);
+    report(error);
+  };
 }

@@ -1,5 +1,5 @@
 import type { Leadership } from "../../../spec/protocol.ts";
-import type { ProcessId, Vocabulary } from "../../../spec/vocabulary.ts";
+import type { ProcessId } from "../../../spec/vocabulary.ts";
 import type { Announcer } from "../announcer.ts";
 import type { ElectionEvents, Participant, Reign, Work } from "../participant.ts";
 import type { Counters } from "./counters.ts";
@@ -7,7 +7,8 @@ import { errorsOf } from "./error.ts";
 import { Member } from "./member.ts";
 import { metricsOf } from "./metrics.ts";
 import type { Names } from "./names.ts";
-import type { Checked, ElectorOptions } from "./options.ts";
+import type { Checked } from "./options.ts";
+import type { Services } from "./services.ts";
 
 /** One process of an election. */
 export class Elector implements Participant<AbortSignal> {
@@ -18,11 +19,11 @@ export class Elector implements Participant<AbortSignal> {
   readonly #cluster: string;
 
   /** @internal */
-  constructor(options: ElectorOptions<Vocabulary>, checked: Checked) {
-    this.id = options.id;
+  constructor(checked: Checked, services: Services) {
+    this.id = checked.id;
     this.#names = checked.names;
     this.#cluster = checked.cluster;
-    this.#member = new Member(options, checked, errorsOf(options.onError));
+    this.#member = new Member(checked, services, errorsOf(checked.options.onError));
     this.#announcer = this.#member.lifecycle.announcer;
   }
 

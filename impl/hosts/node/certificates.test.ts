@@ -1,0 +1,145 @@
+/** What processes say about wrong certificates, and their renewal. The certificates are created by openssl. */
+import { execFileSync, spawnSync } from "node:child_process";
+import { once } from "node:events";
+import { mkdtempSync, readFileSync, writeFileSync } from "node:fs";
+import { connect } from "node:net";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { afterEach, beforeAll, describe, expect, test } from "vitest";
+import { freePorts } from "../../../model/cli/cluster/cluster.ts";
+import { until } from "../../../model/cli/cluster/leader-watch.ts";
+import { type Credentials, createElector, createObserver, type Elector, type HostError } from "./index.ts";
+
+const directory = mkdtempSync(join(tmpdir(), "interregnum-certificates-"));
+const openssl = (line: string): unknown => execFileSync("openssl", line.split(" "), { cwd: directory, stdio: "pipe" });
+const read = (file: string): Buffer => readFileSync(join(directory, file));
+const newKey = "-newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes";
+const patienceMs = 60_000;
+
+/** Credentials as cert-manager issues them: the name is only a subject alternative name. */
+function issue(
+  alternative: string,
+  { by = "ours", days = 2, usage = "serverAuth,clientAuth", subject = "/O=test" } = {},
+): Credentials {
+  writeFileSync(join(directory, "extensions"), `subjectAltName=${alternative}\nextendedKeyUsage=${usage}\n`);
+  openssl(`req ${newKey} -keyout key -out request -subj ${subject}`);
+  openssl(
+    `x509 -req -in request -CA ${by}.pem -CAkey ${by}.key -CAcreateserial -days ${days} -extfile extensions -out cert`,
+  );
+  return { cert: read("cert"), key: read("key"), ca: read("ours.pem") };
+}
+
+const open: { close(): unknown }[] = [];
+afterEach(() => Promise.all(open.splice(0).map((each) => each.close())));
+
+/** Two processes. Process 1 connects to process 2, which is at `localhost`. */
+async function startPair(...all: readonly (Credentials | (() => Credentials))[]) {
+  const ports = await freePorts(2);
+  const processes = { 1: `127.0.0.1:${ports[0]}`, 2: `localhost:${ports[1]}` };
+  const said: string[][] = [[], []];
+  const electors: Elector[] = [];
+  for (const [i, credentials] of all.entries()) {
+    const onError = (error: unknown): unknown =>
+      (error as HostError).code === "certificate" && said[i]!.push((error as HostError).message);
+    const dataDir = mkdtempSync(join(directory, "disk-"));
+    electors.push(await createElector({ id: i + 1, processes, dataDir, credentials, onError, tickMs: 40 }));
+    open.push(electors[i]!);
+  }
+  const hasLeader = (): boolean => electors.some(({ reign }) => reign !== null);
+  return { electors, said, processes, ports, hasLeader };
+}
+
+describe.skipIf(spawnSync("openssl", ["version"]).status !== 0)("with credentials", () => {
+  beforeAll(() => {
+    for (const name of ["ours", "other"])
+      openssl(`req -x509 ${newKey} -keyout ${name}.key -out ${name}.pem -subj /CN=${name}`);
+  });
+
+  test.each([
+    ["DNS:1", "DNS:process-2"],
+    ["IP:127.0.0.1", "DNS:localhost"],
+  ])("the alternative names %s and %s are enough", async (one, two) => {
+    const { hasLeader, said } = await startPair(issue(one), issue(two));
+    expect([await until(hasLeader, patienceMs), said]).toEqual([true, [[], []]]);
+  });
+
+  const faults = [
+    ["has expired", { days: -1 }],
+    ["is not signed by the authority in ca", { by: "other" }],
+    ["lacks", { usage: "codeSigning" }],
+  ] as const;
+
+  test.each(faults.flatMap(([what, how]) => [0, 1].map((bad) => [what, bad, how] as const)))(
+    "both ends say once that a certificate %s, in place %d",
+    async (what, bad, how) => {
+      const { said, electors } = await startPair(...[0, 1].map((i) => issue(`DNS:${i + 1}`, i === bad ? how : {})));
+      await until(() => said[1 - bad]!.length > 0 && (electors[1]!.counters.refused.stranger ?? 0) >= 3, patienceMs);
+      const whose = bad === 0 ? "a program that connects to process 2" : "process 2";
+      expect(said[1 - bad]).toEqual([expect.stringContaining(`the certificate of ${whose} ${what}`)]);
+      expect(said[bad]).toEqual([expect.stringContaining(`the certificate of this process, ${bad + 1}, ${what}`)]);
+      expect(electors[0]!.connected).toEqual([]);
+    },
+  );
+
+  test.each([
+    ["a wildcard", "DNS:*.example.test", "/O=test"],
+    ["the name of the other process", "DNS:2", "/O=test"],
+    ["the common name of the other process", "DNS:1", "/CN=process-2"],
+  ])("%s does not name a process", async (_, alternative, subject) => {
+    const { said, electors } = await startPair(issue(alternative, { subject }), issue("DNS:2"));
+    await until(() => said[1]!.length > 0, patienceMs);
+    const message = expect.stringMatching(
+      /process 1 does not name it: .*\n.*alternative names process-1, 1, 127.0.0.1/,
+    );
+    expect([said, electors[1]!.connected]).toEqual([[[message], [message]], []]);
+  });
+
+  test("expired certificates are renewed without a restart, even if the key comes first", async () => {
+    const current = [1, 2].map((id) => issue(`DNS:${id}`, { days: -1 }));
+    const renewed = [1, 2].map((id) => issue(`DNS:${id}`));
+    const { said, hasLeader } = await startPair(
+      () => current[0]!,
+      () => current[1]!,
+    );
+    current[1] = { ...current[1]!, key: renewed[1]!.key };
+    const isSaid = (): boolean => said[1]!.some((text) => /cannot be used: .*\nThe earlier ones stay/.test(text));
+    expect([await until(isSaid, patienceMs), hasLeader()]).toEqual([true, false]);
+    current.splice(0, 2, ...renewed);
+    expect(await until(hasLeader, patienceMs)).toBe(true);
+  });
+
+  test("a key that does not belong to the certificate is refused at once", async () => {
+    const mixed = { ...issue("DNS:1"), key: issue("DNS:1").key };
+    await expect(startPair(mixed)).rejects.toMatchObject({
+      code: "certificate",
+      message: expect.stringMatching(/cannot be used/),
+    });
+  });
+
+  test("an observer follows the election, and names a certificate that it refuses", async () => {
+    const { processes, hasLeader } = await startPair(issue("DNS:1"), issue("DNS:2"));
+    await until(hasLeader, patienceMs);
+    const said: string[] = [];
+    const onError = (error: unknown): unknown => said.push((error as Error).message);
+    const credentials = issue("DNS:observer");
+    const trusting = await createObserver({ processes, credentials: () => credentials });
+    open.push(
+      trusting,
+      await createObserver({ processes, onError, credentials: { ...credentials, ca: read("other.pem") } }),
+    );
+    expect(await until(() => trusting.leaderName !== null && said.length === 2, patienceMs)).toBe(true);
+    expect(said.sort()[0]).toContain("the certificate of process 1 is not signed by the authority in ca");
+  });
+
+  test("close ends a connection that is in the handshake, and does not wait for its timeout", async () => {
+    const { electors, ports } = await startPair(issue("DNS:1"));
+    const socket = connect(ports[0]!, "127.0.0.1").on("error", () => {});
+    const closed = new Promise((resolve) => socket.resume().on("close", resolve));
+    await once(socket, "connect");
+    await until(() => electors[0]!.counters.writes > 0, patienceMs);
+    await electors[0]!.close();
+    // A handshake that has timed out would have been counted.
+    expect(electors[0]!.counters.refused).toEqual({});
+    await closed;
+  });
+});

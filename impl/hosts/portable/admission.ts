@@ -1,0 +1,164 @@
+/**
+ * Decides which processes take part in an election together: those with the same list of processes
+ * and the same parameters. If two processes differ, they exchange no messages, and the one that was
+ * started later reports an error.
+ */
+import type { ProcessId } from "../../../spec/vocabulary.ts";
+import { epochAt } from "../first-epoch.ts";
+import type { Other } from "./connection.ts";
+import { HostError } from "./error.ts";
+import type { Kept } from "./kept.ts";
+import { Change, Shrink } from "./membership.ts";
+import type { Names } from "./names.ts";
+import { dependsOnOrder } from "./order.ts";
+import { canonical, difference, type Terms } from "./terms.ts";
+
+/** The decision about another process, from its terms. */
+export interface Judgement {
+  /** Why no messages are exchanged with it; `null` if they are. */
+  readonly refusal: ReturnType<typeof difference>;
+  /** The error for the user of the process that was started later; `null` if that is the other one. */
+  readonly error: HostError | null;
+}
+
+export class Admission {
+  readonly #self: ProcessId;
+  /** The processes of the options, as listed and in ascending order. */
+  readonly #listed: readonly ProcessId[];
+  readonly #wanted: readonly ProcessId[];
+  readonly #names: Names;
+  readonly #parameters: unknown;
+  /** The name of the protocol. */
+  readonly #protocol: string;
+  /** The processes with which this one takes part, as listed. */
+  #order: readonly ProcessId[];
+  /** Whether the disk or another process had the same list of processes. */
+  #isKnown = false;
+  #change: Change | null = null;
+  #shrink: Shrink | null = null;
+  /** At the first start, the wait for a majority with the same order. */
+  #agreement: Change | null = null;
+
+  constructor(self: ProcessId, members: readonly ProcessId[], parameters: unknown, names: Names, protocol = "") {
+    this.#names = names;
+    this.#self = self;
+    this.#listed = members;
+    this.#order = members;
+    this.#wanted = sortList(members);
+    this.#parameters = parameters;
+    this.#protocol = protocol;
+  }
+
+  /** The processes with which this one takes part, as listed. */
+  get order(): readonly ProcessId[] {
+    return this.#order;
+  }
+
+  /** The list in use, as the terms and the disk have it. */
+  get lists(): Pick<Terms, "members" | "order"> {
+    const order = this.#order;
+    return { members: sortList(order), ...(dependsOnOrder(this.#protocol, order) ? { order } : {}) };
+  }
+
+  /** The change of the list of processes that must end before this process takes part; `null` if there is none. */
+  get change(): Change | null {
+    return this.#change;
+  }
+
+  /** Whether this process has to hear from more processes before it takes part. */
+  get mustWait(): boolean {
+    return (this.#change ?? this.#agreement)?.isSafe === false;
+  }
+
+  /** Whether this process has kept its earlier list so far, and now has to boot with the new one. */
+  get mustMove(): boolean {
+    return this.#shrink?.isOver === true && this.#order !== this.#listed;
+  }
+
+  /**
+   * The process boots with the content of its disk. An algorithm without epochs does not guarantee
+   * a single leader, so it does not wait for a change.
+   *
+   * @param hasEpochs - whether the algorithm always knows an epoch
+   * @param mayHaveEpochs - whether it knows one at least with a leader
+   */
+  boot(found: Kept | null, hasEpochs: boolean, mayHaveEpochs: boolean = hasEpochs): void {
+    const kept = found?.durable === undefined ? null : found;
+    const [self, wanted] = [this.#self, this.#wanted];
+    this.#isKnown ||= kept?.members !== undefined;
+    if (hasEpochs) this.#shrink ??= Shrink.of(self, kept, wanted);
+    // The files of earlier releases do not have the order of the old list.
+    const former = dependsOnOrder(this.#protocol, kept?.members ?? []) ? kept?.order : this.#shrink?.former;
+    const stays = this.#shrink?.isOver === false && former !== undefined;
+    if (!stays) this.#shrink = null;
+    this.#order = stays ? former : this.#listed;
+    this.#change = hasEpochs && !stays ? Change.of(self, kept, wanted) : null;
+    this.#agreement = null;
+    if (!dependsOnOrder(this.#protocol, wanted) || !mayHaveEpochs || stays) return;
+    // Some algorithms let a process lead before it has heard of any other.
+    if (kept === null) this.#agreement = Change.ofOrder(self, wanted);
+    else if (
+      kept.order !== undefined &&
+      kept.members?.join() === wanted.join() &&
+      kept.order.join() !== this.#listed.join()
+    )
+      this.#change ??= Change.ofOrder(self, wanted);
+  }
+
+  /**
+   * The lowest epoch in which this process may take part.
+   *
+   * @param first - the lowest epoch that the user has set
+   */
+  firstEpoch(kept: Kept | null, first: number | undefined): number {
+    const change = this.#change;
+    // If the earlier epochs are not known, use the clock.
+    const known = kept?.durable === undefined || change !== null ? epochAt(Date.now()) : 0;
+    // There may still be a leader of the latest epoch, elected by the old list.
+    return Math.max(first ?? known, change === null ? 0 : change.epoch + 1);
+  }
+
+  /** The terms that this process sends to the others. */
+  terms(epoch: number | null): Omit<Terms, "beatMs"> {
+    const next = this.#shrink === null ? {} : { next: this.#wanted };
+    return { ...this.lists, parameters: this.#parameters, epoch, ...next };
+  }
+
+  /** Checks the terms of another process. */
+  judge(incarnation: number, other: Other, theirs: Terms): Judgement {
+    const ours = this.terms(null);
+    const refusal = difference(ours, theirs);
+    this.#shrink?.heard(other.id, theirs.next ?? theirs.members);
+    if (refusal === null) {
+      this.#isKnown = true;
+      this.#change?.heard(other.id, theirs.epoch);
+      this.#agreement?.heard(other.id, null);
+      return { refusal, error: null };
+    }
+    if (refusal === "other order") return { refusal, error: this.#describeOrders(other.id, theirs.order ?? []) };
+    const what = refusal === "other members" ? "members" : "parameters";
+    // A process that was running before, and has a new list, waits until the others have this list, too: see `Change`.
+    const isWrong = incarnation > other.incarnation && (what === "parameters" || !this.#isKnown);
+    if (!isWrong) return { refusal, error: null };
+    const shown = (terms: Pick<Terms, "members" | "parameters">): string =>
+      canonical(what === "members" ? terms.members.map((member) => this.#names.of(member)) : terms.parameters);
+    const values = `${shown(ours)} here, ${shown(theirs)} there`;
+    const error = new HostError(
+      what,
+      `process ${this.#names.of(this.#self)} was started with other ${what} than process ${this.#names.of(other.id)}, which runs already: ${values}\nThey do not talk to each other. Start all processes with the same ${what}.`,
+    );
+    return { refusal, error };
+  }
+
+  #describeOrders(other: ProcessId, theirs: readonly ProcessId[]): HostError {
+    const [here, there] = [this.#order, theirs].map((list) => list.map((each) => this.#names.of(each)).join(", "));
+    return new HostError(
+      "order",
+      `process ${this.#names.of(this.#self)} lists the processes in another order than process ${this.#names.of(other)}: ${here} here; ${there} there\nThey do not talk to each other, since the algorithm gives each process its part by its place. Write processes in the same order everywhere.`,
+    );
+  }
+}
+
+function sortList(processes: readonly ProcessId[]): readonly ProcessId[] {
+  return [...processes].sort((a, b) => a - b);
+}

@@ -1,0 +1,16 @@
+/**
+ * Elections over any transport and any storage, in any runtime.
+ *
+ * @module interregnum/hosts/portable
+ */
+
+export type { ElectionEvents, Participant, Reign, Work } from "../participant.ts";
+export type { Counters } from "./counters.ts";
+export { createElector, type DefaultPortableOptions, type PortableOptions } from "./create.ts";
+export { Elector } from "./elector.ts";
+export { HostError } from "./error.ts";
+export type { CommonOptions } from "./options.ts";
+export { type Messages, overMessages } from "./over-messages.ts";
+export { overPorts, type Port } from "./ports.ts";
+export type { Storage } from "./storage.ts";
+export type { Channel, ChannelListener, Transport, TransportHost } from "./transport.ts";

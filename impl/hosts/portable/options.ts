@@ -1,0 +1,137 @@
+import { isRaftProductionMessage } from "../../../spec/algorithms/raft-production/messages.ts";
+import type { MessageTest } from "../../../spec/messages.ts";
+import type { Model } from "../../../spec/model.ts";
+import type { ProcessId, Vocabulary } from "../../../spec/vocabulary.ts";
+import { mostWaitMs } from "../clock.ts";
+import type { Kind } from "../known-options.ts";
+import { findGraceMistake } from "../lifecycle-runner.ts";
+import { restTicks } from "../runner.ts";
+import { HostError } from "./error.ts";
+import { Names, numberOf } from "./names.ts";
+import { standard } from "./standard.ts";
+
+/** The options of one process of an election that do not depend on its transport and storage. */
+export interface CommonOptions<V extends Vocabulary> {
+  /** The algorithm: a model of this package, or your own. */
+  readonly algorithm: Pick<Model<V>, "protocol" | "parameters" | "configurations" | "epochs" | "requests">;
+  /**
+   * Tests whether a value is a message of the algorithm. Each algorithm exports such a test, except
+   * `raft-log`, whose log needs a host that applies it.
+   */
+  readonly isMessage: MessageTest<V>;
+  /**
+   * The length of a tick in milliseconds: more than 0, 250 by default. It must be several times as
+   * long as a message and a write take. If the algorithm relies on time, processes with different
+   * ticks refuse each other.
+   */
+  readonly tickMs?: number;
+  /**
+   * How long the work in `lead` may take to stop after its signal has aborted, in milliseconds:
+   * 5,000 by default. `resign` and `close` keep the lead for this long.
+   */
+  readonly graceMs?: number;
+  /** The parameters; those of the algorithm by default. */
+  readonly parameters?: V["Parameters"];
+  /**
+   * The lowest epoch: a whole number of at least 0. By default, a process that has stored nothing
+   * starts with an epoch from the clock, so that epochs grow even if all disks are lost. It is refused
+   * if the algorithm cannot begin there.
+   */
+  readonly firstEpoch?: number;
+  /** The name of the cluster, "interregnum" by default. Processes of other clusters are refused. */
+  readonly cluster?: string;
+  /** Gets a line of text when the leader or a connection changes, and for the first refusal of each kind. */
+  readonly log?: (message: string) => void;
+  /**
+   * The most messages that wait for one process: a whole number of at least 1, 256 by default. If
+   * there are more, the oldest is lost.
+   */
+  readonly queueMost?: number;
+  /**
+   * Gets each error. By default, errors of `lead` and of logs, `no-leader`, `work-stuck` and refusals
+   * by other processes are printed.
+   * If a listener throws, or if the election cannot continue, for example because the disk is
+   * full, the default is to throw the error, which ends the program.
+   */
+  readonly onError?: (error: unknown) => void;
+}
+
+/** The types of the options. `id` is a number or a name. */
+export const commonKinds: Readonly<Record<keyof CommonOptions<Vocabulary> | "id" | "processes", Kind>> = {
+  id: "unknown",
+  processes: "object",
+  algorithm: "object",
+  isMessage: "function",
+  tickMs: "number",
+  graceMs: "number",
+  parameters: "unknown",
+  firstEpoch: "number",
+  cluster: "string",
+  log: "function",
+  queueMost: "number",
+  onError: "function",
+};
+
+/** The options as a program may give them. */
+export interface GivenOptions extends Partial<CommonOptions<Vocabulary>> {
+  readonly id?: ProcessId | string;
+}
+
+/** The checked options. */
+export interface Checked {
+  readonly options: CommonOptions<Vocabulary>;
+  readonly id: ProcessId;
+  readonly cluster: string;
+  /** All processes: numbers in ascending order, and then names as they were listed. */
+  readonly ids: readonly ProcessId[];
+  readonly names: Names;
+  readonly tickMs: number;
+  readonly queueMost: number;
+}
+
+/** @throws HostError `option` unless it is fine */
+export function checkOption(isFine: boolean, what: string): void {
+  if (!isFine) throw new HostError("option", `createElector: ${what}`);
+}
+
+/**
+ * Checks the options of a process, and fills in the default algorithm.
+ *
+ * @param listed - the names or numbers of all processes
+ * @throws HostError `option`
+ */
+export function checkOptions(given: GivenOptions, listed: readonly string[]): Checked {
+  const { algorithm = standard, tickMs = 250, firstEpoch = 0, cluster = "interregnum", queueMost = 256 } = given;
+  const check = checkOption;
+  const isStandard = algorithm.protocol?.name === standard.protocol.name;
+  const isMessage = given.isMessage ?? (isStandard ? isRaftProductionMessage : undefined);
+  // The types are lost here, but values of a vocabulary only go to the protocol that they come from.
+  const options = { ...given, algorithm, isMessage } as unknown as CommonOptions<Vocabulary>;
+  const numbers = listed.map(numberOf);
+  const twice = listed.find((_, i) => numbers.indexOf(numbers[i]!) < i);
+  check(twice === undefined, `processes names ${twice} twice\nGive each process a name of its own.`);
+  check(given.id !== undefined, "id is missing\nGive the name or number of this process.");
+  check(isMessage !== undefined, "isMessage is missing\nGive the test for messages that belongs to the algorithm.");
+  const wrong = numbers.find((each) => !(Number.isInteger(each) && each >= 1));
+  check(wrong === undefined, `a process is numbered ${wrong}\nNumber them by whole numbers from 1.`);
+  const id = numberOf(String(given.id));
+  const ids = Object.keys(Object.fromEntries(numbers.map((each) => [each, true]))).map(Number);
+  const names = new Names([...listed, String(given.id)]);
+  const all = ids.map((each) => names.of(each)).join(", ") || "nobody";
+  check(ids.includes(id), `id is ${names.of(id)}, and processes names ${all}\nName this process, too.`);
+  const parameters = options.parameters ?? algorithm.parameters ?? null;
+  const mostMs = Math.floor(
+    mostWaitMs / restTicks(options.algorithm.protocol, { self: id, processes: ids, parameters }),
+  );
+  check(tickMs > 0, `tickMs is ${tickMs}\nGive a number of milliseconds above 0.`);
+  check(tickMs <= mostMs, `tickMs is ${tickMs}\nGive at most ${mostMs}: no timer runs for more than 24 days.`);
+  const graceMistake = findGraceMistake(given.graceMs);
+  check(graceMistake === null, graceMistake ?? "");
+  check(Number.isInteger(queueMost) && queueMost >= 1, `queueMost is ${queueMost}\nGive a whole number of at least 1.`);
+  check(
+    Number.isSafeInteger(firstEpoch) && firstEpoch >= 0,
+    `firstEpoch is ${firstEpoch}\nGive a whole number of at least 0.`,
+  );
+  check(cluster !== "" && cluster.length <= 100, "cluster is empty, or longer than 100 characters");
+  return { options, id, cluster, ids, names, tickMs, queueMost };
+}

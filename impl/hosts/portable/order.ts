@@ -1,0 +1,31 @@
+/**
+ * Many algorithms give a process its part by its place in the list: the first one grants the lease, or leads the first
+ * view. So all processes must list them in the same order. Numbers always are: the keys of an object that are small
+ * whole numbers come in ascending order. Names come as they were written, and are not sorted here, since that would
+ * change the parts in a cluster that is upgraded.
+ */
+import type { Model } from "../../../spec/model.ts";
+import type { Cluster, ProcessId } from "../../../spec/vocabulary.ts";
+
+/** The algorithms that treat their processes as a set. A test compares this list with their steps. */
+export const orderless: readonly string[] = [
+  "bully",
+  "garcia-molina",
+  "omni-paxos",
+  "raft",
+  "raft-log",
+  "raft-production",
+  "zookeeper",
+];
+
+/** Whether two processes could list these processes differently, and then disagree about their parts. */
+export function dependsOnOrder(protocol: string, processes: readonly ProcessId[]): boolean {
+  return !orderless.includes(protocol) && processes.filter((process) => process >= 2 ** 32 - 1).length > 1;
+}
+
+/** The cluster in the order of the model, if it has its own, such as that of a ring. */
+export function arrangeCluster(algorithm: Pick<Model, "configurations">, cluster: Cluster): Cluster {
+  const { processes, parameters } = cluster;
+  const places = algorithm.configurations?.(processes.length, parameters)[0]?.processes;
+  return { ...cluster, processes: places?.map((place) => processes[place - 1]!) ?? processes };
+}

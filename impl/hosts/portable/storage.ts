@@ -1,0 +1,21 @@
+/** What the host needs of a disk. */
+
+/** Keeps one short text for one process: its votes. No other process may use it. */
+export interface Storage {
+  /** What error messages call it, such as the path of a file. */
+  readonly name?: string;
+  /** The text that was saved last; `null` if there is none. It is called once. If it throws, `createElector` does. */
+  load(): string | null | Promise<string | null>;
+  /**
+   * Replaces the text as a whole, and returns once it survives a crash. Calls do not overlap. If it throws, the process
+   * gives up the lead, stops and calls `onError`.
+   */
+  save(text: string): void | Promise<void>;
+  /** Releases what `load` has taken. It is called once, after the last `save`, also if `load` has thrown. */
+  close?(): void | Promise<void>;
+  /**
+   * Appends a line, with its line break, to a log for `interregnum validate`. Each boot has a log with a new name. If
+   * this fails, that log ends, and the election continues. Without this function, nothing is logged.
+   */
+  appendLog?(name: string, line: string): unknown;
+}
