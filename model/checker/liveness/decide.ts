@@ -26,7 +26,7 @@ import { edgesWhere, inverted, openIn, truthOf } from "./marks.ts";
 import { type Obligations, obligationsOf } from "./obligations.ts";
 import { canRecoverPastBounds } from "./past-bounds.ts";
 import { Graph, isWhole, type Unfinished } from "./state-graph.ts";
-import { type StaysAfter, staysAfter } from "./stays-after.ts";
+import { type StaysAfter, staysAfter, whatMustEnd } from "./stays-after.ts";
 
 /** The result for a liveness claim. */
 export interface LivenessFinding {
@@ -130,7 +130,7 @@ function decideRuns<V extends Vocabulary>(
   if (!isSeen) return { verdict: "undecided", about };
   const almostSurely = isRandom && find(false) !== null;
   const isSoon = isTimed && question.claim.kind === "eventuallyAlways" && graph.space.scenario.timing === "timely";
-  const soon = isSoon ? staysAfter(graph, isGood, { mustHeal: fairness.healing !== "none" }) : null;
+  const soon = isSoon ? staysAfter(graph, isGood, whatMustEnd(fairness)) : null;
   return { verdict: "holds", about: { ...about, almostSurely, staysAfter: soon } };
 }
 

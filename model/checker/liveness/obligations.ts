@@ -41,6 +41,11 @@ const plain = { hasEpochs: false, lowers: false } as const;
 const returnOf = "return/";
 const faulty: Event = { type: "fault", key: "fault", process: -1, ...plain };
 
+/** Whether an event is the restart of a process with its disk. */
+export function isReturn({ key }: Pick<Event, "key">): boolean {
+  return key.startsWith(returnOf);
+}
+
 /**
  * Numbers the events of transitions.
  *
@@ -197,7 +202,7 @@ export function obligationsOf(events: readonly Event[], fairness: Fairness): Obl
     return [isStrong.push(obligation === "strong") - 1];
   };
   const ofEvent = events.map(({ type, key, process, hasEpochs }) => {
-    if (key.startsWith(returnOf)) return obligationsFor(key, fairness.returns ?? "none");
+    if (isReturn({ key })) return obligationsFor(key, fairness.returns ?? "none");
     if (type === "fault") return [];
     const own = obligationsFor(key, fairness[classOf[type]], hasEpochs);
     return process < 0 ? own : [...own, ...obligationsFor(`process/${process}`, fairness.processes)];

@@ -1,4 +1,5 @@
 /** Computes how soon a predicate is true for good after the last fault. */
+import type { Fairness } from "../../../spec/fairness.ts";
 import type { Vocabulary } from "../../../spec/vocabulary.ts";
 import { Integers } from "../util/int-arrays.ts";
 import { orderedComponents } from "./components.ts";
@@ -6,6 +7,7 @@ import { expectedTicks } from "./expected-ticks.ts";
 import { backwards, canReach } from "./graph-search.ts";
 import { LongestPaths } from "./longest-paths.ts";
 import { edgesWhere, inverted } from "./marks.ts";
+import { type Event, isReturn } from "./obligations.ts";
 import type { Graph } from "./state-graph.ts";
 
 /**
@@ -30,6 +32,11 @@ export interface StaysAfter {
   readonly mean: number | null;
 }
 
+/** The faults that cannot be the last one, because a fair run has to end them. */
+export function whatMustEnd({ healing, returns = "none" }: Fairness): { mustHeal: boolean; mustReturn: boolean } {
+  return { mustHeal: healing !== "none", mustReturn: returns !== "none" };
+}
+
 /**
  * Computes it on a whole graph in which the claim holds.
  *
@@ -41,11 +48,12 @@ export interface StaysAfter {
  *
  * @param isGood - by state: 1 if the predicate is true in it
  * @param mustHeal - whether each partition heals: then no fault during a partition is the last one
+ * @param mustReturn - whether a process restarts if it can: then no fault before that restart is the last one
  */
 export function staysAfter<V extends Vocabulary>(
   graph: Graph<V>,
   isGood: Uint8Array,
-  { mustHeal }: { readonly mustHeal: boolean },
+  { mustHeal, mustReturn = false }: { readonly mustHeal: boolean; readonly mustReturn?: boolean },
 ): StaysAfter {
   const { codes, targets, events } = graph;
   const isFault = edgesWhere(graph, ({ type }) => type === "fault" || type === "heal");
@@ -53,7 +61,10 @@ export function staysAfter<V extends Vocabulary>(
   const isUnsettled = canReach(backwards(graph, isFault), inverted(isGood));
   const since = isFault.includes(1) ? "last fault" : "start";
   const weights = since === "start" ? initialWeights(graph) : weightsAfterFaults(graph, isFault);
-  const isOngoing = mustHeal ? partitioned(graph) : new Uint8Array(graph.size);
+  const isOngoing = statesWith(
+    graph,
+    (event) => (mustHeal && event.type === "heal") || (mustReturn && isReturn(event)),
+  );
   for (let state = 0; state < graph.size; state++) {
     if (isUnsettled[state] === 0 || isOngoing[state] === 1) weights[state] = 0;
   }
@@ -84,14 +95,14 @@ function initialWeights<V extends Vocabulary>({ size, initial }: Graph<V>): Floa
   return new Float64Array(size).fill(1, 0, initial);
 }
 
-/** By state: 1 if a partition is in force, which can always heal. */
-function partitioned<V extends Vocabulary>(graph: Graph<V>): Uint8Array {
+/** By state: 1 if such an event can happen in it. */
+function statesWith<V extends Vocabulary>(graph: Graph<V>, isSought: (event: Event) => boolean): Uint8Array {
   const { events, expanded, offsets } = graph;
   const found = new Uint8Array(graph.size);
-  if (!events.all.some(({ type }) => type === "heal")) return found;
-  const heals = edgesWhere(graph, ({ type }) => type === "heal");
+  if (!events.all.some(isSought)) return found;
+  const sought = edgesWhere(graph, isSought);
   for (let state = 0; state < expanded; state++) {
-    for (let edge = offsets[state]!; edge < offsets[state + 1]!; edge++) if (heals[edge] === 1) found[state] = 1;
+    for (let edge = offsets[state]!; edge < offsets[state + 1]!; edge++) if (sought[edge] === 1) found[state] = 1;
   }
   return found;
 }
