@@ -66,10 +66,19 @@ const steppingDownNames: ReadonlySet<string> = new Set(
   [true, false].flatMap((hasHistory) => steppingDownClaims(mostNodes, hasHistory).map(({ name }) => name)),
 );
 
-/** The claims of a model and `added`, except those of `added` whose names the model already has. */
+/**
+ * The claims of a model and `added`, except those of `added` whose names the model already has. An added claim takes
+ * the model's witness of the same name: a model from a file has its own copy of the package's witnesses.
+ */
 export function withClaims({ claims }: Pick<Model, "claims">, added: readonly Claim[]): readonly Claim[] {
-  const known = new Set(claims.map(({ name }) => name));
-  return [...claims, ...added.filter(({ name }) => !known.has(name))];
+  const own = [...claims, ...claims.flatMap(({ witness }) => witness ?? [])];
+  const ownOf = (name: string | undefined): Claim | undefined => own.find((claim) => claim.name === name);
+  const shareWitness = (claim: Claim): Claim => {
+    const { witness, ...rest } = claim;
+    const known = ownOf(witness?.name);
+    return known === undefined ? claim : known.kind === "sometimes" ? { ...rest, witness: known } : rest;
+  };
+  return [...claims, ...added.filter(({ name }) => ownOf(name) === undefined).map(shareWitness)];
 }
 
 type Found = Pick<Verdict, "claim" | "verdict">;

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { registry } from "../../catalogue/registry.ts";
-import { withFile } from "../fixtures/program.ts";
+import { interregnum, withFile } from "../fixtures/program.ts";
 import { recorded } from "../fixtures/recorder.ts";
 
 const checking = (...args: readonly string[]) => recorded(["check", ...args], { algorithms: registry });
@@ -33,6 +33,19 @@ describe("check --recovers", () => {
       const { out, err, status } = await checking(file, "--recovers", "--json");
       expect({ status, err }).toEqual({ status: 0, err: "" });
       expect(JSON.parse(out)).toMatchObject({ algorithm: "first", parameters: { size: 3 } });
+    });
+  });
+
+  test("gives the same results for a built-in model by name and through a file", { tags: "long" }, async () => {
+    const options = ["--nodes", "2", "--saturation", "2", "--recovers", "--claim", "at-most-one-leads", "--json"];
+    const resultOf = async (argument: string): Promise<unknown> => {
+      const { out, err, status } = await interregnum(["check", argument, ...options]);
+      expect(err).toBe("");
+      return { ...JSON.parse(out), seconds: 0, status };
+    };
+    const source = 'export { raftProductionModel as default } from "interregnum/raft-production/model";';
+    await withFile("again.mjs", source, async (file) => {
+      expect(await resultOf(file)).toEqual(await resultOf("raft-production"));
     });
   });
 
