@@ -1,7 +1,7 @@
 import { type Circumstances, type Crisis, calm, covers, everythingBut, include } from "./crisis.ts";
 import { type Fairness, fair } from "./fairness.ts";
 import type { History } from "./history.ts";
-import type { Vocabulary } from "./vocabulary.ts";
+import type { Configuration, Vocabulary } from "./vocabulary.ts";
 import type { View, World } from "./world.ts";
 
 /**
@@ -28,8 +28,18 @@ interface AnyClaim<V extends Vocabulary> {
   readonly history?: History<V, unknown>;
   /** A `sometimes` claim that must also hold, so that this claim is not trivially true. */
   readonly witness?: StateClaim<V>;
+  /** What the claim needs to say anything. Without it, the claim is not tested, and a `sometimes` need not be seen. */
+  readonly needs?: Need<V>;
   /** The source of the claim: paper and section. */
   readonly source?: string;
+}
+
+/** An option or a fault without which a claim is trivially true. */
+export interface Need<V extends Vocabulary = Vocabulary> {
+  /** What is needed, to follow “it needs”: for example `leaderLease=true`. */
+  readonly words: string;
+  /** Whether a cluster with these parameters and faults has it. */
+  isMet(configuration: Configuration<V>, circumstances: Circumstances): boolean;
 }
 
 /** A claim about states: the predicate is true in all of them, in none, or in at least one. */
@@ -83,6 +93,7 @@ export interface About<V extends Vocabulary, H = undefined> {
   readonly under?: readonly Crisis[];
   readonly history?: History<V, H>;
   readonly witness?: StateClaim<V>;
+  readonly needs?: Need<V>;
   readonly source?: string;
 }
 

@@ -18,6 +18,7 @@ export {
   leadsTo,
   livenessKinds,
   monotone,
+  type Need,
   never,
   type OneOrSeveral,
   recoverable,

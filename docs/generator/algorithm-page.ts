@@ -7,7 +7,6 @@ import {
   anchorOfVariant,
   claimsOf,
   examplesOf,
-  failuresOf,
   faultsOf,
   headingIn,
   isMain,
@@ -87,7 +86,9 @@ function examples(chapter: Chapter): string {
       .map(({ name, kind }) => claimInWords(name, kind))
       .join("; ");
   const rows = examplesOf(chapter).map((example) => {
-    const missing = failuresOf(chapter, example).map(({ run }) => nameOf(run));
+    const missing = resultsOf(chapter, example).flatMap(({ run, finding }) =>
+      finding.verdict === "holds" ? [] : [nameOf(run)],
+    );
     const steps = resultsOf(chapter, example).flatMap(({ finding }) =>
       finding.verdict === "holds" && finding.steps !== null ? [finding.steps] : [],
     );
@@ -101,7 +102,7 @@ function examples(chapter: Chapter): string {
   return [
     `### ${headingIn(chapter, "What must happen at least once")}`,
     "An algorithm that does nothing breaks no promise. These events show that the claims say something.",
-    table(["event", "first seen", "never seen under", "witness of"], rows),
+    table(["event", "first seen", "not seen under", "witness of"], rows),
   ].join("\n\n");
 }
 
@@ -130,20 +131,29 @@ function otherRuns({ others }: Chapter): readonly string[] {
   if (others.length === 0) return [];
   const rows = others.map((run) => {
     const failing = run.findings.flatMap(({ claim, kind, verdict, steps }) => {
-      if (verdict.startsWith("holds") || kind === "sometimes") return [];
+      if (verdict.startsWith("holds") || verdict === "not tested" || kind === "sometimes") return [];
       return [`${claimInWords(claim, kind)}${steps === null ? ` (${verdict})` : ` (${counted(steps, "step")})`}`];
     });
+    const untested = run.findings.filter(({ verdict }) => verdict === "not tested");
     return [
       long(run.title),
       long(run.why ?? ""),
       long(circumstances(run)),
       count(run.states),
       long(failing.join("; ")),
+      long(untested.map(({ claim, kind }) => claimInWords(claim, kind)).join("; ")),
     ];
   });
   return [
     "## Other parameters",
-    "These runs show what a parameter is good for. Every claim that is not listed as failing holds.",
-    table(["run", "shows", "conditions", "states", "fails"], rows, ["---", "---", "---", "--:", "---"]),
+    "These runs show what a parameter is good for. The claims of a run that are not listed hold within its conditions.",
+    table(["run", "shows", "conditions", "states", "fails", "not tested"], rows, [
+      "---",
+      "---",
+      "---",
+      "--:",
+      "---",
+      "---",
+    ]),
   ];
 }

@@ -1,14 +1,16 @@
 /** What the pages on algorithms show of explorations: pictures, and a table of claims. Their tests write both. */
-import { pinned } from "../../model/catalogue/pins.ts";
+import { catalogue } from "../../model/catalogue/index.ts";
 import { type ForSomeAlgorithms, registry } from "../../model/catalogue/registry.ts";
+import { reasonInWords } from "../../model/output/text/not-tested.ts";
 import { plainName } from "../../model/output/text/words.ts";
 import { proofOfClaim } from "../../proofs/inductive/index.ts";
-import { crises } from "../../spec/crisis.ts";
+import { findingsOf } from "./findings.ts";
 import { long, table } from "./markdown.ts";
 import type { PlayedRun } from "./pictures/elections.ts";
 import { roleDiagram } from "./pictures/role-diagram.ts";
 import type { Role, Roles } from "./pictures/roles.ts";
 import { sequenceDiagram } from "./pictures/sequence.ts";
+import type { Finding } from "./record.ts";
 import { count, counted } from "./words.ts";
 
 /** The parts of a page that are written by its test, each between two comments. */
@@ -84,15 +86,13 @@ export function failurePart(algorithm: string, claim: string, run: PlayedRun): S
 export function claimsPart(algorithm: string): Shown {
   const { claims } = registry[algorithm]!.model;
   const page = `../generated/invariants/${algorithm}.md`;
+  const findings = catalogue
+    .filter(({ row }) => row === algorithm)
+    .flatMap((entry) => findingsOf(entry).map((finding) => ({ ...finding, fault: entry.crisis! })));
   const rows = claims
     .filter(({ kind }) => kind !== "sometimes")
     .map(({ name, kind, words }) => {
-      const verdicts = crises.map((crisis) => {
-        return { fault: crisis.name, verdict: pinned[`${algorithm}, ${crisis.name}`]!.verdicts[name]! };
-      });
-      const failures = verdicts.filter(({ verdict }) => verdict.startsWith("violated")).map(({ fault }) => fault);
-      const isBounded = verdicts.some(({ verdict }) => verdict.startsWith("holds within bounds"));
-      const fails = failures.length > 0 ? failures.join(", ") : isBounded ? "no fault ≤" : "no fault";
+      const fails = failuresInWords(findings.filter(({ claim }) => claim === name));
       const proof = proofOfClaim(algorithm, name) === undefined ? "" : `[yes](${page}#proof)`;
       const anchor = plainName(kind === "never" ? `never ${name}` : name);
       return [long(`[${words}](${page}#${anchor})`), long(fails), proof];
@@ -102,10 +102,21 @@ export function claimsPart(algorithm: string): Shown {
   const shown = (cells: readonly string[]): readonly string[] => cells.slice(0, isProved ? 3 : 2);
   const claimed = table(shown(head), rows.map(shown));
   const notes = [
-    "Every fault of the [crisis matrix](../matrix.md) was explored with three processes.",
+    "Every fault of the [crisis matrix](../matrix.md) was explored alone, with three processes.",
     ...(claimed.includes("≤") ? ["≤: within bounds."] : []),
     ...(isProved ? ["*Proved*: [for any number of processes](../proofs.md)."] : []),
     `[Premises and results of each claim](${page})`,
   ];
   return { markdown: `${claimed}\n\n${notes.join(" ")}` };
+}
+
+/** The faults under which a claim fails, or that it fails under none, or that it was not tested at all. */
+function failuresInWords(findings: readonly (Finding & { readonly fault: string })[]): string {
+  const under = (name: Finding["verdict"]): readonly string[] =>
+    findings.filter(({ verdict }) => verdict === name).map(({ fault }) => fault);
+  if (under("violated").length > 0) return under("violated").join(", ");
+  const untested = under("not tested").length;
+  if (untested === findings.length) return `not tested: ${reasonInWords(findings[0]!.reason!)}`;
+  const bounded = under("holds within bounds").length > 0 ? " ≤" : "";
+  return `none${bounded}${untested === 0 ? "" : ` (not tested under ${untested} of ${findings.length})`}`;
 }

@@ -1,12 +1,13 @@
 /** The section of a claim on the page of its algorithm. */
 import { claimInWords } from "../../model/output/text/claims.ts";
+import { reasonInWords } from "../../model/output/text/not-tested.ts";
 import { listed } from "../../model/output/text/words.ts";
 import { livenessKinds } from "../../spec/claim.ts";
 import { type Crisis, crises } from "../../spec/crisis.ts";
 import { anchorOf, failuresOf, headingIn, nameOf, type Result, resultsOf } from "./chapters.ts";
 import { folded, long, table } from "./markdown.ts";
 import { proofOf } from "./proofs.ts";
-import type { Chapter, Said } from "./record.ts";
+import { type Chapter, findingOf, type Said } from "./record.ts";
 import { capital, commandFor, counted, linkToPlay, symbolOf } from "./words.ts";
 
 /** What a claim says, when it is made, and where it holds and fails. */
@@ -20,11 +21,12 @@ export function claimSection(chapter: Chapter, claim: Said): string {
     ...(proofOf(chapter, claim.name) === undefined
       ? []
       : [`Proved for any number of processes, with the premises of [the proof](#proof).`]),
-    ...kept(is("holds", true), is("holds within bounds", true), chapter),
+    ...line(`${symbolOf("holds")} Holds`, is("holds", true), chapter),
+    ...line(`${symbolOf("holds within bounds")} Holds within bounds`, is("holds within bounds", true), chapter),
     ...line("Also true, but not claimed,", unclaimed, chapter),
     ...line(`${symbolOf("undecided")} Undecided`, [...is("undecided", true), ...is("undecided", false)], chapter),
     ...line(`**${symbolOf("violated")} Violated, although it is claimed,**`, is("violated", true), chapter),
-    ...vacuous(chapter, claim),
+    ...untested(chapter, claim),
     ...(claim.remembers === null ? [] : [`Looks back at ${claim.remembers}.`]),
     ...(claim.source === null ? [] : [`Source: ${claim.source}.`]),
   ];
@@ -35,15 +37,6 @@ export function claimSection(chapter: Chapter, claim: Said): string {
     lines.map((text) => `- ${text}`).join("\n"),
     ...counterexamples(chapter, claim),
   ].join("\n\n");
-}
-
-/** That the claim holds where it is made, and where only within bounds. */
-function kept(whole: readonly Result[], bounded: readonly Result[], chapter: Chapter): readonly string[] {
-  const [holds, within] = [symbolOf("holds"), symbolOf("holds within bounds")];
-  if (bounded.length === 0) return whole.length === 0 ? [] : [`${holds} It holds there.`];
-  if (whole.length === 0) return [`${within} It holds there, within the bounds of the runs.`];
-  const names = listed(bounded.map(({ run }) => linkTo(chapter, nameOf(run))));
-  return [`${holds} It holds there, and ${within} within the bounds of the run under ${names}.`];
 }
 
 /** The premise. What a fault of the matrix means stands in the table to which its name leads. */
@@ -67,13 +60,27 @@ function line(what: string, results: readonly Result[], chapter: Chapter): reado
   return [`${what} under ${listed(results.map(({ run }) => linkTo(chapter, nameOf(run))))}.`];
 }
 
-/** Where the witness of a claim is never seen, so that the claim says nothing. */
-function vacuous(chapter: Chapter, { witness }: Said): readonly string[] {
-  if (witness === null) return [];
-  const link = `[${witness}](#${anchorOf(chapter, witness)})`;
-  const missing = failuresOf(chapter, { name: witness }).map(({ run }) => linkTo(chapter, nameOf(run)));
-  if (missing.length === 0) return [`Witness, seen in every run: ${link}.`];
-  return [`Says nothing under ${listed(missing)}, where its witness is never seen: ${link}.`];
+/** Where a claim was not tested and why, the runs with other parameters that test it, and its witness. */
+function untested(chapter: Chapter, claim: Said): readonly string[] {
+  const results = resultsOf(chapter, claim);
+  const whyOf = ({ finding: { reason } }: Result): string | null =>
+    reason === undefined ? null : reasonInWords(reason);
+  const reasons = [...new Set(results.map(whyOf))].filter((why) => why !== null);
+  const elsewhere = chapter.others.flatMap((run) => findingOf(run, claim.name)?.verdict ?? []);
+  const held = elsewhere.filter((verdict) => verdict.startsWith("holds")).length;
+  const failed = elsewhere.filter((verdict) => verdict === "violated").length;
+  const { witness } = claim;
+  return [
+    ...reasons.flatMap((why) => {
+      const where = results.filter((result) => whyOf(result) === why);
+      const start = `${symbolOf("not tested")} Not tested, since ${why}`;
+      return where.length === results.length ? [`${start}.`] : line(`${start},`, where, chapter);
+    }),
+    ...(reasons.length === 0 || held + failed === 0
+      ? []
+      : [`With [other parameters](#other-parameters) it holds in ${counted(held, "run")}, and fails in ${failed}.`]),
+    ...(witness === null ? [] : [`Witness: [${witness}](#${anchorOf(chapter, witness)}).`]),
+  ];
 }
 
 /** Where it fails, with the way to see how: the shortest counterexample first. */

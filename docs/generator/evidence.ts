@@ -9,7 +9,7 @@ import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { catalogue, type Entry, type Row, rows } from "../../model/catalogue/index.ts";
 import { pinned } from "../../model/catalogue/pins.ts";
 import { registry } from "../../model/catalogue/registry.ts";
-import { canonical, circumstances, explore, type VerdictName, withWitnesses } from "../../model/checker/index.ts";
+import { canonical, explore, withWitnesses } from "../../model/checker/index.ts";
 import { checkCommand, flagsOf } from "../../model/cli/report/check-command.ts";
 import { type Exhibit, exhibits, isKept, modelFrom, sourcesOf, verdictOf } from "../../model/museum/index.ts";
 import { claimInWords } from "../../model/output/text/claims.ts";
@@ -17,13 +17,14 @@ import { scenarioAsTyped } from "../../model/output/text/options.ts";
 import type { Setting } from "../../model/web/play/game.ts";
 import { settingFor } from "../../model/web/play/given.ts";
 import { proofsAbout } from "../../proofs/inductive/index.ts";
-import { type Claim, isClaimed } from "../../spec/claim.ts";
+import type { Claim } from "../../spec/claim.ts";
 import type { Model } from "../../spec/model.ts";
 import { algorithmPage } from "./algorithm-page.ts";
 import { exportedClaims } from "./claims.ts";
+import { findingsOf } from "./findings.ts";
 import { invariantsPage } from "./invariants.ts";
 import { museumPage, type Shown } from "./museum.ts";
-import type { Chapter, EvidenceRecord, Finding, Run, Said } from "./record.ts";
+import type { Chapter, EvidenceRecord, Run, Said } from "./record.ts";
 import { count } from "./words.ts";
 
 const exported = await exportedClaims();
@@ -44,8 +45,8 @@ function saidBy(claim: Claim): Said {
 }
 
 function runOf(entry: Entry): Run {
-  const { scenario, model } = entry;
-  const { states, transitions, depth, cut, verdicts } = pinned[entry.id]!;
+  const { scenario } = entry;
+  const { states, transitions, depth, cut } = pinned[entry.id]!;
   return {
     title: entry.title,
     crisis: entry.crisis,
@@ -58,7 +59,7 @@ function runOf(entry: Entry): Run {
     cut,
     command: commandOf(entry),
     setting: settingOf(entry),
-    findings: withWitnesses(model.claims).map((claim) => findingOf(claim, entry, verdicts[claim.name]!)),
+    findings: findingsOf(entry),
   };
 }
 
@@ -83,18 +84,6 @@ function settingOf(entry: Entry): Setting | null {
   const setting = settingFor(algorithm, crisis, scenario, isUsual ? null : own);
   if (relativeEpochs || canonical(scenario.bounds) === canonical(usual.bounds)) return setting;
   return { ...setting, changes: { ...setting.changes, bounds: scenario.bounds } };
-}
-
-/** The pinned result of a claim: its verdict, and the number of steps, if a state or a step decided it. */
-function findingOf(claim: Claim, { scenario }: Entry, pin: string): Finding {
-  const [verdict, steps] = pin.split(/, (\d+) steps$/);
-  return {
-    claim: claim.name,
-    kind: claim.kind,
-    verdict: verdict as VerdictName,
-    claimed: isClaimed(claim, circumstances(scenario)),
-    steps: steps === undefined ? null : Number(steps),
-  };
 }
 
 /** Whether an entry has the same variant of the algorithm as a row of the matrix, under any conditions. */

@@ -4,7 +4,8 @@ export const legend: string = `<span class="verdict holds">✓</span> claimed, a
 <span class="verdict unclaimed">✓</span> true, but not claimed ·
 <span class="verdict fails">✗ 9</span> not claimed, and false: the shortest counterexample has nine steps ·
 <span class="verdict refuted">✗ 9</span> claimed, and false: a defect ·
-<span class="verdict open">?</span> undecided`;
+<span class="verdict open">?</span> undecided ·
+<span class="verdict open">–</span> not tested: its option is off, or its witness was not reached`;
 
 /** What a verdict means, for a reader who sees one for the first time. */
 export const readingAVerdict: string = `## Reading a verdict
@@ -25,8 +26,8 @@ which clusters the reducer was compared with it. [Proofs](../proofs.md) explains
 bound, the verdict is *holds within bounds*: nothing is known about states beyond it.
 
 **The witness.** “No two processes lead” is also true of an algorithm that never elects a leader. So each claim has a
-witness, something that must happen at least once, such as a process that leads. If the witness is never seen, the claim
-says nothing under that fault.
+witness, something that must happen at least once, such as a process that leads. If the witness is not reached, or the claim
+is about an option that is off, the claim is *not tested* under that fault.
 
 **A counterexample** is a list of steps that ends in a state in which the claim is false. It is a shortest one. The
 command beside it prints what every process did, and why it could. *Play it* opens the steps in the explorer.

@@ -1,4 +1,4 @@
-import type { Scenario, VerdictName } from "../../model/checker/index.ts";
+import type { NotTested, Scenario, VerdictName } from "../../model/checker/index.ts";
 import type { Setting } from "../../model/web/play/game.ts";
 import type { Crisis } from "../../spec/crisis.ts";
 
@@ -6,7 +6,9 @@ import type { Crisis } from "../../spec/crisis.ts";
 export interface Finding {
   readonly claim: string;
   readonly kind: string;
-  readonly verdict: VerdictName;
+  readonly verdict: VerdictName | "not tested";
+  /** Why it was not tested. */
+  readonly reason?: NotTested;
   /** Whether the claim is made under the scenario of the run. */
   readonly claimed: boolean;
   /** The length of the shortest counterexample, or for a `sometimes` of the shortest example. */

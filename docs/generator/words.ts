@@ -1,4 +1,4 @@
-import type { Scenario, VerdictName } from "../../model/checker/index.ts";
+import type { Scenario } from "../../model/checker/index.ts";
 import { linksInWords } from "../../model/output/text/links.ts";
 import { plainName } from "../../model/output/text/words.ts";
 import { addressOfClaim } from "../../model/web/play/address.ts";
@@ -33,22 +33,23 @@ export function linkToPlay({ setting }: Run, claim: string, text: string): strin
   return `[${text}](explore:${address})`;
 }
 
-const symbols: Readonly<Record<VerdictName, string>> = {
+const symbols: Readonly<Record<Finding["verdict"], string>> = {
   holds: "✓",
   "holds within bounds": "✓≤",
   violated: "✗",
   undecided: "?",
+  "not tested": "–",
 };
 
 /** The sign of a verdict alone. */
-export function symbolOf(verdict: VerdictName): string {
+export function symbolOf(verdict: Finding["verdict"]): string {
   return symbols[verdict];
 }
 
 /** The CSS class of a finding. */
 export function tone(finding: Finding): string {
   if (finding.verdict === "violated") return finding.claimed ? "refuted" : "fails";
-  if (finding.verdict === "undecided") return "open";
+  if (finding.verdict === "undecided" || finding.verdict === "not tested") return "open";
   return finding.claimed ? "holds" : "unclaimed";
 }
 
@@ -67,8 +68,9 @@ function bareSign({ verdict, steps }: Finding): string {
 }
 
 function inWords({ verdict, claimed }: Finding, kind: string): string {
+  if (verdict === "not tested") return verdict;
   if (verdict === "violated" && kind === "sometimes") return claimed ? "never seen" : "never seen, not claimed";
-  if (verdict === "violated") return claimed ? "violated" : "fails, not claimed";
+  if (verdict === "violated") return claimed ? "violated" : "violated, not claimed here";
   return claimed ? verdict : `${verdict}, but not claimed`;
 }
 

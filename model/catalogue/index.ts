@@ -134,6 +134,16 @@ const variants: readonly Entry[] = [
     model: registry["raft"]!.model,
     why: "the election restriction has something to protect",
   },
+  {
+    id: "viewstamped, two crashes",
+    algorithm: "viewstamped",
+    title: "Viewstamped Replication with two crashes and returns",
+    row: null,
+    crisis: null,
+    scenario: { ...calmScenario, crashes: 2, restarts: 2, bounds: registry["viewstamped"]!.bounds },
+    model: registry["viewstamped"]!.model,
+    why: "a process recovers what an earlier view has committed",
+  },
 ];
 
 /** Every entry of the catalogue. */

@@ -1,5 +1,5 @@
 /** Claims about elections in which the highest process wins. They read only leaderships. */
-import { always, everyStep, type StateClaim, type StepClaim, sometimes } from "../claim.ts";
+import { always, everyStep, type Need, type StateClaim, type StepClaim, sometimes } from "../claim.ts";
 import { type Crisis, everythingBut } from "../crisis.ts";
 import { leads } from "../world.ts";
 import { somebodyLeads } from "./election.ts";
@@ -10,6 +10,12 @@ export const aProcessFollows: StateClaim = sometimes(
   ({ processes }) => processes.some((view) => view.leadership.leader !== null && !leads(view)),
   { words: "A process follows another.", formula: "EF ∃p: leader(p) ∉ {p, ⊥}" },
 );
+
+/** The need of claims about a process that returns after a crash. */
+export const aProcessReturns: Need = {
+  words: "a process that restarts",
+  isMet: (_configuration, { hazards }) => hazards.includes("restart") || hazards.includes("amnesia"),
+};
 
 /** Claims that a process that becomes the leader is the highest of the processes that are up. */
 export function highestLeads(under: readonly Crisis[]): StepClaim {

@@ -154,7 +154,7 @@ function* searched<V extends Vocabulary>(
     const decidedSoFar = isLevelComplete === true ? search.decided : [];
     yield {
       ...progressOf(search),
-      growth: () => growthIn(space, job.model),
+      growth: () => growthIn({ ...job, space }),
       ...violations.note(decidedSoFar, (claim) =>
         deciderBy(
           isAlone ? { space, search } : null,

@@ -45,7 +45,7 @@ export function* depthFirst<V extends Vocabulary>(job: Job<V>): Generator<Progre
     if (--left === 0) {
       left = pace;
       const { depth, waiting } = search;
-      const growth = (): Growth | null => growthIn(space, job.model);
+      const growth = (): Growth | null => growthIn({ ...job, space });
       const found = violations.note([], firstPathOf);
       yield {
         states: search.seen.size,

@@ -75,6 +75,7 @@ export function* exploring<V extends Vocabulary>(
       space,
       claims,
       parameters,
+      configurations,
       options: { ...options, ...(options.traces === false && { lassos: false }) },
     };
   };

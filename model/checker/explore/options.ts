@@ -1,7 +1,7 @@
 /** The options of an exploration, and the checks of their values. Which options exclude each other: `compatibility.ts`. */
 import type { Claim } from "../../../spec/claim.ts";
 import type { Model } from "../../../spec/model.ts";
-import type { Vocabulary } from "../../../spec/vocabulary.ts";
+import type { Configuration, Vocabulary } from "../../../spec/vocabulary.ts";
 import type { Checkpoints } from "../explicit/checkpoint/index.ts";
 import type { Disk } from "../explicit/visited/disk.ts";
 import type { Workers } from "../explicit/workers/start.ts";
@@ -99,6 +99,7 @@ export interface Job<V extends Vocabulary> {
   readonly space: StateSpace<V>;
   readonly claims: readonly Claim<V>[];
   readonly parameters: unknown;
+  readonly configurations: readonly Configuration<V>[];
   readonly options: ExploreOptions;
 }
 

@@ -10,11 +10,19 @@ import type { Growth } from "../state-space/growth.ts";
 import type { Stopped } from "../state-space/limits.ts";
 import type { StrategyName } from "./options.ts";
 
+/** Why a claim was not tested: what it needs is missing, or its witness was not reached. */
+export type NotTested = { readonly needs: string } | { readonly witness: string };
+
 /** The result for one claim. */
 export interface Verdict {
   readonly claim: string;
   readonly kind: Claim["kind"];
   readonly verdict: VerdictName;
+  /**
+   * Set if the claim holds only trivially, and so says nothing. Reports show *not tested* instead of the verdict. On
+   * a `sometimes` that was not seen: what it needs.
+   */
+  readonly notTested?: NotTested;
   /** Whether the model claims it in this scenario: whether the crises of `under` cover the hazards of the scenario. */
   readonly claimed: boolean;
   readonly under: readonly Crisis[];

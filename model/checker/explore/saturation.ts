@@ -1,14 +1,17 @@
 /** The option `saturation`: decides claims on a graph in which wide gaps between epochs are merged. */
-import { isLiveness, type LivenessClaim } from "../../../spec/claim.ts";
+import { type Claim, isLiveness, type LivenessClaim } from "../../../spec/claim.ts";
 import type { Vocabulary } from "../../../spec/vocabulary.ts";
 import { decide, type LivenessFinding, premisesOf } from "../liveness/decide.ts";
 import { Graph } from "../liveness/state-graph.ts";
 import { saturatingGaps } from "../reduction/epochs/index.ts";
 import { type LivenessQuestion, questionsOf, withPredicates } from "../state-space/claims.ts";
 import type { Progress } from "../state-space/limits.ts";
+import { StateSpace } from "../state-space/state-space.ts";
 import { canonical } from "../util/canonical-json.ts";
+import { breadthFirst } from "./breadth-first.ts";
 import type { Job } from "./options.ts";
-import type { Exploration } from "./result.ts";
+import type { Exploration, Verdict } from "./result.ts";
+import { markUntested } from "./tested.ts";
 import { countsOf, resultOf } from "./verdicts.ts";
 
 /**
@@ -48,7 +51,24 @@ export function* saturated<V extends Vocabulary>(job: Job<V>, widest: number): G
   const verdicts = result.verdicts.map((verdict, i) =>
     isLiveness(claims[i]!) || !isMet(i) ? verdict : { ...verdict, verdict: "undecided" as const },
   );
-  return { ...result, verdicts, saturation: widest };
+  const witnesses = claims.filter((_, i) => isMet(i) && verdicts[i]!.witnessOf !== undefined);
+  const reached = isWhole && witnesses.length > 0 ? yield* reaching(job, witnesses, graph.size) : [];
+  const all = verdicts.map((verdict) => ({ ...verdict, ...reached.find(({ claim }) => claim === verdict.claim) }));
+  const explored = { scenario: space.scenario, configurations: job.configurations };
+  return { ...result, verdicts: markUntested(all, claims, explored), saturation: widest };
+}
+
+/** The witnesses that a search without merged gaps reaches, too. Only those are real. */
+function* reaching<V extends Vocabulary>(
+  job: Job<V>,
+  claims: readonly Claim<V>[],
+  states: number,
+): Generator<Progress, readonly Verdict[]> {
+  const { saturation: _, ...options } = job.options;
+  const space = new StateSpace(job.model, job.configurations, job.space.scenario, claims);
+  const limited = { ...options, relativeEpochs: true, toTheEnd: false, maxStates: 4 * states };
+  const { verdicts } = yield* breadthFirst({ ...job, space, claims, options: limited });
+  return verdicts.filter(({ verdict }) => verdict === "holds");
 }
 
 /** The results for the liveness claims, by number. */

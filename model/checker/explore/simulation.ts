@@ -1,7 +1,7 @@
 /** Interactive simulation: all successors of a state, one of which is chosen, and explorations that begin at any state. */
 import type { Claim } from "../../../spec/claim.ts";
 import type { Model } from "../../../spec/model.ts";
-import type { Vocabulary } from "../../../spec/vocabulary.ts";
+import type { Configuration, Vocabulary } from "../../../spec/vocabulary.ts";
 import { checkModel, configurationsOf } from "../semantics/check-model.ts";
 import { checkScenario } from "../semantics/check-scenario.ts";
 import type { Scenario } from "../semantics/scenario.ts";
@@ -46,6 +46,7 @@ export class Simulation<V extends Vocabulary = Vocabulary> {
   readonly #model: Model<V>;
   readonly #space: RootedStateSpace<V>;
   readonly #parameters: unknown;
+  readonly #configurations: readonly Configuration<V>[];
   readonly #aboutStates: number;
   readonly #aboutSteps: number;
 
@@ -56,10 +57,10 @@ export class Simulation<V extends Vocabulary = Vocabulary> {
     const complete = checkModel<V>(model, "simulate");
     checkScenario(complete, scenario);
     this.#parameters = options.parameters ?? complete.parameters ?? null;
-    const configurations = configurationsOf(complete, scenario.nodes, this.#parameters);
+    this.#configurations = configurationsOf(complete, scenario.nodes, this.#parameters);
     this.claims = selectedClaims(complete, options.claims);
     this.#model = complete;
-    this.#space = new RootedStateSpace(complete, configurations, scenario, withPredicates(this.claims));
+    this.#space = new RootedStateSpace(complete, this.#configurations, scenario, withPredicates(this.claims));
     this.#aboutStates = bitsOf(this.claims, ({ kind }) => kind === "always" || kind === "never");
     this.#aboutSteps = bitsOf(this.claims, isAboutSteps);
   }
@@ -145,6 +146,7 @@ export class Simulation<V extends Vocabulary = Vocabulary> {
       space: this.#space,
       claims: this.claims,
       parameters: this.#parameters,
+      configurations: this.#configurations,
       options: { ...options, claims: this.claims.map(({ name }) => name) },
     });
   }

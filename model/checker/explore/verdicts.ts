@@ -1,10 +1,9 @@
 /** Makes the result of an exploration from counts and decisions, whatever the strategy. */
-import { type Claim, isClaimed, isLiveness } from "../../../spec/claim.ts";
+import { type Claim, isLiveness } from "../../../spec/claim.ts";
 import type { Model } from "../../../spec/model.ts";
 import type { Vocabulary } from "../../../spec/vocabulary.ts";
 import { type LivenessFinding, type LivenessFindings, noFindings } from "../liveness/decide.ts";
 import type { Graph } from "../liveness/state-graph.ts";
-import { circumstances } from "../semantics/scenario.ts";
 import type { Trace } from "../semantics/trace-types.ts";
 import type { VerdictName } from "../state-space/claims.ts";
 import { growthIn } from "../state-space/growth.ts";
@@ -13,6 +12,7 @@ import { retaken, traceOf } from "../trace/trace.ts";
 import { failedParts } from "./failed-parts.ts";
 import type { Job } from "./options.ts";
 import type { Exploration, Profile, Verdict } from "./result.ts";
+import { isClaimedIn, markUntested } from "./tested.ts";
 
 /** How many reducer calls are repeated at the end, to detect a protocol that keeps hidden state or reads a clock. */
 const mostRepeatedCalls = 5_000;
@@ -57,7 +57,7 @@ export interface Outcome extends Pick<Exploration, "stopped" | "strategy" | "wal
  * @throws ProtocolError if a repeated call of a reducer gives another result than before
  */
 export function resultOf<V extends Vocabulary>(
-  { model, space, claims, parameters, options: { examples = false, traces = true } }: Job<V>,
+  { model, space, claims, parameters, configurations, options: { examples = false, traces = true } }: Job<V>,
   counted: Counted,
   deciderOf: (claim: number) => Decider | undefined,
   {
@@ -74,6 +74,7 @@ export function resultOf<V extends Vocabulary>(
 ): Exploration {
   space.protocol.askAgain(mostRepeatedCalls);
   const { states, initial, transitions, cut, terminal, depth } = counted;
+  const explored = { scenario: space.scenario, configurations };
   const verdictOf = (claim: Claim<V>, index: number): Verdict => {
     const found = findings.of.get(index);
     const decider = isLiveness(claim) ? deciderIn(found, space, model) : deciderOf(index);
@@ -86,7 +87,7 @@ export function resultOf<V extends Vocabulary>(
       verdict: isLiveness(claim)
         ? (found?.verdict ?? "undecided")
         : verdictName(claim, decider !== undefined, { stopped: stopped !== null, cut: cut > 0 }),
-      claimed: isClaimed(claim, circumstances(space.scenario)),
+      claimed: isClaimedIn(claim, explored),
       under: claim.under,
       ...(witnessOf.length > 0 ? { witnessOf } : {}),
       ...(decider === undefined ? {} : { steps: decider.steps }),
@@ -96,7 +97,8 @@ export function resultOf<V extends Vocabulary>(
     };
   };
   const isEndless = stopped !== null && !["decided", "violated", "walks"].includes(stopped);
-  const growth = isEndless ? growthIn(space, model) : null;
+  const growth = isEndless ? growthIn({ space, model, configurations }) : null;
+  const verdicts = claims.map(verdictOf);
   const result: Exploration = {
     algorithm: space.name,
     scenario: space.scenario,
@@ -122,7 +124,7 @@ export function resultOf<V extends Vocabulary>(
     stopped,
     ...(walks === undefined ? {} : { walks }),
     ...(growth === null ? {} : { growth }),
-    verdicts: claims.map(verdictOf),
+    verdicts: markUntested(verdicts, claims, explored),
     ...(profile === undefined ? {} : { profile }),
   };
   // Only traces speak of leaders. Of several workers each knows only what it saw itself.

@@ -92,7 +92,7 @@ function checkClaim(claim: unknown, index: number, wrong: (what: string) => Inpu
       `${what} ${index + 1} is ${shown(claim)}: make it with always, never, sometimes, everyStep, monotone, eventually, alwaysEventually, eventuallyAlways, leadsTo or recoverable`,
     );
   }
-  const { name, kind, holds, calls, fairness, under, witness, history } = claim;
+  const { name, kind, holds, calls, fairness, under, witness, needs, history } = claim;
   if (!claimKinds.includes(kind as string)) {
     throw wrong(`the claim ${shown(name)} has the kind ${shown(kind)}: there are ${claimKinds.join(", ")}`);
   }
@@ -115,6 +115,12 @@ function checkClaim(claim: unknown, index: number, wrong: (what: string) => Inpu
     if ((witness as Readonly<Record<string, unknown>>)["kind"] !== "sometimes") {
       throw wrong(`the witness of the claim ${shown(name)} must be a sometimes: it shows that something can happen`);
     }
+  }
+  if (
+    needs !== undefined &&
+    !(isObject(needs) && typeof needs["words"] === "string" && typeof needs["isMet"] === "function")
+  ) {
+    throw wrong(`needs of the claim ${shown(name)} must be { words, isMet(configuration, circumstances) }`);
   }
   if (history !== undefined) {
     const isHistory = isObject(history) && typeof history["name"] === "string" && typeof history["next"] === "function";

@@ -5,6 +5,7 @@ import { tokenRingModel } from "../../../impl/algorithms/token-ring/model.ts";
 import { send, setTimer } from "../../../spec/effect.ts";
 import type { Model } from "../../../spec/model.ts";
 import type { Vocabulary } from "../../../spec/vocabulary.ts";
+import twoPhaseCommit from "../../catalogue/known/two-phase-commit.ts";
 import { calmScenario, type Exploration, explore, exploring } from "../index.ts";
 
 interface Toy extends Vocabulary {
@@ -67,6 +68,18 @@ test("nothing is said to grow where the states have an end, whether it was reach
       ),
     ),
   ).toBeUndefined();
+});
+
+test.each([500, 5_000, 30_000])("a finite model does not grow, however early it ends: %i states", (maxStates) => {
+  const scenario = { ...calmScenario, nodes: 8, network: "duplicating", timing: "asynchronous" } as const;
+  expect(explore(twoPhaseCommit, scenario, { maxStates })).not.toHaveProperty("growth");
+});
+
+test("a list that ends at a limit of its own does not grow, although the exploration has not reached the limit", () => {
+  const limited = toy((cluster, state, event) => (state.log.length < 100 ? logging(cluster, state, event) : [state]));
+  expect(explore(limited, alone, { maxStates: 300 })).toMatchObject({ stopped: "states" });
+  expect(found(explore(limited, alone, { maxStates: 300 }))).toBeUndefined();
+  expect(found(explore(toy(logging), alone, { maxStates: 300 }))?.field).toBe("log.length");
 });
 
 test("it can be asked for on the way", () => {

@@ -133,7 +133,7 @@ export const check: Command = {
     "Explores every state that the algorithm can reach, and decides each claim. If a claim is violated, you see a shortest counterexample. Ctrl-C ends the run and shows what was found so far.",
     "Your file may be TypeScript or JavaScript. Its default export is a model, an object with `protocol` and `claims`, or the file exports `protocol` and `claims` by name. To start with an example: interregnum new my-protocol.ts",
     "The counterexample of a claim about infinite runs ends with a loop, or with a state in which nothing happens any more. The report says which fairness was assumed.",
-    "Exit status: 0 no claim is violated, 1 a claim is violated (even if it is not made in this scenario: see --claimed), 2 bad input, 3 not finished.",
+    "Exit status: 0 no claim is violated, 1 a claim is violated (even if it is not made in this scenario: see --claimed), 2 bad input, 3 not finished, undecided, or a claim that --claim names was not tested.",
   ],
   options: [
     ["Scenario", scenarioOptions],
@@ -301,7 +301,7 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
         );
   const advice = { ...told(subject, seconds), isNamed: given.claim.length > 0 || given.recovers };
   writeForCi(given, result, advice, subject.isBuiltIn ? undefined : argument, terminal);
-  const status = statusOf(result, given.smoke);
+  const status = statusOf(result, given.smoke, given.claim.length === 0 ? [] : claims);
   const isFinished = isDone(result);
   if (request === null || isWithinReport(request)) {
     terminal.out(report());
@@ -341,10 +341,11 @@ function wordsOf({ claims }: Model): Readonly<Record<string, string>> {
   return Object.fromEntries(withWitnesses(claims).map(({ name, words }) => [name, words]));
 }
 
-function told({ title, model }: Subject, seconds: number): Told {
+function told({ title, model, isBuiltIn }: Subject, seconds: number): Told {
   return {
     title,
     seconds,
+    isOwn: !isBuiltIn,
     words: wordsOf(model),
     hasEpochs: model.epochs !== undefined,
     noClaims: `${model.claims.length === 0 ? "There are no claims" : "No claim is made in this scenario"}. The states were only counted.`,
@@ -360,11 +361,17 @@ function isDone({ stopped }: Pick<Exploration, "stopped">): boolean {
  * The exit status of `check`. An interruption comes before a violation, because the rest was not explored.
  *
  * @param isSmoke - whether an unfinished exploration also ends with 0 if it found no violation
+ * @param named - the claims that were asked for by name. If one of them was not tested, the question is still open
  */
-export function statusOf({ verdicts, stopped }: Exploration, isSmoke = false): ExitStatus {
+export function statusOf(
+  { verdicts, stopped }: Exploration,
+  isSmoke = false,
+  named: readonly string[] = [],
+): ExitStatus {
   if (stopped === "interrupted") return 3;
   const expected = verdicts.filter(isExpected);
   if (expected.some(({ verdict }) => verdict === "violated")) return 1;
   if (isSmoke) return 0;
+  if (expected.some(({ claim, notTested }) => notTested !== undefined && named.includes(claim))) return 3;
   return isDone({ stopped }) && expected.every(({ verdict }) => verdict !== "undecided") ? 0 : 3;
 }

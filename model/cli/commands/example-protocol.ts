@@ -9,7 +9,7 @@
 export function exampleProtocol(name: string, isTyped: boolean): string {
   const typed = (text: string): string => (isTyped ? text : "");
   return `// Every process waits for a while. If it hears of no leader, it becomes one and tells the others.
-import { atMostOneLeads, broadcast, setTimer, sometimes${typed(", type Model, type ProcessId, type Vocabulary")} } from "interregnum";
+import { atMostOneLeads, broadcast, everythingBut, setTimer, sometimes${typed(", type Model, type ProcessId, type Vocabulary")} } from "interregnum";
 ${typed(`
 interface Election extends Vocabulary {
   readonly State: { readonly leader: ProcessId | null };
@@ -39,7 +39,8 @@ const model${typed(": Model<Election>")} = {
   },
   // What must be true. The model checker shows a shortest run in which it is false.
   claims: [
-    atMostOneLeads(),
+    // Claimed under every fault. everythingBut("partition") would leave one out.
+    atMostOneLeads(everythingBut()),
     sometimes("all follow one", ({ processes }) => {
       return processes.every(({ leadership }) => leadership.leader === 1);
     }),

@@ -1,6 +1,7 @@
 /** Verdicts in the formats that CI systems show. */
 import type { Exploration, Verdict } from "../../checker/index.ts";
 import { claimInWords } from "../../output/text/claims.ts";
+import { reasonInWords } from "../../output/text/not-tested.ts";
 import { element, text } from "../../output/trace/svg/elements.ts";
 import { plainly } from "../process/terminal.ts";
 import { partsInWords } from "./failed-parts.ts";
@@ -9,10 +10,12 @@ import { traceLines } from "./trace.ts";
 
 /** The result of a claim as that of a test: a reason if it failed or was not decided. */
 function outcomeOf(verdict: Verdict, advice: Advice): { readonly failed?: string; readonly skipped?: string } {
-  const { verdict: name, steps, kind, failed } = verdict;
+  const { verdict: name, steps, kind, failed, notTested } = verdict;
+  if (notTested !== undefined) return { skipped: `not tested: ${reasonInWords(notTested)}` };
   if (name === "undecided") return { skipped: "undecided" };
   if (name !== "violated") return {};
-  if (isApart(verdict, advice) || !isExpected(verdict)) return { skipped: "not claimed in this scenario" };
+  if (isApart(verdict, advice)) return { skipped: "violated, not claimed here" };
+  if (!isExpected(verdict)) return { skipped: "not claimed in this scenario" };
   if (kind === "sometimes") return { failed: "never seen" };
   return { failed: (steps === undefined ? "violated" : `violated in ${steps} steps`) + partsInWords(failed) };
 }

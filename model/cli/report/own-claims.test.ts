@@ -3,6 +3,17 @@ import type { Exploration, Verdict } from "../../checker/index.ts";
 import { plainly } from "../process/terminal.ts";
 import { claimsMark } from "./own-claims.ts";
 
+test("Claims do not read “hold” if one of them is violated or was not tested", () => {
+  const mark = (...others: readonly Partial<Verdict>[]): string => {
+    const verdicts = others.map((other) => ({ claim: "a", kind: "always", verdict: "holds", claimed: true, ...other }));
+    return claimsMark({ verdicts } as unknown as Exploration, plainly);
+  };
+  expect(mark({}, { claimed: false })).toBe("hold");
+  expect(mark({}, { claimed: false, verdict: "violated" })).toBe("violated, not claimed here");
+  expect(mark({}, { notTested: { witness: "b" } })).toBe("1 not tested");
+  expect(mark({ notTested: { witness: "b" } }, { kind: "sometimes" })).toBe("not tested");
+});
+
 test("A failed claim is shown with what happened instead", () => {
   const mark = (kind: Verdict["kind"]): string => {
     const verdict = { claim: "two hold the lock", kind, verdict: "violated", claimed: true, steps: 5 } as Verdict;

@@ -97,7 +97,7 @@ Claims
 
 Seen at least once
   ✓ f  after 3 steps; witness of “a” and “b”
-  ✗ g  never seen, so “c” may be trivially true here
+  ✗ g  never seen; witness of “c”
   ? h  undecided: not seen so far
 `);
   expect(text).toContain(
@@ -117,11 +117,11 @@ Claims
   ✓ safe  holds
 
 Not claimed here
-  – one leads  fails in 9 steps; not claimed under partition
+  – one leads  violated in 9 steps; not claimed under partition
     To see how: --claim one-leads
 `);
   expect(text).toContain(
-    "The claim holds. One claim that is not made in this scenario would be violated;\n--claimed leaves it out.",
+    "Violated, not claimed here: “one leads”. --claimed leaves it out. The claim made\nhere holds.",
   );
   const named = reportOf({ ...base, scenario, verdicts }, { ...told, isNamed: true }, page);
   expect(named).toContain("  ✗ one leads  violated in 9 steps; not claimed under partition\n");

@@ -4,6 +4,7 @@ import { type Circumstances, type Crisis, hasHazard } from "../../../spec/crisis
 import { circumstances, type Exploration, type Scenario, type Trace, type Verdict } from "../../checker/index.ts";
 import { claimInWords } from "../../output/text/claims.ts";
 import { columns, hanging, padded, wrapped } from "../../output/text/layout.ts";
+import { reasonInWords } from "../../output/text/not-tested.ts";
 import { counted, grouped, listed, plainName, printable } from "../../output/text/words.ts";
 import { breachInWords, fairnessInWords, remarkOn, soonInWords } from "../options/fairness.ts";
 import { scenarioInWords } from "../options/scenario.ts";
@@ -109,9 +110,7 @@ function claimLines(result: Exploration, told: Told, page: Page): readonly strin
 function otherLines(result: Exploration, told: Told, page: Page): readonly string[] {
   const others = result.verdicts.filter((verdict) => isApart(verdict, told));
   if (others.length === 0) return [];
-  const rows = others.map((verdict) => {
-    return [verdict, claimOutcome(verdict, result.scenario).replace(/^violated/, "fails")] as const;
-  });
+  const rows = others.map((verdict) => [verdict, claimOutcome(verdict, result.scenario)] as const);
   const failing = others.find(({ verdict }) => verdict === "violated");
   const how = failing === undefined ? "" : `To see how: --claim ${plainName(failing.claim)}`;
   return [
@@ -126,7 +125,8 @@ function otherLines(result: Exploration, told: Told, page: Page): readonly strin
 const isKnownToFail = ({ verdict }: Verdict): boolean => verdict === "violated" || verdict === "undecided";
 
 function claimOutcome(result: Verdict, scenario: Scenario): string {
-  const { claimed, under, liveness } = result;
+  const { claimed, under, liveness, notTested } = result;
+  if (notTested !== undefined) return `not tested: ${reasonInWords(notTested)}`;
   const remark = liveness === undefined ? "" : remarkOn(liveness);
   const soon = remark === "" && liveness?.staysAfter ? soonInWords(liveness.staysAfter) : "";
   const outcome = [outcomeOf(result) + conditionOf(result, scenario), remark, soon]
@@ -189,7 +189,7 @@ function exampleLines(result: Exploration, page: Page): readonly string[] {
 }
 
 function exampleOutcome(
-  { verdict, steps, witnessOf = [], claimed, under }: Verdict,
+  { verdict, steps, witnessOf = [], claimed, under, notTested }: Verdict,
   { saturation, stopped, verdicts }: Exploration,
 ): string {
   const kindOf = (name: string): Verdict["kind"] | undefined =>
@@ -198,11 +198,11 @@ function exampleOutcome(
   const rest = claimed ? "" : `; ${expected(under)}`;
   if (verdict === "holds")
     return `after ${counted(steps ?? 0, "step")}${claims === "" ? "" : `; witness of ${claims}`}`;
+  if (notTested !== undefined) return `not seen: ${reasonInWords(notTested)}`;
   if (verdict === "undecided" && saturation !== undefined && stopped === null)
     return `undecided: seen only with gaps of ${saturation} or more treated as equal${rest}`;
   if (verdict === "undecided") return `undecided: not seen so far${rest}`;
-  if (claims === "") return `never seen${rest}`;
-  return `never seen, so ${claims} may be trivially true here${rest}`;
+  return `never seen${claims === "" ? "" : `; witness of ${claims}`}${rest}`;
 }
 
 function table(
@@ -212,8 +212,8 @@ function table(
 ): readonly string[] {
   const nameWidth = Math.min(Math.max(...rows.map(([verdict]) => columns(nameOf(verdict)))), Math.floor(width / 2) - 4);
   return rows.flatMap(([result, outcome]) => {
-    const { verdict } = result;
-    const [mark, format] = isUnimportant(result) ? (["–", "dim"] as const) : marks[verdict];
+    const { verdict, notTested } = result;
+    const [mark, format] = notTested !== undefined || isUnimportant(result) ? (["–", "dim"] as const) : marks[verdict];
     const name = wrapped(nameOf(result), nameWidth);
     const text = wrapped(outcome, width - nameWidth - 6);
     return Array.from({ length: Math.max(name.length, text.length) }, (_, i) =>

@@ -1,10 +1,12 @@
 /** The summary at the end of a report: the results of all claims, and how much was explored. */
 import type { Exploration, Verdict } from "../../checker/index.ts";
+import { claimInWords } from "../../output/text/claims.ts";
 import { wrapped } from "../../output/text/layout.ts";
-import { counted, grouped } from "../../output/text/words.ts";
+import { counted, grouped, listed, printable } from "../../output/text/words.ts";
 import type { Format } from "../process/terminal.ts";
 import { manyStates } from "../process/with-diagrams.ts";
 import { growthInWords } from "./growth.ts";
+import { howToClaim } from "./own-claims.ts";
 import type { Page } from "./trace.ts";
 
 /**
@@ -29,6 +31,8 @@ export function isApart({ kind, claimed }: Verdict, { isNamed = false }: Pick<Ad
 export interface Advice {
   /** Whether the claims were selected by name; `false` by default. */
   readonly isNamed?: boolean;
+  /** Whether the claims are the user's own; `false` by default. */
+  readonly isOwn?: boolean;
   /** The text if no claims were explored. */
   readonly noClaims: string;
   /** Whether the model declares its epochs, so that no bound on them is necessary. */
@@ -43,11 +47,16 @@ export interface Advice {
 export function summaryLines(result: Exploration, advice: Advice, { width, paint }: Page): readonly string[] {
   const { verdicts, stopped } = result;
   const expected = verdicts.filter((verdict) => isExpected(verdict) && !isApart(verdict, advice));
-  const isOpen = expected.some(({ verdict }) => verdict === "undecided") || unfinished(stopped);
-  const format: Format = expected.some(({ verdict }) => verdict === "violated") ? "red" : isOpen ? "yellow" : "green";
   const others = verdicts.filter((verdict) => isApart(verdict, advice));
+  const violated = others.filter(({ verdict }) => verdict === "violated");
+  const isOpen =
+    expected.some(({ verdict, notTested }) => verdict === "undecided" || notTested !== undefined) ||
+    unfinished(stopped) ||
+    violated.length > 0;
+  const format: Format = expected.some(({ verdict }) => verdict === "violated") ? "red" : isOpen ? "yellow" : "green";
   const nothing = others.length === 0 ? advice.noClaims : "No claim is made in this scenario.";
-  const outcome = (expected.length === 0 ? nothing : outcomeInWords(expected)) + othersInWords(others);
+  const made = expected.length === 0 ? nothing : outcomeInWords(expected, violated.length === 0 ? "" : " made here");
+  const outcome = [...othersInWords(violated, advice), made].join(" ");
   return [
     ...wrapped(outcome, width).map((line) => paint(format, line)),
     ...wrapped(`${extent(result, advice)}${remedy(result, advice)}`, width),
@@ -56,23 +65,24 @@ export function summaryLines(result: Exploration, advice: Advice, { width, paint
 }
 
 /** The results of the claims that are made, and whether all `sometimes` claims were seen. */
-function outcomeInWords(expected: readonly Verdict[]): string {
+function outcomeInWords(expected: readonly Verdict[], which: string): string {
   const claims = expected.filter(({ kind }) => kind !== "sometimes");
   const examples = expected.filter(({ kind }) => kind === "sometimes");
-  if (claims.length === 0) return countsInWords(examples);
+  if (claims.length === 0) return countsInWords(examples, which);
   const missing = examples.filter(({ verdict }) => verdict === "violated" || verdict === "undecided");
-  if (missing.length === 0) return countsInWords(claims);
+  if (missing.length === 0) return countsInWords(claims, which);
   const when = missing.some(({ verdict }) => verdict === "undecided") ? "not seen so far" : "never seen";
   const what = `${grouped(missing.length)} of ${counted(examples.length, "state")} that should be seen at least once`;
-  return `${countsInWords(claims)} ${what} ${missing.length === 1 ? "was" : "were"} ${when}.`;
+  return `${countsInWords(claims, which)} ${what} ${missing.length === 1 ? "was" : "were"} ${when}.`;
 }
 
-/** The number of violated claims that are not made in this scenario. */
-function othersInWords(others: readonly Verdict[]): string {
-  const failing = others.filter(({ verdict }) => verdict === "violated").length;
-  if (failing === 0) return "";
-  const [what, it] = failing === 1 ? ["One claim that is", "it"] : [`${grouped(failing)} claims that are`, "them"];
-  return ` ${what} not made in this scenario would be violated; --claimed leaves ${it} out.`;
+/** The violated claims that are not made in this scenario, and how to make them or leave them out. */
+function othersInWords(violated: readonly Verdict[], { isOwn = false }: Advice): readonly string[] {
+  if (violated.length === 0) return [];
+  const names = listed(violated.map(({ claim, kind }) => `“${printable(claimInWords(claim, kind))}”`));
+  const it = violated.length === 1 ? "it" : "them";
+  const how = isOwn ? [howToClaim(violated)] : [];
+  return [`Violated, not claimed here: ${names}.`, ...how, `--claimed leaves ${it} out.`];
 }
 
 /** What could decide claims over infinite runs if a bound cut off relevant states; otherwise an empty text. */
@@ -88,26 +98,35 @@ function remedy(
   return `${why} --saturation 2 needs no bound on epochs.`;
 }
 
-/** The number of violated and undecided claims, such as `1 of 3 claims is violated, 1 is undecided.` */
-function countsInWords(verdicts: readonly Verdict[]): string {
+/**
+ * The number of claims with each result, such as `1 of 3 claims is violated, 1 is undecided.`
+ *
+ * @param which - follows the word *claims*
+ */
+function countsInWords(verdicts: readonly Verdict[], which = ""): string {
   const all = verdicts.length;
-  const count = (name: Verdict["verdict"]): number => verdicts.filter(({ verdict }) => verdict === name).length;
+  const tested = verdicts.filter(({ notTested }) => notTested === undefined);
+  const count = (name: Verdict["verdict"]): number => tested.filter(({ verdict }) => verdict === name).length;
   const [violated, undecided, bounded] = [count("violated"), count("undecided"), count("holds within bounds")];
-  const verb = (count: number): string => (count === 1 ? "is" : "are");
-  if (violated === 0 && undecided === 0) {
-    // States beyond a bound were not explored, so a summary must mention the bounds.
-    if (bounded > 0 && bounded < all) {
-      const rest = `${grouped(bounded)} ${bounded === 1 ? "holds" : "hold"} within the bounds`;
-      return `${grouped(all - bounded)} of ${grouped(all)} claims ${all - bounded === 1 ? "holds" : "hold"}, and ${rest}.`;
-    }
-    const within = bounded === 0 ? "" : " within the bounds";
-    return all === 1 ? `The claim holds${within}.` : `All ${grouped(all)} claims hold${within}.`;
+  const [untested, whole] = [all - tested.length, count("holds")];
+  const are = (count: number): string => (count === 1 ? "is" : "are");
+  const hold = (count: number): string => (count === 1 ? "holds" : "hold");
+  const part = (count: number, words: string): readonly string[] => (count === 0 ? [] : [`${grouped(count)} ${words}`]);
+  const open = [...part(undecided, `${are(undecided)} undecided`), ...part(untested, `${are(untested)} not tested`)];
+  const of = `of ${counted(all, "claim")}${which}`;
+  // States beyond a bound were not explored, so a summary must mention the bounds.
+  const within = " within the bounds";
+  if (all === 1) {
+    const result =
+      untested === 1 ? "is not tested" : violated === 1 ? "is violated" : undecided === 1 ? "is undecided" : "holds";
+    return `The claim${which} ${result}${bounded === 1 ? within : ""}.`;
   }
-  if (all === 1) return `The claim is ${violated === 1 ? "violated" : "undecided"}.`;
-  const open = undecided === 0 ? "" : `${grouped(undecided)} ${verb(undecided)} undecided`;
-  const of = `of ${counted(all, "claim")}`;
-  if (violated === 0) return `None ${of} is violated, ${open}.`;
-  return `${grouped(violated)} ${of} ${verb(violated)} violated${open === "" ? "" : `, ${open}`}.`;
+  if (violated > 0) return `${[`${grouped(violated)} ${of} ${are(violated)} violated`, ...open].join(", ")}.`;
+  if (undecided > 0 || untested === all) return `${[`None ${of} is violated`, ...open].join(", ")}.`;
+  if (whole === all || bounded === all) return `All ${grouped(all)} claims${which} hold${bounded === 0 ? "" : within}.`;
+  const [first, ...rest] = [...part(whole, hold(whole)), ...part(bounded, hold(bounded) + within), ...open];
+  const last = rest.pop()!;
+  return `${[first!.replace(" ", ` ${of} `), ...rest, `and ${last}`].join(", ")}.`;
 }
 
 function unfinished(stopped: Exploration["stopped"]): boolean {

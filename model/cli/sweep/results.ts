@@ -88,6 +88,7 @@ const exploration = v.object({
     v.object({
       ...briefVerdict.entries,
       under: v.array(v.unknown()),
+      notTested: v.exactOptional(v.union([v.object({ needs: name }), v.object({ witness: name })])),
       witnessOf: v.exactOptional(v.array(name)),
       failed: v.exactOptional(v.array(name)),
       trace: v.exactOptional(trace),

@@ -1,7 +1,7 @@
 /** Claims about the Bully algorithm. */
 import { always, type Claim, everyStep, type StateClaim, type StepClaim, sometimes } from "../../claim.ts";
 import { atMostOneLeads, somebodyLeads } from "../../claims/election.ts";
-import { aProcessFollows, followersAreOutranked, highestLeads } from "../../claims/rank.ts";
+import { aProcessFollows, aProcessReturns, followersAreOutranked, highestLeads } from "../../claims/rank.ts";
 import { type Crisis, calm, duplicatedMessage, everythingBut, leaderCrash, reorderedMessages } from "../../crisis.ts";
 import { leads } from "../../world.ts";
 import type { Bully } from "./vocabulary.ts";
@@ -44,6 +44,7 @@ export const nobodyReturnsAsTheLeader: StepClaim<Bully> = everyStep<Bully>(
     words: "A process that starts or comes back leads at once only if no process in the cluster outranks it.",
     formula: "□[step] ∀p: ¬up(p) ∧ leader′(p) = p ⇒ p = max(P)",
     under: everythingBut(),
+    needs: aProcessReturns,
     witness: somebodyLeads,
     source: "Garcia-Molina 1982, Bully: a process that recovers holds an election",
   },

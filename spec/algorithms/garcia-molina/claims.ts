@@ -1,7 +1,7 @@
 /** Claims about Garcia-Molina's Bully algorithm. */
 import { always, type Claim, everyStep, type StateClaim, type StepClaim, sometimes } from "../../claim.ts";
 import { atMostOneLeads, somebodyLeads } from "../../claims/election.ts";
-import { followersAreOutranked, highestLeads } from "../../claims/rank.ts";
+import { aProcessReturns, followersAreOutranked, highestLeads } from "../../claims/rank.ts";
 import {
   amnesia,
   type Crisis,
@@ -83,6 +83,7 @@ export const nobodyReturnsAsTheCoordinator: StepClaim<GarciaMolina> = everyStep<
     words: "A process that starts or comes back does not lead before it has called the others.",
     formula: "□[step] ∀p: ¬up(p) ⇒ leader′(p) ≠ p",
     under: everythingBut(),
+    needs: aProcessReturns,
     witness: somebodyLeads,
     source: "Garcia-Molina 1982, Appendix I, Recovery",
   },

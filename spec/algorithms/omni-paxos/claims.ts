@@ -32,7 +32,18 @@ export const oneLeaderPerBallot: Claim<OmniPaxos> = oneLeaderPerEpoch(everything
 export const omniPaxosFollowersAgree: Claim<OmniPaxos> = followersAgree(everythingBut());
 
 /** Claims that a process never follows a lower ballot than before. */
-export const ballotsNeverGoBack: Claim<OmniPaxos> = epochsNeverGoBack<OmniPaxos>(({ ballot }) => ballot);
+export const ballotsNeverGoBack: Claim<OmniPaxos> = {
+  ...epochsNeverGoBack<OmniPaxos>(({ ballot }) => ballot),
+  // Each process begins with a ballot of its own, so different ballots show nothing.
+  witness: sometimes<OmniPaxos>(
+    "an epoch begins",
+    ({ processes }) => {
+      const ballots = processes.flatMap(({ state }) => (state === undefined ? [] : [state.ballot]));
+      return new Set(ballots).size < ballots.length;
+    },
+    { words: "A process moves on to the ballot of another.", formula: "EF ∃p ≠ q: ballot(p) = ballot(q)" },
+  ),
+};
 
 /** Claims that a majority follows the leader's ballot, or a later one. */
 export const leadersHaveAMajority: StateClaim<OmniPaxos> = always<OmniPaxos>(

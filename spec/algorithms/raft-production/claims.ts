@@ -1,5 +1,14 @@
 /** Claims about Raft's election with options: those about plain Raft, and the guarantee of each option. */
-import { always, type Claim, everyStep, never, type StateClaim, type StepClaim, sometimes } from "../../claim.ts";
+import {
+  always,
+  type Claim,
+  everyStep,
+  type Need,
+  never,
+  type StateClaim,
+  type StepClaim,
+  sometimes,
+} from "../../claim.ts";
 import { epochsNeverGoBack, followersAgree, oneLeaderPerEpoch, somebodyLeads } from "../../claims/election.ts";
 import { calm, duplicatedMessage, everythingBut, leaderCrash, lostMessage, reorderedMessages } from "../../crisis.ts";
 import type { Shift } from "../../epochs.ts";
@@ -66,11 +75,15 @@ export const preVotesChangeNoTerm: StateClaim<RaftProduction> = always<RaftProdu
     formula: "□ ∀p: term(p) ≤ max {t: ∃q: stood(q, t)}",
     under: everythingBut(),
     history: begun,
+    needs: options({ preVote: true }),
     witness: sometimes<RaftProduction>(
       "somebody asks in advance",
-      ({ processes }) =>
-        processes.some(({ state }) => state?.role === "preCandidate") || !isOn(processes[0], "preVote"),
-      { words: "A process asks for pre-votes, where they are on.", formula: "EF ∃p: role(p) = preCandidate" },
+      ({ processes }) => processes.some(({ state }) => state?.role === "preCandidate"),
+      {
+        words: "A process asks for pre-votes.",
+        formula: "EF ∃p: role(p) = preCandidate",
+        needs: options({ preVote: true }),
+      },
     ),
     source: "Ongaro 2014, section 9.6",
   },
@@ -91,6 +104,7 @@ export const noTermWithoutPreVotes: StepClaim<RaftProduction> = everyStep<RaftPr
       "If pre-votes are on and leadership is not transferred, a process begins a term only when a majority of the voters would vote for it.",
     formula: "□[step] ∀p: role′(p) = candidate ∧ term′(p) > term(p) ⇒ |preVotes(p)| + 1 > |Voters| / 2",
     under: everythingBut(),
+    needs: options({ preVote: true, transfer: false }),
     witness: somebodyLeads,
     source: "Ongaro 2014, section 9.6",
   },
@@ -112,12 +126,16 @@ export const whoHeardStays: StepClaim<RaftProduction> = everyStep<RaftProduction
       "If the quorum is checked and leadership is not transferred, a process that heard from a leader within the minimum election timeout votes for that leader or not at all.",
     formula: "□[step] ∀p: heard(p) ∧ votedFor′(p) ≠ votedFor(p) ⇒ votedFor′(p) ∈ {⊥, p, leader(p)}",
     under: everythingBut(),
+    needs: options({ checkQuorum: true, transfer: false }),
     witness: sometimes<RaftProduction>(
       "somebody heard from a leader",
       ({ processes }) =>
-        !isOn(processes[0], "checkQuorum") ||
         processes.some(({ state }) => state?.role === "follower" && state.heard && state.leader !== null),
-      { words: "A process heard from a leader lately, where that counts.", formula: "EF ∃p: heard(p)" },
+      {
+        words: "A process heard from a leader lately.",
+        formula: "EF ∃p: heard(p)",
+        needs: options({ checkQuorum: true }),
+      },
     ),
     source: "Ongaro 2014, section 4.2.3",
   },
@@ -137,6 +155,10 @@ export const learnersNeverLead: StateClaim<RaftProduction> = never<RaftProductio
     words: "A learner never votes, stands or leads, and a witness never stands or leads.",
     formula: "□ ∀p: (p ∈ Learners ⇒ votedFor(p) = ⊥ ∧ role(p) = follower) ∧ (p ∈ Witnesses ⇒ role(p) = follower)",
     under: everythingBut(),
+    needs: {
+      words: "learners or witnesses",
+      isMet: ({ parameters: { learners, witnesses } }) => learners.length + witnesses.length > 0,
+    },
     witness: somebodyLeads,
     source: "Ongaro 2014, section 4.2.1",
   },
@@ -165,11 +187,12 @@ export const leaseReadsAreFresh: StateClaim<RaftProduction> = always<RaftProduct
     formula: "□ ∀p: lease(p) = held ⇒ ∄q, t > term(p): led(q, t)",
     under: everythingBut("asynchrony", "pause", "fast clock", "amnesia", "lost write"),
     history: latestLed,
-    witness: sometimes<RaftProduction>(
-      "somebody holds a lease",
-      ({ processes }) => processes.some(holdsLease) || !isOn(processes[0], "leaderLease"),
-      { words: "A leader holds a lease, where there are any.", formula: "EF ∃p: lease(p) = held" },
-    ),
+    needs: options({ leaderLease: true }),
+    witness: sometimes<RaftProduction>("somebody holds a lease", ({ processes }) => processes.some(holdsLease), {
+      words: "A leader holds a lease.",
+      formula: "EF ∃p: lease(p) = held",
+      needs: options({ leaderLease: true }),
+    }),
     source: "Ongaro 2014, section 6.4.1",
   },
 );
@@ -201,6 +224,7 @@ export const heardLeadersStay: StepClaim<RaftProduction> = everyStep<RaftProduct
       "If pre-votes and the quorum check are on, and there are no leases and no requests, a leader keeps leading as long as a majority of the voters has heard from it within the minimum election timeout.",
     formula: "□[step] ∀p: leader(p) = p ∧ |{q: heard(q) ∧ leader(q) = p} ∪ {p}| > |Voters| / 2 ⇒ leader′(p) = p",
     under: [calm, leaderCrash, lostMessage, duplicatedMessage, reorderedMessages],
+    needs: options({ preVote: true, checkQuorum: true, leaderLease: false }),
     witness: somebodyLeads,
     source: "Ongaro 2014, section 9.6",
   },
@@ -239,6 +263,11 @@ function logTerms({ cluster }: View<RaftProduction>): readonly number[] {
   return Object.values(cluster.parameters.log).map(({ term }) => term);
 }
 
-function isOn(view: View<RaftProduction> | undefined, option: keyof ProductionParameters): boolean {
-  return view?.cluster.parameters[option] === true;
+/** The need for these values of options. */
+function options(values: Partial<Record<keyof ProductionParameters, boolean>>): Need<RaftProduction> {
+  const pairs = Object.entries(values) as [keyof ProductionParameters, boolean][];
+  return {
+    words: pairs.map(([option, value]) => `${option}=${value}`).join(" and "),
+    isMet: ({ parameters }) => pairs.every(([option, value]) => parameters[option] === value),
+  };
 }

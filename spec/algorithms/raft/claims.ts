@@ -11,8 +11,8 @@ import {
   reorderedMessages,
 } from "../../crisis.ts";
 import { isQuorum } from "../../quorum.ts";
-import type { ProcessId } from "../../vocabulary.ts";
-import { leads, type View, type World } from "../../world.ts";
+import type { Configuration, ProcessId } from "../../vocabulary.ts";
+import { leads, type View } from "../../world.ts";
 import { emptyLog, isUpToDate, type Raft } from "./vocabulary.ts";
 import { oneVotePerTerm, type Vote, votes } from "./votes.ts";
 
@@ -83,11 +83,15 @@ export const leadersAreUpToDate: StepClaim<Raft> = everyStep<Raft, readonly Vote
  */
 export const atMostOneRaftLeads: StateClaim<Raft> = always<Raft>(
   "at most one leads",
-  (world) => world.processes.filter(leads).length <= 1 || !logsEndAlike(world),
+  (world) =>
+    world.processes.filter(leads).length <= 1 ||
+    world.faults.requests > 0 ||
+    !logsEndAlike(world.processes[0]!.cluster),
   {
     words: "If all logs are equally up to date from the beginning, at most one process leads at any time.",
     formula: "(∀p, q: log₀(p) = log₀(q)) ⇒ □ ∀p, q: leader(p) = p ∧ leader(q) = q ⇒ p = q",
     under: [calm, leaderCrash, crashAndReturn, lostMessage, duplicatedMessage, reorderedMessages],
+    needs: { words: "logs that are equally up to date", isMet: logsEndAlike },
     witness: somebodyLeads,
   },
 );
@@ -109,7 +113,7 @@ function votersOf({ process, state }: View<Raft>, given: readonly Vote[]): reado
 }
 
 /** Whether all initial logs ended at the same position, and have not changed. */
-function logsEndAlike({ processes, faults }: World<Raft>): boolean {
-  const ends = processes.map(({ process, cluster }) => cluster.parameters.log[process] ?? emptyLog);
-  return faults.requests === 0 && ends.every(({ term, index }) => term === ends[0]?.term && index === ends[0].index);
+function logsEndAlike({ processes, parameters }: Configuration<Raft>): boolean {
+  const ends = processes.map((process) => parameters.log[process] ?? emptyLog);
+  return ends.every(({ term, index }) => term === ends[0]?.term && index === ends[0].index);
 }

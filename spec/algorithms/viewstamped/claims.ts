@@ -12,6 +12,7 @@ import {
   crashAndReturn,
   duplicatedMessage,
   everythingBut,
+  type Hazard,
   leaderCrash,
   lostMessage,
   reorderedMessages,
@@ -23,6 +24,9 @@ import type { ViewNumber, Viewstamped } from "./vocabulary.ts";
 
 /** A process that forgets which views it has left may return to one of them. */
 const aDiskThatKeeps = everythingBut("amnesia", "lost write");
+
+/** What can go wrong in one crash. */
+const partsOfACrash: readonly Hazard[] = ["crash", "restart", "amnesia", "torn step", "lost write"];
 
 /** Claims that no view ever has two leaders, since each belongs to one process. */
 export const oneLeaderPerView: Claim<Viewstamped> = oneLeaderPerEpoch(everythingBut());
@@ -99,7 +103,7 @@ export const viewsBeginWithAMajority: StateClaim<Viewstamped> = always<Viewstamp
     words: "If a process leads, a majority takes part in no earlier view.",
     formula: "□ ∀p: leader(p) = p ⇒ |{q: view(q) ≥ view(p)}| > n / 2",
     under: aDiskThatKeeps,
-    witness: somebodyLeads as StateClaim<Viewstamped>,
+    witness: aLaterViewHasACommit,
     source: "Liskov and Cowling 2012, section 4.2",
   },
 );
@@ -139,6 +143,12 @@ export const recoveredProcessesAreUpToDate: StepClaim<Viewstamped> = everyStep<
       "□[step] ∀p: status(p) = recovering ≠ status′(p) ⇒ status′(p) = normal ∧ ∀i, a, v < view(p): committed(i, a, v) ⇒ log′(p)[i] = a",
     under: aDiskThatKeeps,
     history: viewstampedCommits,
+    // After a single crash, the process was in the first view, and no earlier view has commits.
+    needs: {
+      words: "a restart after another fault has changed the view",
+      isMet: (_configuration, { hazards, times }) =>
+        hazards.includes("restart") && (times > 1 || hazards.some((hazard) => !partsOfACrash.includes(hazard))),
+    },
     witness: sometimes<Viewstamped>(
       "a process has recovered",
       ({ processes }) => processes.some(({ state }) => state?.status === "normal" && state.nonce > 0),

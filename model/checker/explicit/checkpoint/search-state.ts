@@ -59,7 +59,17 @@ export function* readSearchState<V extends Vocabulary>(
   pace: number,
 ): Generator<Progress, void> {
   const counts = Object.fromEntries(counted.map((name) => [name, from.number()])) as unknown as SearchCounts;
-  const decisions = Array.from({ length: from.number() }, () => readDecision(from, space, claims));
+  const stored = Array.from({ length: from.number() }, () => readDecision(from, claims));
+  const decisions = stored.filter((decision) => isDecidedBy(space, decision));
+  // A witness may have become stricter. Its example is then sought again, in the stored states first.
+  const reopened = stored.filter((decision) => !decisions.includes(decision)).map(({ claim }) => claim);
+  const changed = reopened.find((claim) => claims[claim]!.kind !== "sometimes");
+  if (changed !== undefined) {
+    throw changedError(
+      `claim ${shown(claims[changed]!.name)}`,
+      "the state or step that decided it does not decide it now",
+    );
+  }
   // These claims are decided and need no evaluation.
   for (const { claim } of decisions) space.evaluator.close(1 << claim);
   const state = new Int32Array(space.size + 1);
@@ -73,7 +83,7 @@ export function* readSearchState<V extends Vocabulary>(
     }
     search.endRestoredLevel();
   }
-  const [otherwise] = search.decisions;
+  const otherwise = search.decisions.find(({ claim }) => !reopened.includes(claim));
   if (otherwise !== undefined) {
     throw changedError(
       `claim ${shown(claims[otherwise.claim]!.name)}`,
@@ -98,23 +108,12 @@ function readState<V extends Vocabulary>(
   return true;
 }
 
-function readDecision<V extends Vocabulary>(
-  from: Decoder,
-  space: StateSpace<V>,
-  claims: readonly Claim<V>[],
-): Decision {
+function readDecision<V extends Vocabulary>(from: Decoder, claims: readonly Claim<V>[]): Decision {
   const [claim = 0, depth = 0] = from.numbers();
   const state = Int32Array.from(from.numbers());
   const fields = Int32Array.from(from.numbers());
   const before = fields.length === 0 ? null : fields;
-  const decision = { claim: within(claim, { size: claims.length }), depth, state, before };
-  if (!isDecidedBy(space, decision)) {
-    throw changedError(
-      `claim ${shown(claims[claim]!.name)}`,
-      "the state or step that decided it does not decide it now",
-    );
-  }
-  return decision;
+  return { claim: within(claim, { size: claims.length }), depth, state, before };
 }
 
 function isDecidedBy<V extends Vocabulary>(space: StateSpace<V>, { claim, state, before }: Decision): boolean {

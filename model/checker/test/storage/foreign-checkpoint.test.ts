@@ -8,6 +8,7 @@ import type { Raft } from "../../../../spec/algorithms/raft/vocabulary.ts";
 import type { Claim } from "../../../../spec/claim.ts";
 import type { Model } from "../../../../spec/model.ts";
 import type { Protocol } from "../../../../spec/protocol.ts";
+import type { World } from "../../../../spec/world.ts";
 import { formatVersion } from "../../explicit/checkpoint/frames.ts";
 import { calmScenario, type ExploreOptions, explore, InputError, type Scenario } from "../../index.ts";
 import { breakOff, inChunks } from "../support/broken-off.ts";
@@ -165,17 +166,21 @@ describe("a checkpoint of something else is refused", () => {
     expect(refused).toMatch(/^checkpoint-claims: .*another claim "leaders are up to date"/);
   });
 
-  test("a claim that was decided and no longer is", () => {
+  test("but a witness that has become stricter is sought again", () => {
     const decided = result.verdicts.find(({ kind, verdict }) => kind === "sometimes" && verdict === "holds")!;
     const witnessed = raftModel.claims.find(({ witness }) => witness?.name === decided.claim)!;
-    const witness = { ...witnessed.witness!, holds: () => false };
-    const model = {
-      ...raftModel,
-      claims: raftModel.claims.map((claim) =>
-        claim.witness?.name === decided.claim ? ({ ...claim, witness } as Claim<Raft>) : claim,
-      ),
-    };
-    expect(refusal(bytes, model)).toContain("the state or step that decided it does not decide it now");
+    const inTerm = (term: number) => (world: World<Raft>) => world.processes.every(({ state }) => state?.term === term);
+    for (const holds of [() => false, inTerm(1), inTerm(2)]) {
+      const witness = { ...witnessed.witness!, holds };
+      const model = {
+        ...raftModel,
+        claims: raftModel.claims.map((claim) =>
+          claim.witness?.name === decided.claim ? ({ ...claim, witness } as Claim<Raft>) : claim,
+        ),
+      };
+      const resumed = explore(model, scenario, { resume: inChunks(bytes, 700) });
+      expect(resumed.verdicts).toEqual(explore(model, scenario).verdicts);
+    }
   });
 
   test("a history variable with other values", () => {

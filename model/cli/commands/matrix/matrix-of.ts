@@ -6,7 +6,7 @@ import type { Question } from "../../../catalogue/findings.ts";
 import type { Entry } from "../../../catalogue/index.ts";
 import { calmScenario, InputError } from "../../../checker/index.ts";
 import { hanging, padded, wrapped } from "../../../output/text/layout.ts";
-import { counted, grouped, plainName, printable } from "../../../output/text/words.ts";
+import { counted, grouped, listed, plainName, printable } from "../../../output/text/words.ts";
 import type { Context } from "../../options/command.ts";
 import { parametersFrom } from "../../options/parameters.ts";
 import { boundsFrom } from "../../options/scenario.ts";
@@ -17,7 +17,7 @@ import { checkCommand } from "../../report/check-command.ts";
 import { cellOf, commandOf, type Found, leadersOf, shownOf } from "../../report/found.ts";
 import { growthInWords } from "../../report/growth.ts";
 import { lateTicksLegend } from "../../report/late-ticks.ts";
-import { claimsMark, failuresIn } from "../../report/own-claims.ts";
+import { claimsMark, failuresIn, howToClaim, unclaimedViolationsIn } from "../../report/own-claims.ts";
 import { entriesOfTheMatrix } from "./matrix-runs.ts";
 
 /** The options that say how the protocol is explored. */
@@ -149,12 +149,17 @@ function legendLines(all: readonly Found[], terminal: Terminal): readonly string
   const limited = explorations.find(({ stopped }) => stopped === "states");
   const growth = explorations.find((one) => one.growth !== undefined)?.growth;
   const { width } = terminal;
+  const unclaimed = all.flatMap(({ own }) => (own === undefined ? [] : unclaimedViolationsIn(own)));
+  const names = listed([...new Set(unclaimed.map(({ claim }) => `“${printable(claim)}”`))]);
   const legend = [
     ...new Set([
       ...leadersLegend(leaders, terminal),
       ...recoveryLegend(recoveries, terminal),
       ...lateTicksLegend(all, terminal),
     ]),
+    ...(unclaimed.length === 0
+      ? []
+      : hanging("  ", `Violated, not claimed here: ${names}. ${howToClaim(unclaimed)}`, width)),
     ...(limited === undefined || growth !== undefined
       ? []
       : hanging(
@@ -187,7 +192,9 @@ function commandLines(all: readonly Found[]): readonly string[] {
 function ownCommands(all: readonly Found[]): readonly string[] {
   const shortest = new Map<string, { readonly steps: number; readonly command: string }>();
   for (const { entry, own } of all) {
-    for (const { claim, steps = Number.POSITIVE_INFINITY } of own === undefined ? [] : failuresIn(own)) {
+    for (const { claim, steps = Number.POSITIVE_INFINITY } of own === undefined
+      ? []
+      : [...failuresIn(own), ...unclaimedViolationsIn(own)]) {
       if (steps >= (shortest.get(claim)?.steps ?? Number.POSITIVE_INFINITY) && shortest.has(claim)) continue;
       shortest.set(claim, { steps, command: `${checkCommand(entry)} --claim ${plainName(claim)}` });
     }

@@ -1,0 +1,26 @@
+/** The pinned results of an entry of the catalogue, as the pages show them. */
+import type { Entry } from "../../model/catalogue/index.ts";
+import { pinned } from "../../model/catalogue/pins.ts";
+import { isClaimedIn, whyNotTested } from "../../model/checker/explore/tested.ts";
+import { configurationsOf, type VerdictName, withWitnesses } from "../../model/checker/index.ts";
+import type { Finding } from "./record.ts";
+
+/** The result for each claim and witness of an entry. A claim that holds only trivially is not tested. */
+export function findingsOf({ id, model, scenario, parameters }: Entry): readonly Finding[] {
+  const configurations = configurationsOf(model, scenario.nodes, parameters ?? model.parameters ?? null);
+  const explored = { scenario, configurations };
+  const pinOf = (name: string): readonly string[] => pinned[id]!.verdicts[name]!.split(/, (\d+) steps$/);
+  const verdictOf = (name: string): VerdictName => pinOf(name)[0] as VerdictName;
+  return withWitnesses(model.claims).map((claim) => {
+    const { name, kind } = claim;
+    const [, steps] = pinOf(name);
+    const reason = kind === "sometimes" ? undefined : whyNotTested(claim, explored, verdictOf);
+    return {
+      claim: name,
+      kind,
+      ...(reason === undefined ? { verdict: verdictOf(name) } : { verdict: "not tested", reason }),
+      claimed: isClaimedIn(claim, explored),
+      steps: steps === undefined ? null : Number(steps),
+    };
+  });
+}

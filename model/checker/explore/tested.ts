@@ -1,0 +1,60 @@
+/** Whether an exploration has tested a claim. A claim that holds because nothing happens says nothing. */
+import { type Claim, isClaimed } from "../../../spec/claim.ts";
+import type { Configuration, Vocabulary } from "../../../spec/vocabulary.ts";
+import { circumstances, type Scenario } from "../semantics/scenario.ts";
+import { answered, type VerdictName } from "../state-space/claims.ts";
+import type { NotTested, Verdict } from "./result.ts";
+
+/** What was explored. */
+export interface Explored<V extends Vocabulary> {
+  readonly scenario: Scenario;
+  readonly configurations: readonly Configuration<V>[];
+}
+
+/** Whether a claim is made in an exploration. A `sometimes` need not be seen without what it needs. */
+export function isClaimedIn<V extends Vocabulary>(claim: Claim<V>, explored: Explored<V>): boolean {
+  const isPossible = claim.kind !== "sometimes" || unmetNeedOf(claim, explored) === undefined;
+  return isPossible && isClaimed(claim, circumstances(explored.scenario));
+}
+
+/**
+ * Why a claim that holds was not tested, or why a `sometimes` could not be seen; otherwise `undefined`.
+ *
+ * @param verdictOf - the verdict on the claim or witness with this name
+ */
+export function whyNotTested<V extends Vocabulary>(
+  claim: Claim<V>,
+  explored: Explored<V>,
+  verdictOf: (name: string) => VerdictName | undefined,
+): NotTested | undefined {
+  const holds = verdictOf(claim.name)?.startsWith("holds") === true;
+  if (holds === (claim.kind === "sometimes")) return undefined;
+  const needs = unmetNeedOf(claim, explored);
+  if (needs !== undefined) return { needs };
+  const { witness } = claim;
+  return witness === undefined || !holds || verdictOf(witness.name) === "holds" ? undefined : { witness: witness.name };
+}
+
+/** The verdicts on `claims`, in the same order, with the reason on each that was not tested. */
+export function markUntested<V extends Vocabulary>(
+  verdicts: readonly Verdict[],
+  claims: readonly Claim<V>[],
+  explored: Explored<V>,
+): readonly Verdict[] {
+  const verdictOf = (name: string): VerdictName | undefined => verdicts.find(({ claim }) => claim === name)?.verdict;
+  return verdicts.map(({ notTested: _, ...verdict }, index) => {
+    const notTested = whyNotTested(claims[index]!, explored, verdictOf);
+    return notTested === undefined ? verdict : { ...verdict, notTested };
+  });
+}
+
+/** What a claim needs, in words, if no configuration has it. */
+function unmetNeedOf<V extends Vocabulary>(
+  { name, needs }: Claim<V>,
+  { scenario, configurations }: Explored<V>,
+): string | undefined {
+  if (needs === undefined) return undefined;
+  const faults = circumstances(scenario);
+  const isMet = configurations.some((configuration) => answered(name, () => needs.isMet(configuration, faults)));
+  return isMet ? undefined : needs.words;
+}
