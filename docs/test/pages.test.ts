@@ -11,6 +11,7 @@ const guides = [
   "docs/large-models.md",
   "docs/hosts.md",
   "docs/processes.md",
+  "docs/transports.md",
   "docs/memory.md",
 ];
 const pages = ["README.md", ...guides, "docs/costs.md", ...algorithms];

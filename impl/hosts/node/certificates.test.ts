@@ -16,12 +16,12 @@ const read = (file: string): Buffer => readFileSync(join(directory, file));
 const newKey = "-newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes";
 const patienceMs = 60_000;
 
-/** Credentials as cert-manager issues them: the name is only a subject alternative name. */
+/** Credentials as cert-manager issues them: the subject is empty, and the name is an alternative name. */
 function issue(
   alternative: string,
-  { by = "ours", days = 2, usage = "serverAuth,clientAuth", subject = "/O=test" } = {},
+  { by = "ours", days = 2, usage = "serverAuth,clientAuth", subject = "/" } = {},
 ): Credentials {
-  writeFileSync(join(directory, "extensions"), `subjectAltName=${alternative}\nextendedKeyUsage=${usage}\n`);
+  writeFileSync(join(directory, "extensions"), `subjectAltName=critical,${alternative}\nextendedKeyUsage=${usage}\n`);
   openssl(`req ${newKey} -keyout key -out request -subj ${subject}`);
   openssl(
     `x509 -req -in request -CA ${by}.pem -CAkey ${by}.key -CAcreateserial -days ${days} -extfile extensions -out cert`,

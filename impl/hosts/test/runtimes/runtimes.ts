@@ -56,7 +56,7 @@ export const runtimes: readonly Runtime[] = [
   ),
   packaged("Deno", /^Deno\//, [`@deno/${process.platform}-${process.arch}-glibc/deno`], (deno, script) =>
     inFile(`${script}\nconsole.log(result);`, "script.mjs", (file) =>
-      printed(deno, ["run", "--quiet", "--no-remote", file]),
+      printed(deno, ["run", "--quiet", "--no-remote", "--allow-net=127.0.0.1", file]),
     ),
   ),
   packaged("workerd", /^Cloudflare-Workers$/, [`@cloudflare/workerd-${process.platform}-64/bin/workerd`], runInWorkerd),
@@ -86,7 +86,7 @@ function packaged(
 }
 
 /** A file of a package, in any directory where packages are looked for. */
-function installed(file: string): string | null {
+export function installed(file: string): string | null {
   return (require.resolve.paths(file) ?? []).map((path) => join(path, file)).find((path) => existsSync(path)) ?? null;
 }
 
