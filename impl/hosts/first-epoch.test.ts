@@ -40,6 +40,12 @@ describe("a first epoch", () => {
     expect(() => createMemoryCluster(options)).toThrow(/algorithm has no epochs.durable\nGive the model/);
   });
 
+  test("is set for the grantor of a lease, but not for a candidate, which may start much later", () => {
+    const raise = (self: number): unknown =>
+      raised(registry["lease"]!.model, { self, processes: [1, 2], parameters: null }, undefined, 9);
+    expect([raise(1), raise(2)]).toEqual([{ epoch: 9, holder: null }, undefined]);
+  });
+
   test("changes nothing if the disk has a later one", () => {
     const { model } = registry["raft"]!;
     const cluster = { self: 1, processes: [1, 2, 3], parameters: model.parameters };
