@@ -9,7 +9,6 @@
  * | `register.json` | The record in IndexedDB, by `createTabElector` in the page of `impl/hosts/test/page.ts`. Tab 2 led in epoch 1 and resigned; tab 3 led in epoch 2. |
  * | `partition.trace.json` | `check bully --nodes 2 --network fifo --partitions 1 --claim at-most-one-leads --trace json --trace-out FILE` |
  * | `endless.trace.json` | `check lelann --nodes 2 --losses 1 --network fifo --recovers --trace json --trace-out FILE` |
- * | `late.trace.json` | `check lease --missed-ticks 6 --bound epoch=2 --claim at-most-one-leads --trace json --trace-out FILE`. The lease has changed since. |
  * | `tls` | `certificates tls 1`. This authority serves only the test below. |
  * | `restart.checkpoint`, `orbits.checkpoint` | `check` with the options in the test below, `--max-states 200` or `100`, and `--checkpoint FILE` |
  * | `parts` | The second release wrote these with `--shard`. Each `.json` names its command, and the `.txt` is what that release printed for `merge`. |
@@ -131,21 +130,6 @@ test.each(["partition", "endless"])("the trace file “%s” is replayed to the 
   const file = join(released, `${name}.trace.json`);
   const { format, version, model, claims, fairness, ...shown } = JSON.parse(readFileSync(file, "utf8"));
   expect(await jsonOf("replay", file)).toEqual(shown);
-});
-
-test("a trace of a protocol that has changed since is shown whole, with a remark at the first difference", async () => {
-  const file = join(released, "late.trace.json");
-  const { status, out, err } = await recorded(["replay", file], { algorithms: registry });
-  expect({ status, err }).toEqual({ status: 1, err: "" });
-  const [before, after, ...others] = out.split("! The protocol has changed: the protocol answers with the effects");
-  expect(others).toEqual([]);
-  expect(
-    before!
-      .trimEnd()
-      .split(/\n +(?=\d+ {2}\S)/)
-      .at(-1),
-  ).toContain("process 2 receives granted {epoch 2} from 1");
-  expect(after).toContain("leads: 2 (epoch 2), 3 (epoch 1)");
 });
 
 test.each([

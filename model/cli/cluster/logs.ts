@@ -1,6 +1,7 @@
 /** Reads the logs of hosts, checks that they belong to one cluster, and orders the boots of each process. */
 
 import type { BootEntry, LogEntry } from "../../../impl/hosts/log.ts";
+import type { Protocol } from "../../../spec/protocol.ts";
 import type { Cluster, ProcessId } from "../../../spec/vocabulary.ts";
 import { canonical, InputError } from "../../checker/index.ts";
 import { mostBytes } from "../../output/input/limits.ts";
@@ -14,6 +15,8 @@ export interface Journal {
   readonly boot: BootEntry;
   /** The first entry is the boot. Entry *i*, counted from 1, is on line *i*. */
   readonly entries: readonly LogEntry[];
+  /** The earlier version of the protocol, if that wrote the log. */
+  readonly writtenBy?: Protocol;
 }
 
 /** The logs of a cluster, by process. Those of a process are in the order of its boots. */

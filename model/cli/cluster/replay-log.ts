@@ -66,7 +66,7 @@ export function replayed(protocol: Protocol, journals: readonly Journal[]): read
   const items: LoggedEvent[] = [];
   let left: Left | null = null;
   for (const journal of journals) {
-    const replay = callReducer(journal, 1, () => new Replay(protocol, journal));
+    const replay = callReducer(journal, 1, () => new Replay(journal.writtenBy ?? protocol, journal));
     const how = left === null ? "start" : bootedFrom(left, journal);
     if (typeof how !== "string") return how;
     if (left !== null) {

@@ -23,6 +23,7 @@ import { limitOptions, limitsFrom, mostMemory } from "../options/limits.ts";
 import { isPath } from "../options/load.ts";
 import { parsed } from "../options/options.ts";
 import { parametersFrom } from "../options/parameters.ts";
+import { resumeOrRestart, type Search } from "../options/restart.ts";
 import { boundOptions, budgetOptions, scenarioFrom, scenarioOptions } from "../options/scenario.ts";
 import { strategyFrom, strategyOptions } from "../options/strategy.ts";
 import { type Subject, subjectOf } from "../options/subject.ts";
@@ -222,7 +223,7 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
   const strategy = strategyFrom(given);
   const limits: ExploreOptions = limitsFrom(given);
   const request = traceRequestFrom(given, terminal.directory);
-  const { tellStopped, named, ...checkpoints } = keepingFrom(given, terminal);
+  const { tellStopped, named, mayRestart, ...checkpoints } = keepingFrom(given, terminal);
   const { disk, close } = diskFrom(given, terminal, mostMemory(given));
   const chosen: ExploreOptions = {
     claims,
@@ -268,7 +269,8 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
       async (signal) => {
         const together = { ...chosen, signal, ...(crew === undefined ? {} : { crew }) };
         const isChosen = given.strategy !== undefined || given.workers !== undefined;
-        const exploration = (isChosen ? exploring : exploringWithDiagrams)(model, scenario, together);
+        const search: Search = (all) => (isChosen ? exploring : exploringWithDiagrams)(model, scenario, all);
+        const exploration = resumeOrRestart(search, together, (error) => mayRestart(error, given.claim.length > 0));
         const result = await watched(exploration, terminal, { ...watching, ...telling }).finally(() => crew?.dismiss());
         const easier = isEasier
           ? exploringOnFifo(model, result, { ...limits, parameters, symmetry: given.symmetry, signal })

@@ -1,8 +1,10 @@
 /** Prepares the argument of `interregnum explore`: an algorithm, a protocol, a trace, or logs of real processes. */
 import { basename, resolve } from "node:path";
+import { describeChange, findEarlier, nameEarlier } from "../../catalogue/earlier/index.ts";
 import { InputError } from "../../checker/index.ts";
 import { checkHeap, formatSize, mostBytes } from "../../output/input/limits.ts";
 import { asRun } from "../cluster/as-run.ts";
+import { markEarlierLogs } from "../cluster/earlier-logs.ts";
 import { listOf, pickOnePerList } from "../cluster/logs.ts";
 import { ordered, readJournals } from "../cluster/validate.ts";
 import type { Context } from "../options/command.ts";
@@ -65,8 +67,10 @@ function ownScript(loaded: Loaded, terminal: Terminal): Pick<GivenToPage, "scrip
 
 /** A trace from a file, with its protocol. */
 async function traceIn(path: string, context: Context): Promise<GivenToPage> {
-  const { file, subject, trace } = await openedTrace(path, undefined, context);
-  const { loaded, name } = subject;
+  const { file, subject, trace, changed } = await openedTrace(path, undefined, context);
+  const { loaded } = subject;
+  const name = changed === undefined ? subject.name : nameEarlier(subject.name);
+  if (changed !== undefined) context.terminal.err(changed);
   const own = loaded === undefined ? null : ownScript(loaded, context.terminal);
   const { scenario, parameters } = file;
   const { initial, steps } = trace;
@@ -92,7 +96,10 @@ async function logsIn(path: string, context: Context): Promise<GivenToPage> {
       `${path} cannot be played: its list of processes changes: ${lists.join(" and ")}\nCheck it with interregnum validate ${path}`,
     );
   }
-  const order = ordered(model, journals);
+  const earlier = findEarlier(model);
+  const marked = markEarlierLogs(model.protocol, earlier, journals);
+  if (marked !== null) context.terminal.err(describeChange(earlier!));
+  const order = ordered(model, marked ?? journals);
   if ("why" in order) {
     throw new InputError(
       "log-deviation",
@@ -109,7 +116,7 @@ async function logsIn(path: string, context: Context): Promise<GivenToPage> {
     );
   }
   checkHeap(path, 4 * length);
-  const run = runScript({ algorithm: name, ...logged });
+  const run = runScript({ algorithm: marked === null ? name : nameEarlier(name), ...logged });
   return { scripts: new Map([run]), hash: "#trace", watch: nothingToWatch };
 }
 

@@ -11,7 +11,7 @@ import { counted, printable } from "../../output/text/words.ts";
 import { type CausalTrace, causalTraceOf } from "../../output/trace/causes.ts";
 import type { TraceFile } from "../../output/trace/file.ts";
 import { readTrace } from "../../output/trace/read-file.ts";
-import { type OpenedTrace, opened } from "../../output/trace/verify-file.ts";
+import { opened } from "../../output/trace/verify-file.ts";
 import { readText } from "../input/read-text.ts";
 import { withRecoveryClaims } from "../options/claims.ts";
 import { type Command, type Context, helpOf, helpOption } from "../options/command.ts";
@@ -31,6 +31,7 @@ import {
   stepLines,
   traceLines,
 } from "../report/trace.ts";
+import { openBuiltInTrace, type ReplayedTrace } from "./replay-earlier.ts";
 
 const options = {
   model: {
@@ -49,8 +50,9 @@ export const replay: Command = {
   usage: "replay <file.json> [options]",
   description: [
     "Runs every step of the trace through the protocol again, and shows the trace. If the protocol has changed since, the first different step is marked, and the rest is shown as in the file. A file with an impossible step is refused.",
+    "If a built-in algorithm was corrected after the trace was written, the trace is checked against the earlier version, and the output says so.",
     "Keys on a terminal: n, space or → for the next step, p or ← for the previous one, g for the first, G for the last, q to quit. If a step is longer than the screen, j or ↓ and k or ↑ scroll. Without a terminal, the whole trace is printed.",
-    "Exit status: 0 all steps are the same, 1 the protocol has changed, 2 bad input.",
+    "Exit status: 0 all steps are the same, or those of an earlier version, 1 the protocol has changed otherwise, 2 bad input.",
   ],
   options: [["Options", options]],
   examples: [
@@ -74,18 +76,19 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
       "replay: the trace file is missing\nName a file that check --trace json has written: interregnum replay raft.json",
     );
   }
-  const { file, trace, difference } = await openedTrace(path, given.model, context);
+  const { file, trace, difference, changed } = await openedTrace(path, given.model, context);
   const remark = difference && { ...difference, words: `The protocol has changed: ${difference.words}` };
-  const status = difference === null ? 0 : 1;
+  const status = difference === null || changed !== undefined ? 0 : 1;
   if (given.json) {
     const { protocol, claim, kind, scenario, parameters } = file;
-    const shown = { protocol, claim, kind, scenario, parameters, trace, ...(difference && { difference }) };
+    const shown = { protocol, claim, kind, scenario, parameters, trace, ...(difference && { difference }), changed };
     terminal.out(JSON.stringify(shown, null, 2));
     return status;
   }
   if (terminal.keys === undefined)
     terminal.out([...aboutLines(file, terminal), "", ...traceLines(trace, terminal, remark)].join("\n"));
   else await stepThrough(file, causalTraceOf(trace), remark, terminal, terminal.keys());
+  if (changed !== undefined) terminal.out(["", ...hanging("", changed, terminal.width)].join("\n"));
   return status;
 }
 
@@ -94,7 +97,7 @@ export async function openedTrace(
   path: string,
   name: string | undefined,
   context: Context,
-): Promise<OpenedTrace & { readonly file: TraceFile; readonly subject: Subject }> {
+): Promise<ReplayedTrace & { readonly file: TraceFile; readonly subject: Subject }> {
   const { terminal } = context;
   const absolute = resolve(terminal.directory, path);
   const file = readTrace(readText({ path, absolute, ...traceFiles }), path);
@@ -104,7 +107,7 @@ export async function openedTrace(
   });
   // A trace of `check --recovers` is about a claim that the model itself may not have.
   const { model } = withRecoveryClaims(subject);
-  return { file, subject, ...opened(file, model, path) };
+  return { file, subject, ...(subject.isBuiltIn ? openBuiltInTrace : opened)(file, model, path) };
 }
 
 const traceFiles = {

@@ -2,6 +2,7 @@
 
 import { existsSync, readdirSync } from "node:fs";
 import { join, resolve } from "node:path";
+import { describeChange, findEarlier } from "../../catalogue/earlier/index.ts";
 import { InputError } from "../../checker/index.ts";
 import { said } from "../../checker/util/errors.ts";
 import { actionInWords } from "../../output/text/actions.ts";
@@ -9,6 +10,7 @@ import { claimInWords } from "../../output/text/claims.ts";
 import { hanging } from "../../output/text/layout.ts";
 import { inWords } from "../../output/text/values.ts";
 import { abridge, counted, printable } from "../../output/text/words.ts";
+import { markEarlierLogs } from "../cluster/earlier-logs.ts";
 import type { LogPath } from "../cluster/logs.ts";
 import { type Deviation, type Judgement, readJournals, type Validation, validated } from "../cluster/validate.ts";
 import { type Command, type Context, helpOf, helpOption } from "../options/command.ts";
@@ -42,7 +44,7 @@ export const validate: Command = {
   description: [
     "Repeats every logged step with the code of the algorithm, in a possible order, and evaluates the claims that are made under all faults. It reports the first step that the algorithm would not take, message that no process sent, or disk content that was never written, and every violated claim.",
     "Give log files, a directory with .ndjson files, or the directory of run --out. A log that was edited or truncated, or that belongs to another cluster, is refused.",
-    "Logs of an earlier version may contain a step that the current version does not take. Steps after it cannot be checked; --steps still prints them.",
+    "If a built-in algorithm was corrected after a log was written, the log is checked against the earlier version, and the output says so. Steps after a wrong one cannot be checked; --steps still prints them.",
     "Exit status: 0 no problem was found, 1 a step or a claim is wrong, 2 bad input.",
   ],
   options: [["Options", options]],
@@ -61,17 +63,24 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
   const journals = readJournals(files, given.crashed);
   const { boot, path } = [...journals.values()][0]![0]!;
   const { protocol } = boot;
-  const { model } = await subjectOf(given.model ?? protocol, context).catch((error: unknown) => {
+  const { model, isBuiltIn } = await subjectOf(given.model ?? protocol, context).catch((error: unknown) => {
     if (given.model === undefined && error instanceof InputError) error.message = `${path}, line 1: ${error.message}`;
     throw error;
   });
-  const validation = validated(model, journals);
+  const earlier = isBuiltIn ? findEarlier(model) : undefined;
+  const today = validated(model, journals);
+  const marked = today.deviation && markEarlierLogs(model.protocol, earlier, journals);
+  const validation = marked === null ? today : validated(model, marked);
+  const changed = marked === null ? undefined : describeChange(earlier!);
   if (given.steps && !given.json) {
     for (const line of journalLines(journals, validation.deviation, terminal)) terminal.out(line);
     terminal.out("");
   }
+  if (changed !== undefined && !given.json) terminal.out([...hanging("", changed, terminal.width), ""].join("\n"));
   terminal.out(
-    given.json ? JSON.stringify(validation, null, 2) : validationLines(protocol, validation, terminal).join("\n"),
+    given.json
+      ? JSON.stringify({ ...validation, changed }, null, 2)
+      : validationLines(protocol, validation, terminal).join("\n"),
   );
   return validation.deviation !== null || validation.judgements.some(({ isKept }) => isKept === false) ? 1 : 0;
 }

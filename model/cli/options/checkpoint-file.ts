@@ -1,6 +1,16 @@
 /** Reads and writes checkpoint files. */
 
-import { closeSync, fsyncSync, openSync, renameSync, rmSync, statSync, writeSync } from "node:fs";
+import {
+  closeSync,
+  constants,
+  copyFileSync,
+  fsyncSync,
+  openSync,
+  renameSync,
+  rmSync,
+  statSync,
+  writeSync,
+} from "node:fs";
 import { dirname, resolve } from "node:path";
 import { InputError } from "../../checker/index.ts";
 import { readBytes, reason } from "../input/read-bytes.ts";
@@ -83,6 +93,27 @@ export function readChunks({ path, absolute }: CheckpointPath): Iterable<Uint8Ar
     code: "checkpoint-file",
     remedy: "Name a file that --checkpoint has written; its path is relative to the current directory.",
   });
+}
+
+/**
+ * Copies a checkpoint to an unused name beside it, and returns that name.
+ *
+ * @throws InputError with the code `checkpoint-file` if it cannot
+ */
+export function keepCopy({ path, absolute }: CheckpointPath): string {
+  for (let number = 1; ; number++) {
+    const suffix = number === 1 ? ".old" : `.old${number}`;
+    try {
+      copyFileSync(absolute, absolute + suffix, constants.COPYFILE_EXCL | constants.COPYFILE_FICLONE);
+      return path + suffix;
+    } catch (error) {
+      if ((error as NodeJS.ErrnoException).code === "EEXIST") continue;
+      throw new InputError(
+        "checkpoint-file",
+        `check: the algorithm has changed since ${path} was written, and that file cannot be copied: ${reason(error)}\nDelete it, and run the command without --resume.`,
+      );
+    }
+  }
 }
 
 function partOf(absolute: string): string {

@@ -7,10 +7,12 @@ import {
   checkpointPath,
   checkWritable,
   exists,
+  keepCopy,
   readChunks,
   writeWhole,
 } from "./checkpoint-file.ts";
 import type { Given } from "./options.ts";
+import { explainChange } from "./restart.ts";
 
 /** The options of checkpoints. */
 export const checkpointOptions = {
@@ -24,7 +26,7 @@ export const checkpointOptions = {
     takes: "word",
     value: "FILE",
     words:
-      "Continue the run that --checkpoint saved in this file. All options except limits must be the same as before",
+      "Continue the run that --checkpoint saved in this file. All options except limits must be the same as before. If the algorithm has changed since, the run starts again",
   },
 } as const;
 
@@ -36,6 +38,11 @@ export interface Keeping {
   tellStopped(): void;
   /** Adds the name of the file to an error about a checkpoint; returns other errors unchanged. */
   named(error: unknown): unknown;
+  /**
+   * Whether an error says that the model has changed since the checkpoint. If so, tells the user that the search
+   * starts again.
+   */
+  mayRestart(error: unknown, hasNamedClaims: boolean): boolean;
 }
 
 /** The pause between two checkpoints: at least this many milliseconds, and this many times as long as the last one took. */
@@ -70,10 +77,23 @@ export function keepingFrom(
     }
   }
   const kept = to === undefined ? undefined : new CheckpointFile(to, terminal, clock);
+  let resumed = from;
   return {
     ...(kept === undefined ? {} : { checkpoints: kept }),
     ...(from === undefined ? {} : { resume: readChunks(from) }),
-    tellStopped: () => kept?.tellStopped(from),
+    tellStopped: () => kept?.tellStopped(resumed),
+    mayRestart: (error, hasNamedClaims) => {
+      const change = explainChange(error, hasNamedClaims);
+      if (from === undefined || change === null) return false;
+      // The change may be a mistake, and the checkpoint the work of hours.
+      const copy = to?.absolute === from.absolute ? ` The old checkpoint is kept as ${keepCopy(from)}.` : "";
+      resumed = undefined;
+      terminal.progress?.(null);
+      terminal.err(
+        `The algorithm has changed since ${from.path} was written: ${change}. The search starts again.${copy}`,
+      );
+      return true;
+    },
     named: (error) => {
       const isMeant = from !== undefined && error instanceof InputError && error.code.startsWith("checkpoint-");
       if (!isMeant || error.message.startsWith("check: ")) return error;

@@ -4,6 +4,7 @@ import { type Claim, isLiveness } from "../../../spec/claim.ts";
 import { type Crisis, crises } from "../../../spec/crisis.ts";
 import type { Model } from "../../../spec/model.ts";
 import { scenarioOf } from "../../catalogue/crises.ts";
+import { earlierVersions, nameEarlier } from "../../catalogue/earlier/index.ts";
 import { changed } from "../../catalogue/entry.ts";
 import { leadersClaims, withClaims } from "../../catalogue/leaders.ts";
 import { type Algorithm, registry } from "../../catalogue/registry.ts";
@@ -29,6 +30,8 @@ export interface Setting {
 export interface PlayedAlgorithm extends Algorithm {
   /** Whether it belongs to the museum. Then only the claim that catches its bug is evaluated. */
   readonly isExhibit?: true;
+  /** Whether it is a version from before a correction. The menu does not offer these. */
+  readonly isEarlier?: true;
 }
 
 /** A setting that can be played. */
@@ -41,6 +44,17 @@ export interface Game {
 
 /** All algorithms that can be played, by name. A user's own protocol is added to them. */
 export const algorithms: Record<string, PlayedAlgorithm> = { ...registry };
+
+// Traces and logs from before a correction are played with the version that wrote them.
+for (const [name, { protocol }] of Object.entries(earlierVersions)) {
+  const { title, model, ...today } = registry[name]!;
+  algorithms[nameEarlier(name)] = {
+    ...today,
+    title: `Earlier version: ${title}`,
+    model: { ...model, protocol },
+    isEarlier: true,
+  };
+}
 
 /** The same setting with another algorithm. Parameters and bounds are left out, because they belong to the old one. */
 export function withAlgorithm({ faults: names, nodes, changes = {} }: Setting, algorithm: string): Setting {

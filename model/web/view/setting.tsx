@@ -55,6 +55,7 @@ export function SettingSentence({ game: { setting, scenario }, onChange }: Setti
           <optgroup key={family} label={title}>
             {Object.keys(algorithms)
               .filter((name) => algorithms[name]!.family === family)
+              .filter((name) => algorithms[name]!.isEarlier !== true || name === algorithm)
               .map((name) => (
                 <option key={name} value={name}>
                   {shortTitleOf(name)}

@@ -66,10 +66,24 @@ export function compareSubjects(there: Subject, here: Subject): void {
   const lines = different.map(
     (aspect) => `  ${aspect}: then ${shown(there[aspect] ?? null)}, now ${shown(here[aspect] ?? null)}`,
   );
-  throw new InputError(
-    "checkpoint-subject",
-    `the checkpoint belongs to another exploration\n${lines.join("\n")}\n  Use the same model, scenario and options, or start without the checkpoint.`,
-  );
+  const message = `the checkpoint belongs to another exploration\n${lines.join("\n")}\n  Use the same model, scenario and options, or start without the checkpoint.`;
+  throw new SubjectDifference(message, different, there, here);
+}
+
+/** The error for a checkpoint with another subject. */
+export class SubjectDifference extends InputError {
+  /** The parts that differ. */
+  readonly aspects: readonly string[];
+  /** The subject of the checkpoint. */
+  readonly there: Subject;
+  readonly here: Subject;
+
+  constructor(message: string, aspects: readonly string[], there: Subject, here: Subject) {
+    super("checkpoint-subject", message);
+    this.aspects = aspects;
+    this.there = there;
+    this.here = here;
+  }
 }
 
 function textOf(value: unknown): string {

@@ -1,0 +1,49 @@
+/**
+ * This version opens what the second release stored in formats that it added or extended.
+ *
+ * | files | how they were made |
+ * |---|---|
+ * | `named-disks`, `named-logs` | Two electors with names and the default algorithm, until one was elected. |
+ * | `links.json` | Addresses of the page, with what that release showed for each. Most have random steps. |
+ * | `records.json` | See `.ci/releases/records.ts`. `npm run test:releases` reads them from real servers. |
+ */
+import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { expect, onTestFinished, test } from "vitest";
+import { createElector } from "../../../impl/hosts/node/index.ts";
+import { registry } from "../../../model/catalogue/registry.ts";
+import { freePorts } from "../../../model/cli/cluster/cluster.ts";
+import { recorded } from "../../../model/cli/fixtures/recorder.ts";
+import { open } from "../../../model/web/play/address.ts";
+import { snapshotIn } from "../../../model/web/play/run.ts";
+
+const released = join(import.meta.dirname, "released");
+const links: Readonly<Record<string, object>> = JSON.parse(readFileSync(join(released, "links.json"), "utf8"));
+
+test.each(Object.entries(links))("The link %s opens the same run", (address, shown) => {
+  const { run, claim, problem } = open(address);
+  const leaders = snapshotIn(run).processes.map(({ leadership }) => leadership.leader);
+  expect({ steps: run.places.length - 1, at: run.at, claim, leaders, problem }).toEqual({ ...shown, problem: null });
+});
+
+test("Named processes boot from their files, and go on from their term", async () => {
+  const dataDir = mkdtempSync(join(tmpdir(), "interregnum-stored-"));
+  cpSync(join(released, "named-disks"), dataDir, { recursive: true });
+  const { term } = JSON.parse(readFileSync(join(dataDir, readdirSync(dataDir)[0]!), "utf8").split("\n")[0]!).durable;
+  const processes = Object.fromEntries((await freePorts(2)).map((port, i) => [`web-${i}`, `127.0.0.1:${port}`]));
+  // With this first epoch, a process that had not read its file would begin with term 1.
+  const options = { processes, dataDir, tickMs: 50, firstEpoch: 0 };
+  const electors = await Promise.all(Object.keys(processes).map((id) => createElector({ id, ...options })));
+  onTestFinished(async () => {
+    await Promise.all(electors.map((elector) => elector.close()));
+    rmSync(dataDir, { recursive: true });
+  });
+  expect((await Promise.race(electors.map((elector) => elector.whenLeader())))!.epoch).toBeGreaterThan(term);
+});
+
+test("Their logs, which begin at an epoch from the clock, are validated", async () => {
+  const { status, out, err } = await recorded(["validate", join(released, "named-logs")], { algorithms: registry });
+  expect({ status, err }).toEqual({ status: 0, err: "" });
+  expect(out).toContain("raft-production: 2 boots");
+});

@@ -1,0 +1,45 @@
+/** Opens the trace of a built-in algorithm, which an earlier release may have written. */
+import type { Model } from "../../../spec/model.ts";
+import { describeChange, findEarlier } from "../../catalogue/earlier/index.ts";
+import { changed } from "../../catalogue/entry.ts";
+import { InputError, withWitnesses } from "../../checker/index.ts";
+import type { TraceFile } from "../../output/trace/file.ts";
+import { type OpenedTrace, opened } from "../../output/trace/verify-file.ts";
+
+export interface ReplayedTrace extends OpenedTrace {
+  /** How the algorithm has changed, if an earlier version of it takes every step of the trace. */
+  readonly changed?: string;
+}
+
+/**
+ * Replays a trace with today's reducer and, if that differs, with its earlier version.
+ *
+ * @throws InputError if a step is impossible in both
+ */
+export function openBuiltInTrace(stored: TraceFile, model: Model, path: string): ReplayedTrace {
+  // Witnesses come and go between releases. Only the claim of the trace itself must still exist.
+  const names = withWitnesses(model.claims).map(({ name }) => name);
+  const file = { ...stored, claims: stored.claims.filter((name) => names.includes(name)) };
+  const today = tryToOpen(file, model, path);
+  const earlier = findEarlier(model);
+  if (earlier !== undefined && !isConfirmed(today)) {
+    const then = tryToOpen(file, changed(model, { protocol: earlier.protocol }), path);
+    const difference = today instanceof InputError ? null : today.difference;
+    if (isConfirmed(then)) return { trace: then.trace, difference, changed: describeChange(earlier) };
+  }
+  if (today instanceof InputError) throw today;
+  return today;
+}
+
+function tryToOpen(file: TraceFile, model: Model, path: string): OpenedTrace | InputError {
+  try {
+    return opened(file, model, path);
+  } catch (error) {
+    if (error instanceof InputError) return error;
+    throw error;
+  }
+}
+
+function isConfirmed(result: OpenedTrace | InputError): result is OpenedTrace & { readonly difference: null } {
+  return !(result instanceof InputError) && result.difference === null;
+}

@@ -1,0 +1,43 @@
+/** Starts a search again if its checkpoint was written before the algorithm or its claims changed. */
+
+import { SubjectDifference } from "../../checker/explicit/checkpoint/subject.ts";
+import { type Exploration, type ExploreOptions, InputError, type Progress } from "../../checker/index.ts";
+
+export type Search = (options: ExploreOptions) => Generator<Progress, Exploration>;
+
+/** The parts of a checkpoint's subject that come from the model, and not from the command line. */
+const ofTheModel: readonly string[] = ["timers", "possible requests", "claims"];
+
+/**
+ * What has changed in the model, if that is why a checkpoint was refused; otherwise `null`.
+ *
+ * @param hasNamedClaims - whether `--claim` was given. Then only the witnesses come from the model
+ */
+export function explainChange(error: unknown, hasNamedClaims: boolean): string | null {
+  if (error instanceof SubjectDifference) {
+    const { aspects, there, here } = error;
+    const named = (claims: unknown): string =>
+      String(Array.isArray(claims) && claims.filter((claim) => !String(claim).includes("(sometimes")));
+    if (hasNamedClaims && named(there["claims"]) !== named(here["claims"])) return null;
+    return aspects.every((aspect) => ofTheModel.includes(aspect)) ? `its ${aspects.join(" and ")} differ` : null;
+  }
+  if (!(error instanceof InputError)) return null;
+  if (error.code === "checkpoint-protocol") return "its steps differ";
+  if (error.code === "checkpoint-claims") return "its claims differ";
+  return error.code === "checkpoint-bounds" ? "its bounds differ" : null;
+}
+
+/** Runs a search. If `mayRestart` accepts an error, runs it again without its checkpoint. */
+export function* resumeOrRestart(
+  search: Search,
+  options: ExploreOptions,
+  mayRestart: (error: unknown) => boolean,
+): Generator<Progress, Exploration> {
+  const { resume, ...afresh } = options;
+  try {
+    return yield* search(options);
+  } catch (error) {
+    if (resume === undefined || !mayRestart(error)) throw error;
+  }
+  return yield* search(afresh);
+}
