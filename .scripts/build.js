@@ -72,6 +72,7 @@ let errors = programs.flatMap((program) => program.getSyntacticDiagnostics());
 if (errors.length === 0) errors = programs.flatMap((program) => program.emit().diagnostics);
 if (errors.length === 0) {
   for (const room of rooms) removeOutdated(room);
+  await import("./commonjs.js");
   await import("./bundle.js");
   await import("./page.js");
 } else console.error(ts.formatDiagnostics(errors, host));

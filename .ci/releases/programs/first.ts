@@ -1,5 +1,5 @@
-// A program written against the first release, 0.1.0. `.ci/consumer` compiles and runs
-// it with the package as it is packed now. Do not change it: mend the package.
+// A program written against the first release. `npm run test:releases` runs it with that release and with today's
+// package, and `.ci/consumer` checks its types. Do not change it: mend the package.
 import assert from "node:assert/strict";
 import { atMostOneLeads, type Claim, type Cluster, type Crisis, majority, partition, type View } from "interregnum";
 import { type Bully, bully } from "interregnum/bully";

@@ -1,0 +1,45 @@
+/** Builds the released commits from the history of this clone, as packages that a program can import. */
+import { execFileSync, spawnSync } from "node:child_process";
+import { mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { transform } from "esbuild";
+
+export const root: string = join(import.meta.dirname, "../..");
+
+/** The commit of each release. */
+export const releases = {
+  first: "79de08ad8df822cd58ade6a2d3452d84510a21cd",
+  second: "6bd138828269c3d9c02c536a2f36d83f330f8c08",
+} as const;
+
+export type Release = keyof typeof releases;
+
+/**
+ * Builds a release in a new directory. Its own build would install its tools and check its types, which takes
+ * minutes. This one only removes the types, and uses today's copies of its two dependencies.
+ */
+export async function buildRelease(release: Release, directory: string): Promise<void> {
+  const commit = releases[release];
+  if (spawnSync("git", ["cat-file", "-e", `${commit}^{commit}`], { cwd: root }).status !== 0) {
+    throw new Error(
+      `The ${release} release, commit ${commit}, is not in the git history of ${root}.\nUse a complete clone. A shallow one becomes complete with: git fetch --unshallow`,
+    );
+  }
+  mkdirSync(directory, { recursive: true });
+  const rooms = ["spec", "impl", "model", "proofs"];
+  const archive = join(directory, "sources.tar");
+  execFileSync("git", ["archive", "--output", archive, commit, "package.json", ...rooms], { cwd: root });
+  execFileSync("tar", ["-xf", archive], { cwd: directory });
+  symlinkSync(join(root, "node_modules"), join(directory, "node_modules"), "junction");
+  const sources = rooms
+    .flatMap((room) => readdirSync(join(directory, room), { recursive: true }).map((file) => join(room, String(file))))
+    .filter((file) => file.endsWith(".ts") && !/\.(test|d)\.ts$/.test(file));
+  await Promise.all(sources.map((file) => compileFile(directory, file)));
+}
+
+async function compileFile(directory: string, file: string): Promise<void> {
+  const { code } = await transform(readFileSync(join(directory, file), "utf8"), { loader: "ts", target: "node20" });
+  const target = join(directory, "dist", file.replace(/\.ts$/, ".js"));
+  mkdirSync(dirname(target), { recursive: true });
+  writeFileSync(target, code.replaceAll(/((?:from |import\(|import )"\.[^"]*)\.ts"/g, '$1.js"'));
+}

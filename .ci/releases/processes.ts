@@ -1,0 +1,93 @@
+/** Rolling upgrades of elections between processes. */
+import assert from "node:assert/strict";
+import { mkdtempSync } from "node:fs";
+import { join } from "node:path";
+import { type TestContext, test } from "node:test";
+import type * as Host from "../../impl/hosts/node/index.ts";
+import { registry } from "../../model/catalogue/registry.ts";
+import { freePorts } from "../../model/cli/cluster/cluster.ts";
+import { recorded } from "../../model/cli/fixtures/recorder.ts";
+import { importEntry, scratch, type Version, waitUntil } from "./packages.ts";
+
+/** Three processes of one program. Each can be replaced by another version, which finds its files. */
+async function createCluster(context: TestContext, name: "raft" | "lease", options: object = {}) {
+  const processes = Object.fromEntries((await freePorts(3)).map((port, i) => [i + 1, `127.0.0.1:${port}`]));
+  const dataDir = mkdtempSync(join(scratch, "data-"));
+  const logDir = join(dataDir, "logs");
+  const running = new Map<number, Host.Elector>();
+  const errors: Host.HostError[] = [];
+  const epochs: number[] = [];
+  const close = (): Promise<unknown> => Promise.all([...running.values()].map((elector) => elector.close()));
+  context.after(close);
+  const start = async (id: number, version: Version): Promise<Host.Elector> => {
+    await running.get(id)?.close();
+    const { createElector } = await importEntry<typeof Host>(version, "hosts/node");
+    const algorithm = (await importEntry<Record<string, object>>(version, `${name}/model`))[`${name}Model`];
+    const reducer = await importEntry<Record<string, object>>(version, name);
+    const isMessage = reducer[name === "raft" ? "isRaftMessage" : "isLeaseMessage"];
+    const all = { id, processes, dataDir, logDir, algorithm, isMessage, onError: errors.push.bind(errors), ...options };
+    const elector = await createElector(all as Host.DefaultElectorOptions);
+    elector.on("leader", ({ epoch }) => epochs.push(epoch!));
+    running.set(id, elector);
+    return elector;
+  };
+  const findLeaders = (): readonly number[] => [...running].flatMap(([id, { reign }]) => (reign === null ? [] : [id]));
+  const agree = (): Promise<void> =>
+    waitUntil("all follow one leader", () => {
+      const [leader] = findLeaders();
+      return leader !== undefined && [...running.values()].every(({ leadership }) => leadership.leader === leader);
+    });
+  return { start, close, agree, findLeaders, running, errors, epochs, logDir };
+}
+
+for (const release of ["first", "second"] as const) {
+  for (const [name, options] of [
+    ["raft", {}],
+    ["lease", { tickMs: 50 }],
+  ] as const) {
+    test(`${name} with ${JSON.stringify(options)} is upgraded from the ${release} release, one process at a time`, async (context) => {
+      const cluster = await createCluster(context, name, options);
+      for (const id of [1, 2, 3]) await cluster.start(id, release);
+      await cluster.agree();
+      for (const id of [1, 2, 3]) {
+        await cluster.start(id, "today");
+        await cluster.agree();
+      }
+      // The upgrade can be undone.
+      await cluster.start(3, release);
+      await cluster.agree();
+      await cluster.close();
+      const { epochs, errors, logDir } = cluster;
+      assert.ok(epochs.length >= 2);
+      assert.equal(new Set(epochs).size, epochs.length);
+      assert.deepEqual(
+        errors.filter(({ code }) => code === "tick"),
+        [],
+      );
+      const { status, out, err } = await recorded(["validate", logDir], { algorithms: registry });
+      assert.equal(status, 0, out + err);
+      assert.equal(out.includes("has changed"), release === "first" && name === "lease");
+    });
+  }
+}
+
+for (const [release, oldOptions, said] of [
+  ["first", {}, /process 2 has a tick of 250 ms, and process 1 runs the first release, whose default is tickMs: 50/],
+  ["second", { tickMs: 50 }, /process 2 has a tick of 250 ms, and process 1 of at most 125 ms/],
+] as const) {
+  test(`A grantor of the ${release} release with a shorter tick gives no lease to today's process`, async (context) => {
+    const options: { tickMs?: number } = { ...oldOptions };
+    const cluster = await createCluster(context, "lease", options);
+    await cluster.start(1, release);
+    await cluster.start(3, release);
+    delete options.tickMs;
+    const upgraded = await cluster.start(2, "today");
+    await waitUntil("the reason is reported", () => cluster.errors.some(({ message }) => said.test(message)));
+    await waitUntil("the old process leads", () => cluster.findLeaders().includes(3));
+    assert.equal(upgraded.counters.received, 0);
+    // The upgrade can go on: the grantor and process 2 then have the same tick.
+    await cluster.start(1, "today");
+    await waitUntil("the upgraded process leads", () => cluster.findLeaders().includes(2));
+    assert.deepEqual(cluster.findLeaders(), [2]);
+  });
+}

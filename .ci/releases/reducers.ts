@@ -1,0 +1,85 @@
+/**
+ * Each released reducer takes the same steps as today's, or as its earlier version in `model/catalogue/earlier`. If
+ * this fails after a correction, add an earlier version there: otherwise stored traces and logs no longer open.
+ */
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { test } from "node:test";
+import { plainParameters } from "../../impl/algorithms/raft-production/index.ts";
+import { chances } from "../../impl/hosts/memory/agenda.ts";
+import { createMemoryCluster } from "../../impl/hosts/memory/index.ts";
+import { earlierVersions } from "../../model/catalogue/earlier/index.ts";
+import { registry } from "../../model/catalogue/registry.ts";
+import { canonical } from "../../model/checker/index.ts";
+import type { Model } from "../../spec/model.ts";
+import type { Protocol } from "../../spec/protocol.ts";
+import { findPackage, importEntry } from "./packages.ts";
+
+const all = { preVote: true, checkQuorum: true, leaderLease: true, transfer: true, resign: true };
+
+/** Parameters that reach the steps that were corrected. */
+const variants: Readonly<Record<string, readonly object[]>> = {
+  "raft-production": [{ ...plainParameters, ...all }],
+  "raft-log": [
+    { membership: "single", voters: [1, 2] },
+    { membership: "joint", voters: [1, 2] },
+  ],
+};
+
+/** Runs a model in memory, with lost and late messages, crashes, partitions and requests. */
+function runWithFaults(model: Model, parameters: unknown, seed: number): void {
+  const network = { lossPercent: 5 * (seed % 3), latencyTicks: [0.05, seed % 2 === 0 ? 0.3 : 1.5] } as const;
+  const cluster = createMemoryCluster({ algorithm: model, size: 3, seed, parameters, ...network });
+  const chance = chances(seed);
+  const pick = <T>(all: readonly T[]): T | undefined => all[Math.floor(chance() * all.length)];
+  for (let round = 0; round < 12; round++) {
+    cluster.advance(8 * chance());
+    const process = pick([...cluster.leaders, ...cluster.leaders, ...cluster.processes])!;
+    const request = pick(model.requests?.(process.id, { processes: [1, 2, 3], parameters }) ?? []);
+    if (round % 6 === 2) cluster.cut([process.id], [1, 2, 3]);
+    else if (round % 6 === 4) cluster.heal();
+    else if (round === 7) {
+      process.crash();
+      process.restart();
+    } else if (request !== undefined) process.ask(request);
+  }
+}
+
+/** A protocol that takes the steps of `released`, and records each answer of `kept` that differs. */
+function compareWith(released: Protocol, kept: Protocol, differences: string[]): Protocol {
+  const check =
+    <Name extends "init" | "step" | "durable" | "leadership" | "timers">(name: Name) =>
+    (...args: readonly unknown[]) => {
+      const [then, now] = [released, kept].map((protocol) => Reflect.apply(protocol[name], protocol, args));
+      if (canonical(then) !== canonical(now)) differences.push(canonical({ name, args, now, before: then }));
+      return then;
+    };
+  const [init, step, durable] = [check("init"), check("step"), check("durable")];
+  return { ...released, init, step, durable, leadership: check("leadership"), timers: check("timers") };
+}
+
+for (const release of ["first", "second"] as const) {
+  const { exports } = JSON.parse(readFileSync(join(findPackage(release), "package.json"), "utf8"));
+  for (const [name, { model, exported }] of Object.entries(registry)) {
+    if (!(`./${name}/model` in exports)) continue;
+    test(`${name} of the ${release} release takes the steps that files are checked against`, async () => {
+      const released = (await importEntry<Record<string, Model>>(release, `${name}/model`))[exported.model]!;
+      const kept = (release === "first" ? earlierVersions[name]?.protocol : undefined) ?? model.protocol;
+      const differences: string[] = [];
+      const corrections: string[] = [];
+      const protocol = compareWith(compareWith(released.protocol, kept, differences), model.protocol, corrections);
+      const seeds = release === "first" && name in earlierVersions ? 12 : 4;
+      for (const variant of [undefined, ...(variants[name] ?? [])]) {
+        const parameters = variant ? { ...(released.parameters as object), ...variant } : (released.parameters ?? null);
+        for (let seed = 0; seed < seeds; seed++) runWithFaults({ ...released, protocol }, parameters, seed);
+      }
+      assert.equal(differences[0], undefined);
+      // The runs have reached the steps that were corrected.
+      assert.equal(
+        corrections.some((call) => call.includes('"name":"step"')),
+        kept !== model.protocol,
+      );
+    });
+  }
+}
