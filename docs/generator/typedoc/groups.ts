@@ -11,8 +11,8 @@ export const groups: readonly Group[] = [
   {
     title: "Guides",
     files: [
-      ...["hosts.md", "store.md", "processes.md", "transports.md", "tabs.md", "memory.md", "hosting.md", "upgrading.md"],
-      ...["checking.md", "large-models.md", "machines.md", "files.md", "proofs.md"],
+      ...["hosts.md", "store.md", "processes.md", "transports.md", "tabs.md", "memory.md", "hosting.md"],
+      ...["upgrading.md", "checking.md", "large-models.md", "machines.md", "files.md", "proofs.md"],
       // Any other page, too.
       "*.md",
     ],
