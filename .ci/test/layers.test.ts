@@ -35,7 +35,7 @@ test("No import in the explorer runs upward or sideways", () => {
 /** The parts of the repository, from the highest to the lowest. */
 const parts: readonly string[] = [
   "docs/",
-  ...["bench/", "cli/", "web/", "museum/", "catalogue/", "prover/", "output/", "checker/", ""].map(
+  ...["bench/", "cli/", "web/", "museum/", "catalogue/", "prover/", "scheduler/", "output/", "checker/", ""].map(
     (part) => `model/${part}`,
   ),
   ...["proofs/", "impl/hosts/", "impl/algorithms/", "spec/"],
@@ -63,6 +63,17 @@ test("No import in the command line runs upward", () => {
       .filter((target) => target.startsWith("model/cli/") && layerIn(target) < layerIn(file))
       .map((target) => `${file} imports ${target}`),
   );
+  expect(wrong).toEqual([]);
+});
+
+test("No import in the scheduler runs upward", () => {
+  const layerIn = (file: string): number => ["index.ts", "search", "run", "runtime"].indexOf(file.split("/")[2]!);
+  const wrong = modulesOf("model/scheduler").flatMap((file) =>
+    filesImportedBy(file)
+      .filter((target) => target.startsWith("model/scheduler/") && layerIn(target) < layerIn(file))
+      .map((target) => `${file} imports ${target}`),
+  );
+  expect(modulesOf("model/scheduler").filter((file) => layerIn(file) < 0)).toEqual([]);
   expect(wrong).toEqual([]);
 });
 

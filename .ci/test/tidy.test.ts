@@ -58,7 +58,9 @@ const bans: readonly Ban[] = [
     what: words(["sess", "ions?"], ["chat", "bots?"], ["assis", "tants?"], ["L", "LM"], ["sub", "agents?"]),
     instead: "say what the code does, not how it came about",
     // A class of Node has such a name.
-    within: files.filter((file) => !file.endsWith("package-lock.json") && file !== "model/cli/process/inspector.ts"),
+    within: files.filter(
+      (file) => !file.endsWith("package-lock.json") && !/process.inspector\.ts$|runtime.escapes\.ts$/.test(file),
+    ),
   },
   {
     what: new RegExp(["/wo", "rk/|/ro", "ot/|/ho", "me/\\w|/t", "mp/\\w"].join("")),

@@ -1,0 +1,86 @@
+/** The async code that is checked, and its surroundings. */
+import type { Fault } from "./schedule.ts";
+
+/** What the scheduler needs from a running process. */
+export interface Contender {
+  /** Whether the process considers itself the leader now. A number says that it does, in this epoch. */
+  leads(): boolean | number | null | undefined;
+  /** Leaves the election. The scheduler may call it before any step. If it returns a promise, that must be settled. */
+  stop?(): unknown;
+  /** Other things that the program may do before any step, such as `resign`. */
+  readonly actions?: Readonly<Record<string, () => unknown>>;
+  /** Whether something is under way that claims wait for. The run then goes on, at most for `recoveryMs`. */
+  isBusy?(): boolean;
+  /** Is called at the end of a run if the process is up, to check claims. */
+  atEnd?(): void;
+}
+
+/** What the scheduler offers to a process. */
+export interface Self<Shared> {
+  /** The number of this process, from 1. */
+  readonly id: number;
+  /** The shared object without delays and faults. Use it only in claims. */
+  readonly direct: Shared;
+  /** Values that survive a restart, as on a disk. */
+  readonly kept: Map<string, unknown>;
+  /** Sends a message to a process. It is lost if that process is down, or does not listen. */
+  send(to: number, message: unknown): void;
+  /** Sets the function that gets the messages to this process. */
+  listen(listener: (message: unknown, from: number) => void): void;
+  /** A choice point of your own. It returns `undefined` in the calm run, and each of `kinds` as a deviation. */
+  choose<Kind extends string>(at: string, kinds: readonly Kind[]): Kind | undefined;
+  /** Checks a claim of your own. */
+  claim(name: string, holds: boolean, why?: string): void;
+  /** Adds a line to the trace. */
+  note(text: string): void;
+  /** Says that this process has left the election without a call of `stop`, so that it is not expected to lead. */
+  retire(): void;
+  /** The number of timers of this process that are set. */
+  countTimers(): number;
+}
+
+/** An election in async code. All durations are simulated, in whole milliseconds. */
+export interface Election<Shared> {
+  /** About how long the others wait for a silent leader. Other durations are derived from it. */
+  readonly leaseMs: number;
+  /** Creates the object that the processes share, anew for each run. It has a clock of its own. */
+  shared?(): Shared | Promise<Shared>;
+  /**
+   * Starts a process, also after a restart.
+   *
+   * @param shared - each call of a method is a request and a reply, and returns a promise. A function among the
+   * arguments is called back by a message
+   */
+  process(shared: Shared, self: Self<Shared>): Contender | Promise<Contender>;
+  /** The number of processes; 3 by default, since some bugs need two leaders after one process has stopped. */
+  readonly processes?: number;
+  /** How many processes must take part for a leader to be expected; 1 by default. */
+  readonly quorum?: number;
+  /** `fenced` allows two leaders at a time if their epochs differ, and `two` allows any. `one` by default. */
+  readonly safety?: "one" | "fenced" | "two";
+  /** By default all but `duplicate`, `sleep` and `clock set back`. */
+  readonly faults?: readonly Fault[];
+  /** Whether something late holds up what follows it, as on one TCP connection. True by default. */
+  readonly ordered?: boolean;
+  /** The speed of a slow clock; 0.99 by default. */
+  readonly slowClockRate?: number;
+  /** After this time, a call whose request or reply was lost is rejected: two leases by default, or `Infinity`. */
+  readonly connectionTimeoutMs?: number;
+  /** A run goes on for this time after the start and after each deviation, and until one leads; two leases by default. */
+  readonly windowMs?: number;
+  /** One process must lead within this time after the last deviation has ended; ten leases by default. */
+  readonly recoveryMs?: number;
+}
+
+/** An election with its defaults. */
+export type Setting = Required<Election<unknown>>;
+
+/** The claims that every run checks. */
+export const builtInClaims = {
+  one: "at most one leads",
+  fenced: "epochs tell leaders apart",
+  returns: "a leader returns",
+  remains: "only one leader remains",
+  stops: "stop returns",
+  throws: "no error is left uncaught",
+} as const;

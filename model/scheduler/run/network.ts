@@ -1,0 +1,171 @@
+/** Calls of the shared object, and messages between processes. Each one is a choice point. */
+import type { SimulatedProcess } from "./process.ts";
+import { type Deviation, faultsAt } from "./schedule.ts";
+import type { Timeline } from "./timeline.ts";
+import { showValue } from "./trace.ts";
+
+type AnyFunction = (...args: unknown[]) => unknown;
+
+/** How long a request, a reply or a message takes in the calm run. */
+export const latencyMs = 1;
+
+/** Copies plain data, so that the receiver does not see later changes. Other objects are passed as they are. */
+function copyData(value: unknown): unknown {
+  if (typeof value !== "object" || value === null) return value;
+  if (Array.isArray(value)) return value.map(copyData);
+  const prototype = Object.getPrototypeOf(value);
+  if (prototype !== Object.prototype && prototype !== null) return value;
+  const copy: Record<string, unknown> = { ...value };
+  for (const key in copy) if (typeof copy[key] === "object") copy[key] = copyData(copy[key]);
+  return copy;
+}
+
+function createConnectionError(code: string, message: string): Error {
+  return Object.assign(new Error(message), { code });
+}
+
+function delayOf(deviation: Deviation | undefined, kind: string): number {
+  return deviation?.kind === kind ? (deviation.ms ?? 0) : 0;
+}
+
+export class Network {
+  readonly #timeline: Timeline;
+  readonly #processes: readonly SimulatedProcess[];
+  readonly #callFaults: readonly string[];
+  readonly #messageFaults: readonly string[];
+  /** When the last thing arrives on each link. */
+  readonly #busyUntilMs: number[] = [];
+
+  constructor(timeline: Timeline, processes: readonly SimulatedProcess[]) {
+    const { faults } = timeline.setting;
+    this.#timeline = timeline;
+    this.#processes = processes;
+    this.#callFaults = faultsAt.call.filter((fault) => faults.includes(fault));
+    this.#messageFaults = faultsAt.message.filter((fault) => faults.includes(fault));
+  }
+
+  /** The shared object, or an object in it, as a process sees it. */
+  connect(caller: SimulatedProcess, target: unknown, path = "", callbacks = new Map<unknown, AnyFunction>()): unknown {
+    if (typeof target !== "object" || target === null) return target;
+    const { life } = caller;
+    // The same function must arrive as the same one, so that a listener can be removed.
+    const pass = (arg: unknown): unknown => {
+      if (typeof arg !== "function") return copyData(arg);
+      if (!callbacks.has(arg))
+        callbacks.set(arg, (...values) => this.#callBack(caller, life, arg as AnyFunction, values));
+      return callbacks.get(arg);
+    };
+    const members: Record<string | symbol, unknown> = Object.create(Object.getPrototypeOf(target));
+    return new Proxy(members, {
+      has: (_, key) => key in members || key in target,
+      get: (_, key) => {
+        if (Object.hasOwn(members, key)) return members[key];
+        const value: unknown = Reflect.get(target, key);
+        if (typeof key === "symbol" || key === "constructor") return value;
+        if (typeof value !== "function") return this.connect(caller, value, `${path}${key}.`, callbacks);
+        return (...args: unknown[]) => this.#call(caller, path + key, args.map(pass), value.bind(target));
+      },
+    });
+  }
+
+  send(from: SimulatedProcess, to: number, message: unknown): void {
+    const receiver = to > 0 ? this.#processes[to] : undefined;
+    if (receiver === undefined) throw new RangeError(`there is no process ${to}`);
+    if (!from.isUp) return;
+    const timeline = this.#timeline;
+    const copy = copyData(message);
+    const text = timeline.isTraced ? showValue(copy) : "";
+    timeline.log(from.id, "send", () => `sends to ${to}: ${text}`, timeline.stack());
+    this.#transmit(from, `message to ${to}`, receiver, (lateMs) =>
+      this.#carry(from, receiver, null, lateMs, `message from ${from.id}`, text, () =>
+        receiver.memory.listener?.(copy, from.id),
+      ),
+    );
+  }
+
+  #callBack(to: SimulatedProcess, life: number, callback: AnyFunction, values: readonly unknown[]): void {
+    if (to.life !== life) return;
+    const copies = values.map(copyData);
+    const text = this.#timeline.isTraced ? copies.map(showValue).join(", ") : "";
+    this.#transmit(to, "sending of a callback", to, (lateMs) =>
+      this.#carry(this.#processes[0]!, to, life, lateMs, "callback", text, () => callback(...copies)),
+    );
+  }
+
+  #transmit(owner: SimulatedProcess, at: string, other: SimulatedProcess, carry: (lateMs: number) => void): void {
+    const timeline = this.#timeline;
+    const isCut = timeline.nowMs < Math.max(owner.outageEndsMs, other.outageEndsMs);
+    const deviation = timeline.choose(owner.id, at, isCut ? [] : this.#messageFaults);
+    if (deviation?.kind === "outage") owner.outageEndsMs = timeline.nowMs + delayOf(deviation, "outage");
+    if (isCut || deviation?.kind === "outage" || deviation?.kind === "lost message") return;
+    carry(delayOf(deviation, "late message"));
+    if (deviation?.kind === "duplicate") carry(0);
+  }
+
+  #call(caller: SimulatedProcess, name: string, args: readonly unknown[], method: AnyFunction): Promise<unknown> {
+    return new Promise((resolve, reject) => {
+      if (!caller.isUp) return;
+      const [timeline, server, { life }] = [this.#timeline, this.#processes[0]!, caller];
+      const text = timeline.isTraced ? `${name}(${args.map(showValue).join(", ")})` : "";
+      timeline.log(caller.id, "send", () => `calls ${text}`, timeline.stack());
+      const isCut = timeline.nowMs < caller.outageEndsMs;
+      const deviation = timeline.choose(caller.id, `call of ${name}`, isCut ? [] : this.#callFaults);
+      const kind = isCut ? "refusal" : deviation?.kind;
+      if (kind === "outage") caller.outageEndsMs = timeline.nowMs + delayOf(deviation, "outage");
+      if (kind === "lost request" || kind === "lost reply") this.#timeOut(caller, name, reject);
+      const reply = (settle: (value: unknown) => void, value: unknown): void => {
+        if (kind === "lost reply") return;
+        const lateMs = delayOf(deviation, "late reply");
+        const shown = timeline.isTraced ? showValue(value) : "";
+        this.#carry(server, caller, life, lateMs, `reply to ${name}`, shown, () => settle(value));
+      };
+      const succeed = (value: unknown): void => {
+        if (kind !== "error after effect") reply(resolve, copyData(value));
+        else reply(reject, createConnectionError("ECONNRESET", "the connection was lost"));
+      };
+      const serve = (): void => {
+        try {
+          const result = method(...args) as PromiseLike<unknown> | null | undefined;
+          if (typeof result?.then !== "function") succeed(result);
+          else result.then(succeed, (error) => reply(reject, error));
+        } catch (error) {
+          reply(reject, error);
+        }
+      };
+      if (kind === "refusal" || kind === "outage") {
+        reply(reject, createConnectionError("ECONNREFUSED", "the connection was refused"));
+      } else if (kind !== "lost request") {
+        const from = timeline.isTraced ? `request of ${caller.id}` : "request";
+        this.#carry(caller, server, null, delayOf(deviation, "late request"), from, text, serve);
+      }
+    });
+  }
+
+  #timeOut({ id, life }: SimulatedProcess, name: string, reject: (error: Error) => void): void {
+    const timeline = this.#timeline;
+    const ms = timeline.setting.connectionTimeoutMs;
+    if (!Number.isFinite(ms)) return;
+    timeline.disturb(ms);
+    const act = (): void => reject(createConnectionError("ETIMEDOUT", "the connection timed out"));
+    const [point, text] = [`reply to ${name}`, `the connection of ${name} times out`];
+    timeline.add({ dueMs: timeline.nowMs + ms, process: id, life, type: "arrival", point, act, text });
+  }
+
+  #carry(
+    from: SimulatedProcess,
+    to: SimulatedProcess,
+    life: number | null,
+    lateMs: number,
+    point: string,
+    content: string,
+    act: () => void,
+  ): void {
+    const timeline = this.#timeline;
+    const link = from.id * this.#processes.length + to.id;
+    const dueMs = Math.max(timeline.nowMs + latencyMs + lateMs, this.#busyUntilMs[link] ?? 0);
+    if (timeline.setting.ordered) this.#busyUntilMs[link] = dueMs;
+    if (lateMs > 0) timeline.disturb(lateMs);
+    const text = timeline.isTraced ? `${point}: ${content}` : "";
+    timeline.add({ dueMs, process: to.id, life, type: "arrival", point, act, text });
+  }
+}

@@ -1,0 +1,135 @@
+/** A simulated process: its clocks, its timers, and whether it is up. The shared object lives in process 0. */
+import { exited } from "../runtime/globals.ts";
+import type { Machine } from "../runtime/machine.ts";
+import { createRandom } from "../runtime/random.ts";
+import { builtInClaims, type Contender } from "./election.ts";
+import type { Task, Timeline } from "./timeline.ts";
+import { captureStack, showValue } from "./trace.ts";
+
+/** The time of day at which every run begins. */
+const beginMs = Date.UTC(2030, 0, 1);
+
+/** What a process loses in a crash. */
+interface Memory {
+  contender: Contender | null;
+  /** The kinds of deviation before a step, if the contender adds some. */
+  kinds: readonly string[] | null;
+  listener: ((message: unknown, from: number) => void) | null;
+  /** What `leads` has said last: false, true, or an epoch. */
+  leads: boolean | number;
+  hasLeft: boolean;
+  isStopping: boolean;
+}
+
+function createMemory(): Memory {
+  return { contender: null, kinds: null, listener: null, leads: false, hasLeft: false, isStopping: false };
+}
+
+export class SimulatedProcess implements Machine {
+  readonly id: number;
+  readonly kept = new Map<string, unknown>();
+  readonly random: () => number;
+  /** The number of crashes so far. */
+  life = 0;
+  isUp = true;
+  memory: Memory = createMemory();
+  /** The steps that wait for the end of a pause; `null` if it is not paused. */
+  held: Task[] | null = null;
+  /** The speed of its clocks. */
+  rate = 1;
+  /** How far its time of day was set back. */
+  behindMs = 0;
+  outageEndsMs = 0;
+  /** The simulated time at which its steady clock would have shown 0. */
+  #zeroMs = 0;
+  readonly #timeline: Timeline;
+
+  constructor(id: number, timeline: Timeline) {
+    this.id = id;
+    this.#timeline = timeline;
+    this.random = createRandom(timeline.schedule.seed, id);
+  }
+
+  wallMs(): number {
+    return beginMs + Math.floor(this.#timeline.nowMs * this.rate) - this.behindMs;
+  }
+
+  steadyMs(): number {
+    return (this.#timeline.nowMs - this.#zeroMs) * this.rate;
+  }
+
+  setTimer(ms: number, ring: () => void): () => void {
+    const timeline = this.#timeline;
+    const task = timeline.add({
+      dueMs: timeline.nowMs + Math.ceil(ms / this.rate),
+      process: this.id,
+      life: this.life,
+      type: ms > 0 ? "timer" : "immediate",
+      point: ms > 0 ? "timer" : null,
+      act: this.isUp ? ring : null,
+      text: timeline.isTraced && ms > 0 ? `a timer of ${ms} ms ends` : "",
+      stack: timeline.stack(),
+    });
+    return () => {
+      task.act = null;
+    };
+  }
+
+  /** The timers and immediates that are set. */
+  listTimers(): Task[] {
+    return [...this.#timeline.tasks, ...(this.held ?? [])].filter(
+      ({ process, life, type, act }) =>
+        process === this.id && life === this.life && act !== null && (type === "timer" || type === "immediate"),
+    );
+  }
+
+  note(text: () => string): void {
+    this.#timeline.log(this.id, "note", text, this.#timeline.stack());
+  }
+
+  fail(error: unknown): void {
+    if (error !== exited && this.isUp)
+      this.#timeline.claim(this.id, builtInClaims.throws, false, showValue(error), error);
+  }
+
+  escape(what: string): void {
+    this.#timeline.escape ??= { process: this.id, what, stack: captureStack() };
+  }
+
+  exit(): void {
+    this.note(() => "exits");
+    this.crash();
+  }
+
+  crash(): void {
+    this.isUp = false;
+    this.life += 1;
+    this.memory = createMemory();
+  }
+
+  boot(): void {
+    this.isUp = true;
+    this.#zeroMs = this.#timeline.nowMs;
+  }
+
+  /** Takes no step for some time. Then the steps that have become due follow in their order. */
+  pause(ms: number): void {
+    const timeline = this.#timeline;
+    const held: Task[] = (this.held = []);
+    const act = (): void => {
+      this.held = null;
+      for (const task of held.reverse()) timeline.tasks.push(Object.assign(task, { dueMs: timeline.nowMs }));
+    };
+    const dueMs = timeline.nowMs + ms;
+    timeline.add({ dueMs, process: this.id, life: this.life, type: "waking", point: null, act, text: "continues" });
+  }
+
+  /** Pauses, while the steady clock and the timers stand still. */
+  sleep(ms: number): void {
+    const { tasks } = this.#timeline;
+    this.#zeroMs += ms;
+    for (const timer of this.listTimers()) timer.dueMs += ms;
+    tasks.sort((a, b) => b.dueMs - a.dueMs);
+    this.pause(ms);
+  }
+}

@@ -1,0 +1,199 @@
+/** One run: the processes take their steps, one at a time, in the order of simulated time. */
+import { InputError } from "../../checker/util/errors.ts";
+import { drainMicrotasks } from "../runtime/control.ts";
+import { running } from "../runtime/machine.ts";
+import { builtInClaims, type Contender, type Self } from "./election.ts";
+import { Leaders } from "./leaders.ts";
+import { Network } from "./network.ts";
+import { SimulatedProcess } from "./process.ts";
+import { type Deviation, faultsAt } from "./schedule.ts";
+import type { Task, Timeline } from "./timeline.ts";
+import { showValue } from "./trace.ts";
+
+/** So many steps at one moment are taken for an endless loop. */
+const mostStepsAtOnce = 100_000;
+
+export class Run {
+  readonly #timeline: Timeline;
+  readonly #processes: readonly SimulatedProcess[];
+  readonly #network: Network;
+  readonly #leaders: Leaders;
+  readonly #stepFaults: readonly string[];
+  #shared: unknown;
+  #misuse: InputError | null = null;
+
+  constructor(timeline: Timeline) {
+    const { processes, faults } = timeline.setting;
+    this.#timeline = timeline;
+    this.#processes = Array.from({ length: processes + 1 }, (_, id) => new SimulatedProcess(id, timeline));
+    this.#network = new Network(timeline, this.#processes);
+    this.#leaders = new Leaders(timeline, this.#processes, enter);
+    this.#stepFaults = faultsAt.step.filter((fault) => faults.includes(fault));
+  }
+
+  /**
+   * Runs until the election has recovered from the last deviation, or a claim fails, or something escapes.
+   *
+   * @param lastStep - the number of a step that is only written to the trace, since it would not end
+   * @returns false if time stands still, or the last step is reached
+   */
+  execute(lastStep = Number.POSITIVE_INFINITY): boolean {
+    const timeline = this.#timeline;
+    const { tasks, setting } = timeline;
+    this.#createShared();
+    let [checkMs, stepsBefore] = [0, 0];
+    while (timeline.failure === null && timeline.escape === null) {
+      if (this.#misuse !== null) throw this.#misuse;
+      checkMs = Math.max(checkMs, timeline.calmMs + setting.windowMs);
+      const task = tasks.at(-1);
+      if (task === undefined || task.dueMs > checkMs) {
+        timeline.nowMs = checkMs;
+        if (this.#tryToEnd()) break;
+        checkMs = Math.min(checkMs + Math.ceil(setting.leaseMs / 4), timeline.calmMs + setting.recoveryMs);
+        continue;
+      }
+      if (task.dueMs > timeline.nowMs) [timeline.nowMs, stepsBefore] = [task.dueMs, timeline.steps];
+      const process = this.#processes[task.process]!;
+      if (!this.#prepare(tasks.pop()!, process)) continue;
+      if (task.text !== "") timeline.log(process.id, "step", () => task.text, task.stack);
+      if (++timeline.steps >= lastStep || timeline.steps - stepsBefore > mostStepsAtOnce) {
+        if (task.text === "") timeline.log(process.id, "step", () => "an immediate runs", task.stack);
+        return false;
+      }
+      enter(process, task.act!);
+      if (task.type !== "waking") this.#leaders.observe(process);
+    }
+    return true;
+  }
+
+  /** Passes the choice point before a step. Returns whether the step happens now. */
+  #prepare(task: Task, process: SimulatedProcess): boolean {
+    if (task.act === null || (task.life ?? process.life) !== process.life) return false;
+    if (!process.isUp && task.type !== "start") return false;
+    if (process.held !== null && task.type !== "waking") {
+      process.held.push(task);
+      return false;
+    }
+    if (task.point === null || process.id === 0) return true;
+    const { faults } = this.#timeline.setting;
+    const kinds =
+      task.type === "start"
+        ? faultsAt.start.filter((fault) => faults.includes(fault))
+        : (process.memory.kinds ?? this.#stepFaults);
+    const deviation = this.#timeline.choose(process.id, task.point, kinds);
+    if (deviation === undefined) return true;
+    task.point = null;
+    this.#timeline.tasks.push(task);
+    this.#deviate(process, deviation);
+    return false;
+  }
+
+  #deviate(process: SimulatedProcess, { kind, ms = 0 }: Deviation): void {
+    const timeline = this.#timeline;
+    if (kind === "pause") process.pause(ms);
+    else if (kind === "sleep") process.sleep(ms);
+    else if (kind === "slow clock") process.rate = timeline.setting.slowClockRate;
+    else if (kind === "clock set back") process.behindMs += ms;
+    else if (kind === "crash" || kind === "restart") {
+      process.crash();
+      if (kind === "restart") this.#startLater(process, ms);
+    } else {
+      const { memory, id, life } = process;
+      const act = (): unknown => (kind === "stop" ? this.#stop(process) : memory.contender!.actions![kind]!());
+      timeline.tasks.push({ dueMs: timeline.nowMs, process: id, life, type: "arrival", point: null, act, text: "" });
+    }
+  }
+
+  async #stop({ memory, id }: SimulatedProcess): Promise<void> {
+    memory.kinds = memory.kinds!.filter((kind) => kind !== "stop");
+    memory.hasLeft = memory.isStopping = true;
+    await memory.contender!.stop!();
+    memory.isStopping = false;
+    this.#timeline.log(id, "note", () => "stop returns");
+  }
+
+  #createShared(): void {
+    const timeline = this.#timeline;
+    const act = async (): Promise<void> => {
+      this.#shared = await timeline.setting.shared();
+      for (const process of this.#processes.slice(1)) this.#startLater(process, 0);
+    };
+    timeline.add({ dueMs: 0, process: 0, life: 0, type: "start", point: null, act, text: "" });
+  }
+
+  #startLater(process: SimulatedProcess, ms: number): void {
+    const timeline = this.#timeline;
+    const { id, life } = process;
+    const act = async (): Promise<void> => {
+      process.boot();
+      const shared = this.#network.connect(process, this.#shared);
+      const contender = await timeline.setting.process(shared, this.#createSelf(process));
+      if (process.life === life) this.#admit(process, contender);
+    };
+    // A clock has one speed for the whole run, so only the first start is a choice point.
+    const point = life === 0 ? "start" : null;
+    timeline.add({ dueMs: timeline.nowMs + ms, process: id, life, type: "start", point, act, text: "starts" });
+  }
+
+  #admit({ memory }: SimulatedProcess, contender: Contender): void {
+    const refuse = (message: string): void => void (this.#misuse = new InputError("scheduler-option", message));
+    if (typeof contender?.leads !== "function") {
+      refuse(`process() returned ${showValue(contender)}\nReturn an object with a function leads.`);
+      return;
+    }
+    const actions = Object.keys(contender.actions ?? {});
+    const taken = actions.find((name) => ["stop", ...faultsAt.step, ...faultsAt.start].includes(name));
+    if (taken !== undefined) refuse(`an action is named "${taken}", like a deviation\nGive it another name.`);
+    memory.contender = contender;
+    memory.kinds = [...this.#stepFaults, ...(contender.stop === undefined ? [] : ["stop"]), ...actions];
+  }
+
+  #createSelf(process: SimulatedProcess): Self<unknown> {
+    const timeline = this.#timeline;
+    const { id, kept, memory } = process;
+    return {
+      id,
+      kept,
+      direct: this.#shared,
+      send: (to, message) => this.#network.send(process, to, message),
+      listen: (listener) => void (memory.listener = listener),
+      choose: (at, kinds) => timeline.choose(id, at, kinds)?.kind as (typeof kinds)[number] | undefined,
+      claim: (name, holds, why = "") => timeline.claim(id, name, holds, why, holds ? undefined : timeline.stack()),
+      note: (text) => timeline.log(id, "note", () => text),
+      retire: () => void (memory.hasLeft = true),
+      countTimers: () => process.listTimers().length,
+    };
+  }
+
+  /** Ends the run if the election has recovered, or has had its time. */
+  #tryToEnd(): boolean {
+    const timeline = this.#timeline;
+    const { quorum, recoveryMs } = timeline.setting;
+    const up = this.#processes.filter(({ id, isUp }) => id > 0 && isUp);
+    const isExpected = up.filter(({ memory }) => !memory.hasLeft).length >= quorum;
+    const leaders = this.#leaders.count();
+    const stopping = up.find(({ memory }) => memory.isStopping);
+    const hasRecovered = (leaders === 1 || (leaders === 0 && !isExpected)) && stopping === undefined;
+    let isBusy = false;
+    for (const process of up) enter(process, () => (isBusy ||= process.memory.contender?.isBusy?.() === true));
+    if ((!hasRecovered || isBusy) && timeline.nowMs < timeline.calmMs + recoveryMs) return false;
+    const when = `${recoveryMs} ms after ${timeline.taken.length > 0 ? "the last deviation" : "the start"}`;
+    timeline.claim(stopping?.id ?? 0, builtInClaims.stops, stopping === undefined, `it still waits ${when}`);
+    if (isExpected) timeline.claim(0, builtInClaims.returns, leaders > 0, `nobody leads ${when}`);
+    timeline.claim(0, builtInClaims.remains, leaders < 2, `${leaders} processes lead ${when}`);
+    for (const process of up) enter(process, () => process.memory.contender?.atEnd?.());
+    return true;
+  }
+}
+
+/** Runs code as a process, and then all microtasks that follow from it. */
+function enter(process: SimulatedProcess, code: () => void): void {
+  running.machine = process;
+  try {
+    code();
+  } catch (error) {
+    process.fail(error);
+  }
+  drainMicrotasks();
+  running.machine = null;
+}

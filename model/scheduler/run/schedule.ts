@@ -1,0 +1,78 @@
+/** A schedule says where a run differs from the calm one, in which every call and message takes 1 ms each way. */
+
+/** The faults that can strike at each kind of choice point. */
+export const faultsAt = {
+  call: ["late request", "late reply", "lost request", "lost reply", "refusal", "error after effect", "outage"],
+  message: ["late message", "lost message", "duplicate", "outage"],
+  step: ["pause", "crash", "restart", "sleep", "clock set back"],
+  start: ["pause", "slow clock"],
+} as const;
+
+/**
+ * What can go wrong.
+ *
+ * @remarks
+ * - A `refusal` rejects a call that had no effect, and `error after effect` one that had.
+ * - During an `outage`, all calls of a process are refused, and all messages from and to it are lost.
+ * - A `crash` is final. A `restart` is a crash after which the process starts again.
+ * - The clocks of a process continue during a `pause`. During `sleep` only the time of day does.
+ */
+export type Fault = (typeof faultsAt)[keyof typeof faultsAt][number];
+
+export const allFaults: readonly Fault[] = [...new Set(Object.values(faultsAt).flat())];
+
+/** The faults that most code is meant to survive. */
+export const usualFaults: readonly Fault[] = allFaults.filter(
+  (fault) => fault !== "duplicate" && fault !== "sleep" && fault !== "clock set back",
+);
+
+/** The faults that have a duration. */
+export const timedFaults: ReadonlySet<string> = new Set<Fault>([
+  "late request",
+  "late reply",
+  "late message",
+  "outage",
+  "pause",
+  "restart",
+  "sleep",
+  "clock set back",
+]);
+
+/**
+ * The name of a choice point, such as the third call of `set` by process 1. Other calls and other processes do not
+ * count, so the name usually keeps its meaning when an earlier deviation is removed.
+ */
+export interface PointName {
+  readonly process: number;
+  readonly at: string;
+  /** Counts from 1, and continues after a restart. */
+  readonly count: number;
+}
+
+/** One difference from the calm run. */
+export interface Deviation extends PointName {
+  /** A fault, or the name of an action of the process. */
+  readonly kind: string;
+  /** The duration, if the fault has one. */
+  readonly ms?: number;
+}
+
+/** Everything that decides a run. */
+export interface Schedule {
+  /** The seed of all random numbers. */
+  readonly seed: number;
+  readonly deviations: readonly Deviation[];
+}
+
+/** A choice point that a run has passed. */
+export interface Point extends PointName {
+  readonly timeMs: number;
+  /** The kinds of deviation that are possible here. */
+  readonly kinds: readonly string[];
+  /** A hash of the run up to here. */
+  readonly history: number;
+}
+
+export function describeDeviation({ process, at, count, kind, ms }: Deviation): string {
+  return `${kind}${ms === undefined ? "" : ` (${ms} ms)`}: process ${process}, ${at} #${count}`;
+}

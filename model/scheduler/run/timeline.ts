@@ -1,0 +1,127 @@
+/** The simulated time of one run: what is due, which deviations strike, and what is recorded. */
+import { mixHash } from "../runtime/random.ts";
+import { builtInClaims, type Setting } from "./election.ts";
+import type { Deviation, Point, Schedule } from "./schedule.ts";
+import { captureStack, findPlace, type TraceEntry } from "./trace.ts";
+
+/** A step that is due. */
+export interface Task {
+  dueMs: number;
+  readonly process: number;
+  /** The life of the process to which it belongs; `null` for whichever is current. */
+  readonly life: number | null;
+  readonly type: "start" | "timer" | "immediate" | "arrival" | "waking";
+  /** The name of the choice point before the step; `null` if there is none, or no longer. */
+  point: string | null;
+  /** `null` once it is cancelled. */
+  act: (() => void) | null;
+  /** The line of the trace; empty if there is none. */
+  readonly text: string;
+  readonly stack?: Error | undefined;
+}
+
+/** What a run records besides violations. Points and the trace cost time. */
+export type Detail = "nothing" | "points" | "trace";
+
+export class Timeline {
+  readonly setting: Setting;
+  readonly schedule: Schedule;
+  readonly isTraced: boolean;
+  nowMs = 0;
+  /** When the last deviation ends. */
+  calmMs = 0;
+  /** The number of steps that have begun. */
+  steps = 0;
+  /** A hash of the steps and choice points so far. */
+  history = 0;
+  /** The deviations that have struck, in their order. */
+  readonly taken: Deviation[] = [];
+  /** The history when the last deviation struck. */
+  historyAtDeviation = 0;
+  /** The choice points after the last deviation. */
+  points: Point[] = [];
+  /** All timers that were set, cancelled ones included. */
+  readonly timers: { readonly setMs: number; readonly dueMs: number }[] = [];
+  /** The claims that were checked, and the violated ones with the reason. */
+  readonly checked = new Set<string>();
+  readonly violated = new Map<string, string>();
+  /** The first violated claim that the election has to keep. */
+  failure: string | null = null;
+  /** The first use of something that the scheduler does not control. */
+  escape: { readonly process: number; readonly what: string; readonly stack: Error } | null = null;
+  /** The last one is due first. */
+  readonly tasks: Task[] = [];
+  readonly #keepsPoints: boolean;
+  readonly #counts: Map<string, number>[] = [];
+  readonly #entries: (Omit<TraceEntry, "place"> & { readonly stack: unknown })[] = [];
+
+  constructor(setting: Setting, schedule: Schedule, detail: Detail) {
+    this.setting = setting;
+    this.schedule = schedule;
+    this.isTraced = detail === "trace";
+    this.#keepsPoints = detail !== "nothing";
+  }
+
+  /** Adds a task after all that are due at the same time. */
+  add(task: Task): Task {
+    const { tasks } = this;
+    let index = tasks.length;
+    for (; index > 0 && tasks[index - 1]!.dueMs <= task.dueMs; index--) tasks[index] = tasks[index - 1]!;
+    tasks[index] = task;
+    if (task.type === "timer" && this.#keepsPoints) this.timers.push({ setMs: this.nowMs, dueMs: task.dueMs });
+    return task;
+  }
+
+  /** Passes a choice point, and returns the deviation that the schedule has for it. */
+  choose(process: number, at: string, kinds: readonly string[]): Deviation | undefined {
+    const counts = (this.#counts[process] ??= new Map());
+    const count = (counts.get(at) ?? 0) + 1;
+    counts.set(at, count);
+    const history = (this.history = mixHash(mixHash(this.history, this.nowMs), process + 256 * at.length));
+    for (const deviation of this.schedule.deviations) {
+      if (deviation.count !== count || deviation.process !== process || deviation.at !== at) continue;
+      if (!kinds.includes(deviation.kind)) continue;
+      this.taken.push(deviation);
+      this.historyAtDeviation = history;
+      this.points = [];
+      this.disturb(deviation.ms ?? 0);
+      this.log(process, "deviation", () => deviation.kind + (deviation.ms ? ` (${deviation.ms} ms)` : ""));
+      return deviation;
+    }
+    if (this.#keepsPoints && kinds.length > 0) {
+      this.points.push({ process, at, count, kinds, history, timeMs: this.nowMs });
+    }
+    return undefined;
+  }
+
+  /** Says that a deviation lasts for this time from now. */
+  disturb(ms: number): void {
+    this.calmMs = Math.max(this.calmMs, this.nowMs + ms);
+  }
+
+  /** Checks a claim. */
+  claim(process: number, name: string, holds: boolean, why: string, stack?: unknown): void {
+    this.checked.add(name);
+    if (holds || this.violated.has(name)) return;
+    this.violated.set(name, why);
+    const { safety } = this.setting;
+    if ((name === builtInClaims.one && safety !== "one") || (name === builtInClaims.fenced && safety === "two")) return;
+    this.log(process, "violation", () => (why === "" ? name : `${name}: ${why}`), stack);
+    this.failure ??= name;
+  }
+
+  /** The current stack, if the run has a trace. */
+  stack(): Error | undefined {
+    return this.isTraced ? captureStack() : undefined;
+  }
+
+  log(process: number, type: TraceEntry["type"], text: () => string, stack?: unknown): void {
+    if (!this.isTraced || this.failure !== null) return;
+    this.#entries.push({ timeMs: this.nowMs, process, type, text: text(), stack });
+  }
+
+  /** The trace. Call it after the run. */
+  readTrace(): TraceEntry[] {
+    return this.#entries.map(({ stack, ...entry }) => ({ ...entry, place: findPlace(stack) }));
+  }
+}

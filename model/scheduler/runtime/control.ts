@@ -1,0 +1,80 @@
+/**
+ * Runs simulations synchronously, so that no other code of the real process ever sees the replaced globals, and so that
+ * a time limit can interrupt every endless loop.
+ */
+import { createContext, Script } from "node:vm";
+import { InputError } from "../../checker/util/errors.ts";
+import { watchEventLoop } from "./escapes.ts";
+import { replaceGlobals, restoreGlobals } from "./globals.ts";
+import { running } from "./machine.ts";
+
+const { setImmediate } = globalThis;
+const readRealMs = performance.now.bind(performance);
+
+/** After this time, the real event loop gets a turn. */
+const sliceMs = 100;
+
+const callWork = new Script("work()");
+let context: object | undefined;
+
+/**
+ * Runs all waiting microtasks and callbacks of `process.nextTick`, and reports unhandled rejections. Node has no public
+ * function for this. It does nothing within a microtask, so each slice begins in `setImmediate`.
+ */
+export const drainMicrotasks: () => void = Reflect.get(process, "_tickCallback");
+
+function runSlice<T>(work: Iterator<void, T>, patienceMs: number): IteratorResult<void, T> {
+  const until = readRealMs() + sliceMs;
+  context ??= createContext();
+  Reflect.set(context, "work", () => {
+    let result = work.next();
+    while (result.done !== true && readRealMs() < until) result = work.next();
+    return result;
+  });
+  const unwatch = watchEventLoop();
+  try {
+    replaceGlobals();
+    return callWork.runInContext(context, { timeout: sliceMs + patienceMs });
+  } finally {
+    running.machine = null;
+    Reflect.deleteProperty(context, "work");
+    restoreGlobals();
+    unwatch();
+  }
+}
+
+/**
+ * An interrupted microtask stays on Node's stack of async contexts, and Node aborts when it finds it there. It clears
+ * that stack only after an uncaught exception. So this throws one, and catches it.
+ */
+function clearAsyncStack(): never {
+  if (!process.hasUncaughtExceptionCaptureCallback()) {
+    process.setUncaughtExceptionCaptureCallback(() => process.setUncaughtExceptionCaptureCallback(null));
+  }
+  throw new Error("an endless loop was interrupted");
+}
+
+/**
+ * Runs `work` to its end with the replaced globals. It must yield between two runs.
+ *
+ * @param patienceMs - the real time that may pass without a yield
+ * @returns its result, or `null` if it was interrupted
+ */
+export function runUnderControl<T>(work: Iterator<void, T>, patienceMs: number): Promise<{ value: T } | null> {
+  if (typeof drainMicrotasks !== "function") {
+    throw new InputError("scheduler-runtime", "this runtime has no process._tickCallback\nRun the check in Node.");
+  }
+  return new Promise((resolve, reject) => {
+    setImmediate(function proceed() {
+      try {
+        const result = runSlice(work, patienceMs);
+        if (result.done === true) resolve(result);
+        else setImmediate(proceed);
+      } catch (error) {
+        if ((error as { code?: unknown } | null)?.code !== "ERR_SCRIPT_EXECUTION_TIMEOUT") return reject(error);
+        setImmediate(resolve, null);
+        clearAsyncStack();
+      }
+    });
+  });
+}

@@ -1,0 +1,70 @@
+/** Notices when a simulated process uses the real event loop, a real clock or real random numbers. */
+import hooks from "node:async_hooks";
+import inspector from "node:inspector";
+import { running } from "./machine.ts";
+
+const { clearImmediate, clearTimeout } = globalThis;
+
+/** The resources that Node itself implements. Others belong to libraries, and are only bookkeeping. */
+const native = new Set(Object.keys((hooks as { asyncWrapProviders?: object }).asyncWrapProviders ?? {}));
+
+/** Reports each real timer and each real I/O to the process that starts it, until you call the returned function. */
+export function watchEventLoop(): () => void {
+  const cancels: (() => void)[] = [];
+  const hook = hooks.createHook({
+    init(_id, type, _trigger, resource) {
+      if (type === "PROMISE" || running.machine === null) return;
+      if (type === "Timeout") cancels.push(() => clearTimeout(resource as NodeJS.Timeout));
+      else if (type === "Immediate") cancels.push(() => clearImmediate(resource as NodeJS.Immediate));
+      else if (!native.has(type)) return;
+      running.machine.escape(native.has(type) ? `real I/O (${type})` : "a real timer");
+    },
+  });
+  hook.enable();
+  return () => {
+    hook.disable();
+    for (const cancel of cancels) cancel();
+  };
+}
+
+/** The functions that code may have kept in a variable before they were replaced. */
+const originals: readonly (readonly [what: string, original: unknown])[] = [
+  ["a real clock (Date.now)", Date.now],
+  ["a real clock (performance.now)", performance.now],
+  ["a real clock (process.hrtime)", process.hrtime],
+  ["a real clock (process.hrtime.bigint)", process.hrtime.bigint],
+  ["real random numbers (Math.random)", Math.random],
+];
+
+/**
+ * Reports each call of an original function to the process that makes it, until you call the returned function.
+ *
+ * @remarks
+ * Such a call leaves no other sign: a lease by a real clock just never ends in simulated time, which would look like a
+ * bug of the lease. So each original gets a breakpoint whose condition reports the call and never stops. This is slow,
+ * so a search uses it only for the calm run and for its counterexample.
+ */
+export function watchOriginals(): () => void {
+  // A plain name, since `globalThis` and `Symbol` mean something else within the functions of Node.
+  const exposed = "interregnumOriginals";
+  const report = (index: number): boolean => {
+    running.machine?.escape(originals[index]![0]);
+    return false;
+  };
+  Reflect.set(globalThis, exposed, { originals, report });
+  const debugging = new inspector.Session();
+  debugging.connect();
+  debugging.post("Debugger.enable");
+  for (const index of originals.keys()) {
+    // In the same thread, answers are synchronous.
+    debugging.post("Runtime.evaluate", { expression: `${exposed}.originals[${index}][1]` }, (error, answer) => {
+      if (error !== null) return;
+      const breakpoint = { objectId: answer.result.objectId, condition: `${exposed}.report(${index})` };
+      debugging.post("Debugger.setBreakpointOnFunctionCall", breakpoint);
+    });
+  }
+  return () => {
+    debugging.disconnect();
+    Reflect.deleteProperty(globalThis, exposed);
+  };
+}

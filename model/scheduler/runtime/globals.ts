@@ -1,0 +1,146 @@
+/** Replaces clocks, timers, random numbers and output. Outside of a run, each replacement calls the real function. */
+import childProcess from "node:child_process";
+import fs from "node:fs";
+import { syncBuiltinESMExports } from "node:module";
+import promises from "node:timers/promises";
+import { format, promisify } from "node:util";
+import { type Machine, type Replacement, running } from "./machine.ts";
+import { randomReplacements } from "./random.ts";
+import { timerReplacements } from "./timers.ts";
+
+type AnyFunction = (...args: unknown[]) => unknown;
+
+const { nextTick } = process;
+const { queueMicrotask } = globalThis;
+const emit = process.emit as AnyFunction;
+
+/** `process.exit` throws this, since it must not return. */
+export const exited: Error = new Error("the process has exited");
+
+/** Without this, an error in the callback would end the real process. */
+function guardCallback(machine: Machine, callback: AnyFunction, args: readonly unknown[]): () => void {
+  return () => {
+    // An endless chain of callbacks that was interrupted leaves its next link in Node's queue.
+    if (running.machine === null) return;
+    try {
+      callback(...args);
+    } catch (error) {
+      machine.fail(error);
+    }
+  };
+}
+
+function emitEvent(machine: Machine, name: string, ...args: unknown[]): unknown {
+  if (name === "unhandledRejection") machine.fail(args[0]);
+  return name === "unhandledRejection" || name === "rejectionHandled" || emit.call(process, name, ...args);
+}
+
+function readHighResolutionTime(machine: Machine, [seconds, nanoseconds] = [0, 0]): [number, number] {
+  const since = Math.round(machine.steadyMs() * 1e6) - seconds * 1e9 - nanoseconds;
+  return [Math.floor(since / 1e9), since % 1e9];
+}
+
+function exitProcess(machine: Machine): never {
+  machine.exit();
+  throw exited;
+}
+
+function writeOutput(machine: Machine, chunk: unknown, ...rest: unknown[]): boolean {
+  machine.note(() => String(chunk).trimEnd());
+  const done = rest.at(-1);
+  if (typeof done === "function") machine.setTimer(0, () => done());
+  return true;
+}
+
+/** Node's hooks do not show synchronous functions. Reading files stays possible, since `require` does it. */
+function forbid(owner: object, ...names: readonly string[]): Replacement[] {
+  return names.map((name) => [
+    owner,
+    name,
+    (machine) => {
+      machine.escape(`real I/O (${name})`);
+      throw new Error(`${name} is not available in a simulated process`);
+    },
+  ]);
+}
+
+const replacements: readonly Replacement[] = [
+  ...timerReplacements,
+  ...randomReplacements,
+  [Date, "now", (machine) => machine.wallMs()],
+  [performance, "now", (machine) => machine.steadyMs()],
+  [process.hrtime, "bigint", (machine) => BigInt(Math.round(machine.steadyMs() * 1e6))],
+  [process, "hrtime", readHighResolutionTime],
+  [process, "uptime", (machine) => machine.steadyMs() / 1000],
+  [process, "nextTick", (machine, callback, ...args) => nextTick(guardCallback(machine, callback, args))],
+  [globalThis, "queueMicrotask", (machine, callback) => queueMicrotask(guardCallback(machine, callback, []))],
+  [process, "emit", emitEvent],
+  [process, "exit", exitProcess],
+  [process.stdout, "write", writeOutput],
+  [process.stderr, "write", writeOutput],
+  ...["debug", "error", "info", "log", "warn"].map(
+    (name): Replacement => [console, name, (machine, ...args) => machine.note(() => format(...args))],
+  ),
+  ...forbid(fs, "appendFileSync", "linkSync", "mkdirSync", "renameSync", "rmSync", "unlinkSync", "writeFileSync"),
+  ...forbid(childProcess, "execFileSync", "execSync", "spawnSync"),
+];
+
+function createDispatcher([owner, name, simulated]: Replacement): AnyFunction {
+  const real = Reflect.get(owner, name) as AnyFunction;
+  function dispatch(this: unknown, ...args: unknown[]): unknown {
+    const { machine } = running;
+    return machine === null ? real.apply(this ?? owner, args) : simulated(machine, ...(args as never[]));
+  }
+  Object.assign(dispatch, real);
+  if (name === "setTimeout" || name === "setImmediate") {
+    const promised = (...args: unknown[]): unknown => (promises[name] as AnyFunction)(...args);
+    Object.defineProperty(dispatch, promisify.custom, { value: promised });
+  }
+  return dispatch;
+}
+
+function createDate(): DateConstructor {
+  return new Proxy(Date, {
+    construct: (real, args, target) =>
+      Reflect.construct(real, args.length > 0 || running.machine === null ? args : [running.machine.wallMs()], target),
+    apply: (real) => (running.machine === null ? real() : new real(running.machine.wallMs()).toString()),
+  });
+}
+
+let users = 0;
+const undoing: (() => void)[] = [];
+
+function replaceProperty(owner: object, name: string, value: unknown): void {
+  const before = Object.getOwnPropertyDescriptor(owner, name);
+  Object.defineProperty(owner, name, { value, configurable: true, writable: true, enumerable: !!before?.enumerable });
+  undoing.push(() => (before ? Object.defineProperty(owner, name, before) : Reflect.deleteProperty(owner, name)));
+}
+
+/** Replaces the globals. Each call needs a call of `restoreGlobals`, even if it throws. */
+export function replaceGlobals(): void {
+  if (users++ > 0) return;
+  for (const each of replacements) replaceProperty(each[0], each[1], createDispatcher(each));
+  replaceProperty(globalThis, "Date", createDate());
+  syncBuiltinESMExports();
+}
+
+export function restoreGlobals(): void {
+  if (--users > 0) return;
+  for (const undo of undoing.splice(0).reverse()) undo();
+  syncBuiltinESMExports();
+}
+
+/**
+ * Loads code that keeps functions such as `Date.now` or `setTimeout` in variables of its modules. It then keeps
+ * functions that the scheduler controls during a run, and that are real at all other times.
+ *
+ * @param load - a function that imports the module, which must not be loaded yet
+ */
+export async function loadUnderControl<T>(load: () => T | Promise<T>): Promise<T> {
+  try {
+    replaceGlobals();
+    return await load();
+  } finally {
+    restoreGlobals();
+  }
+}

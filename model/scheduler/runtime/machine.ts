@@ -1,0 +1,32 @@
+/** What the replaced globals need from the simulated process whose code runs. */
+export interface Machine {
+  /** Milliseconds since 1970. */
+  wallMs(): number;
+  /** Milliseconds since the process started, by a clock that cannot be set. */
+  steadyMs(): number;
+  /** A number from 0 to below 1. */
+  random(): number;
+  /** Calls `ring` after `ms` by the steady clock; with 0, as `setImmediate` does. Returns a function that cancels it. */
+  setTimer(ms: number, ring: () => void): () => void;
+  /** Adds a line to the trace. */
+  note(text: () => string): void;
+  /** Gets an error that nothing has caught. */
+  fail(error: unknown): void;
+  /** Ends the process. */
+  exit(): void;
+  /** Is told that the code has used something that the scheduler does not control. */
+  escape(what: string): void;
+}
+
+/**
+ * The process whose code runs; `null` outside of a run. One variable is enough, since all microtasks of a step end
+ * before the next step begins.
+ */
+export const running: { machine: Machine | null } = { machine: null };
+
+/** A function of the runtime, and what is called in its place while a simulated process runs. */
+export type Replacement = readonly [
+  owner: object,
+  name: string,
+  simulated: (machine: Machine, ...args: never[]) => unknown,
+];

@@ -1,0 +1,133 @@
+/** Node's timers, on the clock of a simulated process. */
+import timers from "node:timers";
+import promises from "node:timers/promises";
+import type { Machine, Replacement } from "./machine.ts";
+
+type Callback = (...args: unknown[]) => void;
+type Abortable = { readonly signal?: AbortSignal };
+
+/** The timers that were turned into numbers, by process. */
+const numbered = new WeakMap<Machine, Timer[]>();
+
+class Timer {
+  readonly #machine: Machine;
+  readonly #ms: number;
+  readonly #ring: () => void;
+  #cancel: () => void;
+  #isClosed = false;
+  #hasRef = true;
+
+  constructor(machine: Machine, ms: number, ring: () => void) {
+    this.#machine = machine;
+    this.#ms = ms;
+    this.#ring = ring;
+    this.#cancel = machine.setTimer(ms, ring);
+  }
+
+  refresh(): this {
+    this.#cancel();
+    if (!this.#isClosed) this.#cancel = this.#machine.setTimer(this.#ms, this.#ring);
+    return this;
+  }
+
+  close(): this {
+    this.#isClosed = true;
+    this.#cancel();
+    return this;
+  }
+
+  ref(): this {
+    this.#hasRef = true;
+    return this;
+  }
+
+  unref(): this {
+    this.#hasRef = false;
+    return this;
+  }
+
+  hasRef(): boolean {
+    return this.#hasRef;
+  }
+
+  [Symbol.toPrimitive](): number {
+    const known = numbered.get(this.#machine) ?? [];
+    numbered.set(this.#machine, known);
+    return known.indexOf(this) + 1 || known.push(this);
+  }
+}
+
+/** Node truncates a delay, and uses 1 for every delay that is out of range. */
+function normalizeDelay(ms: unknown): number {
+  const delay = Number(ms);
+  return delay >= 1 && delay < 2 ** 31 ? Math.trunc(delay) : 1;
+}
+
+function startTimeout(machine: Machine, callback: Callback, ms: unknown, ...args: unknown[]): Timer {
+  return new Timer(machine, normalizeDelay(ms), () => callback(...args));
+}
+
+function startInterval(machine: Machine, callback: Callback, ms: unknown, ...args: unknown[]): Timer {
+  const timer: Timer = new Timer(machine, normalizeDelay(ms), () => {
+    timer.refresh();
+    callback(...args);
+  });
+  return timer;
+}
+
+function startImmediate(machine: Machine, callback: Callback, ...args: unknown[]): Timer {
+  return new Timer(machine, 0, () => callback(...args));
+}
+
+function clearTimer(machine: Machine, timer: unknown): void {
+  if (timer instanceof Timer) timer.close();
+  else if (typeof timer === "number" || typeof timer === "string") numbered.get(machine)?.[Number(timer) - 1]?.close();
+}
+
+function wait<T>(machine: Machine, ms: number, value: T, { signal }: Abortable = {}): Promise<T> {
+  return new Promise((resolve, reject) => {
+    const abort = (): void => {
+      cancel();
+      const error = new Error("The operation was aborted", { cause: signal?.reason });
+      reject(Object.assign(error, { name: "AbortError", code: "ABORT_ERR" }));
+    };
+    const cancel = machine.setTimer(ms, () => {
+      signal?.removeEventListener("abort", abort);
+      resolve(value);
+    });
+    if (signal?.aborted) abort();
+    else signal?.addEventListener("abort", abort, { once: true });
+  });
+}
+
+async function* repeat<T>(machine: Machine, delay: unknown, value: T, options?: Abortable): AsyncGenerator<T> {
+  const ms = normalizeDelay(delay);
+  for (let due = machine.steadyMs() + ms; ; due += ms) {
+    yield await wait(machine, Math.max(0, due - machine.steadyMs()), value, options);
+  }
+}
+
+function abortLater(machine: Machine, ms: number): AbortSignal {
+  const controller = new AbortController();
+  machine.setTimer(normalizeDelay(ms), () =>
+    controller.abort(new DOMException("The operation was aborted due to timeout", "TimeoutError")),
+  );
+  return controller.signal;
+}
+
+export const timerReplacements: readonly Replacement[] = [
+  ...[globalThis, timers].flatMap((owner): Replacement[] => [
+    [owner, "setTimeout", startTimeout],
+    [owner, "setInterval", startInterval],
+    [owner, "setImmediate", startImmediate],
+    [owner, "clearTimeout", clearTimer],
+    [owner, "clearInterval", clearTimer],
+    [owner, "clearImmediate", clearTimer],
+  ]),
+  [promises, "setTimeout", (machine, ms, value, options) => wait(machine, normalizeDelay(ms), value, options)],
+  [promises, "setImmediate", (machine, value, options) => wait(machine, 0, value, options)],
+  [promises, "setInterval", repeat],
+  [promises.scheduler, "wait", (machine, ms, options) => wait(machine, normalizeDelay(ms), undefined, options)],
+  [promises.scheduler, "yield", (machine) => wait(machine, 0, undefined)],
+  [AbortSignal, "timeout", abortLater],
+];

@@ -1,0 +1,112 @@
+/** The options of a check, and their defaults. */
+import { InputError } from "../../checker/util/errors.ts";
+import type { Election, Setting } from "../run/election.ts";
+import { allFaults, type Schedule, usualFaults } from "../run/schedule.ts";
+import { showValue } from "../run/trace.ts";
+import { createWalks, type Walk } from "./walks.ts";
+
+/** Which schedules are tried. */
+export interface SearchOptions {
+  /** All schedules with up to so many deviations are tried first; 1 by default. Each more costs a factor of hundreds. */
+  readonly deviations?: number;
+  /** The number of random walks that follow, each with up to four deviations; 500 by default. Or the walks. */
+  readonly walks?: number | readonly Walk[];
+  /** The seed of the walks, and of the code's random numbers before the walks; 1 by default. */
+  readonly seed?: number;
+  /** The most durations that are tried for a fault at one choice point; 32 by default. */
+  readonly mostDelays?: number;
+  /** Runs only this schedule. */
+  readonly replay?: Schedule;
+  /** A run that takes more real time than this is taken for an endless loop; 10,000 by default. */
+  readonly patienceMs?: number;
+}
+
+export interface Options extends Setting, Required<Omit<SearchOptions, "walks" | "replay">> {
+  readonly walks: Iterable<Walk>;
+  readonly replay: Schedule | undefined;
+}
+
+type Rule = readonly [isValid: (value: unknown) => boolean, expected: string];
+
+function wholeNumber(least: number, most: number): Rule {
+  const isValid = (value: unknown): boolean =>
+    Number.isInteger(value) && least <= Number(value) && Number(value) <= most;
+  return [isValid, `a whole number from ${least} to ${most}`];
+}
+
+const duration = wholeNumber(1, 2 ** 31 - 1);
+const [isCount] = wholeNumber(0, Number.MAX_SAFE_INTEGER);
+const aFunction: Rule = [(value) => typeof value === "function", "a function"];
+
+function isSchedule(value: unknown): boolean {
+  const { seed, deviations } = (value ?? {}) as Partial<Schedule>;
+  return (
+    isCount(seed) &&
+    Array.isArray(deviations) &&
+    deviations.every((each) => typeof each?.kind === "string" && isCount(each.count) && isCount(each.ms ?? 0))
+  );
+}
+
+const rules: Readonly<Record<keyof Options, Rule>> = {
+  leaseMs: wholeNumber(20, 86_400_000),
+  shared: aFunction,
+  process: aFunction,
+  processes: wholeNumber(1, 100),
+  quorum: wholeNumber(1, 100),
+  safety: [(value) => value === "one" || value === "fenced" || value === "two", '"one", "fenced" or "two"'],
+  faults: [
+    (value) => Array.isArray(value) && value.every((fault) => allFaults.includes(fault)),
+    `an array with some of: ${allFaults.join(", ")}`,
+  ],
+  ordered: [(value) => typeof value === "boolean", "true or false"],
+  slowClockRate: [(value) => typeof value === "number" && value > 0 && value <= 1, "a number above 0, at most 1"],
+  connectionTimeoutMs: [
+    (value) => value === Number.POSITIVE_INFINITY || duration[0](value),
+    `${duration[1]}, or Infinity`,
+  ],
+  windowMs: duration,
+  recoveryMs: duration,
+  deviations: wholeNumber(0, 5),
+  walks: [(value) => isCount(value) || Array.isArray(value), "a whole number from 0, or an array of walks"],
+  seed: wholeNumber(0, 2 ** 32 - 1),
+  mostDelays: wholeNumber(1, 10_000),
+  replay: [isSchedule, "the schedule that a failed check has printed"],
+  patienceMs: duration,
+};
+
+/** @throws InputError `scheduler-option` */
+export function completeOptions<Shared>(given: Election<Shared> & SearchOptions): Options {
+  const refuse = (message: string): never => {
+    throw new InputError("scheduler-option", message);
+  };
+  const defined = Object.fromEntries(Object.entries(given ?? {}).filter(([, value]) => value !== undefined));
+  for (const [name, value] of Object.entries({ leaseMs: undefined, process: undefined, ...defined })) {
+    if (!Object.hasOwn(rules, name))
+      refuse(`there is no option ${name}\nThe options are ${Object.keys(rules).join(", ")}.`);
+    const [isValid, expected] = rules[name as keyof Options];
+    if (!isValid(value)) refuse(`${name} is ${showValue(value)}\nGive ${expected}.`);
+  }
+  const { leaseMs, walks = 500, seed = 1, windowMs = 2 * leaseMs } = given;
+  const options = {
+    shared: () => undefined,
+    processes: 3,
+    quorum: 1,
+    safety: "one",
+    faults: usualFaults,
+    ordered: true,
+    slowClockRate: 0.99,
+    connectionTimeoutMs: 2 * leaseMs,
+    recoveryMs: Math.max(windowMs, 10 * leaseMs),
+    deviations: 1,
+    mostDelays: 32,
+    patienceMs: 10_000,
+    ...defined,
+    windowMs,
+    seed,
+    walks: typeof walks === "number" ? createWalks(walks, seed) : walks,
+  } as unknown as Options;
+  const { quorum, processes, recoveryMs } = options;
+  if (quorum > processes) refuse(`quorum is ${quorum}\nGive at most the number of processes, ${processes}.`);
+  if (recoveryMs < windowMs) refuse(`recoveryMs is ${recoveryMs}\nGive at least windowMs, ${windowMs}.`);
+  return options;
+}

@@ -1,0 +1,87 @@
+/** Runs schedules, and refuses a verdict if a run is not under control. */
+import { InputError } from "../../checker/util/errors.ts";
+import type { Setting } from "../run/election.ts";
+import { Run } from "../run/run.ts";
+import { type Deviation, describeDeviation, type Point, type Schedule } from "../run/schedule.ts";
+import { type Detail, Timeline } from "../run/timeline.ts";
+import { findPlace, formatEntry, formatTrace, type TraceEntry } from "../run/trace.ts";
+
+const replayRemedy =
+  "Something survives from one run to the next, or comes from outside: a variable of a module, a file, or a function " +
+  "that was kept before the check. Create all state in shared() and process().";
+
+function refuseVerdict(code: string, message: string, { seed, deviations }: Schedule): InputError {
+  return new InputError(code, `no verdict: ${message}\nThe schedule: ${JSON.stringify({ seed, deviations })}`);
+}
+
+export class Runner {
+  /** The run that began last. */
+  current: Timeline | null = null;
+  readonly #setting: Setting;
+
+  constructor(setting: Setting) {
+    this.#setting = setting;
+  }
+
+  /** @throws InputError `scheduler-escape`, `scheduler-endless` */
+  run(schedule: Schedule, detail: Detail): Timeline {
+    const timeline = (this.current = new Timeline(this.#setting, schedule, detail));
+    const hasEnded = new Run(timeline).execute();
+    if (timeline.escape !== null) {
+      const { process, what, stack } = timeline.escape;
+      const who = process === 0 ? "the shared object" : `process ${process}`;
+      const remedy = what.startsWith("real I/O")
+        ? "Put it behind a method of the shared object, and use a fake there."
+        : "The code has kept the function since it was loaded. Load it with loadUnderControl(() => import(…)).";
+      const place = findPlace(stack) || "an unknown place";
+      throw refuseVerdict("scheduler-escape", `${who} uses ${what} at ${place}\n${remedy}`, schedule);
+    }
+    if (!hasEnded) throw this.explainLoop(timeline, "takes steps without end, and no time passes");
+    return timeline;
+  }
+
+  /**
+   * Runs a schedule with one more deviation. Up to that, the run must be the same as before.
+   *
+   * @throws InputError `scheduler-replay` otherwise
+   */
+  extend({ schedule }: Timeline, point: Point, deviation: Deviation, detail: Detail): Timeline {
+    const longer = { seed: schedule.seed, deviations: [...schedule.deviations, deviation] };
+    const run = this.run(longer, detail);
+    if (run.taken.at(-1) === deviation && run.historyAtDeviation === point.history) return run;
+    this.trace(longer);
+    const where = describeDeviation(deviation);
+    throw refuseVerdict("scheduler-replay", `a replay differs before this: ${where}\n${replayRemedy}`, longer);
+  }
+
+  /**
+   * Runs a schedule twice, with a trace.
+   *
+   * @param earlier - a run of the same schedule
+   * @throws InputError `scheduler-replay` if the runs differ
+   */
+  trace(schedule: Schedule, earlier?: Timeline): readonly [Timeline, readonly TraceEntry[]] {
+    const [run, again] = [this.run(schedule, "trace"), this.run(schedule, "trace")];
+    const trace = run.readTrace();
+    const [first, second] = [trace, again.readTrace()];
+    for (let i = 0; i < Math.max(first.length, second.length); i++) {
+      const [a, b] = [first[i], second[i]];
+      if (a?.text === b?.text && a?.timeMs === b?.timeMs && a?.process === b?.process) continue;
+      const [one, other] = [a, b].map((entry) => (entry === undefined ? "the run has ended" : formatEntry(entry)));
+      const message = `a replay differs\nfirst: ${one}\nthen:  ${other}\n${replayRemedy}`;
+      throw refuseVerdict("scheduler-replay", message, schedule);
+    }
+    if (earlier === undefined || earlier.failure === run.failure) return [run, trace];
+    const message = `a run violated "${earlier.failure}", but its replay does not\n${replayRemedy}`;
+    throw refuseVerdict("scheduler-replay", message, schedule);
+  }
+
+  /** The error for a run that did not end. It repeats the run up to its last step, for the trace. */
+  explainLoop({ schedule, steps }: Timeline, what: string): InputError {
+    const timeline = new Timeline(this.#setting, schedule, "trace");
+    new Run(timeline).execute(steps);
+    const lines = formatTrace(timeline.readTrace().slice(-10));
+    const remedy = "Simulated time passes only while the code waits for a timer or a reply. Let the loop wait for one.";
+    return refuseVerdict("scheduler-endless", `the code ${what}. The last steps:\n${lines}\n${remedy}`, schedule);
+  }
+}

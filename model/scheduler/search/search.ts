@@ -1,0 +1,124 @@
+/** The order in which schedules are tried. The generators yield after each run, so that the event loop gets turns. */
+import { allFaults, type Deviation, type Fault, type Point, type Schedule, timedFaults } from "../run/schedule.ts";
+import type { Timeline } from "../run/timeline.ts";
+import { listDelays, thinDelays } from "./delays.ts";
+import type { Options } from "./options.ts";
+import type { Runner } from "./runner.ts";
+import { selectDeviation } from "./walks.ts";
+
+export class Search {
+  /** The numbers of schedules so far. */
+  systematic = 0;
+  afterActions = 0;
+  random = 0;
+  /** Whether `mostDelays` has left out durations. */
+  isThinned = false;
+  readonly checked = new Set<string>();
+  readonly violated = new Set<string>();
+  readonly #options: Options;
+  readonly #runner: Runner;
+
+  constructor(options: Options, runner: Runner) {
+    this.#options = options;
+    this.#runner = runner;
+  }
+
+  /** Returns a run that fails and has no needless deviation; `null` if it finds none. */
+  *findFailure(): Generator<void, Timeline | null> {
+    const { deviations, seed } = this.#options;
+    const calm = this.#runner.run({ seed, deviations: [] }, "points");
+    for (let depth = 0; depth <= deviations; depth++) {
+      const failed = yield* this.#tryAll(calm, depth);
+      if (failed !== null) return failed;
+    }
+    const failed = (deviations === 1 ? yield* this.#tryAfterActions(calm) : null) ?? (yield* this.#tryWalks());
+    return failed === null ? null : yield* this.#shrink(failed);
+  }
+
+  /** Adds the claims of a run to those of the search. Returns whether it has failed. */
+  record(run: Timeline): boolean {
+    for (const claim of run.checked) this.checked.add(claim);
+    for (const claim of run.violated.keys()) this.violated.add(claim);
+    return run.failure !== null;
+  }
+
+  /** Tries all schedules that add exactly `depth` deviations after those of a run. */
+  *#tryAll(run: Timeline, depth: number): Generator<void, Timeline | null> {
+    yield;
+    if (depth === 0) {
+      this.systematic += 1;
+      return this.record(run) ? run : null;
+    }
+    const { mostDelays } = this.#options;
+    for (const [turn, point] of run.points.entries()) {
+      const delays = point.kinds.some((kind) => timedFaults.has(kind)) ? listDelays(run, point.timeMs) : [];
+      this.isThinned ||= delays.length > mostDelays;
+      for (const deviation of listDeviations(point, thinDelays(delays, mostDelays, turn))) {
+        const next = this.#runner.extend(run, point, deviation, depth > 1 ? "points" : "nothing");
+        const failed = yield* this.#tryAll(next, depth - 1);
+        if (failed !== null) return failed;
+      }
+    }
+    return null;
+  }
+
+  /**
+   * Tries each action of the program, such as `stop`, with a fault of the next thing that its process sends. The calm
+   * run never reaches that code, so one deviation cannot disturb it, and walks seldom do.
+   */
+  *#tryAfterActions(calm: Timeline): Generator<void, Timeline | null> {
+    for (const [turn, point] of calm.points.entries()) {
+      for (const action of listDeviations(point, []).filter(({ kind }) => !allFaults.includes(kind as Fault))) {
+        const run = this.#runner.extend(calm, point, action, "points");
+        yield;
+        const next = run.points.find(
+          ({ process, at }) => process === point.process && /^(call of|message to) /.test(at),
+        );
+        if (next === undefined) continue;
+        const delays = thinDelays(listDelays(run, next.timeMs), Math.min(4, this.#options.mostDelays), turn);
+        for (const deviation of listDeviations(next, delays)) {
+          const disturbed = this.#runner.extend(run, next, deviation, "nothing");
+          yield;
+          this.afterActions += 1;
+          if (this.record(disturbed)) return disturbed;
+        }
+      }
+    }
+    return null;
+  }
+
+  *#tryWalks(): Generator<void, Timeline | null> {
+    for (const { seed, draws } of this.#options.walks) {
+      let run = this.#runner.run({ seed, deviations: [] }, "points");
+      for (let depth = 0; ; depth++) {
+        yield;
+        this.random += 1;
+        if (this.record(run)) return run;
+        const selected = depth < draws.length ? selectDeviation(run, draws[depth]!) : null;
+        if (selected === null) break;
+        run = this.#runner.extend(run, ...selected, depth + 1 < draws.length ? "points" : "nothing");
+      }
+    }
+    return null;
+  }
+
+  /** Removes one or two deviations at a time, as long as the same claim fails. */
+  *#shrink(failed: Timeline): Generator<void, Timeline> {
+    const { taken, schedule, failure } = failed;
+    for (let i = 0; i < taken.length; i++) {
+      for (let j = i; j < taken.length; j++) {
+        const shorter: Schedule = { seed: schedule.seed, deviations: taken.filter((_, k) => k !== i && k !== j) };
+        const run = this.#runner.run(shorter, "nothing");
+        yield;
+        if (run.failure === failure) return yield* this.#shrink(run);
+      }
+    }
+    return failed;
+  }
+}
+
+function listDeviations({ process, at, count, kinds }: Point, delays: readonly number[]): Deviation[] {
+  return kinds.flatMap((kind) =>
+    timedFaults.has(kind) ? delays.map((ms) => ({ process, at, count, kind, ms })) : [{ process, at, count, kind }],
+  );
+}

@@ -1,0 +1,73 @@
+/** @module-tag long */
+import { expect, test } from "vitest";
+import { allFaults, checkElection, exploreElection, type Schedule, usualFaults } from "../index.ts";
+import { createLease } from "./leases.ts";
+
+test.each([
+  ["renews in two calls", ["late reply"]],
+  ["counts from the reply", ["late reply"]],
+  ["deletes any lock", ["stop", "late request"]],
+] as const)("The default search finds two leaders if a lease %s", async (bug, kinds) => {
+  const { counterexample, safety } = await exploreElection(createLease(bug));
+  expect(safety).toBe("two");
+  expect(counterexample?.claim).toBe("at most one leads");
+  expect(counterexample?.schedule.deviations.map(({ kind }) => kind)).toEqual(kinds);
+});
+
+test("The corrected lease passes, and the report says what was tried", async () => {
+  const report = await checkElection(createLease());
+  expect(report).toMatchObject({ safety: "one", leaderReturns: true, isThinned: false, counterexample: null });
+  expect(report.text).toMatch(/^Violations: none found in [\d,]+ schedules \([\d,]+ with at most 1 deviation, /);
+  expect(report.checked).toEqual(expect.arrayContaining(["a leader returns", "at most one leads", "stop returns"]));
+});
+
+test("A failure has a trace with the lines of the code, and can be replayed", async () => {
+  const error: Error = await checkElection(createLease("counts from the reply")).catch((thrown) => thrown);
+  await expect(`${error.message}\n`).toMatchFileSnapshot("counts-from-the-reply.txt");
+  const replay: Schedule = JSON.parse(/replay: (.*)/.exec(error.message)![1]!);
+  const again = await exploreElection({ ...createLease("counts from the reply"), replay });
+  expect(again.text).toBe(error.message.replace(/after \d+ schedules/, "after 1 schedule"));
+  expect((await checkElection({ ...createLease(), replay })).text).toContain("none found in 1 schedule (a replay)");
+});
+
+test("A replay whose deviation is not reached gives no verdict", async () => {
+  const replay = { seed: 1, deviations: [{ process: 1, at: "call of get", count: 1, kind: "refusal" }] };
+  await expect(checkElection({ ...createLease(), replay })).rejects.toThrow(
+    "does not reach this: refusal: process 1, call of get #1",
+  );
+});
+
+test.each([1, 2])("A counterexample of random walks has no needless deviation (seed %i)", async (seed) => {
+  const lease = { ...createLease("counts from the reply"), processes: 2 };
+  const { schedule } = (await exploreElection({ ...lease, deviations: 0, seed })).counterexample!;
+  for (const needless of schedule.deviations) {
+    const replay = { ...schedule, deviations: schedule.deviations.filter((each) => each !== needless) };
+    const result = await exploreElection({ ...lease, replay }).catch(() => null);
+    expect(result?.counterexample ?? null).toBeNull();
+  }
+});
+
+test.each([
+  [
+    "a clock that is slower than its margin",
+    undefined,
+    { slowClockRate: 0.7, deviations: 2 },
+    "slow clock",
+    "lost request",
+  ],
+  ["sleep", undefined, {}, "sleep", "sleep"],
+  ["a clock that is set back", "trusts the time of day", { deviations: 2, mostDelays: 3 }, "clock set back", "pause"],
+] as const)("A lease has two leaders with %s", async (_, bug, options, fault, other) => {
+  const { counterexample } = await exploreElection({
+    ...createLease(bug),
+    ...options,
+    processes: 2,
+    faults: [fault, other],
+  });
+  expect(counterexample?.claim).toBe("at most one leads");
+  expect(counterexample?.schedule.deviations.map(({ kind }) => kind)).toContain(fault);
+});
+
+test("Faults that few programs survive must be asked for", () => {
+  expect(allFaults.filter((fault) => !usualFaults.includes(fault))).toEqual(["duplicate", "sleep", "clock set back"]);
+});
