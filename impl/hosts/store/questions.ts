@@ -67,8 +67,9 @@ export class Questions {
     const waiting = new AbortController();
     this.#waiting.add(waiting);
     const { signal } = waiting;
-    const late = new HostError("store", `the store did not answer within ${this.#patienceMs} ms`);
-    const timeout = setTimeout(() => waiting.abort(late), this.#patienceMs);
+    const timeout = setTimeout(() => {
+      waiting.abort(new HostError("store", `the store did not answer within ${this.#patienceMs} ms`));
+    }, this.#patienceMs);
     const ended = new Promise<never>((_, reject) => {
       signal.addEventListener("abort", () => reject(signal.reason), { once: true });
     });
