@@ -10,7 +10,7 @@ class Request<T> {
   onsuccess: Handler = null;
   onupgradeneeded: Handler = null;
   onerror: Handler = null;
-  readonly result: T;
+  result: T;
 
   constructor(result: T) {
     this.result = result;
@@ -31,8 +31,12 @@ class Transaction {
   objectStore(): object {
     return {
       get: (key: string) => {
-        const request = new Request(structuredClone(this.#records.get(key)));
-        queueMicrotask(() => this.#answer(request));
+        const request = new Request<unknown>(undefined);
+        queueMicrotask(() => {
+          // It reads and writes in one step, so transactions do not overlap.
+          request.result = structuredClone(this.#records.get(key));
+          this.#answer(request);
+        });
         return request;
       },
       put: (value: unknown, key: string) => void this.#records.set(key, structuredClone(value)),

@@ -1,0 +1,279 @@
+/** What `lead`, `resign` and `close` promise, tested with each host. */
+import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
+import type { HostError } from "../../error.ts";
+import { type Election, hosts, type Member, stepMs } from "./hosts.ts";
+
+const sleep = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
+const aborted = (signal: AbortSignal): Promise<unknown> =>
+  new Promise((resolve) => (signal.aborted ? resolve(null) : signal.addEventListener("abort", resolve)));
+
+describe.each(hosts)("an election $name", (host) => {
+  let election: Election;
+  let errors: unknown[];
+  const withCode = (code: string): HostError[] => (errors as HostError[]).filter((error) => error.code === code);
+  const findLeader = (): Member | undefined => election.members.find(({ reign }) => reign !== null);
+
+  async function pass(ms: number): Promise<void> {
+    for (let passed = 0; passed < ms; passed += stepMs) await election.step();
+  }
+
+  /** Lets time pass until the condition holds, and returns how much that was. */
+  async function until(isDone: () => unknown, mostMs = 120_000): Promise<number> {
+    for (let passed = 0; passed <= mostMs; passed += stepMs) {
+      if (isDone()) return passed;
+      await election.step();
+    }
+    throw new Error(`not within ${mostMs} ms: ${isDone}`);
+  }
+
+  async function settle(promise: unknown): Promise<number> {
+    let isSettled = false;
+    void Promise.resolve(promise).then(() => (isSettled = true));
+    await Promise.resolve();
+    return until(() => isSettled);
+  }
+
+  const onError = (error: unknown): void => void errors.push(error);
+
+  /** Starts an election, and returns its first leader. */
+  async function start(size = 3, graceMs = 900): Promise<Member> {
+    election = await host.start({ size, graceMs, onError });
+    await until(findLeader);
+    await pass(1_000);
+    return findLeader()!;
+  }
+
+  /** Lets the others resign until this one leads. */
+  const crown = (member: Member): Promise<number> =>
+    until(() => {
+      for (const other of election.members) if (other !== member) other.resign();
+      return member.reign;
+    });
+
+  async function closeAll(): Promise<void> {
+    await settle(Promise.all(election.members.map((member) => member.close())));
+    await election.step();
+    expect({ timers: vi.getTimerCount(), open: election.listOpen() }).toEqual({ timers: 0, open: [] });
+  }
+
+  beforeEach(() => {
+    errors = [];
+    const toFake = ["Date", "performance", "setTimeout", "clearTimeout", "setInterval", "clearInterval"] as const;
+    vi.useFakeTimers({ now: Date.UTC(2026, 0, 1), toFake: [...toFake] });
+  });
+
+  afterEach(async () => {
+    try {
+      await closeAll();
+    } finally {
+      vi.useRealTimers();
+      vi.unstubAllGlobals();
+      vi.restoreAllMocks();
+    }
+  });
+
+  test.each(["resign", "close"] as const)("has a successor soon after %s and the end of the work", async (call) => {
+    const first = await start();
+    const log: string[] = [];
+    for (const member of election.members) {
+      void member.lead(async ({ signal }) => {
+        log.push("begins");
+        await aborted(signal);
+        await sleep(700);
+        log.push("ends");
+      });
+    }
+    const result = first[call]();
+    expect(first.reign).toBeNull();
+    if (call === "close") await settle(result);
+    else await until(() => log.length > 1);
+    expect(log.slice(0, 2)).toEqual(["begins", "ends"]);
+    await until(() => log.length === 3, host.successionMs);
+    expect(findLeader()).not.toBe(first);
+    expect(errors).toEqual([]);
+  });
+
+  test.each([
+    ["resign", "at once"],
+    ["resign", "later"],
+    ["close", "at once"],
+    ["close", "later"],
+  ] as const)("lets the work await %s %s, and keeps the lead until it has ended", async (call, when) => {
+    const first = await start();
+    const log: string[] = [];
+    for (const member of election.members) if (member !== first) void member.lead(() => void log.push("next"));
+    const giveUp = async (): Promise<void> => {
+      if (when === "later") await sleep(100);
+      await first[call]();
+    };
+    void first.lead(async () => {
+      await giveUp();
+      await sleep(700);
+      log.push("first ends");
+    });
+    await until(() => log.length === 2);
+    expect([log, errors]).toEqual([["first ends", "next"], []]);
+  });
+
+  test("lets close wait for work that has lost the lead, and starts none after it", async () => {
+    const first = await start(3, 900);
+    let [runs, works] = [0, false];
+    void first.lead(async ({ signal }) => {
+      [runs, works] = [runs + 1, true];
+      await aborted(signal);
+      await sleep(700);
+      works = false;
+    });
+    election.setBroken(true);
+    await until(() => first.reign === null);
+    const closed = first.close();
+    election.setBroken(false);
+    void first.lead(() => runs++);
+    await settle(closed);
+    expect({ runs, works }).toEqual({ runs: 1, works: false });
+    await until(findLeader);
+  });
+
+  test("lets close wait no longer than the limit, and reports this", async () => {
+    const first = await start();
+    void first.lead(() => new Promise(() => {}));
+    const ms = await settle(first.close());
+    expect(ms).toBeGreaterThanOrEqual(900);
+    expect(ms).toBeLessThanOrEqual(900 + host.successionMs);
+    expect(errors).toEqual([expect.objectContaining({ code: "work-stuck" })]);
+    await until(findLeader);
+  });
+
+  test("keeps a process with stuck work from leading until the work has ended, and reports it once", async () => {
+    const first = await start();
+    let [runs, unstick] = [0, (): void => {}];
+    void first.lead(() => (++runs > 1 ? null : new Promise<void>((resolve) => (unstick = resolve))));
+    first.resign();
+    await until(() => errors.length > 0);
+    let reigns = 0;
+    const stop = first.on("leader", () => reigns++);
+    for (let round = 0; round < 5; round++) {
+      await until(findLeader);
+      await pass(500);
+      findLeader()?.resign();
+    }
+    stop();
+    expect({ reigns, reports: withCode("work-stuck").length }).toEqual({ reigns: 0, reports: 1 });
+    unstick();
+    await crown(first);
+    expect(runs).toBe(2);
+  });
+
+  test("retries work that throws with a growing delay, and continues when it works again", async () => {
+    await start();
+    let isDown = true;
+    const tries = election.members.map((member) => {
+      const times: number[] = [];
+      void member.lead(async () => {
+        times.push(Date.now());
+        if (isDown) throw new Error("no database");
+      });
+      return times;
+    });
+    await pass(40_000);
+    for (const times of tries) {
+      const delays = times.slice(1).map((time, index) => time - times[index]!);
+      expect(delays.filter((delay, index) => delay < 1_000 * 2 ** index - stepMs)).toEqual([]);
+    }
+    expect(Math.max(...tries.map(({ length }) => length))).toBeGreaterThanOrEqual(3);
+    expect(errors.filter((error) => String(error) === "Error: no database")).toHaveLength(tries.flat().length);
+    isDown = false;
+    await until(findLeader);
+    const leader = findLeader();
+    await pass(2_000);
+    expect(findLeader()).toBe(leader);
+  });
+
+  test.each([0, 300, 2_500])("finds the one of five whose work does not throw after %i ms", async (ms) => {
+    await start(5);
+    const healthy = election.members.at(-1)!;
+    await crown(election.members[0]!);
+    let failures = 0;
+    for (const member of election.members.slice(0, -1)) {
+      void member.lead(async () => {
+        await sleep(ms);
+        failures += 1;
+        throw new Error("bad password");
+      });
+    }
+    await until(() => healthy.reign);
+    // In memory, the timers of Raft choose at random. Elsewhere no process gets a second turn.
+    expect(failures).toBeLessThanOrEqual(host.name === "in memory" ? 20 : 4);
+  });
+
+  test("reports a time without a leader once, with its cause, and a later one again", async () => {
+    const first = await start();
+    for (const round of [1, 2]) {
+      errors = [];
+      election.setBroken(true);
+      await until(() => withCode("no-leader").length > 0);
+      await pass(15_000);
+      expect(withCode("no-leader").length, `round ${round}`).toBeLessThanOrEqual(3);
+      for (const { message } of withCode("no-leader")) expect(message).toMatch(host.cause);
+      election.setBroken(false);
+      await until(findLeader);
+      await pass(5_000);
+    }
+    expect(first.leaderName).not.toBeNull();
+  });
+
+  test("ends no program that has no onError with its reports", async () => {
+    const printed = vi.spyOn(console, "error").mockImplementation(() => {});
+    election = await host.start({ size: 3, graceMs: 900 });
+    await until(findLeader);
+    void findLeader()!.lead(() => new Promise(() => {}));
+    election.setBroken(true);
+    const codes = (): unknown[] => printed.mock.calls.map(([error]) => (error as HostError).code);
+    await until(() => codes().includes("work-stuck"));
+    await (host.name === "in memory" ? pass(10_000) : until(() => codes().includes("no-leader")));
+    election.setBroken(false);
+    await until(findLeader);
+  });
+
+  test("gives the error of an asynchronous listener to onError", async () => {
+    const first = await start();
+    first.on("leader", () => Promise.reject(new Error("listener")));
+    await until(() => errors.length > 0);
+    expect([errors, findLeader()]).toEqual([[new Error("listener")], first]);
+  });
+
+  test.each(["leader", "lost", "follower"] as const)("may be closed by a listener of %s", async (name) => {
+    election = await host.start({ size: 3, graceMs: 900, onError });
+    const closed = new Set<Member>();
+    let lateRuns = 0;
+    for (const member of election.members) {
+      void member.lead(() => void (closed.has(member) && lateRuns++));
+      member.on(name, () => {
+        closed.add(member);
+        void member.close();
+      });
+    }
+    await until(() => {
+      findLeader()?.resign();
+      return closed.size > 0;
+    });
+    await pass(5_000);
+    expect({ lateRuns, reigns: [...closed].filter(({ reign }) => reign !== null) }).toEqual({
+      lateRuns: 0,
+      reigns: [],
+    });
+  });
+
+  test("leaves nothing behind, at whatever moment it is closed", async () => {
+    for (const ms of [0, 50, 750, 800, 850, 1_000, 1_500, 2_500]) {
+      election = await host.start({ size: 3, graceMs: 900, onError });
+      let runs = 0;
+      for (const member of election.members) void member.lead(() => Promise.reject(new Error(`run ${++runs}`)));
+      await pass(ms);
+      const before = runs;
+      await closeAll();
+      await pass(4_000);
+      expect([runs, election.listOpen(), await election.members[0]!.whenLeader()]).toEqual([before, [], null]);
+    }
+  });
+});
