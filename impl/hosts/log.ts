@@ -1,15 +1,17 @@
 /**
  * The log of a host: newline-delimited JSON that can be replayed through the reducers.
  *
- * A log begins with a `boot` and covers one incarnation of one process. Each line ends with a
+ * A log begins with a `boot` and covers one incarnation of one process, or a part of it. Each line ends with a
  * checksum of itself and of all previous lines. So edited, incomplete or combined logs are
  * detected, with the first wrong line. A process that stops normally writes `end` last. One that is
  * killed does not.
  */
 import type { Effect } from "../../spec/effect.ts";
 import type { Event } from "../../spec/event.ts";
+import type { Protocol } from "../../spec/protocol.ts";
 import type { Cluster, ProcessId, Vocabulary } from "../../spec/vocabulary.ts";
 import { checksum } from "./checksum.ts";
+import type { Hosted } from "./interpreter.ts";
 
 /** The version of the format of logs. */
 export const logFormat = 1;
@@ -33,8 +35,22 @@ export interface BootEntry<V extends Vocabulary = Vocabulary> {
   readonly durable?: V["Durable"];
   /** Whether the epochs in `durable` are later than on the disk: see `first-epoch.ts`. */
   readonly isRaised?: boolean;
+  /** The number of this file among those of the incarnation, from 1. Absent if the host does not split logs. */
+  readonly part?: number;
+  /** From the second part on: where the previous part has ended. The process does not really boot. */
+  readonly resumed?: Resumption<V>;
+  /** Whether earlier steps of this process are missing: their files were deleted, or could not be written. */
+  readonly isAfterGap?: boolean;
   /** Milliseconds since 1970, by the clock of this process; ticks in a cluster in memory. */
   readonly at: number;
+}
+
+/** A process between two steps, with no write in progress. */
+export interface Resumption<V extends Vocabulary = Vocabulary> {
+  readonly state: V["State"];
+  readonly durable: V["Durable"];
+  /** The timers that are set. */
+  readonly armed: readonly string[];
 }
 
 /** The reducer took a step. */
@@ -58,9 +74,11 @@ export interface WrittenEntry<V extends Vocabulary = Vocabulary> {
   readonly at: number;
 }
 
-/** The process stops normally. */
+/** The process stops normally, or its log continues in the next part. */
 export interface EndEntry {
   readonly type: "end";
+  /** Whether a further part follows. */
+  readonly isContinued?: boolean;
   readonly at: number;
 }
 
@@ -76,6 +94,12 @@ export function bootEntry(
   const about = { type: "boot", format: logFormat, ...names, process, processes, parameters, incarnation } as const;
   if (durable === undefined) return about;
   return durable === held ? { ...about, durable } : { ...about, durable, isRaised: true };
+}
+
+/** The state from which a log can continue; `null` while a write is in progress. */
+export function findResumption(protocol: Protocol, hosted: Hosted | null): Resumption | null {
+  if (hosted === null || hosted.held !== null) return null;
+  return { state: hosted.state, durable: protocol.durable(hosted.state), armed: Object.keys(hosted.armed) };
 }
 
 /** Writes entries as lines. Each has the checksum of everything up to it. */

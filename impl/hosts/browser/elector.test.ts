@@ -1,11 +1,34 @@
 /** Electors of tabs and workers, with simulated parts of a browser. */
 import { afterEach, expect, test, vi } from "vitest";
+import { lease } from "../../algorithms/lease/lease.ts";
 import { pageWith, type Records } from "../test/page.ts";
 import { createTabElector } from "./index.ts";
 
 afterEach(() => {
   vi.unstubAllGlobals();
   vi.useRealTimers();
+});
+
+test("An algorithm that throws ends the reign, is reported, and the tab joins again", async () => {
+  vi.useFakeTimers({ now: Date.UTC(2026, 0, 1), toFake: ["Date", "performance", "setTimeout", "clearTimeout"] });
+  for (const [name, value] of Object.entries(pageWith(new Map<string, Records>()))) vi.stubGlobal(name, value);
+  let isBroken = false;
+  const step: typeof lease.step = (cluster, state, event) => {
+    if (isBroken) throw new Error("broken");
+    return lease.step(cluster, state, event);
+  };
+  const onError = vi.fn();
+  const tab = createTabElector({ name: "e", tickMs: 1000, locks: false, algorithm: { ...lease, step }, onError });
+  await vi.advanceTimersByTimeAsync(500);
+  const { signal } = tab.reign!;
+  isBroken = true;
+  await vi.advanceTimersByTimeAsync(1_000);
+  expect([tab.reign, signal.aborted, onError.mock.calls]).toEqual([null, true, [[new Error("broken")]]]);
+  isBroken = false;
+  await vi.advanceTimersByTimeAsync(10_000);
+  expect(tab.reign).not.toBeNull();
+  await tab.close();
+  expect(vi.getTimerCount()).toBe(0);
 });
 
 test("A worker is elected, and a second one once it is gone", async () => {

@@ -8,6 +8,8 @@ interface Entry {
 export class Agenda {
   /** In ticks, from 0. */
   now = 0;
+  /** The time at which the last call of `advance` ends. */
+  until = 0;
   #entries: Entry[] = [];
   #order = 0;
 
@@ -29,6 +31,7 @@ export class Agenda {
   /** Lets `ticks` pass, and runs everything that is due in this time. */
   advance(ticks: number): void {
     const end = this.now + ticks;
+    this.until = end;
     for (let [first] = this.#entries; first !== undefined && first.at <= end; [first] = this.#entries) {
       this.#entries.shift();
       this.now = first.at;

@@ -242,24 +242,19 @@ export class MemoryProcess implements Participant<AbortSignal> {
 
   /**
    * A timer of the lifecycle. Asynchronous work cannot end while the test runs without an `await`. So its limit does
-   * not expire until it has had a turn, and the process keeps the lead for such work for only one tick.
+   * not expire until it has had a turn, and the process does not keep the lead for it if more than a tick passes.
    */
   #wait(ticks: number, then: () => void, hadTurn: () => boolean): () => void {
     const { agenda } = this.#shared;
-    const end = agenda.now + ticks;
-    let cancel = (): void => {};
+    const [begun, end] = [agenda.now, agenda.now + ticks];
     const look = (): void => {
       if (this.#missed !== null) cancel = agenda.after(1, look);
       else if (hadTurn() && agenda.now >= end - 1e-9) then();
-      else if (!hadTurn() && this.#lifecycle.isDraining) this.#lifecycle.abandon(false);
-      else plan();
+      else if (hadTurn()) cancel = agenda.after(end - agenda.now, look);
+      else if (this.#lifecycle.isDraining && agenda.until > begun + 1.001) this.#lifecycle.abandon(false);
+      else cancel = agenda.after(1.01, look);
     };
-    const plan = (): void => {
-      // A test that awaits after each tick must not reach this.
-      const rest = hadTurn() ? Math.max(0, end - agenda.now) : 1.01;
-      cancel = agenda.after(rest, look);
-    };
-    plan();
+    let cancel = agenda.after(hadTurn() ? ticks : 0, look);
     return () => cancel();
   }
 
@@ -275,9 +270,32 @@ export class MemoryProcess implements Participant<AbortSignal> {
     this.#logs = [...this.#logs, ""];
     const names = { protocol: this.#protocol.name, cluster: this.#shared.name };
     this.#note(bootEntry(names, this.#cluster, incarnation, { durable, held }));
-    this.#runner = new Runner(this.#protocol, this.#cluster, this.#surroundings(incarnation));
+    this.#runner = new Runner(this.#guardProtocol(), this.#cluster, this.#surroundings(incarnation));
     if (durable === undefined) this.#runner.boot(incarnation);
     else this.#runner.boot(incarnation, durable);
+  }
+
+  /** If a protocol throws, it is broken: the process crashes. A wrong request is the error of its caller. */
+  #guardProtocol(): Protocol {
+    const protocol = this.#protocol;
+    const step: Protocol["step"] = (cluster, state, event) => {
+      try {
+        return protocol.step(cluster, state, event);
+      } catch (error) {
+        if (event.type === "request") throw error;
+        this.crash();
+        this.#shared.fail(error);
+        return [state];
+      }
+    };
+    return {
+      name: protocol.name,
+      step,
+      init: protocol.init.bind(protocol),
+      durable: protocol.durable.bind(protocol),
+      leadership: protocol.leadership.bind(protocol),
+      timers: protocol.timers.bind(protocol),
+    };
   }
 
   #surroundings(incarnation: number): Surroundings<Vocabulary> {

@@ -1,6 +1,6 @@
 /** What one process keeps in its storage: its durable state and its logs. */
 import type { Cluster } from "../../../spec/vocabulary.ts";
-import { type BootEntry, bootEntry, type LogEntry } from "../log.ts";
+import { type BootEntry, bootEntry, type LogEntry, type Resumption } from "../log.ts";
 import { HostError } from "./error.ts";
 import { formatKept, type Kept, type Owner, parseKept } from "./kept.ts";
 import type { Storage } from "./storage.ts";
@@ -10,8 +10,8 @@ type Untimed<Entry> = Entry extends LogEntry ? Omit<Entry, "at"> : never;
 
 /** The logs of one process. */
 export interface Log {
-  /** Begins the log of an incarnation. */
-  begin(boot: BootEntry): void;
+  /** Begins the log of an incarnation. `resume` returns the state from which a further file can continue. */
+  begin(boot: BootEntry, resume: () => Resumption | null): void;
   write(entry: LogEntry): void;
   /** Ends the log of an incarnation, if one has begun. */
   end(): void;
@@ -70,10 +70,10 @@ export class Files {
   }
 
   /** Begins the log of an incarnation that boots with `durable`. */
-  beginLog(cell: Cluster, incarnation: number, durable: unknown): void {
+  beginLog(cell: Cluster, incarnation: number, durable: unknown, resume: () => Resumption | null): void {
     const { cluster, protocol } = this.#owner;
     const boot = bootEntry({ protocol, cluster }, cell, incarnation, { durable, held: this.#kept?.durable });
-    this.#log?.begin({ ...boot, at: Date.now() });
+    this.#log?.begin({ ...boot, at: Date.now() }, resume);
   }
 
   note(entry: Untimed<LogEntry>): void {

@@ -3,6 +3,7 @@ import type { Cluster, ProcessId, Vocabulary } from "../../../spec/vocabulary.ts
 import { Clock } from "../clock.ts";
 import { findFirstEpochMistake, raised } from "../first-epoch.ts";
 import { defaultGraceMs, Lifecycle } from "../lifecycle-runner.ts";
+import { findResumption } from "../log.ts";
 import { drawnTicks, Runner, restTicks, type Surroundings } from "../runner.ts";
 import { Admission } from "./admission.ts";
 import type { ConnectionRefusal, Other } from "./connection.ts";
@@ -225,7 +226,7 @@ export class Member {
     const runner = new Runner(this.#protocol, this.#cluster, this.#surroundings(incarnation));
     this.#runner = runner;
     this.#guarded(() => {
-      this.#files.beginLog(this.#cluster, incarnation, durable);
+      this.#files.beginLog(this.#cluster, incarnation, durable, () => findResumption(this.#protocol, runner.hosted));
       if (durable === undefined) runner.boot(incarnation);
       else runner.boot(incarnation, durable);
     });

@@ -102,6 +102,19 @@ export function judgeResize(model: Model, lists: readonly Journal[], merged: Mer
   });
 }
 
+/** Checks the claims that need neither the missing steps nor the order of steps in different processes. */
+export function judgeWithGaps(model: Model, lists: readonly Journal[], merged: Merged): readonly ClaimCheck[] {
+  const { parameters } = lists[0]!.boot;
+  const processes = [...new Set(lists.flatMap(({ boot }) => boot.processes))];
+  return model.claims
+    .filter(({ kind }) => kind !== "sometimes")
+    .flatMap((claim) =>
+      claim.history === leadersOfEpochs || (claim.kind === "monotone" && lists.length === 1) || isLiveness(claim)
+        ? judged({ ...model, claims: [claim] }, { processes, parameters }, merged, true)
+        : [{ claim: claim.name, kind: claim.kind, isKept: null, why: "it needs steps that are missing in the logs" }],
+    );
+}
+
 /** The events of the processes that had this list. They exchanged no messages with others. */
 function keepList({ items, sentBy }: Merged, list: string): Merged {
   const journals = new Set([...new Set(items.map(({ journal }) => journal))].filter((one) => listOf(one) === list));

@@ -40,9 +40,13 @@ if (!process.connected) process.exit(0);
 try {
   const { model } = registry[algorithm]!;
   const isMessage = messageTests[algorithm]!;
-  const logs = logDir === null ? {} : { logDir };
+  const logs = logDir === null ? {} : { logDir, logBytesMost: Number.POSITIVE_INFINITY };
+  // The faults of a run cause times without a leader on purpose.
+  const onError = (error: unknown): void => {
+    if ((error as { readonly code?: unknown } | null)?.code !== "no-leader") fail(error);
+  };
   // Epochs that start at 1 are easier to read, and here no store knows earlier ones.
-  const options = { ...setup, ...logs, firstEpoch: 0, algorithm: model, isMessage, onError: fail };
+  const options = { ...setup, ...logs, firstEpoch: 0, algorithm: model, isMessage, onError };
   const elector = await createElector(options);
   elector.cutOff(cutOff);
   elector.on("leader", ({ epoch }) =>

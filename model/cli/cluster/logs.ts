@@ -109,7 +109,7 @@ export function journalsOf(all: readonly Journal[]): Journals {
     if (!boot.processes.includes(boot.process))
       throw problemAt(path, 1, `its process ${boot.process} is none of the cluster`, "Give the logs of one cluster.");
     const known = by.get(boot.process) ?? [];
-    const twin = known.find((other) => other.boot.incarnation === boot.incarnation);
+    const twin = known.find((other) => compareLogs(other, journal) === 0);
     if (twin !== undefined)
       throw problemAt(
         path,
@@ -119,8 +119,28 @@ export function journalsOf(all: readonly Journal[]): Journals {
       );
     by.set(boot.process, [...known, journal]);
   }
-  for (const journals of by.values()) journals.sort((a, b) => a.boot.incarnation - b.boot.incarnation);
+  for (const journals of by.values()) journals.sort(compareLogs);
   return by;
+}
+
+function compareLogs({ boot: a }: Journal, { boot: b }: Journal): number {
+  return a.incarnation - b.incarnation || (a.part ?? 1) - (b.part ?? 1);
+}
+
+/** Whether a log is the next part of another one. */
+export function continues({ boot }: Journal, previous: Journal | undefined): boolean {
+  const isNext = previous?.boot.incarnation === boot.incarnation && (previous.boot.part ?? 1) + 1 === boot.part;
+  return isNext && boot.resumed !== undefined;
+}
+
+/** Whether the logs say that earlier steps are missing. */
+export function hasGaps(journals: Journals): boolean {
+  return [...journals.values()].some((logs) =>
+    logs.some(
+      (log, index) =>
+        log.boot.isAfterGap === true || (log.boot.resumed !== undefined && !continues(log, logs[index - 1])),
+    ),
+  );
 }
 
 /** The cluster as the process of a log saw it. */

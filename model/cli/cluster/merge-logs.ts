@@ -16,8 +16,10 @@ export interface Merged {
  * Merges the events of all processes. Each message is sent before it is received. Apart
  * from that, the clocks of the hosts decide the order. These clocks may differ, so the
  * order of independent steps means nothing.
+ *
+ * @param hasGaps - whether steps are missing. Then messages are not matched, and the clocks alone decide the order
  */
-export function merged(byProcess: ReadonlyMap<ProcessId, readonly LoggedEvent[]>): Merged | Deviation {
+export function merged(byProcess: ReadonlyMap<ProcessId, readonly LoggedEvent[]>, hasGaps = false): Merged | Deviation {
   const items: LoggedEvent[] = [];
   const sentBy = new Map<number, number>();
   const inFlight = new Map<string, number[]>();
@@ -25,14 +27,14 @@ export function merged(byProcess: ReadonlyMap<ProcessId, readonly LoggedEvent[]>
   for (;;) {
     const heads = [...byProcess].flatMap(([process, all]) => all[places.get(process)!] ?? []);
     if (heads.length === 0) return { items, sentBy };
-    const ready = heads.filter((item) => isReady(item, inFlight));
+    const ready = heads.filter((item) => hasGaps || isReady(item, inFlight));
     if (ready.length === 0) return unsent(earliest(heads) as LoggedStep, byProcess);
     const next = earliest(ready);
     const place = items.push(next) - 1;
     // The list and the map are copied when they grow.
     if (place % 4096 === 0) checkHeap(`${next.journal.path}, line ${next.line}`, 40 * place);
     places.set(next.process, places.get(next.process)! + 1);
-    if (next.kind !== "taken") continue;
+    if (next.kind !== "taken" || hasGaps) continue;
     const key = keyOf(next);
     if (key !== null) sentBy.set(place, inFlight.get(key)!.shift()!);
     if (next.isSent) post(next, place, inFlight);

@@ -19,7 +19,7 @@ const event = v.variant("type", [
 const entrySchema: Schema<LogEntry> = v.variant("type", [
   v.object({ type: v.literal("step"), event, effects: v.array(effectSchema), incarnation: v.nullable(count), at }),
   v.object({ type: v.literal("written"), durable: v.unknown(), at }),
-  v.object({ type: v.literal("end"), at }),
+  v.object({ type: v.literal("end"), isContinued: v.exactOptional(v.boolean()), at }),
   v.object({
     type: v.literal("boot"),
     format: v.literal(logFormat),
@@ -34,6 +34,9 @@ const entrySchema: Schema<LogEntry> = v.variant("type", [
     incarnation: count,
     durable: v.exactOptional(v.unknown()),
     isRaised: v.exactOptional(v.boolean()),
+    part: v.exactOptional(count),
+    resumed: v.exactOptional(v.object({ state: v.unknown(), durable: v.unknown(), armed: v.array(name) })),
+    isAfterGap: v.exactOptional(v.boolean()),
     at,
   }),
 ]);

@@ -9,7 +9,7 @@ import { stepActionOf } from "../../checker/semantics/step-action.ts";
 import { placeOf, said } from "../../checker/util/errors.ts";
 import { checkHeap } from "../../output/input/limits.ts";
 import { actionInWords } from "../../output/text/actions.ts";
-import { type Journal, listOf, problemAt } from "./logs.ts";
+import { continues, type Journal, listOf, problemAt } from "./logs.ts";
 
 /** An event of a process, from its log. */
 export type LoggedEvent = LoggedStep | Crashed;
@@ -69,7 +69,7 @@ export function replayed(protocol: Protocol, journals: readonly Journal[]): read
     const replay = callReducer(journal, 1, () => new Replay(journal.writtenBy ?? protocol, journal));
     const how = left === null ? "start" : bootedFrom(left, journal);
     if (typeof how !== "string") return how;
-    if (left !== null) {
+    if (left !== null && !continues(journal, left.where.journal)) {
       // The last write before the crash reached the disk, although the log does not confirm it.
       if (how === "restart" && left.unsure !== null && isSame(journal.boot.durable, left.unsureDurable)) {
         if (!isSame(journal.boot.durable, left.durable)) items.push(left.unsure);
@@ -106,11 +106,20 @@ interface Left {
   /** The last step, if the log does not show whether it reached the disk. */
   readonly unsure: LoggedStep | null;
   readonly unsureDurable: unknown;
+  readonly state: unknown;
+  readonly armed: readonly string[];
 }
 
 /** How a process booted after its last end. Its disk must contain what was written. */
 function bootedFrom(left: Left, journal: Journal): "restart" | "amnesia" | Deviation {
   const { boot, path } = journal;
+  if (continues(journal, left.where.journal)) {
+    const { state, durable, armed } = boot.resumed!;
+    const fits = isSame([state, durable, armed.toSorted()], [left.state, left.durable, left.armed.toSorted()]);
+    const why = "it does not continue from the state in which its previous part ends";
+    return fits && left.unsure === null ? "restart" : { path, line: 1, process: boot.process, why };
+  }
+  if (boot.resumed !== undefined) return "restart";
   if (boot.durable === undefined) return left.durable === undefined ? "restart" : "amnesia";
   // With another list of processes, the host keeps the disk and raises its epoch.
   if (boot.isRaised === true && listOf(journal) !== listOf(left.where.journal)) return "restart";
@@ -118,6 +127,8 @@ function bootedFrom(left: Left, journal: Journal): "restart" | "amnesia" | Devia
   if (boot.isRaised === true) return left.durable === undefined ? "restart" : "amnesia";
   if (isSame(boot.durable, left.durable)) return "restart";
   if (left.unsure !== null && isSame(boot.durable, left.unsureDurable)) return "restart";
+  // Steps that are missing may have changed the disk.
+  if (boot.isAfterGap === true) return "restart";
   const why = `it boots from ${canonical(boot.durable)}, and its last boot left ${left.durable === undefined ? "nothing" : canonical(left.durable)} on the disk`;
   return { path, line: 1, process: boot.process, why };
 }
@@ -139,12 +150,15 @@ class Replay {
   #pending: { readonly item: LoggedStep; readonly durable: unknown } | null = null;
 
   constructor(protocol: Protocol, journal: Journal) {
-    const { process: self, processes, parameters, durable } = journal.boot;
+    const { process: self, processes, parameters, durable, resumed } = journal.boot;
     this.#protocol = protocol;
     this.#journal = journal;
     this.#cluster = { self, processes, parameters };
     this.#durable = durable;
     this.#state = durable === undefined ? protocol.init(this.#cluster) : protocol.init(this.#cluster, durable);
+    if (resumed === undefined) return;
+    this.#state = resumed.state;
+    for (const timer of resumed.armed) this.#armed.add(timer);
   }
 
   run(how: "start" | "restart" | "amnesia"): Deviation | null {
@@ -168,7 +182,14 @@ class Replay {
     const { entries, boot } = this.#journal;
     const where = { process: boot.process, journal: this.#journal, line: entries.length, at: entries.at(-1)!.at };
     const unsure = this.#pending === null ? null : { ...this.#pending.item, isSent: false };
-    return { where, durable: this.#durable, unsure, unsureDurable: this.#pending?.durable };
+    return {
+      where,
+      durable: this.#durable,
+      unsure,
+      unsureDurable: this.#pending?.durable,
+      state: this.#state,
+      armed: [...this.#armed],
+    };
   }
 
   /** Checks a step. Returns why it is impossible, or `null`. */
@@ -177,7 +198,7 @@ class Replay {
     line: number,
     how: "start" | "restart" | "amnesia",
   ): string | null {
-    const isFirst = line === 2;
+    const isFirst = line === 2 && this.#journal.boot.resumed === undefined;
     if (this.#pending !== null) return "a step was taken during a write, which must end before anything else happens";
     if (isFirst !== (event.type === "start")) return "a process starts once, before anything else";
     if (event.type === "timeout" && !this.#armed.delete(event.timer))

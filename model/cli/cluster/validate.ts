@@ -4,8 +4,8 @@
  */
 import type { Model } from "../../../spec/model.ts";
 import type { ProcessId } from "../../../spec/vocabulary.ts";
-import { type ClaimCheck, judged, judgeResize } from "./check-claims.ts";
-import { clusterOf, type Journals, pickOnePerList } from "./logs.ts";
+import { type ClaimCheck, judged, judgeResize, judgeWithGaps } from "./check-claims.ts";
+import { clusterOf, hasGaps, type Journals, pickOnePerList } from "./logs.ts";
 import { type Merged, merged } from "./merge-logs.ts";
 import { type Deviation, type LoggedEvent, replayed } from "./replay-log.ts";
 
@@ -20,6 +20,8 @@ export interface Validation {
   readonly boots: number;
   readonly steps: number;
   readonly messages: number;
+  /** Present if earlier steps are missing. Then no message was compared with the log of its sender. */
+  readonly hasGaps?: true;
   /** The leader of each epoch, in order. Without epochs, all changes of the leader. */
   readonly leaders: readonly { readonly process: ProcessId; readonly epoch?: number }[];
 }
@@ -32,19 +34,23 @@ export function ordered(model: Model, journals: Journals): Merged | Deviation {
     if ("why" in items) return items;
     byProcess.set(process, items);
   }
-  return merged(byProcess);
+  return merged(byProcess, hasGaps(journals));
 }
 
 /** Validates the logs of a cluster against a model. */
 export function validated(model: Model, journals: Journals): Validation {
-  const boots = [...journals.values()].flat().length;
+  const boots = [...journals.values()].flat().filter(({ boot }) => boot.resumed === undefined).length;
   const all = ordered(model, journals);
   if ("why" in all) return { judgements: [], boots, steps: 0, messages: 0, leaders: [], deviation: all };
   const lists = pickOnePerList(journals);
   const { processes, parameters } = lists[0]!.boot;
+  const judgeWhole = (): readonly ClaimCheck[] =>
+    lists.length === 1 ? judged(model, { processes, parameters }, all) : judgeResize(model, lists, all);
   return {
     deviation: null,
-    judgements: lists.length === 1 ? judged(model, { processes, parameters }, all) : judgeResize(model, lists, all),
+    ...(hasGaps(journals)
+      ? { judgements: judgeWithGaps(model, lists, all), hasGaps: true }
+      : { judgements: judgeWhole() }),
     boots,
     steps: all.items.filter(({ kind }) => kind === "taken").length,
     messages: all.sentBy.size,

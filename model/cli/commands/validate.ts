@@ -115,10 +115,13 @@ export function filesIn(path: string, directory: string): readonly LogPath[] {
   throw new InputError("log-unreadable", `${path} contains no .ndjson files\nName the directory with the logs.`);
 }
 
+const gapInWords =
+  "earlier steps are missing: their files were deleted to stay within logBytesMost, were not written, or were not named. So messages are not compared with the logs of their senders.";
+
 /** The result of a validation, as lines of text. */
 export function validationLines(
   protocol: string,
-  { deviation, judgements, boots, steps, messages, leaders }: Validation,
+  { deviation, judgements, boots, steps, messages, leaders, hasGaps }: Validation,
   page: Page,
 ): readonly string[] {
   const { width, paint } = page;
@@ -129,10 +132,11 @@ export function validationLines(
   return [
     ...hanging(
       "",
-      `${paint("bold", printable(protocol))}: ${counted(boots, "boot")}, ${counted(steps, "step")}, ${counted(messages, "message")} received; every step is a step of the algorithm`,
+      `${paint("bold", printable(protocol))}: ${counted(boots, "boot")}, ${counted(steps, "step")}${hasGaps ? "" : `, ${counted(messages, "message")} received`}; every step is a step of the algorithm`,
       width,
     ),
     ...hanging("  led  ", epochs.length === 0 ? "nobody" : epochs.join(", "), width),
+    ...(hasGaps ? hanging("  gap  ", gapInWords, width) : []),
     "",
     ...judgements.flatMap((check) => judgementLines(check, page)),
   ];

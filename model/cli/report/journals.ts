@@ -43,12 +43,12 @@ export function* journalLines(journals: Journals, deviation: Deviation | null, p
 function entryInWords({ boot }: Journal, entry: LogEntry): string | null {
   switch (entry.type) {
     case "boot":
-      return `process ${boot.process} boots`;
+      return `process ${boot.process} ${boot.resumed === undefined ? "boots" : "continues in the next file"}`;
     case "step":
       return `${actionInWords(stepActionOf(boot.process, entry.event, "start"))}: ${effectsInWords(entry.effects)}`;
     case "written":
       return null;
     case "end":
-      return `process ${boot.process} ends`;
+      return entry.isContinued === true ? null : `process ${boot.process} ends`;
   }
 }

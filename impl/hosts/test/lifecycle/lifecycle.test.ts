@@ -164,7 +164,9 @@ describe.each(hosts)("an election $name", (host) => {
     expect(runs).toBe(2);
   });
 
-  test("retries work that throws with a growing delay, and continues when it works again", async () => {
+  test("retries work that throws with a growing delay, and continues when it works again", {
+    tags: "long",
+  }, async () => {
     await start();
     let isDown = true;
     const tries = election.members.map((member) => {

@@ -73,8 +73,8 @@ describe.skipIf(isPassedOver)(`Tabs of a browser${why}`, () => {
     await tabs.leaderAmong(open);
   });
 
-  test("have another leader when it resigns or closes its elector", async () => {
-    const pages = await opened(3, hasty);
+  test("have another leader at once when it resigns or closes its elector", async () => {
+    const pages = await opened(3, patient);
     const first = await tabs.leaderAmong(pages);
     await ask(first, "resign");
     expect((await look(first)).epoch).toBeNull();
