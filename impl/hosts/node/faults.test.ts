@@ -184,6 +184,15 @@ describe("two processes with the same number", () => {
     expect(await until(() => twin.connected.includes(3), 20_000)).toBe(true);
   });
 
+  test("are not suspected if a proxy leads from the address of a process to where it listens", async () => {
+    const [port] = await freePorts(1);
+    const processes = { 1: `127.0.0.1:${(await forgetful(port!)).port}` };
+    const errors: unknown[] = [];
+    const onError = (error: unknown): unknown => errors.push((error as { code: string }).code);
+    await (await begun({ id: 1, processes, listen: `127.0.0.1:${port}`, dataDir: scratch(), onError })).whenLeader();
+    expect(errors).not.toContain("duplicate");
+  });
+
   test("with the same directory: the later one is refused", async () => {
     const processes = await addresses(2);
     const dataDir = scratch();

@@ -255,6 +255,41 @@ describe("from five processes to three", () => {
   });
 });
 
+test.each(["raft", "paxos", "omni-paxos", "lease"])(
+  "%s grows from three processes to five and shrinks again, with valid logs",
+  { tags: "long" },
+  async (name) => {
+    const logs = new Map<string, string>();
+    const appendLog = (file: string, line: string): unknown => logs.set(file, (logs.get(file) ?? "") + line);
+    const five = [...names, "d", "e"];
+    const storages = new Map(five.map((id) => [id, { ...createMemoryStorage(), appendLog }]));
+    const running = new Map<string, Elector>();
+    const restart = async (ids: readonly string[], processes: readonly string[]): Promise<void> => {
+      for (const id of ids) {
+        if (running.has(id)) await close(running.get(id)!);
+        running.set(id, await start(id, { ...pickAlgorithm(name), storage: storages.get(id), processes }));
+        await advance(500);
+      }
+      await advance(8_000);
+      expect(findLeaders()).toHaveLength(1);
+    };
+    await restart(names, names);
+    await restart(["d", "e", ...names], five);
+    await close(running.get("d")!, running.get("e")!);
+    await restart(names, names);
+    await close(...open);
+    // With Paxos, a process may lead its epoch again after a restart.
+    const owners = new Map(reigns.map(({ epoch, elector }) => [epoch, elector.id]));
+    expect(reigns.filter(({ epoch, elector }) => owners.get(epoch) !== elector.id)).toEqual([]);
+    const journals = journalsOf([...logs].map(([file, text]) => journalOf(file, text, false)));
+    const { deviation, judgements } = validated(registry[name]!.model, journals);
+    expect([deviation, judgements.filter(({ isKept }) => isKept === false).map(({ claim }) => claim)]).toEqual([
+      null,
+      [],
+    ]);
+  },
+);
+
 describe("a storage", () => {
   test("that cannot save ends the process, and says so", async () => {
     const save = (): Promise<void> => Promise.reject(new Error("quota exceeded"));
