@@ -33,7 +33,7 @@ export const firstMatrix = "node dist/model/bench/checker/first-matrix.js";
 export const commands: readonly MeasuredCommand[] = [
   { name: "npx interregnum --version", words: "the start of the program" },
   { name: "npx interregnum check bully --crisis calm", words: "a small check" },
-  { name: "npx interregnum check raft --crisis partition", words: "half a million states" },
+  { name: "npx interregnum check raft --crisis partition --bound term=2", words: "half a million states" },
   { name: "npx interregnum", words: "the short matrix: 60 cells" },
   { name: firstMatrix, words: `the ${firstCells} cells of the first release`, isLong: true },
   { name: "npx interregnum --all", words: "the whole matrix", isLong: true },

@@ -47,6 +47,7 @@ import {
   tracesOf,
   writeTrace,
 } from "../report/trace-output.ts";
+import { dependsOnBounds, tryingBounds } from "./check-bounds.ts";
 
 const claimOptions = {
   claim: {
@@ -133,6 +134,7 @@ export const check: Command = {
   description: [
     "Explores every state that the algorithm can reach, and decides each claim. If a claim is violated, you see a shortest counterexample. Ctrl-C ends the run and shows what was found so far.",
     "Your file may be TypeScript or JavaScript. Its default export is a model, an object with `protocol` and `claims`, or the file exports `protocol` and `claims` by name. To start with an example: interregnum new my-protocol.ts",
+    "A built-in algorithm has default bounds. What holds within them is then tested beyond them, and the bounds rise if no leader can be replaced within them. If you give a number with --bound, only your bounds are explored.",
     "The counterexample of a claim about infinite runs ends with a loop, or with a state in which nothing happens any more. The report says which fairness was assumed.",
     "Exit status: 0 no claim is violated, 1 a claim is violated (even if it is not made in this scenario: see --claimed), 2 bad input, 3 not finished, undecided, or a claim that --claim names was not tested.",
   ],
@@ -225,24 +227,27 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
   const request = traceRequestFrom(given, terminal.directory);
   const { tellStopped, named, mayRestart, ...checkpoints } = keepingFrom(given, terminal);
   const { disk, close } = diskFrom(given, terminal, mostMemory(given));
-  const chosen: ExploreOptions = {
-    claims,
+  const shared = {
     parameters,
-    toTheEnd: given["to-the-end"],
-    endAtViolation: given["end-at-violation"],
     symmetry: given.symmetry,
-    relativeEpochs,
-    ...(given.saturation === undefined ? {} : { saturation: given.saturation }),
-    reduction: given.reduction,
     examples: request !== null,
-    profile: given.profile,
     staysAfter: true,
     fairness: fairnessFor(
       given,
       model.claims.filter(({ name }) => claims.includes(name)),
     ),
-    ...strategy,
     ...limits,
+  };
+  const chosen: ExploreOptions = {
+    claims,
+    toTheEnd: given["to-the-end"],
+    endAtViolation: given["end-at-violation"],
+    relativeEpochs,
+    ...(given.saturation === undefined ? {} : { saturation: given.saturation }),
+    reduction: given.reduction,
+    profile: given.profile,
+    ...strategy,
+    ...shared,
     ...checkpoints,
     ...(disk === undefined ? {} : { disk }),
   };
@@ -264,18 +269,26 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
   const early = new EarlyTraces(withWitnesses(model.claims), terminal);
   const isShownEarly = !given.json && request === null && !isEasier;
   const telling = isShownEarly ? { tell: early.note.bind(early) } : {};
-  const { result, onFifo } = await terminal
+  // Bounds that the user gives keep their meaning.
+  const hasDefaultBounds = Object.values(given.bound).every((most) => most === "none");
+  const { result, onFifo, trial } = await terminal
     .interruptible(
       async (signal) => {
         const together = { ...chosen, signal, ...(crew === undefined ? {} : { crew }) };
         const isChosen = given.strategy !== undefined || given.workers !== undefined;
         const search: Search = (all) => (isChosen ? exploring : exploringWithDiagrams)(model, scenario, all);
         const exploration = resumeOrRestart(search, together, (error) => mayRestart(error, given.claim.length > 0));
-        const result = await watched(exploration, terminal, { ...watching, ...telling }).finally(() => crew?.dismiss());
+        const first = await watched(exploration, terminal, { ...watching, ...telling }).finally(() => crew?.dismiss());
         const easier = isEasier
-          ? exploringOnFifo(model, result, { ...limits, parameters, symmetry: given.symmetry, signal })
+          ? exploringOnFifo(model, first, { ...limits, parameters, symmetry: given.symmetry, signal })
           : null;
-        return { result, onFifo: easier === null ? undefined : await watched(easier, terminal, watching) };
+        const onFifo = easier === null ? undefined : await watched(easier, terminal, watching);
+        if (!hasDefaultBounds || !dependsOnBounds(first)) return { result: first, onFifo, trial: undefined };
+        const trying = tryingBounds(model, first, { ...shared, signal });
+        return {
+          onFifo,
+          ...(await watched(trying, terminal, { isAsked: given.progress, what: "beyond the bounds: " })),
+        };
       },
       subject.isBuiltIn ? undefined : (given["max-call"] ?? 10),
     )
@@ -289,7 +302,7 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
   const seconds = (user + system) / 1e6;
   const report = (): string =>
     given.json
-      ? JSON.stringify({ ...result, ...(onFifo && { onFifo }), seconds }, null, 2)
+      ? JSON.stringify({ ...result, ...(onFifo && { onFifo }), ...(trial && { trial }), seconds }, null, 2)
       : reportOf(
           result,
           {
@@ -298,6 +311,7 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
             shown: early.shown,
             isNamed: advice.isNamed,
             ...(onFifo && { onFifo }),
+            trial,
           },
           terminal,
         );
@@ -310,7 +324,7 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
     if (!isFinished) tellStopped();
     return status;
   }
-  const traces = tracesOf(result, onFifo);
+  const traces = tracesOf(result, onFifo, trial);
   const [first] = traces;
   const text = first === undefined ? null : renderedTrace(request, first, subject, terminal.directory);
   if (text !== null && request.out !== undefined) writeTrace(text, request.out);

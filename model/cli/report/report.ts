@@ -10,6 +10,7 @@ import { breachInWords, fairnessInWords, remarkOn, soonInWords } from "../option
 import { scenarioInWords } from "../options/scenario.ts";
 import { lengthInWords, strategyInWords } from "../options/strategy.ts";
 import type { Format } from "../process/terminal.ts";
+import { findSource } from "./bounds-trial.ts";
 import { partsInWords } from "./failed-parts.ts";
 import { profileLines } from "./profile.ts";
 import { type Advice, isApart, isExpected, summaryLines, unitOf } from "./summary.ts";
@@ -244,7 +245,11 @@ function tracesLines(result: Exploration, told: Told, page: Page): readonly stri
     const what = isExample ? `seen after ${counted(steps ?? 0, "step")}` : outcomeOf(easier ?? verdict);
     lines.push(
       "",
-      ...hanging("", `${mark}: ${what} (${lengthInWords(easier === undefined ? result : onFifo!)})`, page.width),
+      ...hanging(
+        "",
+        `${mark}: ${what} (${lengthInWords(easier === undefined ? (findSource(claim, told.trial) ?? result) : onFifo!)})`,
+        page.width,
+      ),
       ...(words[claim] === undefined || words[claim] === claim
         ? []
         : hanging("  ", printable(words[claim]), page.width)),

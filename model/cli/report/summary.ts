@@ -5,6 +5,7 @@ import { wrapped } from "../../output/text/layout.ts";
 import { counted, grouped, listed, printable } from "../../output/text/words.ts";
 import type { Format } from "../process/terminal.ts";
 import { manyStates } from "../process/with-diagrams.ts";
+import { type BoundsTrial, trialInWords } from "./bounds-trial.ts";
 import { growthInWords } from "./growth.ts";
 import { howToClaim } from "./own-claims.ts";
 import type { Page } from "./trace.ts";
@@ -39,6 +40,8 @@ export interface Advice {
   readonly hasEpochs?: boolean;
   /** What was full after the memory was used up, if known: JavaScript's heap, or the memory of the process. */
   readonly full?: "heap" | "process" | undefined;
+  /** What was tried beyond the default bounds. */
+  readonly trial?: BoundsTrial | undefined;
   /** Whether states already go to a disk. */
   readonly hasDisk?: boolean;
 }
@@ -55,11 +58,16 @@ export function summaryLines(result: Exploration, advice: Advice, { width, paint
     violated.length > 0;
   const format: Format = expected.some(({ verdict }) => verdict === "violated") ? "red" : isOpen ? "yellow" : "green";
   const nothing = others.length === 0 ? advice.noClaims : "No claim is made in this scenario.";
-  const made = expected.length === 0 ? nothing : outcomeInWords(expected, violated.length === 0 ? "" : " made here");
+  // Beside a violation, witnesses alone must not read as claims that hold.
+  const isNothing = expected.every(
+    ({ kind, verdict }) => violated.length > 0 && kind === "sometimes" && verdict === "holds",
+  );
+  const made = isNothing ? nothing : outcomeInWords(expected, violated.length === 0 ? "" : " made here");
   const outcome = [...othersInWords(violated, advice), made].join(" ");
   return [
     ...wrapped(outcome, width).map((line) => paint(format, line)),
     ...wrapped(`${extent(result, advice)}${remedy(result, advice)}`, width),
+    ...(advice.trial === undefined ? [] : wrapped(trialInWords(result, advice.trial), width)),
     ...(result.growth === undefined ? [] : wrapped(growthInWords(result.growth), width)),
   ];
 }

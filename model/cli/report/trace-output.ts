@@ -16,6 +16,7 @@ import type { Given } from "../options/options.ts";
 import { scenarioInWords } from "../options/scenario.ts";
 import type { Subject } from "../options/subject.ts";
 import { plainly } from "../process/terminal.ts";
+import { type BoundsTrial, findSource } from "./bounds-trial.ts";
 import { traceLines } from "./trace.ts";
 
 /** The options for traces. */
@@ -93,12 +94,18 @@ export interface Found {
  *
  * @param onFifo - the same exploration on a FIFO network, where a trace is easier to follow
  */
-export function tracesOf(result: Exploration, onFifo: Exploration | undefined): readonly Found[] {
+export function tracesOf(result: Exploration, onFifo: Exploration | undefined, trial?: BoundsTrial): readonly Found[] {
   const found = result.verdicts.flatMap((verdict): readonly Found[] => {
     const easier = onFifo?.verdicts.find(({ claim, trace }) => claim === verdict.claim && trace !== undefined);
     const shown = easier ?? verdict;
     if (shown.trace === undefined) return [];
-    return [{ verdict: shown, trace: shown.trace, exploration: easier === undefined ? result : onFifo! }];
+    return [
+      {
+        verdict: shown,
+        trace: shown.trace,
+        exploration: easier === undefined ? (findSource(verdict.claim, trial) ?? result) : onFifo!,
+      },
+    ];
   });
   const rank = ({ verdict: { kind, claimed } }: Found): number => (kind === "sometimes" ? 2 : claimed ? 0 : 1);
   return found.toSorted((a, b) => rank(a) - rank(b));

@@ -1,0 +1,125 @@
+/** The user did not choose the default bounds of `check`. So what holds within them has to be earned. */
+import type { Model } from "../../../spec/model.ts";
+import { type Chance, givingChance, mostStatesForAProbe } from "../../checker/explore/chance.ts";
+import { refuting } from "../../checker/explore/refute.ts";
+import { markUntested } from "../../checker/explore/tested.ts";
+import {
+  configurationsOf,
+  type Exploration,
+  type ExploreOptions,
+  exploring,
+  InputError,
+  type Progress,
+  ProtocolError,
+  type Verdict,
+  withWitnesses,
+} from "../../checker/index.ts";
+import type { BoundsTrial } from "../report/bounds-trial.ts";
+
+/** The options that the further searches share with the first. */
+type Shared = Pick<
+  ExploreOptions,
+  "parameters" | "fairness" | "staysAfter" | "examples" | "symmetry" | "signal" | "memory" | "maxStates"
+>;
+
+/** The limit of the search with raised bounds, unless the user gave one. */
+const mostStatesWithRaisedBounds = 1_000_000;
+
+/** The limit of the search with relative epochs, which often has no end. */
+const mostStatesInAllEpochs = 200_000;
+
+/** The greatest limit of a search for a counterexample. */
+const mostStatesToRefute = 500_000;
+
+/** Whether an exploration ended with a favourable verdict that depends on its bounds. */
+export function dependsOnBounds({ stopped, verdicts }: Exploration): boolean {
+  return stopped === null && verdicts.some((verdict) => isOpen(verdict) && verdict.verdict !== "undecided");
+}
+
+function isOpen({ verdict, notTested }: Verdict): boolean {
+  const isHopeless = notTested !== undefined && "needs" in notTested;
+  return !isHopeless && (verdict === "holds within bounds" || verdict === "undecided");
+}
+
+/**
+ * Decides the open claims of an exploration again: in all epochs if that ends, else with bounds that leave the faults
+ * a chance, and then by searches beyond the bounds. Yields progress.
+ *
+ * @returns the exploration with its own counts and the new verdicts, and the searches that they come from
+ */
+export function* tryingBounds(
+  model: Model,
+  first: Exploration,
+  shared: Shared,
+): Generator<Progress, { readonly result: Exploration; readonly trial: BoundsTrial }> {
+  const claims = first.verdicts.filter(isOpen).map(({ claim }) => claim);
+  const keepOpen = (found: Exploration): Exploration => ({
+    ...found,
+    verdicts: found.verdicts.filter(({ claim }) => claims.includes(claim)),
+  });
+  const whole = yield* exploringAllEpochs(model, first, { ...shared, claims, maxStates: mostStatesInAllEpochs });
+  if (whole !== null) return conclude(model, first, { inAllEpochs: keepOpen(whole), refutations: [] }, shared);
+
+  const { parameters, signal, memory } = shared;
+  const probing = { parameters, ...(signal && { signal }), ...(memory && { memory }) };
+  const { scenario, chance } = yield* givingChance(model, first.scenario, probing);
+  const steps = scenario.nodes * (scenario.timing === "asynchronous" ? 20 : 50 + 3 * scenario.missedTicks);
+  const maxStates = Math.min(mostStatesToRefute, Math.max(mostStatesForAProbe, 2 * first.states));
+  const refutations = (yield* refuting(model, scenario, { ...probing, claims, walks: 100, steps, maxStates })).map(
+    ({ verdict, scenario, exploration }): Exploration => ({ ...exploration, scenario, verdicts: [verdict] }),
+  );
+  const left = claims.filter((name) => !refutations.some(({ verdicts }) => verdicts[0]!.claim === name));
+  const isLeft = first.verdicts.some(({ claim, kind }) => kind !== "sometimes" && left.includes(claim));
+  if (scenario === first.scenario || !isLeft) return conclude(model, first, { chance, refutations }, shared);
+  const raised = yield* exploring(model, scenario, { maxStates: mostStatesWithRaisedBounds, ...shared, claims: left });
+  return conclude(model, first, { chance, raised: keepOpen(raised), refutations }, shared);
+}
+
+/** The exploration with relative epochs and without bounds; `null` if it does not end, or is not possible. */
+function* exploringAllEpochs(
+  model: Model,
+  { scenario }: Exploration,
+  options: ExploreOptions,
+): Generator<Progress, Exploration | null> {
+  if (model.epochs === undefined || scenario.network === "duplicating") return null;
+  try {
+    const found = yield* exploring(model, { ...scenario, bounds: {} }, { ...options, relativeEpochs: true });
+    return found.stopped === null || found.stopped === "decided" ? found : null;
+  } catch (error) {
+    // After amnesia, for example, epochs are not relative. Nobody asked for this search, so that is no error.
+    if (error instanceof InputError || error instanceof ProtocolError) return null;
+    throw error;
+  }
+}
+
+function conclude(
+  model: Model,
+  first: Exploration,
+  trial: BoundsTrial,
+  { signal }: Shared,
+): { readonly result: Exploration; readonly trial: BoundsTrial } {
+  const { scenario, parameters } = first;
+  const isInterrupted = signal?.aborted === true;
+  const later = [...trial.refutations, trial.inAllEpochs, trial.raised].flatMap((found) => found?.verdicts ?? []);
+  const verdicts = first.verdicts.map((verdict): Verdict => {
+    const { witnessOf } = verdict;
+    const last = {
+      ...(later.find(({ claim }) => claim === verdict.claim) ?? verdict),
+      ...(witnessOf && { witnessOf }),
+    };
+    return last.verdict === "holds within bounds" &&
+      isUnearned(trial.chance, isInterrupted) &&
+      last.notTested === undefined
+      ? { ...last, verdict: "undecided" }
+      : last;
+  });
+  const all = withWitnesses(model.claims);
+  const claims = verdicts.map(({ claim }) => all.find(({ name }) => name === claim)!);
+  const explored = { scenario, configurations: configurationsOf(model, scenario.nodes, parameters) };
+  const stopped = isInterrupted ? "interrupted" : first.stopped;
+  return { result: { ...first, stopped, verdicts: markUntested(verdicts, claims, explored) }, trial };
+}
+
+function isUnearned(chance: Chance | undefined, isInterrupted: boolean): boolean {
+  return chance === "missing" || isInterrupted;
+}
