@@ -38,8 +38,12 @@ interface AnyClaim<V extends Vocabulary> {
 export interface Need<V extends Vocabulary = Vocabulary> {
   /** What is needed, to follow “it needs”: for example `leaderLease=true`. */
   readonly words: string;
-  /** Whether a cluster with these parameters and faults has it. */
-  isMet(configuration: Configuration<V>, circumstances: Circumstances): boolean;
+  /**
+   * Whether a cluster with these parameters and faults has it.
+   *
+   * @param hasEpochs - whether a leadership with an epoch was seen
+   */
+  isMet(configuration: Configuration<V>, circumstances: Circumstances, hasEpochs: () => boolean): boolean;
 }
 
 /** A claim about states: the predicate is true in all of them, in none, or in at least one. */

@@ -54,6 +54,7 @@ export function oneLeaderPerEpoch(under: readonly Crisis[] = everythingBut("amne
       formula: "□ ∀e, p, q: led(p, e) ∧ led(q, e) ⇒ p = q",
       under,
       history: leadersOfEpochs,
+      needs: { words: "a leadership with an epoch", isMet: (_configuration, _circumstances, hasEpochs) => hasEpochs() },
       witness: somebodyLeads,
     },
   );

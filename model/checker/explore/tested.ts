@@ -9,6 +9,8 @@ import type { NotTested, Verdict } from "./result.ts";
 export interface Explored<V extends Vocabulary> {
   readonly scenario: Scenario;
   readonly configurations: readonly Configuration<V>[];
+  /** Whether a leadership with an epoch was seen; assumed by default. */
+  readonly hasEpochs?: () => boolean;
 }
 
 /** Whether a claim is made in an exploration. A `sometimes` need not be seen without what it needs. */
@@ -51,10 +53,12 @@ export function markUntested<V extends Vocabulary>(
 /** What a claim needs, in words, if no configuration has it. */
 function unmetNeedOf<V extends Vocabulary>(
   { name, needs }: Claim<V>,
-  { scenario, configurations }: Explored<V>,
+  { scenario, configurations, hasEpochs = () => true }: Explored<V>,
 ): string | undefined {
   if (needs === undefined) return undefined;
   const faults = circumstances(scenario);
-  const isMet = configurations.some((configuration) => answered(name, () => needs.isMet(configuration, faults)));
+  const isMet = configurations.some((configuration) =>
+    answered(name, () => needs.isMet(configuration, faults, hasEpochs)),
+  );
   return isMet ? undefined : needs.words;
 }

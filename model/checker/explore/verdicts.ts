@@ -74,7 +74,9 @@ export function resultOf<V extends Vocabulary>(
 ): Exploration {
   space.protocol.askAgain(mostRepeatedCalls);
   const { states, initial, transitions, cut, terminal, depth } = counted;
-  const explored = { scenario: space.scenario, configurations };
+  // Of several workers each knows only what it saw itself.
+  const hasEpochs = (): boolean => workers > 1 || space.protocol.knowsEpochs();
+  const explored = { scenario: space.scenario, configurations, hasEpochs };
   const verdictOf = (claim: Claim<V>, index: number): Verdict => {
     const found = findings.of.get(index);
     const decider = isLiveness(claim) ? deciderIn(found, space, model) : deciderOf(index);

@@ -36,9 +36,12 @@ export function dependsOnBounds({ stopped, verdicts }: Exploration): boolean {
   return stopped === null && verdicts.some((verdict) => isOpen(verdict) && verdict.verdict !== "undecided");
 }
 
-function isOpen({ verdict, notTested }: Verdict): boolean {
-  const isHopeless = notTested !== undefined && "needs" in notTested;
-  return !isHopeless && (verdict === "holds within bounds" || verdict === "undecided");
+function isOpen(result: Verdict): boolean {
+  return !lacksNeed(result) && (result.verdict === "holds within bounds" || result.verdict === "undecided");
+}
+
+function lacksNeed({ notTested }: Verdict): boolean {
+  return notTested !== undefined && "needs" in notTested;
 }
 
 /**
@@ -116,8 +119,11 @@ function conclude(
   const all = withWitnesses(model.claims);
   const claims = verdicts.map(({ claim }) => all.find(({ name }) => name === claim)!);
   const explored = { scenario, configurations: configurationsOf(model, scenario.nodes, parameters) };
+  const marked = markUntested(verdicts, claims, explored);
+  // A later search may reach a witness, but it has the same options and faults.
+  const final = first.verdicts.map((verdict, i) => (lacksNeed(verdict) ? verdict : marked[i]!));
   const stopped = isInterrupted ? "interrupted" : first.stopped;
-  return { result: { ...first, stopped, verdicts: markUntested(verdicts, claims, explored) }, trial };
+  return { result: { ...first, stopped, verdicts: final }, trial };
 }
 
 function isUnearned(chance: Chance | undefined, isInterrupted: boolean): boolean {

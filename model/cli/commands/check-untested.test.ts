@@ -36,6 +36,14 @@ describe("a claim is not tested", () => {
     expect(status).toBe(3);
   });
 
+  test("if it is about epochs, and the protocol has none", async () => {
+    const line = "token-ring --claim one-leader-per-epoch";
+    expect((await checking(`${line} --set generations=false`)).out).toContain(
+      "not tested: it needs a leadership with an epoch",
+    );
+    expect((await checking(line)).out).toContain("✓ one leader per epoch");
+  });
+
   test("without a change of the exit status, if it was not asked for by name", async () => {
     const { out, status } = await checking("bully");
     expect(out).toContain("nobody returns as the leader not tested: it needs a process that restarts");

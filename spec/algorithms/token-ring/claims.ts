@@ -1,5 +1,5 @@
 /** Claims about the token ring. */
-import { always, type Claim, type Need, sometimes } from "../../claim.ts";
+import { always, type Claim, sometimes } from "../../claim.ts";
 import { atMostOneLeads, epochsNeverGoBack, followersAgree, oneLeaderPerEpoch } from "../../claims/election.ts";
 import {
   amnesia,
@@ -16,12 +16,6 @@ import type { History } from "../../history.ts";
 import type { ProcessId } from "../../vocabulary.ts";
 import { leads, type View, type World } from "../../world.ts";
 import type { TokenRing, TokenRingParameters } from "./vocabulary.ts";
-
-/** Without generations there are no epochs. */
-const withGenerations: Need<TokenRing> = {
-  words: "generations=true",
-  isMet: ({ parameters }) => parameters.generations,
-};
 
 /** Which token was sent to which process: pairs of generation and receiver, sorted. */
 export type ReceiversOfTokens = readonly (readonly [generation: number, to: ProcessId])[];
@@ -122,7 +116,7 @@ export function tokenRingClaimsWith(parameters: TokenRingParameters): readonly C
   ];
   if (!parameters.generations) return [atMostOneLeads(timely), followersAgree(timely), ...recovery];
   return [
-    { ...oneLeaderPerEpoch(everythingBut("amnesia", "lost write")), needs: withGenerations },
+    oneLeaderPerEpoch(everythingBut("amnesia", "lost write")),
     aTokenIsGivenToOne,
     oneNewestToken,
     epochsNeverGoBack<TokenRing>(({ generation }) => generation, everythingBut("amnesia", "lost write")),
