@@ -16,6 +16,7 @@ import { bitsOf } from "../util/int-arrays.ts";
 import { breadthFirst } from "./breadth-first.ts";
 import type { ExploreOptions } from "./options.ts";
 import type { Exploration } from "./result.ts";
+import { unmetNeedOf } from "./tested.ts";
 
 /** A state that was reached, and how. */
 export interface Place {
@@ -103,6 +104,11 @@ export class Simulation<V extends Vocabulary = Vocabulary> {
       const key = `${state.join()} ${JSON.stringify(from!.taken.action)}`;
       return !known.has(key) && known.add(key);
     });
+  }
+
+  /** What a claim needs to say anything, in words, if these parameters and faults lack it. */
+  findUnmetNeed(claim: Claim<V>): string | undefined {
+    return unmetNeedOf(claim, { scenario: this.#space.scenario, configurations: this.#configurations });
   }
 
   /** The state in the protocol's values. */

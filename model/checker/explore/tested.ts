@@ -51,7 +51,7 @@ export function markUntested<V extends Vocabulary>(
 }
 
 /** What a claim needs, in words, if no configuration has it. */
-function unmetNeedOf<V extends Vocabulary>(
+export function unmetNeedOf<V extends Vocabulary>(
   { name, needs }: Claim<V>,
   { scenario, configurations, hasEpochs = () => true }: Explored<V>,
 ): string | undefined {

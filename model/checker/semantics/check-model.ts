@@ -120,7 +120,7 @@ function checkClaim(claim: unknown, index: number, wrong: (what: string) => Inpu
     needs !== undefined &&
     !(isObject(needs) && typeof needs["words"] === "string" && typeof needs["isMet"] === "function")
   ) {
-    throw wrong(`needs of the claim ${shown(name)} must be { words, isMet(configuration, circumstances) }`);
+    throw wrong(`needs of the claim ${shown(name)} must be { words, isMet(configuration) }`);
   }
   if (history !== undefined) {
     const isHistory = isObject(history) && typeof history["name"] === "string" && typeof history["next"] === "function";

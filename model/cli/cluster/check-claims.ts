@@ -67,6 +67,9 @@ export function judged(
           why: "it is not claimed under all the faults that real processes can have",
         };
       }
+      if (claim.needs?.isMet(configuration, circumstances, () => true) === false) {
+        return { ...about, isKept: null, why: `it needs ${claim.needs.words}` };
+      }
       if (claim.history !== undefined && !isWhole) {
         return { ...about, isKept: null, why: "it needs the history since the first epoch, and the logs begin later" };
       }

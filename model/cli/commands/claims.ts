@@ -58,7 +58,7 @@ function asJson({ name, title, model, isBuiltIn }: Subject): unknown {
   return { algorithm: name, title, claims };
 }
 
-function claimAsJson({ name, kind, words, formula, under, history, witness, source }: Claim): object {
+function claimAsJson({ name, kind, words, formula, under, history, witness, needs, source }: Claim): object {
   return {
     name,
     kind,
@@ -67,6 +67,7 @@ function claimAsJson({ name, kind, words, formula, under, history, witness, sour
     under,
     ...(history === undefined ? {} : { history: { name: history.name, words: history.words } }),
     ...(witness === undefined ? {} : { witness: claimAsJson(witness) }),
+    ...(needs === undefined ? {} : { needs: needs.words }),
     ...(source === undefined ? {} : { source }),
   };
 }
@@ -88,7 +89,7 @@ function claimsText({ name, title, line, model, isBuiltIn }: Subject, page: Page
 }
 
 function claimLines(claim: Claim, proof: Proof | undefined, { width, paint }: Page): readonly string[] {
-  const { name, kind, words, formula, under, history, witness, source } = claim;
+  const { name, kind, words, formula, under, history, witness, needs, source } = claim;
   const facts: readonly (readonly [label: string, text: string | undefined])[] = [
     [
       "claimed",
@@ -97,6 +98,7 @@ function claimLines(claim: Claim, proof: Proof | undefined, { width, paint }: Pa
     ["proved", proof && `for any number of processes: interregnum prove ${proof.link.specification.name}`],
     ["remembers", history?.words],
     ["witness", witness === undefined ? undefined : `${witness.name}: ${witness.words}`],
+    ["needs", needs?.words],
     ["source", source],
   ];
   return [

@@ -134,17 +134,23 @@ function ClaimLine({
   const found = report?.found.find((one) => one.claim === claim.name);
   const isOurs = isClaimed(claim, circumstances(game.scenario));
   const isSafe = report?.end === "all";
+  const needs = isNow || found !== undefined ? undefined : game.simulation.findUnmetNeed(claim);
   const state = isNow
     ? "violated now"
     : found !== undefined
       ? `holds now, can be violated in ${counted(found.codes.length, "step")}`
-      : isSafe
-        ? "holds, whatever happens next"
-        : "holds now";
-  const sign = isNow ? "✗" : found !== undefined ? "!" : "✓";
+      : needs !== undefined
+        ? `not tested, it needs ${needs}`
+        : isSafe
+          ? "holds, whatever happens next"
+          : "holds now";
+  const sign = isNow ? "✗" : found !== undefined ? "!" : needs === undefined ? "✓" : "–";
   return (
     <li>
-      <span class={`sign ${isNow ? "bad" : found !== undefined ? "warn" : "good"}`} aria-hidden="true">
+      <span
+        class={`sign ${isNow ? "bad" : found !== undefined || needs !== undefined ? "warn" : "good"}`}
+        aria-hidden="true"
+      >
         {sign}
       </span>
       <div>
