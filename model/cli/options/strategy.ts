@@ -8,9 +8,9 @@ import type { Given } from "./options.ts";
 export const strategyOptions = {
   strategy: {
     takes: "choice",
-    choices: strategyNames as typeof strategyNames,
+    choices: [...strategyNames, "aimed"] as readonly [...typeof strategyNames, "aimed"],
     words:
-      "breadth finds shortest counterexamples, depth finds deep violations sooner, walk takes random walks if there are too many states to explore, and diagrams stores sets of states if there are too many to store one by one. By default breadth, which tries diagrams once a search with --timing asynchronous is large",
+      "breadth finds shortest counterexamples, depth finds deep violations sooner, walk takes random walks if there are too many states to explore, aimed is walk with faults that are aimed at the leader, and diagrams stores sets of states if there are too many to store one by one. By default breadth, which tries diagrams once a search with --timing asynchronous is large",
   },
   "max-depth": { takes: "number", least: 1, words: "With --strategy depth: follow no path for more than N steps" },
   walks: { takes: "number", least: 1, words: "With --strategy walk: the number of walks; 1,000 by default" },
@@ -29,7 +29,7 @@ export const strategyOptions = {
 export function strategyFrom(given: Given<typeof strategyOptions>): StrategyOptions {
   const { strategy = "breadth", "max-depth": maxDepth, walks, steps, seed } = given;
   const options: StrategyOptions = {
-    strategy,
+    ...(strategy === "aimed" ? { strategy: "walk", aimed: true } : { strategy }),
     ...(maxDepth === undefined ? {} : { maxDepth }),
     ...(walks === undefined ? {} : { walks }),
     ...(steps === undefined ? {} : { steps }),

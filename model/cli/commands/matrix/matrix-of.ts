@@ -138,6 +138,7 @@ export function textOf({ title }: Subject, all: readonly Found[], terminal: Term
     ]),
     ...legendLines(all, terminal),
     ...commandLines(all),
+    ...wrapped("Each fault has one amount here. For the smallest that breaks it, add --breaking-points.", width),
   ].join("\n");
 }
 

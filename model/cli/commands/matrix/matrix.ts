@@ -1,5 +1,6 @@
 /** `interregnum` alone: every algorithm under every crisis. */
 
+import { usualMostStates } from "../../../catalogue/breaking/search.ts";
 import { isOnePass } from "../../../catalogue/brief.ts";
 import { type Evidence, type Row, rows } from "../../../catalogue/index.ts";
 import { InputError, type Verdict } from "../../../checker/index.ts";
@@ -18,6 +19,7 @@ import { lateTicksLegend } from "../../report/late-ticks.ts";
 import { failuresIn } from "../../report/own-claims.ts";
 import { traceLines } from "../../report/trace.ts";
 import { sweepOptions, swept } from "../../sweep/sweep.ts";
+import { showBreakingPoints } from "./matrix-breaking.ts";
 import { protocolFrom, textOf } from "./matrix-of.ts";
 import { breachLines, premises, recoveries, recoveryAsJson, recoveryBreaches } from "./matrix-recoveries.ts";
 import { entriesOfTheMatrix, mostStatesForARecovery, sweepOf } from "./matrix-runs.ts";
@@ -59,6 +61,10 @@ const options = {
   },
   trace: { takes: "flag", words: "Also print every counterexample, step by step" },
   json: { takes: "flag", words: "Print the matrix as JSON, with every result and the counterexamples" },
+  "breaking-points": {
+    takes: "flag",
+    words: `For one protocol: search for the smallest amount of each fault that breaks it, and for pairs of faults that do. Each search ends at --max-states, here ${grouped(usualMostStates)} by default. Status 0 unless interrupted`,
+  },
   ...protocolOptions,
   ...sweepOptions,
   ...helpOption,
@@ -82,6 +88,7 @@ export const matrix: Command = {
     ["interregnum", "Four algorithms under every crisis."],
     ["interregnum --all", "Every algorithm under every crisis."],
     ["interregnum matrix ./my-protocol.ts", "Your own protocol under every crisis."],
+    ["interregnum matrix lease --breaking-points", "How much of each fault the lease survives."],
     ["interregnum matrix --trace", "Every algorithm, with every counterexample."],
     ["interregnum --json", "Every algorithm, as JSON."],
   ],
@@ -103,6 +110,7 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
   }
   const [argument] = positionals;
   const command = ["matrix", ...args];
+  if (given["breaking-points"]) return showBreakingPoints(argument, given, context);
   if (argument !== undefined) return runOne(argument, given, command, context);
   for (const name of Object.keys(protocolOptions) as (keyof typeof protocolOptions)[]) {
     const value = given[name];

@@ -1,0 +1,204 @@
+/** `interregnum matrix NAME --breaking-points`: the smallest amount of each fault that breaks a protocol. */
+
+import { type Claim, isLiveness } from "../../../../spec/claim.ts";
+import { somebodyLeads } from "../../../../spec/claims/election.ts";
+import type { Run } from "../../../catalogue/breaking/probe.ts";
+import {
+  type BreakingPoints,
+  findBreakingPoints,
+  planSearch,
+  type Search,
+  usualMostStates,
+} from "../../../catalogue/breaking/search.ts";
+import { changed, type Entry } from "../../../catalogue/entry.ts";
+import { leadersClaims } from "../../../catalogue/leaders.ts";
+import { exploring, InputError, type Progress } from "../../../checker/index.ts";
+import { sharingChecks } from "../../../checker/semantics/checked-calls.ts";
+import { columns, hanging, padded, wrapped } from "../../../output/text/layout.ts";
+import { counted, printable } from "../../../output/text/words.ts";
+import type { Context } from "../../options/command.ts";
+import { boundsFrom } from "../../options/scenario.ts";
+import { compileFaster, memoryTaken } from "../../process/memory.ts";
+import { watched } from "../../process/progress.ts";
+import type { ExitStatus } from "../../process/stage.ts";
+import type { Terminal } from "../../process/terminal.ts";
+import {
+  claimAnswers,
+  describeOthers,
+  explainWords,
+  type Line,
+  leadersAnswers,
+  listLines,
+  writeCommand,
+} from "../../report/breaking-points.ts";
+import { protocolFrom } from "./matrix-of.ts";
+
+/** The options of `matrix` that have no meaning here. */
+const refused = ["all", "safe", "recovers", "trace", "late-ticks", "shard", "queue"] as const;
+
+type Given = Parameters<typeof protocolFrom>[1] & Readonly<Record<(typeof refused)[number], unknown>>;
+
+/** The breaking points of a row for one question. */
+interface Table {
+  /** Any entry of the row. */
+  readonly entry: Entry;
+  /** The claim of a user's protocol; `null` for the question how many can lead. */
+  readonly claim: string | null;
+  readonly points: BreakingPoints;
+}
+
+/**
+ * Searches and prints the breaking points of one protocol.
+ *
+ * @throws InputError if no protocol is named, or if an option does not apply
+ */
+export async function showBreakingPoints(
+  argument: string | undefined,
+  given: Given,
+  context: Context,
+): Promise<ExitStatus> {
+  const { terminal } = context;
+  const other = refused.find((name) => given[name] !== undefined && given[name] !== false);
+  if (other !== undefined) {
+    throw new InputError(
+      "option-conflict",
+      `matrix: --breaking-points and --${other} do not work together\nLeave out one of them.`,
+    );
+  }
+  if (argument === undefined) {
+    throw new InputError(
+      "matrix-protocol",
+      "matrix: --breaking-points works only for one protocol\nName an algorithm or a file: interregnum matrix ./my-protocol.ts --breaking-points",
+    );
+  }
+  const { subject, entries, mostSeconds } = await protocolFrom(argument, { ...given, safe: true }, context);
+  const bounds = boundsFrom(given.bound, { ...subject, bounds: {} });
+  const maxStates = given["max-states"] ?? usualMostStates;
+  const tables: Table[] = [];
+  compileFaster();
+  const isFinished = await terminal.interruptible(async (signal) => {
+    for (const row of new Set(entries.map((entry) => entry.row))) {
+      const ofRow = entries.filter((entry) => entry.row === row);
+      const plan = planSearch(ofRow, { maxStates, signal, memory: memoryTaken }, bounds);
+      const model = subject.isBuiltIn ? sharingChecks(plan.setting.model) : plan.setting.model;
+      const questions = await watched(chooseQuestions(plan, subject.isBuiltIn ? [] : subject.model.claims), terminal);
+      for (const claim of questions) {
+        if (signal.aborted) return false;
+        const guarantees = claim === null ? plan.guarantees : [() => [[claim]]];
+        const points = await searchWithProgress({ ...plan, setting: { ...plan.setting, model }, guarantees }, terminal);
+        tables.push({ entry: ofRow[0]!, claim: claim?.name ?? null, points });
+      }
+    }
+    return !signal.aborted;
+  }, mostSeconds);
+  terminal.out(
+    given.json
+      ? JSON.stringify({ maxStates, finished: isFinished, tables: tables.map(toJson) }, null, 2)
+      : writeText(tables, { maxStates, isFinished }, terminal),
+  );
+  return isFinished ? 0 : 3;
+}
+
+/** The protocol's own claims about states and steps, after `null` for its leaders. A lock, for example, has none. */
+function* chooseQuestions(
+  { setting, calm }: Search,
+  claims: readonly Claim[],
+): Generator<Progress, readonly (Claim | null)[]> {
+  const common = new Set(leadersClaims().map(({ name }) => name));
+  const own = claims.filter((claim) => !(isLiveness(claim) || claim.kind === "sometimes" || common.has(claim.name)));
+  if (own.length === 0 || claims.some(({ name }) => common.has(name))) return [null, ...own];
+  const { model, ...options } = setting;
+  const { verdicts } = yield* exploring(changed(model, { claims: [somebodyLeads] }), calm, options);
+  return verdicts[0]!.verdict === "holds" ? [null, ...own] : own;
+}
+
+/** The progress line begins with the name of the running search. */
+function searchWithProgress(search: Search, terminal: Terminal): Promise<BreakingPoints> {
+  let name = "";
+  const onSearch = (next: string): void => {
+    name = next;
+  };
+  const { progress } = terminal;
+  const named = progress && ((line: string | null) => progress(line === null ? null : `${name}: ${line}`));
+  return watched(findBreakingPoints({ ...search, onSearch }), { ...terminal, progress: named }, { patience: 0 });
+}
+
+function toJson({ entry, claim, points }: Table): unknown {
+  const lines = listLines(points, claim === null ? leadersAnswers : claimAnswers);
+  const addWords = (all: readonly object[], words: readonly Line[]): unknown =>
+    all.map((one, i) => ({
+      ...one,
+      answer: words[i]!.answer,
+      commands: words[i]!.runs.map((run) => writeCommand(entry, run)),
+    }));
+  const { faults, pairs, oneMoreProcess } = points;
+  return {
+    ...{ row: entry.row, nodes: entry.scenario.nodes, parameters: entry.parameters ?? null, claim },
+    faults: addWords(faults, lines.faults),
+    pairs: { ...pairs, found: addWords(pairs.found, lines.pairs) },
+    oneMoreProcess: { ...oneMoreProcess, found: addWords(oneMoreProcess.found, lines.oneMoreProcess) },
+  };
+}
+
+function writeText(
+  tables: readonly Table[],
+  { maxStates, isFinished }: { readonly maxStates: number; readonly isFinished: boolean },
+  terminal: Terminal,
+): string {
+  const { width } = terminal;
+  const commands: string[] = [];
+  const cite = (entry: Entry, run: Run): number => {
+    const command = writeCommand(entry, run);
+    return commands.indexOf(command) + 1 || commands.push(command);
+  };
+  const body = tables.flatMap((table) => [
+    ...writeTable(table, (run) => cite(table.entry, run), isFinished, terminal),
+    "",
+  ]);
+  const words = explainWords(body.join(" ").replaceAll(/\s+/g, " "), maxStates);
+  const isLimited = words.some(([word]) => word === "nothing found");
+  return [
+    ...body,
+    ...words.flatMap(([word, meaning]) => hanging(`  ${padded(word, 15)}`, meaning, width)),
+    ...wrapped(
+      `An amount is the most that a run may have, for all processes together.${isLimited ? " To explore more, raise --max-states." : ""}`,
+      width,
+    ),
+    ...(commands.length === 0 ? [] : ["", ...commands.map((command, i) => `[${i + 1}] ${command}`)]),
+    ...(isFinished ? [] : ["", "Interrupted: only finished searches are shown."]),
+  ].join("\n");
+}
+
+/** @param cite - returns the number of the command that shows a run */
+function writeTable(
+  { entry, claim, points }: Table,
+  cite: (run: Run) => number,
+  isFinished: boolean,
+  { width, paint }: Terminal,
+): readonly string[] {
+  const lines = listLines(points, claim === null ? leadersAnswers : claimAnswers);
+  const { nodes } = entry.scenario;
+  const writePart = (title: string, all: readonly Line[], rest: string): readonly string[] => {
+    const indent = Math.max(0, ...all.map(({ name }) => columns(name))) + 2;
+    return [
+      ...wrapped(printable(title), width).map((line) => paint("bold", line)),
+      ...all.flatMap(({ name, answer, runs }) => {
+        const text = runs.length === 0 ? answer : `${answer} [${runs.map(cite).join(", ")}]`;
+        return indent > width - 20
+          ? hanging("", `${name}: ${text}`, width)
+          : hanging(padded(name, indent), text, width);
+      }),
+      ...(rest === "" ? [] : wrapped(rest, width)),
+    ];
+  };
+  const writeCombinations = (key: "pairs" | "oneMoreProcess", title: string, what: string): readonly string[] => {
+    if (!isFinished && lines[key].length === 0) return [];
+    return ["", ...writePart(title, lines[key], describeOthers(points[key], what))];
+  };
+  const question = claim === null ? "how many can lead at the same time?" : `does “${claim}” hold?`;
+  return [
+    ...writePart(`${entry.row}, ${counted(nodes, "process", "processes")}: ${question}`, lines.faults, ""),
+    ...writeCombinations("pairs", "Pairs of faults that are worse than each alone", "pair"),
+    ...writeCombinations("oneMoreProcess", `Faults that are worse with ${nodes + 1} processes`, "fault"),
+  ];
+}
