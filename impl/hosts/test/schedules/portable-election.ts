@@ -1,0 +1,104 @@
+/** The host between processes as an election for the scheduler: over messages, with a storage that can fail. */
+import { allFaults, type Election, type Self } from "../../../../model/scheduler/index.ts";
+import type * as portable from "../../portable/index.ts";
+import { graceMs, Program, tickMs, Witness } from "./program.ts";
+
+export type Host = Pick<typeof portable, "createElector" | "overMessages">;
+type Shared = { readonly witness: Witness };
+
+export const storageClaims = {
+  serial: "saves do not overlap",
+  fails: "a process whose storage fails reports it, and does not lead",
+} as const;
+
+class Disk implements portable.Storage {
+  isOpen = false;
+  hasFailed = false;
+  #isSaving = false;
+  readonly #self: Self<Shared>;
+  readonly #program: Program;
+  readonly #troubles: readonly string[];
+
+  constructor(self: Self<Shared>, program: Program, hasFaults: boolean) {
+    this.#self = self;
+    this.#program = program;
+    this.#troubles = hasFaults ? ["slow save", "failed save"] : [];
+  }
+
+  load(): string | null {
+    this.isOpen = true;
+    return (this.#self.kept.get("text") as string | undefined) ?? null;
+  }
+
+  /** The text is kept only after some time, so a crash can come before that. */
+  async save(text: string): Promise<void> {
+    const self = this.#self;
+    this.#program.use("the storage");
+    self.claim(storageClaims.serial, this.isOpen && !this.#isSaving);
+    this.#isSaving = true;
+    const trouble = self.choose("save", this.#troubles);
+    await new Promise((resolve) => setTimeout(resolve, trouble === "slow save" ? 12 * tickMs : 2));
+    this.#isSaving = false;
+    if (trouble !== "failed save") return void self.kept.set("text", text);
+    this.hasFailed = true;
+    self.retire();
+    throw Object.assign(new Error("the disk is full"), { code: "ENOSPC" });
+  }
+
+  close(): void {
+    this.#self.claim(storageClaims.serial, !this.#isSaving);
+    this.isOpen = false;
+  }
+}
+
+/**
+ * @param hasFaults - if not, processes only resign and close, and their work misbehaves
+ * @param algorithm - the options that choose another algorithm than the default
+ */
+export function createPortableElection(
+  { createElector, overMessages }: Host,
+  hasFaults: boolean,
+  algorithm: object = {},
+): Election<Shared> {
+  return {
+    leaseMs: 6 * tickMs,
+    processes: 3,
+    quorum: 2,
+    safety: hasFaults ? "fenced" : "one",
+    faults: hasFaults ? allFaults : [],
+    ordered: false,
+    slowClockRate: 0.8,
+    windowMs: 9 * tickMs,
+    recoveryMs: 200 * tickMs,
+    shared: () => ({ witness: new Witness() }),
+    async process(_, self) {
+      const program = new Program(self, !hasFaults);
+      const storage = new Disk(self, program, hasFaults);
+      let isListening = false;
+      const transport = overMessages({
+        send(to, text) {
+          program.use("the network");
+          self.send(Number(to), text);
+        },
+        listen(receive) {
+          isListening = true;
+          self.listen((text) => isListening && receive(text as string));
+          return () => (isListening = false);
+        },
+      });
+      const { onError } = program;
+      const options = { id: self.id, processes: [1, 2, 3], transport, storage, tickMs, graceMs, onError, ...algorithm };
+      const elector = await createElector(options);
+      const contender = program.start(elector, () =>
+        isListening ? "a listener" : storage.isOpen ? "the storage" : null,
+      );
+      return {
+        ...contender,
+        leads() {
+          if (storage.hasFailed) self.claim(storageClaims.fails, elector.reign === null && program.errors.length > 0);
+          return contender.leads();
+        },
+      };
+    },
+  };
+}

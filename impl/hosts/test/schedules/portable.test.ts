@@ -1,0 +1,95 @@
+/** The real code of the host between processes under the scheduler. */
+import { describe, expect, test } from "vitest";
+import { checkElection, exploreElection } from "../../../../model/scheduler/index.ts";
+import { isLeaseMessage } from "../../../algorithms/lease/index.ts";
+import { leaseModel } from "../../../algorithms/lease/model.ts";
+import * as real from "../../portable/index.ts";
+import { loadPlanted, type Plant } from "./planted.ts";
+import { createPortableElection, type Host, storageClaims } from "./portable-election.ts";
+import { claims } from "./program.ts";
+import { runs, sampleWalks } from "./walks.ts";
+
+const elections = {
+  withFaults: (host: Host) => createPortableElection(host, true),
+  voluntary: (host: Host) => createPortableElection(host, false),
+  // The default algorithm is only fenced. A lease has one leader, but only if the host keeps its timers.
+  lease: (host: Host) =>
+    ({
+      ...createPortableElection(host, true, { algorithm: leaseModel, isMessage: isLeaseMessage }),
+      safety: "one",
+      // Nobody leads without the grantor.
+      quorum: 3,
+    }) as const,
+};
+
+test("No schedule with one deviation violates a claim", { tags: ["long"] }, async () => {
+  // All durations take minutes. INTERREGNUM_RUNS=15000 tries them.
+  const report = await checkElection({ ...elections.withFaults(real), walks: 0, mostDelays: Math.ceil(runs / 150) });
+  expect(report).toMatchObject({ safety: "fenced", leaderReturns: true });
+  const expected = [
+    ...Object.values(claims).filter((claim) => claim !== claims.alone),
+    ...Object.values(storageClaims),
+  ];
+  expect(report.checked).toEqual(expect.arrayContaining(expected));
+});
+
+test.each(["withFaults", "lease"] as const)(
+  "No random schedule violates a claim: %s",
+  { tags: ["random"] },
+  async (name) => {
+    await checkElection({ ...elections[name](real), deviations: 0, walks: sampleWalks(0.3) });
+  },
+);
+
+test("If the lead changes only voluntarily, two processes never work at once", { tags: ["long"] }, async () => {
+  const { checked } = await checkElection({ ...elections.voluntary(real), walks: sampleWalks(0.2) });
+  expect(checked).toContain(claims.alone);
+});
+
+describe("A planted fault is found", { tags: ["long"] }, () => {
+  const member = "portable/member.ts";
+
+  // To save time, each search has only the fault that it needs.
+  test.each([
+    [
+      "nothing waits for the work",
+      "voluntary",
+      [],
+      claims.alone,
+      ["lifecycle.ts", 'if (life.runs.includes("stopping")) return [life];', ""],
+    ],
+    [
+      "close keeps looking for a twin",
+      "voluntary",
+      [],
+      claims.clean,
+      ["portable/network.ts", "this.#twins.stop();", ""],
+    ],
+    [
+      "close does not wait for a save",
+      "voluntary",
+      [],
+      storageClaims.serial,
+      ["portable/files.ts", "??= this.#writing", "??= Promise.resolve()"],
+    ],
+    ["a failed save is not reported", "withFaults", [], storageClaims.fails, [member, "this.#errors.fail(error);", ""]],
+    [
+      "reign does not check the time",
+      "lease",
+      ["sleep"],
+      "at most one leads",
+      ["portable/elector.ts", "this.#member.catchUp();", "return;"],
+    ],
+    [
+      "timers stop after the first election",
+      "withFaults",
+      ["crash"],
+      "a leader returns",
+      [member, "this.#guarded(ring)", "this.#leadership.leader === null && this.#guarded(ring)"],
+    ],
+  ] as const)("%s", async (_, name, faults, claim, plant: Plant) => {
+    const host = await loadPlanted<Host>("portable/index.ts", plant);
+    const { counterexample } = await exploreElection({ ...elections[name](host), faults, walks: 0, mostDelays: 2 });
+    expect(counterexample?.claim).toBe(claim);
+  });
+});
