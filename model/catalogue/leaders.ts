@@ -68,7 +68,7 @@ const steppingDownNames: ReadonlySet<string> = new Set(
 
 /**
  * The claims of a model and `added`, except those of `added` whose names the model already has. An added claim takes
- * the model's witness of the same name: a model from a file has its own copy of the package's witnesses.
+ * the model's witness and history variable of the same name: a model from a file has its own copies of them.
  */
 export function withClaims({ claims }: Pick<Model, "claims">, added: readonly Claim[]): readonly Claim[] {
   const own = [...claims, ...claims.flatMap(({ witness }) => witness ?? [])];
@@ -78,7 +78,17 @@ export function withClaims({ claims }: Pick<Model, "claims">, added: readonly Cl
     const known = ownOf(witness?.name);
     return known === undefined ? claim : known.kind === "sometimes" ? { ...rest, witness: known } : rest;
   };
-  return [...claims, ...added.filter(({ name }) => ownOf(name) === undefined).map(shareWitness)];
+  const shareHistory = (claim: Claim): Claim => {
+    const history = own.find((other) => other.history?.name === claim.history?.name)?.history;
+    return history === undefined ? claim : { ...claim, history };
+  };
+  return [
+    ...claims,
+    ...added
+      .filter(({ name }) => ownOf(name) === undefined)
+      .map(shareWitness)
+      .map(shareHistory),
+  ];
 }
 
 type Found = Pick<Verdict, "claim" | "verdict">;

@@ -37,7 +37,9 @@ describe("check --recovers", () => {
   });
 
   test("gives the same results for a built-in model by name and through a file", { tags: "long" }, async () => {
-    const options = ["--nodes", "2", "--saturation", "2", "--recovers", "--claim", "at-most-one-leads", "--json"];
+    const options = ["--nodes", "2", "--relative-epochs", "--recovers", "--json"];
+    for (const name of ["at-most-one-leads", "epochs-tell-leaders-apart", "one-leader-per-epoch"])
+      options.push("--claim", name);
     const resultOf = async (argument: string): Promise<unknown> => {
       const { out, err, status } = await interregnum(["check", argument, ...options]);
       expect(err).toBe("");
