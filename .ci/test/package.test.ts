@@ -23,6 +23,7 @@ test("The package has an entry for the contract, two for each algorithm, one for
     ...hosts.map((name) => `interregnum/hosts/${name}`),
     "interregnum/model",
     "interregnum/model/threads",
+    "interregnum/proof",
   ];
   expect(entries.map(({ name }) => name).sort()).toEqual(promised.sort());
 });
@@ -91,6 +92,7 @@ const explored = /^(spec|impl)\/(?!hosts\/)|^node_modules\/ts-pattern\//;
 /** Files that the bundles of the other entries may contain. */
 const allowed: Readonly<Record<string, RegExp>> = {
   interregnum: /^spec\//,
+  "interregnum/proof": /^spec\//,
   "interregnum/model": /^(spec|model\/checker)\//,
   "interregnum/model/threads": /^(spec|model\/checker)\//,
   "interregnum/hosts/memory": /^spec\/|^impl\/hosts\//,

@@ -23,8 +23,8 @@ function invariantsOf({ link: { specification }, explored }: Proof): readonly st
     ...specification.invariants.map(
       ({ name, words, formula }) => `**${name}**: ${words}\n\n<code class="formula">${formulaText(formula)}</code>`,
     ),
-    `The reducer was compared with the proof on every transition of ${explored.map(conditionsInWords).join("; of ")}. There, each of its steps
-is an action of the proof, a few in a row, or changes nothing in it.`,
+    `The reducer was tested against the proof, not proved: from generated states of 1 to 9 processes, and on every transition of ${explored.map(conditionsInWords).join("; of ")}. There, each of its steps
+is an action of the proof, several in a row, or changes nothing in it.`,
     `\`\`\`sh\nnpx interregnum prove ${specification.name}\n\`\`\``,
   ];
 }

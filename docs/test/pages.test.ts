@@ -13,6 +13,7 @@ const guides = [
   "docs/processes.md",
   "docs/transports.md",
   "docs/memory.md",
+  "docs/own-proof.md",
 ];
 const pages = ["README.md", ...guides, "docs/costs.md", ...algorithms];
 

@@ -14,10 +14,12 @@ export interface Decided {
 
 const outcomes: Readonly<Record<Answer, Outcome>> = { unsat: "holds", sat: "violated", unknown: "undecided" };
 
-/** Decides the conditions one by one. */
+/** Decides the conditions one by one. After the solver has given up once, it is not asked again: each try may take a minute. */
 export async function* deciding(specification: Specification, solver: Solver): AsyncGenerator<Decided, void> {
+  let hasGivenUp = false;
   for (const condition of conditionsFor(specification)) {
-    const { answer } = await solver.solve(condition.counterexample);
+    const answer: Answer = hasGivenUp ? "unknown" : (await solver.solve(condition.counterexample)).answer;
+    hasGivenUp = answer === "unknown";
     yield { condition, outcome: outcomes[answer] };
   }
 }

@@ -7,19 +7,23 @@ import { changRobertsLink } from "./chang-roberts/link.ts";
 import { garciaMolinaLink } from "./garcia-molina/link.ts";
 import { leaseLink } from "./lease/link.ts";
 import { leaseInTimeLink } from "./lease-time/link.ts";
+import { paxosLink } from "./paxos/link.ts";
 import { raftLink } from "./raft/link.ts";
+import { raftLogLink } from "./raft-log/link.ts";
+import { mostEntries } from "./raft-log/proof.ts";
+import { raftProductionLink } from "./raft-production/link.ts";
+import { recordLeaseLink } from "./record-lease/link.ts";
+import { recordLeaseInTimeLink } from "./record-lease-time/link.ts";
 import { synodLink } from "./synod/link.ts";
 import { tokenRingLink } from "./token-ring/link.ts";
 
 /** A proof, and the clusters on which the reducer is compared with it. */
 export interface Proof {
   readonly link: Link<Vocabulary>;
-  /** How many things of each sort an election of three processes needs, such as terms. */
-  readonly success: Readonly<Record<string, number>>;
+  /** How many things of each sort an election of three processes needs, such as terms, or their numbers. */
+  readonly success: Readonly<Record<string, number | readonly number[]>>;
   /** Clusters that are explored completely. */
   readonly explored: readonly Conditions[];
-  /** A larger cluster for random walks. */
-  readonly walked: Conditions;
 }
 
 /** The proofs by name. If an algorithm has only one proof, both have the same name. */
@@ -31,7 +35,6 @@ export const proofs: Readonly<Record<string, Proof>> = {
       { nodes: 3, bounds: {}, crashes: 1, restarts: 1 },
       { nodes: 4, bounds: {} },
     ],
-    walked: { nodes: 5, bounds: {}, crashes: 2, restarts: 2 },
   },
   "token-ring": {
     link: anyLink(tokenRingLink),
@@ -41,7 +44,6 @@ export const proofs: Readonly<Record<string, Proof>> = {
       { nodes: 3, bounds: { generation: 4 }, crashes: 1, restarts: 1 },
       { nodes: 4, bounds: { generation: 5 } },
     ],
-    walked: { nodes: 5, bounds: { generation: 12 }, crashes: 2, restarts: 2 },
   },
   "garcia-molina": {
     link: anyLink(garciaMolinaLink),
@@ -50,8 +52,6 @@ export const proofs: Readonly<Record<string, Proof>> = {
       { nodes: 3, bounds: {}, crashes: 1, restarts: 1 },
       { nodes: 4, bounds: {}, crashes: 1 },
     ],
-    // Here the failure detector is inaccurate.
-    walked: { nodes: 5, bounds: {}, crashes: 2, restarts: 2, network: "unordered", timing: "asynchronous" },
   },
   raft: {
     link: anyLink(raftLink),
@@ -61,13 +61,26 @@ export const proofs: Readonly<Record<string, Proof>> = {
       { nodes: 3, bounds: { term: 1 }, crashes: 1, restarts: 1 },
       { nodes: 4, bounds: { term: 1 }, crashes: 1, restarts: 1 },
     ],
-    walked: { nodes: 5, bounds: { term: 3 }, crashes: 2, restarts: 2 },
+  },
+  "raft-production": {
+    link: anyLink(raftProductionLink),
+    success: { term: 2 },
+    explored: [{ nodes: 2, bounds: { term: 1 }, crashes: 1, restarts: 1 }],
+  },
+  "raft-log": {
+    link: anyLink(raftLogLink),
+    success: { term: 2, entry: [mostEntries + 1] },
+    explored: [{ nodes: 3, bounds: { term: 1, log: 1 } }],
   },
   synod: {
     link: anyLink(synodLink),
     success: { ballot: 1, value: 1 },
     explored: [{ nodes: 3, bounds: { ballot: 2 }, crashes: 1, restarts: 1 }],
-    walked: { nodes: 5, bounds: { ballot: 4 }, crashes: 2, restarts: 2 },
+  },
+  paxos: {
+    link: anyLink(paxosLink),
+    success: { epoch: 1, ballot: 1, value: 1 },
+    explored: [{ nodes: 2, bounds: { epoch: 2, ballot: 2 }, crashes: 1, restarts: 1 }],
   },
   lease: {
     link: anyLink(leaseLink),
@@ -76,7 +89,6 @@ export const proofs: Readonly<Record<string, Proof>> = {
       { nodes: 3, bounds: { epoch: 2 } },
       { nodes: 4, bounds: { epoch: 1 } },
     ],
-    walked: { nodes: 5, bounds: { epoch: 4 }, crashes: 2, restarts: 2 },
   },
   "lease-time": {
     link: anyLink(leaseInTimeLink),
@@ -85,7 +97,16 @@ export const proofs: Readonly<Record<string, Proof>> = {
       { nodes: 3, bounds: { epoch: 3 }, crashes: 1, restarts: 1, losses: 1, lateTicks: 1 },
       { nodes: 4, bounds: { epoch: 3 }, lateTicks: 1 },
     ],
-    walked: { nodes: 5, bounds: { epoch: 6 }, crashes: 2, restarts: 2, losses: 2, lateTicks: 3 },
+  },
+  "record-lease": {
+    link: anyLink(recordLeaseLink),
+    success: { epoch: 2 },
+    explored: [{ nodes: 3, bounds: { epoch: 1 } }],
+  },
+  "record-lease-time": {
+    link: anyLink(recordLeaseInTimeLink),
+    success: { record: 1, tick: 1 },
+    explored: [{ nodes: 3, bounds: { epoch: 2 } }],
   },
 };
 

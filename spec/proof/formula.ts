@@ -65,14 +65,17 @@ export function equal<Name extends string>(a: Variable<Name>, b: Variable<NoInfe
   return { type: "equal", terms: [a, b] };
 }
 
+/** The formula is false. */
 export function not(part: Formula): Formula {
   return { type: "not", part };
 }
 
+/** All parts are true. */
 export function and(...parts: readonly Formula[]): Formula {
   return parts.length === 1 ? parts[0]! : { type: "and", parts };
 }
 
+/** At least one part is true. */
 export function or(...parts: readonly Formula[]): Formula {
   return parts.length === 1 ? parts[0]! : { type: "or", parts };
 }

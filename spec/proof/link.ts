@@ -1,43 +1,101 @@
-/** How a state of the explorer is read as the relations of a proof. */
+/** How a state of a reducer is read as the relations of a proof. */
 
 import type { Model } from "../model.ts";
+import type { Leadership } from "../protocol.ts";
 import type { Scenario } from "../scenario.ts";
-import type { Configuration, Vocabulary } from "../vocabulary.ts";
+import type { Configuration, ProcessId, Vocabulary } from "../vocabulary.ts";
 import type { Specification } from "./specification.ts";
 
-/** A process in a state of the explorer, with the messages that were ever sent to it. */
+/** A process, with the messages that were ever sent to it. */
 export interface Seen<V extends Vocabulary> {
   /** Its number in the proof, where the first process is 0. It is one less than in the cluster. */
   readonly process: number;
+  /** How many processes the cluster has. */
+  readonly size: number;
   readonly status: "up" | "down" | "waiting";
-  /** Its local state; if it crashed, the one in which it would return. */
+  /** Its local state. If it crashed, this is what `init` makes of what `durable` kept. */
   readonly state: V["State"];
+  /** What `leadership` reports in this state. `leader` is a number in the proof. */
+  readonly leadership: Leadership;
   /** The timers that are armed, by name: how many ticks remain, or `null` if they may run out at any time. */
   readonly timers: Readonly<Record<string, number | null>>;
-  /** Its inbox. `from` is the number of the sender. */
+  /** Its inbox. `from` is the sender's number in the proof. With timely clocks, it has only the messages in flight. */
   readonly inbox: readonly { readonly from: number; readonly message: V["Message"] }[];
 }
 
-/** A relation, and the numbers of the things that it holds for. */
-export type Fact = readonly [relation: string, ...things: number[]];
+/** All things of a sort with a number from `from`, and less than `below`. */
+export interface Span {
+  readonly from: number;
+  readonly below: number;
+}
 
-/** Joins a proof to the reducer that it is about. */
-export interface Link<V extends Vocabulary> {
+/** A relation, and the things that it holds for, by their numbers from 0. */
+export type Fact = readonly [relation: string, ...things: (number | Span)[]];
+
+/** A fact that must not be true, whatever other processes say. */
+export interface Denial {
+  readonly not: Fact;
+}
+
+/** The things with a lower number. Without a number, all things. */
+export function below(number: number = Number.POSITIVE_INFINITY): Span {
+  return { from: 0, below: number };
+}
+
+/** The things with a higher number than `number`, and a lower one than `end`. */
+export function above(number: number, end: number = Number.POSITIVE_INFINITY): Span {
+  return { from: number + 1, below: end };
+}
+
+/** Seeded random numbers for a generated cluster. */
+export interface Dice {
+  /** An integer from 0 to `count - 1`. */
+  choose(count: number): number;
+  /** An epoch from 0 to 2 ** 40. Those of one cluster may be equal, close or far apart. */
+  epoch(): number;
+}
+
+/** A generated cluster. Whatever is absent is as in the model. */
+export interface Generated<V extends Vocabulary> {
+  /** The processes, in another order. */
+  readonly processes?: readonly ProcessId[];
+  readonly parameters?: V["Parameters"];
+  /** What each process finds on its disk when it starts. The facts about this state must satisfy the invariants. */
+  readonly disks?: readonly V["Durable"][];
+  /** By default that of the link. */
+  readonly timing?: Scenario["timing"];
+  /** With timely clocks: what may happen to a message. With asynchronous clocks, anything may. */
+  readonly messages?: readonly ("lost" | "late" | "doubled" | "reordered")[];
+  /** The sorts that have a fixed number of things. Of the others, the things that facts name are used. */
+  readonly sizes?: Readonly<Record<string, number>>;
+}
+
+/** How a reducer's states are read as those of its proof. */
+export interface Reading<V extends Vocabulary> {
   readonly specification: Specification;
-  readonly model: Model<V>;
+  /** What one process and the messages to it say. The facts of all processes together are the state of the proof. */
+  facts(seen: Seen<V>): Iterable<Fact | Denial>;
+  /** The relations that record what has happened. Their facts stay true when no process says them any more. */
+  readonly lasting?: readonly string[];
+  /** Varies a cluster of these processes for the comparison from generated states. */
+  generate?(processes: readonly ProcessId[], dice: Dice): Generated<V>;
   /** The network and the timing, if they must not be unrestricted. */
   readonly network?: Pick<Scenario, "network" | "timing">;
-  /** The numbers of things other than processes and quorums, by the name of their sort. */
-  sizes(scenario: Scenario): Readonly<Record<string, number>>;
-  /**
-   * What one process and the messages to it say. The facts of all processes together are the state of the
-   * proof.
-   *
-   * @param sizes - how many things there are, by the name of their sort
-   */
-  facts(seen: Seen<V>, sizes: Readonly<Record<string, number>>): Iterable<Fact>;
+  /** For the exhaustive comparison: for each sort but processes and quorums, how many things it has, or their numbers. */
+  sizes?(scenario: Scenario): Readonly<Record<string, number | readonly number[]>>;
   /** The fixed relations that depend on the configuration, if the usual ones are wrong. */
-  given?(configuration: Configuration<V>, scenario: Scenario): Iterable<Fact>;
+  given?(configuration: Configuration<V>, scenario: Pick<Scenario, "timing">): Iterable<Fact>;
+}
+
+/** Joins a proof to the reducer that it is about. */
+export interface Link<V extends Vocabulary> extends Reading<V> {
+  readonly model: Model<V>;
+}
+
+/** What a file exports as `proof`, beside its protocol, for `interregnum prove`. */
+export interface OwnProof<V extends Vocabulary> extends Reading<V> {
+  /** Clusters in which every transition is compared, besides the generated states. */
+  readonly explored?: readonly Conditions[];
 }
 
 /** How many processes take part, and which faults are possible besides those of the network. */

@@ -60,3 +60,18 @@ export function relation<const Sorts extends readonly Sort[]>(
       addAll((...terms) => and(...terms.map((term, place) => equal(term, added[place]!)))),
   });
 }
+
+/** The facts that an effect adds; `null` if it may also remove some. */
+export function addedBy(effect: Effect): Formula | null {
+  const [kept, ...parts] = effect.becomes.type === "or" ? effect.becomes.parts : [];
+  return isRelation(kept, effect) ? or(...parts) : null;
+}
+
+/** Whether a formula says that the relation of an effect held before it. */
+export function isRelation(formula: Formula | undefined, { relation, variables }: Effect): boolean {
+  return (
+    formula?.type === "relation" &&
+    formula.relation === relation &&
+    formula.terms.every((term, i) => term === variables[i])
+  );
+}

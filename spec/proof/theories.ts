@@ -49,8 +49,10 @@ export function majoritiesOf(size: number): readonly (readonly number[])[] {
     if (from + count > size) return [];
     return [...choose(from + 1, count - 1).map((rest) => [from, ...rest]), ...choose(from + 1, count)];
   };
-  return choose(0, majority(size));
+  return (knownMajorities[size] ??= choose(0, majority(size)));
 }
+
+const knownMajorities: (readonly (readonly number[])[])[] = [];
 
 /** Any two quorums share a process. */
 export function quorums<P extends Sort, Q extends Sort>(process: P, quorum: Q): TheoryOf<readonly [P, Q]> {

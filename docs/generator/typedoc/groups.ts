@@ -12,7 +12,7 @@ export const groups: readonly Group[] = [
     title: "Guides",
     files: [
       ...["hosts.md", "store.md", "processes.md", "transports.md", "tabs.md", "memory.md", "hosting.md"],
-      ...["upgrading.md", "checking.md", "large-models.md", "machines.md", "files.md", "proofs.md"],
+      ...["upgrading.md", "checking.md", "large-models.md", "machines.md", "files.md", "proofs.md", "own-proof.md"],
       // Any other page, too.
       "*.md",
     ],

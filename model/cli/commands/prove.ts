@@ -7,17 +7,23 @@ import { InputError } from "../../checker/index.ts";
 import { said } from "../../checker/util/errors.ts";
 import { counted, insteadOf, plainName } from "../../output/text/words.ts";
 import { compareAll } from "../../prover/comparison/check.ts";
+import { generateRun } from "../../prover/comparison/generate.ts";
+import { compareGenerated, generatedClusters } from "../../prover/comparison/local.ts";
 import { clusterOf, successfulRun } from "../../prover/finite/cluster.ts";
 import { type Counterexample, smallestCounterexample } from "../../prover/finite/smallest.ts";
 import { type Decided, deciding } from "../../prover/prove.ts";
 import { type Condition, conditionsFor, scriptOf } from "../../prover/solver/conditions.ts";
 import { installedSolver, solverNames } from "../../prover/solver/installed.ts";
-import type { Solver } from "../../prover/solver/solver.ts";
+import { type Solver, usualSeconds } from "../../prover/solver/solver.ts";
 import { partsOf } from "../../prover/weakened.ts";
 import { type Command, type Context, helpOf, helpOption } from "../options/command.ts";
+import { isPath } from "../options/load.ts";
 import { parsed } from "../options/options.ts";
+import { loadProof } from "../options/own-proof.ts";
+import { type BranchCounter, openBranchCounter } from "../process/branches.ts";
 import { type ExitStatus, enter } from "../process/stage.ts";
 import type { Terminal } from "../process/terminal.ts";
+import { hasDifference, type Linked } from "../report/link.ts";
 import { type Proved, proofAsJson, proofText, wholeProofText } from "../report/proof.ts";
 
 const options = {
@@ -40,14 +46,18 @@ const options = {
   ...helpOption,
 } as const;
 
+/** The time limit for one call of a user's reducer. */
+const secondsOfACall = 10;
+
 /** The command `prove`. */
 export const prove: Command = {
   name: "prove",
   summary: "Prove invariants for any number of processes",
-  usage: "prove [proof] [options]",
+  usage: "prove [proof | file] [options]",
   description: [
-    "Proves invariants by induction: each is true in the initial state, and each action preserves it, for any number of processes. A solver checks these conditions. Without the name of a proof, all proofs are checked.",
-    "With a name, the command also prints the actions, the invariants and an election that succeeds. It then compares the code of the algorithm with the proof, on every transition of small clusters.",
+    "Proves invariants by induction: each is true in the initial state, and each action preserves it, for any number of processes. A solver checks these conditions. Without the name of a proof, all proofs are checked. Each reducer is then compared with its proof, on generated clusters of 1 to 9 processes.",
+    "With a name, the command also prints the actions, the invariants and an election that succeeds. It compares ten times as many generated clusters, and every transition of small ones, and names the branches of the reducer that were not taken.",
+    `A file must export a protocol, as for check, and \`proof\`: see interregnum/proof. A condition that the solver has not decided after ${usualSeconds} seconds ends the proof.`,
     "If a condition fails, you see the smallest state in which an action breaks the invariant. If the algorithm cannot reach this state, the proof needs another invariant that excludes it.",
     "Exit status: 0 everything is proved, 1 a condition or the comparison fails, 2 bad input, 3 not finished.",
   ],
@@ -55,6 +65,7 @@ export const prove: Command = {
   examples: [
     ["interregnum prove", "Check every proof."],
     ["interregnum prove raft", "Check one proof, with all details."],
+    ["interregnum prove ./my-protocol.ts", "Check your own proof, and compare your reducer with it."],
     ['interregnum prove raft --without "vote: condition 2"', "See what breaks if a process votes twice."],
     ["interregnum prove raft --smt conditions", "Write the conditions for another solver, which must answer unsat."],
   ],
@@ -69,7 +80,29 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
     return 0;
   }
   const [name] = positionals;
-  const chosen = name === undefined ? Object.values(proofs) : proofsNamed(name, given.without !== undefined, context);
+  const isWhole = name !== undefined && given.without === undefined && given.smt === undefined;
+  const counter = isWhole ? await openBranchCounter() : null;
+  try {
+    return await proveAll(name, given, counter, context);
+  } finally {
+    counter?.close();
+  }
+}
+
+/** @param counter - `null` unless a proof is checked with all details */
+async function proveAll(
+  name: string | undefined,
+  given: ReturnType<typeof parsed<typeof options>>["given"],
+  counter: BranchCounter | null,
+  context: Context,
+): Promise<ExitStatus> {
+  const { terminal } = context;
+  const isOwn = name !== undefined && isPath(name);
+  const chosen = isOwn
+    ? [await loadProof(name, terminal.directory)]
+    : name === undefined
+      ? Object.values(proofs)
+      : proofsNamed(name, given.without !== undefined, context);
   if (given.without !== undefined && name === undefined) {
     throw new InputError(
       "proof-missing",
@@ -90,34 +123,37 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
   enter("exploring");
   const solver = await installedSolver(given.solver);
   try {
-    return await terminal.interruptible(async (signal) => {
-      const all: Proved[] = [];
-      for (const [i, proof] of chosen.entries()) {
-        const isWhole = name !== undefined && given.without === undefined;
-        const proved = await proving(parts[i]!, isWhole ? proof : null, solver, terminal, signal);
-        if (proved === null) return 3;
-        all.push(proved);
-        if (!given.json) {
-          const text = isWhole ? wholeProofText(proved, terminal) : proofText(proved, terminal);
-          terminal.out(i === 0 ? text : `\n${text}`);
+    return await terminal.interruptible(
+      async (signal) => {
+        const all: Proved[] = [];
+        for (const [i, proof] of chosen.entries()) {
+          const decided = await proving(parts[i]!, proof, solver, terminal, signal);
+          if (decided === null) return 3;
+          const proved = { ...decided, linked: given.without === undefined ? compareReducer(proof, counter) : null };
+          all.push(proved);
+          if (!given.json) {
+            const text = counter !== null ? wholeProofText(proved, terminal) : proofText(proved, terminal);
+            terminal.out(i === 0 ? text : `\n${text}`);
+          }
         }
-      }
-      if (given.json) terminal.out(JSON.stringify({ solver: solver.name, proofs: all.map(proofAsJson) }, null, 2));
-      return statusOf(all);
-    });
+        if (given.json) terminal.out(JSON.stringify({ solver: solver.name, proofs: all.map(proofAsJson) }, null, 2));
+        return statusOf(all);
+      },
+      isOwn ? secondsOfACall : undefined,
+    );
   } finally {
     await solver.close();
   }
 }
 
-/** Decides every condition, and compares the reducer with the proof if `compared` is given; `null` after a Ctrl-C. */
+/** Decides every condition; `null` after a Ctrl-C. */
 async function proving(
   specification: Specification,
-  compared: Proof | null,
+  { success }: Proof,
   solver: Solver,
   { progress }: Terminal,
   signal: { readonly aborted: boolean },
-): Promise<Proved | null> {
+): Promise<Omit<Proved, "linked"> | null> {
   const decided: Decided[] = [];
   const counterexamples = new Map<Decided, Counterexample | null>();
   const all = conditionsFor(specification).length;
@@ -132,16 +168,27 @@ async function proving(
   } finally {
     progress?.(null);
   }
-  const universe = clusterOf(specification, 3, proofs[specification.name]!.success);
+  const universe = clusterOf(specification, 3, success);
   return {
     specification,
     decided,
     counterexamples,
     success: { universe, run: successfulRun(universe) },
-    compared: (compared?.explored ?? []).map((conditions) => ({
-      conditions,
-      result: compareAll(compared!.link, conditions),
-    })),
+  };
+}
+
+/** Compares a reducer with its proof: briefly without a counter of branches, and else in full. */
+function compareReducer({ link, explored }: Proof, counter: BranchCounter | null): Linked {
+  const generated = compareGenerated(link, generatedClusters[counter === null ? "short" : "whole"]);
+  if (counter === null || generated.difference !== undefined) return { generated, explored: [] };
+  // The same runs once more, so that only the reducer is counted and not the link.
+  const untaken = counter.listUntaken(() => {
+    for (let number = 0; number < generated.clusters; number++) generateRun(link, number);
+  });
+  return {
+    generated,
+    untaken,
+    explored: explored.map((conditions) => ({ conditions, result: compareAll(link, conditions) })),
   };
 }
 
@@ -199,7 +246,7 @@ function fileNameOf({ action, invariant }: Condition): string {
 function statusOf(all: readonly Proved[]): ExitStatus {
   const outcomes = all.flatMap(({ decided }) => decided.map(({ outcome }) => outcome));
   const isDifferent = all.some(
-    ({ compared, success }) => success.run === null || compared.some(({ result }) => result.difference !== undefined),
+    ({ linked, success }) => success.run === null || (linked !== null && hasDifference(linked)),
   );
   if (outcomes.includes("violated") || isDifferent) return 1;
   return outcomes.includes("undecided") ? 3 : 0;

@@ -40,7 +40,12 @@ export async function loadModel(path: string, directory: string): Promise<Loaded
     throw new InputError("file-unnamed", `${path} does not belong to these runs\nStart the command with that file.`);
   }
   const exports = exportsOf(await imported(file, path));
-  return { model: noted(modelIn(exports, path)), file, ...waysIn(exports) };
+  return {
+    model: noted(modelIn(exports, path)),
+    file,
+    ...waysIn(exports),
+    ...("proof" in exports ? { proof: exports["proof"] } : {}),
+  };
 }
 
 /** A model from a file, and how another module can import it. */
@@ -52,6 +57,8 @@ export interface Loaded {
   readonly exported: { readonly model: "default" } | { readonly protocol: "default" | "protocol" };
   /** The parts of the model that are exported under their own names, if only the protocol is exported. */
   readonly parts: readonly string[];
+  /** The export `proof`, unchecked. */
+  readonly proof?: unknown;
 }
 
 /** The optional parts of a model. */

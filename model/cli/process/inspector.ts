@@ -48,3 +48,16 @@ export function inOtherThreads(onText: (text: string) => void): Evaluate {
     }
   };
 }
+
+/** Asks the inspector of the calling thread, which answers at once. */
+export function inThisThread(): { ask<T>(method: string, parameters?: object): T; close(): void } {
+  const session = new Session();
+  session.connect();
+  const ask = <T>(method: string, parameters: object = {}): T => {
+    const answers: { readonly error: Error | null; readonly result: unknown }[] = [];
+    session.post(method, parameters, (error, result) => answers.push({ error, result }));
+    if (answers[0]!.error !== null) throw answers[0]!.error;
+    return answers[0]!.result as T;
+  };
+  return { ask, close: () => session.disconnect() };
+}

@@ -1,17 +1,16 @@
 /** Prints a proof: which action preserves which invariant, and a counterexample if one does not. */
 
-import type { Conditions } from "../../../spec/proof/link.ts";
 import type { Specification } from "../../../spec/proof/specification.ts";
 import { actionText, formulaText } from "../../../spec/proof/text.ts";
 import { columns, hanging, padded } from "../../output/text/layout.ts";
-import { counted, grouped, listed } from "../../output/text/words.ts";
-import { type Compared, conditionsInWords } from "../../prover/comparison/check.ts";
+import { counted, listed } from "../../output/text/words.ts";
 import type { Run } from "../../prover/finite/cluster.ts";
 import type { Counterexample } from "../../prover/finite/smallest.ts";
 import type { Universe } from "../../prover/finite/universe.ts";
 import { stepInWords } from "../../prover/finite/words.ts";
 import type { Decided, Outcome } from "../../prover/prove.ts";
 import { counterexampleAsJson, counterexampleLines } from "./induction.ts";
+import { convertLinkToJson, describeLink, type Linked } from "./link.ts";
 import type { Page } from "./trace.ts";
 
 /** All results for a proof. */
@@ -22,13 +21,13 @@ export interface Proved {
   readonly counterexamples: ReadonlyMap<Decided, Counterexample | null>;
   /** A run with a successful election, and its cluster. */
   readonly success: { readonly universe: Universe; readonly run: Run | null };
-  /** The comparisons with the reducer; empty if only a part of the proof was checked. */
-  readonly compared: readonly { readonly conditions: Conditions; readonly result: Compared }[];
+  /** The comparisons with the reducer; `null` if only a part of the proof was checked. */
+  readonly linked: Linked | null;
 }
 
 const marks = { holds: ["green", "✓"], violated: ["red", "✗"], undecided: ["yellow", "?"] } as const;
 
-/** The table of a proof, and its counterexamples. */
+/** The table of a proof, its counterexamples, and the comparison with the reducer. */
 export function proofText(proved: Proved, page: Page): string {
   const { specification } = proved;
   return [
@@ -39,17 +38,18 @@ export function proofText(proved: Proved, page: Page): string {
     ...failures(proved, page),
     "",
     ...summary(proved, page),
+    ...(proved.linked === null ? [] : describeLink(proved.linked, page)),
   ].join("\n");
 }
 
 /** The table with all details: the actions, the invariants, an election, and the comparison with the reducer. */
 export function wholeProofText(proved: Proved, page: Page): string {
-  const { specification, success, compared } = proved;
+  const { specification, success, linked } = proved;
   const { width, paint } = page;
   const title = (text: string): readonly string[] => ["", paint("bold", text)];
   const run = success.run;
   return [
-    proofText(proved, page),
+    proofText({ ...proved, linked: null }, page),
     ...title("Actions"),
     ...specification.actions.flatMap((action) => hanging(`  ${padded(action.name, 10)}`, actionText(action), width)),
     ...title("Invariants"),
@@ -63,8 +63,9 @@ export function wholeProofText(proved: Proved, page: Page): string {
     ...(run === null
       ? ["  There is none: these actions cannot elect a leader."]
       : run.steps.flatMap((step, i) => hanging(`  ${i + 1}. `, stepInWords(success.universe, step, run.facts), width))),
-    ...(compared.length === 0 ? [] : title("The code of the algorithm, compared with these actions")),
-    ...compared.flatMap(({ conditions, result }) => hanging("  ", comparisonInWords(conditions, result), width)),
+    ...(linked === null
+      ? []
+      : [...title("The code of the algorithm, compared with these actions"), ...describeLink(linked, page)]),
   ].join("\n");
 }
 
@@ -118,16 +119,8 @@ function summary({ decided, success }: Proved, { width }: Page): readonly string
   return hanging("  ", `All ${decided.length} conditions hold, ${meaning}`, width);
 }
 
-function comparisonInWords(conditions: Conditions, { states, transitions, difference }: Compared): string {
-  const where = conditionsInWords(conditions);
-  const seen = `${grouped(transitions)} transitions between ${grouped(states)} states`;
-  return difference === undefined
-    ? `✓ ${where}: all ${seen} correspond to the actions above.`
-    : `✗ ${where}: a step of the algorithm does not correspond to the actions above (${JSON.stringify(difference.action ?? "at the beginning")}).`;
-}
-
 /** The same as JSON. */
-export function proofAsJson({ specification, decided, counterexamples, success, compared }: Proved): unknown {
+export function proofAsJson({ specification, decided, counterexamples, success, linked }: Proved): unknown {
   return {
     algorithm: specification.name,
     title: specification.title,
@@ -149,15 +142,6 @@ export function proofAsJson({ specification, decided, counterexamples, success, 
       };
     }),
     election: success.run?.steps.map((step) => stepInWords(success.universe, step, success.run!.facts)) ?? null,
-    reducer: compared.map(({ conditions, result: { states, transitions, difference } }) => ({
-      ...{
-        processes: conditions.nodes,
-        bounds: conditions.bounds,
-        crashes: conditions.crashes ?? 0,
-        states,
-        transitions,
-      },
-      isExplained: difference === undefined,
-    })),
+    ...convertLinkToJson(linked),
   };
 }

@@ -2,23 +2,20 @@
 
 import type { Conditions, Link } from "../../../spec/proof/link.ts";
 import type { Vocabulary } from "../../../spec/vocabulary.ts";
-import { RandomWalker } from "../../checker/explicit/random-walk.ts";
-import { type Action, type Choose, calmScenario, type Scenario, type Snapshot } from "../../checker/index.ts";
+import { type Action, calmScenario, type Scenario, type Snapshot } from "../../checker/index.ts";
 import { symmetryOf } from "../../checker/reduction/symmetry/index.ts";
 import { openStateSpace } from "../../checker/state-space/open.ts";
 import { actionOf, snapshotOf } from "../../checker/state-space/snapshots.ts";
-import type { StateSpace } from "../../checker/state-space/state-space.ts";
 import { SuccessorEnumerator } from "../../checker/state-space/successors.ts";
-import { StateMap } from "../../checker/util/int-maps.ts";
+import { StateMap, VectorMap } from "../../checker/util/int-maps.ts";
 import { counted } from "../../output/text/words.ts";
-import { Comparison, type Difference } from "./comparison.ts";
+import { clusterOf, dropHistory } from "../finite/cluster.ts";
+import { Comparison, type Difference, type Taken } from "./comparison.ts";
+import { Reader } from "./reading.ts";
 
 /** The numbers of compared states and transitions, and the first difference. */
 export interface Compared {
-  /**
-   * The number of states, where those that differ only by names of interchangeable processes count once. For
-   * random walks, the number of steps.
-   */
+  /** The number of states, where those that differ only by names of interchangeable processes count once. */
   readonly states: number;
   readonly transitions: number;
   /** How many different steps each action of the proof explained, by its name. */
@@ -63,7 +60,19 @@ function scenarioOf<V extends Vocabulary>({ network }: Link<V>, conditions: Cond
 export function compareAll<V extends Vocabulary>(link: Link<V>, conditions: Conditions): Compared {
   const { space, model } = openStateSpace("compareAll", link.model, scenarioOf(link, conditions), () => []);
   const { size } = space;
-  const comparison = new Comparison(link, space);
+  const universe = clusterOf(dropHistory(link.specification), size, link.sizes?.(space.scenario));
+  const taken: Taken = {};
+  const [reader, comparison] = [new Reader(link, space, universe), new Comparison(link, universe, taken)];
+  /** The steps that were already compared: a process, and the proof's states before and after the step. */
+  const known = new VectorMap(3);
+  const compare = (process: number, from: number, to: number): Difference | null => {
+    const step = [process + 1, from, to];
+    if (from === to || known.get(step) >= 0) return null;
+    known.set(step, 0);
+    const { given, sayings } = reader.states[to]!;
+    const facts = comparison.join(given, reader.states[from]!.sayings);
+    return comparison.step(process, facts, comparison.join(given, sayings, facts), sayings);
+  };
   // Processes that are interchangeable here are also interchangeable in the proof. So the steps of one state
   // represent those of all its renamings.
   const symmetry = model.symmetry === undefined ? undefined : symmetryOf(space, model, []);
@@ -82,8 +91,9 @@ export function compareAll<V extends Vocabulary>(link: Link<V>, conditions: Cond
   };
   for (const _ of space.initial(store));
   for (const state of queue) {
-    comparison.begin(comparison.read(state, state[size]!));
-    if (comparison.difference !== null) different ??= { ...comparison.difference, state: snapshotOf(space, state) };
+    const { given, sayings } = reader.states[reader.read(state, state[size]!)]!;
+    const difference = comparison.begin(comparison.join(given, sayings), sayings);
+    if (difference !== null) different ??= { ...difference, state: snapshotOf(space, state) };
   }
   let state: Int32Array = whole;
   let before = 0;
@@ -91,77 +101,19 @@ export function compareAll<V extends Vocabulary>(link: Link<V>, conditions: Cond
     take: (next, environment, _change, transition) => {
       transitions++;
       store(next, environment);
-      if (
-        different !== undefined ||
-        comparison.step(transition.position, state[size]!, before, comparison.read(next, environment))
-      )
-        return;
-      const { action } = actionOf(space, state, transition);
-      different = { ...comparison.difference!, action, state: snapshotOf(space, state) };
+      if (different !== undefined) return;
+      const process = transition.position < 0 ? -1 : reader.processAt(transition.position, state[size]!);
+      const difference = compare(process, before, reader.read(next, environment));
+      if (difference === null) return;
+      different = { ...difference, action: actionOf(space, state, transition).action, state: snapshotOf(space, state) };
     },
     beyond: () => {},
   });
   for (state of queue) {
     if (different !== undefined) break;
-    before = comparison.read(state, state[size]!);
+    before = reader.read(state, state[size]!);
     space.expand(state.subarray(0, size), state[size]!, visitor);
   }
   symmetry?.check();
-  return resultOf(comparison, queue.length, transitions, different);
-}
-
-/**
- * Compares the steps of random walks, for clusters with too many states.
- *
- * @param walks - how many walks of up to 200 steps
- */
-export function compareWalks<V extends Vocabulary>(
-  link: Link<V>,
-  conditions: Conditions,
-  walks: number,
-  choose: Choose,
-): Compared {
-  const { space } = openStateSpace("compareWalks", link.model, scenarioOf(link, conditions), () => []);
-  const comparison = new Comparison(link, space);
-  const walker = new RandomWalker(space);
-  let transitions = 0;
-  for (let walk = 0; walk < walks; walk++) {
-    let state = walker.begin(choose);
-    for (let count = 0; count < 200; count++) {
-      const step = walker.step(state, choose);
-      if (step === null || step === "quiet") break;
-      transitions++;
-      const position = step.by?.position ?? -1;
-      if (
-        !comparison.step(
-          position,
-          state[space.size]!,
-          numberOf(comparison, space, state),
-          numberOf(comparison, space, step.state),
-        )
-      ) {
-        const { action } = step;
-        return resultOf(comparison, transitions, transitions, {
-          ...comparison.difference!,
-          action,
-          state: snapshotOf(space, state),
-        });
-      }
-      state = step.state;
-    }
-  }
-  return resultOf(comparison, transitions, transitions, undefined);
-}
-
-function numberOf<V extends Vocabulary>(comparison: Comparison<V>, { size }: StateSpace<V>, state: Int32Array): number {
-  return comparison.read(state, state[size]!);
-}
-
-function resultOf<V extends Vocabulary>(
-  { taken }: Comparison<V>,
-  states: number,
-  transitions: number,
-  difference: DifferentStep | undefined,
-): Compared {
-  return { states, transitions, taken, ...(difference === undefined ? {} : { difference }) };
+  return { states: queue.length, transitions, taken, ...(different === undefined ? {} : { difference: different }) };
 }

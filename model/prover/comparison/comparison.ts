@@ -1,87 +1,88 @@
 /** Compares single steps of a reducer with the actions of a proof. */
 
-import { relationsIn } from "../../../spec/proof/formula.ts";
-import type { Link } from "../../../spec/proof/link.ts";
-import type { Invariant } from "../../../spec/proof/specification.ts";
+import type { Reading } from "../../../spec/proof/link.ts";
+import type { Statement } from "../../../spec/proof/specification.ts";
 import type { Vocabulary } from "../../../spec/vocabulary.ts";
-import type { StateSpace } from "../../checker/state-space/state-space.ts";
-import { VectorMap } from "../../checker/util/int-maps.ts";
-import { clusterOf } from "../finite/cluster.ts";
 import type { Facts, Universe } from "../finite/universe.ts";
+import { factInWords } from "../finite/words.ts";
 import { Explainer } from "./explain.ts";
-import { Reader } from "./reading.ts";
+import { findRelation, type Saying } from "./facts.ts";
 
-/** A step of the reducer that is not a step of the proof, or that violates one of its invariants. */
+/** A step of the reducer that is not a step of the proof. */
 export interface Difference {
   readonly universe: Universe;
   readonly before: Facts;
   readonly after: Facts;
-  /** The invariant that does not hold afterwards; absent if no action explains the step. */
-  readonly invariant?: string;
+  /** What is wrong, as a clause. */
+  readonly reason: string;
 }
 
-/** Finds the actions that explain what processes do. */
+/** How many different steps each action of a proof explained, by its name. */
+export type Taken = Record<string, number>;
+
+/** Finds the actions that explain what the processes of one cluster do. */
 export class Comparison<V extends Vocabulary> {
-  readonly #reader: Reader<V>;
-  readonly #explainer: Explainer<V>;
-  readonly #invariants: readonly Invariant[];
-  /** The steps that were already compared: a process, and the proof's states before and after the step. */
-  readonly #known = new VectorMap(3);
-  /** By the name of an action: how many different steps it explained. */
-  readonly taken: Record<string, number>;
-  difference: Difference | null = null;
+  readonly #universe: Universe;
+  readonly #explainer: Explainer;
+  /** The first place and the end of each relation whose facts stay true. */
+  readonly #lasting: readonly (readonly [number, number])[];
+  readonly #taken: Taken;
 
-  constructor(link: Link<V>, space: StateSpace<V>) {
-    const { specification } = link;
-    const universe = clusterOf(specification, space.size, link.sizes(space.scenario));
-    this.#reader = new Reader(link, space, universe);
-    this.#explainer = new Explainer(this.#reader, space.size);
-    this.#invariants = specification.invariants.filter(({ formula }) =>
-      relationsIn(formula).every(({ kind }) => kind !== "history"),
-    );
-    this.taken = Object.fromEntries(specification.actions.map(({ name }) => [name, 0]));
+  /** @param taken - is counted up */
+  constructor({ lasting = [], specification }: Reading<V>, universe: Universe, taken: Taken) {
+    this.#universe = universe;
+    this.#explainer = new Explainer(universe);
+    this.#lasting = lasting.map((name) => {
+      const sorts = universe.relations.find((relation) => relation.name === name)?.sorts ?? [];
+      return universe.placesOf(findRelation(universe.relations, [name, ...sorts.map(() => 0)]));
+    });
+    this.#taken = taken;
+    for (const { name } of specification.actions) taken[name] ??= 0;
   }
 
-  /** Translates a state of the explorer to a state of the proof, and returns its number. */
-  read(cells: ArrayLike<number>, environment: number): number {
-    return this.#reader.read(cells, environment);
+  /** The state of the proof in which the processes say this. Lasting facts of the state `before` stay true. */
+  join(given: Facts, sayings: readonly Saying[], before?: Facts): Facts {
+    const facts = given.slice();
+    if (before !== undefined) for (const [from, end] of this.#lasting) facts.set(before.subarray(from, end), from);
+    for (const { places } of sayings) for (const place of places) facts[place] = 1;
+    return facts;
   }
 
-  /** Checks an initial state, in which nothing has happened yet. */
-  begin(state: number): void {
-    const { universe } = this.#reader;
-    const facts = this.#reader.factsOf(state);
-    const changeable = universe.relations.filter(({ kind }) => kind !== "fixed");
-    if (changeable.some((relation) => universe.factsOf(relation, facts).next().done !== true))
-      this.#differ(state, state);
+  /** Checks a first state: the invariants must hold, and the axioms about what the link says of the cluster. */
+  begin(facts: Facts, sayings: readonly Saying[]): Difference | null {
+    const universe = this.#universe;
+    const { given, invariants } = universe.specification;
+    const statements: readonly Statement[] = [
+      ...given.flatMap(({ axioms, isNumbering }) => (isNumbering ? [] : axioms)),
+      ...invariants,
+    ];
+    const broken = statements.find(({ formula }) => !universe.isTrue(formula, facts));
+    const reason = broken === undefined ? this.#findContradiction(facts, sayings) : `“${broken.name}” is not true`;
+    return reason === null ? null : { universe, before: facts, after: facts, reason };
   }
 
   /**
-   * Checks that a step from one state of the proof to another is one of its actions, or a few in a row.
+   * Checks that a step from one state of the proof to another is one of its actions, or several in a row.
    *
-   * @param position - that of the process that took the step; negative if there is none
-   * @param environment - that of the state before the step
-   * @returns whether it is
+   * @param process - the one that took the step; -1 if there is none
+   * @param sayings - what the processes say afterwards
    */
-  step(position: number, environment: number, before: number, after: number): boolean {
-    if (before === after) return true;
-    const process = position < 0 ? -1 : this.#reader.processAt(position, environment);
-    const step = [process + 1, before, after];
-    if (this.#known.get(step) >= 0) return true;
-    const steps = this.#explainer.explain(process, before, after);
-    if (steps === null) return this.#differ(before, after);
-    for (const { action } of steps) this.taken[action.name]! += 1;
-    const { universe } = this.#reader;
-    const broken = this.#invariants.find(({ formula }) => !universe.isTrue(formula, this.#reader.factsOf(after)));
-    if (broken !== undefined) return this.#differ(before, after, broken.name);
-    this.#known.set(step, 0);
-    return true;
+  step(process: number, before: Facts, after: Facts, sayings: readonly Saying[]): Difference | null {
+    const contradiction = this.#findContradiction(after, sayings);
+    const actions = contradiction === null ? this.#explainer.explain(process, before, after) : null;
+    for (const { name } of actions ?? []) this.#taken[name]! += 1;
+    if (actions !== null) return null;
+    return { universe: this.#universe, before, after, reason: contradiction ?? "no action of the proof does this" };
   }
 
-  #differ(before: number, after: number, invariant?: string): false {
-    const { universe } = this.#reader;
-    const [was, is] = [this.#reader.factsOf(before), this.#reader.factsOf(after)];
-    this.difference = { universe, before: was, after: is, ...(invariant === undefined ? {} : { invariant }) };
-    return false;
+  #findContradiction(facts: Facts, sayings: readonly Saying[]): string | null {
+    for (const { denied, impossible } of sayings) {
+      if (impossible !== undefined) return `the link reads ${impossible}, and there are no such things`;
+      const place = denied.find((one) => facts[one] === 1);
+      if (place === undefined) continue;
+      const fact = factInWords(this.#universe, ...this.#universe.factAt(place), facts);
+      return `a state or a message denies that ${fact}`;
+    }
+    return null;
   }
 }

@@ -1,6 +1,7 @@
 /** Small clusters, in which formulas can be evaluated and actions taken. */
-import type { Declaration, Formula, Sort, Variable } from "../../../spec/proof/formula.ts";
+import type { Declaration, Formula, Sort } from "../../../spec/proof/formula.ts";
 import { type Action, conditionsOf, declarationsOf, type Specification } from "../../../spec/proof/specification.ts";
+import { Evaluator, type Test } from "./evaluator.ts";
 
 /** 1 for each fact that is true, and 0 for each one that is not: all combinations of things for each relation. */
 export type Facts = Uint8Array;
@@ -14,26 +15,31 @@ export interface Step {
   readonly with: Arguments;
 }
 
+/** For each sort: how many things there are, at least 1, or their numbers in rising order if these have gaps. */
+export type Things = Readonly<Record<string, number | readonly number[]>>;
+
 /** A specification with a number of things of each sort. */
 export class Universe {
   readonly specification: Specification;
   readonly relations: readonly Declaration[];
   /** How many numbers {@link Facts} have. */
   readonly size: number;
-  /** How many things there are, by the name of their sort. */
-  readonly sizes: Readonly<Record<string, number>>;
-  readonly #offsets = new Map<Declaration, number>();
-  readonly #bindings = new Map<Variable, number>();
+  readonly evaluator: Evaluator = new Evaluator(this);
+  readonly #numbers: ReadonlyMap<string, readonly number[]>;
+  readonly #places = new Map<Declaration, readonly [number, number]>();
+  readonly #tests = new Map<Formula, Test>();
 
-  /** @param sizes - how many things there are, by the name of their sort: integers of at least 1 */
-  constructor(specification: Specification, sizes: Readonly<Record<string, number>>) {
+  constructor(specification: Specification, things: Things) {
     this.specification = specification;
-    this.sizes = sizes;
+    this.#numbers = new Map(
+      Object.entries(things).map(([name, all]) => [name, typeof all === "number" ? [...Array(all).keys()] : all]),
+    );
     this.relations = declarationsOf(specification);
     let size = 0;
     for (const relation of this.relations) {
-      this.#offsets.set(relation, size);
-      size += relation.sorts.reduce((count, sort) => count * this.sizeOf(sort), 1);
+      const count = relation.sorts.reduce((product, sort) => product * this.sizeOf(sort), 1);
+      this.#places.set(relation, [size, size + count]);
+      size += count;
     }
     this.size = size;
   }
@@ -42,21 +48,43 @@ export class Universe {
   factsAtTheBeginning(): Facts {
     const facts = new Uint8Array(this.size);
     for (const { relation, holds } of this.specification.given) {
-      for (const things of this.combinations(relation.declaration.sorts)) {
-        if (holds(things, (sort) => this.sizeOf(sort))) facts[this.placeOf(relation.declaration, things)] = 1;
+      const { declaration } = relation;
+      for (const things of this.combinations(declaration.sorts)) {
+        const numbers = things.map((thing, i) => this.numbersOf(declaration.sorts[i]!)[thing]!);
+        if (holds(numbers, (sort) => this.sizeOf(sort))) facts[this.placeOf(declaration, things)] = 1;
       }
     }
     return facts;
   }
 
-  sizeOf({ name }: Sort): number {
-    return this.sizes[name]!;
+  /** The number of each thing of a sort, as a link names it. */
+  numbersOf({ name }: Sort): readonly number[] {
+    return this.#numbers.get(name)!;
+  }
+
+  sizeOf(sort: Sort): number {
+    return this.numbersOf(sort).length;
+  }
+
+  /** The place of the first fact of a relation, and the place after its last. */
+  placesOf(relation: Declaration): readonly [number, number] {
+    return this.#places.get(relation)!;
+  }
+
+  offsetOf(relation: Declaration): number {
+    return this.placesOf(relation)[0];
+  }
+
+  /** The fact at a place. */
+  factAt(place: number): readonly [Declaration, Arguments] {
+    const relation = this.relations.find((one) => place < this.placesOf(one)[1])!;
+    return [relation, [...this.combinations(relation.sorts)][place - this.offsetOf(relation)]!];
   }
 
   /** The place of a fact among all facts. */
   placeOf(relation: Declaration, things: Arguments): number {
     const place = relation.sorts.reduce((sum, sort, i) => sum * this.sizeOf(sort) + things[i]!, 0);
-    return this.#offsets.get(relation)! + place;
+    return this.offsetOf(relation) + place;
   }
 
   /** Every combination of things of these sorts. */
@@ -77,9 +105,11 @@ export class Universe {
     }
   }
 
-  /** Whether a formula without free variables is true. */
+  /** Whether a formula is true, with the current values of its free variables. */
   isTrue(formula: Formula, facts: Facts): boolean {
-    return this.#holds(formula, facts);
+    if (!this.#tests.has(formula)) this.#tests.set(formula, this.evaluator.compile(formula));
+    this.evaluator.facts = facts;
+    return this.#tests.get(formula)!();
   }
 
   /** Every action with every combination of arguments. */
@@ -92,52 +122,18 @@ export class Universe {
   /** The facts after a step, or `null` if its conditions are not fulfilled. */
   after({ action, with: things }: Step, before: Facts): Facts | null {
     action.parameters.forEach((parameter, i) => {
-      this.#bindings.set(parameter, things[i]!);
+      this.evaluator.cellOf(parameter).value = things[i]!;
     });
-    if (!conditionsOf(action).every((condition) => this.#holds(condition, before))) return null;
+    if (!conditionsOf(action).every((condition) => this.isTrue(condition, before))) return null;
     const after = before.slice();
     for (const { relation, variables, becomes } of action.effect) {
       for (const terms of this.combinations(relation.sorts)) {
         variables.forEach((variable, i) => {
-          this.#bindings.set(variable, terms[i]!);
+          this.evaluator.cellOf(variable).value = terms[i]!;
         });
-        after[this.placeOf(relation, terms)] = this.#holds(becomes, before) ? 1 : 0;
+        after[this.placeOf(relation, terms)] = this.isTrue(becomes, before) ? 1 : 0;
       }
     }
     return after;
-  }
-
-  #holds(formula: Formula, facts: Facts): boolean {
-    const holds = (part: Formula): boolean => this.#holds(part, facts);
-    switch (formula.type) {
-      case "relation": {
-        const things = formula.terms.map((term) => this.#bindings.get(term)!);
-        return facts[this.placeOf(formula.relation, things)] === 1;
-      }
-      case "equal":
-        return this.#bindings.get(formula.terms[0]) === this.#bindings.get(formula.terms[1]);
-      case "not":
-        return !holds(formula.part);
-      case "and":
-        return formula.parts.every(holds);
-      case "or":
-        return formula.parts.some(holds);
-      case "implies":
-        return !holds(formula.parts[0]) || holds(formula.parts[1]);
-      case "forall":
-        return this.#everywhere(formula.variables, () => holds(formula.body));
-      case "exists":
-        return !this.#everywhere(formula.variables, () => !holds(formula.body));
-    }
-  }
-
-  /** Whether `test` is true for all things that the variables can stand for. */
-  #everywhere([first, ...others]: readonly Variable[], test: () => boolean): boolean {
-    if (first === undefined) return test();
-    for (let thing = 0; thing < this.sizeOf(first.sort); thing++) {
-      this.#bindings.set(first, thing);
-      if (!this.#everywhere(others, test)) return false;
-    }
-    return true;
   }
 }

@@ -1,6 +1,6 @@
 /** What has to be true for the invariants of a specification to hold in every reachable state. */
 import type { Action, Invariant, Specification } from "../../../spec/proof/specification.ts";
-import { afterAction, asserted, atTheBeginning, background, smtOf } from "./smtlib.ts";
+import { afterAction, asserted, atTheBeginning, background, comment, smtOf } from "./smtlib.ts";
 
 /** One condition: an invariant holds at the beginning, or an action preserves it. */
 export interface Condition {
@@ -33,7 +33,7 @@ export function conditionsFor(specification: Specification): readonly Condition[
         ...known,
         ...hypotheses,
         ...afterAction(action, (changed) => [
-          `; Afterwards it is no longer true: ${invariant.words}`,
+          comment(`Afterwards it is no longer true: ${invariant.words}`),
           `(assert (not ${smtOf(invariant.formula, undefined, changed)}))`,
         ]),
       ],

@@ -2,7 +2,7 @@
 import { InputError } from "../../checker/index.ts";
 import { packagedZ3 } from "./packaged-z3.ts";
 import { installedProgram } from "./program.ts";
-import type { Solver } from "./solver.ts";
+import { type Solver, usualSeconds } from "./solver.ts";
 
 /** The solvers that can be used, in the order in which they are looked for. */
 export const solverNames: readonly ["z3-solver", "z3", "cvc5"] = ["z3-solver", "z3", "cvc5"];
@@ -16,20 +16,21 @@ const remedy =
 /**
  * Opens a solver; the first that is installed if none is named.
  *
+ * @param seconds - the time limit for one question
  * @throws InputError `solver-missing` if it is not installed
  */
-export async function installedSolver(name?: SolverName): Promise<Solver> {
+export async function installedSolver(name?: SolverName, seconds: number = usualSeconds): Promise<Solver> {
   for (const wanted of name === undefined ? solverNames : [name]) {
-    const solver = wanted === "z3-solver" ? await packaged() : installedProgram(wanted);
+    const solver = wanted === "z3-solver" ? await packaged(seconds) : installedProgram(wanted, seconds);
     if (solver !== null) return solver;
   }
   const what = name === undefined ? "there is no solver on this machine" : `the solver ${name} is not installed`;
   throw new InputError("solver-missing", `prove: ${what}\n${remedy}`);
 }
 
-async function packaged(): Promise<Solver | null> {
+async function packaged(seconds: number): Promise<Solver | null> {
   try {
-    return await packagedZ3();
+    return await packagedZ3(seconds);
   } catch (error) {
     if ((error as { readonly code?: unknown }).code === "ERR_MODULE_NOT_FOUND") return null;
     throw error;

@@ -5,7 +5,7 @@ import { type Solution, type Solver, valuesIn } from "./solver.ts";
 export const mostSteps = 100_000_000;
 
 /** Loads the package. Rejects if it is not installed. */
-export async function packagedZ3(): Promise<Solver> {
+export async function packagedZ3(seconds: number): Promise<Solver> {
   const { init, killThreads } = await import("z3-solver");
   const { Z3: z3, em: module } = await init();
 
@@ -18,6 +18,8 @@ export async function packagedZ3(): Promise<Solver> {
     z3.del_config(config);
     const solver = z3.mk_solver(context);
     z3.solver_inc_ref(context, solver);
+    // Z3 forgets an interruption that comes before it has begun, so it is repeated.
+    const limit = setInterval(() => z3.interrupt(context), seconds * 1000);
     try {
       z3.solver_from_string(context, solver, commands.join("\n"));
       const code = z3.get_error_code(context);
@@ -27,6 +29,7 @@ export async function packagedZ3(): Promise<Solver> {
       const model = z3.model_to_string(context, z3.solver_get_model(context, solver));
       return { answer: "sat", values: valuesIn(model, constants) };
     } finally {
+      clearInterval(limit);
       z3.solver_dec_ref(context, solver);
       z3.del_context(context);
     }

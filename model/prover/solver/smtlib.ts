@@ -35,6 +35,7 @@ export function smtOf(formula: Formula, names: Names = new Names(), changed: Cha
         ? String(formula.type === "and")
         : `(${formula.type} ${formula.parts.map(write).join(" ")})`;
     default:
+      if (formula.variables.length === 0) return write(formula.body);
       return names.within(
         formula.variables,
         (letters) => `(${formula.type} (${sorted(letters, formula.variables)}) ${write(formula.body)})`,
@@ -55,13 +56,19 @@ export function background(specification: Specification): readonly string[] {
 
 /** A statement that is assumed to be true. */
 export function asserted({ words, formula }: Statement): readonly string[] {
-  return [`; ${words}`, `(assert ${smtOf(formula)})`];
+  return [comment(words), `(assert ${smtOf(formula)})`];
+}
+
+/** A comment. A line break in a user's words must not end it. */
+export function comment(words: string): string {
+  return `; ${words}`.replaceAll(/\s+/g, " ");
 }
 
 /** At the beginning, no relation holds for anything. */
 export function atTheBeginning({ relations }: Specification): readonly string[] {
   return relations.map(({ declaration: { name, sorts } }) => {
-    const letters = sorts.map((_, place) => `x${place}`);
+    if (sorts.length === 0) return `(assert (not ${name}))`;
+    const letters = sorts.map((_, place) => `x.${place}`);
     const variables = sorts.map((sort) => ({ sort }));
     return `(assert (forall (${sorted(letters, variables)}) (not (${name} ${letters.join(" ")}))))`;
   });
@@ -87,7 +94,7 @@ export function afterAction(action: Action, then: (changed: Changed) => readonly
   names.within(action.parameters, (letters) => {
     const changed: Changed = new Set(action.effect.map(({ relation }) => relation));
     lines.push(
-      `; The action “${action.name}”.`,
+      comment(`The action “${action.name}”.`),
       ...letters.map((letter, place) => `(declare-const ${letter} ${action.parameters[place]!.sort.name})`),
       ...conditionsOf(action).map((condition) => `(assert ${smtOf(condition, names)})`),
       ...action.effect.map(({ relation, variables, becomes }) =>

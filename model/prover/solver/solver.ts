@@ -8,6 +8,9 @@ export interface Solution {
   readonly values: ReadonlyMap<string, boolean>;
 }
 
+/** The time limit for one question. The answer is then `unknown`. */
+export const usualSeconds = 60;
+
 /** Decides whether commands can all be true. */
 export interface Solver {
   readonly name: string;

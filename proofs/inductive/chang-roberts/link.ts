@@ -11,7 +11,10 @@ export const changRobertsLink: Link<ChangRoberts> = {
     // Every order of the ring: it may begin with the highest process.
     configurations: (size, parameters) => ordersOf(size).map((processes) => ({ processes, parameters })),
   },
-  sizes: () => ({}),
+  generate: (all, { choose }) => ({
+    processes: all.reduce<readonly number[]>((ring, one) => ring.toSpliced(choose(ring.length + 1), 0, one), []),
+    parameters: { initiators: null, announce: true },
+  }),
   *given({ processes }) {
     for (const a of processes.keys()) {
       for (const b of processes.keys()) {
@@ -22,7 +25,8 @@ export const changRobertsLink: Link<ChangRoberts> = {
       }
     }
   },
-  *facts({ process, state, inbox }) {
+  *facts({ process, state, leadership: { leader }, inbox }) {
+    if (leader !== null) yield leader === process ? ["leads", process] : ["follows", process, leader];
     if (state.role === "lost" || state.role === "following") yield ["hasLost", process];
     if (state.role === "following") yield ["follows", process, state.leader - 1];
     if (state.role === "elected") yield ["leads", process];

@@ -1,6 +1,6 @@
 import { garciaMolinaModel } from "../../../impl/algorithms/garcia-molina/model.ts";
 import type { GarciaMolina } from "../../../spec/algorithms/garcia-molina/vocabulary.ts";
-import type { Link } from "../../../spec/proof/link.ts";
+import { above, type Link } from "../../../spec/proof/link.ts";
 import { garciaMolina } from "./proof.ts";
 
 /** Garcia-Molina's algorithm, as the proof sees it. If messages arrive in time, a silent process is down. */
@@ -8,18 +8,20 @@ export const garciaMolinaLink: Link<GarciaMolina> = {
   specification: garciaMolina,
   model: garciaMolinaModel,
   network: { network: "fifo", timing: "timely" },
-  sizes: () => ({}),
+  // Without clocks, the failure detector is inaccurate.
+  generate: (_, { choose }) => (choose(3) === 0 ? { timing: "asynchronous" } : {}),
   *given(_configuration, { timing }) {
     if (timing === "timely") yield ["isAccurate"];
   },
-  *facts({ process, status, state }, { process: processes }) {
+  *facts({ process, status, state, leadership }) {
+    if (leadership.leader === process) yield ["leads", process];
     if (status !== "up") return;
     const hasOutranked = state.role === "halting" || state.role === "reorganizer" || state.role === "coordinator";
     if (!hasOutranked) return;
-    for (let other = process + 1; other < processes!; other++) yield ["foundDown", process, other];
+    yield ["foundDown", process, above(process)];
     // Processes are halted from the highest down.
     const last = state.role === "halting" ? state.pending : 0;
-    for (let other = last; other < process; other++) yield ["halted", process, other];
+    yield ["halted", process, above(last - 1, process)];
     if (state.role === "coordinator") yield ["leads", process];
   },
 };

@@ -1,6 +1,8 @@
 import { raftModel } from "../../../impl/algorithms/raft/model.ts";
-import type { Raft } from "../../../spec/algorithms/raft/vocabulary.ts";
-import type { Link } from "../../../spec/proof/link.ts";
+import type { LogPosition, Raft, RaftDurable } from "../../../spec/algorithms/raft/vocabulary.ts";
+import type { RaftLog } from "../../../spec/algorithms/raft-log/vocabulary.ts";
+import type { RaftProduction } from "../../../spec/algorithms/raft-production/vocabulary.ts";
+import { below, type Dice, type Fact, type Link, type Seen } from "../../../spec/proof/link.ts";
 import { raft } from "./proof.ts";
 
 /** Raft's election, as the proof sees it. */
@@ -8,14 +10,37 @@ export const raftLink: Link<Raft> = {
   specification: raft,
   model: raftModel,
   sizes: ({ bounds }) => ({ term: bounds["term"]! + 1 }),
-  *facts({ process, state, inbox }) {
-    for (let term = 0; term < state.term; term++) yield ["past", process, term];
-    if (state.votedFor !== null) yield ["votedFor", process, state.votedFor - 1];
-    if (state.role === "leader") yield ["leads", process, state.term];
-    for (const { from, message } of inbox) {
-      if (message.type === "RequestVote") yield ["granted", from, message.term, from];
-      if (message.type === "RequestVoteResponse" && message.voteGranted) yield ["granted", from, message.term, process];
-      if (message.type === "AppendEntries") yield ["leads", from, message.term];
-    }
-  },
+  lasting: ["granted", "leads"],
+  generate: (processes, dice) => ({ disks: processes.map(() => generateDisk(dice)) }),
+  facts: readElection,
 };
+
+/** What a process and its messages say about terms, votes and leaders. */
+export function* readElection({
+  process,
+  state,
+  leadership,
+  inbox,
+}: Seen<Raft> | Seen<RaftProduction> | Seen<RaftLog>): Generator<Fact> {
+  yield ["past", process, below(state.term)];
+  if (state.votedFor !== null) {
+    yield ["votedFor", process, state.votedFor - 1];
+    yield ["granted", process, state.term, state.votedFor - 1];
+  }
+  if (state.role === "candidate") for (const voter of state.votes) yield ["granted", voter - 1, state.term, process];
+  if (state.role === "leader") yield ["leads", process, state.term];
+  if (leadership.leader !== null) yield ["leads", leadership.leader, leadership.epoch!];
+  for (const { from, message } of inbox) {
+    if (message.type === "RequestVote") yield ["granted", from, message.term, from];
+    if (message.type === "RequestVoteResponse" && message.voteGranted) yield ["granted", from, message.term, process];
+    if (message.type === "AppendEntries") yield ["leads", from, message.term];
+  }
+}
+
+/** A process in any term, which has not voted in it. Most logs are empty, so that most candidates can win. */
+export function generateDisk({ epoch, choose }: Dice): RaftDurable {
+  const term = epoch();
+  const log: LogPosition =
+    choose(4) === 0 ? { term: Math.min(term, choose(3)), index: choose(3) } : { term: 0, index: 0 };
+  return { term, votedFor: null, log };
+}

@@ -17,31 +17,45 @@ import {
   implies,
   not,
   or,
+  type Sort,
   sort,
   type Variable,
 } from "../../../spec/proof/formula.ts";
-import { relation } from "../../../spec/proof/relation.ts";
+import { type Relation, relation } from "../../../spec/proof/relation.ts";
 import { action, harmless, type Specification } from "../../../spec/proof/specification.ts";
 import { quorums, totalOrder } from "../../../spec/proof/theories.ts";
 
-const process = sort("process", "p q r s");
-const term = sort("term", "t u v", 0);
-const quorum = sort("quorum", "A B");
+export const process: Sort<"process"> = sort("process", "p q r s");
+export const term: Sort<"term"> = sort("term", "t u v", 0);
+export const quorum: Sort<"quorum"> = sort("quorum", "A B");
 
 const terms = totalOrder(term);
 const majorities = quorums(process, quorum);
-const [isEarlier, isMember] = [terms.relation, majorities.relation];
+export const isEarlier: Relation<readonly [typeof term, typeof term]> = terms.relation;
+export const isMember: Relation<readonly [typeof process, typeof quorum]> = majorities.relation;
 
-const past = relation("past", [process, term], "{1} has left {2}");
+export const past: Relation<readonly [typeof process, typeof term]> = relation(
+  "past",
+  [process, term],
+  "{1} has left {2}",
+);
 const votedFor = relation("votedFor", [process, process], "the disk of {1} says that it voted for {2} in its term");
-const granted = relation("granted", [process, term, process], "{1} granted its vote in {2} to {3}");
-const leads = relation("leads", [process, term], "{1} became the leader of {2}");
+export const granted: Relation<readonly [typeof process, typeof term, typeof process]> = relation(
+  "granted",
+  [process, term, process],
+  "{1} granted its vote in {2} to {3}",
+);
+export const leads: Relation<readonly [typeof process, typeof term]> = relation(
+  "leads",
+  [process, term],
+  "{1} became the leader of {2}",
+);
 const elected = relation("elected", [term, quorum], "{2} elected the leader of {1}", "history");
 
 type Process = Variable<"process">;
 type Term = Variable<"term">;
 
-const isInTerm = (p: Process, t: Term): Formula =>
+export const isInTerm = (p: Process, t: Term): Formula =>
   and(
     not(past(p, t)),
     forall([term], (u) => implies(isEarlier(u, t), past(p, u))),
@@ -132,11 +146,9 @@ export const raft: Specification = {
       formula: forall([term, quorum], (t, A) =>
         implies(
           elected(t, A),
-          exists([process], (c) =>
-            and(
-              leads(c, t),
-              forall([process], (p) => implies(isMember(p, A), granted(p, t, c))),
-            ),
+          and(
+            exists([process], (c) => leads(c, t)),
+            forall([process, process], (c, p) => implies(leads(c, t), isMember(p, A), granted(p, t, c))),
           ),
         ),
       ),

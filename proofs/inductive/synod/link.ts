@@ -1,6 +1,6 @@
 import { synodModel } from "../../../impl/algorithms/synod/model.ts";
-import type { Synod } from "../../../spec/algorithms/synod/vocabulary.ts";
-import type { Link } from "../../../spec/proof/link.ts";
+import type { Proposal, Synod, SynodMessage, SynodState } from "../../../spec/algorithms/synod/vocabulary.ts";
+import { above, below, type Denial, type Fact, type Link, type Seen } from "../../../spec/proof/link.ts";
 import { synod } from "./proof.ts";
 
 /** The synod, as the proof sees it. The values are the processes, and ballot 1 is the first. */
@@ -8,19 +8,61 @@ export const synodLink: Link<Synod> = {
   specification: synod,
   model: synodModel,
   sizes: ({ bounds, nodes }) => ({ ballot: bounds["ballot"]!, value: nodes }),
-  *facts({ process, state, inbox }, { ballot: ballots }) {
-    if (state.role === "learner") {
-      yield ["chosen", state.chosen.ballot - 1, state.chosen.value - 1];
-      for (let ballot = 1; ballot <= ballots!; ballot++) yield ["left", process, ballot - 1];
-    } else {
-      for (let ballot = 1; ballot < state.promised; ballot++) yield ["left", process, ballot - 1];
-    }
-    for (const { from, message } of inbox) {
-      // A proposer promises its own ballot when it starts it, and accepts its own proposal when it makes it.
-      if (message.type === "prepare" || message.type === "promise") yield ["promised", from, message.ballot - 1];
-      if (message.type === "accept" || message.type === "accepted") yield ["accepted", from, message.ballot - 1];
-      if (message.type === "accept") yield ["proposed", message.ballot - 1, message.value - 1];
-      if (message.type === "chosen") yield ["chosen", message.ballot - 1, message.value - 1];
-    }
+  lasting: ["promised", "proposed", "accepted", "chosen"],
+  generate: (processes, { epoch, choose }) => ({
+    parameters: { ...synodModel.parameters!, backOff: choose(4) > 0 },
+    disks: processes.map(() => ({ promised: epoch(), accepted: null })),
+  }),
+  *facts(seen) {
+    const { state, leadership, inbox } = seen;
+    yield* readState(seen, state);
+    if (leadership.leader !== null) yield readLeader(state, leadership.leader);
+    for (const { from, message } of inbox) yield* readMessage(from, message);
   },
 };
+
+/** A process may only report a leader that was chosen. */
+export function readLeader(state: SynodState, leader: number): Fact {
+  return ["chosen", (state.role === "learner" ? state.chosen.ballot : state.promised) - 1, leader];
+}
+
+/** What the state of a process says. */
+export function* readState(
+  { process, size }: Pick<Seen<Synod>, "process" | "size">,
+  state: SynodState,
+): Generator<Fact | Denial> {
+  if (state.role === "learner") {
+    yield ["chosen", state.chosen.ballot - 1, state.chosen.value - 1];
+    yield ["left", process, below()];
+    // The proposer took part in its own ballot. In a cluster of one, no message shows this.
+    const { ballot, value } = state.chosen;
+    yield* readMessage((ballot - 1) % size, { type: "prepare", ballot });
+    yield* readMessage((ballot - 1) % size, { type: "accept", ballot, value });
+    return;
+  }
+  const ballot = state.promised - 1;
+  yield ["left", process, below(ballot)];
+  if (state.accepted !== null) yield ["accepted", process, state.accepted.ballot - 1];
+  yield* readLatest([process], state.accepted, Number.POSITIVE_INFINITY);
+  if (state.role === "proposing") for (const voter of state.votes) yield ["accepted", voter - 1, ballot];
+  if (state.role !== "preparing") return;
+  const acceptors = state.promises.map((acceptor) => acceptor - 1);
+  for (const acceptor of acceptors) yield ["promised", acceptor, ballot];
+  yield* readLatest(acceptors, state.highest, ballot);
+}
+
+/** What a message says. A proposer promises its own ballot when it starts it, and accepts its own proposal. */
+export function* readMessage(from: number, message: SynodMessage): Generator<Fact | Denial> {
+  const ballot = message.ballot - 1;
+  if (message.type === "prepare" || message.type === "promise") yield ["promised", from, ballot];
+  if (message.type === "promise") yield* readLatest([from], message.accepted, ballot);
+  if (message.type === "accept" || message.type === "accepted") yield ["accepted", from, ballot];
+  if (message.type === "accept") yield ["proposed", ballot, message.value - 1];
+  if (message.type === "chosen") yield ["chosen", ballot, message.value - 1];
+}
+
+/** This was proposed, and before the ballot `end` these acceptors have accepted nothing later. */
+function* readLatest(acceptors: readonly number[], latest: Proposal | null, end: number): Generator<Fact | Denial> {
+  if (latest !== null) yield ["proposed", latest.ballot - 1, latest.value - 1];
+  for (const acceptor of acceptors) yield { not: ["accepted", acceptor, above((latest?.ballot ?? 0) - 1, end)] };
+}

@@ -16,15 +16,16 @@ import {
   implies,
   not,
   or,
+  type Sort,
   sort,
   type Variable,
 } from "../../../spec/proof/formula.ts";
-import { type Effect, relation } from "../../../spec/proof/relation.ts";
+import { type Effect, type Relation, relation } from "../../../spec/proof/relation.ts";
 import { action, harmless, type Specification } from "../../../spec/proof/specification.ts";
 import { owners, quorums, totalOrder } from "../../../spec/proof/theories.ts";
 
-const process = sort("process", "p q r s");
-const ballot = sort("ballot", "b c d");
+export const process: Sort<"process"> = sort("process", "p q r s");
+export const ballot: Sort<"ballot"> = sort("ballot", "b c d");
 const value = sort("value", "v w");
 const quorum = sort("quorum", "A B");
 
@@ -33,7 +34,11 @@ const proposers = owners(process, ballot);
 const majorities = quorums(process, quorum);
 const [isEarlier, owns, isMember] = [ballots.relation, proposers.relation, majorities.relation];
 
-const left = relation("left", [process, ballot], "{1} accepts nothing in {2} any more");
+export const left: Relation<readonly [typeof process, typeof ballot]> = relation(
+  "left",
+  [process, ballot],
+  "{1} accepts nothing in {2} any more",
+);
 const promised = relation("promised", [process, ballot], "{1} has promised {2}");
 const proposed = relation("proposed", [ballot, value], "{2} was proposed in {1}");
 const accepted = relation("accepted", [process, ballot], "{1} accepted what was proposed in {2}");

@@ -2,41 +2,55 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { choosingBy } from "../../../model/checker/index.ts";
+import { exhibits } from "../../../model/museum/index.ts";
 import { patched, type Replacement } from "../../../model/museum/patch.ts";
-import { moduleOf } from "../../../model/museum/sources.ts";
+import { modelFrom, moduleOf, sourcesOf } from "../../../model/museum/sources.ts";
 import { packageRoot } from "../../../model/package-root.ts";
-import { compareAll, compareWalks } from "../../../model/prover/comparison/check.ts";
+import { compareAll } from "../../../model/prover/comparison/check.ts";
+import { compareGenerated, generatedClusters } from "../../../model/prover/comparison/local.ts";
+import type { Raft } from "../../../spec/algorithms/raft/vocabulary.ts";
 import type { Link } from "../../../spec/proof/link.ts";
 import type { Protocol } from "../../../spec/protocol.ts";
 import type { Vocabulary } from "../../../spec/vocabulary.ts";
 import { changRobertsLink } from "../chang-roberts/link.ts";
 import { garciaMolinaLink } from "../garcia-molina/link.ts";
-import { proofs } from "../index.ts";
+import { proofOfClaim, proofs } from "../index.ts";
 import { leaseLink } from "../lease/link.ts";
 import { leaseInTimeLink } from "../lease-time/link.ts";
 import { raftLink } from "../raft/link.ts";
 import { synodLink } from "../synod/link.ts";
 import { tokenRingLink } from "../token-ring/link.ts";
 
-describe.each(Object.entries(proofs))("%s", (_, { link, explored, walked }) => {
-  test("every transition of small clusters is a step of the proof, and every action of the proof is taken", {
-    tags: "long",
-  }, () => {
-    const results = explored.map((conditions) => compareAll(link, conditions));
-    for (const { difference, transitions } of results) {
-      expect(difference).toBeUndefined();
+describe.each(Object.entries(proofs))("%s", (_, { link, explored }) => {
+  test("every transition of small clusters is a step of the proof", { tags: "long" }, () => {
+    for (const conditions of explored) {
+      const { difference, transitions } = compareAll(link, conditions);
+      expect(difference?.reason).toBeUndefined();
       expect(transitions).toBeGreaterThan(400);
     }
-    const never = link.specification.actions.filter(({ name }) => results.every(({ taken }) => taken[name] === 0));
-    expect(never.map(({ name }) => name)).toEqual([]);
   });
 
-  test("five processes take the steps of the proof on random walks", { tags: "long" }, () => {
-    const { difference, transitions } = compareWalks(link, walked, 20, choosingBy(1979));
-    expect(difference).toBeUndefined();
-    expect(transitions).toBeGreaterThan(400);
+  test("every step from generated states is a step of the proof, and every action is taken", { tags: "long" }, () => {
+    const { difference, steps, taken } = compareGenerated(link, generatedClusters.whole);
+    expect(difference?.reason).toBeUndefined();
+    expect(Object.keys(steps)).toEqual(expect.arrayContaining(["start", "receive", "crash", "restart"]));
+    expect(Object.keys(taken).filter((name) => taken[name] === 0)).toEqual([]);
   });
+});
+
+/** These bugs need a change of members or a compacted log, which the proof of `raft-log` does not cover. */
+const outsideThePremises = ["compacted-log-votes-empty", "single-change-too-early", "majority-of-the-union"];
+
+/** The exhibits of the museum that violate a proved claim. */
+const exhibited = exhibits.filter(
+  ({ name, place, claim }) => proofOfClaim(place.algorithm, claim) !== undefined && !outsideThePremises.includes(name),
+);
+
+test.each(exhibited)("the museum's bug $name is found from generated states", { tags: "long" }, async (exhibit) => {
+  const { link } = proofOfClaim(exhibit.place.algorithm, exhibit.claim)!;
+  const { protocol } = await modelFrom(sourcesOf(exhibit).buggy, exhibit);
+  const { difference } = compareGenerated({ ...link, model: { ...link.model, protocol } }, generatedClusters.whole);
+  expect(difference?.reason).toBeDefined();
 });
 
 /** A proof with a reducer whose source has a change. */
@@ -142,5 +156,62 @@ describe("a mistake in another reducer is found", () => {
       ["lease: 6 }", "lease: 3 }"],
     );
     expect(compareAll(wrong, { nodes: 3, bounds: { epoch: 2 } }).difference).toBeDefined();
+  });
+});
+
+describe("a mistake that small clusters hide is found from generated states", () => {
+  const find = <V extends Vocabulary>(link: Link<V>) => compareGenerated(link, generatedClusters.whole).difference;
+  const { protocol } = raftLink.model;
+  const changeRaft = (parts: Partial<typeof protocol>): typeof raftLink => ({
+    ...raftLink,
+    model: { ...raftLink.model, protocol: { ...protocol, ...parts } },
+  });
+
+  test("synod: a proposer takes the last reported value instead of that of the highest ballot", async () => {
+    const source = ["impl/algorithms/synod/synod.ts", "synod"] as const;
+    const wrong = await changed(synodLink, source, ["(b !== null && a.ballot < b.ballot)", "b !== null"]);
+    expect(find(wrong)).toMatchObject({ happening: { letter: { message: { type: "promise" } } } });
+  });
+
+  test("four votes as a quorum, which takes eight processes", async () => {
+    const wrong = await changed(
+      raftLink,
+      ["impl/algorithms/raft/raft.ts", "raft"],
+      [`tally(cluster.processes, votes) !== "won"`, `votes.length < 4 && tally(cluster.processes, votes) !== "won"`],
+    );
+    expect(find(wrong)?.configuration.processes.length).toBeGreaterThanOrEqual(8);
+  });
+
+  test("`durable` keeps 32 bits of the term", () => {
+    const wrong = changeRaft({ durable: (state) => ({ ...protocol.durable(state), term: state.term >>> 0 }) });
+    expect(find(wrong)).toMatchObject({ happening: { type: "crash" } });
+  });
+
+  test("`init` forgets the vote", () => {
+    const wrong = changeRaft({ init: (cluster, disk) => ({ ...protocol.init(cluster, disk), votedFor: null }) });
+    expect(find(wrong)).toMatchObject({ happening: { type: "crash" } });
+  });
+
+  test.each([
+    ["a candidate as the leader", (state: Raft["State"]) => ({ leader: state.votedFor, epoch: state.term })],
+    ["no epoch", (state: Raft["State"]) => ({ leader: state.role === "leader" ? state.votedFor : null })],
+    ["one epoch", (state: Raft["State"]) => ({ leader: state.role === "leader" ? state.votedFor : null, epoch: 1 })],
+  ])("`leadership` reports %s", (_, report) => {
+    expect(find(changeRaft({ leadership: (_cluster, state) => report(state) }))).toBeDefined();
+  });
+
+  test("a request clears the vote", () => {
+    const wrong = changeRaft({
+      step: (cluster, state, event) =>
+        event.type === "request" ? [{ ...state, votedFor: null }] : protocol.step(cluster, state, event),
+    });
+    expect(find(wrong)).toMatchObject({ happening: { type: "request" } });
+  });
+
+  test("the reducer throws", () => {
+    const step = (): never => {
+      throw new Error("no such role");
+    };
+    expect(find(changeRaft({ step }))?.reason).toContain("no such role");
   });
 });

@@ -1,11 +1,11 @@
 /** Every proof is complete, is not vacuous, and proves claims of the package. */
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { registry } from "../../../model/catalogue/registry.ts";
+import { checkSpecification } from "../../../model/prover/check-specification.ts";
 import { clusterOf, successfulRun } from "../../../model/prover/finite/cluster.ts";
 import { deciding } from "../../../model/prover/prove.ts";
 import type { Solver } from "../../../model/prover/solver/solver.ts";
-import { relationsIn } from "../../../spec/proof/formula.ts";
-import { algorithmOf, conditionsOf } from "../../../spec/proof/specification.ts";
+import { algorithmOf } from "../../../spec/proof/specification.ts";
 import { proofs } from "../index.ts";
 import { agreeingSolvers } from "./agreeing-solvers.ts";
 
@@ -37,13 +37,8 @@ describe.each(Object.entries(proofs))("%s", (name, { link: { specification }, su
     expect(successfulRun(clusterOf(specification, 3, success))?.steps.length).toBeGreaterThan(0);
   });
 
-  test("relations that only the proof needs do not affect others", () => {
-    const isHistory = ({ kind }: { readonly kind: string }): boolean => kind === "history";
-    for (const action of specification.actions) {
-      expect(conditionsOf(action).flatMap(relationsIn).filter(isHistory)).toEqual([]);
-      const others = action.effect.filter(({ relation }) => !isHistory(relation));
-      expect(others.flatMap(({ becomes }) => relationsIn(becomes)).filter(isHistory)).toEqual([]);
-    }
+  test("it is well formed and decidable, and relations that only the proof needs do not affect others", () => {
+    expect(() => checkSpecification(specification)).not.toThrow();
   });
 
   test("it proves claims of the algorithm", () => {

@@ -1,6 +1,6 @@
 import { tokenRingModel } from "../../../impl/algorithms/token-ring/model.ts";
 import type { TokenRing } from "../../../spec/algorithms/token-ring/vocabulary.ts";
-import type { Link } from "../../../spec/proof/link.ts";
+import { below, type Link } from "../../../spec/proof/link.ts";
 import { tokenRing } from "./proof.ts";
 
 /** The token ring with generations, as the proof sees it. Generation 1 is its first. */
@@ -8,8 +8,12 @@ export const tokenRingLink: Link<TokenRing> = {
   specification: tokenRing,
   model: tokenRingModel,
   sizes: ({ bounds }) => ({ generation: bounds["generation"]! }),
-  *facts({ process, state, inbox }) {
-    for (let generation = 1; generation <= state.generation; generation++) yield ["knows", process, generation - 1];
+  lasting: ["given", "leads"],
+  generate: (processes, { epoch }) => ({ disks: processes.map(epoch) }),
+  *facts({ process, state, leadership: { leader, epoch }, inbox }) {
+    yield ["knows", process, below(state.generation)];
+    if (leader !== null) yield ["leads", leader, epoch! - 1];
+    if (state.role === "passing") yield ["given", state.generation - 1, state.to - 1];
     if (state.role === "leading") yield ["leads", process, state.generation - 1];
     for (const { from, message } of inbox) {
       if (message.type === "token") yield ["given", message.generation - 1, process];

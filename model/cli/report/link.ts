@@ -1,0 +1,127 @@
+/** Prints how a reducer was compared with its proof. */
+import type { Conditions } from "../../../spec/proof/link.ts";
+import { hanging } from "../../output/text/layout.ts";
+import { counted, grouped, listed } from "../../output/text/words.ts";
+import { type Compared, conditionsInWords } from "../../prover/comparison/check.ts";
+import type { Difference } from "../../prover/comparison/comparison.ts";
+import type { ComparedLocally, LocalDifference } from "../../prover/comparison/local.ts";
+import { changesBetween, factInWords } from "../../prover/finite/words.ts";
+import type { Branch } from "../process/branches.ts";
+import type { Page } from "./trace.ts";
+
+/** All comparisons of a reducer with its proof. */
+export interface Linked {
+  readonly generated: ComparedLocally;
+  readonly explored: readonly { readonly conditions: Conditions; readonly result: Compared }[];
+  /** The branches that no generated step took: `null` if they cannot be counted, absent if they were not looked for. */
+  readonly untaken?: readonly Branch[] | null;
+}
+
+/** The most changed facts that are printed for a step. */
+const mostChanges = 12;
+
+export function hasDifference({ generated, explored }: Linked): boolean {
+  return generated.difference !== undefined || explored.some(({ result }) => result.difference !== undefined);
+}
+
+export function describeLink(linked: Linked, { width }: Page): readonly string[] {
+  const { generated, explored, untaken } = linked;
+  const unused = Object.keys(generated.taken).filter((name) => generated.taken[name] === 0);
+  const isWhole = untaken !== undefined && !hasDifference(linked);
+  const paragraphs = [
+    ...describeGenerated(generated),
+    ...explored.flatMap(({ conditions, result }) => describeExplored(conditions, result)),
+    ...(isWhole && unused.length > 0
+      ? [`No generated step was the action ${listed(unused.map((one) => `“${one}”`))}.`]
+      : []),
+    ...(isWhole ? describeBranches(untaken) : []),
+  ];
+  return paragraphs.flatMap((text) => hanging(text.startsWith(" ") ? "      " : "  ", text.trim(), width));
+}
+
+function describeGenerated({ clusters, steps, difference }: ComparedLocally): readonly string[] {
+  if (difference !== undefined) {
+    const { configuration, states } = difference;
+    const cluster = `a generated cluster of ${counted(configuration.processes.length, "process", "processes")}`;
+    return [
+      `✗ The reducer leaves the proof in ${cluster}: ${difference.reason}.`,
+      ` event: ${describeEvent(difference)}`,
+      ...(states === undefined
+        ? []
+        : [` before: ${JSON.stringify(states[0])}`, ` after: ${JSON.stringify(states[1])}`]),
+      ...(configuration.parameters === null ? [] : [` parameters: ${JSON.stringify(configuration.parameters)}`]),
+      ...listChanges(difference),
+    ];
+  }
+  const all = Object.values(steps).reduce((sum, count) => sum + count, 0);
+  const kinds = Object.keys(steps).sort().join(", ");
+  return [
+    `✓ The reducer, tested in ${clusters} generated clusters of 1 to 9 processes: all ${grouped(all)} steps (${kinds}) correspond to the actions.`,
+  ];
+}
+
+function describeEvent({ happening }: LocalDifference): string {
+  if (happening === undefined) return "none; this is the first state";
+  const who = `process ${happening.process + 1}`;
+  if ("letter" in happening) {
+    const { from, message } = happening.letter;
+    return `${who} ${happening.type}s ${JSON.stringify(message)} from process ${from + 1}`;
+  }
+  if ("timer" in happening) return `the timer ${happening.timer} of ${who} runs out`;
+  if ("request" in happening) return `${who} gets the request ${JSON.stringify(happening.request)}`;
+  return { start: `${who} starts`, crash: `${who} crashes, and keeps its disk`, tick: "a tick passes" }[happening.type];
+}
+
+function listChanges({ universe, before, after }: Difference): readonly string[] {
+  const changes = changesBetween(universe, before, after).filter(({ is }) => is !== "kept");
+  const lines = changes
+    .slice(0, mostChanges)
+    .map(
+      ({ relation, things, is }) => ` ${is === "added" ? "+" : "−"} ${factInWords(universe, relation, things, before)}`,
+    );
+  return changes.length > mostChanges ? [...lines, ` and ${changes.length - mostChanges} more`] : lines;
+}
+
+function describeExplored(conditions: Conditions, { states, transitions, difference }: Compared): readonly string[] {
+  const where = conditionsInWords(conditions);
+  if (difference === undefined) {
+    return [
+      `✓ ${where}: all ${grouped(transitions)} transitions between ${grouped(states)} states correspond to the actions above.`,
+    ];
+  }
+  return [
+    `✗ ${where}: the reducer leaves the proof: ${difference.reason}.`,
+    ` event: ${JSON.stringify(difference.action ?? "at the beginning")}`,
+    ...listChanges(difference),
+  ];
+}
+
+function describeBranches(untaken: readonly Branch[] | null): readonly string[] {
+  if (untaken === null) return ["The branches of the reducer could not be counted in this process of Node."];
+  if (untaken.length === 0) return ["The generated steps took every branch of the reducer."];
+  return [
+    `No generated step took ${untaken.length === 1 ? "this branch" : `these ${untaken.length} branches`} of the reducer:`,
+    ...untaken.map(
+      ({ file, within, code }) => ` · ${[file, within].filter((part) => part !== "").join(", ")}: ${code}`,
+    ),
+  ];
+}
+
+/** The same as JSON. */
+export function convertLinkToJson(linked: Linked | null): object {
+  if (linked === null) return { reducer: [] };
+  const { generated, explored, untaken } = linked;
+  const { clusters, steps, taken, difference } = generated;
+  const found = difference && {
+    reason: difference.reason,
+    event: describeEvent(difference),
+    states: difference.states,
+  };
+  return {
+    reducer: explored.map(({ conditions: { nodes, bounds, crashes = 0 }, result }) => ({
+      ...{ processes: nodes, bounds, crashes, states: result.states, transitions: result.transitions },
+      isExplained: result.difference === undefined,
+    })),
+    generated: { clusters, steps, actions: taken, isExplained: difference === undefined, difference: found, untaken },
+  };
+}

@@ -1,0 +1,106 @@
+/** Compares the steps of a reducer from generated states with the actions of a proof. */
+import type { Denial, Fact, Link, Seen } from "../../../spec/proof/link.ts";
+import { declarationsOf } from "../../../spec/proof/specification.ts";
+import type { Configuration, Vocabulary } from "../../../spec/vocabulary.ts";
+import { clusterOf, dropHistory } from "../finite/cluster.ts";
+import type { Universe } from "../finite/universe.ts";
+import { Comparison, type Difference, type Taken } from "./comparison.ts";
+import { findRelation, placeFacts, readGiven, type Saying } from "./facts.ts";
+import { clusterSizes, type GeneratedRun, generateRun } from "./generate.ts";
+import type { Happening, Processes } from "./simulation.ts";
+
+/** How many clusters are generated. The short comparison has each size at least once. */
+export const generatedClusters: Readonly<Record<"short" | "whole", number>> = {
+  short: clusterSizes.length,
+  whole: 10 * clusterSizes.length,
+};
+
+/** What was compared, and the first difference. */
+export interface ComparedLocally {
+  readonly clusters: number;
+  /** How many steps changed a state, a timer or an inbox, by the kind of their event. */
+  readonly steps: Readonly<Record<string, number>>;
+  readonly taken: Readonly<Taken>;
+  readonly difference?: LocalDifference;
+}
+
+/** A step from a generated state that is not a step of the proof. */
+export interface LocalDifference extends Difference {
+  readonly configuration: Configuration;
+  /** Absent if the first state is wrong. */
+  readonly happening?: Happening<Vocabulary>;
+  /** The local state of the process before and after the step. */
+  readonly states?: readonly [unknown, unknown];
+}
+
+/** Compares the steps of so many generated clusters. The result is the same every time. */
+export function compareGenerated<V extends Vocabulary>(link: Link<V>, clusters: number): ComparedLocally {
+  const [steps, taken]: [Record<string, number>, Taken] = [{}, {}];
+  for (let number = 0; number < clusters; number++) {
+    const difference = compareRun(link, generateRun(link, number), steps, taken);
+    if (difference !== null) return { clusters: number + 1, steps, taken, difference };
+  }
+  return { clusters, steps, taken };
+}
+
+function compareRun<V extends Vocabulary>(
+  link: Link<V>,
+  run: GeneratedRun<V>,
+  steps: Record<string, number>,
+  taken: Taken,
+): LocalDifference | null {
+  const { configuration, timing, first, transitions } = run;
+  const seen = new Set([first, ...transitions.map(({ after }) => after)].flat());
+  const said = new Map([...seen].map((one) => [one, [...link.facts(one)]]));
+  const universe = makeUniverse(link, run, said.values());
+  const placed = new Map<Seen<V>, Saying>([...said].map(([one, facts]) => [one, placeFacts(universe, facts)]));
+  const read = (all: Processes<V>): readonly Saying[] => all.map((one) => placed.get(one)!);
+  const comparison = new Comparison(link, universe, taken);
+  const given = readGiven(link, universe, configuration, timing);
+  let [state, before] = [first, comparison.join(given, read(first))];
+  const wrong = comparison.begin(before, read(first));
+  if (wrong !== null) return { ...wrong, configuration };
+  for (const { happening, after, isKept, thrown } of transitions) {
+    const { process, type } = happening;
+    const kind = type === "start" && state[process]!.status === "down" ? "restart" : type;
+    steps[kind] = (steps[kind] ?? 0) + 1;
+    const sayings = read(after);
+    const facts = comparison.join(given, sayings, before);
+    const difference =
+      thrown === undefined
+        ? comparison.step(process, before, facts, sayings)
+        : { universe, before, after: before, reason: `the protocol throws ${thrown}` };
+    if (difference !== null) {
+      const states = process < 0 ? {} : { states: [state[process]!.state, after[process]!.state] as const };
+      return { ...difference, configuration, happening, ...states };
+    }
+    if (isKept) [state, before] = [after, facts];
+  }
+  return null;
+}
+
+/**
+ * The cluster with the things that the facts of a run name. A proof holds for any set of epochs, so those in
+ * between can be left out.
+ */
+function makeUniverse<V extends Vocabulary>(
+  { specification }: Link<V>,
+  { first, sizes }: GeneratedRun<V>,
+  said: Iterable<readonly (Fact | Denial)[]>,
+): Universe {
+  const relations = declarationsOf(specification);
+  const open = specification.sorts.filter(({ name }) => !["process", "quorum", ...Object.keys(sizes)].includes(name));
+  const named = new Map(open.map((sort) => [sort, new Set([0])]));
+  for (const facts of said) {
+    for (const fact of facts) {
+      if ("not" in fact) continue;
+      findRelation(relations, fact).sorts.forEach((sort, i) => {
+        const thing = fact[i + 1] as Exclude<Fact[number], string>;
+        const number = typeof thing === "object" ? thing?.below : thing;
+        if (Number.isSafeInteger(number) && number >= 0) named.get(sort)?.add(number);
+      });
+    }
+  }
+  const numbers = [...named].map(([{ name }, set]) => [name, [...set].sort((a, b) => a - b)] as const);
+  return clusterOf(dropHistory(specification), first.length, { ...sizes, ...Object.fromEntries(numbers) });
+}

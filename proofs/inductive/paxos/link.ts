@@ -1,0 +1,31 @@
+import { paxosModel } from "../../../impl/algorithms/paxos/model.ts";
+import type { Paxos } from "../../../spec/algorithms/paxos/vocabulary.ts";
+import { below, type Denial, type Fact, type Link } from "../../../spec/proof/link.ts";
+import { readLeader, readMessage, readState } from "../synod/link.ts";
+import { paxos } from "./proof.ts";
+
+/** Paxos, as the proof sees it: the facts of the synod, each with its epoch. Epoch 1 is the first. */
+export const paxosLink: Link<Paxos> = {
+  specification: paxos,
+  model: paxosModel,
+  sizes: ({ bounds, nodes }) => ({ epoch: bounds["epoch"]!, ballot: bounds["ballot"]!, value: nodes }),
+  lasting: ["promised", "proposed", "accepted", "chosen"],
+  generate: (processes, { epoch, choose }) => ({
+    parameters: { ...paxosModel.parameters!, backOff: choose(4) > 0 },
+    disks: processes.map(() => ({
+      epoch: 1 + epoch(),
+      synod: { promised: choose(4) === 0 ? epoch() : 0, accepted: null },
+    })),
+  }),
+  *facts(seen) {
+    const { process, state, leadership, inbox } = seen;
+    yield ["left", process, below(), below(state.epoch - 1)];
+    yield* addEpoch(readState(seen, state.synod), state.epoch);
+    if (leadership.leader !== null) yield* addEpoch([readLeader(state.synod, leadership.leader)], leadership.epoch!);
+    for (const { from, message } of inbox) yield* addEpoch(readMessage(from, message), message.epoch);
+  },
+};
+
+function* addEpoch(facts: Iterable<Fact | Denial>, epoch: number): Generator<Fact | Denial> {
+  for (const fact of facts) yield "not" in fact ? { not: [...fact.not, epoch - 1] } : [...fact, epoch - 1];
+}

@@ -1,0 +1,78 @@
+import { raftLogModel, raftLogModelWith } from "../../../impl/algorithms/raft-log/model.ts";
+import type { Entry, RaftLog } from "../../../spec/algorithms/raft-log/vocabulary.ts";
+import { above, below, type Fact, type Link, type Seen } from "../../../spec/proof/link.ts";
+import { readElection } from "../raft/link.ts";
+import { mostEntries, raftLog } from "./proof.ts";
+
+const parameters = raftLogModel.parameters!;
+
+/** Raft with its log, as the proof sees it: an entry is its term and its index. */
+export const raftLogLink: Link<RaftLog> = {
+  specification: raftLog,
+  model: raftLogModelWith(parameters, ["propose"]),
+  sizes: ({ bounds }) => ({
+    term: bounds["term"]! + 1,
+    entry: [...Array(bounds["term"]! + 1).keys()].flatMap((term) =>
+      Array.from({ length: bounds["log"]! + 1 }, (_, index) => numberOf(term, index)),
+    ),
+  }),
+  lasting: ["granted", "leads", "held", "offered", "confirmed", "committed"],
+  generate(processes, { epoch, choose }) {
+    const snapshot = {
+      lastIncludedIndex: 0,
+      lastIncludedTerm: 0,
+      voters: { current: processes, next: null },
+      data: "",
+    };
+    return {
+      parameters: { ...parameters, emptyEntry: choose(2) === 0 },
+      disks: processes.map(() => ({ term: epoch(), votedFor: null, log: { snapshot, entries: [] } })),
+    };
+  },
+  *facts(seen) {
+    yield* readElection(seen);
+    yield* readLog(seen);
+    yield* readMessages(seen);
+  },
+};
+
+function numberOf(term: number, index: number): number {
+  return term * mostEntries + index;
+}
+
+function numberEntries(entries: readonly Entry[], before: number): readonly number[] {
+  return entries.map(({ term }, i) => numberOf(term, before + 1 + i));
+}
+
+function* readLog({ process, state, leadership }: Seen<RaftLog>): Generator<Fact> {
+  const { term, commitIndex } = state;
+  const log = numberEntries(state.log.entries, 0);
+  for (const entry of log) yield ["has", process, entry];
+  for (let index = 0; index < commitIndex; index++) yield ["committed", log[index]!, above(term - 1)];
+  if (state.role === "candidate") yield* offer(process, term, log.at(-1) ?? 0);
+  if (leadership.leader === process) for (const entry of log) yield ["held", leadership.epoch!, entry];
+  if (state.role !== "leader") return;
+  yield* confirm(process, term, log.length);
+  for (const [other, index] of Object.entries(state.matchIndex)) yield* confirm(Number(other) - 1, term, index);
+}
+
+function* readMessages({ inbox }: Seen<RaftLog>): Generator<Fact> {
+  for (const { from, message } of inbox) {
+    const { type, term } = message;
+    if (type === "RequestVote") yield* offer(from, term, numberOf(message.lastLogTerm, message.lastLogIndex));
+    if (type === "AppendEntriesResponse" && message.success) yield* confirm(from, term, message.matchIndex);
+    if (type !== "AppendEntries") continue;
+    for (const entry of numberEntries(message.entries, message.prevLogIndex)) yield ["held", term, entry];
+  }
+}
+
+function offer(process: number, term: number, last: number): readonly Fact[] {
+  return last === 0 ? [] : [below(last), last].map((entries) => ["offered", process, term, entries]);
+}
+
+function confirm(process: number, term: number, index: number): readonly Fact[] {
+  const last = numberOf(term, index);
+  return index === 0
+    ? []
+    : [above(numberOf(term, 0) - 1, last), last].map((entries) => ["confirmed", process, entries]);
+}

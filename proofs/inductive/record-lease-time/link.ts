@@ -1,0 +1,77 @@
+import { recordLeaseModel } from "../../../impl/algorithms/record-lease/model.ts";
+import { isSame } from "../../../impl/algorithms/record-lease/store.ts";
+import type { RecordLease, RecordStamp } from "../../../spec/algorithms/record-lease/vocabulary.ts";
+import { below, type Fact, type Link, type Seen } from "../../../spec/proof/link.ts";
+import { forEver, until } from "../lease-time/link.ts";
+import { listRecords } from "../record-lease/link.ts";
+import { recordLeaseInTime } from "./proof.ts";
+
+/** More than the writes of a generated run, so that its versions never repeat. */
+const versions = 1024;
+
+/** The lease over a record in time, as the proof sees it: the armed timers say how long everything lasts. */
+export const recordLeaseInTimeLink: Link<RecordLease> = {
+  specification: recordLeaseInTime,
+  model: recordLeaseModel,
+  network: { network: "fifo", timing: "timely" },
+  sizes: ({ bounds }) => ({
+    tick: forEver + 1,
+    record: [...Array(bounds["epoch"]! + 1).keys()].flatMap((epoch) =>
+      Array.from({ length: recordLeaseModel.parameters!.versions }, (_, version) => numberOf({ epoch, version })),
+    ),
+  }),
+  lasting: ["used", "names", "free"],
+  generate: (_, { epoch, choose }) => ({
+    parameters: { versions },
+    disks: [{ epoch: epoch(), version: 0, holder: null }],
+    sizes: { tick: forEver + 1 },
+    messages: ["lost", choose(3) === 0 ? "doubled" : "late"],
+  }),
+  *facts(seen) {
+    yield* readRecords(seen);
+    yield* readTimes(seen);
+  },
+};
+
+function numberOf({ epoch, version }: RecordStamp): number {
+  return epoch * versions + Number(version);
+}
+
+function* readRecords(seen: Seen<RecordLease>): Generator<Fact> {
+  const { state, inbox } = seen;
+  if (state.role === "store") yield ["stored", numberOf(state)];
+  for (const record of listRecords(seen)) {
+    yield ["used", numberOf(record)];
+    yield record.holder === null ? ["free", numberOf(record)] : ["names", numberOf(record), record.holder - 1];
+  }
+  const isTaking = state.role === "taking" && state.epoch !== state.seen.epoch;
+  if (isTaking || (state.role === "watching" && state.isOver === true)) yield ["free", numberOf(state.seen)];
+  for (const { message } of inbox) {
+    if (message.type !== "write") continue;
+    const over = numberOf(message.over);
+    yield ["used", over];
+    yield message.holder === null || message.epoch !== message.over.epoch
+      ? ["free", over]
+      : ["names", over, message.holder - 1];
+  }
+}
+
+function* readTimes({ process, status, state, leadership, timers, inbox }: Seen<RecordLease>): Generator<Fact> {
+  const [own, next] = "until" in state ? ["extension", "tenure"] : ["tenure", "extension"];
+  if (state.role === "holding" || state.role === "renewing") yield until("leads", process, timers[own!]);
+  else if (leadership.leader === process) yield until("leads", process, undefined);
+  if (status !== "up") return;
+  if (state.role === "watching" && state.isOver !== true) {
+    yield ["watches", process, numberOf(state.seen)];
+    yield ["waits", process, below(timers["lease"] ?? 0)];
+  }
+  if (state.role !== "taking" && state.role !== "renewing") return;
+  yield until("asks", process, timers[state.role === "taking" ? own! : next!]);
+  const isAnswer = inbox.some(
+    ({ message }) =>
+      message.type === "written" &&
+      isSame(message.over, state.seen) &&
+      (state.role === "renewing" || (message.record.epoch === state.epoch && message.record.holder === process + 1)),
+  );
+  if (isAnswer) yield ["answered", process];
+}

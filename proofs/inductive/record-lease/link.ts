@@ -1,0 +1,36 @@
+import { recordLeaseModel } from "../../../impl/algorithms/record-lease/model.ts";
+import type { LeaseRecord, RecordLease } from "../../../spec/algorithms/record-lease/vocabulary.ts";
+import { below, type Link, type Seen } from "../../../spec/proof/link.ts";
+import { recordLease } from "./proof.ts";
+
+/** The lease over a record, as the proof sees it. Two versions keep the exhaustive comparison small. */
+export const recordLeaseLink: Link<RecordLease> = {
+  specification: recordLease,
+  model: { ...recordLeaseModel, parameters: { versions: 2 } },
+  sizes: ({ bounds }) => ({ epoch: bounds["epoch"]! + 1 }),
+  lasting: ["asked", "written"],
+  generate: (_, { epoch, choose }) => ({
+    parameters: { versions: [2, 12, 1000][choose(3)]! },
+    disks: [{ epoch: epoch(), version: 0, holder: null }],
+  }),
+  *facts(seen) {
+    const { process, state, leadership, inbox } = seen;
+    if (state.role === "store") yield ["past", below(state.epoch)];
+    if (state.role === "holding" || state.role === "renewing") yield ["leads", process, state.seen.epoch];
+    const { leader, epoch } = leadership;
+    if (leader !== null) yield [leader === process ? "leads" : "written", leader, epoch!];
+    for (const { holder, epoch: own } of listRecords(seen)) if (holder !== null) yield ["written", holder - 1, own];
+    for (const { from, message } of inbox) {
+      if (message.type !== "write") continue;
+      yield ["asked", message.holder === null ? from : message.holder - 1, message.over.epoch, message.epoch];
+    }
+  },
+};
+
+/** The records in the state of a process and in its messages. */
+export function listRecords({ state, inbox }: Seen<RecordLease>): readonly LeaseRecord[] {
+  return [
+    ...(state.role === "store" ? [state] : "seen" in state ? [state.seen] : []),
+    ...inbox.flatMap(({ message }) => ("record" in message ? [message.record] : [])),
+  ];
+}

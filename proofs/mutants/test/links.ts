@@ -1,0 +1,118 @@
+/**
+ * Measures the links of the proofs: if the checker finds that a mutant of a reducer violates a proved claim, the
+ * comparison from generated states must fail. `npm run mutants:proofs -- 5 raft synod` tries every fifth of
+ * Stryker's mutants of two algorithms.
+ */
+import { readFileSync } from "node:fs";
+import { createRequire } from "node:module";
+import { join } from "node:path";
+import { runInNewContext } from "node:vm";
+import { build } from "esbuild";
+import { calmScenario, explore, type Scenario } from "../../../model/checker/index.ts";
+import { packageRoot } from "../../../model/package-root.ts";
+import { compareGenerated, generatedClusters } from "../../../model/prover/comparison/local.ts";
+import type { Protocol } from "../../../spec/protocol.ts";
+import { type Proof, proofs, proofsAbout } from "../../inductive/index.ts";
+import { subjects } from "../subjects.ts";
+
+type Position = { readonly line: number; readonly column: number };
+type Mutant = { readonly location: Readonly<Record<"start" | "end", Position>>; readonly replacement: string };
+
+/** The limit of each search. */
+const maxStates = 30_000;
+const bounds: Readonly<Record<string, number>> = { term: 2, epoch: 2, ballot: 4, generation: 5, log: 2 };
+
+/** It is in the packages of the folder above, which `npm run mutants:proofs` installs. */
+const tool = join(packageRoot(), "proofs/mutants/package.json");
+const { Instrumenter } = await import(createRequire(tool).resolve("@stryker-mutator/instrumenter"));
+
+async function listMutants(file: string): Promise<readonly { file: string; text: string; label: string }[]> {
+  const content = readFileSync(join(packageRoot(), file), "utf8");
+  const silent = new Proxy({}, { get: () => () => false });
+  const options = { plugins: null, excludedMutations: [], ignorers: [] };
+  const { mutants } = await new Instrumenter(silent).instrument([{ name: file, content, mutate: true }], options);
+  const offsetOf = ({ line, column }: Position): number =>
+    content.split("\n", line).reduce((sum, one) => sum + one.length + 1, column);
+  return (mutants as readonly Mutant[]).map(({ location: { start, end }, replacement }) => {
+    const [from, to] = [offsetOf(start), offsetOf(end)];
+    const isBlock = replacement === "{}" || replacement.startsWith("case ");
+    return {
+      file,
+      text: content.slice(0, from) + (isBlock ? replacement : `(${replacement})`) + content.slice(to),
+      label: `${file}:${start.line + 1}: ${content.slice(from, to).split("\n")[0]} → ${replacement.split("\n")[0]}`,
+    };
+  });
+}
+
+/** The protocol of an algorithm, with another text for one file. */
+async function compileProtocol(algorithm: string, file: string, contents: string): Promise<Protocol> {
+  const { outputFiles } = await build({
+    entryPoints: [join(packageRoot(), "impl/algorithms", algorithm, "index.ts")],
+    bundle: true,
+    write: false,
+    format: "cjs",
+    logLevel: "silent",
+    plugins: [
+      {
+        name: "mutant",
+        setup: ({ onLoad }) =>
+          onLoad({ filter: /\.ts$/ }, ({ path }) =>
+            path === join(packageRoot(), file) ? { contents, loader: "ts" } : null,
+          ),
+      },
+    ],
+  });
+  const { made } = await import(
+    `data:text/javascript,${encodeURIComponent(`const module = {};${outputFiles[0]!.text};export const made = module.exports`)}`
+  );
+  return Object.values(made as Record<string, Protocol>).find((one) => one?.name === algorithm && "step" in one)!;
+}
+
+/** Searches three processes under the premises of the proof: without crashes, and with a crash and a request. */
+function violatesClaim({ link }: Proof, protocol: Protocol): boolean {
+  const { symmetry: _, epochs: __, ...model } = link.model;
+  const claims = link.specification.invariants.flatMap(({ proves }) => proves ?? []);
+  const usual: Scenario = {
+    ...calmScenario,
+    nodes: 3,
+    ...(link.network ?? { network: "duplicating", timing: "asynchronous" }),
+    bounds: Object.fromEntries(Object.keys(model.bounds ?? {}).map((name) => [name, bounds[name]!])),
+  };
+  const requests = model.requests === undefined ? 0 : 1;
+  const faults = { crashes: 1, restarts: 1, requests, losses: link.network === undefined ? 0 : 1 };
+  return [usual, { ...usual, ...faults }].some((scenario) =>
+    explore({ ...model, protocol }, scenario, { claims, maxStates }).verdicts.some(
+      ({ claim, verdict }) => claims.includes(claim) && verdict === "violated",
+    ),
+  );
+}
+
+function judge(algorithm: string, protocol: Protocol): "harmless" | "caught" | "missed" {
+  const all = proofsAbout(algorithm);
+  if (!all.some((proof) => violatesClaim(proof, protocol))) return "harmless";
+  const isCaught = ({ link }: Proof): boolean =>
+    compareGenerated({ ...link, model: { ...link.model, protocol } }, generatedClusters.whole).difference !== undefined;
+  return all.some(isCaught) ? "caught" : "missed";
+}
+
+const [every = "1", ...wanted] = process.argv.slice(2);
+const algorithms = wanted.length > 0 ? wanted : Object.keys(subjects).filter((name) => name in proofs);
+for (const algorithm of algorithms) {
+  const lease = ["lease", "grantor", "candidate", "leader"].map((name) => `impl/algorithms/lease/${name}.ts`);
+  const files = algorithm === "lease" ? lease : subjects[algorithm as keyof typeof subjects];
+  const mutants = (await Promise.all(files.map(listMutants))).flat().filter((_, i) => i % Number(every) === 0);
+  const counts = { harmless: 0, caught: 0, missed: 0, broken: 0 };
+  for (const { file, text, label } of mutants) {
+    // A mutant that throws in the checker, or never returns, violates no claim there.
+    const outcome: keyof typeof counts = await compileProtocol(algorithm, file, text)
+      .then((protocol) => runInNewContext("run()", { run: () => judge(algorithm, protocol) }, { timeout: 180_000 }))
+      .catch(() => "broken");
+    counts[outcome]++;
+    if (outcome === "missed") console.log(`missed: ${label}`);
+  }
+  const { caught, missed, broken } = counts;
+  console.log(
+    `${algorithm}: ${caught + missed} of ${mutants.length} mutants violate a proved claim, and ${caught} of them leave the proof. ${broken} throw or hang.`,
+  );
+  if (missed > 0) process.exitCode = 1;
+}
