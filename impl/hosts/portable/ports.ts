@@ -5,9 +5,13 @@ import type { Transport } from "./transport.ts";
 
 /** What the transport needs of a `MessagePort`. */
 export interface Port {
+  /** Sends a text to the other end. */
   postMessage(message: string): void;
+  /** Calls the listener with each event that has a message as its `data`. */
   addEventListener(type: "message", listener: (event: object) => void): void;
+  /** Ends these calls. */
   removeEventListener(type: "message", listener: (event: object) => void): void;
+  /** Begins to deliver messages. */
   start?(): void;
 }
 
