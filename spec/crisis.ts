@@ -29,15 +29,25 @@ export interface Circumstances {
   readonly hazards: readonly Hazard[];
   /** An integer of at least 0. */
   readonly times: number;
+  /** The processes that may crash, if not all of them may. */
+  readonly crashing?: readonly number[];
 }
 
 /** Nothing goes wrong. */
 export const calm: Crisis = { name: "calm", words: "nothing goes wrong", hazards: [], times: "once" };
 
-/** The leader, or any other process, stops forever. */
+/** The leader, or any other process except a store, stops forever. */
 export const leaderCrash: Crisis = {
   name: "leader crash",
   words: "a process stops forever",
+  hazards: ["crash"],
+  times: "once",
+};
+
+/** The store of a model stops forever. Only models with a store have this case, so it is not one of `crises`. */
+export const storeCrash: Crisis = {
+  name: "store crash",
+  words: "the store stops forever",
   hazards: ["crash"],
   times: "once",
 };

@@ -29,6 +29,11 @@ export interface Model<V extends Vocabulary = Vocabulary> {
    * `null`, it is "process" and the number.
    */
   processName?(process: ProcessId, configuration: Configuration<V>): string | null;
+  /**
+   * The process that stands for a store, such as a database, and never leads. The crisis *leader crash* spares it, and
+   * *store crash* stops only it.
+   */
+  readonly store?: ProcessId;
   /** Where names of processes occur in values. Declare it only if the processes are interchangeable. */
   readonly symmetry?: Symmetry<V>;
   /** Where epochs occur in values. Declare it only if nothing but the differences between epochs matters. */

@@ -102,7 +102,7 @@ export function claimsPart(algorithm: string): Shown {
   const shown = (cells: readonly string[]): readonly string[] => cells.slice(0, isProved ? 3 : 2);
   const claimed = table(shown(head), rows.map(shown));
   const notes = [
-    "Every fault of the [crisis matrix](../matrix.md) was explored alone, with three processes.",
+    "Every fault of the [crisis matrix](../matrix.md) was explored alone, with three processes, once or for [a few ticks](../matrix.md#the-matrix).",
     ...(claimed.includes("≤") ? ["≤: within bounds."] : []),
     ...(isProved ? ["*Proved*: [for any number of processes](../proofs.md)."] : []),
     `[Premises and results of each claim](${page})`,
@@ -114,9 +114,10 @@ export function claimsPart(algorithm: string): Shown {
 function failuresInWords(findings: readonly (Finding & { readonly fault: string })[]): string {
   const under = (name: Finding["verdict"]): readonly string[] =>
     findings.filter(({ verdict }) => verdict === name).map(({ fault }) => fault);
-  if (under("violated").length > 0) return under("violated").join(", ");
+  const open = under("undecided").length === 0 ? "" : `; undecided: ${under("undecided").join(", ")}`;
+  if (under("violated").length > 0) return under("violated").join(", ") + open;
   const untested = under("not tested").length;
   if (untested === findings.length) return `not tested: ${reasonInWords(findings[0]!.reason!)}`;
   const bounded = under("holds within bounds").length > 0 ? " ≤" : "";
-  return `none${bounded}${untested === 0 ? "" : ` (not tested under ${untested} of ${findings.length})`}`;
+  return `none${bounded}${untested === 0 ? "" : ` (not tested under ${untested} of ${findings.length})`}${open}`;
 }

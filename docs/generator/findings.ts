@@ -1,6 +1,6 @@
 /** The pinned results of an entry of the catalogue, as the pages show them. */
 import type { Entry } from "../../model/catalogue/index.ts";
-import { pinned } from "../../model/catalogue/pins.ts";
+import { findVerdict } from "../../model/catalogue/pins.ts";
 import { isClaimedIn, whyNotTested } from "../../model/checker/explore/tested.ts";
 import { configurationsOf, type VerdictName, withWitnesses } from "../../model/checker/index.ts";
 import type { Finding } from "./record.ts";
@@ -9,7 +9,7 @@ import type { Finding } from "./record.ts";
 export function findingsOf({ id, model, scenario, parameters }: Entry): readonly Finding[] {
   const configurations = configurationsOf(model, scenario.nodes, parameters ?? model.parameters ?? null);
   const explored = { scenario, configurations };
-  const pinOf = (name: string): readonly string[] => pinned[id]!.verdicts[name]!.split(/, (\d+) steps$/);
+  const pinOf = (name: string): readonly string[] => findVerdict(id, name).split(/, (\d+) steps$/);
   const verdictOf = (name: string): VerdictName => pinOf(name)[0] as VerdictName;
   return withWitnesses(model.claims).map((claim) => {
     const { name, kind } = claim;

@@ -1,13 +1,7 @@
 /** The table of the page *Which algorithm?*: what a reader has, the algorithm for it, and what that one survives. */
 import { readFileSync } from "node:fs";
-import { changed } from "../../model/catalogue/entry.ts";
-import type { Leaders } from "../../model/catalogue/leaders.ts";
-import { mapOf } from "../../model/catalogue/map.ts";
-import { pinned, pinnedRecoveries } from "../../model/catalogue/pins.ts";
-import { recoveryClaims, recoveryIn } from "../../model/catalogue/recoveries.ts";
 import { type AlgorithmName, registry } from "../../model/catalogue/registry.ts";
-import { calmScenario, explore } from "../../model/checker/index.ts";
-import { plainName } from "../../model/output/text/words.ts";
+import { explainCells, findCell, showCell } from "./cells.ts";
 import { long, table } from "./markdown.ts";
 
 /** What readers have or need, each with the algorithm to choose. Where several apply, the first is usually right. */
@@ -35,41 +29,26 @@ const choices: Readonly<Record<AlgorithmName, string>> = {
 };
 
 /** The faults with a column of their own. */
-const faults = ["crash and return", "partition", "late messages", "amnesia"];
+const faults = ["crash and return", "partition", "paused process", "late messages", "amnesia"];
 
-const inWords: Readonly<Record<Leaders | "nobody", string>> = {
-  one: "one",
-  fenced: "fenced",
-  two: "**two**",
-  undecided: "undecided",
-  nobody: "nobody",
-};
-
-/** The table, from the results that are pinned. */
+/** The table, from the results that are pinned, and its legend. */
 export function choicesTable(): string {
-  const map = mapOf(pinned, pinnedRecoveries);
   const rows = Object.entries(choices).map(([algorithm, need]) => {
     const page = readFileSync(new URL(`../algorithms/${algorithm}.md`, import.meta.url), "utf8");
     const title = /^title: (.*)$/m.exec(page)![1]!;
-    const leaders = faults.map((fault) => {
-      const { leaders: most, isWithinBounds } = map[algorithm]![plainName(fault)]!;
-      return inWords[most] + (isWithinBounds ? " ≤" : "");
-    });
-    const isReplaced = pinnedRecoveries[`${algorithm}, leader crash`]!.recovery !== "never again";
-    const successor = isReplaced ? "yes" : successorUnlessOneStops(algorithm);
-    return [long(need), `[${title}](algorithms/${algorithm}.md)`, successor, ...leaders];
+    const cells = faults.map((fault) => ({ ...findCell(algorithm, fault), row: title }));
+    const head = [long(need), `[${title}](algorithms/${algorithm}.md)`, describeSuccession(algorithm)];
+    return { cells, line: [...head, ...cells.map(showCell)] };
   });
   const head = ["you have", "choose", "new leader after a crash", ...faults];
-  return table(head, rows);
+  return `${table(
+    head,
+    rows.map(({ line }) => line),
+  )}\n\n${explainCells(rows.flatMap(({ cells }) => cells))}`;
 }
 
-/** A lease depends on one process. Whether the others elect a new leader is explored anew, while that one cannot stop. */
-function successorUnlessOneStops(algorithm: string): string {
-  const { model, bounds } = registry[algorithm]!;
-  const [first, ...others] = [1, 2, 3] as const;
-  const name = model.processName?.(first, { processes: [first, ...others], parameters: model.parameters });
-  if (typeof name !== "string") return "**no**";
-  const scenario = { ...calmScenario, crashes: 1, crashing: others, bounds };
-  const recovers = recoveryIn(explore(changed(model, { claims: recoveryClaims() }), scenario)) === "surely";
-  return recovers ? `yes, unless<br>the ${name} stops` : "**no**";
+function describeSuccession(algorithm: string): string {
+  const { recovery } = findCell(algorithm, "leader crash");
+  if (recovery !== "stays") return recovery === "stuck" ? "**no**" : recovery;
+  return registry[algorithm]!.model.store === undefined ? "yes" : "yes, unless<br>the store stops";
 }

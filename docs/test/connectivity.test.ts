@@ -3,7 +3,7 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { type Ability, Elections } from "../../model/catalogue/connectivity/elect.ts";
-import { rows } from "../../model/catalogue/index.ts";
+import { rowsOnGraphs as rows } from "../../model/catalogue/index.ts";
 import { linksFrom } from "../../model/output/text/links.ts";
 import { connectivityPage } from "../generator/connectivity/page.ts";
 import { pictureOf } from "../generator/connectivity/picture.ts";

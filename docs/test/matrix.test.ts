@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 import { expect, test } from "vitest";
-import { withPart } from "../generator/parts.ts";
+import { withMatrix } from "../generator/cells.ts";
 
 test("`interregnum --all` prints the matrix of the page, and commands for its failures", { tags: "long" }, async ({
   signal,
@@ -14,9 +14,6 @@ test("`interregnum --all` prints the matrix of the page, and commands for its fa
   const { stdout } = await promisify(execFile)(process.execPath, [bin, "--all"], { env, signal });
   expect(stdout).toContain("npx interregnum check bully --crisis lost-message --claim epochs-tell-leaders-apart");
   expect(stdout).toContain("npx interregnum check bully --crisis missing-link --recovers");
-  // Between the first paragraph and the legend, in parts as wide as a page.
-  const matrix = /\n\n([\s\S]*?)\n\n {2}(?:nobody|fenced) {4}/.exec(stdout)![1]!;
-  const parts = matrix.split("\n\n\n").map((part) => `\`\`\`text\n${part}\n\`\`\``);
   const page = readFileSync(new URL("../matrix.md", import.meta.url), "utf8");
-  await expect(withPart(page, "matrix", `\n${parts.join("\n\n")}\n`)).toMatchFileSnapshot("../matrix.md");
+  await expect(withMatrix(page, stdout)).toMatchFileSnapshot("../matrix.md");
 });

@@ -1,10 +1,10 @@
 /** The entries of the crisis matrix for a protocol that is not in the catalogue. */
 
 import { sometimes } from "../../spec/claim.ts";
-import { type Crisis, crises, type Hazard } from "../../spec/crisis.ts";
+import type { Crisis, Hazard } from "../../spec/crisis.ts";
 import type { Model } from "../../spec/model.ts";
 import { bothWays, calmScenario, explore, type Link, type Scenario } from "../checker/index.ts";
-import { scenarioOf } from "./crises.ts";
+import { fitCrisis, listCrises, scenarioOf } from "./crises.ts";
 import { changed, type Entry } from "./entry.ts";
 import { withinSeconds } from "./findings.ts";
 import { leadersClaims } from "./leaders.ts";
@@ -36,7 +36,7 @@ export function entriesFor({ name, model, nodes, lateTicks, bounds, parameters }
     return claim.witness === undefined ? claim : { ...claim, witness: { ...claim.witness, under: [] } };
   });
   const asked = changed(model, { claims });
-  return crises
+  return listCrises(model)
     .filter(({ hazards }) => hazards.every((hazard) => nodes >= (leastNodes[hazard] ?? 1)))
     .map((crisis) => ({
       id: `${name}, ${crisis.name}`,
@@ -46,6 +46,7 @@ export function entriesFor({ name, model, nodes, lateTicks, bounds, parameters }
       crisis: crisis.name,
       scenario: {
         ...scenarioOf(crisis),
+        ...fitCrisis(crisis, model, nodes, parameters),
         ...linksIn(crisis, nodes),
         ...(lateTicks !== undefined && crisis.hazards.includes("delay") ? { lateTicks } : {}),
         ...{ nodes, bounds },

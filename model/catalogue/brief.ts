@@ -11,7 +11,7 @@ import { asymmetryOf } from "../checker/reduction/symmetry/asymmetry.ts";
 import type { Entry, Evidence } from "./entry.ts";
 import { leadersClaims, leadersIn, needsRuns, steppingDownClaims } from "./leaders.ts";
 import { exploringOnFifo, optionsOf } from "./prove.ts";
-import { areEnoughForSafety, type RecoveryEvidence, recovering, recoveryClaims } from "./recoveries.ts";
+import { areEnoughForSafety, type RecoveryEvidence, recovering, recoveryClaimsFor } from "./recoveries.ts";
 
 type Limits = Pick<ExploreOptions, "signal" | "memory" | "maxStates">;
 
@@ -26,7 +26,7 @@ export function* decidingBoth(
   limits: Limits,
   isTimed: boolean,
 ): Generator<Progress, { readonly safety: Evidence; readonly recovery: RecoveryEvidence }> {
-  const claims = [...claimsOf(entry), ...recoveryClaims(), ...steppingDownClaims(entry.scenario.nodes)];
+  const claims = [...claimsOf(entry), ...recoveryClaimsFor(entry), ...steppingDownClaims(entry.scenario.nodes)];
   const recovery = yield* recovering(entry, limits, { claims, isShown: false, isTimed });
   return { safety: { entry, exploration: recovery.exploration, onFifo: null }, recovery };
 }
@@ -60,10 +60,19 @@ export function* decidingRecovery(
   limits: Limits,
   { safety, isTimed }: { readonly safety: Pick<Evidence, "exploration"> | undefined; readonly isTimed: boolean },
 ): Generator<Progress, RecoveryEvidence> {
-  const areRunsAsked = safety !== undefined && needsRuns(safety.exploration.verdicts);
+  const areRunsAsked = safety !== undefined && mayBeFenced(safety.exploration);
   const hasHistory = entry.lookForRecovery?.saturation === undefined;
   const stepping = areRunsAsked ? steppingDownClaims(entry.scenario.nodes, hasHistory) : [];
-  return yield* recovering(entry, limits, { claims: [...recoveryClaims(), ...stepping], isShown: false, isTimed });
+  return yield* recovering(entry, limits, {
+    claims: [...recoveryClaimsFor(entry), ...stepping],
+    isShown: false,
+    isTimed,
+  });
+}
+
+/** Within bounds the answer *one* may still be refuted. */
+function mayBeFenced({ verdicts }: Evidence["exploration"]): boolean {
+  return needsRuns(verdicts) || leadersIn(verdicts, [], false).isWithinBounds;
 }
 
 /** The claims of an entry that say how many can lead. */

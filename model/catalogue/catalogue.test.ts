@@ -4,9 +4,9 @@
  */
 import { describe, expect } from "vitest";
 import { type Exploration, exploring, type Verdict } from "../checker/index.ts";
-import { mostStatesForARecovery } from "../cli/commands/matrix/matrix-runs.ts";
 import { plainly } from "../cli/process/terminal.ts";
-import { cellOf, type Found, leadersOf, shownOf } from "../cli/report/found.ts";
+import { recoveryMark } from "../cli/report/answers.ts";
+import { countStepsToTwo, type Found, leadersOf, shownOf } from "../cli/report/found.ts";
 import { traceLines } from "../cli/report/trace.ts";
 import { plainName } from "../output/text/words.ts";
 import type { NonClaim } from "./entry.ts";
@@ -16,8 +16,10 @@ import { pinnedFile, type RecoveryPin, recoveriesFile } from "./pins.ts";
 import { exploringOnFifo, optionsOf } from "./prove.ts";
 import { type RecoveryEvidence, recovering } from "./recoveries.ts";
 import { testEach } from "./test/each-entry.ts";
+import { finish } from "./test/finish.ts";
 import { printedCellOf } from "./test/printed-matrix.ts";
 import { expectRecorded, isRecording } from "./test/recording.ts";
+import { gatherVerdicts, trying } from "./trial.ts";
 
 const pins = { file: pinnedFile, keys: catalogue.map(({ id }) => id) };
 const recoveries = { file: recoveriesFile, keys: catalogue.filter(({ row }) => row !== null).map(({ id }) => id) };
@@ -36,9 +38,10 @@ describe("the results are the recorded ones, and no claim is violated:", () => {
     if (entry.row === null) return;
 
     const recovery = finish(recovering(entry));
-    expectRecorded(recoveries, id, recoveryPinOf(recovery));
-    // The matrix is recorded afterwards.
-    if (!isRecording()) expectCell(found, recovery);
+    const trial = finish(trying(found, {}, false));
+    expectRecorded(recoveries, id, recoveryPinOf({ ...found, recovery, ...(trial && { trial }) }, recovery));
+    // The matrix is recorded afterwards. It takes the shortcuts of `brief.ts`; `map.test.ts` compares its upper lines.
+    if (!isRecording()) expect(recoveryMark(recovery, plainly), "in docs/matrix.md").toBe(printedCellOf(id)?.[1]);
   });
 });
 
@@ -60,27 +63,22 @@ async function expectTrace(found: Found, { entry, claim, story }: NonClaim): Pro
   await expect(`${lines.join("\n")}\n`).toMatchFileSnapshot(`traces/${plainName(`${entry} ${claim}`)}.txt`);
 }
 
-/** The matrix takes the shortcuts of `brief.ts`. It must show what the full search finds. */
-function expectCell(found: Found, recovery: RecoveryEvidence): void {
-  const printed = printedCellOf(found.entry.id);
-  if (cellOf({ ...found, recovery }, plainly).join() === printed?.join()) return;
-  // The only excuse is that the matrix stops some searches earlier.
-  const limited = finish(recovering(found.entry, { maxStates: mostStatesForARecovery }));
-  expect(cellOf({ ...found, recovery: limited }, plainly), "its cell in docs/matrix.md").toEqual(printed);
-}
-
-function recoveryPinOf({ recovery, exploration: { states, cut, verdicts } }: RecoveryEvidence): RecoveryPin {
-  return { recovery, states, cut, verdicts: Object.fromEntries(verdicts.map(describeVerdict)) };
+function recoveryPinOf(found: Found, { recovery, exploration }: RecoveryEvidence): RecoveryPin {
+  const { states, cut, verdicts } = exploration;
+  const { isWhole, isUnearned } = gatherVerdicts(found, exploration, found.trial);
+  const tried = [...(found.trial?.refutations ?? []), ...(found.trial?.runs ?? [])].flatMap((one) => one.verdicts);
+  const stepsToTwo = countStepsToTwo(found);
+  return {
+    ...{ recovery, states, cut, verdicts: Object.fromEntries(verdicts.map(describeVerdict)) },
+    ...(tried.length > 0 && { trial: Object.fromEntries(tried.map(({ claim, verdict }) => [claim, verdict])) }),
+    ...(isUnearned && { isUnearned }),
+    ...(!isWhole && { isCutShort: true }),
+    ...(stepsToTwo !== undefined && { stepsToTwo }),
+  };
 }
 
 function describeVerdict({ claim, verdict, steps, trace, liveness }: Verdict): readonly [string, string] {
   const stem = trace?.repeatsFrom ?? steps;
   const surely = liveness?.almostSurely === true ? " almost surely" : "";
   return [claim, `${verdict}${surely}${stem === undefined ? "" : `, stem of ${stem}`}`];
-}
-
-function finish<T>(search: Generator<unknown, T>): T {
-  let step = search.next();
-  while (step.done !== true) step = search.next();
-  return step.value;
 }

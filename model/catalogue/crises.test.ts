@@ -1,7 +1,8 @@
 import { expect, test } from "vitest";
 import { amnesia, calm, crises, reorderedMessages, slowNetwork } from "../../spec/crisis.ts";
 import { calmScenario, hazards } from "../checker/index.ts";
-import { recoveryScenarioOf, scenarioOf } from "./crises.ts";
+import { allCrises, findCrisis, fitCrisis, isIncludedIn, recoveryScenarioOf, scenarioOf } from "./crises.ts";
+import { registry } from "./registry.ts";
 
 test.each(crises)("the scenario of “$name” holds the hazards of that crisis and no others", (crisis) => {
   expect(new Set(hazards(scenarioOf(crisis)))).toEqual(new Set(crisis.hazards));
@@ -22,4 +23,27 @@ test("recovery from a slow network is decided without lost or repeated messages,
   for (const crisis of crises.filter((one) => one !== slowNetwork)) {
     expect(recoveryScenarioOf(crisis)).toEqual(scenarioOf(crisis));
   }
+});
+
+test("a pause outlasts the longest timer, and the crash of a leader spares the store", () => {
+  const fitTo = (algorithm: string, crisis: string): unknown =>
+    fitCrisis(findCrisis(crisis), registry[algorithm]!.model, 3);
+  expect(fitTo("lease", "paused process")).toEqual({ missedTicks: 7 });
+  expect(fitTo("raft", "paused process")).toEqual({ missedTicks: 5 });
+  expect(fitTo("lease", "leader crash")).toEqual({ crashing: [2, 3] });
+  expect(fitTo("lease", "store crash")).toEqual({ crashing: [1] });
+  expect(fitTo("raft", "leader crash")).toEqual({});
+});
+
+test.each([
+  ["leader crash", "calm"],
+  ["torn step", "calm, leader crash, crash and return, store crash"],
+  ["missing link", ""],
+  [
+    "slow network",
+    "calm, lost message, duplicated message, reordered messages, partition, paused process, fast clock, missing link, late messages",
+  ],
+])("the crises that “%s” includes", (harsher, milder) => {
+  const included = allCrises.filter((crisis) => isIncludedIn(crisis, findCrisis(harsher)));
+  expect(included.map(({ name }) => name).join(", ")).toBe(milder);
 });

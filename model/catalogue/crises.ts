@@ -1,5 +1,19 @@
-import type { Crisis, Hazard } from "../../spec/crisis.ts";
-import { bothWays, calmScenario, type Scenario } from "../checker/index.ts";
+import { type Crisis, crises, type Hazard, leaderCrash, storeCrash } from "../../spec/crisis.ts";
+import type { Model } from "../../spec/model.ts";
+import { bothWays, calmScenario, configurationsOf, type Scenario } from "../checker/index.ts";
+
+/** Every crisis of the matrix, and the one that only models with a store have. */
+export const allCrises: readonly Crisis[] = [...crises, storeCrash];
+
+/** The crisis of this name, which must exist. */
+export function findCrisis(name: string): Crisis {
+  return allCrises.find((crisis) => crisis.name === name)!;
+}
+
+/** The crises that can happen to a model. */
+export function listCrises({ store }: Model): readonly Crisis[] {
+  return store === undefined ? crises : allCrises;
+}
 
 /** What each hazard changes in a scenario. Most faults that are counted have a budget of one. */
 const changes: Readonly<Record<Hazard, Partial<Scenario>>> = {
@@ -13,7 +27,7 @@ const changes: Readonly<Record<Hazard, Partial<Scenario>>> = {
   partition: { partitions: 1 },
   "torn step": { tornSteps: 1 },
   "lost write": { lostWrites: 1 },
-  // As long as Bully and Raft wait before they suspect a process.
+  // The least: see `fitCrisis`.
   pause: { missedTicks: 3 },
   "fast clock": { extraTicks: 3 },
   // A heartbeat that is two ticks late arrives after the timeout of most failure detectors.
@@ -54,6 +68,48 @@ export function scenarioOf(crisis: Crisis): Scenario {
 export function recoveryScenarioOf(crisis: Crisis): Scenario {
   const scenario = scenarioOf(crisis);
   return scenario.network === "duplicating" ? { ...scenario, network: "unordered" } : scenario;
+}
+
+/**
+ * What a crisis changes in its scenario for one model. A pause outlasts the longest timer by a tick. The crash of a
+ * leader spares the store, and the crash of the store spares all others.
+ */
+export function fitCrisis(crisis: Crisis, model: Model, nodes: number, parameters?: unknown): Partial<Scenario> {
+  const { store } = model;
+  if (crisis.hazards.includes("pause")) {
+    return { missedTicks: Math.max(changes.pause.missedTicks!, findLongestTimer(model, nodes, parameters) + 1) };
+  }
+  if (store === undefined) return {};
+  if (crisis === storeCrash) return { crashing: [store] };
+  const others = Array.from({ length: nodes }, (_, i) => i + 1).filter((process) => process !== store);
+  return crisis === leaderCrash && others.length > 0 ? { crashing: others } : {};
+}
+
+/** In ticks; 0 if there is none, or if the model is invalid: the explorer then says what is wrong with it. */
+function findLongestTimer(model: Model, nodes: number, parameters: unknown): number {
+  try {
+    const ticks = configurationsOf(model, nodes, parameters ?? model.parameters ?? null).flatMap((configuration) =>
+      configuration.processes.flatMap((self) =>
+        Object.values(model.protocol.timers({ ...configuration, self })).flat(),
+      ),
+    );
+    return ticks.filter(Number.isSafeInteger).reduce((longest, one) => Math.max(longest, one), 0);
+  } catch {
+    return 0;
+  }
+}
+
+/** What a slow network can do by delaying and losing messages, and by timers that run out at any moment. */
+const withinAsynchrony: readonly Hazard[] = ["delay", "pause", "fast clock", "partition", "missing link"];
+
+/** Whether every run of `milder` is a run of `harsher`, too. */
+export function isIncludedIn(milder: Crisis, harsher: Crisis): boolean {
+  const { hazards } = harsher;
+  // A missing link is always missing, and each of the two crashes spares some processes.
+  if (milder === harsher || hazards.includes("missing link")) return false;
+  if (harsher === leaderCrash || harsher === storeCrash) return milder.hazards.length === 0;
+  const all = hazards.includes("asynchrony") ? [...hazards, ...withinAsynchrony] : hazards;
+  return milder.hazards.every((hazard) => all.includes(hazard));
 }
 
 function merged(hazards: readonly Hazard[]): Scenario {

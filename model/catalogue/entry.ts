@@ -17,6 +17,8 @@ export interface Entry {
   readonly scenario: Scenario;
   /** Whether only the differences between epochs are stored, so that all epochs are covered. */
   readonly relativeEpochs?: boolean;
+  /** Whether states that differ only by the names of processes count as one, except for recovery. */
+  readonly symmetry?: boolean;
   /** How to explore it to decide whether it recovers; by default, as for safety. */
   readonly lookForRecovery?: RecoveryLook;
   readonly parameters?: unknown;
@@ -37,11 +39,13 @@ export interface RecoveryLook {
   readonly bounds?: Scenario["bounds"];
   /** How many ticks may pass while messages are in flight, if fewer than for safety. */
   readonly lateTicks?: number;
+  /** How many ticks a pause may last, if fewer than for safety. */
+  readonly missedTicks?: number;
   /** Whether only the differences between epochs are stored. */
   readonly relativeEpochs?: boolean;
   /** Gaps between epochs of at least this width are merged, so that epochs may drift apart without end. */
   readonly saturation?: number;
-  /** Whether it takes so long that only `--recovers` decides it, and the whole matrix leaves it undecided. */
+  /** Whether it takes so long that `--max-states` applies to it. */
   readonly isLong?: boolean;
 }
 
@@ -92,6 +96,12 @@ export interface Row {
    * `crises.ts`.
    */
   readonly lateTicks?: number;
+  /** The ticks of a pause, if its timeouts follow each other, so that the longest one is too short. */
+  readonly missedTicks?: number;
+  /** The extra ticks of a fast clock. The default is in `crises.ts`. */
+  readonly extraTicks?: number;
+  /** Whether it has so many states that it is explored with symmetry wherever a crisis allows this. */
+  readonly symmetry?: boolean;
   /**
    * The crises in which only the differences between epochs are stored, each with its bounds. There are none
    * if all epochs can be explored, and `spread` if a process can return any number of epochs behind the

@@ -3,8 +3,10 @@ import { type Exploration, type ExploreOptions, exploring, type Progress } from 
 import { sharingChecks } from "../checker/semantics/checked-calls.ts";
 import { countingLeaders, decidingBoth, decidingRecovery, isOnePass } from "./brief.ts";
 import type { Entry, Evidence } from "./entry.ts";
+import { needsRuns } from "./leaders.ts";
 import { proving } from "./prove.ts";
 import { lookedAtForRecovery, type RecoveryEvidence, recovering } from "./recoveries.ts";
+import { addRuns, listVerdicts, type Trial, trying, widening } from "./trial.ts";
 
 /** What to decide about an entry. */
 export interface Question {
@@ -32,6 +34,8 @@ export interface Question {
 export interface Answer {
   readonly safety?: Omit<Evidence, "entry">;
   readonly recovery?: Omit<RecoveryEvidence, "entry">;
+  /** What else decides how many can lead; absent if nothing does. */
+  readonly trial?: Trial;
   /** The results for the claims of a user's own protocol. */
   readonly own?: Exploration;
 }
@@ -43,23 +47,35 @@ export function* answering(
   limits: Required<Pick<ExploreOptions, "signal" | "memory">>,
 ): Generator<Progress, Answer> {
   // The calls of a user's protocol are not kept: there may be any number of them.
-  const entry = isLimited ? given : { ...given, model: sharingChecks(given.model) };
-  const most = mostStates === undefined ? {} : { maxStates: mostStates };
-  const all = isLimited ? { ...limits, ...most, signal: withinSeconds(mostSeconds, limits.signal) } : limits;
-  const { own: model, scenario, parameters } = entry;
-  const own = model === undefined ? undefined : yield* exploring(model, scenario, { ...all, parameters });
-  if (isBrief && safety && recovery && isOnePass(entry)) {
-    const both = yield* decidingBoth(entry, limits, isTimed);
+  const asked = isLimited ? given : { ...given, model: sharingChecks(given.model) };
+  const most = { ...limits, ...(mostStates === undefined ? {} : { maxStates: mostStates }) };
+  const limit = (): typeof most =>
+    isLimited ? { ...most, signal: withinSeconds(mostSeconds, limits.signal) } : limits;
+  const { own: model, scenario, parameters } = asked;
+  const own = model === undefined ? undefined : yield* exploring(model, scenario, { ...limit(), parameters });
+  if (isBrief && safety && recovery && isOnePass(asked)) {
+    const both = yield* decidingBoth(asked, limits, isTimed);
     return { safety: without(both.safety), recovery: without(both.recovery) };
   }
-  const safe = safety ? without(yield* (isBrief ? countingLeaders : proving)(entry, all)) : undefined;
-  const isGoingOn = recovery && !(safety && limits.signal.aborted);
-  const recoveryLimits = { ...limits, ...most };
-  const deciding = isBrief
-    ? decidingRecovery(entry, recoveryLimits, { safety: safe, isTimed })
-    : recovering(entry, recoveryLimits);
-  const recovered = isGoingOn ? without(yield* deciding) : undefined;
-  return { ...(own && { own }), ...(safe && { safety: safe }), ...(recovered && { recovery: recovered }) };
+  const first = safety ? yield* (isBrief ? countingLeaders : proving)(asked, limit()) : undefined;
+  const safe = first !== undefined && isLimited ? yield* widening(first, limit()) : first;
+  const entry = safe?.entry ?? asked;
+  const isGoingOn = !(safety && limits.signal.aborted);
+  const tried = safe !== undefined && isGoingOn ? yield* trying(safe, limit(), isLimited) : undefined;
+  // Whether old leaders step down is decided together with recovery.
+  const isNeeded = recovery || (safe !== undefined && needsRuns(listVerdicts(safe.exploration, tried)));
+  const deciding =
+    isBrief || !recovery
+      ? decidingRecovery(entry, most, { safety: safe, isTimed: isTimed && recovery })
+      : recovering(entry, most);
+  const recovered = isGoingOn && isNeeded ? without(yield* deciding) : undefined;
+  const trial = recovery || recovered === undefined ? tried : addRuns(tried, recovered.exploration);
+  return {
+    ...(own && { own }),
+    ...(safe && { safety: without(safe) }),
+    ...(trial && { trial }),
+    ...(recovery && recovered && { recovery: recovered }),
+  };
 }
 
 /** The time limit for each question about a user's own protocol, in seconds. Even a few states may be very large. */
@@ -76,14 +92,19 @@ export function withinSeconds(seconds: number, signal: { readonly aborted: boole
   };
 }
 
-/** The evidence on whether an entry keeps its promises. */
+/** The evidence on whether an entry keeps its promises, with the entry as it was explored. */
 export function evidenceIn({ safety }: Answer, entry: Entry): Evidence | undefined {
-  return safety && { entry, ...safety };
+  return safety && { entry: asExplored(entry, safety.exploration), ...safety };
 }
 
 /** The evidence on whether an entry recovers, with the entry as it was explored for this. */
 export function recoveryEvidenceIn({ recovery }: Answer, entry: Entry): RecoveryEvidence | undefined {
-  return recovery && { entry: lookedAtForRecovery(entry), ...recovery };
+  return recovery && { entry: asExplored(lookedAtForRecovery(entry), recovery.exploration), ...recovery };
+}
+
+/** An entry with the scenario of an exploration, whose bounds or faults may have risen. */
+export function asExplored(entry: Entry, { scenario, relativeEpochs, symmetry }: Exploration): Entry {
+  return { ...entry, scenario, relativeEpochs, symmetry: symmetry && entry.symmetry === true };
 }
 
 function without<T extends { readonly entry: Entry }>({ entry: _, ...rest }: T): Omit<T, "entry"> {

@@ -5,16 +5,17 @@
 
 import { changRobertsModel } from "../../impl/algorithms/chang-roberts/model.ts";
 import { tokenRingModelWith } from "../../impl/algorithms/token-ring/model.ts";
-import { type Crisis, crises } from "../../spec/crisis.ts";
+import type { Crisis } from "../../spec/crisis.ts";
 import type { Model } from "../../spec/model.ts";
 import { calmScenario, type Scenario } from "../checker/index.ts";
+import { asymmetryOf } from "../checker/reduction/symmetry/asymmetry.ts";
 import { leases } from "./algorithms/lease.ts";
 import { paxosEntries } from "./algorithms/paxos.ts";
 import { raftAsynchronous } from "./algorithms/raft-asynchronous.ts";
 import { raftLogEntries } from "./algorithms/raft-log.ts";
 import { raftProductionEntries } from "./algorithms/raft-production.ts";
 import { ringEntries } from "./algorithms/rings.ts";
-import { scenarioOf } from "./crises.ts";
+import { fitCrisis, listCrises, scenarioOf } from "./crises.ts";
 import type { Entry, Row } from "./entry.ts";
 import raftElection from "./known/raft-election.ts";
 import twoPhaseCommit from "./known/two-phase-commit.ts";
@@ -24,35 +25,61 @@ import { anyModel, registry } from "./registry.ts";
 import { rows } from "./rows.ts";
 
 export { type Entry, type Evidence, type Pin, pinOf, type Row } from "./entry.ts";
-export { rows } from "./rows.ts";
+export { rows, rowsOnGraphs } from "./rows.ts";
 
 /** The entries of the crisis matrix: every row under every crisis. */
-const matrix: readonly Entry[] = rows.flatMap((row) =>
-  crises.map((crisis): Entry => {
-    const { id, algorithm, title, model, parameters, promise, inAllEpochs } = row;
-    const bounds = row.boundsIn?.[crisis.name] ?? row.bounds;
-    const relative = inAllEpochs?.[crisis.name];
-    const look = recoveryLooks[id]?.[crisis.name];
-    return {
-      id: `${id}, ${crisis.name}`,
-      algorithm,
-      title: `${title}: ${crisis.name}`,
-      row: id,
-      crisis: crisis.name,
-      scenario: { ...scenarioOf(crisis), ...lateTicksOf(row, crisis), bounds: relative ?? bounds },
-      ...(relative === undefined ? {} : { relativeEpochs: true }),
-      ...(look === undefined ? {} : { lookForRecovery: look }),
-      ...(parameters === undefined ? {} : { parameters }),
-      model: { ...model, claims: withClaims(model, leadersClaims(look?.saturation !== undefined)) },
-      promise,
-    };
-  }),
-);
+const matrix: readonly Entry[] = rows.flatMap((row) => listCrises(row.model).map((crisis) => makeCell(row, crisis)));
 
-/** The number of late ticks of a row, if it has its own and messages are late in this crisis. */
-function lateTicksOf({ lateTicks }: Row, { hazards }: Crisis): Pick<Scenario, "lateTicks"> {
-  return lateTicks !== undefined && hazards.includes("delay") ? { lateTicks } : {};
+function makeCell(row: Row, crisis: Crisis): Entry {
+  const { id, algorithm, title, model, parameters, promise, inAllEpochs } = row;
+  const relative = inAllEpochs?.[crisis.name];
+  const look = recoveryLooks[id]?.[crisis.name];
+  const scenario = {
+    ...scenarioOf(crisis),
+    ...fitCrisis(crisis, model, calmScenario.nodes, parameters),
+    ...ticksOf(row, crisis),
+    bounds: relative ?? row.boundsIn?.[crisis.name] ?? row.bounds,
+  };
+  return {
+    id: `${id}, ${crisis.name}`,
+    algorithm,
+    title: `${title}: ${crisis.name}`,
+    row: id,
+    crisis: crisis.name,
+    scenario,
+    ...(relative === undefined ? {} : { relativeEpochs: true }),
+    ...(row.symmetry === true && asymmetryOf(model, scenario) === null ? { symmetry: true } : {}),
+    ...(look === undefined ? {} : { lookForRecovery: look }),
+    ...(parameters === undefined ? {} : { parameters }),
+    model: { ...model, claims: withClaims(model, leadersClaims(look?.saturation !== undefined)) },
+    promise,
+  };
 }
+
+/** The ticks of a fault, if a row has its own number for this crisis. */
+function ticksOf({ lateTicks, missedTicks, extraTicks }: Row, { hazards }: Crisis): Partial<Scenario> {
+  return {
+    ...(lateTicks !== undefined && hazards.includes("delay") ? { lateTicks } : {}),
+    ...(missedTicks !== undefined && hazards.includes("pause") ? { missedTicks } : {}),
+    ...(extraTicks !== undefined && hazards.includes("fast clock") ? { extraTicks } : {}),
+  };
+}
+
+/** Where a long pause needs bounds, a short one is also explored without them. */
+const shortPauses: readonly Entry[] = matrix.flatMap(({ lookForRecovery: look, promise: _, ...cell }) => {
+  if (look?.missedTicks === undefined) return [];
+  const { missedTicks, relativeEpochs = false } = look;
+  return {
+    ...cell,
+    id: `${cell.row}, a short pause`,
+    title: `${cell.title}, for at most ${missedTicks} ticks`,
+    row: null,
+    crisis: null,
+    scenario: { ...cell.scenario, missedTicks, bounds: {} },
+    relativeEpochs,
+    why: "a short pause needs no bounds",
+  };
+});
 
 /** Chang and Roberts' algorithm without announcements, with every subset of the processes as its initiators. */
 const changRobertsOfEverySubset: Model = anyModel({
@@ -158,6 +185,7 @@ export const catalogue: readonly Entry[] = [
   ...raftProductionEntries,
   ...leases,
   ...raftAsynchronous,
+  ...shortPauses,
 ];
 
 function known(

@@ -5,7 +5,7 @@ import type { Model } from "../../spec/model.ts";
 import type { Protocol } from "../../spec/protocol.ts";
 import { entriesFor } from "./any-protocol.ts";
 import { type Answer, answering } from "./findings.ts";
-import { isSteppingDown, type LeadersFinding, leadersIn } from "./leaders.ts";
+import { type CellVerdicts, decideCell, isSteppingDown, type LeadersFinding, leadersIn } from "./leaders.ts";
 import { anyModel } from "./registry.ts";
 
 type Leading = { readonly leads: boolean; readonly epoch: number };
@@ -97,6 +97,17 @@ describe("the answer from verdicts", () => {
       isVacuous: false,
       because: "at most one leads",
     });
+  });
+
+  test("counts the counterexample of a milder crisis, and nothing that holds within unearned bounds", () => {
+    const cell = (crisis: string, safety: readonly Found[]): CellVerdicts => {
+      return { crisis, safety, runs: [], isWhole: true, isUnearned: false };
+    };
+    const slow = cell("slow network", [alone("holds within bounds")]);
+    const two = [alone("violated"), apart("violated")];
+    expect(decideCell(slow, [cell("late messages", two)]).leaders).toBe("two");
+    expect(decideCell(slow, [cell("amnesia", two)]).leaders).toBe("one");
+    expect(decideCell({ ...slow, isUnearned: true }).leaders).toBe("undecided");
   });
 
   test("is one within bounds if two leaders were not found within bounds", () => {

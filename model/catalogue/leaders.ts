@@ -14,6 +14,7 @@ import {
 import type { Model } from "../../spec/model.ts";
 import type { Verdict } from "../checker/index.ts";
 import { mostNodes } from "../checker/semantics/check-scenario.ts";
+import { findCrisis, isIncludedIn } from "./crises.ts";
 
 /**
  * The answer.
@@ -126,4 +127,40 @@ export function leadersIn(safety: readonly Found[], runs: readonly Found[], isWh
 export function needsRuns(safety: readonly Found[]): boolean {
   const { leaders, because } = leadersIn(safety, [], false);
   return leaders === "undecided" && because !== null;
+}
+
+/** The verdicts that decide a cell of the matrix. */
+export interface CellVerdicts {
+  readonly crisis: string;
+  /** On the claims about states. A claim may be there twice, if it was refuted beyond the bounds. */
+  readonly safety: readonly Found[];
+  readonly runs: readonly Found[];
+  /** Whether `runs` were decided on all states within their bounds. */
+  readonly isWhole: boolean;
+  /** Whether what holds within the bounds says nothing: see `trial.ts`. */
+  readonly isUnearned: boolean;
+}
+
+/**
+ * The answer of a cell. A counterexample under a milder crisis counts for it, too.
+ *
+ * @param row - the cells of the same protocol
+ */
+export function decideCell(cell: CellVerdicts, row: readonly CellVerdicts[] = []): LeadersFinding {
+  const inherited = row
+    .filter(({ crisis }) => isIncludedIn(findCrisis(crisis), findCrisis(cell.crisis)))
+    .flatMap((milder) => {
+      const { because } = decideCell(milder);
+      return because === null ? [] : [atMostOneLeads().name, because];
+    })
+    .map((claim): Found => ({ claim, verdict: "violated" }));
+  const all = [...cell.safety, ...cell.runs, ...inherited];
+  const isEarned = ({ verdict }: Found): boolean => !cell.isUnearned || verdict !== "holds within bounds";
+  // The first verdict on a claim counts.
+  const counted = [
+    ...all.filter(({ verdict }) => verdict === "violated"),
+    ...all.map((found): Found => (isEarned(found) ? found : { ...found, verdict: "undecided" })),
+  ];
+  const runs = counted.filter(({ claim }) => isSteppingDown(claim));
+  return leadersIn(counted, runs, cell.isWhole);
 }

@@ -5,9 +5,16 @@ import { packageRoot } from "../package-root.ts";
 import type { Pin } from "./entry.ts";
 import type { Recovery } from "./recoveries.ts";
 
-/** The pinned results of the search for an entry's recovery. */
+/** The pinned results of the search for an entry's recovery, and of all else that decides its cell. */
 export interface RecoveryPin extends Pick<Pin, "states" | "cut" | "verdicts"> {
   readonly recovery: Recovery;
+  /** The verdicts of the trial of its cell: see `trial.ts`. */
+  readonly trial?: Readonly<Record<string, string>>;
+  readonly isUnearned?: true;
+  /** Set if a limit ended a search for an old leader that does not step down. */
+  readonly isCutShort?: true;
+  /** The length of the counterexample that the matrix shows. */
+  readonly stepsToTwo?: number;
 }
 
 /** The file of {@link pinned}. */
@@ -21,3 +28,12 @@ export const pinned: Readonly<Record<string, Pin>> = JSON.parse(readFileSync(pin
 
 /** Whether each entry of the matrix recovers, by its id. */
 export const pinnedRecoveries: Readonly<Record<string, RecoveryPin>> = JSON.parse(readFileSync(recoveriesFile, "utf8"));
+
+/** The pinned verdict on a claim, after the trial of its cell: what holds within bounds may be refuted or unearned. */
+export function findVerdict(id: string, claim: string): string {
+  const verdict = pinned[id]!.verdicts[claim]!;
+  const cell = pinnedRecoveries[id];
+  if (!verdict.startsWith("holds within bounds")) return verdict;
+  if (cell?.trial?.[claim] === "violated") return "violated";
+  return cell?.isUnearned === true ? "undecided" : verdict;
+}

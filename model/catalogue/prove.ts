@@ -18,8 +18,8 @@ export function* proving(
 }
 
 /** The options for exploring an entry. */
-export function optionsOf({ parameters, relativeEpochs = false }: Entry): ExploreOptions {
-  return { relativeEpochs, ...(parameters === undefined ? {} : { parameters }) };
+export function optionsOf({ parameters, relativeEpochs = false, symmetry }: Entry): ExploreOptions {
+  return { relativeEpochs, ...(symmetry && { symmetry }), ...(parameters === undefined ? {} : { parameters }) };
 }
 
 /**

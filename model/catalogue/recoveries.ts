@@ -2,7 +2,6 @@
 
 import type { Claim, LivenessClaim } from "../../spec/claim.ts";
 import { oneCanLeadAgain, oneLeadsAgainAndAgain, oneLeadsForGood } from "../../spec/claims/recovery.ts";
-import { crises } from "../../spec/crisis.ts";
 import type { Model } from "../../spec/model.ts";
 import {
   type Exploration,
@@ -12,7 +11,7 @@ import {
   type StaysAfter,
   type Verdict,
 } from "../checker/index.ts";
-import { recoveryScenarioOf } from "./crises.ts";
+import { findCrisis, recoveryScenarioOf } from "./crises.ts";
 import { changed, type Entry } from "./entry.ts";
 import { steppingDownClaims } from "./leaders.ts";
 
@@ -106,29 +105,50 @@ export function areEnoughForSafety(given: Entry): boolean {
   const { scenario, relativeEpochs = false } = given;
   const { scenario: other, relativeEpochs: areOthersRelative = false } = lookedAtForRecovery(given);
   const { saturation, isLong = false } = given.lookForRecovery ?? {};
-  const isAlike = scenario.network === other.network && (scenario.lateTicks ?? 0) === (other.lateTicks ?? 0);
+  const isAlike =
+    scenario.network === other.network && scenario.restarts === other.restarts && !isMilderForRecovery(given);
   const isBounded = Object.keys(other.bounds).length > 0;
   const isCovered = relativeEpochs === areOthersRelative && !isBounded;
   return isAlike && isCovered && isToTheEnd(given) && saturation === undefined && !isLong;
 }
 
+/** Whether the fault of an entry lasts fewer ticks when its recovery is decided. */
+export function isMilderForRecovery(entry: Entry): boolean {
+  const [full, less] = [entry.scenario, lookedAtForRecovery(entry).scenario];
+  return (less.lateTicks ?? 0) < (full.lateTicks ?? 0) || less.missedTicks < full.missedTicks;
+}
+
 /** An entry of the matrix with the settings that decide whether it recovers. */
-export function lookedAtForRecovery(entry: Entry): Entry {
+export function lookedAtForRecovery({ symmetry: _, ...entry }: Entry): Entry {
   const { lookForRecovery: look, scenario } = entry;
-  const { network } = recoveryScenarioOf(crises.find(({ name }) => name === entry.crisis)!);
-  if (look === undefined) return { ...entry, scenario: { ...scenario, network } };
+  const { network } = recoveryScenarioOf(findCrisis(entry.crisis!));
+  // Fairness can only require a restart. So a store that must return may also keep its disk.
+  const restarts = mustReturn(entry) ? Math.max(1, scenario.restarts) : scenario.restarts;
+  if (look === undefined) return { ...entry, scenario: { ...scenario, network, restarts } };
   const { bounds = {}, relativeEpochs = false, lateTicks = scenario.lateTicks ?? 0 } = look;
-  return { ...entry, relativeEpochs, scenario: { ...scenario, network, bounds, lateTicks } };
+  const { missedTicks = scenario.missedTicks } = look;
+  return { ...entry, relativeEpochs, scenario: { ...scenario, network, restarts, bounds, lateTicks, missedTicks } };
+}
+
+/**
+ * Whether a crashed process must return in a fair run. It must if it may be the store: a store that stays away is the
+ * crisis *store crash*.
+ */
+export function mustReturn({ model, scenario }: Pick<Entry, "model" | "scenario">): boolean {
+  return model.store !== undefined && scenario.restarts + scenario.amnesia > 0;
 }
 
 /** The model of an entry with the claims about recovery, and about old leaders that step down. */
-export function modelOf({
-  model,
-  scenario,
-  lookForRecovery,
-}: Pick<Entry, "model" | "scenario" | "lookForRecovery">): Model {
-  const hasHistory = lookForRecovery?.saturation === undefined;
-  return changed(model, { claims: [...recoveryClaims(), ...steppingDownClaims(scenario.nodes, hasHistory)] });
+export function modelOf(entry: Pick<Entry, "model" | "scenario" | "lookForRecovery">): Model {
+  const hasHistory = entry.lookForRecovery?.saturation === undefined;
+  const claims = [...recoveryClaimsFor(entry), ...steppingDownClaims(entry.scenario.nodes, hasHistory)];
+  return changed(entry.model, { claims });
+}
+
+/** The claims about recovery, with the fairness of an entry. */
+export function recoveryClaimsFor(entry: Pick<Entry, "model" | "scenario">): readonly LivenessClaim[] {
+  if (!mustReturn(entry)) return recoveryClaims();
+  return recoveryClaims().map((claim) => ({ ...claim, fairness: { ...claim.fairness, returns: "weak" } }));
 }
 
 /** The claims about recovery, which are the same for all algorithms. */

@@ -13,11 +13,15 @@ const driftingApart: RecoveryLook = { relativeEpochs: true, saturation: 2 };
  */
 const inTheFirstTerm: RecoveryLook = { bounds: { term: 1 } };
 
-/**
- * All terms, without further bounds. Processes start no term that they could not win, so the differences
- * between terms stay finite. There are about a million states.
- */
-const inAllTerms: RecoveryLook = { relativeEpochs: true, isLong: true };
+/** All terms, without further bounds. There are up to a few million states. */
+const inAllTerms: RecoveryLook = { relativeEpochs: true };
+
+/** Raft with options has too many states for more. This shows no recovery, but it can find a run without one. */
+const fewMessages: RecoveryLook = { bounds: { term: 2, inflight: 3 } };
+
+/** A pause of three ticks. With a longer one, all states cannot be explored. */
+const shortPause: RecoveryLook = { missedTicks: 3 };
+const shortPauseInAllEpochs: RecoveryLook = { ...shortPause, relativeEpochs: true };
 
 /** No bounds are needed, and every state is explored: there are 50,000 to 570,000. */
 const toTheEnd: RecoveryLook = {};
@@ -29,7 +33,7 @@ const largeToTheEnd: Readonly<Record<string, RecoveryLook>> = {
   partition: toTheEnd,
   "torn step": toTheEnd,
   "lost write": toTheEnd,
-  "paused process": toTheEnd,
+  "paused process": shortPause,
 };
 
 /**
@@ -73,7 +77,7 @@ export const recoveryLooks: Readonly<Record<string, Readonly<Record<string, Reco
   bully: { "slow network": slow.bully },
   "garcia-molina": { "slow network": slow["garcia-molina"] },
   stoller: { "slow network": slow.stoller, "late messages": { lateTicks: 2 } },
-  invitation: { "slow network": slow.invitation, "late messages": { lateTicks: 1 } },
+  invitation: { "slow network": slow.invitation, "paused process": shortPause, "late messages": { lateTicks: 1 } },
   raft: {
     "crash and return": driftingApart,
     amnesia: inTheFirstTerm,
@@ -81,14 +85,29 @@ export const recoveryLooks: Readonly<Record<string, Readonly<Record<string, Reco
     partition: driftingApart,
     "torn step": driftingApart,
     "lost write": inTheFirstTerm,
+    "paused process": shortPauseInAllEpochs,
     "late messages": late(1),
   },
   "raft-production": {
+    "crash and return": { bounds: { term: 3, inflight: 4 } },
+    amnesia: fewMessages,
+    "duplicated message": fewMessages,
+    "reordered messages": fewMessages,
+    "slow network": { relativeEpochs: true, bounds: { inflight: 4, spread: 1, depth: 12 } },
+    partition: fewMessages,
+    "torn step": fewMessages,
+    "lost write": fewMessages,
+    "paused process": fewMessages,
+    "fast clock": fewMessages,
+    "late messages": fewMessages,
+  },
+  "raft-production (priorities)": {
     // A wiped disk forgets its term, so differences between terms are not enough. The bound cuts off nothing here.
     amnesia: { bounds: { term: 3 } },
     "slow network": slow["raft-production"],
     partition: inAllTerms,
     "torn step": inAllTerms,
+    "paused process": shortPauseInAllEpochs,
     "late messages": late(1),
   },
   "raft-log": {
@@ -98,7 +117,7 @@ export const recoveryLooks: Readonly<Record<string, Readonly<Record<string, Reco
     "late messages": late(1),
   },
   synod: { "slow network": slow.synod, "late messages": late(2) },
-  paxos: { "slow network": slow.paxos, "late messages": late(2) },
+  paxos: { "slow network": slow.paxos, "paused process": shortPause, "late messages": late(2) },
   "omni-paxos": {
     ...largeToTheEnd,
     "slow network": slow["omni-paxos"],
@@ -111,11 +130,12 @@ export const recoveryLooks: Readonly<Record<string, Readonly<Record<string, Reco
     "slow network": slow.zookeeper,
     "late messages": { lateTicks: 1 },
   },
-  lease: { "slow network": slow.lease, "late messages": { lateTicks: 4 } },
+  lease: { "slow network": slow.lease, "paused process": shortPause, "late messages": { lateTicks: 4 } },
   "record-lease": {
     amnesia: toTheEnd,
     "slow network": slow["record-lease"],
     "lost write": toTheEnd,
+    "paused process": shortPauseInAllEpochs,
     "late messages": late(1),
   },
 };

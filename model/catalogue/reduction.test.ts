@@ -41,8 +41,10 @@ const refused = (algorithm: string, id: string): boolean =>
   endless.includes(algorithm) || id === "lease, two resignations" || id === "lease, wrong notices";
 
 /** Relative epochs cannot be combined with reduction, because the epochs themselves are unbounded. */
-const bounded = catalogue.filter(({ model, scenario, relativeEpochs = false }) => {
-  return !seesMessages(model) && scenario.bounds["inflight"] === undefined && !relativeEpochs;
+const bounded = catalogue.filter(({ id, model, scenario: { bounds }, relativeEpochs = false }) => {
+  // A short pause has no bounds, so infinitely many messages are possible in it.
+  const isRefused = "inflight" in bounds || "depth" in bounds || id.endsWith("a short pause");
+  return !seesMessages(model) && !isRefused && !relativeEpochs;
 });
 const reducible = bounded.filter(({ algorithm, id, model }) => {
   return !refused(algorithm, id) && !isSlow(algorithm, id) && !model.claims.some(isLiveness);

@@ -1,7 +1,7 @@
 import { itaiRodehModelWith } from "../../impl/algorithms/itai-rodeh/model.ts";
 import { tokenRingModelWith } from "../../impl/algorithms/token-ring/model.ts";
 import type { TokenRingParameters } from "../../spec/algorithms/token-ring/vocabulary.ts";
-import { raftProductionRow } from "./algorithms/raft-production.ts";
+import { raftPrioritiesRow, raftProductionRow } from "./algorithms/raft-production.ts";
 import type { Row } from "./entry.ts";
 import type { Graph } from "./graphs.ts";
 import { type AlgorithmName, anyModel, type ForSomeAlgorithms, registry } from "./registry.ts";
@@ -23,7 +23,7 @@ const raftInAllTerms: Row["inAllEpochs"] = {
   "duplicated message": {},
   "reordered messages": {},
   "torn step": { spread: 2 },
-  "paused process": {},
+  "paused process": { depth: 17 },
   "fast clock": {},
   "missing link": {},
   "late messages": { spread: 1, inflight: 4 },
@@ -42,7 +42,6 @@ const raftLogInAllTerms: Row["inAllEpochs"] = {
   "duplicated message": {},
   "reordered messages": {},
   "fast clock": {},
-  "late messages": { spread: 1, log: 1, inflight: 4 },
 };
 
 /**
@@ -87,10 +86,11 @@ const recordLeaseInAllEpochs: Row["inAllEpochs"] = {
   "reordered messages": {},
   partition: {},
   "torn step": {},
-  "paused process": {},
+  "paused process": { inflight: 3, depth: 36 },
   "fast clock": {},
   "missing link": {},
   "late messages": {},
+  "store crash": {},
 };
 
 /**
@@ -98,7 +98,7 @@ const recordLeaseInAllEpochs: Row["inAllEpochs"] = {
  *
  * @remarks
  * Messages are late by as many ticks as the longest timer of an algorithm runs, unless this gives more than
- * about 300,000 states.
+ * about 300,000 states. Bounds must leave room for a change of leader after the fault: see `trial.ts`.
  */
 const settings: Readonly<Record<AlgorithmName, Partial<Row> & Pick<Row, "promise">>> = {
   lelann: { promise: oneLeads },
@@ -111,20 +111,20 @@ const settings: Readonly<Record<AlgorithmName, Partial<Row> & Pick<Row, "promise
     promise: oneLeaderPerEpoch,
     boundsIn: { "late messages": { generation: 4 } },
     lateTicks: 7,
-    inAllEpochs: { "missing link": {} },
+    inAllEpochs: { "paused process": {}, "missing link": {} },
   },
   bully: { promise: oneLeads },
   "garcia-molina": { promise: oneLeads, boundsIn: { "slow network": { inflight: 10 } } },
   stoller: {
     promise: oneLeaderPerEpoch,
     bounds: { held: 4 },
-    boundsIn: { "slow network": { held: 1 }, "late messages": { held: 4, inflight: 5 } },
+    boundsIn: { "slow network": { held: 1 }, "paused process": { held: 8 }, "late messages": { held: 4, inflight: 5 } },
     lateTicks: 3,
   },
   invitation: {
     promise: oneLeaderPerEpoch,
     bounds: { counter: 8 },
-    boundsIn: { "slow network": { counter: 2, inflight: 14 } },
+    boundsIn: { "slow network": { counter: 2, inflight: 14 }, "paused process": { counter: 8, depth: 30 } },
   },
   raft: {
     promise: oneLeaderPerEpoch,
@@ -134,6 +134,16 @@ const settings: Readonly<Record<AlgorithmName, Partial<Row> & Pick<Row, "promise
   "raft-production": { ...raftProductionRow, promise: oneLeaderPerEpoch },
   "raft-log": {
     promise: oneLeaderPerEpoch,
+    // Each leader appends an entry, so a second leader needs a second term and a second entry.
+    boundsIn: {
+      "crash and return": { term: 3, log: 3, inflight: 6 },
+      "slow network": { term: 2, log: 2, depth: 9 },
+      partition: { term: 2, log: 2, depth: 26 },
+      "torn step": { term: 3, log: 2, inflight: 4, depth: 26 },
+      "paused process": { term: 2, log: 2, depth: 16 },
+      "missing link": { term: 4, log: 4 },
+      "late messages": { term: 2, log: 2, inflight: 6, depth: 24 },
+    },
     inAllEpochs: raftLogInAllTerms,
     isInAllEpochsOn: isCompleteOrStar,
   },
@@ -144,14 +154,20 @@ const settings: Readonly<Record<AlgorithmName, Partial<Row> & Pick<Row, "promise
   },
   paxos: {
     promise: oneLeaderPerEpoch,
-    boundsIn: { "slow network": { epoch: 1, ballot: 3 }, "late messages": { epoch: 2, ballot: 4, inflight: 5 } },
+    boundsIn: {
+      "slow network": { epoch: 2, ballot: 3, depth: 13 },
+      "paused process": { epoch: 3, ballot: 7, depth: 24 },
+      "late messages": { epoch: 2, ballot: 4, inflight: 5 },
+    },
     lateTicks: 5,
     // In the other crises the number of epochs is finite. In a partition, the number of ballots is not.
     inAllEpochs: { "missing link": {} },
   },
   "omni-paxos": {
     promise: oneLeaderPerEpoch,
-    boundsIn: { "slow network": { ballot: 5, inflight: 8, depth: 12 } },
+    boundsIn: { "slow network": { ballot: 5, inflight: 8, depth: 12 }, "paused process": { depth: 20 } },
+    // Several rounds pass before a silent leader is replaced.
+    missedTicks: 9,
   },
   viewstamped: {
     promise: "committed operations stay",
@@ -161,13 +177,21 @@ const settings: Readonly<Record<AlgorithmName, Partial<Row> & Pick<Row, "promise
   // In the other crises neither bound is reached.
   zookeeper: {
     promise: oneLeaderPerEpoch,
-    boundsIn: { "slow network": { epoch: 1, round: 1 }, "late messages": { epoch: 2, inflight: 6 } },
+    boundsIn: {
+      "slow network": { epoch: 1, round: 1 },
+      "paused process": { depth: 37 },
+      "late messages": { epoch: 2, inflight: 6 },
+    },
   },
   // With timely timing, at most five leases are granted before the last fault.
   lease: {
     promise: oneLeaderPerEpoch,
     bounds: { epoch: 5 },
-    boundsIn: { "slow network": { epoch: 2 }, "late messages": { epoch: 3, inflight: 3 } },
+    boundsIn: {
+      "slow network": { epoch: 2 },
+      "paused process": { epoch: 5, depth: 28 },
+      "late messages": { epoch: 3, inflight: 3 },
+    },
     lateTicks: 6,
   },
   "record-lease": {
@@ -187,6 +211,7 @@ const variantsAfter: Readonly<Record<string, readonly Row[]>> = {
     ring("skip", { generations: false, skip: true, regenerate: false }),
     ring("skip, regenerate", { generations: false, skip: true, regenerate: true }),
   ],
+  "raft-production": [{ ...raftPrioritiesRow, promise: oneLeaderPerEpoch }],
 } satisfies ForSomeAlgorithms<unknown>;
 
 /** The rows of the crisis matrix. */
@@ -194,6 +219,11 @@ export const rows: readonly Row[] = Object.entries(settings).flatMap(([name, row
   { ...builtIn(name), ...row },
   ...(variantsAfter[name] ?? []),
 ]);
+
+/** The rows that are explored on graphs of links. Raft with options has too many states there without priorities. */
+export const rowsOnGraphs: readonly Row[] = rows
+  .filter(({ id }) => id !== raftProductionRow.id)
+  .map((row) => (row.id === raftPrioritiesRow.id ? { ...row, id: raftProductionRow.id } : row));
 
 function builtIn(name: string): Omit<Row, "promise"> {
   const { model, title, bounds } = registry[name]!;

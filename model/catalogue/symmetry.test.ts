@@ -12,6 +12,8 @@ const refused: Readonly<Record<string, RegExp>> = {
   "raft, a log ahead": /parameters distinguish processes/,
   "raft, missing link": /missing links distinguish processes/,
   "raft, torn step": /the order in which it sends distinguishes its receivers/,
+  "raft-production, missing link": /missing links distinguish processes/,
+  "raft-production, torn step": /the order in which it sends distinguishes its receivers/,
   "raft-log, missing link": /missing links distinguish processes/,
   "raft-log, torn step": /the order in which it sends distinguishes its receivers/,
   "raft-log, joint consensus of one and two": /parameters distinguish processes/,
@@ -24,7 +26,8 @@ describe("with symmetry, every verdict and the depth are the same", () => {
   // Claims about infinite runs cannot be decided on orbits.
   const isAsked = ({ claims }: Entry["model"]): boolean => !claims.some(isLiveness);
   const symmetric = catalogue.filter(
-    ({ id, model }) => model.symmetry !== undefined && !(id in refused) && isAsked(model),
+    ({ id, model, symmetry }) =>
+      model.symmetry !== undefined && symmetry !== true && !(id in refused) && isAsked(model),
   );
 
   testEach(symmetric, (id, entry) => {

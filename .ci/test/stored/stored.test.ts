@@ -173,7 +173,10 @@ test.each([
   // A process of its own: `merge` would notice the protocol files that other tests have imported.
   const program = [join(import.meta.dirname, "../../../model/cli/bin.js"), "merge", ...files];
   const env = { PATH: process.env["PATH"] };
-  expect(spawnSync(process.execPath, program, { cwd: parts, env, encoding: "utf8" })).toMatchObject({
+  const merged = spawnSync(process.execPath, program, { cwd: parts, env, encoding: "utf8" });
+  // The legend of the matrix has since learnt to say how much of each fault was explored.
+  const stdout = merged.stdout.replace(/^ {2}(Each crash|paused process:|fast clock:).*\n/gm, "");
+  expect({ ...merged, stdout }).toMatchObject({
     status,
     stdout: readFileSync(join(parts, `${name}.txt`), "utf8"),
     stderr: expect.stringMatching(/^These results are from interregnum 0\.1\.0-4b421688\./),

@@ -1,5 +1,5 @@
 import { type Ending, endings } from "../../../model/catalogue/connectivity/elect.ts";
-import { rows } from "../../../model/catalogue/index.ts";
+import { rowsOnGraphs as rows } from "../../../model/catalogue/index.ts";
 import { grouped } from "../../../model/output/text/words.ts";
 import { type FoundCell, graphsOf, keptCells, sizes, undecidedButElecting } from "./record.ts";
 
@@ -26,7 +26,7 @@ npx interregnum connectivity bully --nodes 4
 
 - **Omni-Paxos keeps a leader** on every graph of three and four, wherever the processes are. It was made for missing links.
 - **Raft elects a leader if a majority is connected, but does not always keep it.** On a chain of three, on a square, and on a square with one
-  diagonal, leaders come and go forever; on a star of four, one stays. With pre-votes and check-quorum one leader stays on every graph
+  diagonal, leaders come and go forever; on a star of four, one stays. With pre-votes, check-quorum and priorities (the row *raft-production*) one leader stays on every graph
   of three and four, wherever the processes are. This agrees with the literature on partial network failures (Howard and Abraham 2020; Jensen,
   Howard and Mortier 2021).
 - **The lease always elects a leader**, since one process grants the lead. All processes follow the same leader if and only if all reach the

@@ -1,5 +1,5 @@
 import { type Ending, endings } from "../../../model/catalogue/connectivity/elect.ts";
-import { rows } from "../../../model/catalogue/index.ts";
+import { rowsOnGraphs as rows } from "../../../model/catalogue/index.ts";
 import { element, text } from "../../../model/output/trace/svg/elements.ts";
 import { drawing } from "./drawing.ts";
 import { type FoundCell, graphsOf, undecidedButElecting } from "./record.ts";

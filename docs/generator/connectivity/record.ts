@@ -1,7 +1,7 @@
 import { existsSync, readFileSync } from "node:fs";
 import type { Ending, Share } from "../../../model/catalogue/connectivity/elect.ts";
 import { connectedGraphs, type Graph } from "../../../model/catalogue/graphs.ts";
-import { rows } from "../../../model/catalogue/index.ts";
+import { rowsOnGraphs as rows } from "../../../model/catalogue/index.ts";
 import { bothWays } from "../../../model/checker/index.ts";
 import { linksAsTyped } from "../../../model/output/text/links.ts";
 

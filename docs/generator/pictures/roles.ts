@@ -42,8 +42,11 @@ export interface Roles {
 /** The conditions under which roles are recorded. Together they show every way out of a role, such as a leader that is deposed. */
 const faults = ["crash and return", "partition"];
 
-/** Bounds where those of the crisis matrix are too narrow: in the first term no leader is deposed. */
-const widerBounds: Readonly<Record<string, Scenario["bounds"]>> = { "raft-log": { term: 2, log: 1 } };
+/** Bounds where those of the crisis matrix take too long. They still let a leader be deposed. */
+const ownBounds: Readonly<Record<string, Scenario["bounds"]>> = {
+  "raft-log": { term: 2, log: 1 },
+  "raft-production": { term: 2, inflight: 3 },
+};
 
 /**
  * Explores every state of an algorithm under a few faults, and records the changes of role.
@@ -67,7 +70,7 @@ export function rolesOf(algorithm: string): Roles {
       relativeEpochs = false,
     } = catalogue.find(({ id }) => id === `${algorithm}, ${fault}`)!;
     const options = { relativeEpochs, toTheEnd: true, ...(parameters === undefined ? {} : { parameters }) };
-    const bounds = widerBounds[algorithm] ?? scenario.bounds;
+    const bounds = ownBounds[algorithm] ?? scenario.bounds;
     return explore(watching(model, take), { ...scenario, bounds }, { ...options, claims: [model.claims[0]!.name] })
       .states;
   });

@@ -31,6 +31,7 @@ export const leaseModel: Model<Lease> = {
   parameters: null,
   bounds: { epoch: greatestNumber },
   epochs: leaseEpochs,
+  store: 1,
   processName: (process, { processes }) => (process === processes[0] ? "grantor" : null),
   requests: (process, { processes }) => (process === processes[0] ? [] : [{ type: "resign" }]),
 };

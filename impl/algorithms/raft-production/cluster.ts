@@ -16,6 +16,14 @@ export const plainParameters: ProductionParameters = {
   witnesses: [],
 };
 
+/** The options of `createElector` if no algorithm is given. The crisis matrix explores the same. */
+export const hostParameters: ProductionParameters = {
+  ...plainParameters,
+  preVote: true,
+  checkQuorum: true,
+  transfer: true,
+};
+
 /** The voters: all processes except the learners. */
 export function votersOf({ processes, parameters }: Configuration<RaftProduction>): readonly ProcessId[] {
   return processes.filter((process) => !parameters.learners.includes(process));

@@ -32,6 +32,7 @@ export const recordLeaseModel: Model<RecordLease> = {
   parameters: { versions: 12 },
   bounds: { epoch: greatestEpoch },
   epochs: recordLeaseEpochs,
+  store: 1,
   processName: (process, { processes }) => (process === processes[0] ? "store" : null),
   requests: (process, { processes }) => (process === processes[0] ? [] : [{ type: "resign" }]),
 };

@@ -1,14 +1,14 @@
 /** The default algorithm: Raft with pre-votes, the check of the quorum, and transfer of the lead. */
 import type { RaftProduction } from "../../../spec/algorithms/raft-production/vocabulary.ts";
 import type { Model } from "../../../spec/model.ts";
-import { plainParameters } from "../../algorithms/raft-production/cluster.ts";
+import { hostParameters } from "../../algorithms/raft-production/cluster.ts";
 import { raftProductionEpochs } from "../../algorithms/raft-production/epochs.ts";
 import { raftProduction } from "../../algorithms/raft-production/production.ts";
 
 /** The model without its claims, which are needed only for exploration. */
 export const standard: Pick<Model<RaftProduction>, "protocol" | "parameters" | "epochs" | "requests"> = {
   protocol: raftProduction,
-  parameters: { ...plainParameters, preVote: true, checkQuorum: true, transfer: true },
+  parameters: hostParameters,
   epochs: raftProductionEpochs,
   requests: (self, { processes }) =>
     processes.filter((process) => process !== self).map((to) => ({ type: "transfer", to })),

@@ -2,7 +2,7 @@
  * Explores the cells that the matrix had in the first release, as `interregnum --all` does. The whole matrix grows with
  * every algorithm, so its times cannot be compared between versions.
  */
-import { entriesOfTheMatrix, gathered, mostStatesForARecovery } from "../../cli/commands/matrix/matrix-runs.ts";
+import { entriesOfTheMatrix, gathered } from "../../cli/commands/matrix/matrix-runs.ts";
 import { thisTerminal } from "../../cli/process/terminal.ts";
 import { firstCells } from "./commands.ts";
 
@@ -27,11 +27,13 @@ const firstRows = [
   "paxos",
   "lease",
 ];
-const entries = entriesOfTheMatrix.filter(({ row, crisis }) => firstRows.includes(row!) && crisis !== "late messages");
+const entries = entriesOfTheMatrix.filter(
+  ({ row, crisis }) => firstRows.includes(row!) && !["late messages", "store crash"].includes(crisis!),
+);
 if (entries.length !== firstCells) {
   throw new Error(`bench: ${entries.length} cells instead of ${firstCells}: leave new crises out here`);
 }
-const job = { entries, safety: true, recovery: true, mostStates: mostStatesForARecovery, isBrief: true };
+const job = { entries, safety: true, recovery: true, mostStates: 25_000, isBrief: true };
 const found = await gathered(
   job,
   thisTerminal((_, status) => process.exit(status)),

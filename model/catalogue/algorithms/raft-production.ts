@@ -1,5 +1,6 @@
 /** Raft with options: every allowed combination, and what goes wrong between them. */
 
+import { hostParameters } from "../../../impl/algorithms/raft-production/cluster.ts";
 import { raftProductionModelWith } from "../../../impl/algorithms/raft-production/model.ts";
 import { leaseReadsAreFresh } from "../../../spec/algorithms/raft-production/claims.ts";
 import { followedLeadersStay } from "../../../spec/algorithms/raft-production/stability-claims.ts";
@@ -24,29 +25,58 @@ const algorithm = "raft-production";
  */
 const inOrder: Options = { preVote: true, checkQuorum: true, priority: { 1: 2, 2: 1 } };
 
-/** Bounds for crises in which a process returns in the middle of an election: few messages in flight. */
-const fewMessages: Scenario["bounds"] = { term: 2, inflight: 3 };
-
-/** The row of the crisis matrix, with pre-votes and check-quorum, as most users run Raft. */
+/**
+ * The row of the crisis matrix, with the options of `createElector`. All three can stand at once, and each asks for
+ * pre-votes first, so it has by far the most states.
+ */
 export const raftProductionRow: Omit<Row, "promise"> = {
   id: algorithm,
   algorithm,
   title: registry[algorithm]!.title,
+  ...modelWith(hostParameters),
+  symmetry: true,
+  bounds: { term: 2, inflight: 4 },
+  boundsIn: {
+    "crash and return": { term: 3, inflight: 4 },
+    amnesia: { term: 2, depth: 15 },
+    "torn step": { term: 3, inflight: 4, depth: 38 },
+    "lost write": { term: 2, depth: 15 },
+    "slow network": { term: 2, depth: 10 },
+    "late messages": { term: 2, inflight: 5, depth: 24 },
+  },
+  lateTicks: 4,
+  // With fewer, no leader is replaced, and there are too many states to show that.
+  extraTicks: 5,
+  // Processes start no term that they could not win. So terms hardly drift apart, and all of them can be explored.
+  inAllEpochs: {
+    calm: {},
+    "leader crash": {},
+    "lost message": {},
+    "duplicated message": {},
+    "reordered messages": {},
+    "missing link": {},
+  },
+};
+
+/** The row of the variant with priorities. It is small enough to decide whether it recovers. */
+export const raftPrioritiesRow: Omit<Row, "promise"> = {
+  id: `${algorithm} (priorities)`,
+  algorithm,
+  title: `${registry[algorithm]!.title}, with priorities`,
   ...modelWith(inOrder),
   bounds: { term: 2 },
   boundsIn: {
-    amnesia: fewMessages,
-    "slow network": { term: 1, inflight: 10 },
-    partition: { term: 1 },
-    "torn step": fewMessages,
-    "late messages": { term: 2, inflight: 4 },
+    amnesia: { term: 3 },
+    "slow network": { term: 2, depth: 10 },
+    "late messages": { term: 2, inflight: 5, depth: 28 },
   },
   lateTicks: 4,
-  // Processes start no term that they could not win. So terms hardly drift apart, and all of them can be explored.
   inAllEpochs: {
     "crash and return": {},
+    partition: {},
+    "torn step": {},
     "lost write": {},
-    "paused process": {},
+    "paused process": { depth: 20 },
     "fast clock": {},
     "missing link": {},
   },

@@ -5,7 +5,7 @@ import { isLiveness } from "../../../spec/claim.ts";
 import { exploreNaively } from "../../checker/test/naive/explore.ts";
 import { judgeNaively } from "../../checker/test/naive/liveness.ts";
 import { connectedGraphs, type Graph, labellings } from "../graphs.ts";
-import { type Row, rows } from "../index.ts";
+import { type Row, rowsOnGraphs as rows } from "../index.ts";
 import { registry } from "../registry.ts";
 import { abilityOn, allFollowOne, asked, Elections, endings, isInAllEpochs, onGraph } from "./elect.ts";
 

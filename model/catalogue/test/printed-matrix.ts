@@ -1,7 +1,7 @@
 /** Reads the matrix in docs/matrix.md, which is the recorded output of `interregnum --all`. */
 import { readFileSync } from "node:fs";
-import { crises } from "../../../spec/crisis.ts";
 import { plainName } from "../../output/text/words.ts";
+import { allCrises } from "../crises.ts";
 
 const page = readFileSync(new URL("../../../docs/matrix.md", import.meta.url), "utf8");
 const cells = new Map<string, readonly string[]>();
@@ -13,7 +13,7 @@ for (const [, part = ""] of page.matchAll(/```text\n( {12}[\s\S]*?)\n```/g)) {
     const [head, ...column] = part
       .split("\n\n")
       .map((block) => block.split("\n").map((line) => line.slice(begins[i], begins[i + 1]).trim()));
-    for (const [j, cell] of column.entries()) cells.set(plainName(`${head!.join(" ")} ${crises[j]?.name}`), cell);
+    for (const [j, cell] of column.entries()) cells.set(plainName(`${head!.join(" ")} ${allCrises[j]?.name}`), cell);
   }
 }
 

@@ -10,7 +10,10 @@ import { exploring } from "./explore.ts";
 import type { ExploreOptions } from "./options.ts";
 
 /** The options of the searches that test a result within bounds. `maxStates` applies to each search. */
-export type ProbeOptions = Pick<ExploreOptions, "parameters" | "relativeEpochs" | "signal" | "memory" | "maxStates">;
+export type ProbeOptions = Pick<
+  ExploreOptions,
+  "parameters" | "relativeEpochs" | "symmetry" | "signal" | "memory" | "maxStates"
+>;
 
 /**
  * - `had`: within the bounds, the faults happen and then another process begins to lead. Without faults, somebody does
@@ -33,7 +36,7 @@ export function* findingChance<V extends Vocabulary>(
 ): Generator<Progress, Chance> {
   const claims = [leaderStaysAfterFaults(scenario)];
   const asked: Model<V> = Object.create(model, { claims: { value: claims, enumerable: true } });
-  const { relativeEpochs: _, ...absolute } = options;
+  const { relativeEpochs: _, symmetry: __, ...absolute } = options;
   // Walks reach a late change of leader long before a search by levels does. They keep to the bounds, too.
   const walks = { ...absolute, strategy: "walk", aimed: true, walks: 60, steps: 200 } as const;
   for (const search of [walks, { maxStates: mostStatesForAProbe, ...options }]) {

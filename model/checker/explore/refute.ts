@@ -18,6 +18,8 @@ export interface RefuteOptions extends ProbeOptions {
   readonly walks?: number;
   /** The most steps of a walk; 150 by default. */
   readonly steps?: number;
+  /** Whether the searches with raised bounds follow the walks; `true` by default. */
+  readonly raisesBounds?: boolean;
 }
 
 /** A counterexample beyond the bounds. */
@@ -65,16 +67,24 @@ export function* refuting<V extends Vocabulary>(
 /** The searches, the cheapest first. */
 function listAttempts(
   scenario: Scenario,
-  { walks = 200, steps = 150, relativeEpochs = false, maxStates = mostStatesForAProbe, ...common }: RefuteOptions,
+  {
+    walks = 200,
+    steps = 150,
+    raisesBounds = true,
+    relativeEpochs = false,
+    symmetry = false,
+    maxStates = mostStatesForAProbe,
+    ...common
+  }: RefuteOptions,
 ): readonly (readonly [Scenario, ExploreOptions])[] {
   // A duplicating network keeps every message, so a walk would mostly repeat old ones. It has the runs of the others.
   const networks = scenario.network === "duplicating" ? (["fifo", "unordered"] as const) : [scenario.network];
   const walking = { ...common, strategy: "walk", aimed: true, walks, steps } as const;
-  const names = Object.keys(scenario.bounds);
+  const names = raisesBounds ? Object.keys(scenario.bounds) : [];
   const rises = [...names.map((name) => [name]), ...(names.length > 1 ? [names] : [])];
   return [
     ...networks.map((network) => [{ ...scenario, network, bounds: {} }, walking] as const),
-    ...rises.map((some) => [raiseBounds(scenario, some), { ...common, relativeEpochs, maxStates }] as const),
+    ...rises.map((some) => [raiseBounds(scenario, some), { ...common, relativeEpochs, symmetry, maxStates }] as const),
   ];
 }
 

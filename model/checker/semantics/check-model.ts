@@ -52,6 +52,8 @@ export function checkModel<V extends Vocabulary>(value: unknown, where: string):
     if (part !== undefined && typeof part !== "function")
       throw wrong(`${name} must be a function, and is ${shown(part)}`);
   }
+  if (value["store"] !== undefined && !Number.isInteger(value["store"]))
+    throw wrong(`store must be the number of a process, and is ${shown(value["store"])}`);
   checkSymmetry(symmetry, wrong);
   checkEpochs(epochs, wrong);
   const complete = (claims as readonly Claim<V>[]).map(completed);

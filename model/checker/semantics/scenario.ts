@@ -101,7 +101,7 @@ export function circumstances(scenario: Scenario): Circumstances {
   const times = Math.max(
     ...[crashes, restarts, amnesia, losses, duplicates, partitions, missedTicks, extraTicks, lateTicks],
   );
-  return { hazards: hazards(scenario), times };
+  return { hazards: hazards(scenario), times, ...(scenario.crashing && { crashing: scenario.crashing }) };
 }
 
 /** The budgets, in the order in which an environment holds them. */

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { rows } from "../../catalogue/index.ts";
+import { rowsOnGraphs as rows } from "../../catalogue/index.ts";
 import { registry } from "../../catalogue/registry.ts";
 import { recorded } from "../fixtures/recorder.ts";
 

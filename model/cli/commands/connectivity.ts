@@ -9,7 +9,7 @@ import {
   type Share,
 } from "../../catalogue/connectivity/elect.ts";
 import { connectedGraphs, type Graph } from "../../catalogue/graphs.ts";
-import { type Row, rows } from "../../catalogue/index.ts";
+import { type Row, rowsOnGraphs as rows } from "../../catalogue/index.ts";
 import { bothWays, InputError } from "../../checker/index.ts";
 import { hanging, padded, wrapped } from "../../output/text/layout.ts";
 import { linksAsTyped, linksInWords } from "../../output/text/links.ts";

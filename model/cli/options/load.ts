@@ -69,6 +69,7 @@ const optionalParts = [
   "initialStates",
   "requests",
   "processName",
+  "store",
   "symmetry",
   "epochs",
 ] as const;

@@ -1,18 +1,19 @@
 /** Makes a scenario from options. */
 
-import { type Crisis, crises } from "../../../spec/crisis.ts";
-import { scenarioOf } from "../../catalogue/crises.ts";
+import type { Crisis } from "../../../spec/crisis.ts";
+import { allCrises, fitCrisis, listCrises, scenarioOf } from "../../catalogue/crises.ts";
 import { type Budgets, boundsOf, calmScenario, InputError, type Scenario } from "../../checker/index.ts";
 import { linksFrom, linksInWords } from "../../output/text/links.ts";
 import { counted, insteadOf, listed, plainName } from "../../output/text/words.ts";
 import { type Given, wholeNumber } from "./options.ts";
+import { parametersFrom } from "./parameters.ts";
 import type { Subject } from "./subject.ts";
 
 /** The options that make a scenario. */
 export const scenarioOptions = {
   crisis: {
     takes: "choice",
-    choices: crises.map(({ name }) => plainName(name)) as readonly string[],
+    choices: allCrises.map(({ name }) => plainName(name)) as readonly string[],
     words: "Start from the scenario of a crisis; other options change it",
   },
   nodes: { takes: "number", least: 1, words: "The number of processes; 3 by default" },
@@ -74,7 +75,9 @@ export const boundOptions = {
   },
 } as const;
 
-type ScenarioGiven = Given<typeof scenarioOptions & typeof budgetOptions & typeof boundOptions>;
+type ScenarioGiven = Given<typeof scenarioOptions & typeof budgetOptions & typeof boundOptions> & {
+  readonly set?: Readonly<Record<string, string>>;
+};
 
 /**
  * The scenario that was asked for: that of the crisis, or the calm one, with the changes from other options.
@@ -88,7 +91,8 @@ export function scenarioFrom(
   inCrisis: (crisis: Crisis) => Scenario = scenarioOf,
 ): Scenario {
   const { crisis, bound, links, crashing, ...rest } = given;
-  const base = crisis === undefined ? calmScenario : inCrisis(crisisOf(crisis));
+  const base =
+    crisis === undefined ? calmScenario : { ...inCrisis(crisisOf(crisis)), ...fitTo(subject, crisisOf(crisis), given) };
   const names = Object.keys(calmScenario) as readonly (keyof Scenario)[];
   const explicit = Object.entries(rest)
     .map(([option, value]) => [fieldOf(option), value] as const)
@@ -96,6 +100,24 @@ export function scenarioFrom(
   const linked = links === undefined ? {} : { links: linksFrom(links) };
   const aimed = crashing === undefined ? {} : { crashing: processesFrom(crashing) };
   return { ...base, ...linked, ...aimed, ...Object.fromEntries(explicit), bounds: boundsFrom(bound, subject) };
+}
+
+/** What a crisis means for this model: how long a pause lasts, and who crashes. */
+function fitTo({ name, model }: Subject, crisis: Crisis, given: ScenarioGiven): Partial<Scenario> {
+  if (!listCrises(model).includes(crisis)) {
+    throw new InputError(
+      "crisis-store",
+      `check: ${name} has no store that could crash\nUse --crisis leader-crash, or name the process of the store in the model: store: 1.`,
+    );
+  }
+  if (given.crashes === 0 && crisis.hazards.includes("crash")) return {};
+  const { nodes = calmScenario.nodes, set = {} } = given;
+  return fitCrisis(
+    crisis,
+    model,
+    nodes,
+    crisis.hazards.includes("pause") ? parametersFrom(set, model, undefined) : undefined,
+  );
 }
 
 /** Reads a list of processes, such as `2,3`. */
@@ -115,7 +137,7 @@ function fieldOf(option: string): string {
 
 /** Finds a crisis by its name as it is typed, such as `leader-crash`. */
 function crisisOf(name: string): Crisis {
-  return crises.find((crisis) => plainName(crisis.name) === name)!;
+  return allCrises.find((crisis) => plainName(crisis.name) === name)!;
 }
 
 /** The bounds that were given, added to the default bounds of a built-in model. */

@@ -11,7 +11,7 @@ const words = (line: string): readonly string[] =>
   [...line.matchAll(/'([^']*)'|(\S+)/g)].map(([, quoted, plain]) => quoted ?? plain!);
 
 describe("the command that explores a cell of the matrix", () => {
-  const shown = ["missing link", "late messages"];
+  const shown = ["missing link", "late messages", "paused process", "leader crash", "store crash"];
   const cells = catalogue.filter(({ row, crisis }) => row !== null && shown.includes(crisis ?? ""));
   test.each(cells.map((entry) => [entry.id, entry] as const))("explores exactly that cell: %s", async (_id, entry) => {
     const [npx, program, ...args] = words(checkCommand(entry));
@@ -44,7 +44,7 @@ describe("the command that explores a cell of the matrix", () => {
     const command = (id: string): string => checkCommand(catalogue.find((entry) => entry.id === id)!);
     expect(command("raft, crash and return")).toContain(" --bound spread=2 --relative-epochs");
     expect(command("raft, amnesia")).toBe("npx interregnum check raft --crisis amnesia");
-    expect(command("raft-production, partition")).toContain(` --set 'priority={"1":2,"2":1}'`);
-    expect(command("raft-production, partition")).toContain(" --bound inflight=none");
+    expect(command("raft-production (priorities), amnesia")).toContain(` --set 'priority={"1":2,"2":1}'`);
+    expect(command("raft-production (priorities), amnesia")).toContain(" --bound inflight=none");
   });
 });

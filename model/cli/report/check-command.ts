@@ -1,6 +1,6 @@
-import { crises } from "../../../spec/crisis.ts";
-import { scenarioOf } from "../../catalogue/crises.ts";
+import { findCrisis, scenarioOf } from "../../catalogue/crises.ts";
 import type { Entry } from "../../catalogue/index.ts";
+import { mustReturn } from "../../catalogue/recoveries.ts";
 import { registry } from "../../catalogue/registry.ts";
 import { calmScenario, canonical, type Scenario } from "../../checker/index.ts";
 import { plainName } from "../../output/text/words.ts";
@@ -9,13 +9,25 @@ import { plainName } from "../../output/text/words.ts";
 export function checkCommand(entry: Entry): string {
   const { algorithm, crisis, scenario } = entry;
   const nodes = scenario.nodes === calmScenario.nodes ? "" : ` --nodes ${scenario.nodes}`;
-  return `npx interregnum check ${quoted(algorithm)} ${crisisFlags(crisis!, scenario)}${nodes}${flagsOf(entry)}`;
+  const symmetry = entry.symmetry === true ? " --symmetry" : "";
+  return `npx interregnum check ${quoted(algorithm)} ${crisisFlags(crisis!, scenario)}${nodes}${flagsOf(entry)}${symmetry}`;
 }
 
-/** The options for a crisis. They include the late ticks of the scenario if these differ from the crisis's default. */
-export function crisisFlags(crisis: string, { lateTicks }: Pick<Scenario, "lateTicks">): string {
-  const usual = scenarioOf(crises.find(({ name }) => name === crisis)!);
-  return `--crisis ${plainName(crisis)}${lateTicks === usual.lateTicks ? "" : ` --late-ticks ${lateTicks}`}`;
+/** The command that decides whether an entry of the matrix recovers. */
+export function recoveryCommand(entry: Entry): string {
+  return `${checkCommand(entry)} --recovers${mustReturn(entry) ? " --fairness returns=weak" : ""}`;
+}
+
+/** The options for a crisis. They include the ticks of a pause, and other ticks if they differ from the default. */
+function crisisFlags(crisis: string, { restarts, missedTicks, extraTicks, lateTicks }: Scenario): string {
+  const usual = scenarioOf(findCrisis(crisis));
+  return [
+    `--crisis ${plainName(crisis)}`,
+    ...(restarts === usual.restarts ? [] : [`--restarts ${restarts}`]),
+    ...(missedTicks === 0 ? [] : [`--missed-ticks ${missedTicks}`]),
+    ...(extraTicks === usual.extraTicks ? [] : [`--extra-ticks ${extraTicks}`]),
+    ...((lateTicks ?? 0) === usual.lateTicks ? [] : [`--late-ticks ${lateTicks}`]),
+  ].join(" ");
 }
 
 /** The options of `check` for everything in an entry that is not a default, except network, links and faults. */

@@ -1,9 +1,11 @@
 /** The results for a cell of the crisis matrix, and how they are shown. */
 
-import { type Answer, evidenceIn, recoveryEvidenceIn } from "../../catalogue/findings.ts";
+import { findCrisis, isIncludedIn } from "../../catalogue/crises.ts";
+import { type Answer, asExplored, evidenceIn, recoveryEvidenceIn } from "../../catalogue/findings.ts";
 import type { Entry, Evidence } from "../../catalogue/index.ts";
-import { isSteppingDown, type LeadersFinding, leadersIn } from "../../catalogue/leaders.ts";
+import { type CellVerdicts, decideCell, isSteppingDown, type LeadersFinding } from "../../catalogue/leaders.ts";
 import type { RecoveryEvidence } from "../../catalogue/recoveries.ts";
+import { gatherVerdicts } from "../../catalogue/trial.ts";
 import type { Exploration, Verdict } from "../../checker/index.ts";
 import { plainName } from "../../output/text/words.ts";
 import type { Terminal } from "../process/terminal.ts";
@@ -11,53 +13,86 @@ import { leadersMark, recoveryMark } from "./answers.ts";
 import { checkCommand } from "./check-command.ts";
 
 /** The results for an entry: its safety, its recovery if that was explored, and the claims of the user's protocol. */
-export type Found = Evidence & { readonly recovery?: RecoveryEvidence } & Pick<Answer, "own">;
+export interface Found extends Evidence, Pick<Answer, "own" | "trial"> {
+  readonly recovery?: RecoveryEvidence;
+  /** The cells of the same row whose crises this one includes. */
+  readonly milder?: readonly Found[];
+}
 
-/** Combines an entry with its results. */
-export function foundIn({ entry, answer }: { readonly entry: Entry; readonly answer: Answer }): Found {
-  const recovery = recoveryEvidenceIn(answer, entry);
-  const { own } = answer;
-  return { ...evidenceIn(answer, entry)!, ...(recovery && { recovery }), ...(own && { own }) };
+/** Combines entries with their results, and each with the milder cells among them. */
+export function foundIn(gathered: readonly { readonly entry: Entry; readonly answer: Answer }[]): readonly Found[] {
+  const all = gathered.map(({ entry, answer }): Found => {
+    const recovery = recoveryEvidenceIn(answer, entry);
+    const { own, trial } = answer;
+    return {
+      ...evidenceIn(answer, entry)!,
+      ...(recovery && { recovery }),
+      ...(own && { own }),
+      ...(trial && { trial }),
+    };
+  });
+  return all.map((found) => {
+    const { row, crisis } = found.entry;
+    const isMilder = ({ entry }: Found): boolean =>
+      entry.row === row && isIncludedIn(findCrisis(entry.crisis!), findCrisis(crisis!));
+    return { ...found, milder: all.filter(isMilder) };
+  });
 }
 
 /** How many processes lead at the same time. */
-export function leadersOf({ exploration, recovery }: Found): LeadersFinding {
-  const runs = recovery?.exploration.verdicts.filter(({ claim }) => isSteppingDown(claim)) ?? [];
-  return leadersIn(exploration.verdicts, runs, recovery?.exploration.stopped === null);
+export function leadersOf(found: Found): LeadersFinding {
+  return decideCell(verdictsOf(found), found.milder?.map(verdictsOf));
+}
+
+function verdictsOf(found: Found): CellVerdicts {
+  return gatherVerdicts(found, found.recovery?.exploration, found.trial);
 }
 
 interface Shown {
   readonly verdict: Verdict;
   readonly exploration: Exploration;
+  /** The entry of that exploration: it may be a milder one. */
+  readonly entry: Entry;
 }
 
 /**
  * The verdict on a claim with the counterexample to show: from the FIFO network if there is one, else from the
- * original run. Its length is known even if no trace was wanted.
+ * original run, from beyond its bounds, or from a milder crisis. Its length is known even if no trace was wanted.
  */
-export function shownOf({ exploration, onFifo, recovery }: Found, claim: string): Shown {
-  const decided = [...(onFifo === null ? [] : [onFifo]), exploration, ...(recovery ? [recovery.exploration] : [])];
-  const found = decided.flatMap((exploration) => {
-    const verdict = exploration.verdicts.find((one) => one.claim === claim);
-    return verdict === undefined ? [] : { verdict, exploration };
+export function shownOf(found: Found, claim: string): Shown {
+  const all = [found, ...(found.milder ?? [])].flatMap(({ entry, exploration, onFifo, recovery, trial }) => {
+    const searches = [
+      onFifo,
+      exploration,
+      recovery?.exploration,
+      ...(trial ? [...trial.refutations, ...trial.runs] : []),
+    ];
+    return searches.flatMap((search) => {
+      const verdict = search?.verdicts.find((one) => one.claim === claim);
+      if (search === null || search === undefined || verdict === undefined) return [];
+      return { verdict, exploration: search, entry: search === onFifo ? entry : asExplored(entry, search) };
+    });
   });
-  return found.find(({ verdict }) => verdict.steps !== undefined) ?? found[0]!;
+  return all.find(({ verdict }) => verdict.verdict === "violated") ?? all[0]!;
+}
+
+/** The length of the run to the answer *two*; `undefined` for other answers, and for an infinite run. */
+export function countStepsToTwo(found: Found): number | undefined {
+  const { leaders, because } = leadersOf(found);
+  return leaders !== "two" || isSteppingDown(because!) ? undefined : shownOf(found, because!).verdict.steps;
 }
 
 /** The text of a cell: safety on the first line, recovery on the second. */
 export function cellOf(found: Found | undefined, paint: Terminal["paint"]): readonly [string, string] {
   if (found === undefined) return [paint("yellow", "–"), ""];
-  const leaders = leadersOf(found);
-  const { because } = leaders;
-  // The length of an infinite run means nothing.
-  const steps = because === null || isSteppingDown(because) ? undefined : shownOf(found, because).verdict.steps;
-  return [leadersMark(leaders, steps, paint), found.recovery === undefined ? "" : recoveryMark(found.recovery, paint)];
+  const { recovery } = found;
+  return [leadersMark(leadersOf(found), countStepsToTwo(found), paint), recovery ? recoveryMark(recovery, paint) : ""];
 }
 
 /** The command that shows a counterexample. If its trace is from a FIFO network, `check` also shows that one. */
-export function commandOf({ entry, recovery }: Found, claim: string): string {
-  const name = ` --claim ${plainName(claim)}`;
-  if (recovery === undefined || !isSteppingDown(claim)) return checkCommand(entry) + name;
-  const { network } = recovery.entry.scenario;
-  return checkCommand(recovery.entry) + (network === entry.scenario.network ? "" : ` --network ${network}`) + name;
+export function commandOf(found: Found, claim: string): string {
+  const { entry } = shownOf(found, claim);
+  const { network, timing } = entry.scenario;
+  const isOther = timing === "asynchronous" && network !== "duplicating";
+  return `${checkCommand(entry)}${isOther ? ` --network ${network}` : ""} --claim ${plainName(claim)}`;
 }

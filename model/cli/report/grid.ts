@@ -1,5 +1,5 @@
 /** The layout of the crisis matrix, for any content of its cells. */
-import { crises } from "../../../spec/crisis.ts";
+import { allCrises, listCrises } from "../../catalogue/crises.ts";
 import { type Row, rows } from "../../catalogue/index.ts";
 import { registry } from "../../catalogue/registry.ts";
 import { padded, wrapped } from "../../output/text/layout.ts";
@@ -9,7 +9,7 @@ import type { Terminal } from "../process/terminal.ts";
 const labelWidth = 22;
 const cellWidth = 12;
 /** The width of the whole matrix, in columns. */
-const tableWidth = labelWidth + crises.length * cellWidth;
+const tableWidth = labelWidth + allCrises.length * cellWidth;
 
 /** The page width in columns if there is no terminal. */
 const plainWidth = 120;
@@ -37,7 +37,7 @@ export function grid(cell: Cell, terminal: Terminal): readonly string[] {
 
 /** The width of the crisis names, and the least width of a cell, if the crises are rows. */
 const narrowLabel = 12;
-const leastRoom = 12;
+const leastRoom = 13;
 
 /** The rows by families, with at most `most` rows in each part. Small families share a part. */
 function families(most: number): readonly (readonly Row[])[] {
@@ -57,7 +57,7 @@ function familyOf({ algorithm }: Row): string {
 
 /** The algorithms as rows, two lines each; the crises as columns. */
 function table(cell: Cell, { paint }: Terminal): readonly string[] {
-  const heads = crises.map(({ name }) => twoLines(name));
+  const heads = allCrises.map(({ name }) => twoLines(name));
   const line = (first: string, cells: readonly string[]): string =>
     (padded(first, labelWidth) + cells.map((cell) => padded(cell, cellWidth)).join("")).trimEnd();
   const head = [0, 1].map((i) =>
@@ -69,8 +69,8 @@ function table(cell: Cell, { paint }: Terminal): readonly string[] {
       ),
     ),
   );
-  const body = rows.flatMap(({ id }) => {
-    const cells = crises.map(({ name }) => cell(id, name));
+  const body = rows.flatMap(({ id, model }) => {
+    const cells = listCrises(model).map(({ name }) => cell(id, name));
     const [algorithm, ...variant] = id.split(" ");
     return [
       "",
@@ -106,8 +106,11 @@ function transposed(cell: Cell, members: readonly Row[], width: number, { paint 
       ),
     ),
   );
-  const body = crises.flatMap(({ name }) => {
-    const cells = members.map(({ id }) => cell(id, name));
+  const body = allCrises.flatMap((crisis) => {
+    const { name } = crisis;
+    const has = members.map(({ model }) => listCrises(model).includes(crisis));
+    if (!has.includes(true)) return [];
+    const cells = members.map(({ id }, i) => (has[i] ? cell(id, name) : (["", ""] as const)));
     const [first, second] = twoLines(name);
     return [
       "",

@@ -118,6 +118,9 @@ const matrix = v.object({
       exploration,
     }),
   ),
+  trial: v.exactOptional(
+    v.object({ isUnearned: v.boolean(), refutations: v.array(exploration), runs: v.array(exploration) }),
+  ),
   own: v.exactOptional(exploration),
 });
 

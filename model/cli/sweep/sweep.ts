@@ -27,6 +27,8 @@ export const sweepOptions = {
 export interface Sweep<F = unknown> {
   /** The number of runs. */
   readonly runs: number;
+  /** The number of runs that an earlier version had, if it had only the first ones. Its parts can still be merged. */
+  readonly formerRuns?: number;
   /**
    * Does the runs with these numbers until it is interrupted.
    *
@@ -49,7 +51,7 @@ export interface Sweep<F = unknown> {
  * @param command - the command with its arguments
  */
 export async function swept<F>(
-  { runs, gather, findMisfit, report }: Sweep<F>,
+  { runs, formerRuns, gather, findMisfit, report }: Sweep<F>,
   given: Given<typeof sweepOptions>,
   command: readonly string[],
   context: Context,
@@ -77,7 +79,8 @@ export async function swept<F>(
       );
     }
     const found = known.found as readonly Found<F>[];
-    if (known.runs !== runs) throw refuseResults(known, `there are ${known.runs} runs, and the command has ${runs}`);
+    if (known.runs !== runs && known.runs !== formerRuns)
+      throw refuseResults(known, `there are ${known.runs} runs, and the command has ${runs}`);
     for (const one of found) {
       const misfit = findMisfit(one);
       if (misfit !== undefined) throw refuseResults(known, `run ${one[0]} ${misfit}`);

@@ -44,9 +44,12 @@ test("The worker finds the recorded shortest counterexamples", () => {
   const map = mapOf(pinned, pinnedRecoveries);
   const found = ["bully", "lelann"].flatMap((algorithm) =>
     Object.entries(map[algorithm]!)
-      .filter(([, { steps, leaders }]) => leaders === "two" && steps !== null)
-      .map(([fault, { because, steps }]) => {
-        const way = answer({ algorithm, faults: [fault], nodes: 3 }).found.find(({ claim }) => claim === because);
+      .filter(([, { mark }]) => /^two \d/.test(mark))
+      .map(([fault, { because, mark, changes }]) => {
+        const steps = Number(mark.slice(4));
+        const way = answer({ algorithm, faults: [fault], nodes: 3, changes }).found.find(
+          ({ claim }) => claim === because,
+        );
         return [algorithm, fault, way && way.codes.length - 1, steps] as const;
       }),
   );

@@ -10,7 +10,9 @@ import type { Game } from "../play/game.ts";
 export function commandFor({ setting, algorithm, scenario }: Game, question: string): string {
   const { faults, nodes, changes } = setting;
   const size = nodes === 3 ? [] : [`--nodes ${nodes}`];
-  const isCrisis = faults.length === 1 && changes === undefined;
+  // The command line fits a pause to the timers of the algorithm, and spares its store.
+  const isFitted = scenario.missedTicks > 0 || (algorithm.model.store !== undefined && faults[0] === "leader-crash");
+  const isCrisis = faults.length === 1 && changes === undefined && !isFitted;
   const options = isCrisis ? [`--crisis ${faults[0]}`, ...size] : scenarioAsTyped(scenario);
   const set = Object.entries((changes?.["parameters"] ?? {}) as object).map(
     ([name, value]) => `--set '${name}=${JSON.stringify(value)}'`,

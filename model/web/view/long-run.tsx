@@ -3,6 +3,7 @@ import type { JSX } from "preact";
 import { useState } from "preact/hooks";
 import type { LivenessClaim } from "../../../spec/claim.ts";
 import type { MapOfCrises } from "../../catalogue/map.ts";
+import { canonical } from "../../checker/index.ts";
 import { counted, grouped } from "../../output/text/words.ts";
 import type { Way } from "../play/along.ts";
 import { endlessClaims, isAboutWhatFollows } from "../play/endless.ts";
@@ -106,6 +107,6 @@ function inMatrix({ setting }: Game, { name }: LivenessClaim): string {
   const { algorithm, faults, nodes, changes } = setting;
   const cell = faults.length === 1 ? interregnumMap[algorithm]?.[faults[0]!] : undefined;
   const verdict = cell?.recovers[name];
-  if (verdict === undefined || nodes !== 3 || changes !== undefined) return "";
+  if (verdict === undefined || nodes !== 3 || canonical(changes ?? {}) !== canonical(cell?.changes)) return "";
   return ` The crisis matrix decides it from the beginning on: ${verdict}.`;
 }

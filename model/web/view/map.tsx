@@ -2,6 +2,7 @@
 import type { JSX } from "preact";
 import { isSteppingDown } from "../../catalogue/leaders.ts";
 import type { MapCell, MapOfCrises } from "../../catalogue/map.ts";
+import { describeAmounts, leadersWords, recoveryWords, withinBoundsWords } from "../../catalogue/words.ts";
 import { algorithms, faults, type Setting } from "../play/game.ts";
 import { oneLeads, shortTitleOf } from "./words.ts";
 
@@ -13,32 +14,26 @@ interface MapProps {
   readonly onOpen: (setting: Setting, claim: string | null) => void;
 }
 
-const words: Readonly<Record<MapCell["leaders"], readonly [mark: string, what: string]>> = {
-  one: ["one", "One process leads at most."],
-  fenced: ["later", "Two can lead for a while, but only the later one counts: elections are numbered."],
-  two: ["two", "Two can lead, and nothing tells which of them is right."],
-  nobody: ["nobody", "Nobody ever leads."],
-  undecided: ["?", "There are too many states to say."],
-};
-
 export function CrisisMap({ onOpen }: MapProps): JSX.Element {
-  const marks = new Set(
-    Object.values(interregnumMap).flatMap((row) => Object.values(row).map(({ leaders }) => leaders)),
+  const rows = Object.entries(interregnumMap).filter(([id]) => id in algorithms);
+  const cells = rows.flatMap(([id, row]) =>
+    [...faults.keys()].map((fault) => ({ ...row[fault]!, row: shortTitleOf(id) })),
   );
+  const answers = new Map(cells.map(({ word, leaders }) => [word, leaders]));
   return (
     <main>
       <div class="intro">
         <h1>Which election survives what?</h1>
         <p class="setting">
-          Three processes, and one thing goes wrong. How many can lead at once? Each field opens a run that shows it,
-          and you can go on from there.
+          Three processes, and one thing goes wrong. How many can lead at once, and does one lead for good afterwards?
+          Each field opens a run that shows it, and you can go on from there.
         </p>
       </div>
       <div class="card">
         <ul class="legend">
-          {[...marks].map((leaders) => (
-            <li key={leaders}>
-              <span class={`tile ${leaders}`}>{words[leaders][0]}</span> {words[leaders][1]}
+          {[...answers].map(([word, leaders]) => (
+            <li key={word}>
+              <span class={`tile ${leaders}`}>{word}</span> {leadersWords[word]}
             </li>
           ))}
         </ul>
@@ -56,7 +51,7 @@ export function CrisisMap({ onOpen }: MapProps): JSX.Element {
               </tr>
             </thead>
             <tbody>
-              {Object.entries(interregnumMap).map(([algorithm, row]) => (
+              {rows.map(([algorithm, row]) => (
                 <tr key={algorithm}>
                   <th scope="row" title={algorithms[algorithm]!.title}>
                     {shortTitleOf(algorithm)}
@@ -65,7 +60,7 @@ export function CrisisMap({ onOpen }: MapProps): JSX.Element {
                     <td key={fault}>
                       <Cell
                         cell={row[fault]!}
-                        onOpen={() => onOpen({ algorithm, faults: [fault], nodes: 3 }, shownFirst(row[fault]!))}
+                        onOpen={() => onOpen(settingOf(algorithm, fault, row[fault]!), shownFirst(row[fault]!))}
                       />
                     </td>
                   ))}
@@ -74,9 +69,12 @@ export function CrisisMap({ onOpen }: MapProps): JSX.Element {
             </tbody>
           </table>
         </section>
+        <p class="faint">{describeAmounts(cells).join(" ")}</p>
         <p class="faint">
-          ≤ Within bounds: the numbers of elections have no end, and were looked at up to a limit. A number says in how
-          many steps it can happen.
+          ≤: {withinBoundsWords}. Lower line:{" "}
+          {Object.entries(recoveryWords)
+            .map(([word, words]) => `${word}: ${words.split(";")[0]}.`)
+            .join(" ")}
         </p>
       </div>
     </main>
@@ -88,12 +86,16 @@ function shownFirst({ because }: MapCell): string | null {
   return because === null || isSteppingDown(because) ? because && oneLeads : because;
 }
 
+/** The setting of a cell: its fault lasts as long as in the matrix. */
+function settingOf(algorithm: string, fault: string, { changes }: MapCell): Setting {
+  return { algorithm, faults: [fault], nodes: 3, ...(Object.keys(changes).length === 0 ? {} : { changes }) };
+}
+
 function Cell({ cell, onOpen }: { readonly cell: MapCell; readonly onOpen: () => void }): JSX.Element {
-  const { leaders, isWithinBounds, steps } = cell;
-  const length = leaders === "two" && steps !== null ? ` ${steps}` : "";
+  const { leaders, word, mark, recovery } = cell;
   return (
-    <button type="button" class={`tile ${leaders}`} title={words[leaders][1]} onClick={onOpen}>
-      {`${words[leaders][0]}${length}${isWithinBounds ? " ≤" : ""}`}
+    <button type="button" class={`tile ${leaders}`} title={leadersWords[word]} onClick={onOpen}>
+      <span>{mark}</span> <small>{recovery}</small>
     </button>
   );
 }

@@ -1,6 +1,7 @@
 /** Claims about the lease. */
 import { always, type Claim, monotone, type StateClaim, type StepClaim, sometimes } from "../../claim.ts";
 import { atMostOneLeads, followersAgree, oneLeaderPerEpoch, somebodyLeads } from "../../claims/election.ts";
+import { crashOfCandidate } from "../../claims/store.ts";
 import { type Crisis, everythingBut, leaderCrash } from "../../crisis.ts";
 import { leads, type View } from "../../world.ts";
 import type { Lease } from "./vocabulary.ts";
@@ -59,6 +60,7 @@ export const theLeasePassesOn: StateClaim<Lease> = sometimes<Lease>(
     words: "After a crash a process leads in a later epoch.",
     formula: "EF ∃p: leader(p) = p ∧ epoch(p) > 1",
     under: [leaderCrash],
+    needs: crashOfCandidate,
   },
 );
 

@@ -1,6 +1,7 @@
 /** Claims about the lease over a record. */
 import { always, type Claim, monotone, type StateClaim, type StepClaim, sometimes } from "../../claim.ts";
 import { atMostOneLeads, followersAgree, oneLeaderPerEpoch, somebodyLeads } from "../../claims/election.ts";
+import { crashOfCandidate } from "../../claims/store.ts";
 import { type Crisis, everythingBut, leaderCrash } from "../../crisis.ts";
 import type { History } from "../../history.ts";
 import type { ProcessId } from "../../vocabulary.ts";
@@ -60,6 +61,7 @@ export const theRecordPassesOn: StateClaim<RecordLease> = sometimes<RecordLease,
     words: "After a crash a second process leads.",
     formula: "EF ∃p ≠ q: led(p) ∧ led(q)",
     under: [leaderCrash],
+    needs: crashOfCandidate,
     history: leadersSoFar,
   },
 );

@@ -2,7 +2,7 @@
 
 import { somebodyLeads } from "../../../../spec/claims/election.ts";
 import { electsSomebody, entriesFor } from "../../../catalogue/any-protocol.ts";
-import type { Question } from "../../../catalogue/findings.ts";
+import { asExplored, type Question } from "../../../catalogue/findings.ts";
 import type { Entry } from "../../../catalogue/index.ts";
 import { calmScenario, InputError } from "../../../checker/index.ts";
 import { hanging, padded, wrapped } from "../../../output/text/layout.ts";
@@ -12,11 +12,11 @@ import { parametersFrom } from "../../options/parameters.ts";
 import { boundsFrom } from "../../options/scenario.ts";
 import { type Subject, subjectOf } from "../../options/subject.ts";
 import type { Terminal } from "../../process/terminal.ts";
+import { amountsLegend } from "../../report/amounts.ts";
 import { leadersLegend, recoveryLegend } from "../../report/answers.ts";
-import { checkCommand } from "../../report/check-command.ts";
+import { checkCommand, recoveryCommand } from "../../report/check-command.ts";
 import { cellOf, commandOf, type Found, leadersOf, shownOf } from "../../report/found.ts";
 import { growthInWords } from "../../report/growth.ts";
-import { lateTicksLegend } from "../../report/late-ticks.ts";
 import { claimsMark, failuresIn, howToClaim, unclaimedViolationsIn } from "../../report/own-claims.ts";
 import { entriesOfTheMatrix } from "./matrix-runs.ts";
 
@@ -59,7 +59,11 @@ export async function protocolFrom(argument: string, given: ProtocolGiven, conte
     [given.set, given.bound].every((all) => Object.keys(all).length === 0);
   const known = entriesOfTheMatrix.filter(({ algorithm }) => algorithm === argument);
   if (isUsual && known.length > 0) {
-    return { subject, entries: known, question: { ...question, isBrief: !given.json } };
+    return {
+      subject,
+      entries: known,
+      question: { ...question, mostStates: given["max-states"], isBrief: !given.json },
+    };
   }
   try {
     const { nodes = calmScenario.nodes } = given;
@@ -156,7 +160,11 @@ function legendLines(all: readonly Found[], terminal: Terminal): readonly string
     ...new Set([
       ...leadersLegend(leaders, terminal),
       ...recoveryLegend(recoveries, terminal),
-      ...lateTicksLegend(all, terminal),
+      ...amountsLegend(
+        all.map(({ entry }) => entry),
+        recoveries.map(({ entry }) => entry),
+        terminal,
+      ),
     ]),
     ...(unclaimed.length === 0
       ? []
@@ -183,7 +191,7 @@ function commandLines(all: readonly Found[]): readonly string[] {
   const lost = all.find(({ recovery }) => recovery?.stays === "not always")?.recovery;
   const commands = [
     ...(two === undefined ? [] : [commandOf(two, leadersOf(two).because!)]),
-    ...(lost === undefined ? [] : [`${checkCommand(lost.entry)} --recovers`]),
+    ...(lost === undefined ? [] : [recoveryCommand(lost.entry)]),
     ...ownCommands(all),
   ];
   return commands.length === 0 ? [] : ["", ...commands];
@@ -197,7 +205,7 @@ function ownCommands(all: readonly Found[]): readonly string[] {
       ? []
       : [...failuresIn(own), ...unclaimedViolationsIn(own)]) {
       if (steps >= (shortest.get(claim)?.steps ?? Number.POSITIVE_INFINITY) && shortest.has(claim)) continue;
-      shortest.set(claim, { steps, command: `${checkCommand(entry)} --claim ${plainName(claim)}` });
+      shortest.set(claim, { steps, command: `${checkCommand(asExplored(entry, own!))} --claim ${plainName(claim)}` });
     }
   }
   return [...shortest.values()].map(({ command }) => command);

@@ -6,8 +6,9 @@ import { hanging, wrapped } from "../../../output/text/layout.ts";
 import { grouped, short } from "../../../output/text/words.ts";
 import { breachInWords, fairnessInWords } from "../../options/fairness.ts";
 import type { Terminal } from "../../process/terminal.ts";
+import { amountsLegend } from "../../report/amounts.ts";
 import { recoveryLegend, recoveryMark } from "../../report/answers.ts";
-import { checkCommand } from "../../report/check-command.ts";
+import { recoveryCommand } from "../../report/check-command.ts";
 import { grid } from "../../report/grid.ts";
 import { traceLines } from "../../report/trace.ts";
 import type { Sweep } from "../../sweep/sweep.ts";
@@ -22,12 +23,13 @@ import { entriesOfTheMatrix, sweepOf } from "./matrix-runs.ts";
 export function recoveries(
   { json, trace }: { readonly json: boolean; readonly trace: boolean },
   terminal: Terminal,
+  isMerged: boolean,
 ): Sweep<Answer> {
   return sweepOf({ safety: false, recovery: true }, (gathered, seconds) => {
     const all = gathered.flatMap(({ entry, answer }) => recoveryEvidenceIn(answer, entry) ?? []);
     terminal.out(json ? JSON.stringify(asJson(all, seconds), null, 2) : asText(all, { seconds, trace }, terminal));
     const isInterrupted = all.some(({ exploration }) => exploration.stopped === "interrupted");
-    return isInterrupted || all.length < entriesOfTheMatrix.length ? 3 : 0;
+    return isInterrupted || (!isMerged && all.length < entriesOfTheMatrix.length) ? 3 : 0;
   });
 }
 
@@ -66,6 +68,11 @@ function asText(
     ...grid(cell, terminal),
     "",
     ...recoveryLegend(all, terminal),
+    ...amountsLegend(
+      [],
+      all.map(({ entry }) => entry),
+      terminal,
+    ),
     "",
     ...premises(all, width),
     "",
@@ -81,7 +88,7 @@ export function recoveryBreaches(all: readonly RecoveryEvidence[], { width, pain
   if (breaches.length === 0) return [];
   return [
     ...wrapped(paint("bold", "No leader stays, and the commands that show how"), width),
-    ...breaches.map(({ entry }) => `    ${checkCommand(entry)} --recovers`),
+    ...breaches.map(({ entry }) => `    ${recoveryCommand(entry)}`),
     "",
   ];
 }

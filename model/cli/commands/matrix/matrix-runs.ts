@@ -1,6 +1,8 @@
 /** Explores the entries of the matrix, one after the other or in several threads. */
 
 import type { Worker } from "node:worker_threads";
+import { storeCrash } from "../../../../spec/crisis.ts";
+import { raftPrioritiesRow } from "../../../catalogue/algorithms/raft-production.ts";
 import { type Answer, answering, type Question } from "../../../catalogue/findings.ts";
 import { catalogue, type Entry } from "../../../catalogue/index.ts";
 import type { Progress } from "../../../checker/index.ts";
@@ -18,11 +20,15 @@ export interface Gathered {
   readonly answer: Answer;
 }
 
-/** The entries that the matrix shows, in the order of its rows. */
-export const entriesOfTheMatrix: readonly Entry[] = catalogue.filter(({ row }) => row !== null);
+/** Whether the matrix of the first releases lacks an entry. */
+function isNew({ row, crisis }: Entry): boolean {
+  return row === raftPrioritiesRow.id || crisis === storeCrash.name;
+}
 
-/** The limit of states for a recovery with bounds. Without it, these cells would take longer than all the others. */
-export const mostStatesForARecovery = 25_000;
+/** The entries that the matrix shows, in the order of its rows. New ones come last: stored parts refer to numbers. */
+export const entriesOfTheMatrix: readonly Entry[] = catalogue
+  .filter(({ row }) => row !== null)
+  .sort((a, b) => Number(isNew(a)) - Number(isNew(b)));
 
 /** The question and the entries that it is about. */
 export interface Job extends Question {
@@ -63,6 +69,7 @@ export function sweepOf(job: Job, report: (all: readonly Gathered[], seconds: nu
   const { entries = entriesOfTheMatrix } = job;
   return {
     runs: entries.length,
+    formerRuns: entries.filter((entry) => !isNew(entry)).length,
     gather: async (numbers, terminal) => {
       const some = await gathered({ ...job, entries: numbers.map((number) => entries[number]!) }, terminal);
       return some.map(({ entry, answer }) => [entries.indexOf(entry), answer]);

@@ -1,38 +1,33 @@
 /** `interregnum` alone: the best-known algorithms, with a line for each crisis as soon as it is decided. */
 
-import { crises } from "../../../../spec/crisis.ts";
+import { crises, slowNetwork } from "../../../../spec/crisis.ts";
 import type { Entry } from "../../../catalogue/index.ts";
-import { columns, padded, wrapped } from "../../../output/text/layout.ts";
+import { countTicks, tickWords } from "../../../catalogue/words.ts";
+import { padded, wrapped } from "../../../output/text/layout.ts";
 import type { Terminal } from "../../process/terminal.ts";
-import { cellOf, type Found, foundIn, leadersOf } from "../../report/found.ts";
-import { entriesOfTheMatrix, gathered } from "./matrix-runs.ts";
+import { cellOf, type Found, foundIn } from "../../report/found.ts";
+import { entriesOfTheMatrix, type Gathered, gathered } from "./matrix-runs.ts";
 
-/** The rows of the matrix that are shown, with their names as columns. */
-const shown: Readonly<Record<string, string>> = {
-  "token-ring": "token ring",
-  bully: "Bully",
-  raft: "Raft",
-  paxos: "Paxos",
-};
+/** The rows of the matrix that are shown as columns, each with its name and its width. */
+const shown = [
+  { row: "token-ring", name: "token ring", width: 16 },
+  { row: "bully", name: "Bully", width: 14 },
+  { row: "raft", name: "Raft", width: 16 },
+  { row: "paxos", name: "Paxos", width: 14 },
+] as const;
 
-const entries: readonly Entry[] = crises.flatMap(({ name }) =>
-  Object.keys(shown).map((row) => entriesOfTheMatrix.find((entry) => entry.row === row && entry.crisis === name)!),
+const labelWidth = 20;
+
+/** The entries of each line. A slow network comes last, since its answers depend on the crises that it includes. */
+const lines: readonly (readonly Entry[])[] = [...crises.filter((crisis) => crisis !== slowNetwork), slowNetwork].map(
+  ({ name }) => shown.map(({ row }) => entriesOfTheMatrix.find((entry) => entry.row === row && entry.crisis === name)!),
 );
 
-/** The entries of a line: one for each algorithm. */
-const rowLength = Object.keys(shown).length;
-const labelWidth = 20;
-const cellWidth = 15;
-
-/** Short, so that everything fits on one screen. */
+/** Short, so that everything fits on one screen with the prompt. */
 const legend =
-  "fenced: two for a while, but a store that compares epochs refuses one. two N: epochs do not help (shown in N steps). returns: no leader stays. loops: elections can fail forever. stuck: never one leader again. ≤ within bounds, ? undecided.";
+  "fenced: two for a while, but a store that compares epochs refuses one. two N: epochs do not help (N steps). returns: no leader stays. loops: elections can fail forever. stuck: never one again. ≤ within bounds, ? undecided.";
 
-const next: readonly (readonly [command: string, words: string])[] = [
-  ["npx interregnum check bully --crisis lost-message", "how Bully gets two leaders"],
-  ["npx interregnum matrix ./my-protocol.ts", "your own protocol"],
-  ["npx interregnum --all", "every algorithm and variant"],
-];
+const next = "More: npx interregnum --all | matrix ./my-protocol.ts | check bully | --help";
 
 /**
  * Prints the short matrix.
@@ -40,54 +35,60 @@ const next: readonly (readonly [command: string, words: string])[] = [
  * @returns the results, and the number of cells
  */
 export async function shortMatrix(
-  mostStates: number,
   terminal: Terminal,
 ): Promise<{ readonly all: readonly Found[]; readonly count: number }> {
   const { paint, width } = terminal;
-  const found = new Map<Entry, Found>();
+  const sofar: Gathered[] = [];
   let printed = 0;
-  const tell = (text: string): void => {
+  const tell = (text: readonly string[]): void => {
     terminal.progress?.(null);
-    terminal.out(text);
+    terminal.out(text.join("\n"));
   };
-  const head = ["", ...Object.values(shown)].map((name, i) => padded(name, i === 0 ? labelWidth : cellWidth)).join("");
-  tell(
-    [...wrapped("3 processes: how many can lead at the same time?", width), paint("bold", head.trimEnd())].join("\n"),
+  const head = joinCells(
+    "",
+    shown.map(({ name }) => name),
   );
-  const tellRows = (): void => {
-    for (; printed < crises.length; printed++) {
-      const begin = printed * rowLength;
-      const row = entries.slice(begin, begin + rowLength).map((entry) => found.get(entry));
-      if (row.includes(undefined)) return;
-      tell(lineOf(crises[printed]!.name, row as readonly Found[], paint));
+  tell([
+    ...wrapped("3 processes, one fault: how many can lead at once? After /: no sure recovery.", width),
+    paint("bold", head),
+  ]);
+  const onFound = (one: Gathered): void => {
+    sofar.push(one);
+    const all = foundIn(sofar);
+    for (; printed < lines.length; printed++) {
+      const line = lines[printed]!.flatMap(({ id }) => all.find(({ entry }) => entry.id === id) ?? []);
+      if (line.length < shown.length) return;
+      tell([lineOf(line, paint)]);
     }
   };
-  const onFound = (one: Parameters<typeof foundIn>[0]): void => {
-    found.set(one.entry, foundIn(one));
-    tellRows();
-  };
-  const question = { safety: true, recovery: true, mostStates, isBrief: true, isTimed: false };
-  const all = (await gathered({ ...question, entries, onFound }, terminal)).map(foundIn);
-  tell(
-    [
-      ...(printed < crises.length ? [`Interrupted after ${printed} of ${crises.length} faults.`] : []),
-      ...wrapped(legend, width),
-      ...next.map(([command, words]) =>
-        `${padded(command, 51)}${columns(command) + 29 > width ? "" : words}`.trimEnd(),
-      ),
-    ].join("\n"),
-  );
+  const entries = lines.flat();
+  const question = { safety: true, recovery: true, isBrief: true, isTimed: false };
+  const all = foundIn(await gathered({ ...question, entries, onFound }, terminal));
+  const end = printed < lines.length ? [`Interrupted after ${printed} of ${lines.length} faults.`] : [];
+  tell([...end, ...[describeTicks(), legend, next].flatMap((text) => wrapped(text, width))]);
   return { all, count: entries.length };
 }
 
-/** A line of the matrix. It shows the recovery only if a leader does not always stay, or if this is undecided. */
-function lineOf(crisis: string, row: readonly Found[], paint: Terminal["paint"]): string {
-  const cells = row.map((one) => {
-    const [leaders, recovery] = cellOf(one, paint);
-    const isNews =
-      one.recovery?.stays === "not always" ||
-      (one.recovery?.stays === "undecided" && leadersOf(one).leaders !== "undecided");
-    return padded(isNews ? `${leaders} ${recovery.replace(" ≤", "")}` : leaders, cellWidth);
+/** How long the faults last that are measured in ticks, for each column. */
+function describeTicks(): string {
+  const timed = lines.filter(([first]) => first!.crisis! in tickWords);
+  const parts = timed.map((line) => {
+    return `${line[0]!.crisis!.split(" ")[0]} ${line.map(({ scenario }) => countTicks(scenario)).join("/")}`;
   });
-  return (padded(crisis, labelWidth) + cells.join("")).trimEnd();
+  return `Most ticks, by column: ${parts.join(", ")}.`;
+}
+
+/** A line of the matrix. It shows the recovery only if a leader does not always stay, or if this is undecided. */
+function lineOf(line: readonly Found[], paint: Terminal["paint"]): string {
+  const cells = line.map((one) => {
+    const [leaders, recovery] = cellOf(one, paint);
+    return one.recovery === undefined || recovery.includes("stays")
+      ? leaders
+      : `${leaders}/${recovery.replace(" ≤", "")}`;
+  });
+  return joinCells(line[0]!.entry.crisis!, cells);
+}
+
+function joinCells(label: string, cells: readonly string[]): string {
+  return (padded(label, labelWidth) + cells.map((cell, i) => padded(`${cell}  `, shown[i]!.width)).join("")).trimEnd();
 }

@@ -2,7 +2,7 @@
 
 import { usualMostStates } from "../../../catalogue/breaking/search.ts";
 import { isOnePass } from "../../../catalogue/brief.ts";
-import { type Evidence, type Row, rows } from "../../../catalogue/index.ts";
+import { type Row, rows } from "../../../catalogue/index.ts";
 import { InputError, type Verdict } from "../../../checker/index.ts";
 import { hanging, wrapped } from "../../../output/text/layout.ts";
 import { counted, grouped } from "../../../output/text/words.ts";
@@ -12,17 +12,17 @@ import { boundOptions } from "../../options/scenario.ts";
 import type { Subject } from "../../options/subject.ts";
 import type { ExitStatus } from "../../process/stage.ts";
 import type { Terminal } from "../../process/terminal.ts";
+import { amountsLegend } from "../../report/amounts.ts";
 import { leadersLegend, recoveryLegend } from "../../report/answers.ts";
 import { cellOf, commandOf, type Found, foundIn, leadersOf, shownOf } from "../../report/found.ts";
 import { grid, gridWidth } from "../../report/grid.ts";
-import { lateTicksLegend } from "../../report/late-ticks.ts";
 import { failuresIn } from "../../report/own-claims.ts";
 import { traceLines } from "../../report/trace.ts";
 import { sweepOptions, swept } from "../../sweep/sweep.ts";
 import { showBreakingPoints } from "./matrix-breaking.ts";
 import { protocolFrom, textOf } from "./matrix-of.ts";
 import { breachLines, premises, recoveries, recoveryAsJson, recoveryBreaches } from "./matrix-recoveries.ts";
-import { entriesOfTheMatrix, mostStatesForARecovery, sweepOf } from "./matrix-runs.ts";
+import { entriesOfTheMatrix, sweepOf } from "./matrix-runs.ts";
 import { shortMatrix } from "./matrix-short.ts";
 
 /** The options that only make sense for one protocol. */
@@ -54,10 +54,10 @@ const protocolOptions = {
 
 const options = {
   all: { takes: "flag", words: "Explore every algorithm and variant, not only the best-known four" },
-  safe: { takes: "flag", words: "Show only how many can lead at the same time. Takes half of the time" },
+  safe: { takes: "flag", words: "Show only how many can lead at the same time" },
   recovers: {
     takes: "flag",
-    words: `Show only whether one process leads again after the last fault. Also explores cells with bounds beyond ${grouped(mostStatesForARecovery)} states`,
+    words: "Show only whether one process leads again after the last fault",
   },
   trace: { takes: "flag", words: "Also print every counterexample, step by step" },
   json: { takes: "flag", words: "Print the matrix as JSON, with every result and the counterexamples" },
@@ -80,6 +80,7 @@ export const matrix: Command = {
   description: [
     "Explores algorithms under every crisis, a named set of faults, and answers two questions. How many processes can lead at the same time? Does one process lead for good after the last fault?",
     "Without an argument, it explores the four best-known algorithms; with --all, every algorithm. Below the matrix there are commands that show the counterexamples.",
+    "A favourable answer within bounds must be earned: a leader must be replaced after the fault within the bounds, and searches beyond them must find nothing worse. For your own protocol the bounds rise until that is so, or the answer is undecided.",
     "As text, it decides only these two questions. With --json or --trace it decides every claim of every algorithm, which takes about twice as long.",
     "Exit status: 0 no claim is violated, 1 a claim is violated, 2 bad input, 3 not finished.",
   ],
@@ -120,7 +121,7 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
       `matrix: --${name} works only for one protocol\nName an algorithm or a file: interregnum matrix ./my-protocol.ts --${name} …`,
     );
   }
-  if (given.recovers) return swept(recoveries(given, terminal), given, command, context);
+  if (given.recovers) return swept(recoveries(given, terminal, context.merged !== undefined), given, command, context);
   if (!(given.all || given.safe || given.trace || given.json)) {
     if (given.shard !== undefined || given.queue !== undefined || context.merged !== undefined) {
       throw new InputError(
@@ -128,19 +129,19 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
         "matrix: the short matrix is too small for --shard and --queue\nAdd --all for the whole matrix, or name a protocol.",
       );
     }
-    const { all, count } = await shortMatrix(mostStatesForARecovery, terminal);
+    const { all, count } = await shortMatrix(terminal);
     return statusOf(all, count);
   }
   const isBrief = !(given.json || given.trace);
-  const question = { safety: true, recovery: !given.safe, mostStates: mostStatesForARecovery, isBrief };
+  const question = { safety: true, recovery: !given.safe, isBrief };
   const sweep = sweepOf(question, (gathered, seconds) => {
-    const all = gathered.map(foundIn);
+    const all = foundIn(gathered);
     terminal.out(
       given.json
         ? JSON.stringify(asJson(all, seconds), null, 2)
         : asText(all, { seconds, traces: given.trace }, terminal),
     );
-    return statusOf(all, entriesOfTheMatrix.length);
+    return statusOf(all, context.merged === undefined ? entriesOfTheMatrix.length : all.length);
   });
   return swept(sweep, given, command, context);
 }
@@ -155,14 +156,14 @@ async function runOne(
   const { terminal } = context;
   const { subject, question, ...job } = await protocolFrom(argument, given, context);
   const sweep = sweepOf({ ...question, ...job }, (gathered, seconds) => {
-    const all = gathered.map(foundIn);
+    const all = foundIn(gathered);
     terminal.out(
       given.json
         ? JSON.stringify(asJson(all, seconds, rowsFor(subject, all)), null, 2)
         : textOf(subject, all, terminal),
     );
     // A violation is certain, even if other cells are unfinished because the protocol is too large.
-    const count = job.entries.length;
+    const count = context.merged === undefined ? job.entries.length : all.length;
     return all.length === count && all.some(isViolated) ? 1 : statusOf(all, count);
   });
   return swept(sweep, given, command, context);
@@ -186,11 +187,6 @@ function isUnfinished({ exploration, recovery, own }: Found): boolean {
   return !["decided", null].includes(exploration.stopped) || stopped === "interrupted" || stopped === "memory";
 }
 
-/** The verdict on the main claim of an entry's algorithm. */
-function promiseOf({ entry, exploration }: Evidence): Verdict {
-  return exploration.verdicts.find(({ claim }) => claim === entry.promise)!;
-}
-
 type JsonRow = Pick<Row, "id" | "algorithm" | "title" | "promise" | "parameters">;
 
 /** The rows of one protocol. */
@@ -209,7 +205,7 @@ function asJson(all: readonly Found[], seconds: number, shown: readonly JsonRow[
     const { verdict, exploration: shown } = shownOf(evidence, entry.promise!);
     return {
       crisis: entry.crisis,
-      verdict: promiseOf(evidence).verdict,
+      verdict: verdict.verdict === "holds within bounds" && evidence.trial?.isUnearned ? "undecided" : verdict.verdict,
       ...leadersOf(evidence),
       ...{ states, transitions, depth, cut, exhaustive, stopped, scenario },
       ...(verdict.trace === undefined
@@ -261,12 +257,11 @@ function asText(
     ...leadersLegend(all.map(leadersOf), asWide),
     ...(recoveries.length > 0 ? ["", ...recoveryLegend(recoveries, asWide)] : []),
     "",
-    ...hanging(
-      "  ≤         ",
-      "within bounds: epochs can grow without end, so they were explored up to a bound",
-      width,
+    ...amountsLegend(
+      all.map(({ entry }) => entry),
+      recoveries.map(({ entry }) => entry),
+      asWide,
     ),
-    ...lateTicksLegend(all, asWide),
     ...(recoveries.length > 0 ? ["", ...premises(recoveries, width)] : []),
     "",
     ...violationLines(all, traces, width, terminal),

@@ -1,0 +1,52 @@
+/** Cells of the crisis matrix for the tables of the manual, from the pinned results. */
+import { type MapCell, mapOf } from "../../model/catalogue/map.ts";
+import { pinned, pinnedRecoveries } from "../../model/catalogue/pins.ts";
+import { describeAmounts, type LeadersWord, leadersWords, withinBoundsWords } from "../../model/catalogue/words.ts";
+import { plainName } from "../../model/output/text/words.ts";
+import { table } from "./markdown.ts";
+import { withPart } from "./parts.ts";
+
+const map = mapOf(pinned, pinnedRecoveries);
+
+/** The cell of a row under a crisis. */
+export function findCell(row: string, crisis: string): MapCell {
+  return map[row]![plainName(crisis)]!;
+}
+
+/** The answer of a cell; the worst one is bold. */
+export function showCell({ word, mark }: MapCell): string {
+  return word === "two" ? `**${mark}**` : mark;
+}
+
+/** What stands under a table of these cells: how much of each fault was explored, and what the answers mean. */
+export function explainCells(cells: readonly MapCell[]): string {
+  const met = (Object.keys(leadersWords) as LeadersWord[]).filter((word) => cells.some((cell) => cell.word === word));
+  const lines = [...met.map((word) => `- **${word}**: ${leadersWords[word]}.`), `- **≤**: ${withinBoundsWords}.`];
+  return `${describeAmounts(cells).join(" ")}\n\n${lines.join("\n")}`;
+}
+
+/** The table of the README. */
+export function makeReadmeTable(): string {
+  const rows = { "token-ring": "token ring", bully: "Bully", raft: "Raft", paxos: "Paxos" };
+  const faults = ["leader crash", "crash and return", "lost message", "partition", "amnesia", "late messages"];
+  const lines = faults.map((fault) => Object.entries(rows).map(([id, row]) => ({ ...findCell(id, fault), row })));
+  const shown = table(
+    ["fault", ...Object.values(rows)],
+    lines.map((cells, i) => [faults[i]!, ...cells.map(showCell)]),
+  );
+  return `${shown}\n\n${explainCells(lines.flat())}`;
+}
+
+/** The page on the matrix, with the legend of the upper lines and with what `interregnum --all` has printed. */
+export function withMatrix(page: string, printed: string): string {
+  // Between the first paragraph and the legend, in parts as wide as a page.
+  const matrix = /\n\n([\s\S]*?)\n\n {2}(?:nobody|fenced) {4}/.exec(printed)![1]!;
+  const parts = matrix.split("\n\n\n").map((part) => `\`\`\`text\n${part}\n\`\`\``);
+  const [once, ...timed] = / {2}Each crash[\s\S]*?(?=\n\n)/
+    .exec(printed)![0]
+    .split(/\n {2}(?=[a-z ]+: the most)/)
+    .map((text) => text.trim().replaceAll(/\s+/g, " "));
+  const amounts = `${once}\n\n${timed.map((text) => `- ${text}.`).join("\n")}`;
+  const legend = table(["upper line", "meaning"], [...Object.entries(leadersWords), ["… ≤", withinBoundsWords]]);
+  return withPart(withPart(page, "matrix", `\n${parts.join("\n\n")}\n\n${amounts}\n`), "legend", legend);
+}

@@ -1,0 +1,49 @@
+// @module-tag long
+/** Tries to refute every favourable cell of the matrix that rests on bounds, or on the length of a pause. */
+import { describe, expect, test } from "vitest";
+import { atMostOneLeads } from "../../spec/claims/election.ts";
+import { epochsTellLeadersApart } from "../../spec/claims/fencing.ts";
+import { findingChance } from "../checker/explore/chance.ts";
+import { refuting } from "../checker/explore/refute.ts";
+import { asymmetryOf } from "../checker/reduction/symmetry/asymmetry.ts";
+import { plainName } from "../output/text/words.ts";
+import { catalogue, type Entry } from "./index.ts";
+import { mapOf } from "./map.ts";
+import { pinned, pinnedRecoveries } from "./pins.ts";
+import { finish } from "./test/finish.ts";
+import { countSteps } from "./trial.ts";
+
+const map = mapOf(pinned, pinnedRecoveries);
+const wordOf = ({ row, crisis }: Entry): string => map[row!]![plainName(crisis!)]!.word;
+const favourable = catalogue.filter((entry) => entry.row !== null && ["one", "fenced"].includes(wordOf(entry)));
+
+/**
+ * The limit of states for each search with raised bounds. It is higher for the answer *one*: two leaders after a torn
+ * step take a million states to find. INTERREGNUM_REFUTE in the environment multiplies it.
+ */
+function limitOf(entry: Entry): number {
+  return (wordOf(entry) === "one" ? 1_500_000 : 100_000) * Number(process.env["INTERREGNUM_REFUTE"] ?? 1);
+}
+
+describe("the fault has its chance, and nothing worse is found beyond the bounds:", () => {
+  test.for(favourable.filter(({ id }) => pinned[id]!.cut > 0))("$id", (entry) => {
+    const { id, model, scenario, parameters, relativeEpochs = false } = entry;
+    const options = { parameters, relativeEpochs, symmetry: asymmetryOf(model, scenario) === null };
+    expect(finish(findingChance(model, scenario, { ...options, maxStates: 3 * pinned[id]!.states }))).not.toBe(
+      "missing",
+    );
+    const claims = [epochsTellLeadersApart().name, ...(wordOf(entry) === "one" ? [atMostOneLeads().name] : [])];
+    const found = finish(
+      refuting(model, scenario, { ...options, claims, maxStates: limitOf(entry), steps: countSteps(entry) }),
+    );
+    expect(found.map(({ verdict, scenario: { bounds } }) => [verdict.claim, bounds])).toEqual([]);
+  });
+});
+
+describe("where a pause gives one leader, a far longer one does, too:", () => {
+  test.for(favourable.filter((entry) => entry.scenario.missedTicks > 0 && wordOf(entry) === "one"))("$id", (entry) => {
+    const scenario = { ...entry.scenario, missedTicks: 30 };
+    const options = { parameters: entry.parameters, claims: [atMostOneLeads().name], steps: 300, raisesBounds: false };
+    expect(finish(refuting(entry.model, scenario, options))).toEqual([]);
+  });
+});

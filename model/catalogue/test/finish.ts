@@ -1,0 +1,7 @@
+/** Runs a search to its end, and returns its result. */
+export function finish<T>(search: Generator<unknown, T>): T {
+  for (;;) {
+    const { done, value } = search.next();
+    if (done === true) return value;
+  }
+}

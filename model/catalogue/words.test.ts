@@ -1,0 +1,14 @@
+import { expect, test } from "vitest";
+import { listTicks } from "./words.ts";
+
+const list = (ticks: Readonly<Record<string, number>>): string =>
+  listTicks(
+    Object.entries(ticks).map(([row, most]) => ({ row, crisis: "fast clock", ticks: most })),
+    "fast clock",
+  );
+
+test("each number of ticks is printed with its rows, except for a common one", () => {
+  expect(list({ bully: 2 })).toBe("2");
+  expect(list({ raft: 3, bully: 2 })).toBe("2 for bully; 3 for raft");
+  expect(list({ raft: 3, lease: 6, synod: 3, a: 4, b: 4, c: 4 })).toBe("4; 3 for raft and synod; 6 for lease");
+});
