@@ -14,7 +14,7 @@ import type { Finding } from "./record.ts";
 import { count, counted } from "./words.ts";
 
 /** The parts of a page that are written by its test, each between two comments. */
-export type Part = "roles" | "election" | "failure" | "claims";
+export type Part = "roles" | "election" | "failure" | "breaking-points" | "claims";
 
 /** A part of a page: its text, and its picture if it has one. */
 export interface Shown {

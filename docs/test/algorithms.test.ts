@@ -5,6 +5,7 @@ import { registry } from "../../model/catalogue/registry.ts";
 import { recorded } from "../../model/cli/fixtures/recorder.ts";
 import { readTrace } from "../../model/output/trace/read-file.ts";
 import { claimsPart, electionPart, failurePart, type Part, rolesPart, type Shown } from "../generator/algorithms.ts";
+import { writeBreakingPoints } from "../generator/breaking-points.ts";
 import { withPart } from "../generator/parts.ts";
 import { playable, successfulElection } from "../generator/pictures/elections.ts";
 import { rolesOf } from "../generator/pictures/roles.ts";
@@ -26,6 +27,7 @@ test.each(names)(
       ["roles", rolesPart(name, title, rolesOf(name))],
       ["election", electionPart(name, successfulElection(name))],
       ["failure", await showFailure(name, page)],
+      ["breaking-points", writeBreakingPoints(name)],
       ["claims", claimsPart(name)],
     ];
     for (const [part, { markdown, picture }] of parts) {

@@ -1,9 +1,13 @@
 import { join } from "node:path";
+import fc from "fast-check";
 import { describe, expect, test } from "vitest";
+import { readPoints } from "../../../catalogue/breaking/recorded.ts";
+import { rows } from "../../../catalogue/index.ts";
 import { registry } from "../../../catalogue/registry.ts";
 import { plainName } from "../../../output/text/words.ts";
 import { recorded } from "../../fixtures/recorder.ts";
 import type { Terminal } from "../../process/terminal.ts";
+import { leadersAnswers, listLines, writeCommand } from "../../report/breaking-points.ts";
 
 const surroundings = { algorithms: registry, directory: join(import.meta.dirname, "../../fixtures") };
 
@@ -85,3 +89,21 @@ describe("matrix --breaking-points", () => {
     expect(await search(args)).toMatchObject({ status: 2, err: expect.stringContaining(`[${code}]`) });
   });
 });
+
+/** `INTERREGNUM_COMMANDS=all` runs every command, which takes several minutes. */
+const isAll = process.env["INTERREGNUM_COMMANDS"] === "all";
+
+test.each(rows.filter(({ id }) => id in readPoints()))(
+  "the recorded commands of $id show their violations",
+  { tags: "long" },
+  async (row) => {
+    const runs = Object.values(listLines(readPoints()[row.id]!, leadersAnswers)).flatMap((lines) =>
+      lines.flatMap((line) => line.runs),
+    );
+    const quick = runs.filter(({ states }) => isAll || states < 100_000);
+    const commands = [...new Set(quick.map((run) => writeCommand(row, run)))];
+    const size = isAll ? commands.length : Math.min(commands.length, 5);
+    const [sample] = fc.sample(fc.subarray(commands, { minLength: size, maxLength: size }), 1);
+    for (const command of sample!) await expectViolation(command);
+  },
+);

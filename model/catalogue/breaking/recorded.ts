@@ -1,0 +1,31 @@
+/** Reads the recorded breaking points of the rows of the matrix. `recorded.test.ts` records them. They are not packed. */
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { packageRoot } from "../../package-root.ts";
+import { type BreakingPoints, usualMostStates } from "./search.ts";
+
+/** The file of {@link readPoints}. */
+export const pointsFile: string = join(packageRoot(), "model/catalogue/breaking/recorded.json");
+
+/** The rows that are recorded with a lower limit, to save time. */
+const brieflySearched: readonly string[] = [
+  "hirschberg-sinclair",
+  "itai-rodeh",
+  "itai-rodeh (no rounds)",
+  "bully",
+  "raft",
+  "raft-production (priorities)",
+  "synod",
+  "paxos",
+  "viewstamped",
+];
+
+/** The limit of states with which a row is recorded. */
+export function chooseLimit(row: string): number {
+  return brieflySearched.includes(row) ? 200_000 : usualMostStates;
+}
+
+/** The breaking points, by the name of the row. */
+export function readPoints(): Readonly<Record<string, BreakingPoints>> {
+  return JSON.parse(readFileSync(pointsFile, "utf8"));
+}
