@@ -11,6 +11,7 @@
  * | `endless.trace.json` | `check lelann --nodes 2 --losses 1 --network fifo --recovers --trace json --trace-out FILE` |
  * | `tls` | `certificates tls 1`. This authority serves only the test below. |
  * | `restart.checkpoint`, `orbits.checkpoint` | `check` with the options in the test below, `--max-states 200` or `100`, and `--checkpoint FILE` |
+ * | `rotated` | The second part of the log of one process with `logBytesMost: 100_000`, by the first version that split logs. |
  * | `parts` | The second release wrote these with `--shard`. Each `.json` names its command, and the `.txt` is what that release printed for `merge`. |
  */
 
@@ -99,6 +100,12 @@ test("a tab finds the register as it was: its numbers, who leads, and until when
   await vi.advanceTimersByTimeAsync(5000);
   expect(errors).toEqual([]);
   expect(tab.reign?.epoch).toBe(3);
+});
+
+test("a later part of a log is validated without the earlier ones, and the output says so", async () => {
+  const { status, out } = await recorded(["validate", join(released, "rotated")], { algorithms: registry });
+  expect(out).toMatch(/every step is a step of the algorithm.*earlier steps are missing.*one leader per epoch: kept/s);
+  expect(status).toBe(0);
 });
 
 test("logs are validated, from the first line to the last", async () => {

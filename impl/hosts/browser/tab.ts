@@ -8,7 +8,7 @@ import type { Leadership, Protocol } from "../../../spec/protocol.ts";
 import type { Cluster, ProcessId } from "../../../spec/vocabulary.ts";
 import { Clock } from "../clock.ts";
 import type { Input } from "../interpreter.ts";
-import { drawnTicks, Runner } from "../runner.ts";
+import { drawnTicks, mostTicks, Runner } from "../runner.ts";
 import { grantorId } from "./register.ts";
 import { Store } from "./store.ts";
 import { browserTime } from "./time.ts";
@@ -62,6 +62,10 @@ export class Tab {
   #errands = 0;
   /** What to do after the answer to the last message; `null` if no answer is missing. */
   #afterAnswer: (() => void)[] | null = null;
+  /** Cancels the wait for an answer of the grantor; `null` if the last message got one. */
+  #stopWaiting: (() => void) | null = null;
+  /** Whether the grantor has been silent for as long as a lease, so that the last known leader no longer counts. */
+  #isInDoubt = false;
   /** Lets a timer run out early. This does nothing if it no longer runs. */
   readonly #rings: Map<Lease["Timer"], () => void> = new Map();
 
@@ -90,6 +94,7 @@ export class Tab {
         return this.#clock.arm(drawnTicks(ticks, Math.random()) * tickMs, guarded);
       },
       tell: (_before, leadership) => {
+        this.#isInDoubt = false;
         if (leadership.leader === id) this.#channel.postMessage(news);
         surroundings.tell(leadership, id);
         this.#follow(leadership.leader);
@@ -220,9 +225,12 @@ export class Tab {
     this.#errands += 1;
     const errand = this.#errands;
     this.#afterAnswer ??= [];
+    this.#stopWaiting ??= this.#doubtLater();
     let answers: readonly LeaseMessage[] = [];
     try {
       answers = await this.#store.attend({ from: this.id, message, tickMs: this.#surroundings.tickMs });
+      this.#stopWaiting?.();
+      this.#stopWaiting = null;
       if (message.type === "resign") this.#channel.postMessage(news);
     } catch (error) {
       if (!this.#life.signal.aborted) this.#surroundings.fail(error);
@@ -235,7 +243,20 @@ export class Tab {
     for (const answer of answers) {
       this.#feed({ type: "arrival", from: grantorId, incarnation: 1, to: null, message: answer });
     }
+    if (this.#isInDoubt && answers.length > 0 && !this.#life.signal.aborted) {
+      this.#isInDoubt = false;
+      this.#surroundings.tell(this.#runner.hosted!.told, this.id);
+    }
     for (const action of waiting) this.#whenAnswered(action);
+  }
+
+  #doubtLater(): () => void {
+    const { protocol, tickMs, tell } = this.#surroundings;
+    const { lease } = protocol.timers({ self: this.id, processes: [grantorId, this.id], parameters: null });
+    return this.#clock.arm(mostTicks(lease) * tickMs, () => {
+      this.#isInDoubt = true;
+      tell({ leader: null }, this.id);
+    });
   }
 
   #feed(input: Input<Lease>): void {

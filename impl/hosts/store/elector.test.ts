@@ -235,6 +235,15 @@ describe("a store that", () => {
     expect(leader()).toBeDefined();
   });
 
+  test("refuses writes has no leader after a crash, and this is reported although the record names one", async () => {
+    const store = new Memory();
+    store.record = { epoch: 3, holder: "a crashed program", leaseMs: 6 * tickMs, version: "v0" };
+    store.write = () => Promise.reject(new Error("read-only"));
+    await join(store);
+    await pass(80);
+    expect(errors.filter((error) => /no leader.*\n.*may write/.test(String(error)))).toHaveLength(1);
+  });
+
   test("never answers does not block the start or the end", async () => {
     const store = new Memory();
     store.deliver = never;

@@ -37,6 +37,8 @@ export class StoreElector implements Participant<AbortSignal> {
   /** How long the holder of the record asks the others to wait, in milliseconds. */
   #leaseMs = 0;
   #leadership: Leadership = { leader: null };
+  /** What the lifecycle was told last. */
+  #told: Leadership = { leader: null };
   /** The holder in the record. */
   #holder: string | null = null;
   /** Whether this process leaves a free record to the others. */
@@ -78,7 +80,7 @@ export class StoreElector implements Participant<AbortSignal> {
       write: (_durable, done) => done(),
       send: (_store, _incarnation, message) => void this.#send(message),
       arm: (timer, _ticks, ring) => this.#arm(timer, ring),
-      tell: (_before, leadership) => this.#tell(leadership),
+      tell: () => this.#tell(),
       refuse: () => {},
       note: () => {},
     });
@@ -163,9 +165,14 @@ export class StoreElector implements Participant<AbortSignal> {
     return this.#lifecycle.close();
   }
 
-  #tell(leadership: Leadership): void {
-    this.#leadership = leadership;
-    this.#lifecycle.tell(leadership);
+  /** Tells the lifecycle of a change. A holder whose lease has run out does not count as a leader there. */
+  #tell(): void {
+    const { state } = this.#runner.hosted!;
+    this.#leadership = this.#hasPassed ? { leader: null } : recordLease.leadership(this.#cluster, state);
+    const isOver = state.role === "watching" && state.isOver === true;
+    const [before, after] = [this.#told, isOver ? { leader: null } : this.#leadership];
+    this.#told = after;
+    if (before.leader !== after.leader || before.epoch !== after.epoch) this.#lifecycle.tell(after);
   }
 
   #release(): void {
@@ -214,7 +221,10 @@ export class StoreElector implements Participant<AbortSignal> {
     // A store never uses a version twice, so a record can be trusted after an outage of any length.
     if (timer === "memory") return () => {};
     if (timer !== "lease") return this.#clock.arm(ms, ring);
-    return hostTime.wait(Math.min(mostWaitMs, Math.max(ms, this.#leaseMs)), ring);
+    return hostTime.wait(Math.min(mostWaitMs, Math.max(ms, this.#leaseMs)), () => {
+      ring();
+      this.#tell();
+    });
   }
 
   /** Sends a request of the algorithm to the store. If there is no answer, the message is lost. */
@@ -232,11 +242,8 @@ export class StoreElector implements Participant<AbortSignal> {
     // After a failure of its work, a process lets one tick pass, in which all others read the record.
     this.#hasPassed = this.#wouldTake(seen) && (this.#abstains || (this.#lifecycle.hasFailed && !hadPassed));
     // For the algorithm, the answer is then lost.
-    if (this.#hasPassed) return this.#tell({ leader: null });
-    this.#deliver({ type: "record", record: seen });
-    // The algorithm does not know that this process has reported no leader in the meantime.
-    const leadership = recordLease.leadership(this.#cluster, this.#runner.hosted!.state);
-    if (hadPassed && leadership.leader !== this.#leadership.leader) this.#tell(leadership);
+    if (!this.#hasPassed) this.#deliver({ type: "record", record: seen });
+    this.#tell();
   }
 
   /** Whether the algorithm would begin to compete for the lease if it got this record. */

@@ -213,9 +213,10 @@ describe.each(hosts)("an election $name", (host) => {
     for (const round of [1, 2]) {
       errors = [];
       election.setBroken(true);
-      await until(() => withCode("no-leader").length > 0);
-      await pass(15_000);
-      expect(withCode("no-leader").length, `round ${round}`).toBeLessThanOrEqual(3);
+      // Each process reports it, not only the last leader.
+      await until(() => withCode("no-leader").length >= 3);
+      await pass(host.name === "among tabs" ? 80_000 : 15_000);
+      expect(withCode("no-leader"), `round ${round}`).toHaveLength(3);
       for (const { message } of withCode("no-leader")) expect(message).toMatch(host.cause);
       election.setBroken(false);
       await until(findLeader);
