@@ -20,7 +20,9 @@ export function claimSection(chapter: Chapter, claim: Said): string {
     premise(chapter, claim),
     ...(proofOf(chapter, claim.name) === undefined
       ? []
-      : [`Proved for any number of processes, with the premises of [the proof](#proof).`]),
+      : [
+          `Proved for any number of processes, with the premises of [the proof](#proof). Its link to the code is tested, not proved.`,
+        ]),
     ...line(`${symbolOf("holds")} Holds`, is("holds", true), chapter),
     ...line(`${symbolOf("holds within bounds")} Holds within bounds`, is("holds within bounds", true), chapter),
     ...line("Also true, but not claimed,", unclaimed, chapter),

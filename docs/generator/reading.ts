@@ -1,6 +1,7 @@
 /** The legend of the page *Invariants*. */
 export const legend: string = `<span class="verdict holds">✓</span> claimed, and true in every reachable state ·
 <span class="verdict holds">✓≤</span> the same, within the bounds of the run ·
+<span class="verdict holds">proved</span> the same, and proved for any number of processes and epochs; the link from the proof to the code is tested, not proved ·
 <span class="verdict unclaimed">✓</span> true, but not claimed ·
 <span class="verdict fails">✗ 9</span> not claimed, and false: the shortest counterexample has nine steps ·
 <span class="verdict refuted">✗ 9</span> claimed, and false: a defect ·

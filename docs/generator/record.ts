@@ -13,6 +13,8 @@ export interface Finding {
   readonly claimed: boolean;
   /** The length of the shortest counterexample, or for a `sometimes` of the shortest example. */
   readonly steps: number | null;
+  /** Present if it holds within bounds, and a proof covers the claim under the faults of the run. */
+  readonly isProved?: true;
 }
 
 /** One run of the explorer, with what the documentation shows of it. */

@@ -63,11 +63,13 @@ export function verdictInWords(finding: Finding, kind: string): string {
   return `<span class="verdict ${tone(finding)}">${symbols[finding.verdict]}</span> ${inWords(finding, kind)}`;
 }
 
-function bareSign({ verdict, steps }: Finding): string {
+function bareSign({ verdict, steps, isProved }: Finding): string {
+  if (isProved === true) return "proved";
   return verdict !== "violated" || steps === null ? symbols[verdict] : `${symbols[verdict]} ${steps}`;
 }
 
-function inWords({ verdict, claimed }: Finding, kind: string): string {
+function inWords({ verdict, claimed, isProved }: Finding, kind: string): string {
+  if (isProved === true) return "holds within bounds, and is proved beyond them; the link to the code is tested";
   if (verdict === "not tested") return verdict;
   if (verdict === "violated" && kind === "sometimes") return claimed ? "never seen" : "never seen, not claimed";
   if (verdict === "violated") return claimed ? "violated" : "violated, not claimed here";

@@ -1,5 +1,6 @@
 /** Every proof, by its name. */
 
+import type { Hazard } from "../../spec/crisis.ts";
 import type { Conditions, Link } from "../../spec/proof/link.ts";
 import { algorithmOf } from "../../spec/proof/specification.ts";
 import type { Vocabulary } from "../../spec/vocabulary.ts";
@@ -120,6 +121,18 @@ export function proofOfClaim(algorithm: string, claim: string): Proof | undefine
   return proofsAbout(algorithm).find(({ link }) =>
     link.specification.invariants.some(({ proves }) => proves === claim),
   );
+}
+
+/** Whether a claim is proved under these hazards, for the parameters that its proof is about. */
+export function isProvedUnder(algorithm: string, claim: string, hazards: readonly Hazard[]): boolean {
+  const proof = proofOfClaim(algorithm, claim);
+  if (proof === undefined || hazards.includes("amnesia") || hazards.includes("lost write")) return false;
+  if (proof.link.network === undefined) return true;
+  // A proof that depends on clocks. Only the leases survive faults of the network.
+  const network: readonly Hazard[] = ["loss", "partition", "missing link", "torn step"];
+  const either: Hazard = hazards.includes("delay") ? "delay" : "duplication";
+  const covered = ["crash", "restart", ...(algorithm === "garcia-molina" ? [] : [...network, either])];
+  return hazards.every((hazard) => covered.includes(hazard));
 }
 
 /** A link without the types of its vocabulary. It only reads states of its own model. */

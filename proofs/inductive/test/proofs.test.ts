@@ -6,7 +6,7 @@ import { clusterOf, successfulRun } from "../../../model/prover/finite/cluster.t
 import { deciding } from "../../../model/prover/prove.ts";
 import type { Solver } from "../../../model/prover/solver/solver.ts";
 import { algorithmOf } from "../../../spec/proof/specification.ts";
-import { proofs } from "../index.ts";
+import { isProvedUnder, proofs } from "../index.ts";
 import { agreeingSolvers } from "./agreeing-solvers.ts";
 
 let solver: Solver;
@@ -14,6 +14,18 @@ beforeAll(async () => {
   solver = await agreeingSolvers();
 });
 afterAll(() => solver.close());
+
+test.each([
+  ["raft", "one leader per epoch", ["asynchrony", "crash", "restart"], true],
+  ["raft", "one leader per epoch", ["crash", "amnesia"], false],
+  ["raft", "at most one leads", [], false],
+  ["lease", "at most one leads", ["delay", "loss"], true],
+  ["lease", "at most one leads", ["delay", "duplication"], false],
+  ["record-lease", "at most one leads", ["pause"], false],
+  ["garcia-molina", "at most one leads", ["loss"], false],
+] as const)("%s: “%s” under %j is proved: %s", (algorithm, claim, hazards, isProved) => {
+  expect(isProvedUnder(algorithm, claim, hazards)).toBe(isProved);
+});
 
 describe.each(Object.entries(proofs))("%s", (name, { link: { specification }, success }) => {
   test("every condition holds", { tags: name === "raft" ? [] : ["long"] }, async () => {
