@@ -1,4 +1,4 @@
-import { describe, expect, test } from "vitest";
+import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { registry } from "../../model/catalogue/registry.ts";
 import { epochAt, raised } from "./first-epoch.ts";
 import { createMemoryCluster } from "./memory/index.ts";
@@ -34,10 +34,15 @@ describe("a first epoch", () => {
     expect(cluster.leaders[0]!.reign!.epoch ?? 1_000_001).toBeGreaterThanOrEqual(1_000_001);
   });
 
-  test("is refused if the algorithm does not say where its epochs are", () => {
+  test("is ignored with one warning if the algorithm does not say where its epochs are", () => {
     const { protocol, parameters } = registry["raft"]!.model;
     const options = { algorithm: { protocol, parameters }, size: 3, firstEpoch: 5 };
-    expect(() => createMemoryCluster(options)).toThrow(/algorithm has no epochs.durable\nGive the model/);
+    const warn = vi.spyOn(console, "warn").mockImplementation(() => {});
+    onTestFinished(() => warn.mockRestore());
+    const cluster = createMemoryCluster(options);
+    cluster.advance(50);
+    expect(cluster.leaders).toHaveLength(1);
+    expect(warn.mock.calls).toEqual([[expect.stringContaining("ignores firstEpoch, because algorithm has no epochs")]]);
   });
 
   test("is set for the grantor of a lease, but not for a candidate, which may start much later", () => {

@@ -2,6 +2,7 @@
 import type { Model } from "../../spec/model.ts";
 import type { Protocol } from "../../spec/protocol.ts";
 import type { Cluster, Vocabulary } from "../../spec/vocabulary.ts";
+import { type Caller, warnOfIgnored } from "./known-options.ts";
 
 /** The beginning of 2020, in milliseconds since 1970. */
 const beginMs = 1_577_836_800_000;
@@ -48,19 +49,27 @@ export function raised<V extends Vocabulary>(
   return epochs.durable(protocol.durable(state), (each) => each + by, size);
 }
 
-/** Why a process without a disk cannot begin with the epoch `first`, and the remedy; `null` if it can. */
-export function findFirstEpochMistake<V extends Vocabulary>(
+/**
+ * Checks that a process without a disk can begin with the epoch `first`.
+ *
+ * @throws the error of `caller` if the algorithm cannot. An algorithm that does not say where its epochs are only gets
+ * a warning, because released programs pass such an algorithm together with `firstEpoch`
+ */
+export function checkFirstEpoch<V extends Vocabulary>(
   { protocol, epochs }: Pick<Model<V>, "protocol" | "epochs">,
   cluster: Cluster<V>,
   first: number,
-): string | null {
+  caller: Caller,
+): void {
   // Without epochs, there is none that could be too low.
-  if ((protocol.leadership(cluster, protocol.init(cluster)).epoch ?? first) >= first) return null;
-  const what = `firstEpoch is ${first}, and ${protocol.name} cannot begin there`;
-  if (epochs?.durable === undefined)
-    return `${what}: algorithm has no epochs.durable\nGive the model of the algorithm, or leave firstEpoch out.`;
-  if (startsFromDisk(protocol, cluster)) return null;
-  return `${what}: it would behave as after a restart\nLeave firstEpoch out, and add ${first} to the epoch where you use it.`;
+  if ((protocol.leadership(cluster, protocol.init(cluster)).epoch ?? first) >= first) return;
+  if (epochs?.durable === undefined) {
+    warnOfIgnored(caller, `firstEpoch, because algorithm has no epochs.durable. Give the model of ${protocol.name}.`);
+  } else if (!startsFromDisk(protocol, cluster)) {
+    throw caller.fail(
+      `firstEpoch is ${first}, and ${protocol.name} cannot begin there: it would behave as after a restart\nLeave firstEpoch out, and add ${first} to the epoch where you use it.`,
+    );
+  }
 }
 
 /** With some algorithms, a process that finds anything on its disk has to ask the others for what it missed. */

@@ -19,6 +19,13 @@ export interface Caller {
 /** The warnings that were printed. A test may create thousands of clusters with the same options. */
 const printed = new Set<string>();
 
+/** Warns that `caller` ignores something, unless that was printed before. */
+export function warnOfIgnored(caller: Caller, what: string): void {
+  const message = `interregnum: ${caller.name} ignores ${what}`;
+  if (!printed.has(message)) caller.warn(message);
+  printed.add(message);
+}
+
 /**
  * Returns the known options, each converted to its type. An option that is `undefined` or `null` is
  * left out. Options may also be inherited, as the getters of a class are.
@@ -31,11 +38,7 @@ export function readOptions<Options extends object>(
   caller: Caller,
 ): Options {
   const fail = (what: string): Error => caller.fail(`${caller.name}: ${what}`);
-  const warn = (what: string): void => {
-    const message = `interregnum: ${caller.name} ignores ${what}`;
-    if (!printed.has(message)) caller.warn(message);
-    printed.add(message);
-  };
+  const warn = (what: string): void => warnOfIgnored(caller, what);
   if (Object(given) !== given) throw fail("there are no options\nGive an object.");
   const names = Object.keys(known);
   const unknown = Object.keys(given).filter((name) => !names.includes(name));

@@ -2,8 +2,8 @@ import type { Model } from "../../../spec/model.ts";
 import type { Configuration, ProcessId, Vocabulary } from "../../../spec/vocabulary.ts";
 import { Announcer } from "../announcer.ts";
 import type { HostError } from "../error.ts";
-import { findFirstEpochMistake } from "../first-epoch.ts";
-import { type Kind, readOptions } from "../known-options.ts";
+import { checkFirstEpoch } from "../first-epoch.ts";
+import { type Caller, type Kind, readOptions } from "../known-options.ts";
 import { latest, Observer } from "../observer.ts";
 import { Agenda, chances } from "./agenda.ts";
 import { type Mail, MemoryProcess } from "./process.ts";
@@ -208,11 +208,12 @@ export class MemoryCluster {
  * ```
  */
 export function createMemoryCluster<V extends Vocabulary>(given: MemoryOptions<V>): MemoryCluster {
-  const options = readOptions(given, kinds, {
+  const caller: Caller = {
     name: "createMemoryCluster",
     fail: (message) => new RangeError(message),
     warn: (message) => console.warn(message),
-  });
+  };
+  const options = readOptions(given, kinds, caller);
   const {
     algorithm,
     size,
@@ -247,8 +248,7 @@ export function createMemoryCluster<V extends Vocabulary>(given: MemoryOptions<V
   const processes = Array.from({ length: size }, (_, index) => index + 1);
   const configuration = anyAlgorithm.configurations?.(size, parameters)[0] ?? { processes, parameters };
   for (const self of configuration.processes) {
-    const tooLate = findFirstEpochMistake(anyAlgorithm, { ...configuration, self }, firstEpoch);
-    check(tooLate === null, tooLate ?? "");
+    checkFirstEpoch(anyAlgorithm, { ...configuration, self }, firstEpoch, caller);
   }
   return new MemoryCluster(anyAlgorithm, configuration, anyOptions);
 }

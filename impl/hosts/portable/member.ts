@@ -1,18 +1,18 @@
 import type { Leadership, Protocol } from "../../../spec/protocol.ts";
 import type { Cluster, ProcessId, Vocabulary } from "../../../spec/vocabulary.ts";
 import { Clock } from "../clock.ts";
-import { findFirstEpochMistake, raised } from "../first-epoch.ts";
+import { checkFirstEpoch, raised } from "../first-epoch.ts";
 import { defaultGraceMs, Lifecycle } from "../lifecycle-runner.ts";
 import { findResumption } from "../log.ts";
 import { drawnTicks, Runner, restTicks, type Surroundings } from "../runner.ts";
 import { Admission } from "./admission.ts";
 import type { ConnectionRefusal, Other } from "./connection.ts";
 import type { Counters } from "./counters.ts";
-import { type Errors, HostError } from "./error.ts";
+import { describeCaller, type Errors, HostError } from "./error.ts";
 import { Files } from "./files.ts";
 import type { Frame } from "./frames.ts";
 import { Network } from "./network.ts";
-import { type Checked, type CommonOptions, checkOption } from "./options.ts";
+import type { Checked, CommonOptions } from "./options.ts";
 import { arrangeCluster } from "./order.ts";
 import { Reporter } from "./reporter.ts";
 import type { Services } from "./services.ts";
@@ -153,8 +153,7 @@ export class Member {
       await this.#files.open();
       const { algorithm, firstEpoch = 0 } = this.#options;
       const isFirst = this.#files.kept?.durable === undefined;
-      const mistake = isFirst ? findFirstEpochMistake(algorithm, this.#cluster, firstEpoch) : null;
-      checkOption(mistake === null, mistake ?? "");
+      if (isFirst) checkFirstEpoch(algorithm, this.#cluster, firstEpoch, describeCaller("createElector"));
     } catch (error) {
       await this.#network.close();
       await this.#files.close();
