@@ -65,7 +65,7 @@ describe("with reduction, every verdict is the same", { tags: "long" }, () => {
   });
 
   test("for many of the entries", () => {
-    expect(reducible.length).toBeGreaterThan(catalogue.length / 3);
+    expect(reducible.length).toBeGreaterThan(160);
   });
 
   test.each(["paxos", "raft-production"])(

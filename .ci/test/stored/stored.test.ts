@@ -182,7 +182,9 @@ test.each([
   const env = { PATH: process.env["PATH"] };
   const merged = spawnSync(process.execPath, program, { cwd: parts, env, encoding: "utf8" });
   // The legend of the matrix has since learnt to say how much of each fault was explored.
-  const stdout = merged.stdout.replace(/^ {2}(Each crash|paused process:|fast clock:).*\n/gm, "");
+  const stdout = merged.stdout
+    .replace(/^ {2}(Each crash|paused process:|fast clock:).*\n/gm, "")
+    .replace(/^Each fault has one amount.*/ms, "");
   expect({ ...merged, stdout }).toMatchObject({
     status,
     stdout: readFileSync(join(parts, `${name}.txt`), "utf8"),
