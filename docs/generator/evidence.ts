@@ -104,12 +104,9 @@ function isKnown({ title }: Entry): boolean {
   return title.startsWith("Known answer: ");
 }
 
-/** A proof is about the algorithm with its default parameters. */
-function isProved({ algorithm, model }: Row): boolean {
-  return (
-    proofsAbout(algorithm).length > 0 &&
-    canonical(parametersOf({ model })) === canonical(parametersOf(registry[algorithm]!))
-  );
+/** A proof is about the main row of an algorithm, not about its variants. */
+function isProved({ id, algorithm }: Row): boolean {
+  return id === algorithm && proofsAbout(algorithm).length > 0;
 }
 
 /** A chapter for each row of the matrix, since the variants of an algorithm have different claims. */
