@@ -8,7 +8,16 @@ import { type BreakingPoints, usualMostStates } from "./search.ts";
 export const pointsFile: string = join(packageRoot(), "model/catalogue/breaking/recorded.json");
 
 /** The rows that are recorded with a lower limit, to save time. */
-const brieflySearched: readonly string[] = ["bully", "raft", "viewstamped"];
+const brieflySearched: readonly string[] = [
+  "hirschberg-sinclair",
+  "itai-rodeh",
+  "itai-rodeh (no rounds)",
+  "bully",
+  "raft",
+  "synod",
+  "paxos",
+  "viewstamped",
+];
 
 /** The limit of states with which a row is recorded. */
 export function chooseLimit(row: string): number {
