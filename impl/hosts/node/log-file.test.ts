@@ -1,8 +1,9 @@
 /** The logs of real processes at their limit of size, and on a full disk. */
-import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
+import fs, { mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
+import { syncBuiltinESMExports } from "node:module";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { afterEach, beforeEach, expect, test, vi } from "vitest";
+import { afterEach, beforeEach, expect, onTestFinished, test, vi } from "vitest";
 import { registry } from "../../../model/catalogue/registry.ts";
 import { freePorts } from "../../../model/cli/cluster/cluster.ts";
 import { until } from "../../../model/cli/cluster/leader-watch.ts";
@@ -11,18 +12,23 @@ import { journalOf, journalsOf, type Validation, validated } from "../../../mode
 import { LogWriter } from "../log.ts";
 import { createElector, type Elector } from "./index.ts";
 
-/** The bytes that are free on the disk of the logs. */
-const disk = vi.hoisted(() => ({ free: Number.POSITIVE_INFINITY }));
-vi.mock("node:fs", async (importOriginal) => {
-  const fs = await importOriginal<typeof import("node:fs")>();
-  const writeSync = (file: number, bytes: Buffer, from: number): number => {
+/** Gives the disk of the logs a number of free bytes, until the test ends. `vi.mock` would miss modules that are loaded. */
+function limitDisk(free: number): { free: number } {
+  const disk = { free };
+  const { writeSync } = fs;
+  const writing = vi.spyOn(fs, "writeSync").mockImplementation(((file: number, bytes: Buffer, from: number) => {
     if (disk.free === 0) throw Object.assign(new Error("no space left on device"), { code: "ENOSPC" });
-    const written = fs.writeSync(file, bytes, from, Math.min(disk.free, bytes.length - from));
+    const written = writeSync(file, bytes, from, Math.min(disk.free, bytes.length - from));
     disk.free -= written;
     return written;
-  };
-  return { ...fs, writeSync };
-});
+  }) as typeof writeSync);
+  syncBuiltinESMExports();
+  onTestFinished(() => {
+    writing.mockRestore();
+    syncBuiltinESMExports();
+  });
+  return disk;
+}
 
 let [dataDir, logDir] = ["", ""];
 let electors: Elector[] = [];
@@ -31,7 +37,7 @@ let errors: { readonly code?: string }[] = [];
 beforeEach(() => {
   dataDir = mkdtempSync(join(tmpdir(), "interregnum-data-"));
   logDir = mkdtempSync(join(tmpdir(), "interregnum-logs-"));
-  [electors, errors, disk.free] = [[], [], Number.POSITIVE_INFINITY];
+  [electors, errors] = [[], []];
 });
 afterEach(async () => {
   await closeAll();
@@ -102,7 +108,7 @@ test("logs stay within their limit across restarts, and validate checks what is 
 
 test("a full disk is reported once, and the election continues without a log that ends in mid-line", async () => {
   await start(1, 1e6);
-  disk.free = 30;
+  const disk = limitDisk(30);
   const reports = (): unknown[] => errors.filter(({ code }) => code === "log");
   expect(await until(() => reports().length > 0, 30_000)).toBe(true);
   expect(validate(true).deviation).toBeNull();
