@@ -25,7 +25,7 @@ interface Host {
 
 /** The hosts, by the row of their default algorithm. */
 export const hosts: Readonly<Record<string, Host>> = {
-  "raft-production": { link: "[the host for processes](../processes.md)", tickMs: 250, folder: "impl/hosts/node" },
+  "raft-production": { link: "[the host for processes](../processes.md)", tickMs: 250, folder: "impl/hosts/portable" },
   "record-lease": { link: "[the host for stores](../store.md)", tickMs: 350, folder: "impl/hosts/store" },
   lease: { link: "[the host for tabs](../tabs.md)", tickMs: 20_000, folder: "impl/hosts/browser" },
 };

@@ -74,8 +74,7 @@ export function resultOf<V extends Vocabulary>(
 ): Exploration {
   space.protocol.askAgain(mostRepeatedCalls);
   const { states, initial, transitions, cut, terminal, depth } = counted;
-  // Of several workers each knows only what it saw itself.
-  const hasEpochs = (): boolean => workers > 1 || space.protocol.knowsEpochs();
+  const hasEpochs = (): boolean => space.observations.hasEpochs;
   const explored = { scenario: space.scenario, configurations, hasEpochs };
   const verdictOf = (claim: Claim<V>, index: number): Verdict => {
     const found = findings.of.get(index);

@@ -133,14 +133,6 @@ export class ProtocolCache<V extends Vocabulary> {
     });
   }
 
-  /** Whether some process is in an epoch after any of the steps that were taken here. */
-  knowsEpochs(): boolean {
-    return this.callLog.steps.some(
-      ([configuration, position, , , { local }]) =>
-        this.leadershipOf(configuration, position, local).epoch !== undefined,
-    );
-  }
-
   /** The numbered values; those that consist of others come after them. */
   get registers(): readonly Register[] {
     return [this.timerNames, this.locals, this.durables, this.messages, this.envelopes, this.#stepsOfAll];

@@ -51,6 +51,8 @@ const nobody: Leadership = Object.freeze({ leader: null });
 export class Observations<V extends Vocabulary> {
   /** The number of the projection, by observation. */
   readonly projection: number[] = [];
+  /** Whether the leadership of any observation has an epoch. */
+  hasEpochs = false;
 
   readonly #protocol: ProtocolCache<V>;
   readonly #readSet: ReadSet;
@@ -76,6 +78,7 @@ export class Observations<V extends Vocabulary> {
     });
     if (observation === this.projection.length) {
       const { leadership } = this.#observations.value(observation);
+      this.hasEpochs ||= leadership.epoch !== undefined;
       const key = `${configuration}/${position}/${status}/${canonical(leadership)}`;
       this.projection.push(this.#projections.number(key, () => null));
     }
