@@ -99,7 +99,6 @@ export function resultOf<V extends Vocabulary>(
   };
   const isEndless = stopped !== null && !["decided", "violated", "walks"].includes(stopped);
   const growth = isEndless ? growthIn({ space, model, configurations }) : null;
-  const verdicts = claims.map(verdictOf);
   const result: Exploration = {
     algorithm: space.name,
     scenario: space.scenario,
@@ -125,7 +124,8 @@ export function resultOf<V extends Vocabulary>(
     stopped,
     ...(walks === undefined ? {} : { walks }),
     ...(growth === null ? {} : { growth }),
-    verdicts: markUntested(verdicts, claims, explored),
+    // After the counts: making a trace calls the reducer, too.
+    verdicts: markUntested(claims.map(verdictOf), claims, explored),
     ...(profile === undefined ? {} : { profile }),
   };
   // Only traces speak of leaders. Of several workers each knows only what it saw itself.
