@@ -36,9 +36,16 @@ const endless: readonly string[] = [
  */
 const isSlow = (algorithm: string, id: string): boolean => algorithm === "synod" && id !== "synod, lost message";
 
-/** Whether infinitely many messages are possible, so that the reduction is refused. */
+/** Whether too many messages are possible, so that the reduction is refused. */
 const refused = (algorithm: string, id: string): boolean =>
-  endless.includes(algorithm) || id === "lease, two resignations" || id === "lease, wrong notices";
+  endless.includes(algorithm) || refusedEntries.includes(id);
+const refusedEntries: readonly string[] = [
+  "lease, two resignations",
+  "lease, wrong notices",
+  // Their bounds are so high that the possible situations of one process exceed the limit of the reduction.
+  "stoller, paused process",
+  "raft-log, missing link",
+];
 
 /** Relative epochs cannot be combined with reduction, because the epochs themselves are unbounded. */
 const bounded = catalogue.filter(({ id, model, scenario: { bounds }, relativeEpochs = false }) => {
