@@ -1,6 +1,6 @@
 /** One search for a breaking point: is a guarantee kept in a scenario? */
 
-import type { Claim } from "../../../spec/claim.ts";
+import { type Claim, isLiveness } from "../../../spec/claim.ts";
 import { atMostOneLeads, somebodyLeads } from "../../../spec/claims/election.ts";
 import { epochsTellLeadersApart } from "../../../spec/claims/fencing.ts";
 import type { Model } from "../../../spec/model.ts";
@@ -19,7 +19,7 @@ import { asymmetryOf } from "../../checker/reduction/symmetry/asymmetry.ts";
 import { budgetIn } from "../../checker/semantics/scenario.ts";
 import { changed } from "../entry.ts";
 import { steppingDownClaims } from "../leaders.ts";
-import { tickBudgets } from "./faults.ts";
+import { includesRuns, tickBudgets } from "./faults.ts";
 
 /** What a protocol may keep: groups of claims. A group is searched only if those before it hold. */
 export type Guarantee = (nodes: number) => readonly (readonly Claim[])[];
@@ -57,6 +57,8 @@ export interface Setting extends Pick<ExploreOptions, "parameters" | "signal" | 
   readonly model: Model;
   /** The limit of a search that may be complete. */
   readonly maxStates: number;
+  /** The scenarios of the cells of the matrix. Their bounds were chosen to reach a violation, if one is known. */
+  readonly cells?: readonly Scenario[];
 }
 
 /** The number of aimed walks that follow an unfinished search. */
@@ -83,7 +85,8 @@ export function* probe(
     const outcome = judge(yield* exploreClaims(isBrief ? brief : setting, scenario, claims));
     if (outcome === "nothing found") {
       const deeper = yield* searchDeeper(brief, scenario, claims);
-      return deeper === "nothing found" ? yield* takeWalks(brief, scenario, claims) : deeper;
+      const walked = deeper === "nothing found" ? yield* takeWalks(brief, scenario, claims) : deeper;
+      return walked === "nothing found" ? yield* searchCell(setting, scenario, claims) : walked;
     }
     if (outcome !== "holds") return outcome;
   }
@@ -105,9 +108,18 @@ function* searchDeeper(setting: Setting, scenario: Scenario, claims: readonly Cl
   return "nothing found";
 }
 
+/** Looks for a violation within the bounds of the cell that has these faults, so that the matrix knows no more. */
+function* searchCell(setting: Setting, scenario: Scenario, claims: readonly Claim[]): Generator<Progress, Outcome> {
+  const cell = setting.cells?.find((one) => includesRuns(scenario, one) && includesRuns(one, scenario));
+  if (cell === undefined || Object.keys(cell.bounds).length === 0 || claims.some(isLiveness)) return "nothing found";
+  const deep = { ...setting, maxStates: 2 * setting.maxStates };
+  const outcome = judge(yield* exploreClaims(deep, { ...scenario, bounds: cell.bounds }, claims));
+  return typeof outcome === "object" ? outcome : "nothing found";
+}
+
 /** Looks for a violation by aimed walks, which are long enough for two elections and all ticks of the faults. */
 function* takeWalks(
-  { model, ...options }: Setting,
+  { model, cells: _, ...options }: Setting,
   scenario: Scenario,
   claims: readonly Claim[],
 ): Generator<Progress, Outcome> {
@@ -125,7 +137,7 @@ function* takeWalks(
 
 /** Explores with the reductions that the model declares, or without them if they are refused in this scenario. */
 function* exploreClaims(
-  { model, ...limits }: Setting,
+  { model, cells: _, ...limits }: Setting,
   scenario: Scenario,
   claims: readonly Claim[],
 ): Generator<Progress, Exploration> {

@@ -79,7 +79,9 @@ export function planSearch(
 ): Search {
   const { model, parameters, scenario } = entries.find(({ crisis }) => crisis === noFault.name)!;
   const calm = { ...scenario, bounds };
-  const setting = { ...limits, model, parameters };
+  // Bounds that the user has set apply to every search.
+  const cells = Object.keys(bounds).length > 0 ? [] : entries.map((entry) => entry.scenario);
+  const setting = { ...limits, model, parameters, cells };
   return { setting, calm, faults: findFaults(calm, entries), guarantees: leadersGuarantees };
 }
 
