@@ -57,6 +57,7 @@ beforeAll(() => {
     "spec",
     "impl",
     "impl/hosts",
+    "impl/hosts/portable",
     "proofs",
     "model/checker",
     "model/checker/threads",

@@ -40,11 +40,9 @@ export async function openBranchCounter(): Promise<BranchCounter> {
     ask("Debugger.enable");
     const found = scripts.map(({ scriptId, url, functions }) => {
       const { scriptSource } = ask<{ scriptSource: string }>("Debugger.getScriptSource", { scriptId });
-      return listInScript(
-        url.startsWith("file:") ? fileURLToPath(url) : url.replace(/\?.*/, ""),
-        scriptSource,
-        functions,
-      );
+      // tsx adds a query to the name of a file. In a CommonJS module it is a part of the path.
+      const file = (url.startsWith("file:") ? fileURLToPath(url) : url).replace(/\?[^/]*$/, "");
+      return listInScript(file, scriptSource, functions);
     });
     ask("Debugger.disable");
     return found.includes(null) ? null : found.flatMap((branches) => branches!);
