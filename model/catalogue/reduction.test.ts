@@ -37,8 +37,7 @@ const endless: readonly string[] = [
 const isSlow = (algorithm: string, id: string): boolean => algorithm === "synod" && id !== "synod, lost message";
 
 /** Whether too many messages are possible, so that the reduction is refused. */
-const refused = (algorithm: string, id: string): boolean =>
-  endless.includes(algorithm) || refusedEntries.includes(id);
+const refused = (algorithm: string, id: string): boolean => endless.includes(algorithm) || refusedEntries.includes(id);
 const refusedEntries: readonly string[] = [
   "lease, two resignations",
   "lease, wrong notices",
