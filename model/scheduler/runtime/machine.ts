@@ -14,7 +14,7 @@ export interface Machine {
   fail(error: unknown): void;
   /** Ends the process. */
   exit(): void;
-  /** Is told that the code has used something that the scheduler does not control. */
+  /** Called when the code has used something that the scheduler does not control. */
   escape(what: string): void;
 }
 
