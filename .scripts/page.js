@@ -6,8 +6,8 @@ import { copyFileSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { build } from "esbuild";
-import { mapOf } from "../dist/model/catalogue/map.js";
 import { pinned, pinnedRecoveries } from "../dist/model/catalogue/pins.js";
+import { mapOf } from "../dist/model/matrix/map.js";
 import { difference, exhibits, sourcesOf } from "../dist/model/museum/index.js";
 import { collectLicences } from "./licences.js";
 

@@ -5,6 +5,7 @@ import { contents, files, filesImportedBy } from "./sources.ts";
 /** The folders of `model/checker`, from the highest layer to the lowest. Folders of one layer do not import each other. */
 const layers: readonly (readonly string[])[] = [
   ["index.ts", "threads"],
+  ["decide", "simulate"],
   ["explore", "costs"],
   ["explicit", "symbolic", "liveness"],
   ["reduction", "trace"],
@@ -40,6 +41,7 @@ const parts: readonly string[] = [
     "cli/",
     "web/",
     "museum/",
+    "matrix/",
     "catalogue/",
     "prover/",
     "testing/",

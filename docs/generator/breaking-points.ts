@@ -1,7 +1,5 @@
 /** The tables of breaking points on the page of an algorithm, from the record of the catalogue. */
-import { isInTicks } from "../../model/catalogue/breaking/faults.ts";
-import { chooseLimit, readPoints } from "../../model/catalogue/breaking/recorded.ts";
-import { type BreakingPoints, usualMostStates } from "../../model/catalogue/breaking/search.ts";
+
 import { type Row, rows } from "../../model/catalogue/index.ts";
 import {
   describeOthers,
@@ -12,6 +10,9 @@ import {
   listLines,
   writeCommand,
 } from "../../model/cli/report/breaking-points.ts";
+import { isInTicks } from "../../model/matrix/breaking/faults.ts";
+import { chooseLimit, readPoints } from "../../model/matrix/breaking/recorded.ts";
+import { type BreakingPoints, usualMostStates } from "../../model/matrix/breaking/search.ts";
 import { writeFolded, writeTable } from "../../model/output/pages/markdown.ts";
 import { grouped } from "../../model/output/text/words.ts";
 import type { Shown } from "./algorithms.ts";

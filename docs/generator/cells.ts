@@ -1,16 +1,16 @@
 /** Cells of the crisis matrix for the tables of the manual, from the pinned results. */
 import { allCrises } from "../../model/catalogue/crises.ts";
 import { catalogue } from "../../model/catalogue/index.ts";
-import { type MapCell, mapOf } from "../../model/catalogue/map.ts";
 import { pinned, pinnedRecoveries } from "../../model/catalogue/pins.ts";
+import { describeProved } from "../../model/cli/report/proved.ts";
+import { type MapCell, mapOf } from "../../model/matrix/map.ts";
 import {
   describeAmounts,
   type LeadersWord,
   leadersWords,
   provedWords,
   withinBoundsWords,
-} from "../../model/catalogue/words.ts";
-import { describeProved } from "../../model/cli/report/proved.ts";
+} from "../../model/matrix/words.ts";
 import { writeFolded, writeTable } from "../../model/output/pages/markdown.ts";
 import { plainName } from "../../model/output/text/words.ts";
 import { rowsInOrder } from "./order.ts";

@@ -3,8 +3,8 @@ import { describe, expect, test } from "vitest";
 import { setTimer } from "../../spec/effect.ts";
 import type { Model } from "../../spec/model.ts";
 import type { Protocol } from "../../spec/protocol.ts";
-import { entriesFor } from "./any-protocol.ts";
-import { type Answer, answering } from "./findings.ts";
+import { entriesFor } from "../matrix/any-protocol.ts";
+import { type Answer, answering } from "../matrix/findings.ts";
 import { type CellVerdicts, decideCell, isSteppingDown, type LeadersFinding, leadersIn } from "./leaders.ts";
 import { anyModel } from "./registry.ts";
 

@@ -49,8 +49,6 @@ export type {
   Verdict,
 } from "./explore/result.ts";
 export { type Retaken, type RetakeOptions, retake } from "./explore/retake.ts";
-export { type Walk, type WalkOptions, walk } from "./explore/simulate.ts";
-export { type StateGraph, type StateGraphOptions, stateGraph } from "./explore/state-graph.ts";
 export type { LivenessResult } from "./liveness/decide.ts";
 export type { StaysAfter } from "./liveness/stays-after.ts";
 export { checkModel, configurationsOf } from "./semantics/check-model.ts";
@@ -69,6 +67,8 @@ export {
   type TimingName,
 } from "./semantics/scenario.ts";
 export type { Action, ProcessSnapshot, Snapshot, StepAction, Trace, TraceStep } from "./semantics/trace-types.ts";
+export { type Walk, type WalkOptions, walk } from "./simulate/simulate.ts";
+export { type StateGraph, type StateGraphOptions, stateGraph } from "./simulate/state-graph.ts";
 export { type VerdictName, withWitnesses } from "./state-space/claims.ts";
 export type { Growth } from "./state-space/growth.ts";
 export type { Limits, Progress, Stopped, Violation } from "./state-space/limits.ts";

@@ -3,8 +3,8 @@
  * outdated one needs a search.
  */
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
+import { optionsOf } from "../../../model/catalogue/explore-entry.ts";
 import type { Entry } from "../../../model/catalogue/index.ts";
-import { optionsOf } from "../../../model/catalogue/prove.ts";
 import { explore, retake, type Schedule, scheduleOf, type Trace } from "../../../model/checker/index.ts";
 import { type Claim, isLiveness } from "../../../spec/claim.ts";
 

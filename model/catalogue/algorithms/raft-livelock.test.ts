@@ -4,8 +4,8 @@
  */
 import { expect, test } from "vitest";
 import { explore } from "../../checker/index.ts";
+import { optionsOf } from "../explore-entry.ts";
 import { pinned } from "../pins.ts";
-import { optionsOf } from "../prove.ts";
 import { raftLivelockEntries } from "./raft-livelock.ts";
 
 /** The verdicts on an entry's claims, without the lengths of traces. */

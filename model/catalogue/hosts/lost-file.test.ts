@@ -1,7 +1,7 @@
 // @module-tag long
 import { expect, test } from "vitest";
-import { findingChance } from "../../checker/explore/chance.ts";
-import { refuting } from "../../checker/explore/refute.ts";
+import { findingChance } from "../../checker/decide/chance.ts";
+import { refuting } from "../../checker/decide/refute.ts";
 import { calmScenario, explore, type Scenario } from "../../checker/index.ts";
 import { finish } from "../test/finish.ts";
 import { makeLostFileModel } from "./lost-file.ts";

@@ -1,8 +1,8 @@
 /** The user did not choose the default bounds of `check`. So what holds within them has to be earned. */
 import type { Model } from "../../../spec/model.ts";
-import { type Chance, countWalkSteps, givingChance, mostStatesForAProbe } from "../../checker/explore/chance.ts";
-import { choosing } from "../../checker/explore/choice.ts";
-import { refuting } from "../../checker/explore/refute.ts";
+import { type Chance, countWalkSteps, givingChance, mostStatesForAProbe } from "../../checker/decide/chance.ts";
+import { choosing } from "../../checker/decide/choice.ts";
+import { refuting } from "../../checker/decide/refute.ts";
 import { markUntested } from "../../checker/explore/tested.ts";
 import {
   configurationsOf,

@@ -3,8 +3,8 @@
 import { resolve } from "node:path";
 import type { Model } from "../../../spec/model.ts";
 import { recoveryScenarioOf, scenarioOf } from "../../catalogue/crises.ts";
-import { exploringOnFifo } from "../../catalogue/prove.ts";
-import { choosing } from "../../checker/explore/choice.ts";
+import { exploringOnFifo } from "../../catalogue/explore-entry.ts";
+import { choosing } from "../../checker/decide/choice.ts";
 import {
   checkScenario,
   type Exploration,

@@ -1,10 +1,10 @@
 /** The explorations behind `interregnum docs`: one for each fault, which also records the roles. */
 import type { Claim } from "../../../spec/claim.ts";
 import type { Model } from "../../../spec/model.ts";
-import { entriesFor } from "../../catalogue/any-protocol.ts";
 import { changed, type Entry } from "../../catalogue/entry.ts";
 import { calmScenario, type Exploration, exploring, InputError, withWitnesses } from "../../checker/index.ts";
 import { checkModel } from "../../checker/semantics/check-model.ts";
+import { entriesFor } from "../../matrix/any-protocol.ts";
 import { roleDiagram } from "../../output/pages/pictures/role-diagram.ts";
 import { type Change, type Role, recordRoles } from "../../output/pages/pictures/roles.ts";
 import { shorten } from "../../output/pages/pictures/words.ts";

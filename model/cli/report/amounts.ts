@@ -1,7 +1,7 @@
 /** Says under a table how much of each fault was explored. Algorithms differ in the ticks of a fault. */
 
 import type { Entry } from "../../catalogue/index.ts";
-import { type Amount, countTicks, listTicks, onceWords, tickWords } from "../../catalogue/words.ts";
+import { type Amount, countTicks, listTicks, onceWords, tickWords } from "../../matrix/words.ts";
 import { hanging } from "../../output/text/layout.ts";
 import type { Terminal } from "../process/terminal.ts";
 

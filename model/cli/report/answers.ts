@@ -2,6 +2,7 @@
 
 import type { LeadersFinding } from "../../catalogue/leaders.ts";
 import { type RecoveryEvidence, soonIn } from "../../catalogue/recoveries.ts";
+import type { StaysAfter } from "../../checker/index.ts";
 import {
   type LeadersWord,
   leadersWords,
@@ -11,8 +12,7 @@ import {
   type RecoveryWord,
   recoveryWords,
   withinBoundsWords,
-} from "../../catalogue/words.ts";
-import type { StaysAfter } from "../../checker/index.ts";
+} from "../../matrix/words.ts";
 import { hanging } from "../../output/text/layout.ts";
 import type { Format, Terminal } from "../process/terminal.ts";
 

@@ -1,5 +1,5 @@
 /** What `check` found beyond its default bounds. */
-import type { Chance } from "../../checker/explore/chance.ts";
+import type { Chance } from "../../checker/decide/chance.ts";
 import type { Exploration, Scenario } from "../../checker/index.ts";
 import { claimInWords } from "../../output/text/claims.ts";
 import { counted, printable } from "../../output/text/words.ts";

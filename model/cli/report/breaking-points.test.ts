@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import type { Run } from "../../catalogue/breaking/probe.ts";
-import type { FaultPoints } from "../../catalogue/breaking/search.ts";
+import type { Run } from "../../matrix/breaking/probe.ts";
+import type { FaultPoints } from "../../matrix/breaking/search.ts";
 import { describePoints, leadersAnswers } from "./breaking-points.ts";
 
 const run: Run = { claim: "c", scenario: {}, relativeEpochs: false, symmetry: false, states: 1 };

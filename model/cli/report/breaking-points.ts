@@ -1,14 +1,14 @@
 /** Breaking points in words, and the commands that show their runs. The terminal and the pages share them. */
 
 import type { BudgetName } from "../../../spec/scenario.ts";
-import { isInTicks } from "../../catalogue/breaking/faults.ts";
-import { lowerLimit, mostWalks, type Run } from "../../catalogue/breaking/probe.ts";
-import type { BreakingPoints, Combination, Combinations, FaultPoints } from "../../catalogue/breaking/search.ts";
-import type { Threshold } from "../../catalogue/breaking/threshold.ts";
 import type { Entry } from "../../catalogue/index.ts";
 import { isSteppingDown } from "../../catalogue/leaders.ts";
 import { calmScenario } from "../../checker/index.ts";
 import { budgetIn, budgetNames } from "../../checker/semantics/scenario.ts";
+import { isInTicks } from "../../matrix/breaking/faults.ts";
+import { lowerLimit, mostWalks, type Run } from "../../matrix/breaking/probe.ts";
+import type { BreakingPoints, Combination, Combinations, FaultPoints } from "../../matrix/breaking/search.ts";
+import type { Threshold } from "../../matrix/breaking/threshold.ts";
 import { linksAsTyped } from "../../output/text/links.ts";
 import { counted, grouped, plainName } from "../../output/text/words.ts";
 import { flagsOf, quoted } from "./check-command.ts";

@@ -1,13 +1,13 @@
 /** The results for a cell of the crisis matrix, and how they are shown. */
 
 import { findCrisis, isIncludedIn } from "../../catalogue/crises.ts";
-import { type Answer, asExplored, evidenceIn, recoveryEvidenceIn } from "../../catalogue/findings.ts";
 import type { Entry, Evidence } from "../../catalogue/index.ts";
 import { type CellVerdicts, decideCell, isSteppingDown, type LeadersFinding } from "../../catalogue/leaders.ts";
 import { findProvedClaim } from "../../catalogue/proved.ts";
 import type { RecoveryEvidence } from "../../catalogue/recoveries.ts";
-import { gatherVerdicts } from "../../catalogue/trial.ts";
 import type { Exploration, Verdict } from "../../checker/index.ts";
+import { type Answer, asExplored, evidenceIn, recoveryEvidenceIn } from "../../matrix/findings.ts";
+import { gatherVerdicts } from "../../matrix/trial.ts";
 import { plainName } from "../../output/text/words.ts";
 import type { Terminal } from "../process/terminal.ts";
 import { leadersMark, recoveryMark } from "./answers.ts";

@@ -1,7 +1,7 @@
 /** What the crisis matrix says about proofs. */
 import type { Entry } from "../../catalogue/index.ts";
 import { findProvedClaim } from "../../catalogue/proved.ts";
-import { provedWords } from "../../catalogue/words.ts";
+import { provedWords } from "../../matrix/words.ts";
 import { hanging, wrapped } from "../../output/text/layout.ts";
 import { listed } from "../../output/text/words.ts";
 

@@ -1,5 +1,5 @@
 /** The summary at the end of a report: the results of all claims, and how much was explored. */
-import { countManyStates } from "../../checker/explore/choice.ts";
+import { countManyStates } from "../../checker/decide/choice.ts";
 import type { Exploration, Verdict } from "../../checker/index.ts";
 import { claimInWords } from "../../output/text/claims.ts";
 import { wrapped } from "../../output/text/layout.ts";

@@ -1,8 +1,8 @@
 /** Runs have the semantics of the explorer: they take all its steps, and no others. */
 import { expect, test } from "vitest";
 import { anyModel } from "../../catalogue/registry.ts";
-import { type Place, Simulation } from "../../checker/explore/simulation.ts";
 import { canonical, choosingBy } from "../../checker/index.ts";
+import { type Place, Simulation } from "../../checker/simulate/simulation.ts";
 import { snapshotOf } from "../../checker/state-space/snapshots.ts";
 import type { Faults } from "../index.ts";
 import { createScenario } from "../options.ts";

@@ -1,6 +1,7 @@
 /** The address of a run, with its steps as short codes. */
-import type { Place } from "../../checker/explore/simulation.ts";
+
 import { canonical } from "../../checker/index.ts";
+import type { Place } from "../../checker/simulate/simulation.ts";
 import { plainName } from "../../output/text/words.ts";
 import { algorithms, faults, type Game, gameOf, type Setting } from "./game.ts";
 import { choicesAt } from "./moves.ts";

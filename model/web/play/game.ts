@@ -9,8 +9,8 @@ import { earlierVersions, nameEarlier } from "../../catalogue/earlier/index.ts";
 import { changed } from "../../catalogue/entry.ts";
 import { leadersClaims, withClaims } from "../../catalogue/leaders.ts";
 import { type Algorithm, registry } from "../../catalogue/registry.ts";
-import { Simulation } from "../../checker/explore/simulation.ts";
 import { bothWays, type Link, type Scenario, type Snapshot } from "../../checker/index.ts";
+import { Simulation } from "../../checker/simulate/simulation.ts";
 import { plainName } from "../../output/text/words.ts";
 import { decodeStart } from "./start.ts";
 

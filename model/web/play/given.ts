@@ -1,6 +1,7 @@
 /** Opens recorded runs, from traces or logs. */
-import type { Place } from "../../checker/explore/simulation.ts";
+
 import { type Action, calmScenario, canonical, type Scenario, type Snapshot } from "../../checker/index.ts";
+import type { Place } from "../../checker/simulate/simulation.ts";
 import { plainName } from "../../output/text/words.ts";
 import type { Opened } from "./address.ts";
 import { type Game, gameOf, type Setting, scenarioWith } from "./game.ts";

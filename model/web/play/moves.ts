@@ -1,6 +1,7 @@
 /** The possible next steps, grouped by action. Each has a short code for the address. */
-import type { Place, Simulation } from "../../checker/explore/simulation.ts";
+
 import { type Action, canonical, type Snapshot } from "../../checker/index.ts";
+import type { Place, Simulation } from "../../checker/simulate/simulation.ts";
 
 /** A possible step. */
 export interface Move {

@@ -1,6 +1,7 @@
 /** Chooses the next step of a run without faults: messages arrive in turn, due timers expire, and time passes. */
-import type { Place } from "../../checker/explore/simulation.ts";
+
 import type { Snapshot } from "../../checker/index.ts";
+import type { Place } from "../../checker/simulate/simulation.ts";
 import type { Choose } from "../../checker/util/random.ts";
 import type { Choice, Move } from "./moves.ts";
 

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { mapOf } from "../../catalogue/map.ts";
 import { pinned, pinnedRecoveries } from "../../catalogue/pins.ts";
+import { mapOf } from "../../matrix/map.ts";
 import { open } from "./address.ts";
 import { lookAtRuns } from "./endless.ts";
 import { fitSetting } from "./game.ts";

@@ -1,10 +1,10 @@
 import { describe, expect, test } from "vitest";
 import { createMemoryCluster } from "../../../impl/hosts/memory/index.ts";
-import { mapOf } from "../../catalogue/map.ts";
 import { pinned, pinnedRecoveries } from "../../catalogue/pins.ts";
 import { registry } from "../../catalogue/registry.ts";
 import { asRun } from "../../cli/cluster/as-run.ts";
 import { journalOf, journalsOf, ordered } from "../../cli/cluster/validate.ts";
+import { mapOf } from "../../matrix/map.ts";
 import { addressOf, codesOf, open } from "./address.ts";
 import type { Setting } from "./game.ts";
 import { openGiven } from "./given.ts";

@@ -1,6 +1,7 @@
 /** A run: the steps that were taken, and the current position. */
-import type { Place } from "../../checker/explore/simulation.ts";
+
 import type { Snapshot, Trace } from "../../checker/index.ts";
+import type { Place } from "../../checker/simulate/simulation.ts";
 import { type Choose, choosingBy } from "../../checker/util/random.ts";
 import { type Game, gameOf, type Setting } from "./game.ts";
 import { type Choice, choicesAt, snapshotAt } from "./moves.ts";

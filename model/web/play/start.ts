@@ -1,5 +1,5 @@
 /** A first state as a text that an address can hold. */
-import type { GivenProcess } from "../../checker/explore/given-state.ts";
+import type { GivenProcess } from "../../checker/simulate/given-state.ts";
 import { canonical, frozen } from "../../checker/util/canonical-json.ts";
 
 /** The state in Base64, without the signs that have a meaning in an address. */

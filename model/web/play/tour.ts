@@ -1,8 +1,8 @@
 /** The recorded runs that the map and the museum open, and the answers with which they end. */
 import { atMostOneLeads } from "../../../spec/claims/election.ts";
-import type { MapCell } from "../../catalogue/map.ts";
-import type { Place } from "../../checker/explore/simulation.ts";
 import { canonical, type Snapshot } from "../../checker/index.ts";
+import type { Place } from "../../checker/simulate/simulation.ts";
+import type { MapCell } from "../../matrix/map.ts";
 import type { Exhibit } from "../../museum/index.ts";
 import { claimInWords } from "../../output/text/claims.ts";
 import { namesIn } from "../../output/text/names.ts";

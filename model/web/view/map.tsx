@@ -1,6 +1,6 @@
 /** The crisis matrix as a map. Each cell opens a run that shows its result. */
 import type { JSX } from "preact";
-import type { MapCell } from "../../catalogue/map.ts";
+import type { MapCell } from "../../matrix/map.ts";
 import {
   describeAmounts,
   leadersWords,
@@ -8,7 +8,7 @@ import {
   type RecoveryWord,
   recoveryWords,
   withinBoundsWords,
-} from "../../catalogue/words.ts";
+} from "../../matrix/words.ts";
 import { algorithms, faults } from "../play/game.ts";
 import { listShowings, type Showing } from "../play/tour.ts";
 import { capital, shortTitleOf } from "../play/words.ts";

@@ -2,7 +2,7 @@
 import type { JSX } from "preact";
 import { useEffect, useMemo, useRef, useState } from "preact/hooks";
 import { isLiveness } from "../../../spec/claim.ts";
-import type { Place } from "../../checker/explore/simulation.ts";
+import type { Place } from "../../checker/simulate/simulation.ts";
 import { choosingBy } from "../../checker/util/random.ts";
 import { claimInWords } from "../../output/text/claims.ts";
 import { namesIn } from "../../output/text/names.ts";

@@ -1,5 +1,5 @@
 /** Which view an address opens. */
-import type { MapCell, MapOfCrises } from "../../catalogue/map.ts";
+import type { MapCell, MapOfCrises } from "../../matrix/map.ts";
 import { type Opened, open } from "../play/address.ts";
 import { algorithms } from "../play/game.ts";
 import { type GivenRun, openGiven } from "../play/given.ts";

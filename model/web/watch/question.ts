@@ -1,6 +1,6 @@
 /** Hands a moment of a running cluster to the checker. */
 import type { ProcessId } from "../../../spec/vocabulary.ts";
-import type { GivenProcess } from "../../checker/explore/given-state.ts";
+import type { GivenProcess } from "../../checker/simulate/given-state.ts";
 import { groupInWords } from "../../output/text/names.ts";
 import { listed } from "../../output/text/words.ts";
 import { fitSetting, type Game, type Setting } from "../play/game.ts";

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { registry } from "../../catalogue/registry.ts";
-import type { Place } from "../../checker/explore/simulation.ts";
 import { type Action, canonical, type Snapshot } from "../../checker/index.ts";
+import type { Place } from "../../checker/simulate/simulation.ts";
 import { choosingBy } from "../../checker/util/random.ts";
 import { addressOf, open } from "../play/address.ts";
 import { lookAtRuns } from "../play/endless.ts";

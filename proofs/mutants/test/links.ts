@@ -9,7 +9,7 @@ import { join } from "node:path";
 import { runInNewContext } from "node:vm";
 import { build } from "esbuild";
 import { finish } from "../../../model/catalogue/test/finish.ts";
-import { refuting } from "../../../model/checker/explore/refute.ts";
+import { refuting } from "../../../model/checker/decide/refute.ts";
 import { calmScenario, explore, type Scenario } from "../../../model/checker/index.ts";
 import { packageRoot } from "../../../model/package-root.ts";
 import { type Effort, efforts, generateRuns } from "../../../model/prover/comparison/generate.ts";

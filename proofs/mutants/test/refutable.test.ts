@@ -2,9 +2,9 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
+import { optionsOf } from "../../../model/catalogue/explore-entry.ts";
 import { catalogue, type Entry } from "../../../model/catalogue/index.ts";
 import { pinned } from "../../../model/catalogue/pins.ts";
-import { optionsOf } from "../../../model/catalogue/prove.ts";
 import { registry } from "../../../model/catalogue/registry.ts";
 import { isClaimedIn, whyNotTested } from "../../../model/checker/explore/tested.ts";
 import {

@@ -1,8 +1,8 @@
 /** Runs the workload that the first argument names, and prints its processor time in seconds. See `gains.ts`. */
 import { isLiveness } from "../../../../spec/claim.ts";
-import { answering } from "../../../catalogue/findings.ts";
 import { catalogue } from "../../../catalogue/index.ts";
 import { prepareForSearch } from "../../../cli/process/memory.ts";
+import { answering } from "../../../matrix/findings.ts";
 import { type ExploreOptions, explore, type Scenario } from "../../index.ts";
 
 /** Explores an entry of the catalogue. By default, it decides all claims about states and steps. */

@@ -1,9 +1,9 @@
 import { join } from "node:path";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { readPoints } from "../../../catalogue/breaking/recorded.ts";
 import { rows } from "../../../catalogue/index.ts";
 import { registry } from "../../../catalogue/registry.ts";
+import { readPoints } from "../../../matrix/breaking/recorded.ts";
 import { plainName } from "../../../output/text/words.ts";
 import { recorded } from "../../fixtures/recorder.ts";
 import type { Terminal } from "../../process/terminal.ts";

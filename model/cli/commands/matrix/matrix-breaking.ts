@@ -2,18 +2,18 @@
 
 import { type Claim, isLiveness } from "../../../../spec/claim.ts";
 import { somebodyLeads } from "../../../../spec/claims/election.ts";
-import type { Run } from "../../../catalogue/breaking/probe.ts";
+import { changed, type Entry } from "../../../catalogue/entry.ts";
+import { leadersClaims } from "../../../catalogue/leaders.ts";
+import { exploring, InputError, type Progress } from "../../../checker/index.ts";
+import { sharingChecks } from "../../../checker/semantics/checked-calls.ts";
+import type { Run } from "../../../matrix/breaking/probe.ts";
 import {
   type BreakingPoints,
   findBreakingPoints,
   planSearch,
   type Search,
   usualMostStates,
-} from "../../../catalogue/breaking/search.ts";
-import { changed, type Entry } from "../../../catalogue/entry.ts";
-import { leadersClaims } from "../../../catalogue/leaders.ts";
-import { exploring, InputError, type Progress } from "../../../checker/index.ts";
-import { sharingChecks } from "../../../checker/semantics/checked-calls.ts";
+} from "../../../matrix/breaking/search.ts";
 import { columns, hanging, padded, wrapped } from "../../../output/text/layout.ts";
 import { counted, printable } from "../../../output/text/words.ts";
 import type { Context } from "../../options/command.ts";

@@ -1,11 +1,11 @@
 /** `interregnum matrix ./my-protocol.ts`: one protocol under every crisis. */
 
 import { somebodyLeads } from "../../../../spec/claims/election.ts";
-import { electsSomebody, entriesFor } from "../../../catalogue/any-protocol.ts";
-import { asExplored, type Question } from "../../../catalogue/findings.ts";
 import type { Entry } from "../../../catalogue/index.ts";
 import { findProvedClaim } from "../../../catalogue/proved.ts";
 import { calmScenario, InputError } from "../../../checker/index.ts";
+import { electsSomebody, entriesFor } from "../../../matrix/any-protocol.ts";
+import { asExplored, type Question } from "../../../matrix/findings.ts";
 import { hanging, layOutTable, wrapped } from "../../../output/text/layout.ts";
 import { counted, grouped, listed, plainName, printable } from "../../../output/text/words.ts";
 import type { Context } from "../../options/command.ts";

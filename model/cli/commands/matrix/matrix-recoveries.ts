@@ -1,7 +1,8 @@
 /** `interregnum --recovers`: whether every algorithm recovers from every crisis. */
-import { type Answer, recoveryEvidenceIn } from "../../../catalogue/findings.ts";
+
 import { type Entry, rows } from "../../../catalogue/index.ts";
 import type { RecoveryEvidence } from "../../../catalogue/recoveries.ts";
+import { type Answer, recoveryEvidenceIn } from "../../../matrix/findings.ts";
 import { hanging, wrapped } from "../../../output/text/layout.ts";
 import { grouped, short } from "../../../output/text/words.ts";
 import { traceLines } from "../../../output/trace/lines.ts";

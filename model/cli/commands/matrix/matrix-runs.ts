@@ -3,10 +3,10 @@
 import type { Worker } from "node:worker_threads";
 import { storeCrash } from "../../../../spec/crisis.ts";
 import { raftPrioritiesRow } from "../../../catalogue/algorithms/raft-production.ts";
-import { type Answer, answering, type Question } from "../../../catalogue/findings.ts";
 import { catalogue, type Entry } from "../../../catalogue/index.ts";
 import type { Progress } from "../../../checker/index.ts";
 import { beginThread } from "../../../checker/threads/begin.ts";
+import { type Answer, answering, type Question } from "../../../matrix/findings.ts";
 import { compileFaster, memoryTaken } from "../../process/memory.ts";
 import { Pace } from "../../process/pace.ts";
 import { progressLine, watched } from "../../process/progress.ts";

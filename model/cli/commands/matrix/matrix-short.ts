@@ -2,8 +2,8 @@
 
 import { crises, slowNetwork } from "../../../../spec/crisis.ts";
 import type { Entry } from "../../../catalogue/index.ts";
-import { enlargeEntry } from "../../../catalogue/more-processes.ts";
-import { countTicks, tickWords } from "../../../catalogue/words.ts";
+import { enlargeEntry } from "../../../matrix/more-processes.ts";
+import { countTicks, tickWords } from "../../../matrix/words.ts";
 import { padded, wrapped } from "../../../output/text/layout.ts";
 import type { Terminal } from "../../process/terminal.ts";
 import { cellOf, type Found, foundIn } from "../../report/found.ts";

@@ -1,7 +1,7 @@
 /** Runs in each thread that explores entries of the matrix. */
 
 import { parentPort, workerData } from "node:worker_threads";
-import { answering, type Question } from "../../../catalogue/findings.ts";
+import { answering, type Question } from "../../../matrix/findings.ts";
 import { memoryTaken } from "../../process/memory.ts";
 import { entriesOfTheMatrix, type Message } from "./matrix-runs.ts";
 

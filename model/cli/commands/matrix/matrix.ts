@@ -1,12 +1,12 @@
 /** `interregnum` alone: every algorithm under every crisis. */
 
-import { usualMostStates } from "../../../catalogue/breaking/search.ts";
-import { isOnePass } from "../../../catalogue/brief.ts";
 import { type Row, rows } from "../../../catalogue/index.ts";
-import { mostProcesses } from "../../../catalogue/more-processes.ts";
 import { findProvedClaim } from "../../../catalogue/proved.ts";
-import { nameLeaders } from "../../../catalogue/words.ts";
 import { InputError, type Verdict } from "../../../checker/index.ts";
+import { usualMostStates } from "../../../matrix/breaking/search.ts";
+import { isOnePass } from "../../../matrix/brief.ts";
+import { mostProcesses } from "../../../matrix/more-processes.ts";
+import { nameLeaders } from "../../../matrix/words.ts";
 import { hanging, wrapped } from "../../../output/text/layout.ts";
 import { counted, grouped } from "../../../output/text/words.ts";
 import { traceLines } from "../../../output/trace/lines.ts";

@@ -2,9 +2,9 @@ import { describe, expect, test } from "vitest";
 import { changRobertsModel } from "../../../impl/algorithms/chang-roberts/model.ts";
 import { leaseModel } from "../../../impl/algorithms/lease/model.ts";
 import { raftModel } from "../../../impl/algorithms/raft/model.ts";
+import { explore } from "../explore/explore.ts";
 import { calmScenario } from "../semantics/scenario.ts";
 import { findingChance, givingChance, raiseBounds } from "./chance.ts";
-import { explore } from "./explore.ts";
 import { refuting } from "./refute.ts";
 
 const claims = ["at most one leads"];

@@ -1,8 +1,9 @@
 /** The words of the crisis matrix. The terminal, the manual and the page all take them from here. */
+
+import type { LeadersFinding } from "../catalogue/leaders.ts";
+import type { Recovery } from "../catalogue/recoveries.ts";
 import type { Scenario } from "../checker/index.ts";
 import { listed } from "../output/text/words.ts";
-import type { LeadersFinding } from "./leaders.ts";
-import type { Recovery } from "./recoveries.ts";
 
 /** What each answer to "how many can lead at the same time?" means. */
 export const leadersWords = {

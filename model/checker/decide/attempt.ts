@@ -1,11 +1,11 @@
 /** One of several searches for the same claims, and how their results are combined. */
 import type { Model } from "../../../spec/model.ts";
 import type { Vocabulary } from "../../../spec/vocabulary.ts";
+import { exploring } from "../explore/explore.ts";
+import type { ExploreOptions } from "../explore/options.ts";
+import type { DecidedBy, Exploration, Verdict } from "../explore/result.ts";
 import type { Scenario } from "../semantics/scenario.ts";
 import type { Progress } from "../state-space/limits.ts";
-import { exploring } from "./explore.ts";
-import type { ExploreOptions } from "./options.ts";
-import type { DecidedBy, Exploration, Verdict } from "./result.ts";
 
 /** A search that can be left, continued, or ended early. */
 export class Attempt<V extends Vocabulary> {

@@ -3,13 +3,13 @@ import { expect, test } from "vitest";
 import { leaseModel } from "../../impl/algorithms/lease/model.ts";
 import { setTimer } from "../../spec/effect.ts";
 import type { Model } from "../../spec/model.ts";
+import { anyModel } from "../catalogue/registry.ts";
+import { finish } from "../catalogue/test/finish.ts";
 import type { Scenario } from "../checker/index.ts";
 import { plainly } from "../cli/process/terminal.ts";
 import { cellOf, commandOf, type Found, foundIn } from "../cli/report/found.ts";
 import { entriesFor } from "./any-protocol.ts";
 import { answering } from "./findings.ts";
-import { anyModel } from "./registry.ts";
-import { finish } from "./test/finish.ts";
 
 interface Shifts {
   State: { readonly beats: number };

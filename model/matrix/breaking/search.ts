@@ -2,8 +2,8 @@
 
 import { calm as noFault } from "../../../spec/crisis.ts";
 import type { BudgetName } from "../../../spec/scenario.ts";
+import type { Entry } from "../../catalogue/entry.ts";
 import { configurationsOf, InputError, type Progress, type Scenario } from "../../checker/index.ts";
-import type { Entry } from "../entry.ts";
 import {
   addFaults,
   addProcess,

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
-import { findCrisis, isIncludedIn } from "./crises.ts";
+import { findCrisis, isIncludedIn } from "../catalogue/crises.ts";
+import { pinned, pinnedRecoveries } from "../catalogue/pins.ts";
+import { printedCellOf } from "../catalogue/test/printed-matrix.ts";
 import { mapOf } from "./map.ts";
-import { pinned, pinnedRecoveries } from "./pins.ts";
-import { printedCellOf } from "./test/printed-matrix.ts";
 import type { LeadersWord } from "./words.ts";
 
 const rows = Object.entries(mapOf(pinned, pinnedRecoveries)).map(([id, row]) => [id, Object.values(row)] as const);

@@ -1,12 +1,13 @@
 /** The questions that the matrix asks about an entry, and the answers, as plain data that can be sent to a thread. */
+
+import type { Entry, Evidence } from "../catalogue/entry.ts";
+import { proving } from "../catalogue/explore-entry.ts";
+import { needsRuns } from "../catalogue/leaders.ts";
+import { lookedAtForRecovery, type RecoveryEvidence, recovering } from "../catalogue/recoveries.ts";
 import { type Exploration, type ExploreOptions, exploring, type Progress } from "../checker/index.ts";
 import { sharingChecks } from "../checker/semantics/checked-calls.ts";
 import { countingLeaders, decidingBoth, decidingRecovery, isOnePass } from "./brief.ts";
-import type { Entry, Evidence } from "./entry.ts";
-import { needsRuns } from "./leaders.ts";
 import { countingAmongMore, enlargeEntry } from "./more-processes.ts";
-import { proving } from "./prove.ts";
-import { lookedAtForRecovery, type RecoveryEvidence, recovering } from "./recoveries.ts";
 import { addRuns, listVerdicts, type Trial, trying, widening } from "./trial.ts";
 
 /** What to decide about an entry. */

@@ -4,14 +4,18 @@
  */
 import { atMostOneLeads } from "../../spec/claims/election.ts";
 import { epochsTellLeadersApart } from "../../spec/claims/fencing.ts";
+import { changed, type Entry, type Evidence } from "../catalogue/entry.ts";
+import { proving } from "../catalogue/explore-entry.ts";
+import { type CellVerdicts, isSteppingDown, leadersIn, needsRuns, steppingDownClaims } from "../catalogue/leaders.ts";
+import { isMilderForRecovery } from "../catalogue/recoveries.ts";
 import {
   countWalkSteps,
   findingChance,
   givingChance,
   mostStatesForAProbe,
   raiseBounds,
-} from "../checker/explore/chance.ts";
-import { type Refutation, refuting } from "../checker/explore/refute.ts";
+} from "../checker/decide/chance.ts";
+import { type Refutation, refuting } from "../checker/decide/refute.ts";
 import {
   type Exploration,
   type ExploreOptions,
@@ -21,10 +25,6 @@ import {
   ProtocolError,
   type Verdict,
 } from "../checker/index.ts";
-import { changed, type Entry, type Evidence } from "./entry.ts";
-import { type CellVerdicts, isSteppingDown, leadersIn, needsRuns, steppingDownClaims } from "./leaders.ts";
-import { proving } from "./prove.ts";
-import { isMilderForRecovery } from "./recoveries.ts";
 
 type Limits = Pick<ExploreOptions, "signal" | "memory" | "maxStates">;
 

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import { bullyModel } from "../../../impl/algorithms/bully/model.ts";
 import { raftModel } from "../../../impl/algorithms/raft/model.ts";
+import { explore } from "../explore/explore.ts";
 import { calmScenario, choosingBy, type Scenario } from "../index.ts";
-import { explore } from "./explore.ts";
 import { walk } from "./simulate.ts";
 import { type Place, pathTo, Simulation } from "./simulation.ts";
 

@@ -6,13 +6,13 @@
  */
 import fc from "fast-check";
 import { expect, test } from "vitest";
+import { changed } from "../../catalogue/entry.ts";
+import { catalogue, rows } from "../../catalogue/index.ts";
+import { pinned } from "../../catalogue/pins.ts";
+import { expectRecorded, isRecording } from "../../catalogue/test/recording.ts";
 import { canonical, explore } from "../../checker/index.ts";
 import { sharingChecks } from "../../checker/semantics/checked-calls.ts";
 import { budgetIn } from "../../checker/semantics/scenario.ts";
-import { changed } from "../entry.ts";
-import { catalogue, rows } from "../index.ts";
-import { pinned } from "../pins.ts";
-import { expectRecorded, isRecording } from "../test/recording.ts";
 import { addFaults } from "./faults.ts";
 import { chooseLimit, pointsFile, readPoints } from "./recorded.ts";
 import { findBreakingPoints, planSearch, type Search } from "./search.ts";

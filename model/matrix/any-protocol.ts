@@ -3,11 +3,11 @@
 import { sometimes } from "../../spec/claim.ts";
 import type { Hazard } from "../../spec/crisis.ts";
 import type { Model } from "../../spec/model.ts";
+import { fitCrisis, linksIn, listCrises, scenarioOf } from "../catalogue/crises.ts";
+import { changed, type Entry } from "../catalogue/entry.ts";
+import { leadersClaims } from "../catalogue/leaders.ts";
 import { calmScenario, explore, type Scenario } from "../checker/index.ts";
-import { fitCrisis, linksIn, listCrises, scenarioOf } from "./crises.ts";
-import { changed, type Entry } from "./entry.ts";
 import { withinSeconds } from "./findings.ts";
-import { leadersClaims } from "./leaders.ts";
 
 /** A protocol, and how it is explored under each crisis. */
 export interface AnyProtocol {

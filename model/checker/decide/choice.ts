@@ -2,6 +2,9 @@
 import { type Claim, isLiveness } from "../../../spec/claim.ts";
 import type { Model } from "../../../spec/model.ts";
 import type { Vocabulary } from "../../../spec/vocabulary.ts";
+import { exploring } from "../explore/explore.ts";
+import type { ExploreOptions } from "../explore/options.ts";
+import type { Exploration } from "../explore/result.ts";
 import { asymmetryOf } from "../reduction/symmetry/asymmetry.ts";
 import { hazards, type Scenario } from "../semantics/scenario.ts";
 import { selectedClaims, type VerdictName } from "../state-space/claims.ts";
@@ -9,9 +12,6 @@ import { type Progress, usualMostStates } from "../state-space/limits.ts";
 import { InputError, ProtocolError } from "../util/errors.ts";
 import { Attempt, combineVerdicts } from "./attempt.ts";
 import { countWalkSteps } from "./chance.ts";
-import { exploring } from "./explore.ts";
-import type { ExploreOptions } from "./options.ts";
-import type { Exploration } from "./result.ts";
 
 /** When other searches are tried, and for how long. Times are in milliseconds. */
 export interface ChoiceOptions {

@@ -1,9 +1,9 @@
 /** The faults of a row of the matrix, in any amount and combination. */
 
 import type { BudgetName } from "../../../spec/scenario.ts";
+import type { Entry } from "../../catalogue/entry.ts";
 import { bothWays, type Link, type Scenario } from "../../checker/index.ts";
 import { budgetIn, budgetNames } from "../../checker/semantics/scenario.ts";
-import type { Entry } from "../entry.ts";
 
 /** A crisis of the matrix, apart from its amount. */
 export interface Fault {

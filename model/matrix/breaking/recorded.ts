@@ -5,7 +5,7 @@ import { packageRoot } from "../../package-root.ts";
 import { type BreakingPoints, usualMostStates } from "./search.ts";
 
 /** The file of {@link readPoints}. */
-export const pointsFile: string = join(packageRoot(), "model/catalogue/breaking/recorded.json");
+export const pointsFile: string = join(packageRoot(), "model/matrix/breaking/recorded.json");
 
 /** The rows that are recorded with a lower limit, to save time. */
 const brieflySearched: readonly string[] = [

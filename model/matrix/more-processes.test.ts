@@ -1,11 +1,11 @@
 import { expect, test } from "vitest";
+import { catalogue } from "../catalogue/index.ts";
+import { decideCell } from "../catalogue/leaders.ts";
+import { pinned, pinnedRecoveries } from "../catalogue/pins.ts";
+import { finish } from "../catalogue/test/finish.ts";
 import { plainName } from "../output/text/words.ts";
-import { catalogue } from "./index.ts";
-import { decideCell } from "./leaders.ts";
 import { mapOf } from "./map.ts";
 import { countingAmongMore, enlargeEntry } from "./more-processes.ts";
-import { pinned, pinnedRecoveries } from "./pins.ts";
-import { finish } from "./test/finish.ts";
 import { gatherVerdicts } from "./trial.ts";
 import { markLeaders, nameLeaders } from "./words.ts";
 

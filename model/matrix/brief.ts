@@ -6,12 +6,12 @@
  */
 
 import type { Claim } from "../../spec/claim.ts";
+import type { Entry, Evidence } from "../catalogue/entry.ts";
+import { exploringOnFifo, optionsOf } from "../catalogue/explore-entry.ts";
+import { leadersClaims, leadersIn, needsRuns, steppingDownClaims } from "../catalogue/leaders.ts";
+import { areEnoughForSafety, type RecoveryEvidence, recovering, recoveryClaimsFor } from "../catalogue/recoveries.ts";
 import { type ExploreOptions, exploring, type Progress } from "../checker/index.ts";
 import { asymmetryOf } from "../checker/reduction/symmetry/asymmetry.ts";
-import type { Entry, Evidence } from "./entry.ts";
-import { leadersClaims, leadersIn, needsRuns, steppingDownClaims } from "./leaders.ts";
-import { exploringOnFifo, optionsOf } from "./prove.ts";
-import { areEnoughForSafety, type RecoveryEvidence, recovering, recoveryClaimsFor } from "./recoveries.ts";
 
 type Limits = Pick<ExploreOptions, "signal" | "memory" | "maxStates">;
 

@@ -1,14 +1,14 @@
 /** How many can lead in a cell of the matrix with more than three processes. */
 import { atMostOneLeads } from "../../spec/claims/election.ts";
 import { epochsTellLeadersApart } from "../../spec/claims/fencing.ts";
-import { countWalkSteps, givingChance } from "../checker/explore/chance.ts";
-import { refuting } from "../checker/explore/refute.ts";
+import { findCrisis, fitCrisis, linksIn } from "../catalogue/crises.ts";
+import { changed, type Entry } from "../catalogue/entry.ts";
+import { leadersClaims, leadersIn, steppingDownClaims } from "../catalogue/leaders.ts";
+import { rows } from "../catalogue/rows.ts";
+import { countWalkSteps, givingChance } from "../checker/decide/chance.ts";
+import { refuting } from "../checker/decide/refute.ts";
 import { type Exploration, type ExploreOptions, exploring, type Progress, type Scenario } from "../checker/index.ts";
 import { asymmetryOf } from "../checker/reduction/symmetry/asymmetry.ts";
-import { findCrisis, fitCrisis, linksIn } from "./crises.ts";
-import { changed, type Entry } from "./entry.ts";
-import { leadersClaims, leadersIn, steppingDownClaims } from "./leaders.ts";
-import { rows } from "./rows.ts";
 import { asExploration, type Trial } from "./trial.ts";
 
 /** The most processes: with more, a single cell of Raft takes hours. */

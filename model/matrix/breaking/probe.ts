@@ -4,7 +4,9 @@ import { type Claim, isLiveness } from "../../../spec/claim.ts";
 import { atMostOneLeads, somebodyLeads } from "../../../spec/claims/election.ts";
 import { epochsTellLeadersApart } from "../../../spec/claims/fencing.ts";
 import type { Model } from "../../../spec/model.ts";
-import { refuting } from "../../checker/explore/refute.ts";
+import { changed } from "../../catalogue/entry.ts";
+import { steppingDownClaims } from "../../catalogue/leaders.ts";
+import { refuting } from "../../checker/decide/refute.ts";
 import {
   calmScenario,
   canonical,
@@ -17,8 +19,6 @@ import {
 } from "../../checker/index.ts";
 import { asymmetryOf } from "../../checker/reduction/symmetry/asymmetry.ts";
 import { budgetIn } from "../../checker/semantics/scenario.ts";
-import { changed } from "../entry.ts";
-import { steppingDownClaims } from "../leaders.ts";
 import { includesRuns, tickBudgets } from "./faults.ts";
 
 /** What a protocol may keep: groups of claims. A group is searched only if those before it hold. */

@@ -3,14 +3,14 @@
 import { describe, expect, test } from "vitest";
 import { atMostOneLeads } from "../../spec/claims/election.ts";
 import { epochsTellLeadersApart } from "../../spec/claims/fencing.ts";
-import { countWalkSteps, findingChance } from "../checker/explore/chance.ts";
-import { refuting } from "../checker/explore/refute.ts";
+import { catalogue, type Entry } from "../catalogue/index.ts";
+import { pinned, pinnedRecoveries } from "../catalogue/pins.ts";
+import { finish } from "../catalogue/test/finish.ts";
+import { countWalkSteps, findingChance } from "../checker/decide/chance.ts";
+import { refuting } from "../checker/decide/refute.ts";
 import { asymmetryOf } from "../checker/reduction/symmetry/asymmetry.ts";
 import { plainName } from "../output/text/words.ts";
-import { catalogue, type Entry } from "./index.ts";
 import { mapOf } from "./map.ts";
-import { pinned, pinnedRecoveries } from "./pins.ts";
-import { finish } from "./test/finish.ts";
 
 const map = mapOf(pinned, pinnedRecoveries);
 const wordOf = ({ row, crisis }: Entry): string => map[row!]![plainName(crisis!)]!.word;

@@ -2,6 +2,10 @@
 import type { Claim } from "../../../spec/claim.ts";
 import type { Model } from "../../../spec/model.ts";
 import type { Configuration, ProcessId, Vocabulary } from "../../../spec/vocabulary.ts";
+import { breadthFirst } from "../explore/breadth-first.ts";
+import type { ExploreOptions } from "../explore/options.ts";
+import type { Exploration } from "../explore/result.ts";
+import { unmetNeedOf } from "../explore/tested.ts";
 import { checkModel, configurationsOf } from "../semantics/check-model.ts";
 import { checkScenario } from "../semantics/check-scenario.ts";
 import type { Scenario } from "../semantics/scenario.ts";
@@ -13,11 +17,7 @@ import { StateSpace } from "../state-space/state-space.ts";
 import { SuccessorEnumerator } from "../state-space/successors.ts";
 import { traceOfActions } from "../trace/trace.ts";
 import { bitsOf } from "../util/int-arrays.ts";
-import { breadthFirst } from "./breadth-first.ts";
 import { type GivenProcess, numberState } from "./given-state.ts";
-import type { ExploreOptions } from "./options.ts";
-import type { Exploration } from "./result.ts";
-import { unmetNeedOf } from "./tested.ts";
 
 /** A state that was reached, and how. */
 export interface Place {

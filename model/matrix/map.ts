@@ -1,12 +1,12 @@
 /** The crisis matrix from the pinned results, for the tables of the manual and the map of the page. */
 import { oneLeadsForGood } from "../../spec/claims/recovery.ts";
+import { findCrisis, scenarioOf } from "../catalogue/crises.ts";
+import type { Entry } from "../catalogue/entry.ts";
+import { catalogue, rows } from "../catalogue/index.ts";
+import { type CellVerdicts, decideCell, isSteppingDown, type Leaders } from "../catalogue/leaders.ts";
+import type { RecoveryPin } from "../catalogue/pins.ts";
+import { findProvedClaim } from "../catalogue/proved.ts";
 import { plainName } from "../output/text/words.ts";
-import { findCrisis, scenarioOf } from "./crises.ts";
-import type { Entry } from "./entry.ts";
-import { catalogue, rows } from "./index.ts";
-import { type CellVerdicts, decideCell, isSteppingDown, type Leaders } from "./leaders.ts";
-import type { RecoveryPin } from "./pins.ts";
-import { findProvedClaim } from "./proved.ts";
 import { type Amount, countTicks, type LeadersWord, markLeaders, nameLeaders, nameRecovery } from "./words.ts";
 
 /** A cell of the map. */

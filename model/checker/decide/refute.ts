@@ -4,13 +4,13 @@ import { isLiveness } from "../../../spec/claim.ts";
 import type { Model } from "../../../spec/model.ts";
 import { fromJson } from "../../../spec/values.ts";
 import type { Vocabulary } from "../../../spec/vocabulary.ts";
+import { exploring } from "../explore/explore.ts";
+import type { ExploreOptions } from "../explore/options.ts";
+import type { Exploration, Verdict } from "../explore/result.ts";
 import type { Scenario } from "../semantics/scenario.ts";
 import type { Snapshot, Trace } from "../semantics/trace-types.ts";
 import type { Progress } from "../state-space/limits.ts";
 import { mostStatesForAProbe, type ProbeOptions, raiseBounds } from "./chance.ts";
-import { exploring } from "./explore.ts";
-import type { ExploreOptions } from "./options.ts";
-import type { Exploration, Verdict } from "./result.ts";
 
 /** The options of {@link refuting}. */
 export interface RefuteOptions extends ProbeOptions {

@@ -4,10 +4,10 @@ import type { History } from "../../../spec/history.ts";
 import type { Model } from "../../../spec/model.ts";
 import type { ProcessId, Vocabulary } from "../../../spec/vocabulary.ts";
 import { type Faults, leads } from "../../../spec/world.ts";
+import { exploring } from "../explore/explore.ts";
+import type { ExploreOptions } from "../explore/options.ts";
 import { type BudgetName, budgetIn, hazards, type Scenario } from "../semantics/scenario.ts";
 import type { Progress } from "../state-space/limits.ts";
-import { exploring } from "./explore.ts";
-import type { ExploreOptions } from "./options.ts";
 
 /** The options of the searches that test a result within bounds. `maxStates` applies to each search. */
 export type ProbeOptions = Pick<
