@@ -2,7 +2,7 @@ import { type Circumstances, type Crisis, calm, covers, everythingBut, include }
 import { type Fairness, fair } from "./fairness.ts";
 import type { History } from "./history.ts";
 import type { Configuration, Vocabulary } from "./vocabulary.ts";
-import type { View, World } from "./world.ts";
+import type { StepView, View, World } from "./world.ts";
 
 /**
  * A claim: a statement about a protocol that the model checker decides.
@@ -30,6 +30,11 @@ interface AnyClaim<V extends Vocabulary> {
   readonly witness?: StateClaim<V>;
   /** What the claim needs to say anything. Without it, the claim is not tested, and a `sometimes` need not be seen. */
   readonly needs?: Need<V>;
+  /**
+   * Marks that the claim, its witness and its history variable depend only on differences between epochs. Without the
+   * mark, the checker shifts epochs for a claim that reads one only if you ask for relative epochs. It tests the mark.
+   */
+  readonly relativeEpochs?: boolean;
   /** Why the claim holds, in two or three sentences. Only `interregnum docs` and `interregnum claims` read it. */
   readonly reason?: string;
   /** The source of the claim: paper and section. */
@@ -60,8 +65,8 @@ export interface StateClaim<V extends Vocabulary = Vocabulary> extends AnyClaim<
 /** A claim about every step of a process. It compares the process before and after the step. */
 export interface StepClaim<V extends Vocabulary = Vocabulary> extends AnyClaim<V> {
   readonly kind: "everyStep" | "monotone";
-  /** Whether the predicate is true for a step. `world` is the state after it. */
-  holds(before: View<V>, after: View<V>, world: World<V>): boolean;
+  /** Whether the predicate is true for a step. `world` is the state after it. The checker always gives `step`. */
+  holds(before: View<V>, after: View<V>, world: World<V>, step?: StepView<V>): boolean;
   /** The predicates of which `holds` consists, by their names, if it was made of several. */
   readonly parts?: Readonly<Record<string, StepClaim<V>["holds"]>>;
 }
@@ -100,6 +105,8 @@ export interface About<V extends Vocabulary, H = undefined> {
   readonly history?: History<V, H>;
   readonly witness?: StateClaim<V>;
   readonly needs?: Need<V>;
+  /** Set it if the claim depends only on differences between epochs. It can then be decided for all epochs. */
+  readonly relativeEpochs?: boolean;
   readonly reason?: string;
   readonly source?: string;
 }
@@ -164,12 +171,12 @@ export function sometimes<V extends Vocabulary, H = undefined>(
 }
 
 /**
- * Claims that `holds` is true for every step that changes the status or the state of a process, including crashes and
- * restarts. If there are several predicates, all of them must be true.
+ * Claims that `holds` is true for every step of a process: each call of its reducer, even one that changes nothing, and
+ * each crash. If there are several predicates, all of them must be true.
  */
 export function everyStep<V extends Vocabulary, H = undefined>(
   name: string,
-  holds: OneOrSeveral<(before: View<V>, after: View<V>, world: World<V, H>) => boolean>,
+  holds: OneOrSeveral<(before: View<V>, after: View<V>, world: World<V, H>, step: StepView<V>) => boolean>,
   about: About<V, H> = {},
 ): StepClaim<V> {
   const predicate = predicateOf(holds as OneOrSeveral<StepClaim<V>["holds"]>, "every");

@@ -105,6 +105,7 @@ export {
   type Envelope,
   type Faults,
   leads,
+  type StepView,
   type UpView,
   type View,
   type WaitingView,

@@ -1,3 +1,5 @@
+import type { Effect } from "./effect.ts";
+import type { Event } from "./event.ts";
 import type { Leadership } from "./protocol.ts";
 import type { Cluster, ProcessId, Vocabulary } from "./vocabulary.ts";
 
@@ -39,6 +41,14 @@ export interface DownView<V extends Vocabulary = Vocabulary> extends AnyView<V> 
 export interface WaitingView<V extends Vocabulary = Vocabulary> extends AnyView<V> {
   readonly status: "waiting";
   readonly state: V["State"];
+}
+
+/** What happens in one step of a process, as a claim sees it. */
+export interface StepView<V extends Vocabulary = Vocabulary> {
+  /** What the reducer was called with; `null` for a crash between two steps. */
+  readonly event: Event<V> | null;
+  /** What it returned beside the state. After a crash in the middle of the step: only the messages that were sent. */
+  readonly effects: readonly Effect<V>[];
 }
 
 /** How often each fault has happened so far. */

@@ -9,6 +9,7 @@ import { leads, type View } from "../world.ts";
 export const somebodyLeads: StateClaim = sometimes("somebody leads", (world) => world.processes.some(leads), {
   words: "A process leads.",
   formula: "EF ∃p: leader(p) = p",
+  relativeEpochs: true,
 });
 
 /** Claims that at most one process leads at a time. */
@@ -18,6 +19,7 @@ export function atMostOneLeads(under: readonly Crisis[] = [calm, leaderCrash]): 
     formula: "□ ∀p, q: leader(p) = p ∧ leader(q) = q ⇒ p = q",
     under,
     witness: somebodyLeads,
+    relativeEpochs: true,
   });
 }
 
@@ -56,6 +58,7 @@ export function oneLeaderPerEpoch(under: readonly Crisis[] = everythingBut("amne
       history: leadersOfEpochs,
       needs: { words: "a leadership with an epoch", isMet: (_configuration, _circumstances, hasEpochs) => hasEpochs() },
       witness: somebodyLeads,
+      relativeEpochs: true,
     },
   );
 }
@@ -77,6 +80,7 @@ export function followersAgree(under: readonly Crisis[] = everythingBut("amnesia
         (world) => world.processes.some((view) => view.leadership.leader !== null && !leads(view)),
         { words: "A process follows another.", formula: "EF ∃p: leader(p) ∉ {p, ⊥}" },
       ),
+      relativeEpochs: true,
     },
   );
 }
@@ -99,5 +103,6 @@ export function epochsNeverGoBack<V extends Vocabulary>(
       },
       { words: "A process is in a later epoch than another.", formula: "EF ∃p, q: epoch(p) > epoch(q)" },
     ),
+    relativeEpochs: true,
   });
 }

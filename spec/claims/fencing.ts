@@ -28,6 +28,7 @@ export function epochsTellLeadersApart(): Claim {
       formula: "□ ∀p ≠ q: (leader(p) = p ∧ leader(q) = q ⇒ epoch(p) ≠ ⊥) ∧ ¬∃e: led(p, e) ∧ led(q, e)",
       under: [],
       history: leadersOfEpochs,
+      relativeEpochs: true,
     },
   );
 }
@@ -67,6 +68,7 @@ export function noRefusedLeaderStays(position: number): LivenessClaim {
       formula: `□◇ ¬(leader(${position + 1}) = ${position + 1} ∧ epoch(${position + 1}) < store)`,
       history: epochOfStore,
       under: [],
+      relativeEpochs: true,
     },
   );
 }
@@ -88,6 +90,7 @@ export function noOutdatedLeaderStays(position: number): LivenessClaim {
       words: "If a process knows a later epoch than this leader, the leader steps down, or catches up.",
       formula: `□◇ ¬(leader(${position + 1}) = ${position + 1} ∧ ∃q: epoch(${position + 1}) < epoch(q))`,
       under: [],
+      relativeEpochs: true,
     },
   );
 }
@@ -102,6 +105,7 @@ export function ledEpochsAreKnown(): Claim {
       formula: "□ ∀e, p: led(p, e) ⇒ ∃q: epoch(q) ≥ e",
       under: [],
       history: leadersOfEpochs,
+      relativeEpochs: true,
     },
   );
 }

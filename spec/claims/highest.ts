@@ -16,6 +16,7 @@ export function theHighestOfAllIsElected(under: readonly Crisis[], source: strin
       under,
       witness: somebodyLeads,
       source,
+      relativeEpochs: true,
     },
   );
 }

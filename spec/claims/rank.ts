@@ -8,7 +8,7 @@ import { somebodyLeads } from "./election.ts";
 export const aProcessFollows: StateClaim = sometimes(
   "a process follows",
   ({ processes }) => processes.some((view) => view.leadership.leader !== null && !leads(view)),
-  { words: "A process follows another.", formula: "EF ∃p: leader(p) ∉ {p, ⊥}" },
+  { words: "A process follows another.", formula: "EF ∃p: leader(p) ∉ {p, ⊥}", relativeEpochs: true },
 );
 
 /** The need of claims about a process that returns after a crash. */
@@ -31,6 +31,7 @@ export function highestLeads(under: readonly Crisis[]): StepClaim {
       under,
       witness: somebodyLeads,
       source: "Garcia-Molina 1982, Bully",
+      relativeEpochs: true,
     },
   );
 }
@@ -46,6 +47,7 @@ export function followersAreOutranked(under: readonly Crisis[] = everythingBut()
       under,
       witness: aProcessFollows,
       source: "Garcia-Molina 1982, Bully",
+      relativeEpochs: true,
     },
   );
 }

@@ -18,6 +18,7 @@ export function oneLeadsForGood<V extends Vocabulary = Vocabulary>(under: readon
     words: "Some time after the last fault, exactly one process leads for good.",
     formula: "◇□ |{p: leader(p) = p}| = 1",
     under,
+    relativeEpochs: true,
   });
 }
 
@@ -37,6 +38,7 @@ export function oneLeadsAgainAndAgain<V extends Vocabulary = Vocabulary>(
     words: "After the last fault, exactly one process leads again and again.",
     formula: "□◇ |{p: leader(p) = p}| = 1",
     under,
+    relativeEpochs: true,
   });
 }
 
@@ -50,6 +52,7 @@ export function oneCanLeadAgain<V extends Vocabulary = Vocabulary>(under: readon
     words: "From every reachable state, a state in which exactly one process leads can still be reached.",
     formula: "AG EF |{p: leader(p) = p}| = 1",
     under,
+    relativeEpochs: true,
   });
 }
 

@@ -50,7 +50,13 @@ export class DepthFirstSearch<V extends Vocabulary> {
 
   /** Runs to the end, unless the caller stops earlier. It yields after every state that was expanded. */
   *run(): Generator<void, void> {
-    for (const _ of this.#space.initial((vector, environment) => this.#visit(vector, environment, null))) yield;
+    for (const _ of this.#space.initial((vector, environment, violated) => {
+      this.#space.evaluator.decide(violated, (claim) =>
+        this.#decide(claim, Int32Array.of(...vector, environment), null),
+      );
+      this.#visit(vector, environment, null);
+    }))
+      yield;
     this.counts.initial = this.seen.size;
     const visitor = new SuccessorEnumerator(this.#space, {
       take: (next, environment, change, transition) => {

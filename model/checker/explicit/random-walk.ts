@@ -8,7 +8,7 @@ import {
   type TransitionKind,
   transitionKinds,
 } from "../semantics/transition-kinds.ts";
-import type { EnabledAction, Transition } from "../semantics/transitions.ts";
+import { type EnabledAction, sentBeforeCrash, type Transition } from "../semantics/transitions.ts";
 import { actionOf, type TakenAction } from "../state-space/snapshots.ts";
 import type { LocalKind, StateSpace } from "../state-space/state-space.ts";
 import type { Choose } from "../util/random.ts";
@@ -16,7 +16,7 @@ import type { Choose } from "../util/random.ts";
 /** A step of a walk. */
 export interface WalkStep extends TakenAction {
   readonly state: Int32Array;
-  /** The number of the change of the process's observation, or 0 if it is the same. */
+  /** The number of the change, or 0 if nothing reads it. */
   readonly change: number;
   /** The process that acted, and its transition; undefined for a transition of the whole cluster. */
   readonly by?: { readonly position: number; readonly transition: Transition } | undefined;
@@ -75,6 +75,8 @@ export class RandomWalker<V extends Vocabulary> {
   readonly #last: { cell: number; readonly byKind: (readonly EnabledAction[])[] }[];
   /** The number of choices that led beyond a bound, so that another one was made. */
   cut = 0;
+  /** The claims that the start steps of the last {@link begin} violate, as bits. */
+  violatedAtStart = 0;
   /** Called for each of these with the state beyond the bound, the state before it, and the transition. */
   onBeyond: ((next: Int32Array, before: Int32Array, by: WalkStep["by"]) => void) | undefined;
 
@@ -97,18 +99,15 @@ export class RandomWalker<V extends Vocabulary> {
     // Where there is no choice nothing is drawn: a seed gives the same walk as ever.
     state.set(beginnings[beginnings.length === 1 ? 0 : chosen(choose, beginnings.length)]!);
     state[size] = environments.initial(configuration, histories);
+    this.violatedAtStart = 0;
     if (scenario.start === "staggered") return state;
     for (let i = 0; i < size; i++) {
       const [start] = cells.enabledActions(transitionKinds.free, i, state[i]!);
       const transitions = start!.transitions();
-      state = applyTransition(
-        this.#space,
-        state,
-        i,
-        transitions[chosen(choose, transitions.length)]!,
-        state[size]!,
-        false,
-      ).state;
+      const transition = transitions[chosen(choose, transitions.length)]!;
+      const { state: after, change } = applyTransition(this.#space, state, i, transition, state[size]!, false);
+      this.violatedAtStart |= evaluator.violatedByStart(change, state, after, after[size]!);
+      state = after;
     }
     return state;
   }
@@ -241,7 +240,8 @@ export function applyTransition<V extends Vocabulary>(
   state[position] = cells.numberOf(position, transition.target);
   for (const [to, envelopes] of transition.sends) state[to] = cells.afterSends(to, state[to]!, envelopes);
   const { observation } = cells.tables[position]!;
-  const change = evaluator.changeOf(position, observation[before[position]!]!, observation[state[position]!]!);
+  const [was, is] = [observation[before[position]!]!, observation[state[position]!]!];
+  const change = evaluator.changeOf(position, was, is, transition.call, sentBeforeCrash(transition));
   state[size] = change === 0 ? environment : evaluator.afterChange(environment, change);
   return { state, change, action: transition.action, effects: transition.effects };
 }
@@ -280,6 +280,7 @@ export class CheckedWalk<V extends Vocabulary> {
     this.#walker = walker;
     const first = walker.begin(choose);
     this.states = [first];
+    space.evaluator.decide(walker.violatedAtStart, this.#decide);
     space.evaluator.evaluateState(first, first[space.size]!, this.#decide);
   }
 

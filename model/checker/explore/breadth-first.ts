@@ -18,6 +18,7 @@ import { StateSpace } from "../state-space/state-space.ts";
 import type { Path } from "../trace/path.ts";
 import { simplestPathTo } from "../trace/simplest-path.ts";
 import { traceOf } from "../trace/trace.ts";
+import { pathToDecision } from "../trace/violating-step.ts";
 import { isDecided, type Job } from "./options.ts";
 import { profileOfSearch } from "./profile.ts";
 import type { Exploration } from "./result.ts";
@@ -56,13 +57,13 @@ export function* breadthFirst<V extends Vocabulary>(job: Job<V>): Generator<Prog
 
 /** The symmetry and the relative epochs of a job, in a state space of its model. */
 export function representativesOf<V extends Vocabulary>(
-  { model, claims, options: { symmetry = false, relativeEpochs = false } }: Job<V>,
+  { model, claims, options: { symmetry = false, relativeEpochs = false, needsMark } }: Job<V>,
   space: StateSpace<V>,
 ): { readonly symmetry: CheckedSymmetry | undefined; readonly normalisation: CheckedEpochs | undefined } {
   const watched = withPredicates(claims);
   return {
     symmetry: symmetry ? symmetryOf(space, model, watched) : undefined,
-    normalisation: relativeEpochs ? relativeEpochsOf(space, model, watched) : undefined,
+    normalisation: relativeEpochs ? relativeEpochsOf(space, model, watched, needsMark) : undefined,
   };
 }
 
@@ -214,7 +215,8 @@ function deciderBy<V extends Vocabulary>(traced: TracedSearch<V> | null, claim: 
   const path = (): Path | undefined => {
     const decision = traced?.search.decisions.find((candidate) => candidate.claim === claim);
     if (traced === null || decision === undefined) return undefined;
-    return (known ??= simplestPathTo(traced.space, traced.search, decision));
+    const { space, search } = traced;
+    return (known ??= pathToDecision(space, decision, () => simplestPathTo(space, search, decision)));
   };
   const isReduced = traced !== null && traced.search.representatives.silentSteps !== undefined;
   const trace = (): Trace | undefined => {

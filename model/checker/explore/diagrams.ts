@@ -7,7 +7,9 @@ import { actionOf } from "../state-space/snapshots.ts";
 import { RoundSearch } from "../symbolic/rounds.ts";
 import { DiagramSearch, type SetSearch } from "../symbolic/search.ts";
 import { minimised } from "../trace/minimise.ts";
+import type { Path } from "../trace/path.ts";
 import { traceOf, traceOfActions } from "../trace/trace.ts";
+import { pathToDecision } from "../trace/violating-step.ts";
 import { InputError } from "../util/errors.ts";
 import { representativesOf } from "./breadth-first.ts";
 import { isDecided, type Job } from "./options.ts";
@@ -87,8 +89,9 @@ function findDecider<V extends Vocabulary>(
 ): Decider | undefined {
   const decision = search.sets.decisions.find((candidate) => candidate.claim === claim);
   if (decision === undefined) return undefined;
-  if (options.rounds !== true) return { steps: decision.depth, trace: () => traceOf(space, search.pathTo(decision)) };
-  const path = search.pathTo(decision);
+  const findPath = (): Path => pathToDecision(space, decision, () => search.pathTo(decision));
+  if (options.rounds !== true) return { steps: decision.depth, trace: () => traceOf(space, findPath()) };
+  const path = findPath();
   const taken = path.transitions.map((transition, i) => actionOf(space, path.states[i]!, transition));
   const { states, actions } = minimised(space, claims[claim]!, claim, { states: path.states, actions: taken });
   return { steps: actions.length, trace: () => traceOfActions(space, states, actions) };

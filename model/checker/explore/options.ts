@@ -134,6 +134,12 @@ export interface JobOptions extends Limits, LivenessOptions {
    */
   readonly relativeEpochs?: boolean;
   /**
+   * With `relativeEpochs`, for searches that nobody has asked for: refuses a claim that reads an epoch and has no mark.
+   *
+   * @internal
+   */
+  readonly needsMark?: boolean;
+  /**
    * With `relativeEpochs`: the width from which on gaps between epochs are merged, an
    * integer of at least 2; none by default. Epochs may then drift apart without
    * bound. A claim that holds for the merged states holds for the protocol; any other

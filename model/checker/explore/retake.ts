@@ -110,6 +110,8 @@ function doubtOf<V extends Vocabulary>(
 interface Reached {
   readonly state: Int32Array;
   readonly change: number;
+  /** For an initial state: the claims that its start steps violate, as bits. */
+  readonly violated?: number;
   readonly from: { readonly before: Reached; readonly taken: TakenAction } | null;
 }
 
@@ -136,8 +138,8 @@ class Retaking<V extends Vocabulary> {
   begin({ processes, parameters, timers, states }: Schedule): Retaken["refused"] {
     const space = this.#space;
     const all: Reached[] = [];
-    for (const _ of space.initial((vector, environment) => {
-      all.push({ state: Int32Array.of(...vector, environment), change: 0, from: null });
+    for (const _ of space.initial((vector, environment, violated) => {
+      all.push({ state: Int32Array.of(...vector, environment), change: 0, violated, from: null });
     }));
     const order = canonical(processes);
     const wanted = canonical(parameters ?? null);
@@ -213,9 +215,9 @@ class Retaking<V extends Vocabulary> {
 
   #evaluate(step: number): void {
     const { evaluator, size } = this.#space;
-    for (const { state, change, from } of this.#reached) {
+    for (const { state, change, from, violated = 0 } of this.#reached) {
       const environment = state[size]!;
-      let found = evaluator.decidedByState(this.#aboutStates, state, environment);
+      let found = violated | evaluator.decidedByState(this.#aboutStates, state, environment);
       if (change !== 0 && from !== null) {
         found |= evaluator.violatedByStep(this.#aboutSteps, change, from.before.state, state, environment);
       }
@@ -247,7 +249,7 @@ function hasStates({ processes }: Snapshot, wanted: Schedule["states"]): boolean
 function distinct(reached: readonly Reached[]): readonly Reached[] {
   const known = new Map<string, Reached>();
   for (const state of reached) {
-    const key = `${state.state.join()}/${state.change}`;
+    const key = `${state.state.join()}/${state.change}/${state.violated}`;
     if (!known.has(key)) known.set(key, state);
   }
   return [...known.values()];

@@ -27,7 +27,7 @@ export function isAboutRunsOnly<V extends Vocabulary>({ space, claims, options }
 export function* runsOnly<V extends Vocabulary>(job: Job<V>): Generator<Progress, Exploration> {
   const { model, space, claims, options } = job;
   const { relativeEpochs = false } = options;
-  const epochs = relativeEpochs ? relativeEpochsOf(space, model, withPredicates(claims)) : undefined;
+  const epochs = relativeEpochs ? relativeEpochsOf(space, model, withPredicates(claims), options.needsMark) : undefined;
   const others = bitsOf(claims, (claim) => !isLiveness(claim));
   const { graph, findings } = yield* livenessFindings(job, others);
   epochs?.check();

@@ -15,6 +15,8 @@ export type NumberedEvent =
 
 /** The result of a step of the reducer, in numbers. */
 export interface StepResult {
+  /** The index of the step in the log of calls. */
+  readonly call: number;
   readonly local: number;
   /** The messages in the order of sending: the receiver's position, and the envelope. */
   readonly sends: readonly (readonly [to: number, envelope: number])[];

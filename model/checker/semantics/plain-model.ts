@@ -80,7 +80,7 @@ function decodeInClaims(claims: readonly Claim[], decode: (data: unknown) => unk
   const wrap = <T extends (...given: never[]) => boolean>(predicate: T, owner: object): T =>
     remember(copies, predicate, () => {
       const decoding = (...given: (View | World)[]): boolean =>
-        Reflect.apply(predicate, owner, given.map(decodeArgument));
+        Reflect.apply(predicate, owner, [...given.slice(0, 3).map(decodeArgument), ...given.slice(3)]);
       // A page of invariants shows the code of a predicate.
       return Object.assign(decoding, { toString: () => String(predicate) });
     }) as T;

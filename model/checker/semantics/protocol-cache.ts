@@ -319,7 +319,8 @@ export class ProtocolCache<V extends Vocabulary> {
         timers.set(this.#timer(effect.timer), effect.type === "setTimer");
       }
     }
-    return { local: this.#intern(this.locals, answer.state), sends, toSelf, toOthers, timers, effects: answer.effects };
+    const local = this.#intern(this.locals, answer.state);
+    return { call: this.callLog.steps.length, local, sends, toSelf, toOthers, timers, effects: answer.effects };
   }
 
   /** The number of a message with its sender. */

@@ -19,3 +19,18 @@ export function stepActionOf(process: ProcessId, event: Event, boot: "start" | "
       return { type: "request", process, request: event.request };
   }
 }
+
+/** The event that the reducer gets in an action. */
+export function eventOf(action: StepAction): Event {
+  switch (action.type) {
+    case "deliver":
+    case "duplicate":
+      return { type: "receive", from: action.from, message: action.message };
+    case "timeout":
+      return { type: "timeout", timer: action.timer };
+    case "request":
+      return { type: "request", request: action.request };
+    default:
+      return { type: "start" };
+  }
+}

@@ -43,6 +43,8 @@ export interface Transition {
   readonly label: number;
   readonly action: Action;
   readonly effects: readonly Effect[];
+  /** The call of the reducer, as its index in the log of calls; absent for a crash between steps and for a drop. */
+  readonly call?: number;
 }
 
 /** Turns a step of the reducer into transitions: the step is taken, or the process crashes in the middle of it. */
@@ -331,6 +333,7 @@ export class Transitions<V extends Vocabulary> {
         label: labels.other,
         action: { type: "tornStep", process: step.process, step, sent: sent.length, of: effects.length },
         effects: effects.slice(0, sent.length),
+        call: result.call,
       };
     });
   }
@@ -365,6 +368,7 @@ export class Transitions<V extends Vocabulary> {
       label,
       action,
       effects: result.effects,
+      call: result.call,
     }));
   }
 
@@ -396,4 +400,9 @@ export class Transitions<V extends Vocabulary> {
 /** An action in which no message arrives. */
 function alone(transitions: () => readonly Transition[]): EnabledAction {
   return { from: -1, transitions };
+}
+
+/** For a crash in the middle of a step: the number of messages that were sent. Otherwise -1. */
+export function sentBeforeCrash({ action }: Transition): number {
+  return action.type === "tornStep" ? action.sent : -1;
 }

@@ -13,7 +13,7 @@ import type { Snapshot, Trace } from "../semantics/trace-types.ts";
 import { isAboutSteps, selectedClaims, withPredicates } from "../state-space/claims.ts";
 import type { Progress } from "../state-space/limits.ts";
 import { actionOf, snapshotOf, type TakenAction } from "../state-space/snapshots.ts";
-import { StateSpace } from "../state-space/state-space.ts";
+import { StateSpace, type TakeInitial } from "../state-space/state-space.ts";
 import { SuccessorEnumerator } from "../state-space/successors.ts";
 import { traceOfActions } from "../trace/trace.ts";
 import { bitsOf } from "../util/int-arrays.ts";
@@ -24,6 +24,8 @@ export interface Place {
   readonly state: Int32Array;
   /** The number of the change of the process's observation in the last step, or 0. */
   readonly change: number;
+  /** For an initial state: the claims that its start steps violate, as bits. */
+  readonly violated?: number;
   /** The place before, and the step from there; `null` in an initial state. */
   readonly from: { readonly place: Place; readonly taken: TakenAction } | null;
 }
@@ -79,9 +81,9 @@ export class Simulation<V extends Vocabulary = Vocabulary> {
    */
   initial(most: number = Number.POSITIVE_INFINITY): readonly Place[] {
     const found = new Map<string, Place>();
-    const states = this.#space.initial((vector, environment) => {
+    const states = this.#space.initial((vector, environment, violated) => {
       const state = Int32Array.of(...vector, environment);
-      found.set(state.join(), { state, change: 0, from: null });
+      found.set(state.join(), { state, change: 0, from: null, ...(violated !== 0 && { violated }) });
     });
     for (const _ of states) if (found.size >= most) break;
     return [...found.values()];
@@ -142,10 +144,10 @@ export class Simulation<V extends Vocabulary = Vocabulary> {
   }
 
   /** The numbers of the claims that this state, or the step to it, violates: as bits. */
-  violatedAt({ state, change, from }: Place): number {
+  violatedAt({ state, change, from, violated = 0 }: Place): number {
     const { evaluator, size } = this.#space;
     const environment = state[size]!;
-    const byState = evaluator.decidedByState(this.#aboutStates, state, environment);
+    const byState = violated | evaluator.decidedByState(this.#aboutStates, state, environment);
     if (change === 0 || from === null) return byState;
     return byState | evaluator.violatedByStep(this.#aboutSteps, change, from.place.state, state, environment);
   }
@@ -184,11 +186,11 @@ class RootedStateSpace<V extends Vocabulary> extends StateSpace<V> {
   /** The only initial state; `null` for those of the model. */
   root: Int32Array | null = null;
 
-  override *initial(take: (vector: Int32Array, environment: number) => void): Generator<void, void> {
+  override *initial(take: TakeInitial): Generator<void, void> {
     const { root, size } = this;
     if (root === null) yield* super.initial(take);
     else {
-      take(root.slice(0, size), root[size]!);
+      take(root.slice(0, size), root[size]!, 0);
       yield;
     }
   }

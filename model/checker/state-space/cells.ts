@@ -11,7 +11,7 @@ import type { Scenario } from "../semantics/scenario.ts";
 import type { Timing } from "../semantics/timings.ts";
 import { timings } from "../semantics/timings.ts";
 import { kindCount, type TransitionKind, transitionKinds } from "../semantics/transition-kinds.ts";
-import { type EnabledAction, labels, type Transition, Transitions } from "../semantics/transitions.ts";
+import { type EnabledAction, labels, sentBeforeCrash, type Transition, Transitions } from "../semantics/transitions.ts";
 import { InputError, said, shown } from "../util/errors.ts";
 import { IntTable } from "../util/int-arrays.ts";
 import { PairMap } from "../util/int-maps.ts";
@@ -38,7 +38,7 @@ export const timerArmed = 2;
 export const sendersFrom = 2;
 
 /** The number of the change between two observations of a process, as `ClaimEvaluator.changeOf` gives it. */
-export type ChangeOf = (position: number, before: number, after: number) => number;
+export type ChangeOf = (position: number, before: number, after: number, call: number, sent: number) => number;
 
 /** The numbered cells of the process at one position; the arrays are indexed by cell. */
 class CellTable {
@@ -259,9 +259,10 @@ export class Cells<V extends Vocabulary> {
     const start = this.#end;
     this.#emit(transitions.length);
     for (let i = 0; i < transitions.length; i++) {
-      const { target, sends, from, label, action } = transitions[i]!;
+      const { target, sends, from, label, action, call } = transitions[i]!;
       const isOtherOutcome = i > 0 && transitions[i - 1]!.action === action;
-      this.#emitHead(position, number, this.numberOf(position, target), from, label, isOtherOutcome);
+      const sent = sentBeforeCrash(transitions[i]!);
+      this.#emitHead(position, number, this.numberOf(position, target), from, label, isOtherOutcome, call, sent);
       this.#emit(sends.size);
       for (const [to, envelopes] of sends) {
         this.#emit(to);
@@ -320,10 +321,10 @@ export class Cells<V extends Vocabulary> {
       const label = steps.at(at + 3);
       const after = this.joined(position, steps.at(at), toSelf < 0 ? rest : this.inboxes.afterBatch(rest, toSelf));
       // The outcomes of one step share its label, and no other step of the cell has it.
-      this.#emitHead(position, number, after, steps.at(at + 2), label, label === lastLabel);
+      this.#emitHead(position, number, after, steps.at(at + 2), label, label === lastLabel, steps.at(at + 4));
       lastLabel = label;
-      const end = at + stepHeader + 2 * steps.at(at + 4);
-      for (at += 4; at < end; at++) this.#emit(steps.at(at));
+      const end = at + stepHeader + 2 * steps.at(at + 5);
+      for (at += 5; at < end; at++) this.#emit(steps.at(at));
     }
     return steps.at(start);
   }
@@ -335,11 +336,13 @@ export class Cells<V extends Vocabulary> {
     from: number,
     label: number,
     isOtherOutcome: boolean,
+    call = -1,
+    sent = -1,
   ): void {
     const { beyond, observation } = this.tables[position]!;
     this.#emit(after);
     this.#emit((from + 1) | (beyond[after] === 1 ? beyondBound : 0) | (isOtherOutcome ? otherOutcome : 0));
-    this.#emit(this.#changeOf(position, observation[before]!, observation[after]!));
+    this.#emit(this.#changeOf(position, observation[before]!, observation[after]!, call, sent));
     this.#emit(label);
   }
 

@@ -1,10 +1,11 @@
 /** Evaluates claims and history variables on states and steps, as rarely as possible. */
 import { type Claim, isLiveness } from "../../../spec/claim.ts";
 import type { Vocabulary } from "../../../spec/vocabulary.ts";
-import { bitsOf } from "../util/int-arrays.ts";
+import type { ProtocolCache } from "../semantics/protocol-cache.ts";
+import { bitsOf, eachOf } from "../util/int-arrays.ts";
 import { PairMap } from "../util/int-maps.ts";
 import type { Cells } from "./cells.ts";
-import { type Decided, type EvaluationListener, isAboutSteps } from "./claims.ts";
+import { type Decided, isAboutSteps } from "./claims.ts";
 import type { Environments } from "./environments.ts";
 import { HistoryValues } from "./histories.ts";
 import type { Change, Observations, ReadSet } from "./observations.ts";
@@ -22,27 +23,33 @@ import { StepClaims } from "./step-claims.ts";
 export class ClaimEvaluator<V extends Vocabulary> {
   /** The history variables of the claims. */
   readonly historyValues: HistoryValues<V>;
-  /** They get each answer of a claim, in this order. */
-  readonly listeners: EvaluationListener[] = [];
+  readonly predicates: Predicates<V>;
+  /** The claims about steps, decided or not. */
+  readonly aboutSteps: number;
   /** How changes have changed the history variables so far, in the order in which this was computed. */
   readonly moved: (readonly [historyValues: number, change: number, after: number])[] = [];
 
   readonly #claims: readonly Claim<V>[];
   readonly #environments: Environments;
   readonly #observations: Observations<V>;
-  readonly #predicates: Predicates<V>;
   readonly #states: StateClaims<V>;
   readonly #steps: StepClaims<V>;
   /** Whether claims about steps or history variables read what changes. If not, the number of every change is 0. */
   readonly readsChanges: boolean;
-  readonly #changes: Change[] = [{ position: -1, before: -1, after: -1 }];
+  readonly #changes: Change[] = [{ position: -1, before: -1, after: -1, call: -1, sent: -1 }];
+  /** By change: the same change without its call, which is all that history variables see; 0 if they see nothing. */
+  readonly #plain: number[] = [0];
   /** By the observations before and after it. An observation belongs to one position. */
   readonly #changeNumbers = new PairMap();
+  /** The changes with calls, by the observation before and the call; for torn steps by all their fields. */
+  readonly #callNumbers = new PairMap();
+  readonly #tornNumbers = new Map<string, number>();
   /** The history variables after a change, by their values before it and by change. */
   readonly #afterChange = new PairMap();
 
   constructor(
     claims: readonly Claim<V>[],
+    protocol: ProtocolCache<V>,
     size: number,
     environments: Environments,
     observations: Observations<V>,
@@ -53,24 +60,24 @@ export class ClaimEvaluator<V extends Vocabulary> {
     this.#observations = observations;
     this.historyValues = new HistoryValues(claims, readSet);
     const hasHistories = this.historyValues.histories.length > 0;
-    this.readsChanges = hasHistories || claims.some(isAboutSteps);
-    const { listeners } = this;
-    const predicates = new Predicates(claims, environments, observations, this.historyValues, readSet);
-    this.#predicates = predicates;
-    this.#states = new StateClaims(claims, size, environments, observations, predicates, listeners);
-    this.#steps = new StepClaims(claims, this.#changes, hasHistories, environments, predicates, listeners);
+    this.aboutSteps = bitsOf(claims, isAboutSteps);
+    this.readsChanges = hasHistories || this.aboutSteps !== 0;
+    const predicates = new Predicates(claims, protocol, environments, observations, this.historyValues, readSet);
+    this.predicates = predicates;
+    this.#states = new StateClaims(claims, size, environments, observations, predicates);
+    this.#steps = new StepClaims(claims, this.#changes, hasHistories, environments, predicates, this.#plain);
     this.reopen();
   }
 
   /** Sets the cells, which need the evaluator themselves; call it once, before anything else. */
   attach(cells: Cells<V>): void {
-    this.#predicates.attach(cells);
+    this.predicates.attach(cells);
     this.#states.attach(cells);
   }
 
   /** What claims have read so far: see {@link Predicates.reads}. */
   get reads(): Predicates<V>["reads"] {
-    return this.#predicates.reads;
+    return this.predicates.reads;
   }
 
   /** By change, whether it needs an evaluation: see {@link StepClaims.due}. */
@@ -98,22 +105,41 @@ export class ClaimEvaluator<V extends Vocabulary> {
   reopen(): void {
     // No single state and no step decides a claim about infinite runs.
     this.#states.open = bitsOf(this.#claims, (claim) => !isAboutSteps(claim) && !isLiveness(claim));
-    this.#steps.setOpen(bitsOf(this.#claims, isAboutSteps));
+    this.#steps.setOpen(this.aboutSteps);
+  }
+
+  /** See {@link StateClaims.variantOf}. */
+  storeAnswersBy(variantOf: (vector: ArrayLike<number>) => number): void {
+    this.#states.variantOf = variantOf;
   }
 
   /**
-   * The number of a change of an observation; 0 if nothing reads it.
+   * The number of a {@link Change}; 0 if nothing reads it.
    *
    * @remarks
    * It does not depend on whether claims are still open: a claim that is decided is evaluated again on
    * a shorter trace.
    */
-  changeOf(position: number, before: number, after: number): number {
-    if (before === after || !this.readsChanges) return 0;
-    const known = this.#changeNumbers.get(before, after);
+  changeOf(position: number, before: number, after: number, call = -1, sent = -1): number {
+    if (!this.readsChanges) return 0;
+    if (call < 0 || this.aboutSteps === 0) {
+      if (before === after) return 0;
+      const known = this.#changeNumbers.get(before, after);
+      if (known >= 0) return known;
+      return this.#changeNumbers.add(before, after, this.#add({ position, before, after, call: -1, sent: -1 }));
+    }
+    const torn = sent < 0 ? null : `${before}/${after}/${call}/${sent}`;
+    const known = torn === null ? this.#callNumbers.get(before, call) : (this.#tornNumbers.get(torn) ?? -1);
     if (known >= 0) return known;
-    const number = this.#changes.push({ position, before, after }) - 1;
-    this.#changeNumbers.add(before, after, number);
+    const number = this.#add({ position, before, after, call, sent }, this.changeOf(position, before, after));
+    if (torn === null) this.#callNumbers.add(before, call, number);
+    else this.#tornNumbers.set(torn, number);
+    return number;
+  }
+
+  #add(change: Change, plain: number = this.#changes.length): number {
+    const number = this.#changes.push(change) - 1;
+    this.#plain.push(plain);
     this.#steps.add(number);
     return number;
   }
@@ -134,15 +160,18 @@ export class ClaimEvaluator<V extends Vocabulary> {
   /** The environment after a change if it is known, and no claim has to see the change there; otherwise -1. */
   knownAfterChange(environment: number, change: number): number {
     if (this.isClosedFor(change)) return environment;
-    if (this.#afterChange.get(this.#environments.historyValues[environment]!, change) < 0) return -1;
+    const plain = this.#plain[change]!;
+    if (plain !== 0 && this.#afterChange.get(this.#environments.historyValues[environment]!, plain) < 0) return -1;
     const after = this.afterChange(environment, change);
     return this.needsEvaluation(change, after) ? -1 : after;
   }
 
   /** The values of all history variables after a change, by number. */
   historyValuesAfter(values: number, change: number): number {
-    const known = this.#afterChange.get(values, change);
-    return known >= 0 ? known : this.#move(values, change);
+    const plain = this.#plain[change]!;
+    if (plain === 0) return values;
+    const known = this.#afterChange.get(values, plain);
+    return known >= 0 ? known : this.#move(values, plain);
   }
 
   #move(values: number, change: number): number {
@@ -167,7 +196,7 @@ export class ClaimEvaluator<V extends Vocabulary> {
     return this.#steps.needsEvaluation(change, environment);
   }
 
-  /** Whether a change needs no evaluation in any step: no claim about steps is open for it, and there are no history variables. */
+  /** Whether a change needs no evaluation in any step: no claim about steps is open for it, and no history variable sees it. */
   isClosedFor(change: number): boolean {
     return this.#steps.isClosedFor(change);
   }
@@ -204,6 +233,18 @@ export class ClaimEvaluator<V extends Vocabulary> {
     return this.#steps.violatedBy(claims, change, before, vector, environment);
   }
 
+  /** Which claims the first step of a process violates, if all start together. Every such step is asked, so nothing is stored. */
+  violatedByStart(change: number, before: Int32Array, vector: Int32Array, environment: number): number {
+    return this.#steps.violatedByStart(this.aboutSteps, change, before, vector, environment);
+  }
+
+  /** Closes those of some claims that are open, and reports them. */
+  decide(claims: number, decided: Decided): void {
+    const open = claims & this.open;
+    this.close(open);
+    eachOf(open, decided);
+  }
+
   /**
    * Evaluates the open claims on a state, and reports those that it decides.
    *
@@ -218,7 +259,7 @@ export class ClaimEvaluator<V extends Vocabulary> {
     return this.#states.decidedBy(claims, vector, environment);
   }
 
-  /** Like {@link decidedByState}, for a caller that asks the same claims of all states; reports the answers to the listeners. */
+  /** Like {@link decidedByState}, for a caller that asks the same claims of all states. */
   checkedByState(claims: number, vector: ArrayLike<number>, environment: number): number {
     return this.#states.answer(claims, vector, environment);
   }

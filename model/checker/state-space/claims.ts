@@ -5,7 +5,6 @@ import { type Claim, isLiveness, type LivenessClaim } from "../../../spec/claim.
 import type { Model } from "../../../spec/model.ts";
 import type { Vocabulary } from "../../../spec/vocabulary.ts";
 import { InputError, placeOf, said, shown } from "../util/errors.ts";
-import type { Change } from "./observations.ts";
 
 /** The claims with these names, and their witnesses. Without names: all claims and witnesses. */
 export function selectedClaims<V extends Vocabulary>(
@@ -79,24 +78,6 @@ export type Decided = (claim: number) => void;
 /** Whether the predicate of a claim gets a step, and not a state. */
 export function isAboutSteps({ kind }: Pick<Claim, "kind">): boolean {
   return kind === "everyStep" || kind === "monotone";
-}
-
-/**
- * Gets each answer of claims about a state or a step. `evaluated` has a bit for each claim that was
- * evaluated, and `decided` for each of them that the state or the step decides.
- */
-export interface EvaluationListener {
-  /** Whether it also needs the states of a graph that look like an earlier one to the claims. */
-  readonly needsEveryState: boolean;
-  state(evaluated: number, decided: number, vector: ArrayLike<number>, environment: number): void;
-  step(
-    evaluated: number,
-    decided: number,
-    change: Change,
-    before: ArrayLike<number>,
-    vector: ArrayLike<number>,
-    environment: number,
-  ): void;
 }
 
 /**

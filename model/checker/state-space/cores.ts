@@ -13,7 +13,7 @@ import { NumberedLists } from "../util/numbered-lists.ts";
 export const noEnvelope = -1;
 
 /** The number of integers of a step before its sends. */
-export const stepHeader = 5;
+export const stepHeader = 6;
 
 /**
  * Numbers cores, and keeps their steps. A core belongs to one position.
@@ -24,8 +24,8 @@ export const stepHeader = 5;
 export class Cores<V extends Vocabulary> {
   /**
    * Lists of steps. A list begins with its length. Each step has the core afterwards, the batch that the process sends
-   * to itself or -1, `from` and `label` of its `Transition`, the number of sends, and for each send the receiver's
-   * position and the batch.
+   * to itself or -1, `from`, `label` and `call` of its `Transition`, the number of sends, and for each send the
+   * receiver's position and the batch.
    */
   readonly steps: Integers = new Integers();
 
@@ -75,11 +75,12 @@ export class Cores<V extends Vocabulary> {
     const { steps } = this;
     const start = steps.length;
     steps.push(found.length);
-    for (const { target, sends, from, label } of found) {
+    for (const { target, sends, from, label, call } of found) {
       steps.push(this.numberOf(position, target));
       steps.push(target.inbox.length === 0 ? -1 : this.#batches.numberOf(target.inbox));
       steps.push(from);
       steps.push(label);
+      steps.push(call!);
       steps.push(sends.size);
       sends.forEach((envelopes, to) => {
         steps.push(to);

@@ -10,12 +10,12 @@ test("states share a value only as long as no claim has read what tells them apa
   const reads = { states: false, inboxOf: -1 };
   const map = new LookMap(cells, { projection: [0, 0, 1] } as Observations<Vocabulary>, reads);
   const valuesAfterSetting = (value: number): readonly number[] => {
-    expect(map.get([0], 0, 0)).toBe(-1);
+    expect(map.get([0], 0, 0, 0)).toBe(-1);
     map.setLast(value);
-    return [0, 1, 2, 3].map((cell) => map.get([cell], 0, 0));
+    return [0, 1, 2, 3].map((cell) => map.get([cell], 0, 0, 0));
   };
   expect(valuesAfterSetting(7)).toEqual([7, 7, 7, -1]);
-  expect([map.get([0], 1, 0), map.get([0], 0, 1)]).toEqual([-1, -1]);
+  expect([map.get([0], 1, 0, 0), map.get([0], 0, 1, 0)]).toEqual([-1, -1]);
   reads.states = true;
   expect(valuesAfterSetting(8)).toEqual([8, 8, -1, -1]);
   reads.inboxOf = 0;

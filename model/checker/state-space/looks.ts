@@ -29,16 +29,17 @@ export class LookMap<V extends Vocabulary> {
     this.#cells = cells;
     this.#projections = projection;
     this.#reads = reads;
-    this.#key = new Int32Array(cells.tables.length + 2);
+    this.#key = new Int32Array(cells.tables.length + 3);
     this.#map = new VectorMap(this.#key.length);
   }
 
   /**
    * The value for a state, or -1.
    *
+   * @param claims - the claims that the value is about
    * @param variant - anything else that the value depends on
    */
-  get(vector: ArrayLike<number>, environment: number, variant: number): number {
+  get(vector: ArrayLike<number>, environment: number, claims: number, variant: number): number {
     const { states, inboxOf } = this.#reads;
     if (inboxOf >= 0) return -1;
     const key = this.#key;
@@ -52,7 +53,8 @@ export class LookMap<V extends Vocabulary> {
       key[i] = states ? observation : this.#projections[observation]!;
     }
     key[tables.length] = environment;
-    key[tables.length + 1] = variant;
+    key[tables.length + 1] = claims;
+    key[tables.length + 2] = variant;
     return this.#map.get(key);
   }
 

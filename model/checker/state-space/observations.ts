@@ -25,6 +25,8 @@ export interface ReadSet {
   history: boolean;
   /** Anything else of the whole state. */
   world: boolean;
+  /** The event or the effects of a step. */
+  step: boolean;
   /** The messages in flight to the process at a position. */
   inboxAt(position: number, time: Time): readonly Envelope[];
 }
@@ -219,10 +221,14 @@ export class WorldView {
   };
 }
 
-/** A change of what can be observed of one process. */
+/** A step of one process, as claims and history variables can observe it. */
 export interface Change {
   readonly position: number;
-  /** The observations before and after it. */
+  /** The observations before and after it. They are equal if it only has effects, or none. */
   readonly before: number;
   readonly after: number;
+  /** The index of the reducer's call in the log of calls; -1 for a crash, and if no claim is about steps. */
+  readonly call: number;
+  /** For a crash in the middle of the step: the number of messages that were sent. Otherwise -1. */
+  readonly sent: number;
 }

@@ -1,7 +1,8 @@
 /** Calls the predicates of claims, and records what they read. */
 import type { Claim, StateClaim, StepClaim } from "../../../spec/claim.ts";
 import type { Vocabulary } from "../../../spec/vocabulary.ts";
-import type { World } from "../../../spec/world.ts";
+import type { StepView, View, World } from "../../../spec/world.ts";
+import type { ProtocolCache } from "../semantics/protocol-cache.ts";
 import type { Cells } from "./cells.ts";
 import { answered } from "./claims.ts";
 import type { Environments } from "./environments.ts";
@@ -9,12 +10,50 @@ import type { HistoryValues } from "./histories.ts";
 import type { Change, Observations, ReadSet, WorldSource } from "./observations.ts";
 import { WorldView } from "./observations.ts";
 
+/** A state, or the step to it, on which a predicate is called. */
+export interface Situation {
+  readonly vector: ArrayLike<number>;
+  readonly environment: number;
+  /** For a step: the state before it, the change, and the number of the change or -1. */
+  readonly step?: { readonly before: ArrayLike<number>; readonly change: Change; readonly number: number };
+  /** Replaces the messages of the step, if its states were mapped and its call was not. */
+  readonly mapStep?: (step: StepView) => StepView;
+  /** The same under all other names, once symmetry has tested a claim on it. Stored answers are valid for these too. */
+  renamed?: readonly Situation[];
+}
+
+/** Replaces the arguments of a predicate. It must read a part only when the predicate does. */
+export interface Lens {
+  view(view: View): View;
+  world(world: World, claim: Claim): World;
+  step(step: StepView): StepView;
+}
+
+/** Tests that a claim gives the same answer in all situations that a reduction merges. */
+export interface ClaimTest {
+  /**
+   * @param further - runs the earlier tests on another situation, so that compositions are tested
+   * @param isImage - whether the situation comes from a later test
+   * @throws InputError if an answer differs
+   */
+  run(
+    claim: number,
+    answer: boolean,
+    situation: Situation,
+    further: (image: Situation) => void,
+    isImage: boolean,
+  ): void;
+}
+
 /**
  * The predicates of all claims.
  *
  * @remarks
  * The views that a predicate gets are created for each call, so that it cannot remember by them what
  * it has read before.
+ *
+ * What a predicate reads in the tests of a reduction counts as read in the situation itself. So a stored answer is
+ * reused only where all tested images look the same as well.
  */
 export class Predicates<V extends Vocabulary> {
   /**
@@ -24,25 +63,26 @@ export class Predicates<V extends Vocabulary> {
   readonly reads: { states: boolean; inboxOf: number } = { states: false, inboxOf: -1 };
   /** What the last predicate has read. */
   readonly lastRead: ReadSet;
+  /** The tests of the reductions that are on. */
+  readonly tests: ClaimTest[] = [];
 
   readonly #claims: readonly Claim<V>[];
+  readonly #protocol: ProtocolCache<V>;
   readonly #observations: Observations<V>;
   readonly #source: WorldSource;
   #cells!: Cells<V>;
-
-  /** The state that is evaluated, and the one before the step that is evaluated. */
-  #vector: ArrayLike<number> = [];
-  #vectorBefore: ArrayLike<number> = [];
-  #environment = 0;
+  #current: Situation = { vector: [], environment: 0 };
 
   constructor(
     claims: readonly Claim<V>[],
+    protocol: ProtocolCache<V>,
     environments: Environments,
     observations: Observations<V>,
     historyValues: HistoryValues<V>,
     readSet: ReadSet,
   ) {
     this.#claims = claims;
+    this.#protocol = protocol;
     this.#observations = observations;
     this.lastRead = readSet;
     const historyOf = claims.map(({ history }) =>
@@ -50,7 +90,7 @@ export class Predicates<V extends Vocabulary> {
     );
     this.#source = {
       processes: () =>
-        this.#cells.tables.map(({ observation }, i) => observations.view(observation[this.#vector[i]!]!)),
+        this.#cells.tables.map(({ observation }, i) => observations.view(observation[this.#current.vector[i]!]!)),
       history: (environment, claim) => {
         const history = historyOf[claim]!;
         return history < 0 ? undefined : historyValues.value(environments.historyValues[environment]!, history);
@@ -59,7 +99,7 @@ export class Predicates<V extends Vocabulary> {
       isPartitioned: (environment) => environments.cutIn[environment]! >= 0,
     };
     readSet.inboxAt = (position, time) => {
-      const vector = time === "now" ? this.#vector : this.#vectorBefore;
+      const vector = time === "now" ? this.#current.vector : this.#current.step!.before;
       return this.#cells.inbox(position, vector[position]!);
     };
   }
@@ -69,63 +109,72 @@ export class Predicates<V extends Vocabulary> {
     this.#cells = cells;
   }
 
-  /** Sets the state that the next predicates are called with. */
-  setState(vector: ArrayLike<number>, environment: number): void {
-    this.#vector = vector;
-    this.#environment = environment;
-  }
-
-  /** Sets the step that the next predicates are called with. */
-  setStep(before: ArrayLike<number>, vector: ArrayLike<number>, environment: number): void {
-    this.#vectorBefore = before;
-    this.setState(vector, environment);
-  }
-
-  /** What a claim about states says of the current state. */
-  ofState(claim: number): boolean {
-    const called = this.#start(claim) as StateClaim<V>;
-    const answer = answered(called.name, () => called.holds(this.#world(claim)));
-    this.#note(claim, this.lastRead.state);
+  /** What a claim says of a state or a step, after the tests of the reductions. */
+  ask(claim: number, situation: Situation): boolean {
+    const answer = this.askUntested(claim, situation);
+    this.#test(claim, answer, situation, this.tests.length);
+    const { state, world, inbox } = this.lastRead;
+    if (state && (world || situation.step === undefined)) this.reads.states = true;
+    if (inbox) this.reads.inboxOf = claim;
     return answer;
   }
 
-  /** What a claim about steps says of a change in the current step. */
-  ofStep(claim: number, change: Pick<Change, "before" | "after">): boolean {
-    const answer = this.#ofChange(claim, change);
-    this.#note(claim, this.lastRead.world && this.lastRead.state);
-    return answer;
-  }
-
-  /** Whether a claim about steps holds for a change, whatever the rest of the state is. */
-  holdsAnywhere(claim: number, change: Pick<Change, "before" | "after">): boolean {
+  /** What a claim says of a situation that stands for no other. */
+  askUntested(claim: number, situation: Situation): boolean {
     const { lastRead } = this;
-    return this.#ofChange(claim, change) && !lastRead.world && !lastRead.inbox && !lastRead.history;
+    lastRead.state = lastRead.inbox = lastRead.environment = lastRead.history = lastRead.world = lastRead.step = false;
+    return this.call(claim, situation);
   }
 
-  #ofChange(claim: number, { before, after }: Pick<Change, "before" | "after">): boolean {
-    const called = this.#start(claim) as StepClaim<V>;
+  /** Whether a claim about steps holds for a change of observation, whatever the step and the rest of the state are. */
+  holdsAnywhere(claim: number, before: number, after: number): boolean {
+    const { position } = this.#observations.origin(before);
+    const anywhere = new Int32Array(this.#cells.tables.length);
+    const step = { before: anywhere, change: { position, before, after, call: -1, sent: -1 }, number: -1 };
+    const holds = this.askUntested(claim, { vector: anywhere, environment: 0, step });
+    const { lastRead } = this;
+    return holds && !lastRead.world && !lastRead.inbox && !lastRead.history && !lastRead.step;
+  }
+
+  /** Calls a predicate, and adds what it reads to {@link lastRead}. */
+  call(claim: number, situation: Situation, lens?: Lens): boolean {
+    this.#current = situation;
+    const called = this.#claims[claim] as Claim;
+    const whole = new WorldView(this.#source, this.lastRead, situation.environment, claim) as unknown as World;
+    const world = lens === undefined ? whole : lens.world(whole, called);
+    if (situation.step === undefined) return answered(called.name, () => (called as StateClaim).holds(world));
+    const { change } = situation.step;
+    const before = this.#observations.view(change.before, "before") as View;
+    const after = this.#observations.view(change.after) as View;
+    const taken = this.#viewStep(change);
+    const step = situation.mapStep?.(taken) ?? taken;
     return answered(called.name, () =>
-      called.holds(this.#observations.view(before, "before"), this.#observations.view(after), this.#world(claim)),
+      lens === undefined
+        ? (called as StepClaim).holds(before, after, world, step)
+        : (called as StepClaim).holds(lens.view(before), lens.view(after), world, lens.step(step)),
     );
   }
 
-  /** The claim with a number; from now on, what is read is recorded for it. */
-  #start(claim: number): Claim<V> {
-    const { lastRead } = this;
-    lastRead.state = false;
-    lastRead.inbox = false;
-    lastRead.environment = false;
-    lastRead.history = false;
-    lastRead.world = false;
-    return this.#claims[claim]!;
+  #test(claim: number, answer: boolean, situation: Situation, count: number): void {
+    const isImage = count < this.tests.length;
+    for (let i = count - 1; i >= 0; i--) {
+      this.tests[i]!.run(claim, answer, situation, (image) => this.#test(claim, answer, image, i), isImage);
+    }
   }
 
-  #note(claim: number, hasReadStates: boolean): void {
-    if (hasReadStates) this.reads.states = true;
-    if (this.lastRead.inbox) this.reads.inboxOf = claim;
-  }
-
-  #world(claim: number): World<V> {
-    return new WorldView(this.#source, this.lastRead, this.#environment, claim) as unknown as World<V>;
+  #viewStep({ call, sent }: Change): StepView {
+    const [protocol, readSet] = [this.#protocol, this.lastRead];
+    const logged = protocol.callLog.steps[call];
+    return {
+      get event() {
+        readSet.step = true;
+        return logged === undefined ? null : protocol.eventOf(logged[0], logged[3]);
+      },
+      get effects() {
+        readSet.step = true;
+        const effects = logged?.[4].effects ?? [];
+        return sent < 0 ? [...effects] : effects.filter(({ type }) => type === "send").slice(0, sent);
+      },
+    };
   }
 }

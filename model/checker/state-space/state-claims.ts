@@ -4,11 +4,11 @@ import type { Vocabulary } from "../../../spec/vocabulary.ts";
 import { eachOf } from "../util/int-arrays.ts";
 import { VectorMap } from "../util/int-maps.ts";
 import type { Cells } from "./cells.ts";
-import type { Decided, EvaluationListener } from "./claims.ts";
+import type { Decided } from "./claims.ts";
 import type { Environments } from "./environments.ts";
 import { LookMap, maxStored } from "./looks.ts";
 import type { Observations } from "./observations.ts";
-import type { Predicates } from "./predicates.ts";
+import type { Predicates, Situation } from "./predicates.ts";
 
 /**
  * The claims about states. Sets of claims are numbers with a bit for each claim.
@@ -25,13 +25,14 @@ export class StateClaims<V extends Vocabulary> {
   open = 0;
   /** Whether a claim has read faults or the partition in a state that did not decide it. */
   dependsOnFaults = false;
+  /** What the tests of a reduction depend on besides what claims read, as a number. Answers are stored by it too. */
+  variantOf: ((vector: ArrayLike<number>) => number) | null = null;
 
   readonly #claims: readonly Claim<V>[];
   readonly #size: number;
   readonly #environments: Environments;
   readonly #observations: Observations<V>;
   readonly #predicates: Predicates<V>;
-  readonly #listeners: readonly EvaluationListener[];
   #cells!: Cells<V>;
 
   /** By projections, and by observations, each with the history variables: the claims that decide nothing there. */
@@ -43,8 +44,6 @@ export class StateClaims<V extends Vocabulary> {
   /** By look and by the claims that were asked: those that a state decides. */
   #answers!: LookMap<V>;
 
-  /** The claims that were evaluated on the last state, because no answer was stored. */
-  #evaluated = 0;
   /** The claims that decide nothing in any state with the projections and history variables of the last one. */
   #closedByProjections = 0;
 
@@ -54,18 +53,16 @@ export class StateClaims<V extends Vocabulary> {
     environments: Environments,
     observations: Observations<V>,
     predicates: Predicates<V>,
-    listeners: readonly EvaluationListener[],
   ) {
     this.#claims = claims;
     this.#size = size;
     this.#environments = environments;
     this.#observations = observations;
     this.#predicates = predicates;
-    this.#listeners = listeners;
-    this.#byProjections = new VectorMap(size + 1);
-    this.#byObservations = new VectorMap(size + 1);
-    this.#projected = new Int32Array(size + 1);
-    this.#observed = new Int32Array(size + 1);
+    this.#byProjections = new VectorMap(size + 2);
+    this.#byObservations = new VectorMap(size + 2);
+    this.#projected = new Int32Array(size + 2);
+    this.#observed = new Int32Array(size + 2);
   }
 
   /** Sets the cells; call it once, before anything else. */
@@ -79,9 +76,7 @@ export class StateClaims<V extends Vocabulary> {
     if (this.open === 0) return true;
     const found = this.decidedBy(this.open, vector, environment);
     const closed = this.#closedByProjections;
-    const evaluated = this.#evaluated;
-    if (evaluated !== 0) {
-      for (const listener of this.#listeners) listener.state(evaluated, found, vector, environment);
+    if (found !== 0) {
       this.open &= ~found;
       eachOf(found, decided);
     }
@@ -90,42 +85,53 @@ export class StateClaims<V extends Vocabulary> {
 
   /** Which of these claims a state decides. */
   decidedBy(claims: number, vector: ArrayLike<number>, environment: number): number {
-    const projected = this.#projected;
-    const observed = this.#observed;
-    const size = this.#size;
-    projected[size] = observed[size] = this.#environments.historyValues[environment]!;
-    for (let i = 0; i < size; i++) {
-      observed[i] = this.#cells.tables[i]!.observation[vector[i]!]!;
-      projected[i] = this.#observations.projection[observed[i]!]!;
-    }
-    const closedByProjections = Math.max(0, this.#byProjections.get(projected));
-    this.#closedByProjections = closedByProjections;
-    this.#evaluated = claims & ~closedByProjections;
-    if (this.#evaluated === 0) return 0;
-    const closedByObservations = Math.max(0, this.#byObservations.get(observed));
-    this.#evaluated &= ~closedByObservations;
-    if (this.#evaluated === 0) return 0;
+    this.#setKeys(vector, environment);
+    this.#closedByProjections = Math.max(0, this.#byProjections.get(this.#projected));
+    let left = claims & ~this.#closedByProjections;
+    if (left !== 0) left &= ~Math.max(0, this.#byObservations.get(this.#observed));
+    if (left === 0) return 0;
 
-    let found = 0;
-    const predicates = this.#predicates;
-    const { lastRead } = predicates;
-    predicates.setState(vector, environment);
-    let byProjections = closedByProjections;
-    let byObservations = closedByObservations;
-    for (let left = this.#evaluated; left !== 0; left &= left - 1) {
+    const situation: Situation = { vector, environment };
+    const { lastRead } = this.#predicates;
+    let [found, byProjections, byObservations] = [0, 0, 0];
+    for (; left !== 0; left &= left - 1) {
       const claim = 31 - Math.clz32(left & -left);
-      const isDecisive = predicates.ofState(claim) === (this.#claims[claim]!.kind !== "always");
+      const isDecisive = this.#predicates.ask(claim, situation) === (this.#claims[claim]!.kind !== "always");
       if (isDecisive) found |= 1 << claim;
       else if (lastRead.environment) this.dependsOnFaults = true;
       else if (lastRead.inbox) continue;
       else if (lastRead.state) byObservations |= 1 << claim;
       else byProjections |= 1 << claim;
     }
-    if (byObservations !== closedByObservations && this.#byObservations.size < maxStored)
-      this.#byObservations.set(observed, byObservations);
-    if (byProjections !== closedByProjections) this.#byProjections.set(projected, byProjections);
-    this.#closedByProjections = byProjections;
+    this.#closedByProjections |= byProjections;
+    if ((byProjections | byObservations) === 0) return found;
+    this.#store(byProjections, byObservations);
+    for (const image of situation.renamed ?? []) {
+      this.#setKeys(image.vector, image.environment);
+      this.#store(byProjections, byObservations);
+    }
     return found;
+  }
+
+  #setKeys(vector: ArrayLike<number>, environment: number): void {
+    const projected = this.#projected;
+    const observed = this.#observed;
+    const size = this.#size;
+    projected[size] = observed[size] = this.#environments.historyValues[environment]!;
+    if (this.variantOf !== null) projected[size + 1] = observed[size + 1] = this.variantOf(vector);
+    for (let i = 0; i < size; i++) {
+      observed[i] = this.#cells.tables[i]!.observation[vector[i]!]!;
+      projected[i] = this.#observations.projection[observed[i]!]!;
+    }
+  }
+
+  /** Stores that some more claims decide nothing in states with the current keys. */
+  #store(byProjections: number, byObservations: number): void {
+    const add = (map: VectorMap, key: Int32Array, claims: number): void =>
+      void map.set(key, Math.max(0, map.get(key)) | claims);
+    if (byProjections !== 0) add(this.#byProjections, this.#projected, byProjections);
+    if (byObservations !== 0 && this.#byObservations.size < maxStored)
+      add(this.#byObservations, this.#observed, byObservations);
   }
 
   /**
@@ -136,13 +142,10 @@ export class StateClaims<V extends Vocabulary> {
    * under a partition, predicates took two fifths of the time without this.
    */
   answer(claims: number, vector: ArrayLike<number>, environment: number): number {
-    const known = this.#answers.get(vector, environment, claims);
-    const found = known >= 0 ? known : this.decidedBy(claims, vector, environment);
-    if (known < 0) this.#answers.setLast(found);
-    for (let i = 0; i < this.#listeners.length; i++) {
-      const listener = this.#listeners[i]!;
-      if (known < 0 || listener.needsEveryState) listener.state(claims, found, vector, environment);
-    }
+    const known = this.#answers.get(vector, environment, claims, this.variantOf?.(vector) ?? 0);
+    if (known >= 0) return known;
+    const found = this.decidedBy(claims, vector, environment);
+    this.#answers.setLast(found);
     return found;
   }
 }

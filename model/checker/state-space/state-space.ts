@@ -56,6 +56,9 @@ export interface SuccessorVisitor {
   global(kind: GlobalTransition, index: number, next: Int32Array, environment: number): void;
 }
 
+/** Takes an initial state. `violated` has a bit for each claim that one of the start steps before it violates. */
+export type TakeInitial = (vector: Int32Array, environment: number, violated: number) => void;
+
 /**
  * The state space: its initial states and the successors of every state. A state
  * is a vector of cells, one for each position, and an environment.
@@ -113,6 +116,7 @@ export class StateSpace<V extends Vocabulary> {
       environment: false,
       history: false,
       world: false,
+      step: false,
       inboxAt: () => [],
     };
     this.name = model.protocol.name;
@@ -121,9 +125,16 @@ export class StateSpace<V extends Vocabulary> {
     this.protocol = new ProtocolCache(model, configurations);
     this.environments = new Environments(scenario, cuts);
     this.observations = new Observations(this.protocol, readSet);
-    this.evaluator = new ClaimEvaluator(claims, this.size, this.environments, this.observations, readSet);
-    this.cells = new Cells(model, scenario, this.protocol, this.observations, (position, before, after) =>
-      this.evaluator.changeOf(position, before, after),
+    this.evaluator = new ClaimEvaluator(
+      claims,
+      this.protocol,
+      this.size,
+      this.environments,
+      this.observations,
+      readSet,
+    );
+    this.cells = new Cells(model, scenario, this.protocol, this.observations, (position, before, after, call, sent) =>
+      this.evaluator.changeOf(position, before, after, call, sent),
     );
     this.evaluator.attach(this.cells);
     this.#cutMessagesWait = scenario.cutMessages === "wait";
@@ -149,14 +160,14 @@ export class StateSpace<V extends Vocabulary> {
   }
 
   /** Calls `take` for every initial state, for some perhaps more than once, and yields after each, since there may be many. */
-  *initial(take: (vector: Int32Array, environment: number) => void): Generator<void, void> {
+  *initial(take: TakeInitial): Generator<void, void> {
     const histories = this.evaluator.historyValues.initial();
     for (let configuration = 0; configuration < this.protocol.configurations.length; configuration++) {
       const environment = this.environments.initial(configuration, histories);
       for (const cells of this.cells.waiting(configuration)) {
         const vector = Int32Array.from(cells);
-        if (this.scenario.start === "staggered") take(vector, environment);
-        else yield* this.#startFrom(0, vector, environment, take);
+        if (this.scenario.start === "staggered") take(vector, environment, 0);
+        else yield* this.#startFrom(0, vector, environment, 0, take);
       }
     }
   }
@@ -166,10 +177,11 @@ export class StateSpace<V extends Vocabulary> {
     position: number,
     vector: Int32Array,
     environment: number,
-    take: (vector: Int32Array, environment: number) => void,
+    violated: number,
+    take: TakeInitial,
   ): Generator<void, void> {
     if (position === this.size) {
-      take(vector, environment);
+      take(vector, environment, violated);
       yield;
       return;
     }
@@ -182,12 +194,9 @@ export class StateSpace<V extends Vocabulary> {
       const sends = code[at + 4]!;
       for (let j = 0; j < sends; j++)
         this.#send(next, code[at + transitionHeader + 2 * j]!, code[at + transitionHeader + 2 * j + 1]!);
-      yield* this.#startFrom(
-        position + 1,
-        next,
-        change === 0 ? environment : this.evaluator.afterChange(environment, change),
-        take,
-      );
+      const after = change === 0 ? environment : this.evaluator.afterChange(environment, change);
+      const violatedNow = this.evaluator.violatedByStart(change, vector, next, after);
+      yield* this.#startFrom(position + 1, next, after, violated | violatedNow, take);
       at += transitionHeader + 2 * sends;
     }
   }

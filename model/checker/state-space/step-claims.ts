@@ -3,10 +3,10 @@ import type { Claim } from "../../../spec/claim.ts";
 import type { Vocabulary } from "../../../spec/vocabulary.ts";
 import { eachOf } from "../util/int-arrays.ts";
 import { PairMap } from "../util/int-maps.ts";
-import { type Decided, type EvaluationListener, isAboutSteps } from "./claims.ts";
+import { type Decided, isAboutSteps } from "./claims.ts";
 import type { Environments } from "./environments.ts";
 import type { Change } from "./observations.ts";
-import type { Predicates } from "./predicates.ts";
+import type { Predicates, Situation } from "./predicates.ts";
 
 /**
  * The claims about steps. Sets of claims are numbers with a bit for each claim.
@@ -31,13 +31,12 @@ export class StepClaims<V extends Vocabulary> {
   readonly #hasHistories: boolean;
   readonly #environments: Environments;
   readonly #predicates: Predicates<V>;
-  readonly #listeners: readonly EvaluationListener[];
+  /** By change: the same change without its call; 0 if its observations are equal. */
+  readonly #plain: readonly number[];
   /** By change: the claims that are closed for it. Change 0 is none at all. */
   readonly #closed: number[] = [-1];
   /** By values of all history variables and change: the claims that are closed for both together. */
   readonly #closedWithHistory = new PairMap();
-  /** The claims that were evaluated on the last step, because no answer was stored. */
-  #evaluated = 0;
 
   constructor(
     claims: readonly Claim<V>[],
@@ -45,14 +44,14 @@ export class StepClaims<V extends Vocabulary> {
     hasHistories: boolean,
     environments: Environments,
     predicates: Predicates<V>,
-    listeners: readonly EvaluationListener[],
+    plain: readonly number[],
   ) {
     this.#claims = claims;
     this.#changes = changes;
     this.#hasHistories = hasHistories;
     this.#environments = environments;
     this.#predicates = predicates;
-    this.#listeners = listeners;
+    this.#plain = plain;
   }
 
   /** Replaces the claims that are open. */
@@ -70,10 +69,10 @@ export class StepClaims<V extends Vocabulary> {
   /** See {@link ClaimEvaluator.closedChanges}. */
   *closedChanges(): Generator<readonly [change: Change, historyValues: number, claims: number], void> {
     for (let i = 1; i < this.#changes.length; i++) {
-      if (this.#closed[i] !== 0) yield [this.#changes[i]!, -1, this.#closed[i]!];
+      if (this.#closed[i] !== 0 && this.#plain[i] === i) yield [this.#changes[i]!, -1, this.#closed[i]!];
     }
     for (const [historyValues, change, claims] of this.#closedWithHistory.entries()) {
-      if (claims !== 0) yield [this.#changes[change]!, historyValues, claims];
+      if (claims !== 0 && this.#plain[change] === change) yield [this.#changes[change]!, historyValues, claims];
     }
   }
 
@@ -86,7 +85,7 @@ export class StepClaims<V extends Vocabulary> {
 
   /** See {@link ClaimEvaluator.isClosedFor}. */
   isClosedFor(change: number): boolean {
-    return change === 0 || (!this.#hasHistories && (this.open & ~this.#closed[change]!) === 0);
+    return change === 0 || (!this.#movesHistories(change) && (this.open & ~this.#closed[change]!) === 0);
   }
 
   /** See {@link ClaimEvaluator.evaluateStep}. */
@@ -98,10 +97,6 @@ export class StepClaims<V extends Vocabulary> {
     decided: Decided,
   ): void {
     const violated = this.violatedBy(this.open, change, before, vector, environment);
-    const evaluated = this.#evaluated;
-    if (evaluated === 0) return;
-    for (const listener of this.#listeners)
-      listener.step(evaluated, violated, this.#changes[change]!, before, vector, environment);
     if (violated !== 0) this.setOpen(this.open & ~violated);
     eachOf(violated, decided);
   }
@@ -114,33 +109,58 @@ export class StepClaims<V extends Vocabulary> {
     vector: ArrayLike<number>,
     environment: number,
   ): number {
-    const record = this.#changes[change]!;
     const historyValues = this.#environments.historyValues[environment]!;
-    const closedBefore = this.#closedWithHistory.bits(historyValues, change);
-    const predicates = this.#predicates;
-    const { lastRead } = predicates;
-    let closed = closedBefore;
+    let left = claims & ~this.#closed[change]! & ~this.#closedWithHistory.bits(historyValues, change);
+    const situation: Situation = {
+      vector,
+      environment,
+      step: { before, change: this.#changes[change]!, number: change },
+    };
+    const { lastRead } = this.#predicates;
     let violated = 0;
-    predicates.setStep(before, vector, environment);
-    this.#evaluated = claims & ~this.#closed[change]! & ~closed;
-    for (let left = this.#evaluated; left !== 0; left &= left - 1) {
+    for (; left !== 0; left &= left - 1) {
       const claim = 31 - Math.clz32(left & -left);
-      if (!predicates.ofStep(claim, record)) violated |= 1 << claim;
+      if (!this.#predicates.ask(claim, situation)) violated |= 1 << claim;
       else if (!lastRead.world && !lastRead.inbox) {
-        if (lastRead.history) closed |= 1 << claim;
-        else this.#closed[change]! |= 1 << claim;
+        for (const alike of [situation, ...(situation.renamed ?? [])]) this.#close(1 << claim, alike);
       }
     }
     this.#updateDue(change, true);
-    if (closed !== closedBefore) this.#closedWithHistory.set(historyValues, change, closed);
+    return violated;
+  }
+
+  /** Closes a claim for a change. A checkpoint holds only changes without calls, so it is closed for that one too. */
+  #close(claim: number, { step, environment }: Situation): void {
+    const { lastRead } = this.#predicates;
+    const plain = lastRead.step ? 0 : this.#plain[step!.number]!;
+    const values = this.#environments.historyValues[environment]!;
+    for (const change of plain === 0 ? [step!.number] : [step!.number, plain]) {
+      if (lastRead.history)
+        this.#closedWithHistory.set(values, change, this.#closedWithHistory.bits(values, change) | claim);
+      else this.#closed[change]! |= claim;
+      this.#updateDue(change);
+    }
+  }
+
+  /** See {@link ClaimEvaluator.violatedByStart}. */
+  violatedByStart(claims: number, change: number, before: Int32Array, vector: Int32Array, environment: number): number {
+    const situation = { vector, environment, step: { before, change: this.#changes[change]!, number: change } };
+    let violated = 0;
+    eachOf(claims, (claim) => {
+      if (!this.#predicates.askUntested(claim, situation)) violated |= 1 << claim;
+    });
     return violated;
   }
 
   /** See {@link ClaimEvaluator.holdsAnywhere}. */
   holdAnywhere(before: number, after: number): boolean {
     return this.#claims.every(
-      (claim, number) => !isAboutSteps(claim) || this.#predicates.holdsAnywhere(number, { before, after }),
+      (claim, number) => !isAboutSteps(claim) || this.#predicates.holdsAnywhere(number, before, after),
     );
+  }
+
+  #movesHistories(change: number): boolean {
+    return this.#hasHistories && this.#plain[change] !== 0;
   }
 
   #updateDue(change: number, wasEvaluated = false): void {
@@ -149,7 +169,7 @@ export class StepClaims<V extends Vocabulary> {
       longer.set(this.due);
       this.due = longer;
     }
-    const isEachTime = wasEvaluated || this.due[change] === 2 || this.#hasHistories;
+    const isEachTime = wasEvaluated || this.due[change] === 2 || this.#movesHistories(change);
     const due = this.isClosedFor(change) ? 0 : isEachTime ? 2 : 1;
     if (this.due[change] !== due) this.dueVersion++;
     this.due[change] = due;

@@ -8,7 +8,7 @@ import type { StateSpace, SuccessorVisitor } from "./state-space.ts";
 export interface SuccessorSink {
   /**
    * Called for each successor. `next` is overwritten after the call; `change` is the
-   * number of the change of the process's observation, or 0 if it is the same.
+   * number of the change, or 0 if nothing reads it.
    */
   take(next: Int32Array, environment: number, change: number, transition: TransitionId): void;
   /** Called for a successor beyond a bound: `next` as in `take`, or `null` if the acting process alone exceeds the bound. */
@@ -86,4 +86,24 @@ export class SuccessorEnumerator<V extends Vocabulary> implements SuccessorVisit
       this.#sink.take(next, after, change, transition);
     }
   }
+}
+
+/** The steps from a state that violate a claim about steps. States have the environment behind the cells. */
+export function listViolatingSteps<V extends Vocabulary>(
+  space: StateSpace<V>,
+  state: Int32Array,
+  claim: number,
+): readonly { readonly transition: TransitionId; readonly after: Int32Array }[] {
+  const steps: { transition: TransitionId; after: Int32Array; change: number }[] = [];
+  const visitor = new SuccessorEnumerator(space, {
+    take: (next, environment, change, transition) => {
+      if (change !== 0) steps.push({ transition, after: Int32Array.of(...next, environment), change });
+    },
+    beyond: () => {},
+  });
+  const { evaluator, size } = space;
+  space.expand(state.subarray(0, size), state[size]!, visitor);
+  return steps.filter(
+    ({ change, after }) => evaluator.violatedByStep(1 << claim, change, state, after, after[size]!) !== 0,
+  );
 }

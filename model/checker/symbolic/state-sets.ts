@@ -66,8 +66,11 @@ export class StateSets<V extends Vocabulary> {
   *findingInitial(): Generator<false, States> {
     const initial: States = new Map();
     let given = 0;
-    for (const _ of this.space.initial((cells, environment) => {
+    for (const _ of this.space.initial((cells, environment, violated) => {
       this.#refuseBeyond(cells);
+      this.space.evaluator.decide(violated, (claim) => {
+        this.decisions.push({ claim, depth: 0, state: Int32Array.of(...cells, environment), before: null });
+      });
       const root = this.diagrams.single(this.fields.vectorOf(cells));
       initial.set(environment, this.diagrams.union(initial.get(environment) ?? none, root));
     })) {

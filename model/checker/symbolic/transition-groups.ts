@@ -8,7 +8,7 @@ import {
   type TransitionKind,
   transitionKinds,
 } from "../semantics/transition-kinds.ts";
-import { consumedBy, type Transition, Transitions } from "../semantics/transitions.ts";
+import { consumedBy, sentBeforeCrash, type Transition, Transitions } from "../semantics/transitions.ts";
 import type { StateSpace } from "../state-space/state-space.ts";
 import type { Relation, Relations, Targets } from "./relations.ts";
 import type { VectorLayout } from "./state-vector.ts";
@@ -127,7 +127,8 @@ export class TransitionGroups<V extends Vocabulary> {
     const sends = isBeyond ? [] : [...transition.sends].sort(([a], [b]) => a - b);
     const after = isBeyond ? core : this.#fields.core(position, target);
     const { observation } = cells.tables[position]!;
-    const change = isBeyond ? 0 : evaluator.changeOf(position, observation[core]!, observation[after]!);
+    const [was, is] = [observation[core]!, observation[after]!];
+    const change = isBeyond ? 0 : evaluator.changeOf(position, was, is, transition.call, sentBeforeCrash(transition));
     const key = [kind, position, transition.from, envelope, isBeyond, change, toSelf.join("."), sends.join(";")].join(
       "/",
     );

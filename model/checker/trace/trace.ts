@@ -5,7 +5,8 @@ import type { Event } from "../../../spec/event.ts";
 import type { Model } from "../../../spec/model.ts";
 import { fromJson, toJson } from "../../../spec/values.ts";
 import type { Vocabulary } from "../../../spec/vocabulary.ts";
-import type { ProcessSnapshot, Snapshot, Trace, TraceStep } from "../semantics/trace-types.ts";
+import { eventOf } from "../semantics/step-action.ts";
+import type { ProcessSnapshot, Snapshot, StepAction, Trace, TraceStep } from "../semantics/trace-types.ts";
 import { actionOf, snapshotOf, type TakenAction } from "../state-space/snapshots.ts";
 import type { StateSpace } from "../state-space/state-space.ts";
 import { canonical } from "../util/canonical-json.ts";
@@ -27,7 +28,7 @@ export function retaken<V extends Vocabulary>({ protocol, epochs }: Model<V>, tr
   let before = trace.initial;
   for (const step of trace.steps) {
     const { action, after, effects } = step;
-    const event = eventOf<V>(step);
+    const event = findEvent(step);
     if (event !== null && "process" in action) {
       const self = action.process;
       const was = processIn(before.processes, self);
@@ -55,20 +56,9 @@ export function retaken<V extends Vocabulary>({ protocol, epochs }: Model<V>, tr
 }
 
 /** The event that the reducer received, or null if it received none, or booted first. */
-function eventOf<V extends Vocabulary>({ action }: TraceStep): Event<V> | null {
-  switch (action.type) {
-    case "start":
-      return { type: "start" };
-    case "deliver":
-    case "duplicate":
-      return { type: "receive", from: action.from, message: action.message as V["Message"] };
-    case "timeout":
-      return { type: "timeout", timer: action.timer as V["Timer"] };
-    case "request":
-      return { type: "request", request: action.request as V["Request"] };
-    default:
-      return null;
-  }
+function findEvent({ action }: TraceStep): Event | null {
+  const isCall = ["start", "deliver", "duplicate", "timeout", "request"].includes(action.type);
+  return isCall ? eventOf(action as StepAction) : null;
 }
 
 function processIn(processes: readonly ProcessSnapshot[], self: number): ProcessSnapshot {

@@ -24,6 +24,17 @@ export class ProtocolError extends InputError {
   }
 }
 
+/** A reduction cannot be used for one claim. It may still suit the others. */
+export class ClaimRefusal extends InputError {
+  /** The name of the claim, or of the witness. */
+  readonly claim: string;
+
+  constructor(code: string, claim: string, message: string) {
+    super(code, message);
+    this.claim = claim;
+  }
+}
+
 /** The text of any thrown value, even if its own methods throw. */
 export function said(error: unknown): string {
   try {

@@ -6,8 +6,9 @@ import type { Circumstances, Hazard } from "../../../spec/crisis.ts";
 import type { Model } from "../../../spec/model.ts";
 import { dropUndefined } from "../../../spec/values.ts";
 import type { Cluster, Configuration, ProcessId } from "../../../spec/vocabulary.ts";
-import type { Faults, View, World } from "../../../spec/world.ts";
+import type { Faults, StepView, View, World } from "../../../spec/world.ts";
 import { type Action, canonical, type Snapshot, type Trace, type TraceStep } from "../../checker/index.ts";
+import { eventOf } from "../../checker/semantics/step-action.ts";
 import { clusterOf, type Journal, listOf } from "./logs.ts";
 import type { Merged } from "./merge-logs.ts";
 import type { LoggedEvent } from "./replay-log.ts";
@@ -189,16 +190,20 @@ class Court {
     const after = viewAfter(this.#model, item);
     this.#views.set(item.process, after);
     this.#faults = faultsAfter(this.#faults, item);
-    if (before.status === after.status && canonical(before.state ?? null) === canonical(after.state ?? null))
-      return true;
-    if (claim.history !== undefined) this.#history = claim.history.next(this.#history, before, after);
+    const isChange =
+      before.status !== after.status || canonical(before.state ?? null) !== canonical(after.state ?? null);
+    if (isChange && claim.history !== undefined) this.#history = claim.history.next(this.#history, before, after);
     const world: World = {
       processes: [...this.#views.values()],
       history: this.#history,
       faults: this.#faults,
       partitioned: false,
     };
-    if (claim.kind === "everyStep" || claim.kind === "monotone") return claim.holds(before, after, world);
+    if (claim.kind === "everyStep" || claim.kind === "monotone") {
+      const step =
+        item.kind === "taken" ? { event: eventOf(item.action), effects: item.effects } : { event: null, effects: [] };
+      return claim.holds(before, after, world, step as StepView);
+    }
     if (claim.kind === "always") return claim.holds(world);
     return claim.kind === "never" ? !claim.holds(world) : true;
   }

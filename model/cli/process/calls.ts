@@ -37,7 +37,7 @@ const ofModel: Functions = {
   processName: ["process", "configuration"],
 };
 const ofClaims: Functions = { holds: ["world"], calls: ["world"] };
-const ofStepClaims: Functions = { holds: ["before", "after", "world"] };
+const ofStepClaims: Functions = { holds: ["before", "after", "world", "step"] };
 const ofHistories: Functions = { next: ["history", "before", "after"], rename: ["history"], shift: ["history"] };
 const ofValues: Functions = {
   state: ["state"],

@@ -69,8 +69,10 @@ export class Stepper {
     const { space } = stage;
     this.stage = stage;
     space.evaluator.reopen();
-    const first = new RandomWalker(space).begin((count) => (this.beginning[this.beginning.length] = choose(count)));
+    const walker = new RandomWalker(space);
+    const first = walker.begin((count) => (this.beginning[this.beginning.length] = choose(count)));
     this.states = [first];
+    space.evaluator.decide(walker.violatedAtStart, this.#decide);
     space.evaluator.evaluateState(first, first[space.size]!, this.#decide);
   }
 

@@ -8,7 +8,11 @@ import type { Invitation } from "./vocabulary.ts";
 const aGroupHasMembers: StateClaim<Invitation> = sometimes<Invitation>(
   "a group has members",
   ({ processes }) => processes.some(({ status, state }) => status === "up" && state.role === "member"),
-  { words: "A process belongs to the group of another one.", formula: "EF ∃p, q, g: q ≠ p ∧ member(p, q, g)" },
+  {
+    words: "A process belongs to the group of another one.",
+    formula: "EF ∃p, q, g: q ≠ p ∧ member(p, q, g)",
+    relativeEpochs: true,
+  },
 );
 
 /** Claims that no group has two coordinators. */
@@ -38,6 +42,7 @@ export const membersAreKnown: StateClaim<Invitation> = always<Invitation>(
     under: everythingBut("amnesia", "lost write"),
     witness: aGroupHasMembers,
     source: "Garcia-Molina 1982, Invitation",
+    relativeEpochs: true,
   },
 );
 

@@ -11,7 +11,7 @@ const source = "Itai and Rodeh, 1990, after Fokkink and Pang, 2006";
 const oneIsPassive = sometimes<ItaiRodeh>(
   "one is passive",
   ({ processes }) => processes.some(({ state }) => state?.role === "passive"),
-  { words: "A process has met a higher identity.", formula: "EF ∃p: passive(p)" },
+  { words: "A process has met a higher identity.", formula: "EF ∃p: passive(p)", relativeEpochs: true },
 );
 
 /** Shows that processes can draw the same identity. */
@@ -19,7 +19,7 @@ const theyDrawAgain: Claim<ItaiRodeh> = sometimes<ItaiRodeh>(
   "they draw again",
   ({ processes }) =>
     processes.some(({ inbox }) => inbox.some(({ message }) => message.type === "identity" && !message.unique)),
-  { words: "Two processes have drawn the same identity.", formula: "EF ∃m: ¬unique(m)" },
+  { words: "Two processes have drawn the same identity.", formula: "EF ∃m: ¬unique(m)", relativeEpochs: true },
 );
 
 /** Claims that as long as no process is elected, at least one still can be: not all become passive. */
@@ -33,6 +33,7 @@ export function somebodyStaysInTheRunning(under: readonly Crisis[]): Claim<ItaiR
       under,
       witness: oneIsPassive,
       source,
+      relativeEpochs: true,
     },
   );
 }
@@ -48,6 +49,7 @@ export function theElectedIsTheLast(under: readonly Crisis[]): Claim<ItaiRodeh> 
       under,
       witness: somebodyLeads,
       source,
+      relativeEpochs: true,
     },
   );
 }
@@ -85,7 +87,13 @@ export function itaiRodehClaimsWith({ rounds, uncounted }: ItaiRodehParameters):
 export const somebodyIsElected: LivenessClaim<ItaiRodeh> = eventually<ItaiRodeh>(
   "somebody is elected",
   ({ processes }) => processes.some(leads),
-  { words: "In the end a process is elected.", formula: "◇ ∃p: elected(p)", under: [calm], source },
+  {
+    words: "In the end a process is elected.",
+    formula: "◇ ∃p: elected(p)",
+    under: [calm],
+    source,
+    relativeEpochs: true,
+  },
 );
 
 /** Whether a process may still be elected. */

@@ -35,6 +35,7 @@ export const leadersWereGranted: StateClaim<Lease> = always<Lease>(
     formula: "□ ∀p: leader(p) = p ⇒ epoch(p) ≤ epoch(grantor)",
     under: everythingBut("amnesia", "lost write"),
     witness: somebodyLeads,
+    relativeEpochs: true,
   },
 );
 
@@ -48,6 +49,7 @@ export const grantsAreNumberedUpwards: StepClaim<Lease> = monotone<Lease>(
     under: everythingBut("amnesia", "lost write"),
     witness: somebodyLeads,
     source: "Chubby (Burrows, 2006), section 2.4: sequencers, so that whoever is written to can refuse a former holder",
+    relativeEpochs: true,
   },
 );
 
@@ -61,6 +63,7 @@ export const theLeasePassesOn: StateClaim<Lease> = sometimes<Lease>(
     formula: "EF ∃p: leader(p) = p ∧ epoch(p) > 1",
     under: [leaderCrash],
     needs: crashOfCandidate,
+    relativeEpochs: true,
   },
 );
 

@@ -64,6 +64,7 @@ export const leadersHaveAMajority: StateClaim<OmniPaxos> = always<OmniPaxos>(
     formula: "□ ∀p: leader(p) = p ⇒ |{q: ballot(q) ≥ ballot(p)}| > n / 2",
     under: everythingBut("amnesia", "lost write"),
     witness: somebodyLeads,
+    relativeEpochs: true,
   },
 );
 
@@ -95,6 +96,7 @@ export const candidatesAreConnected: StepClaim<OmniPaxos> = everyStep<OmniPaxos>
         under: [leaderCrash],
       },
     ),
+    relativeEpochs: true,
   },
 );
 
@@ -122,6 +124,7 @@ export const followedLeadersStay: StepClaim<OmniPaxos> = everyStep<OmniPaxos>(
     ],
     witness: somebodyLeads,
     source: "Ng, Haridi and Carbone 2023",
+    relativeEpochs: true,
   },
 );
 
@@ -135,6 +138,7 @@ export const nobodyIsDeposed: StepClaim<OmniPaxos> = everyStep<OmniPaxos>(
     under: [calm, reorderedMessages, missingLink],
     witness: somebodyLeads,
     source: "Ng, Haridi and Carbone 2023",
+    relativeEpochs: true,
   },
 );
 

@@ -14,7 +14,7 @@ const aDiskThatKeeps = everythingBut("amnesia", "lost write");
 const somethingIsCommitted: StateClaim<RaftLog> = sometimes<RaftLog>(
   "something is committed",
   (world) => world.processes.some(({ state }) => state !== undefined && state.commitIndex > 0),
-  { words: "A process knows an entry to be committed.", formula: "EF ∃p: commitIndex(p) > 0" },
+  { words: "A process knows an entry to be committed.", formula: "EF ∃p: commitIndex(p) > 0", relativeEpochs: true },
 );
 
 /** Election Safety: at most one leader can be elected in a given term. */
@@ -45,6 +45,7 @@ export const leaderAppendOnly: StepClaim<RaftLog> = everyStep<RaftLog>(
       },
     ),
     source: "Ongaro and Ousterhout 2014, figure 3, Leader Append-Only",
+    relativeEpochs: true,
   },
 );
 
@@ -65,6 +66,7 @@ export const logMatching: StateClaim<RaftLog> = always<RaftLog>(
       },
     ),
     source: "Ongaro and Ousterhout 2014, figure 3, Log Matching",
+    relativeEpochs: true,
   },
 );
 
@@ -83,6 +85,7 @@ export const leaderCompleteness: StateClaim<RaftLog> = always<RaftLog, readonly 
     history: commits,
     witness: somethingIsCommitted,
     source: "Ongaro and Ousterhout 2014, figure 3, Leader Completeness",
+    relativeEpochs: true,
   },
 );
 
@@ -99,6 +102,7 @@ export const stateMachineSafety: StateClaim<RaftLog> = always<RaftLog, readonly 
     history: commits,
     witness: somethingIsCommitted,
     source: "Ongaro and Ousterhout 2014, figure 3, State Machine Safety",
+    relativeEpochs: true,
   },
 );
 
@@ -134,6 +138,7 @@ export const logLeadersWereElected: StateClaim<RaftLog> = always<RaftLog>(
     under: aDiskThatKeeps,
     witness: somebodyLeads as StateClaim<RaftLog>,
     source: "Ongaro and Ousterhout 2014, sections 5.2 and 6",
+    relativeEpochs: true,
   },
 );
 

@@ -16,6 +16,7 @@ const aChangeIsCommitted: StateClaim<RaftLog> = sometimes<RaftLog>(
     words: "A process knows that a configuration after the first one is committed.",
     formula: "EF ∃p: commitIndex(p) ≥ configuration(p)",
     under: [],
+    relativeEpochs: true,
   },
 );
 
@@ -37,6 +38,7 @@ export const commitsBeforeItChanges: StepClaim<RaftLog> = everyStep<RaftLog>(
     under: everythingBut(),
     witness: aChangeIsCommitted,
     source: "Ongaro on changes of one process at a time (raft-dev, July 2015)",
+    relativeEpochs: true,
   },
 );
 
@@ -58,6 +60,7 @@ export const changesOverlap: StepClaim<RaftLog> = everyStep<RaftLog>(
     under: everythingBut(),
     witness: aChangeIsCommitted,
     source: "Ongaro and Ousterhout 2014, section 6; Ongaro's thesis, section 4.1",
+    relativeEpochs: true,
   },
 );
 
@@ -85,6 +88,7 @@ export const newVotersHaveCaughtUp: StepClaim<RaftLog> = everyStep<RaftLog>(
     under: everythingBut("amnesia", "lost write"),
     witness: aChangeIsCommitted,
     source: "Ongaro's thesis, section 4.2.1",
+    relativeEpochs: true,
   },
 );
 

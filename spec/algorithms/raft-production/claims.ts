@@ -52,6 +52,7 @@ export const electedByVoters: StepClaim<RaftProduction> = everyStep<RaftProducti
     history: votes,
     witness: somebodyLeads,
     source: "Ongaro 2014, sections 3.4, 3.6.1 and 4.2.1",
+    relativeEpochs: true,
   },
 );
 
@@ -86,6 +87,7 @@ export const preVotesChangeNoTerm: StateClaim<RaftProduction> = always<RaftProdu
       },
     ),
     source: "Ongaro 2014, section 9.6",
+    relativeEpochs: true,
   },
 );
 
@@ -107,6 +109,7 @@ export const noTermWithoutPreVotes: StepClaim<RaftProduction> = everyStep<RaftPr
     needs: options({ preVote: true, transfer: false }),
     witness: somebodyLeads,
     source: "Ongaro 2014, section 9.6",
+    relativeEpochs: true,
   },
 );
 
@@ -138,6 +141,7 @@ export const whoHeardStays: StepClaim<RaftProduction> = everyStep<RaftProduction
       },
     ),
     source: "Ongaro 2014, section 4.2.3",
+    relativeEpochs: true,
   },
 );
 
@@ -161,6 +165,7 @@ export const learnersNeverLead: StateClaim<RaftProduction> = never<RaftProductio
     },
     witness: somebodyLeads,
     source: "Ongaro 2014, section 4.2.1",
+    relativeEpochs: true,
   },
 );
 
@@ -194,6 +199,7 @@ export const leaseReadsAreFresh: StateClaim<RaftProduction> = always<RaftProduct
       needs: options({ leaderLease: true }),
     }),
     source: "Ongaro 2014, section 6.4.1",
+    relativeEpochs: true,
   },
 );
 
@@ -227,6 +233,7 @@ export const heardLeadersStay: StepClaim<RaftProduction> = everyStep<RaftProduct
     needs: options({ preVote: true, checkQuorum: true, leaderLease: false }),
     witness: somebodyLeads,
     source: "Ongaro 2014, section 9.6",
+    relativeEpochs: true,
   },
 );
 

@@ -27,6 +27,7 @@ export const leadersAreNotRefused: StateClaim<RaftProduction> = never<RaftProduc
       under: [],
     }),
     source: "Ongaro 2014, sections 4.2.3 and 9.6",
+    relativeEpochs: true,
   },
 );
 
@@ -47,6 +48,7 @@ export const theElectedAreNotRefused: StateClaim<RaftProduction> = never<RaftPro
     formula: "□¬ ∃p, q: refused(q, p) ∧ votedFor(q) = p ∧ leader(q) = ⊥ ∧ log(q) ≤ log(p)",
     under: [],
     source: "Ongaro 2014, sections 4.2.3, 6.4.1 and 9.6",
+    relativeEpochs: true,
   },
 );
 

@@ -32,6 +32,7 @@ export const followedLeadersStay: StepClaim<RaftProduction> = everyStep<RaftProd
     formula: "□[step] ∀p: leader(p) = p ∧ |{q: leader(q) = p ∧ term(q) = term(p)}| > n / 2 ⇒ leader′(p) = p",
     under: [],
     source,
+    relativeEpochs: true,
   },
 );
 
@@ -44,6 +45,7 @@ export const aLeaderStays: LivenessClaim<RaftProduction> = eventuallyAlways<Raft
     formula: `◇□ ${followed}`,
     under: [],
     source,
+    relativeEpochs: true,
   },
 );
 
@@ -58,6 +60,7 @@ export const aLeaderStaysWhateverIsDrawn: LivenessClaim<RaftProduction> = eventu
     under: [],
     fairness: { durations: "none" },
     source,
+    relativeEpochs: true,
   },
 );
 
@@ -71,6 +74,7 @@ export const noLeaderStays: LivenessClaim<RaftProduction> = alwaysEventually<Raf
     under: [],
     fairness: { durations: "none" },
     source,
+    relativeEpochs: true,
   },
 );
 
@@ -83,6 +87,7 @@ export const aMajorityCanFollow: LivenessClaim<RaftProduction> = recoverable<Raf
     formula: `AG EF ${followed}`,
     under: [],
     source,
+    relativeEpochs: true,
   },
 );
 

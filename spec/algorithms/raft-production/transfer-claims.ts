@@ -24,6 +24,7 @@ const aTransferSucceeds: StateClaim<RaftProduction> = sometimes<RaftProduction>(
   {
     words: "A process that was told to stand for election leads, and the old leader does not know it yet.",
     formula: "EF ∃p, q: transferee(p) = q ∧ leader(q) = q",
+    relativeEpochs: true,
   },
 );
 
@@ -46,6 +47,7 @@ export const transfersEnd: LivenessClaim<RaftProduction> = leadsTo<RaftProductio
     under: [calm, leaderCrash, lostMessage],
     witness: aTransferSucceeds,
     source,
+    relativeEpochs: true,
   },
 );
 
@@ -71,6 +73,7 @@ export const transfersAreGivenUpCleanly: StepClaim<RaftProduction> = everyStep<R
       formula: "EF ∃p: transferee(p) ≠ ⊥",
     }),
     source,
+    relativeEpochs: true,
   },
 );
 

@@ -40,6 +40,7 @@ export const leadersWereElected: StateClaim<Raft> = always<Raft, readonly Vote[]
     history: votes,
     witness: somebodyLeads,
     source: "Ongaro and Ousterhout 2014, section 5.2",
+    relativeEpochs: true,
   },
 );
 
@@ -68,6 +69,7 @@ export const leadersAreUpToDate: StepClaim<Raft> = everyStep<Raft, readonly Vote
     history: votes,
     witness: somebodyLeads,
     source: "Ongaro and Ousterhout 2014, section 5.4.1",
+    relativeEpochs: true,
   },
 );
 
@@ -93,6 +95,7 @@ export const atMostOneRaftLeads: StateClaim<Raft> = always<Raft>(
     under: [calm, leaderCrash, crashAndReturn, lostMessage, duplicatedMessage, reorderedMessages],
     needs: { words: "logs that are equally up to date", isMet: logsEndAlike },
     witness: somebodyLeads,
+    relativeEpochs: true,
   },
 );
 

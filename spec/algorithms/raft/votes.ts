@@ -50,5 +50,6 @@ export const oneVotePerTerm: StateClaim<Raft> = always<Raft, readonly Vote[]>(
       { words: "A process votes for another one.", formula: "EF ∃p, t, c ≠ p: voted(p, t, c)", history: votes },
     ),
     source: "Ongaro and Ousterhout 2014, section 5.2",
+    relativeEpochs: true,
   },
 );

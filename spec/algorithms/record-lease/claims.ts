@@ -27,6 +27,7 @@ export const leadersWereWritten: StateClaim<RecordLease> = always<RecordLease>(
     formula: "□ ∀p: leader(p) = p ⇒ epoch(p) ≤ epoch(record)",
     under: everythingBut("amnesia", "lost write"),
     witness: somebodyLeads,
+    relativeEpochs: true,
   },
 );
 
@@ -39,6 +40,7 @@ export const recordedEpochsGrow: StepClaim<RecordLease> = monotone<RecordLease>(
     formula: "□ epoch′(record) ≥ epoch(record)",
     under: everythingBut("amnesia", "lost write"),
     witness: somebodyLeads,
+    relativeEpochs: true,
   },
 );
 
@@ -63,6 +65,7 @@ export const theRecordPassesOn: StateClaim<RecordLease> = sometimes<RecordLease,
     under: [leaderCrash],
     needs: crashOfCandidate,
     history: leadersSoFar,
+    relativeEpochs: true,
   },
 );
 

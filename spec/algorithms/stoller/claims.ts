@@ -70,6 +70,7 @@ export const followersFollowWinners: StateClaim<Stoller> = always<Stoller>(
       { words: "A process follows the winner of an election.", formula: "EF ∃p, q, e: follows(p, q, e)" },
     ),
     source: "Stoller 1997: Leader is sent to those that acknowledged, and counts in the election for which they wait",
+    relativeEpochs: true,
   },
 );
 

@@ -55,7 +55,7 @@ function aboutWhatIsChosen<V extends WithSynod>(
   const somethingIsChosen = sometimes<V, readonly Vote[]>(
     "a value is chosen",
     (world) => chosenIn(world.history, anyOf(world)).length > 0,
-    { words: "A quorum accepts a proposal.", formula: "EF ∃e, b, v: chosen(e, b, v)", history },
+    { words: "A quorum accepts a proposal.", formula: "EF ∃e, b, v: chosen(e, b, v)", history, relativeEpochs: true },
   );
   const about = { under: whereDisksAreKept, history, witness: somethingIsChosen };
   return {
@@ -70,6 +70,7 @@ function aboutWhatIsChosen<V extends WithSynod>(
         words: "The same synod never chooses two values, whatever its learners know.",
         formula: "□ ∀e, b, c, v, w: chosen(e, b, v) ∧ chosen(e, c, w) ⇒ v = w",
         source: "Lamport 2001, section 2.1",
+        relativeEpochs: true,
       },
     ),
     chosenStaysChosen: always<V, readonly Vote[]>(
@@ -85,6 +86,7 @@ function aboutWhatIsChosen<V extends WithSynod>(
         words: "Once a value is chosen, every proposal with a higher number has that value.",
         formula: "□ ∀e, b, c, v, w: chosen(e, b, v) ∧ issued(e, c, w) ∧ c > b ⇒ v = w",
         source: "Lamport 2001, section 2.2, P2b",
+        relativeEpochs: true,
       },
     ),
     onlyChosenIsLearned: always<V, readonly Vote[]>(
@@ -99,6 +101,7 @@ function aboutWhatIsChosen<V extends WithSynod>(
         words: "If a process has learned that a proposal is chosen, a quorum has accepted it in its ballot.",
         formula: "□ ∀p, e, b, v: learned(p, e, b, v) ⇒ ∃Q ∈ phase2: ∀q ∈ Q: accepted(q, e, b, v)",
         source: "Lamport 2001, section 2.1",
+        relativeEpochs: true,
       },
     ),
   };
@@ -114,6 +117,7 @@ function aboutProposals<V extends WithSynod>(
       words: "A process issues a proposal.",
       formula: "EF ∃e, b, v: issued(e, b, v)",
       history,
+      relativeEpochs: true,
     },
   );
   const somebodyTakesOver = sometimes<V, readonly Vote[]>(
@@ -124,6 +128,7 @@ function aboutProposals<V extends WithSynod>(
       formula: "EF ∃e, b, v: issued(e, b, v) ∧ owner(b) ≠ v",
       under: [leaderCrash],
       history,
+      relativeEpochs: true,
     },
   );
   return {
@@ -143,6 +148,7 @@ function aboutProposals<V extends WithSynod>(
         history,
         witness: somebodyProposes,
         source: "Lamport 2001, section 2.1",
+        relativeEpochs: true,
       },
     ),
     oneValuePerBallot: always<V, readonly Vote[]>(
@@ -156,6 +162,7 @@ function aboutProposals<V extends WithSynod>(
         history,
         witness: somebodyProposes,
         source: "Lamport 1998, section 2.1, B1",
+        relativeEpochs: true,
       },
     ),
     valueRule: always<V, readonly Vote[]>(
@@ -170,6 +177,7 @@ function aboutProposals<V extends WithSynod>(
         history,
         witness: somebodyTakesOver,
         source: "Lamport 2001, section 2.2, P2c; Lamport 1998, section 2.1, B3",
+        relativeEpochs: true,
       },
     ),
   };
@@ -189,7 +197,11 @@ function aboutPromises<V extends WithSynod>(
         const ballot = promised(view) ?? 0;
         return ballot > 0 && ownerOf(view.cluster.processes, ballot) !== view.process;
       }),
-    { words: "An acceptor promises a ballot of another process.", formula: "EF ∃p: owner(promised(p)) ≠ p" },
+    {
+      words: "An acceptor promises a ballot of another process.",
+      formula: "EF ∃p: owner(promised(p)) ≠ p",
+      relativeEpochs: true,
+    },
   );
   return {
     promisesAreKept: everyStep<V>(
@@ -208,6 +220,7 @@ function aboutPromises<V extends WithSynod>(
         under: everythingBut(),
         witness: somebodyPromises,
         source: "Lamport 2001, section 2.2, P1a",
+        relativeEpochs: true,
       },
     ),
     promisesNeverGoBack: everyStep<V>(
@@ -224,6 +237,7 @@ function aboutPromises<V extends WithSynod>(
         under: whereDisksAreKept,
         witness: somebodyPromises,
         source: "Lamport 2001, section 2.2",
+        relativeEpochs: true,
       },
     ),
   };
@@ -249,6 +263,7 @@ function learnedStaysLearned<V extends WithSynod>(place: Place<V>): StepClaim<V>
         { words: "A process learns which value is chosen.", formula: "EF ∃p, v: learned(p, v)" },
       ),
       source: "Lamport 1998, section 2.3, step 6",
+      relativeEpochs: true,
     },
   );
 }

@@ -49,6 +49,7 @@ export const aTokenIsGivenToOne: Claim<TokenRing> = always<TokenRing, ReceiversO
       (world) => world.processes.some(({ state }) => state?.role === "passing"),
       { words: "A process has made a token and given it to another.", formula: "EF ∃p: passing(p)" },
     ),
+    relativeEpochs: true,
   },
 );
 
@@ -68,6 +69,7 @@ export const oneNewestToken: Claim<TokenRing> = always<TokenRing>(
       (world) => world.processes.some((view) => tokensTo(view).length > 0),
       { words: "A token is on its way.", formula: "EF ∃p: tokens(p) ≠ ∅" },
     ),
+    relativeEpochs: true,
   },
 );
 
@@ -79,6 +81,7 @@ export const leaderAfterCrash: Claim<TokenRing> = sometimes<TokenRing>(
     words: "The process that was given the first token is down, and another leads.",
     formula: "EF (down(second) ∧ ∃p: leads(p))",
     under: [leaderCrash],
+    relativeEpochs: true,
   },
 );
 
@@ -90,6 +93,7 @@ export const crashedProcessIsSkipped: Claim<TokenRing> = sometimes<TokenRing>(
     words: "The process that was given the first token is down, and its successor leads.",
     formula: "EF (down(second) ∧ leads(third))",
     under: [leaderCrash],
+    relativeEpochs: true,
   },
 );
 
@@ -101,6 +105,7 @@ export const leaderAfterLoss: Claim<TokenRing> = sometimes<TokenRing>(
     words: "A message was lost, and a process leads that was not given the first token.",
     formula: "EF (losses > 0 ∧ ∃p ≠ second: leads(p))",
     under: [lostMessage],
+    relativeEpochs: true,
   },
 );
 

@@ -38,7 +38,12 @@ export const viewstampedFollowersAgree: Claim<Viewstamped> = followersAgree(ever
 const aProcessAsksForAView: StateClaim<Viewstamped> = sometimes<Viewstamped>(
   "a process asks for a view",
   ({ processes }) => processes.some(({ state }) => state?.status === "view-change"),
-  { words: "A process asks for another view.", formula: "EF ∃p: status(p) = view-change", under: [leaderCrash] },
+  {
+    words: "A process asks for another view.",
+    formula: "EF ∃p: status(p) = view-change",
+    under: [leaderCrash],
+    relativeEpochs: true,
+  },
 );
 
 /** Claims that a process never goes back to an earlier view, although it loses its log in a crash. */
@@ -59,6 +64,7 @@ const aLaterViewHasACommit: StateClaim<Viewstamped> = sometimes<Viewstamped>(
     words: "A process leads and knows of a committed operation from before its view.",
     formula: "EF ∃p: leader(p) = p ∧ committed(p) > 0 ∧ log(p)[0] ≠ “begun by p”",
     under: [leaderCrash],
+    relativeEpochs: true,
   },
 );
 
@@ -73,6 +79,7 @@ export const committedOperationsStay: StateClaim<Viewstamped> = always<Viewstamp
     history: viewstampedCommits,
     witness: aLaterViewHasACommit,
     source: "Liskov and Cowling 2012, section 8.1",
+    relativeEpochs: true,
   },
 );
 
@@ -92,6 +99,7 @@ export const leadersHaveWhatIsCommitted: StateClaim<Viewstamped> = always<Viewst
     history: viewstampedCommits,
     witness: aLaterViewHasACommit,
     source: "Liskov and Cowling 2012, section 8.1",
+    relativeEpochs: true,
   },
 );
 
@@ -105,6 +113,7 @@ export const viewsBeginWithAMajority: StateClaim<Viewstamped> = always<Viewstamp
     under: aDiskThatKeeps,
     witness: aLaterViewHasACommit,
     source: "Liskov and Cowling 2012, section 4.2",
+    relativeEpochs: true,
   },
 );
 
@@ -117,6 +126,7 @@ export const viewsRiseWithAMajority: StateClaim<Viewstamped> = always<Viewstampe
     formula: "□ ∀p: |{q: view(q) ≥ view(p) - 1}| > n / 2",
     under: aDiskThatKeeps,
     witness: aProcessAsksForAView,
+    relativeEpochs: true,
   },
 );
 
@@ -159,6 +169,7 @@ export const recoveredProcessesAreUpToDate: StepClaim<Viewstamped> = everyStep<
       },
     ),
     source: "Liskov and Cowling 2012, section 4.3",
+    relativeEpochs: true,
   },
 );
 
@@ -171,6 +182,7 @@ export const nobodyDeposesAPrimary: StepClaim<Viewstamped> = everyStep<Viewstamp
     formula: "□[step] ∀p: leader(p) = p ∧ up′(p) ⇒ leader′(p) = p",
     under: [calm, leaderCrash, crashAndReturn, lostMessage, duplicatedMessage, reorderedMessages],
     witness: somebodyLeads as StateClaim<Viewstamped>,
+    relativeEpochs: true,
   },
 );
 

@@ -75,6 +75,7 @@ export const currentEpochsWereAccepted: StateClaim<Zookeeper> = always<Zookeeper
       },
     ),
     source: "ZooKeeper, QuorumPeer.loadDataBase",
+    relativeEpochs: true,
   },
 );
 
@@ -99,6 +100,7 @@ export const leadersAreMostRecent: StepClaim<Zookeeper> = everyStep<Zookeeper>(
     under: everythingBut("amnesia", "lost write"),
     witness: somebodyLeads,
     source: "Junqueira, Reed and Serafini 2011; ZooKeeper, Leader.waitForEpochAck",
+    relativeEpochs: true,
   },
 );
 
@@ -125,6 +127,7 @@ export const leadersAreFollowed: StepClaim<Zookeeper> = everyStep<Zookeeper>(
     under: everythingBut("amnesia", "lost write"),
     witness: somebodyLeads,
     source: "Junqueira, Reed and Serafini 2011; ZooKeeper, Leader.waitForNewLeaderAck",
+    relativeEpochs: true,
   },
 );
 
@@ -139,6 +142,7 @@ export const leadersStayInTheirRound: StepClaim<Zookeeper> = everyStep<Zookeeper
     under: everythingBut(),
     witness: somebodyLeads,
     source: "ZOOKEEPER-1514",
+    relativeEpochs: true,
   },
 );
 
@@ -174,6 +178,7 @@ export const everybodyFindsTheLeader: LivenessClaim<Zookeeper> = eventuallyAlway
       lostWrite,
     ],
     source: "ZOOKEEPER-1732",
+    relativeEpochs: true,
   },
 );
 

@@ -18,7 +18,7 @@ import { checkAnswers, writeAnswers } from "./answers.ts";
 import { Decoder, Encoder } from "./codec.ts";
 import { checkLearned, writeLearned } from "./learned.ts";
 import { readSearchState, writeSearchState } from "./search-state.ts";
-import { compareSubjects, type Subject } from "./subject.ts";
+import { allStepsShown, compareSubjects, type Subject } from "./subject.ts";
 import { readCells, readValues, within, writeCells, writeEach, writeValues } from "./tables.ts";
 
 /** Writes checkpoints while an exploration runs. */
@@ -63,6 +63,7 @@ export function* checkpointOf<V extends Vocabulary>(
 /** Reads a checkpoint and resumes its exploration: first its tables, then the states. */
 export class Resumption<V extends Vocabulary> {
   readonly #from: Decoder;
+  readonly #lacksSteps: boolean;
   readonly #space: StateSpace<V>;
   readonly #claims: readonly Claim<V>[];
 
@@ -79,7 +80,9 @@ export class Resumption<V extends Vocabulary> {
     this.#from = from;
     this.#space = space;
     this.#claims = claims;
-    compareSubjects(JSON.parse(from.text()) as Subject, subject);
+    const stored = JSON.parse(from.text()) as Subject;
+    compareSubjects(stored, subject);
+    this.#lacksSteps = stored[allStepsShown] !== subject[allStepsShown];
     readValues(from, space.protocol, space.evaluator.historyValues);
     checkAnswers(from, space.protocol, space.name);
     readCells(from, space);
@@ -104,5 +107,6 @@ export class Resumption<V extends Vocabulary> {
     }
     yield* readSearchState(this.#from, this.#space, search, this.#claims, pace);
     this.#from.end();
+    if (this.#lacksSteps) for (const _ of search.showingStepsAgain(pace)) yield { ...search.counts };
   }
 }

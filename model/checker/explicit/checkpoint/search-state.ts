@@ -3,6 +3,7 @@ import type { Claim } from "../../../../spec/claim.ts";
 import type { Vocabulary } from "../../../../spec/vocabulary.ts";
 import type { Decision, Progress, SearchCounts } from "../../state-space/limits.ts";
 import type { StateSpace } from "../../state-space/state-space.ts";
+import { listViolatingSteps } from "../../state-space/successors.ts";
 import { shown } from "../../util/errors.ts";
 import type { BreadthFirstSearch, SearchState } from "../breadth-first.ts";
 import type { Decoder, Encoder } from "./codec.ts";
@@ -117,13 +118,11 @@ function readDecision<V extends Vocabulary>(from: Decoder, claims: readonly Clai
 }
 
 function isDecidedBy<V extends Vocabulary>(space: StateSpace<V>, { claim, state, before }: Decision): boolean {
-  const { evaluator, size, cells } = space;
-  const environment = state[size]!;
-  if (before === null) return evaluator.decidedByState(1 << claim, state, environment) !== 0;
-  // A step changes the observation of one process. It may also erase the disks of others, but
-  // claims about steps do not see that.
-  return cells.tables.some(({ observation }, position) => {
-    const change = evaluator.changeOf(position, observation[before[position]!]!, observation[state[position]!]!);
-    return change !== 0 && evaluator.violatedByStep(1 << claim, change, before, state, environment) !== 0;
-  });
+  const { evaluator, size } = space;
+  if (before !== null) return listViolatingSteps(space, before, claim).length > 0;
+  if (((evaluator.aboutSteps >> claim) & 1) === 0)
+    return evaluator.decidedByState(1 << claim, state, state[size]!) !== 0;
+  let atStart = 0;
+  for (const _ of space.initial((_vector, _environment, violated) => (atStart |= violated)));
+  return ((atStart >> claim) & 1) === 1;
 }

@@ -1,6 +1,7 @@
 /** The subject of a checkpoint: the exploration to which it belongs. */
 import type { Claim } from "../../../../spec/claim.ts";
 import type { Vocabulary } from "../../../../spec/vocabulary.ts";
+import { isAboutSteps } from "../../state-space/claims.ts";
 import type { StateSpace } from "../../state-space/state-space.ts";
 import { canonical } from "../../util/canonical-json.ts";
 import { InputError, shown } from "../../util/errors.ts";
@@ -17,6 +18,9 @@ export interface SearchOptions {
   readonly relativeEpochs: boolean;
   readonly toTheEnd: boolean;
 }
+
+/** Checkpoints of earlier versions lack this part: their claims saw only the steps that change a process. */
+export const allStepsShown = "all steps shown";
 
 /** The subject of an exploration. */
 export function subjectOf<V extends Vocabulary>(
@@ -50,6 +54,7 @@ export function subjectOf<V extends Vocabulary>(
     symmetry,
     "relative epochs": relativeEpochs,
     "to the end": toTheEnd,
+    ...(claims.some(isAboutSteps) ? { [allStepsShown]: true } : {}),
   };
 }
 
@@ -60,7 +65,7 @@ export function subjectOf<V extends Vocabulary>(
  */
 export function compareSubjects(there: Subject, here: Subject): void {
   const different = [...new Set([...Object.keys(there), ...Object.keys(here)])].filter(
-    (aspect) => textOf(there[aspect]) !== textOf(here[aspect]),
+    (aspect) => aspect !== allStepsShown && textOf(there[aspect]) !== textOf(here[aspect]),
   );
   if (different.length === 0) return;
   const lines = different.map(

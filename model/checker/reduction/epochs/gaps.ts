@@ -96,20 +96,43 @@ export interface Trial {
   readonly remedy: string;
 }
 
-/** By how much epochs are raised in a test: by the least possible, and by more than any protocol counts to. */
+/** A raise beyond 32 bits, and beyond any number that a protocol counts to. */
+const farRaise = 1_000_000_000_007;
+
+/** By how much epochs are raised in a test of the protocol. */
 const raises = [1, 1_000] as const;
 
 /**
- * Tests that only the differences between epochs matter: all epochs are higher by 1 and by 1,000
- * periods.
+ * By how much epochs are raised in a test of a claim or a history variable. The first tests try each raise up to 100,
+ * and later ones fewer and fewer, so that a large search does not pay for them. The far raise is always tried.
+ *
+ * @param times - the number of tests so far
+ */
+export function listRaises(times: number): readonly number[] {
+  const most = Math.floor(2_000 / (times + 20));
+  return most < 2 ? [farRaise] : [...Array.from({ length: most - 1 }, (_, i) => i + 2), 1_000, farRaise];
+}
+
+/** All epochs higher by a number. */
+export function raiseAll(by: number): Raising {
+  return { shift: shiftBy(by), words: `epochs higher by ${by}` };
+}
+
+/** The gaps below some epochs wider by a number. */
+export function widenGaps(openings: readonly number[], by: number): Raising {
+  return {
+    shift: (epoch) => openings.reduce((moved, opening) => widening(opening, by)(moved), epoch),
+    words: `epochs from ${ascending(openings).join(" and from ")} on higher by ${by}`,
+  };
+}
+
+/**
+ * Tests that only the differences between epochs matter: all epochs are higher by 1, by 1,000 and by 10^12 periods.
  *
  * @param period - epochs are raised by multiples of it
  */
 export function alikeInAllEpochs(period: number): Trial {
-  const allHigher = raises.map((periods) => ({
-    shift: shiftBy(periods * period),
-    words: `epochs higher by ${periods * period}`,
-  }));
+  const allHigher = [...raises, farRaise].map((periods) => raiseAll(periods * period));
   return {
     raisingsOf: () => allHigher,
     isOfShifts: true,
@@ -140,10 +163,7 @@ export function alikeAcrossGaps(widest: number): Trial {
       const openings = possibleOpenings(epochs(), widest);
       const single = openings.map((opening) => [opening]);
       return [...single, ...(openings.length > 1 ? [openings.toReversed()] : [])].flatMap((some) =>
-        raises.map((by) => ({
-          shift: (epoch) => some.reduce((moved, opening) => widening(opening, by)(moved), epoch),
-          words: `epochs from ${[...some].sort((a, b) => a - b).join(" and from ")} on higher by ${by}`,
-        })),
+        raises.map((by) => widenGaps(some, by)),
       );
     },
     isOfShifts: false,

@@ -4,12 +4,16 @@
 import type { Claim } from "../../../../spec/claim.ts";
 import type { Model } from "../../../../spec/model.ts";
 import type { Vocabulary } from "../../../../spec/vocabulary.ts";
+import { checkedCallsOf } from "../../semantics/checked-calls.ts";
 import type { EpochNormalisation } from "../../state-space/representatives.ts";
 import type { StateSpace } from "../../state-space/state-space.ts";
-import { InputError, shown } from "../../util/errors.ts";
+import { ClaimRefusal, InputError, shown } from "../../util/errors.ts";
 import { ClaimCheck } from "../claim-check.ts";
-import { alikeAcrossGaps } from "./gaps.ts";
+import { ClaimShifts, type ShiftTrial } from "./claim-shifts.ts";
+import { alikeAcrossGaps, raiseAll, widenGaps } from "./gaps.ts";
+import { HistoryCheck } from "./history-check.ts";
 import { invariantUnderShifts, invariantUnderWidening } from "./invariance.ts";
+import { EpochLenses } from "./lenses.ts";
 import { EpochsCheck } from "./protocol-check.ts";
 import { RelativeEpochs } from "./relative.ts";
 import { Saturation } from "./saturation.ts";
@@ -28,6 +32,7 @@ export interface CheckedEpochs extends EpochNormalisation {
  * Makes a state space store epochs by their differences. If the space uses symmetry, turn that on
  * first.
  *
+ * @param needsMark - whether a claim that reads an epoch is refused unless it has the mark `relativeEpochs`
  * @throws InputError if the model does not declare its epochs, or if something else rules relative
  * epochs out
  */
@@ -35,6 +40,7 @@ export function relativeEpochsOf<V extends Vocabulary>(
   space: StateSpace<V>,
   model: Model<V>,
   claims: readonly Claim<V>[],
+  needsMark = false,
 ): CheckedEpochs {
   const { name } = model.protocol;
   const { epochs, scenario } = space;
@@ -53,20 +59,33 @@ export function relativeEpochsOf<V extends Vocabulary>(
   for (const { name: history, shift } of space.evaluator.historyValues.histories) {
     if (shift !== undefined) continue;
     const claim = claims.find((candidate) => candidate.history?.name === history);
-    throw new InputError(
+    throw new ClaimRefusal(
       "epochs-history",
+      claim!.name,
       `the history variable ${shown(history)} of the claim ${shown(claim?.name)} has no function shift\n  Say how epochs occur in its value: shift: (history, shift) => ...; or leave the claim out, or explore without relative epochs.`,
     );
   }
   const relative = new RelativeEpochs(space, epochs);
+  const lenses = new EpochLenses(epochs);
   const check = new EpochsCheck(space, model, relative);
+  const isBuiltIn = checkedCallsOf(model) !== null;
+  const histories = new HistoryCheck(space, claims, lenses, { needsMark, isBuiltIn });
   // A bound on epochs themselves would never be reached. This detects it before the exploration starts.
   check.beginnings();
-  // With symmetry, its check gets the states with higher epochs as well.
-  const { listeners } = space.evaluator;
-  listeners.push(new ClaimCheck(space, claims, invariantUnderShifts(relative), [...listeners]));
+  const invariance = invariantUnderShifts(space, relative, lenses);
+  const raisingsOf = (_: unknown, by: number) => [raiseAll(by * epochs.period)];
+  const { tests } = space.evaluator.predicates;
+  const trial = { ...invariance, raisingsOf, needsMark, isBuiltIn };
+  // Before that of symmetry, so that they get every renaming.
+  tests.unshift(new ClaimShifts(space, claims, lenses, trial), new ClaimCheck(space, claims, invariance));
   space.normalisation = relative;
-  return { normalise: (state) => relative.normalise(state), check: () => check.run() };
+  return {
+    normalise: (state) => relative.normalise(state),
+    check: () => {
+      check.run();
+      histories.run();
+    },
+  };
 }
 
 /**
@@ -94,7 +113,20 @@ export function saturatingGaps<V extends Vocabulary>(
   }
   const saturation = new Saturation(space, epochs, widest);
   const check = new EpochsCheck(space, model, new RelativeEpochs(space, epochs), alikeAcrossGaps(widest));
-  space.evaluator.listeners.push(new ClaimCheck(space, claims, invariantUnderWidening(space, saturation)));
+  const invariance = invariantUnderWidening(saturation);
+  const trial: ShiftTrial = {
+    ...invariance,
+    raisingsOf: ({ vector }, by) => saturation.listOpenings(vector).map((opening) => widenGaps([opening], by)),
+    needsMark: false,
+    isBuiltIn: checkedCallsOf(model) !== null,
+  };
+  const { evaluator } = space;
+  evaluator.predicates.tests.push(
+    new ClaimShifts(space, claims, new EpochLenses(epochs), trial),
+    new ClaimCheck(space, claims, invariance),
+  );
+  // Messages can fill a gap, so states that look the same to a claim may have other gaps.
+  evaluator.storeAnswersBy((vector) => saturation.setIn(vector));
   space.saturation = saturation;
   return () => {
     relative.check();

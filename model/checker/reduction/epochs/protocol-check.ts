@@ -1,28 +1,25 @@
 /**
- * Tests that the protocol and the history variables treat all epochs alike.
+ * Tests that the protocol treats all epochs alike.
  */
 import type { Event } from "../../../../spec/event.ts";
-import type { History } from "../../../../spec/history.ts";
 import type { Model } from "../../../../spec/model.ts";
-import type { Leadership } from "../../../../spec/protocol.ts";
+import type { Protocol } from "../../../../spec/protocol.ts";
 import type { Cluster, Vocabulary } from "../../../../spec/vocabulary.ts";
-import type { View } from "../../../../spec/world.ts";
 import type { CallLog, StepResult } from "../../semantics/protocol-cache.ts";
 import type { Part } from "../../state-space/epochs.ts";
-import type { Change } from "../../state-space/observations.ts";
 import type { StateSpace } from "../../state-space/state-space.ts";
 import { canonical, frozen, isEqual } from "../../util/canonical-json.ts";
-import { InputError, ProtocolError, shown } from "../../util/errors.ts";
-import { PairMap } from "../../util/int-maps.ts";
+import { InputError, ProtocolError, said, shown } from "../../util/errors.ts";
 import { alikeInAllEpochs, ascending, type Raising, type Trial } from "./gaps.ts";
+import { raiseLeadership } from "./lenses.ts";
 import type { RelativeEpochs } from "./relative.ts";
 
 /**
- * Repeats every call of the protocol and of history variables with other epochs, and checks that
+ * Repeats every call of the protocol with other epochs, and checks that
  * the answer is the same, with these epochs.
  *
  * @remarks
- * By default all epochs are higher by 1 and by 1,000 periods; saturation uses wider gaps. This is a
+ * By default all epochs are higher by 1, by 1,000 and by 10^12 periods; saturation uses wider gaps. This is a
  * test, not a proof: it does not detect a protocol that treats epoch 57 specially. It detects one
  * that compares an epoch with a number, or takes it modulo a number.
  */
@@ -31,8 +28,6 @@ export class EpochsCheck<V extends Vocabulary> {
   readonly #model: Model<V>;
   readonly #relative: RelativeEpochs<V>;
   readonly #trial: Trial;
-  /** The values of history variables whose changes were tested, by value and change. */
-  readonly #tried = new PairMap();
   /** The bounds of the scenario that measure local states. */
   readonly #bounds: readonly (readonly [name: string, measure: (state: V["State"]) => number])[];
   /**
@@ -40,7 +35,7 @@ export class EpochsCheck<V extends Vocabulary> {
    * messages occur in many calls.
    */
   readonly #found = new Map<unknown, Map<string, unknown>>();
-  readonly #done = { steps: 0, boots: 0, durables: 0, leaderships: 0, measured: 0, moved: 0 };
+  readonly #done = { steps: 0, boots: 0, durables: 0, leaderships: 0, measured: 0 };
 
   constructor(
     space: StateSpace<V>,
@@ -69,7 +64,6 @@ export class EpochsCheck<V extends Vocabulary> {
   /** Tests every call since the last run. */
   run(): void {
     const { callLog } = this.#space.protocol;
-    const { moved } = this.#space.evaluator;
     const done = this.#done;
     for (; done.steps < callLog.steps.length; done.steps++) this.#step(callLog.steps[done.steps]!);
     for (; done.boots < callLog.boots.length; done.boots++) this.#boot(callLog.boots[done.boots]!);
@@ -79,7 +73,6 @@ export class EpochsCheck<V extends Vocabulary> {
     const { locals } = this.#space.protocol;
     if (this.#bounds.length > 0)
       for (; done.measured < locals.size; done.measured++) this.#measure(locals.value(done.measured));
-    for (; done.moved < moved.length; done.moved++) this.#history(moved[done.moved]!);
     this.#found.clear();
   }
 
@@ -112,7 +105,7 @@ export class EpochsCheck<V extends Vocabulary> {
     for (const by of this.#trial.raisingsOf(() => epochs)) {
       const key = epochs.map(by.shift).join();
       const answered = answers.get(key) ?? [
-        ...this.#model.protocol.step(cluster, this.#raised("state", before, by), this.#raisedEvent(event, by)),
+        ...this.#call("step", by, cluster, this.#raised("state", before, by), this.#raisedEvent(event, by)),
       ];
       answers.set(key, answered);
       const expected = [
@@ -151,7 +144,7 @@ export class EpochsCheck<V extends Vocabulary> {
     const disk = protocol.durables.value(durable);
     const state = protocol.locals.value(local);
     for (const by of this.#raisings(["durable", disk])) {
-      const booted = this.#model.protocol.init(cluster, this.#raised("durable", disk, by));
+      const booted = this.#call("init", by, cluster, this.#raised("durable", disk, by));
       this.#compare("init", by, disk, state, booted, this.#raised("state", state, by));
     }
   }
@@ -161,7 +154,7 @@ export class EpochsCheck<V extends Vocabulary> {
     const state = protocol.locals.value(local);
     const disk = protocol.durables.value(durable);
     for (const by of this.#raisings(["state", state])) {
-      const kept = this.#model.protocol.durable(this.#raised("state", state, by));
+      const kept = this.#call("durable", by, this.#raised("state", state, by));
       this.#compare("durable", by, state, disk, kept, this.#raised("durable", disk, by));
     }
   }
@@ -172,8 +165,8 @@ export class EpochsCheck<V extends Vocabulary> {
     const state = protocol.locals.value(local);
     protocol.checkOnce(this.#trial.problem, [configuration, position, local, null], () => {
       for (const by of this.#raisings(["state", state])) {
-        const other = this.#model.protocol.leadership(cluster, this.#raised("state", state, by));
-        this.#compare("leadership", by, state, leadership, other, raisedLeadership(leadership, by));
+        const other = this.#call("leadership", by, cluster, this.#raised("state", state, by));
+        this.#compare("leadership", by, state, leadership, other, raiseLeadership(leadership, by.shift));
       }
     });
   }
@@ -194,53 +187,18 @@ export class EpochsCheck<V extends Vocabulary> {
     }
   }
 
-  #history([values, number, after]: readonly [number, number, number]): void {
-    const { evaluator } = this.#space;
-    const { historyValues } = evaluator;
-    const parts = historyValues.parts(values);
-    for (const [i, value] of parts.entries()) {
-      // Many combinations of history variables contain the same value.
-      if (this.#tried.get(value, number) >= 0) continue;
-      this.#tried.add(value, number, 0);
-      this.#historyStep(
-        historyValues.histories[i]!,
-        evaluator.change(number),
-        historyValues.value(values, i),
-        historyValues.value(after, i),
-      );
+  /** Calls a function of the protocol with other epochs. It did not throw with the original ones. */
+  #call<Name extends "init" | "step" | "durable" | "leadership">(
+    name: Name,
+    by: Raising,
+    ...given: Parameters<Protocol<V>[Name]>
+  ): ReturnType<Protocol<V>[Name]> {
+    const { protocol } = this.#model;
+    try {
+      return Reflect.apply(protocol[name], protocol, given) as ReturnType<Protocol<V>[Name]>;
+    } catch (error) {
+      throw this.#error(name, by, [`for ${shown(given.slice(name === "durable" ? 0 : 1))} it threw ${said(error)}`]);
     }
-  }
-
-  #historyStep(history: History<V, unknown>, change: Change, value: unknown, after: unknown): void {
-    for (const by of this.#raisings()) {
-      const [before, then] = [change.before, change.after].map((observation) => this.#raisedView(observation, by));
-      const shifted = history.shift!(value, by.shift);
-      const other = history.next(shifted, before!, then!);
-      // In most steps nothing changes, in both cases.
-      if (other === shifted && after === value) continue;
-      const expected = history.shift!(after, by.shift);
-      if (canonical(other) === canonical(expected)) continue;
-      throw new InputError(
-        "epochs-history",
-        `the history variable ${shown(history.name)} distinguishes epochs\n  from ${shown(value)} it changed to ${shown(after)};\n  with ${by.words} it changed to ${shown(other)},\n  but ${shown(expected)} was expected\n  Use differences of epochs only, and make sure that shift replaces every epoch; or explore without relative epochs.`,
-      );
-    }
-  }
-
-  /** A view of an observation with other epochs. */
-  #raisedView(observation: number, by: Raising): View<V> {
-    const view = this.#space.observations.view(observation);
-    const { process, cluster, status, leadership, state } = view;
-    const durable = view.status === "down" ? view.durable : undefined;
-    return {
-      process,
-      cluster,
-      status,
-      leadership: raisedLeadership(leadership, by),
-      inbox: [],
-      ...(state === undefined ? {} : { state: this.#raised("state", state, by) }),
-      ...(durable === undefined ? {} : { durable: this.#raised("durable", durable, by) }),
-    } as unknown as View<V>;
   }
 
   #raisedEvent(event: Event<V>, by: Raising): Event<V> {
@@ -291,8 +249,4 @@ export class EpochsCheck<V extends Vocabulary> {
       ].join("\n"),
     );
   }
-}
-
-function raisedLeadership(leadership: Leadership, by: Raising): Leadership {
-  return leadership.epoch === undefined ? leadership : { ...leadership, epoch: by.shift(leadership.epoch) };
 }

@@ -128,6 +128,11 @@ export class Saturation<V extends Vocabulary> implements GapAbstraction {
     );
   }
 
+  /** The epochs of a state below which a gap may be wider than it is stored. */
+  listOpenings(vector: ArrayLike<number>): readonly number[] {
+    return openingsIn(this.#sets.value(this.setIn(vector)), this.widest);
+  }
+
   /** The renamings that widen the gaps of a set of epochs. */
   #wideningsOf(epochs: readonly number[]): readonly number[] {
     const openings = openingsIn(epochs, this.widest);

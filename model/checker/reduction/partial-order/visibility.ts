@@ -16,7 +16,7 @@ export type Depth = "projections" | "observations";
  *
  * @remarks
  * A change is *unseen* if no history variable changes with it, whatever its value is, and every
- * claim about steps holds for it, whatever the rest of the state is. A change is *invisible* if it
+ * claim about steps holds for it, whatever the event and the rest of the state are. A change is *invisible* if it
  * is unseen and changes nothing that claims about states read. History variables are checked at the
  * values that have occurred so far; {@link Visibility.isRight} checks the later ones.
  */
@@ -36,7 +36,7 @@ export class Visibility<V extends Vocabulary> {
 
   /** Whether a change of the process at `position` from one observation to another is invisible. */
   isInvisible(position: number, before: number, after: number): boolean {
-    if (before === after) return true;
+    if (before === after) return this.isUnseen(position, before, after);
     if (this.#depth === "observations") return false;
     const { projection } = this.#space.observations;
     return projection[before] === projection[after] && this.isUnseen(position, before, after);
@@ -44,7 +44,7 @@ export class Visibility<V extends Vocabulary> {
 
   /** Whether a change is unseen. */
   isUnseen(position: number, before: number, after: number): boolean {
-    if (before === after) return true;
+    if (before === after && this.#space.evaluator.aboutSteps === 0) return true;
     const key = `${position}/${before}/${after}`;
     const known = this.#unseen.get(key);
     if (known !== undefined) return known;
@@ -82,7 +82,7 @@ export class Visibility<V extends Vocabulary> {
 
   #isUnchanged(values: number, before: number, after: number): boolean {
     const { observations, evaluator } = this.#space;
-    if (evaluator.historyValues.histories.length === 0) return true;
+    if (before === after || evaluator.historyValues.histories.length === 0) return true;
     try {
       return (
         evaluator.historyValues.moved(values, () => [observations.view(before), observations.view(after)]) === values

@@ -8,11 +8,12 @@ import type { Vocabulary } from "../../../../spec/vocabulary.ts";
 import type { Symmetry } from "../../state-space/representatives.ts";
 import { snapshotOf } from "../../state-space/snapshots.ts";
 import type { StateSpace } from "../../state-space/state-space.ts";
-import { InputError, shown } from "../../util/errors.ts";
+import { ClaimRefusal, InputError, shown } from "../../util/errors.ts";
 import { VectorMap } from "../../util/int-maps.ts";
-import { ClaimCheck, type Invariance } from "../claim-check.ts";
+import { ClaimCheck } from "../claim-check.ts";
 import { asymmetryOf } from "./asymmetry.ts";
 import { EpochRenamingCheck } from "./epoch-check.ts";
+import { invariantUnderRenaming } from "./invariance.ts";
 import { Orbits } from "./orbits.ts";
 import { Permutations } from "./permutations.ts";
 import { ProtocolCheck } from "./protocol-check.ts";
@@ -48,7 +49,7 @@ export interface CheckedSymmetry extends Symmetry {
  * - History variables do the same, each with its own function `rename`.
  * - A bound cuts all states of an orbit or none.
  * - A claim is true in all states of an orbit or in none, and of all images of a step or of none.
- *   Its predicate is called with each image of what it read (`claim-check.ts`).
+ *   Its predicate is called with every image (`claim-check.ts`).
  * - The initial states are the same set after renaming. With `start: together`, a history variable
  *   that depends on the order of the first steps violates this.
  *
@@ -77,8 +78,9 @@ export function symmetryOf<V extends Vocabulary>(
   for (const { name: history, rename } of space.evaluator.historyValues.histories) {
     if (rename !== undefined) continue;
     const claim = claims.find((candidate) => candidate.history?.name === history);
-    throw new InputError(
+    throw new ClaimRefusal(
       "symmetry-history",
+      claim!.name,
       `the history variable ${shown(history)} of the claim ${shown(claim?.name)} has no function rename\n  Say how the names of processes occur in its value: rename: (history, rename) => ...; or leave the claim out, or explore without symmetry.`,
     );
   }
@@ -91,7 +93,7 @@ export function symmetryOf<V extends Vocabulary>(
     check.checkConfigurations();
     checkInitial(space, orbits, check, permutations.count);
   }
-  space.evaluator.listeners.push(new ClaimCheck(space, claims, invariantUnderRenaming(orbits, permutations)));
+  space.evaluator.predicates.tests.push(new ClaimCheck(space, claims, invariantUnderRenaming(space, orbits, renaming)));
   space.symmetry = orbits;
   return {
     canonicalise: (state) => orbits.canonicalise(state),
@@ -101,20 +103,6 @@ export function symmetryOf<V extends Vocabulary>(
       return check.isDue;
     },
     orbits,
-  };
-}
-
-/** Claims must give the same answer for all images of a state. */
-function invariantUnderRenaming<V extends Vocabulary>(orbits: Orbits<V>, permutations: Permutations): Invariance {
-  const renamings = Array.from({ length: permutations.count - 1 }, (_, i) => ({
-    map: (state: Int32Array, image: Int32Array): void => orbits.rename(i + 1, state, image),
-    positionOf: (position: number): number => permutations.image(i + 1, position),
-  }));
-  return {
-    mappingsOf: () => renamings,
-    code: "symmetry-claim",
-    problem: "distinguishes processes: its answer changes if only their names change",
-    remedy: "Compare names for equality only, leave the claim out, or explore without symmetry.",
   };
 }
 

@@ -2,7 +2,7 @@
  * Tests that the protocol and the history variables treat all processes alike.
  */
 import type { Vocabulary } from "../../../../spec/vocabulary.ts";
-import type { CallLog, NumberedEvent, StepResult } from "../../semantics/protocol-cache.ts";
+import type { CallLog, StepResult } from "../../semantics/protocol-cache.ts";
 import type { StateSpace } from "../../state-space/state-space.ts";
 import { canonical } from "../../util/canonical-json.ts";
 import { InputError, ProtocolError, shown } from "../../util/errors.ts";
@@ -80,7 +80,7 @@ export class ProtocolCheck<V extends Vocabulary> {
     const renaming = this.#renaming;
     const [otherConfiguration, otherPosition] = this.#place(generator, configuration, position);
     const otherLocal = renaming.locals.of(generator, local);
-    const otherEvent = this.#event(generator, event);
+    const otherEvent = this.#renaming.event(generator, event);
     const other = protocol.step(otherConfiguration, otherPosition, otherLocal, otherEvent);
     if (this.#textOf(result, generator) === this.#textOf(other, null)) return;
     const expected = renaming.locals.of(generator, result.local);
@@ -153,14 +153,9 @@ export class ProtocolCheck<V extends Vocabulary> {
   readonly #history = (generator: Generator, [values, number, after]: readonly [number, number, number]): void => {
     const { evaluator } = this.#space;
     const renaming = this.#renaming;
-    const change = evaluator.change(number);
     const other = evaluator.historyValuesAfter(
       renaming.histories(generator, values),
-      evaluator.changeOf(
-        renaming.permutations.moved(generator, change.position),
-        renaming.observation(generator, change.before),
-        renaming.observation(generator, change.after),
-      ),
+      renaming.change(generator, number),
     );
     const expected = renaming.histories(generator, after);
     if (other === expected) return;
@@ -189,7 +184,9 @@ export class ProtocolCheck<V extends Vocabulary> {
   #checkRequests(generator: Generator, configuration: number, position: number): void {
     const { protocol } = this.#space;
     const [otherConfiguration, otherPosition] = this.#place(generator, configuration, position);
-    const expected = protocol.requests(configuration, position).map((request) => this.#request(generator, request));
+    const expected = protocol
+      .requests(configuration, position)
+      .map((request) => this.#renaming.request(generator, request));
     const other = protocol.requests(otherConfiguration, otherPosition);
     const sorted = (requests: readonly unknown[]): string => canonical(requests.map(canonical).sort());
     if (sorted(expected) === sorted(other)) return;
@@ -202,27 +199,6 @@ export class ProtocolCheck<V extends Vocabulary> {
   #place(generator: Generator, configuration: number, position: number): readonly [number, number] {
     const { configurations, permutations } = this.#renaming;
     return [configurations.of(generator, configuration), permutations.moved(generator, position)];
-  }
-
-  #event(generator: Generator, event: NumberedEvent): NumberedEvent {
-    switch (event.type) {
-      case "receive":
-        return { type: "receive", envelope: this.#renaming.envelopes.of(generator, event.envelope) };
-      case "request":
-        return { type: "request", request: this.#request(generator, event.request) };
-      default:
-        return event;
-    }
-  }
-
-  #request(generator: Generator, request: unknown): unknown {
-    const { requestValues, requests } = this.#renaming;
-    return requestValues.value(
-      requests.of(
-        generator,
-        requestValues.number(canonical(request), () => request),
-      ),
-    );
   }
 
   /**

@@ -6,6 +6,7 @@ import type { Leadership } from "../../../../spec/protocol.ts";
 import type { Rename } from "../../../../spec/symmetry.ts";
 import type { ProcessId, Vocabulary } from "../../../../spec/vocabulary.ts";
 import type { Cell } from "../../semantics/cell.ts";
+import type { NumberedEvent } from "../../semantics/protocol-cache.ts";
 import { CellImages } from "../../state-space/cell-images.ts";
 import type { StateSpace } from "../../state-space/state-space.ts";
 import { canonical, frozen } from "../../util/canonical-json.ts";
@@ -173,6 +174,42 @@ export class Renaming<V extends Vocabulary> {
       timers: [],
       inbox: [],
     };
+  }
+
+  /** The image of an event. */
+  event(generator: Generator, event: NumberedEvent): NumberedEvent {
+    switch (event.type) {
+      case "receive":
+        return { type: "receive", envelope: this.envelopes.of(generator, event.envelope) };
+      case "request":
+        return { type: "request", request: this.request(generator, event.request) };
+      default:
+        return event;
+    }
+  }
+
+  /** The image of a request. */
+  request(generator: Generator, request: unknown): unknown {
+    const { requestValues, requests } = this;
+    return requestValues.value(
+      requests.of(
+        generator,
+        requestValues.number(canonical(request), () => request),
+      ),
+    );
+  }
+
+  /** The image of a change. Its call is the one that the reducer makes with renamed arguments. */
+  change(generator: Generator, number: number): number {
+    const { evaluator, protocol } = this.#space;
+    const { position, before, after, call } = evaluator.change(number);
+    const moved = this.permutations.moved(generator, position);
+    const [was, is] = [this.observation(generator, before), this.observation(generator, after)];
+    if (call < 0) return evaluator.changeOf(moved, was, is);
+    const [configuration, , local, event] = protocol.callLog.steps[call]!;
+    const other = this.configurations.of(generator, configuration);
+    const result = protocol.step(other, moved, this.locals.of(generator, local), this.event(generator, event));
+    return evaluator.changeOf(moved, was, is, result.call);
   }
 
   /** The renaming that exchanges the processes at `first` and at the next position. */

@@ -257,7 +257,14 @@ describe("symmetry is refused, with a code and a remedy,", () => {
     [
       "where a claim about steps names a process",
       "symmetry-claim",
-      exploring({ claims: [everyStep<V>("3 never follows", (_before, after) => after.process !== 3 || leads(after))] }),
+      exploring({
+        claims: [
+          everyStep<V>(
+            "3 never follows",
+            (before, after) => before.status !== "up" || after.process !== 3 || leads(after),
+          ),
+        ],
+      }),
       /the claim "3 never follows" distinguishes processes/,
     ],
     [

@@ -73,7 +73,7 @@ export const shortcuts: readonly Shortcut[] = [
     weakened: [
       [steps, "!lastRead.world && !lastRead.inbox", "!lastRead.inbox"],
       [steps, "!lastRead.world && !lastRead.inbox", "!lastRead.world"],
-      [steps, "if (lastRead.history) closed", "if (false) closed"],
+      [steps, "if (lastRead.history)", "if (false)"],
     ],
     gain: { off: [steps, "!lastRead.world && !lastRead.inbox", "false"], workload: "Raft, partition" },
   },
@@ -161,9 +161,7 @@ export const shortcuts: readonly Shortcut[] = [
   {
     name: "symmetry",
     test: "reduction/symmetry.test.ts",
-    weakened: [
-      ["reduction/claim-check.ts", "throw this.#error(found ^ decided, decided, [state], [image]);", "continue;"],
-    ],
+    weakened: [["reduction/claim-check.ts", "throw new ClaimRefusal(code, name, message);", "continue;"]],
   },
   {
     name: "relative epochs",
@@ -171,7 +169,7 @@ export const shortcuts: readonly Shortcut[] = [
     weakened: [
       [
         "reduction/epochs/index.ts",
-        "listeners.push(new ClaimCheck(space, claims, invariantUnderShifts(relative), [...listeners]));",
+        "tests.unshift(new ClaimShifts(space, claims, lenses, trial), new ClaimCheck(space, claims, invariance));",
         "",
       ],
     ],

@@ -179,17 +179,17 @@ describe("the naive explorer decides claims", () => {
     ]);
   });
 
-  test("about steps, with only those steps that change something", () => {
+  test("about steps, with the first steps too", () => {
     const seen = (changed: Partial<Scenario>) => {
       steps.length = 0;
       exploreNaively(model, { ...scenario, nodes: 1, ...changed }, { claims: ["is shown every step"] });
       return [...new Set(steps)].sort();
     };
-    expect(seen({})).toEqual(["up up"]);
+    expect(seen({})).toEqual(["up up", "waiting up"]);
     expect(seen({ start: "staggered" })).toEqual(["up up", "waiting up"]);
-    expect(seen({ crashes: 1, restarts: 1 })).toEqual(["down up", "up down", "up up"]);
-    expect(seen({ bounds: { inflight: 0 } })).toEqual([]);
-    expect(seen({ bounds: { depth: 0 } })).toEqual([]);
+    expect(seen({ crashes: 1, restarts: 1 })).toEqual(["down up", "up down", "up up", "waiting up"]);
+    expect(seen({ bounds: { inflight: 0 } })).toEqual(["waiting up"]);
+    expect(seen({ bounds: { depth: 0 } })).toEqual(["waiting up"]);
   });
 
   test("that were selected, and stores only their history variables", () => {

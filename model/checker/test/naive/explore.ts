@@ -7,7 +7,7 @@ import { loweredNaively, spreadOf } from "./epochs.ts";
 import type { NaiveScenario } from "./scenario.ts";
 import { inFlight, keyOf, type NaiveState, type Setting } from "./state.ts";
 import { initialStates, type Move, type Row, rows, successors } from "./successors.ts";
-import { differs, viewOf, worldOf } from "./view.ts";
+import { viewOf, worldOf } from "./view.ts";
 
 export { canonical } from "./state.ts";
 
@@ -94,7 +94,13 @@ export function exploreNaively<V extends Vocabulary>(
     }
   };
 
-  for (const state of initialStates(setting)) store(state, 0);
+  const show = (before: NaiveState, move: Move, depth: number): void => {
+    for (const claim of setting.claims) {
+      if (!decided.has(claim) && isDecidedByStep(setting, claim, before, move)) decided.set(claim, depth);
+    }
+  };
+
+  for (const state of initialStates(setting, (before, move) => show(before, move, 0))) store(state, 0);
   const initial = queue.length;
 
   // Iterating over the queue also visits what is added meanwhile. This makes the search breadth-first.
@@ -115,9 +121,7 @@ export function exploreNaively<V extends Vocabulary>(
       }
       transitions += 1;
       taken[move.row] += 1;
-      for (const claim of setting.claims) {
-        if (!decided.has(claim) && isDecidedByStep(setting, claim, state, move)) decided.set(claim, depth + 1);
-      }
+      show(state, move, depth + 1);
       store(move.after, depth + 1);
     }
     if (stuck) terminal += 1;
@@ -166,11 +170,11 @@ export function isDecidedByState(setting: Setting, claim: Claim, state: NaiveSta
 }
 
 /** Whether a step of the acting process is a counterexample to `claim`. */
-function isDecidedByStep(setting: Setting, claim: Claim, state: NaiveState, { actor, after }: Move): boolean {
+function isDecidedByStep(setting: Setting, claim: Claim, state: NaiveState, { actor, after, step }: Move): boolean {
   if (actor === null || !isAboutSteps(claim)) return false;
   const was = viewOf(setting, state, actor);
   const is = viewOf(setting, after, actor);
-  return differs(was, is) && !claim.holds(was, is, worldOf(setting, after, claim.history?.name));
+  return !claim.holds(was, is, worldOf(setting, after, claim.history?.name), step ?? { event: null, effects: [] });
 }
 
 function verdictOn(claim: Claim, steps: number | undefined, bounded: boolean): NaiveVerdict {

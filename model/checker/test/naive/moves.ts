@@ -1,4 +1,5 @@
 import type { ProcessId } from "../../../../spec/vocabulary.ts";
+import type { StepView } from "../../../../spec/world.ts";
 import type { NaiveState } from "./state.ts";
 
 /** The rows of the table of transitions in docs/reference/semantics.md. */
@@ -32,6 +33,8 @@ export interface Move {
   /** The position of the acting process; `null` if there is none. */
   readonly actor: number | null;
   readonly after: NaiveState;
+  /** The event and the effects, if the reducer was called. */
+  readonly step?: StepView;
   /** The messages that its step has sent; absent if it is not a step of a process. */
   readonly sent?: readonly unknown[];
   /** What made it possible; absent for faults. All outcomes of one step have the same object. */

@@ -1,11 +1,13 @@
 import type { Event } from "../../../../spec/event.ts";
 import type { ProcessId, Ticks } from "../../../../spec/vocabulary.ts";
+import type { StepView } from "../../../../spec/world.ts";
 import { canonical, clusterOf, type NaiveProcess, type NaiveState, type Setting, withProcess } from "./state.ts";
 
 /** The result of a step: the state after it, and the messages that it sent, in their order. */
 export interface Taken {
   readonly after: NaiveState;
   readonly sent: readonly unknown[];
+  readonly step: StepView;
 }
 
 /**
@@ -31,7 +33,11 @@ export function* step(setting: Setting, state: NaiveState, index: number, event:
   }
   const messages = effects.flatMap((effect) => (effect.type === "send" ? [effect.message] : []));
   for (const timers of everyCombination([...choices])) {
-    yield { after: withProcess(after, index, { ...after.processes[index]!, timers }), sent: messages };
+    yield {
+      after: withProcess(after, index, { ...after.processes[index]!, timers }),
+      sent: messages,
+      step: { event, effects },
+    };
   }
 }
 
@@ -49,7 +55,11 @@ export function* tornStep(setting: Setting, state: NaiveState, index: number, ev
     if (effect.type !== "send") continue;
     const { inbox } = after.processes[index]!;
     const down = { status: "down", durable: protocol.durable(next), timers: {}, inbox } as const;
-    yield { after: withProcess(after, index, down), sent: messages };
+    yield {
+      after: withProcess(after, index, down),
+      sent: messages,
+      step: { event, effects: effects.filter(({ type }) => type === "send").slice(0, messages.length) },
+    };
     messages = [...messages, effect.message];
     after = sent(setting, after, cluster.self, effect.to, effect.message);
   }

@@ -18,7 +18,10 @@ export function* successors(setting: Setting, state: NaiveState): Generator<Move
 }
 
 /** The initial states, possibly with repetitions. */
-export function initialStates(setting: Setting): readonly NaiveState[] {
+export function initialStates(
+  setting: Setting,
+  onStart: (before: NaiveState, move: Move) => void = () => {},
+): readonly NaiveState[] {
   const { model, scenario } = setting;
   const parameters = model.parameters ?? null;
   const processes = Array.from({ length: scenario.nodes }, (_, index) => index + 1);
@@ -41,7 +44,11 @@ export function initialStates(setting: Setting): readonly NaiveState[] {
     if (scenario.start === "staggered") return states;
     for (const actor of configuration.processes.keys()) {
       states = states.flatMap((before) =>
-        [...begin(setting, before, actor)].map(({ after }) => remembered(setting, before, tidy(setting, after), actor)),
+        [...begin(setting, before, actor)].map((taken) => {
+          const after = remembered(setting, before, tidy(setting, taken.after), actor);
+          onStart(before, { ...taken, row: "start", actor, after });
+          return after;
+        }),
       );
     }
     return states;

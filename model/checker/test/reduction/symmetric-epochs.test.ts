@@ -147,7 +147,7 @@ test.each<[string, (named: number) => Claim<ReignVocabulary>]>([
     }
     return "explored";
   });
-  expect(codes.sort()).toEqual(["epochs-claim", "symmetry-claim"]);
+  expect(codes.sort()).toEqual(["epochs-claim", "epochs-claim"]);
 });
 
 describe("whether something can be reached from every state", () => {

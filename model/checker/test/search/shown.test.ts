@@ -129,11 +129,11 @@ describe("random protocols show the values of the naive explorer", { tags: "rand
   });
 
   test("in diagrams", () => {
-    expectShownAlike(["diagrams"], arbitrarySpace, arbitraryProbes(safetyKinds, partsWithoutInbox), runs / 2);
+    expectShownAlike(["diagrams"], arbitrarySpace, arbitraryProbes(safetyKinds, [...partsWithoutInbox, "step"]), runs / 2);
   });
 
   test("in diagrams that take rounds", () => {
-    expectShownAlike(["rounds"], arbitrarySpace, arbitraryProbes(safetyKinds, partsWithoutInbox), runs / 2);
+    expectShownAlike(["rounds"], arbitrarySpace, arbitraryProbes(safetyKinds, [...partsWithoutInbox, "step"]), runs / 2);
   });
 });
 

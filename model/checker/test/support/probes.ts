@@ -11,7 +11,7 @@ import { fair } from "../../../../spec/fairness.ts";
 import type { History } from "../../../../spec/history.ts";
 import type { Model } from "../../../../spec/model.ts";
 import type { Vocabulary } from "../../../../spec/vocabulary.ts";
-import type { View, World } from "../../../../spec/world.ts";
+import type { StepView, View, World } from "../../../../spec/world.ts";
 import { canonical } from "../naive/state.ts";
 
 export const stateKinds = ["always", "never", "sometimes"] as const;
@@ -22,7 +22,7 @@ export const allKinds: readonly Claim["kind"][] = [...stateKinds, ...stepKinds, 
 export type ViewPart = "leadership" | "state" | "inbox";
 
 /** What a claim can read. A claim about steps reads a part of the acting process, or with `all` of every process. */
-export type Part = ViewPart | `all ${ViewPart}` | "faults" | "history";
+export type Part = ViewPart | `all ${ViewPart}` | "faults" | "history" | "step";
 
 export const partsWithoutInbox: readonly Part[] = [
   "leadership",
@@ -32,7 +32,7 @@ export const partsWithoutInbox: readonly Part[] = [
   "faults",
   "history",
 ];
-export const allParts: readonly Part[] = [...partsWithoutInbox, "inbox", "all inbox"];
+export const allParts: readonly Part[] = [...partsWithoutInbox, "inbox", "all inbox", "step"];
 
 /** A probe as plain data. */
 export interface Probe {
@@ -82,11 +82,12 @@ export function collectShown<V extends Vocabulary>(
   const shown = new Set<string>();
   const histories = { leadership: buildHistory("leadership", describe), state: buildHistory("state", describe) };
   const claims = probes.map(({ kind, parts: [first, second], follows }, number): Claim<V> => {
-    const record = (world: World<V>, step?: readonly View<V>[]): boolean => {
+    const record = (world: World<V>, step?: readonly View<V>[], taken?: StepView<V>): boolean => {
       if (defeatsShortcuts) void world.processes[0]!.inbox;
       const read = (part: Part): string => {
         if (part === "faults") return canonical([{ ...world.faults }, world.partitioned]);
         if (part === "history") return String(world.history);
+        if (part === "step") return canonical([taken?.event ?? null, taken?.effects ?? null]);
         const own = part.replace("all ", "") as ViewPart;
         if (own !== part || step === undefined) return describe(own, world.processes);
         return step.map((view) => describe(own, [view])).join(" to ");
@@ -101,7 +102,7 @@ export function collectShown<V extends Vocabulary>(
     const base = always<V, number>(`probe ${number}`, () => true, about);
     const { parts: _, ...named } = base;
     if (kind === "everyStep" || kind === "monotone") {
-      return { ...named, kind, holds: (before, after, world) => record(world, [before, after]) };
+      return { ...named, kind, holds: (before, after, world, step) => record(world, [before, after], step) };
     }
     const holds = (world: World<V>): boolean => record(world);
     if (kind === "always" || kind === "never" || kind === "sometimes") return { ...named, kind, holds };
