@@ -6,8 +6,8 @@ import { describe, expect } from "vitest";
 import { type Exploration, exploring, type Verdict } from "../checker/index.ts";
 import { plainly } from "../cli/process/terminal.ts";
 import { recoveryMark } from "../cli/report/answers.ts";
-import { countStepsToTwo, type Found, leadersOf, shownOf } from "../cli/report/found.ts";
-import { gatherVerdicts, trying } from "../matrix/trial.ts";
+import { type CellResult, countStepsToTwo, leadersOf, shownOf } from "../matrix/cell-result.ts";
+import { gatherVerdicts, testAnswer } from "../matrix/trial.ts";
 import { plainName } from "../output/text/words.ts";
 import { traceLines } from "../output/trace/lines.ts";
 import type { NonClaim } from "./entry.ts";
@@ -38,7 +38,7 @@ describe("the results are the recorded ones, and no claim is violated:", () => {
     if (entry.row === null) return;
 
     const recovery = finish(recovering(entry));
-    const trial = finish(trying(found, {}, false));
+    const trial = finish(testAnswer(found, {}));
     expectRecorded(recoveries, id, recoveryPinOf({ ...found, recovery, ...(trial && { trial }) }, recovery));
     // The matrix is recorded afterwards. It takes the shortcuts of `brief.ts`; `map.test.ts` compares its upper lines.
     if (!isRecording()) expect(recoveryMark(recovery, plainly), "in docs/start/matrix.md").toBe(printedCellOf(id)?.[1]);
@@ -46,7 +46,7 @@ describe("the results are the recorded ones, and no claim is violated:", () => {
 });
 
 /** Looks for easier traces of the known failures, and of the claim that the matrix shows. */
-function addTracesOnFifo(entry: Entry, exploration: Exploration, failures: readonly NonClaim[]): Found {
+function addTracesOnFifo(entry: Entry, exploration: Exploration, failures: readonly NonClaim[]): CellResult {
   const found = { entry, exploration, onFifo: null };
   const { leaders, because } = leadersOf(found);
   const shown = [...failures.map(({ claim }) => claim), ...(leaders === "two" ? [because] : [])];
@@ -55,7 +55,7 @@ function addTracesOnFifo(entry: Entry, exploration: Exploration, failures: reado
   return search === null ? found : { ...found, onFifo: finish(search) };
 }
 
-async function expectTrace(found: Found, { entry, claim, story }: NonClaim): Promise<void> {
+async function expectTrace(found: CellResult, { entry, claim, story }: NonClaim): Promise<void> {
   const { claimed, trace, steps } = shownOf(found, claim).verdict;
   expect(claimed, "it must not be claimed where it is known to fail").toBe(false);
   expect(trace!.steps).toHaveLength(steps!);
@@ -63,7 +63,7 @@ async function expectTrace(found: Found, { entry, claim, story }: NonClaim): Pro
   await expect(`${lines.join("\n")}\n`).toMatchFileSnapshot(`traces/${plainName(`${entry} ${claim}`)}.txt`);
 }
 
-function recoveryPinOf(found: Found, { recovery, exploration }: RecoveryEvidence): RecoveryPin {
+function recoveryPinOf(found: CellResult, { recovery, exploration }: RecoveryEvidence): RecoveryPin {
   const { states, cut, verdicts } = exploration;
   const { isWhole, isUnearned } = gatherVerdicts(found, exploration, found.trial);
   const tried = [...(found.trial?.refutations ?? []), ...(found.trial?.runs ?? [])].flatMap((one) => one.verdicts);

@@ -25,6 +25,8 @@ export interface Entry {
   readonly model: Model;
   /** For a user's own protocol: the same model with its own claims, if it has any. */
   readonly own?: Model;
+  /** For an entry that is not recorded: the fields of its scenario that the user has set. */
+  readonly given?: readonly string[];
   /** The claim that decides whether its row is safe. Absent if it belongs to no row. */
   readonly promise?: string;
   /** Why it is in the catalogue. Absent for cells of the matrix. */

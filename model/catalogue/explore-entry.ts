@@ -6,7 +6,7 @@ import type { Entry, Evidence } from "./entry.ts";
 const mostStatesForATrace = 300_000;
 
 /** Explores an entry to the end, and then looks for traces that are easier to follow. Yields progress. */
-export function* proving(
+export function* exploreEntry(
   entry: Entry,
   limits: Pick<ExploreOptions, "signal" | "memory" | "maxStates"> = {},
 ): Generator<Progress, Evidence> {

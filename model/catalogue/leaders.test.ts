@@ -3,8 +3,9 @@ import { describe, expect, test } from "vitest";
 import { setTimer } from "../../spec/effect.ts";
 import type { Model } from "../../spec/model.ts";
 import type { Protocol } from "../../spec/protocol.ts";
+import type { Answer } from "../matrix/answer.ts";
 import { entriesFor } from "../matrix/any-protocol.ts";
-import { type Answer, answering } from "../matrix/findings.ts";
+import { decideEntry } from "../matrix/findings.ts";
 import { type CellVerdicts, decideCell, isSteppingDown, type LeadersFinding, leadersIn } from "./leaders.ts";
 import { anyModel } from "./registry.ts";
 
@@ -46,9 +47,9 @@ function answersOf(model: Model): ReadonlyMap<string, LeadersFinding> {
   return new Map(entries.slice(0, 2).map((entry) => [entry.crisis!, answerIn(run(entry))]));
 }
 
-function run(entry: Parameters<typeof answering>[0]): Answer {
+function run(entry: Parameters<typeof decideEntry>[0]): Answer {
   const limits = { signal: { aborted: false }, memory: () => 0 };
-  const answer = answering(entry, { safety: true, recovery: true }, limits);
+  const answer = decideEntry(entry, { safety: true, recovery: true }, limits);
   for (;;) {
     const { done, value } = answer.next();
     if (done === true) return value;

@@ -25,11 +25,17 @@ export {
   type MeanOptions,
   meanCosts,
 } from "./costs/index.ts";
+export type { ChoiceOptions } from "./decide/choice.ts";
+export { type DecideOptions, decide, deciding } from "./decide/decide.ts";
+export type { Decision, Trial } from "./decide/decision.ts";
+export type { FailoverCoverage } from "./decide/failover.ts";
+export { type Judged, type Judgement, judge, type Policy } from "./decide/judge.ts";
 export type { Checkpoints } from "./explicit/checkpoint/index.ts";
 export type { Disk } from "./explicit/visited/disk.ts";
 export type { SharedMemory } from "./explicit/workers/shared-memory.ts";
 export type { Workers, WorkerTask } from "./explicit/workers/start.ts";
 export type { Assignment, Crew, MissionOptions, TeamMemory } from "./explore/deprecated.ts";
+export { StepError } from "./explore/exception.ts";
 export { explore, exploring } from "./explore/explore.ts";
 export {
   type ExploreOptions,

@@ -1,4 +1,5 @@
 /** Runs the command that was typed, and explains errors. */
+import type { StepError } from "../checker/index.ts";
 import { InputError } from "../checker/util/errors.ts";
 import { abridge, insteadOf, printable } from "../output/text/words.ts";
 import type { Command, Context } from "./options/command.ts";
@@ -52,6 +53,12 @@ export async function run(
     return await dispatch(args, { terminal, algorithms: await algorithms() });
   } catch (error) {
     terminal.err(problemText(unexpected(error, currentStage()), terminal));
+    if (error instanceof InputError && "exploration" in error) {
+      const { exceptionLines } = await import("./report/exception.ts");
+      terminal.err(
+        exceptionLines(error as StepError, { width: terminal.width, paint: terminal.paintError }).join("\n"),
+      );
+    }
     return 2;
   }
 }

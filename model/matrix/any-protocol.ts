@@ -1,13 +1,13 @@
 /** The entries of the crisis matrix for a protocol that is not in the catalogue. */
 
 import { sometimes } from "../../spec/claim.ts";
-import type { Hazard } from "../../spec/crisis.ts";
+import type { Crisis, Hazard } from "../../spec/crisis.ts";
 import type { Model } from "../../spec/model.ts";
 import { fitCrisis, linksIn, listCrises, scenarioOf } from "../catalogue/crises.ts";
 import { changed, type Entry } from "../catalogue/entry.ts";
 import { leadersClaims } from "../catalogue/leaders.ts";
-import { calmScenario, explore, type Scenario } from "../checker/index.ts";
-import { withinSeconds } from "./findings.ts";
+import { calmScenario, checkScenario, explore, InputError, type Scenario } from "../checker/index.ts";
+import { withinSeconds } from "./any-entry.ts";
 
 /** A protocol, and how it is explored under each crisis. */
 export interface AnyProtocol {
@@ -22,40 +22,65 @@ export interface AnyProtocol {
   readonly lateTicks?: number | undefined;
   readonly bounds: Scenario["bounds"];
   readonly parameters: unknown;
+  /** The name of the only crisis; all by default. */
+  readonly crisis?: string | undefined;
+  /** What replaces the fields of each crisis's scenario. */
+  readonly changes?: Partial<Scenario>;
 }
 
 /**
- * The entries of a protocol: one for every crisis that is possible with this number of processes.
+ * The entries of a protocol: one for every crisis that is possible with this number of processes and these changes.
  *
  * @remarks
  * The claims that apply to every protocol are decided separately from those of the model.
+ *
+ * @throws InputError if no crisis is possible
  */
-export function entriesFor({ name, model, nodes, lateTicks, bounds, parameters }: AnyProtocol): readonly Entry[] {
+export function entriesFor(protocol: AnyProtocol): readonly Entry[] {
+  const { name, model, nodes, lateTicks, bounds, parameters, changes = {} } = protocol;
   // Claim nothing about the protocol, not even that somebody leads.
   const claims = leadersClaims().map((claim) => {
     return claim.witness === undefined ? claim : { ...claim, witness: { ...claim.witness, under: [] } };
   });
   const asked = changed(model, { claims });
-  return listCrises(model)
-    .filter(({ hazards }) => hazards.every((hazard) => nodes >= (leastNodes[hazard] ?? 1)))
-    .map((crisis) => ({
-      id: `${name}, ${crisis.name}`,
-      algorithm: name,
-      title: `${model.protocol.name}: ${crisis.name}`,
-      row: name,
-      crisis: crisis.name,
-      scenario: {
-        ...scenarioOf(crisis),
-        ...fitCrisis(crisis, model, nodes, parameters),
-        ...linksIn(crisis, nodes),
-        ...(lateTicks !== undefined && crisis.hazards.includes("delay") ? { lateTicks } : {}),
-        ...{ nodes, bounds },
-      },
-      parameters,
-      model: asked,
-      ...(model.claims.length === 0 ? {} : { own: model }),
-      promise: "at most one leads",
-    }));
+  const isPossible = ({ hazards }: Crisis): boolean => hazards.every((hazard) => nodes >= (leastNodes[hazard] ?? 1));
+  const entries = listCrises(model)
+    .filter((crisis) => (protocol.crisis === undefined ? isPossible(crisis) : crisis.name === protocol.crisis))
+    .map(
+      (crisis): Entry => ({
+        id: `${name}, ${crisis.name}`,
+        algorithm: name,
+        title: `${model.protocol.name}: ${crisis.name}`,
+        row: name,
+        crisis: crisis.name,
+        scenario: {
+          ...scenarioOf(crisis),
+          ...fitCrisis(crisis, model, nodes, parameters),
+          ...linksIn(crisis, nodes),
+          ...(lateTicks !== undefined && crisis.hazards.includes("delay") ? { lateTicks } : {}),
+          ...{ ...changes, nodes, bounds },
+        },
+        given: Object.keys(changes),
+        parameters,
+        model: asked,
+        ...(model.claims.length === 0 ? {} : { own: model }),
+        promise: "at most one leads",
+      }),
+    );
+  const problems = entries.map(({ scenario }) => findProblem(model, scenario));
+  if (problems.every((problem) => problem !== null)) throw problems[0];
+  return entries.filter((_, i) => problems[i] === null);
+}
+
+/** Why a scenario is invalid; `null` if it is valid. */
+function findProblem(model: Model, scenario: Scenario): InputError | null {
+  try {
+    checkScenario(model, scenario);
+    return null;
+  } catch (error) {
+    if (error instanceof InputError) return error;
+    throw error;
+  }
 }
 
 /**
@@ -66,12 +91,12 @@ export function entriesFor({ name, model, nodes, lateTicks, bounds, parameters }
  * fault.
  */
 export function electsSomebody(
-  { model, nodes, bounds, parameters }: AnyProtocol,
+  { model, nodes, bounds, parameters, changes }: AnyProtocol,
   signal: { readonly aborted: boolean },
 ): boolean {
   const name = "somebody is taken for the leader";
   const seen = sometimes(name, ({ processes }) => processes.some(({ leadership: { leader } }) => leader !== null));
-  const scenario = { ...calmScenario, nodes, bounds };
+  const scenario = { ...calmScenario, nodes, bounds, requests: changes?.requests ?? 0 };
   const [verdict] = explore(changed(model, { claims: [seen] }), scenario, {
     parameters,
     maxStates: 50_000,

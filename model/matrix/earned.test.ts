@@ -6,8 +6,8 @@ import { epochsTellLeadersApart } from "../../spec/claims/fencing.ts";
 import { catalogue, type Entry } from "../catalogue/index.ts";
 import { pinned, pinnedRecoveries } from "../catalogue/pins.ts";
 import { finish } from "../catalogue/test/finish.ts";
-import { countWalkSteps, findingChance } from "../checker/decide/chance.ts";
-import { refuting } from "../checker/decide/refute.ts";
+import { countWalkSteps, findFailover } from "../checker/decide/failover.ts";
+import { refuteBeyondBounds } from "../checker/decide/refute.ts";
 import { asymmetryOf } from "../checker/reduction/symmetry/asymmetry.ts";
 import { plainName } from "../output/text/words.ts";
 import { mapOf } from "./map.ts";
@@ -28,14 +28,19 @@ describe("the fault has its chance, and nothing worse is found beyond the bounds
   test.for(favourable.filter(({ id }) => pinned[id]!.cut > 0))("$id", (entry) => {
     const { id, model, scenario, parameters, relativeEpochs = false } = entry;
     const options = { parameters, relativeEpochs, symmetry: asymmetryOf(model, scenario) === null };
-    expect(finish(findingChance(model, scenario, { ...options, maxStates: 3 * pinned[id]!.states }))).not.toBe(
+    expect(finish(findFailover(model, scenario, { ...options, maxStates: 3 * pinned[id]!.states }))).not.toBe(
       "missing",
     );
     const claims = [epochsTellLeadersApart().name, ...(wordOf(entry) === "one" ? [atMostOneLeads().name] : [])];
     const found = finish(
-      refuting(model, scenario, { ...options, claims, maxStates: limitOf(entry), steps: countWalkSteps(scenario) }),
+      refuteBeyondBounds(model, scenario, {
+        ...options,
+        claims,
+        maxStates: limitOf(entry),
+        steps: countWalkSteps(scenario),
+      }),
     );
-    expect(found.map(({ verdict, scenario: { bounds } }) => [verdict.claim, bounds])).toEqual([]);
+    expect(found.map(({ verdicts, scenario: { bounds } }) => [verdicts[0]!.claim, bounds])).toEqual([]);
   });
 });
 
@@ -43,6 +48,6 @@ describe("where a pause gives one leader, a far longer one does, too:", () => {
   test.for(favourable.filter((entry) => entry.scenario.missedTicks > 0 && wordOf(entry) === "one"))("$id", (entry) => {
     const scenario = { ...entry.scenario, missedTicks: 30 };
     const options = { parameters: entry.parameters, claims: [atMostOneLeads().name], steps: 300, raisesBounds: false };
-    expect(finish(refuting(entry.model, scenario, options))).toEqual([]);
+    expect(finish(refuteBeyondBounds(entry.model, scenario, options))).toEqual([]);
   });
 });

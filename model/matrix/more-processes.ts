@@ -5,11 +5,11 @@ import { findCrisis, fitCrisis, linksIn } from "../catalogue/crises.ts";
 import { changed, type Entry } from "../catalogue/entry.ts";
 import { leadersClaims, leadersIn, steppingDownClaims } from "../catalogue/leaders.ts";
 import { rows } from "../catalogue/rows.ts";
-import { countWalkSteps, givingChance } from "../checker/decide/chance.ts";
-import { refuting } from "../checker/decide/refute.ts";
+import { countWalkSteps, raiseBoundsUntilFailover } from "../checker/decide/failover.ts";
+import { refuteBeyondBounds } from "../checker/decide/refute.ts";
 import { type Exploration, type ExploreOptions, exploring, type Progress, type Scenario } from "../checker/index.ts";
 import { asymmetryOf } from "../checker/reduction/symmetry/asymmetry.ts";
-import { asExploration, type Trial } from "./trial.ts";
+import type { Trial } from "./trial.ts";
 
 /** The most processes: with more, a single cell of Raft takes hours. */
 export const mostProcesses = 5;
@@ -60,11 +60,11 @@ export function* countingAmongMore(entry: Entry, limits: Limits): Generator<Prog
   // With relative epochs nothing is cut off, so nothing has to be earned.
   const { scenario, chance } = relativeEpochs
     ? { scenario: unbounded, chance: "had" }
-    : yield* givingChance(model, entry.scenario, options);
+    : yield* raiseBoundsUntilFailover(model, entry.scenario, options);
   const claims = [alone, apart].filter((claim) => !isViolated(claim, [first]));
   const effort = { walks: 100, steps: countWalkSteps(scenario), raisesBounds: isTimely };
-  const refuted = yield* refuting(model, scenario, { ...options, ...effort, claims });
-  const refutations = [...refuted.map(asExploration), keepViolations(first)];
+  const refuted = yield* refuteBeyondBounds(model, scenario, { ...options, ...effort, claims });
+  const refutations = [...refuted, keepViolations(first)];
   const isUnearned = (): boolean => chance === "missing" || limits.signal?.aborted === true;
   const areTwo = isViolated(alone, refutations);
   if (!isTimely || (areTwo && (relativeEpochs || isViolated(apart, refutations)))) {

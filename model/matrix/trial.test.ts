@@ -7,9 +7,10 @@ import { anyModel } from "../catalogue/registry.ts";
 import { finish } from "../catalogue/test/finish.ts";
 import type { Scenario } from "../checker/index.ts";
 import { plainly } from "../cli/process/terminal.ts";
-import { cellOf, commandOf, type Found, foundIn } from "../cli/report/found.ts";
+import { cellOf, commandOf } from "../cli/report/found.ts";
 import { entriesFor } from "./any-protocol.ts";
-import { answering } from "./findings.ts";
+import { type CellResult, foundIn } from "./cell-result.ts";
+import { decideEntry } from "./findings.ts";
 
 interface Shifts {
   State: { readonly beats: number };
@@ -37,12 +38,12 @@ function shifts(end: number, begin: number, most = Number.POSITIVE_INFINITY): Mo
   });
 }
 
-function decide(model: Model, crisis: string, bounds: Scenario["bounds"], nodes = 2): Found {
+function decide(model: Model, crisis: string, bounds: Scenario["bounds"], nodes = 2): CellResult {
   const entry = entriesFor({ name: "./mine.ts", model, nodes, bounds, parameters: null }).find(
     (one) => one.crisis === crisis,
   )!;
-  const question = { safety: true, recovery: true, isLimited: true, mostStates: 20_000 };
-  const answer = finish(answering(entry, question, { signal: { aborted: false }, memory: () => 0 }));
+  const question = { safety: true, recovery: true, mostStates: 20_000 };
+  const answer = finish(decideEntry(entry, question, { signal: { aborted: false }, memory: () => 0 }));
   return foundIn([{ entry, answer }])[0]!;
 }
 

@@ -2,10 +2,14 @@
 import { getHeapStatistics } from "node:v8";
 import type { Model } from "../../spec/model.ts";
 import type { Vocabulary } from "../../spec/vocabulary.ts";
-import { explore } from "../checker/explore/explore.ts";
+import { type DecideOptions, decide } from "../checker/decide/decide.ts";
+import { type Decision, findSource } from "../checker/decide/decision.ts";
+import { judge } from "../checker/decide/judge.ts";
+import { StepError } from "../checker/explore/exception.ts";
 import type { Exploration, Verdict } from "../checker/explore/result.ts";
 import { checkModel } from "../checker/semantics/check-model.ts";
 import { checkScenario } from "../checker/semantics/check-scenario.ts";
+import type { Scenario } from "../checker/semantics/scenario.ts";
 import { selectedClaims } from "../checker/state-space/claims.ts";
 import { InputError } from "../checker/util/errors.ts";
 import { claimInWords } from "../output/text/claims.ts";
@@ -27,7 +31,7 @@ export interface CheckAllStatesOptions extends ModelOptions {
   readonly nodes?: number;
   /** None by default. */
   readonly faults?: Faults;
-  /** With more states than this, there is no verdict; 2,000,000 by default. */
+  /** The most states of each search; 2,000,000 by default. */
   readonly maxStates?: number;
   /** The path of an SVG file, into which the trace of a failure is drawn. */
   readonly diagram?: string;
@@ -38,14 +42,11 @@ const rules = { nodes: aNumberFrom(1), maxStates: aNumberFrom(1), diagram: aText
 /**
  * Explores every state of a model, and decides its claims, also those about infinite runs.
  *
- * @returns the exploration. Its verdicts say which claims hold only within the bounds, or were not tested
+ * @returns the decision. It says which claims hold only within the bounds or were not tested, and what was left out
  * @throws Error with a shortest trace, if a claim is violated. Its `cause` is the exploration
  * @throws InputError if the model or an option is wrong, and `testing-undecided` if a claim has no verdict
  */
-export function checkAllStates<V extends Vocabulary>(
-  model: Model<V>,
-  options: CheckAllStatesOptions = {},
-): Exploration {
+export function checkAllStates<V extends Vocabulary>(model: Model<V>, options: CheckAllStatesOptions = {}): Decision {
   const complete = checkModel<Vocabulary>(model, "checkAllStates");
   checkOptions(options, rules);
   const { nodes = 3, faults = {}, bounds = {}, maxStates = 2_000_000, parameters } = options;
@@ -61,29 +62,44 @@ export function checkAllStates<V extends Vocabulary>(
       `no verdict: no claim is made for ${where}\nName some in the option claims.`,
     );
   }
-  const result = explore(model, scenario, {
-    claims,
-    parameters,
-    maxStates,
-    memory: measureHeap,
-    endAtViolation: true,
+  const result = decideOrExplain(complete, scenario, {
+    ...{ claims, parameters, maxStates, memory: measureHeap, endAtViolation: true },
+    triesRequests: faults.requests === undefined,
+    // Breadth first has its whole turn, so that a trace is a shortest one.
+    choice: { from: Number.POSITIVE_INFINITY },
   });
-  const demanded = result.verdicts.filter(
-    ({ claim, claimed, notTested }) =>
-      claims.includes(claim) && notTested === undefined && (claimed || options.claims !== undefined),
-  );
-  const violated = demanded.filter(({ verdict }) => verdict === "violated");
-  const failed = violated.find(({ trace }) => trace !== undefined) ?? violated[0];
-  if (failed !== undefined) throw createFailure(describeViolation(failed, result, options.diagram), result);
-  const open = demanded.filter(({ verdict }) => verdict === "undecided").map(({ claim }) => `“${printable(claim)}”`);
-  if (open.length === 0) return result;
+  const judgement = judge(result, { demanded: options.claims ?? [] });
+  const failed = judgement.failed.find(({ trace }) => trace !== undefined) ?? judgement.failed[0];
+  if (failed !== undefined) {
+    const source = findSource(failed.claim, result.trial) ?? result;
+    throw createFailure(describeViolation(failed, source, options.diagram), result);
+  }
+  if (judgement.outcome === "passed") return result;
+  const open = judgement.open.map(({ claim }) => `“${printable(claim)}”`);
   const measures = Object.keys(complete.bounds ?? {});
   const remedy =
     result.stopped === null
       ? "The answer depends on what the bounds cut. Raise them, or name the other claims in the option claims."
       : `There are too many states. Give fewer nodes or faults${measures.length > 0 ? `, bounds on ${listed(measures, "or")}` : ""}, or a higher maxStates.`;
-  const message = `no verdict on ${listed(open)} after ${counted(result.states, "state")} (${where})\n${remedy}`;
+  const marks =
+    result.unmarked === undefined
+      ? ""
+      : " A claim that depends only on differences between epochs is decided for all epochs if it has relativeEpochs: true.";
+  const message = `no verdict on ${listed(open)} after ${counted(result.states, "state")} (${where})\n${remedy}${marks}`;
   throw new InputError("testing-undecided", message);
+}
+
+/** Decides, and adds the run to the message of an exception. */
+function decideOrExplain(model: Model, scenario: Scenario, options: DecideOptions): Decision {
+  try {
+    return decide(model, scenario, options);
+  } catch (error) {
+    if (!(error instanceof StepError)) throw error;
+    const { scenario: where, verdicts } = error.exploration;
+    error.message += `\n\nThe run that leads there:\n${printTrace(where, verdicts[0]!.trace!)}`;
+    error.stack = `${error.name}: ${error.message}`;
+    throw error;
+  }
 }
 
 function measureHeap(): number {

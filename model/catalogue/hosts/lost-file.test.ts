@@ -1,7 +1,7 @@
 // @module-tag long
 import { expect, test } from "vitest";
-import { findingChance } from "../../checker/decide/chance.ts";
-import { refuting } from "../../checker/decide/refute.ts";
+import { findFailover } from "../../checker/decide/failover.ts";
+import { refuteBeyondBounds } from "../../checker/decide/refute.ts";
 import { calmScenario, explore, type Scenario } from "../../checker/index.ts";
 import { finish } from "../test/finish.ts";
 import { makeLostFileModel } from "./lost-file.ts";
@@ -16,8 +16,8 @@ test("a clock that is ahead of every term keeps one leader per term", () => {
   for (const scenario of [short, quiet]) {
     expect(explore(model, scenario, options).verdicts[0]!.verdict).toBe("holds within bounds");
   }
-  expect(finish(findingChance(model, quiet, { symmetry: true, maxStates: 500_000 }))).toBe("had");
-  expect(finish(refuting(model, quiet, { symmetry: true }))).toEqual([]);
+  expect(finish(findFailover(model, quiet, { symmetry: true, maxStates: 500_000 }))).toBe("had");
+  expect(finish(refuteBeyondBounds(model, quiet, { symmetry: true }))).toEqual([]);
 });
 
 test.each([0, 1])("a clock that gives term %i after a vote in term 1 allows two leaders in that term", (clock) => {

@@ -1,45 +1,83 @@
 /** One of several searches for the same claims, and how their results are combined. */
+import type { Claim } from "../../../spec/claim.ts";
 import type { Model } from "../../../spec/model.ts";
-import type { Vocabulary } from "../../../spec/vocabulary.ts";
+import { copyWith } from "../../../spec/plain-state.ts";
+import { StepError } from "../explore/exception.ts";
 import { exploring } from "../explore/explore.ts";
 import type { ExploreOptions } from "../explore/options.ts";
 import type { DecidedBy, Exploration, Verdict } from "../explore/result.ts";
 import type { Scenario } from "../semantics/scenario.ts";
 import type { Progress } from "../state-space/limits.ts";
+import { InputError } from "../util/errors.ts";
+import { findGrowingRun, type GrowingRun } from "./growing-run.ts";
+
+/** Reads a clock, in milliseconds. Without one, work is counted instead, so that every run is the same. */
+export type Clock = (() => number) | undefined;
+
+/** After how many milliseconds a search first looks for growth. It looks again whenever it has run four times as long. */
+const timeBeforeGrowth = 2_000;
 
 /** A search that can be left, continued, or ended early. */
-export class Attempt<V extends Vocabulary> {
+export class Attempt {
   /** Set once it has ended. */
   result: Exploration | null = null;
   progress: Progress = { states: 0, transitions: 0, depth: 0, frontier: 0 };
   /** The time that it has run. */
   milliseconds = 0;
+  /** What grows without end, once that is known. */
+  growing: GrowingRun | null = null;
 
   readonly #search: Generator<Progress, Exploration>;
-  readonly #now: () => number;
+  readonly #now: Clock;
+  readonly #isInSets: boolean;
+  /** Looks for a growing run; `null` once it was called, and for walks. */
+  #findGrowingRun: (() => GrowingRun | null) | null;
+  /** Asks the search itself. */
+  #findGrowth: Progress["growth"];
+  #nextLook = timeBeforeGrowth;
   #isEnded = false;
 
-  /** @param now - returns milliseconds */
-  constructor(model: Model<V>, scenario: Scenario, options: ExploreOptions, now: () => number) {
+  constructor(model: Model, scenario: Scenario, options: ExploreOptions, now: Clock) {
     const isAborted = (): boolean => options.signal?.aborted === true || this.#isEnded;
     const signal = {
       get aborted(): boolean {
         return isAborted();
       },
     };
-    this.#search = exploring(model, scenario, { ...options, signal });
+    this.#search = exploring(model, scenario, { findsGrowth: false, ...options, signal });
     this.#now = now;
+    this.#isInSets = options.strategy === "diagrams";
+    const hasEnd = options.strategy === "walk" || options.saturation !== undefined;
+    this.#findGrowingRun = hasEnd ? null : () => findGrowingRun(model, scenario, options);
   }
 
   /** Runs until it ends, or until `isEnough`. Yields progress. */
   *running(isEnough: () => boolean = () => false): Generator<Progress, void> {
     while (this.result === null && !isEnough()) {
-      const begun = this.#now();
+      const begun = this.#now?.() ?? 0;
       const next = this.#search.next();
-      this.milliseconds += this.#now() - begun;
+      const work = next.done === true ? 0 : this.#estimate(next.value);
+      this.milliseconds += this.#now === undefined ? work : this.#now() - begun;
       if (next.done === true) this.result = next.value;
-      else yield (this.progress = next.value);
+      else {
+        this.progress = next.value;
+        this.#findGrowth = next.value.growth ?? this.#findGrowth;
+        if (this.milliseconds > this.#nextLook && !this.#isEnded) {
+          this.#nextLook = 4 * this.milliseconds;
+          this.lookForGrowth();
+        }
+        yield this.growing === null ? this.progress : { ...this.progress, endless: this.growing.growth };
+      }
     }
+  }
+
+  /** Sets {@link growing} if a walk or the search so far shows that something grows without end. */
+  lookForGrowth(): void {
+    this.growing ??= this.#findGrowingRun?.() ?? null;
+    this.#findGrowingRun = null;
+    if (this.growing !== null) return;
+    const growth = this.#findGrowth?.();
+    if (growth) this.growing = { growth };
   }
 
   /** Its result. If it has not ended yet, it is interrupted. */
@@ -48,6 +86,25 @@ export class Attempt<V extends Vocabulary> {
     yield* this.running();
     return this.result!;
   }
+
+  /** The work since the last progress, in about the milliseconds that it takes. Diagrams yield after equal amounts. */
+  #estimate({ depth, transitions, walks }: Progress): number {
+    if (this.#isInSets) return depth === this.progress.depth ? 50 : 2;
+    return 1 + Math.max(0, transitions - this.progress.transitions) / (walks === undefined ? 2_000 : 50);
+  }
+}
+
+/** The model with only these claims. */
+export function withOnly(model: Model, claims: readonly Claim[]): Model {
+  return copyWith(model, { claims });
+}
+
+/**
+ * Whether an error of a search that nobody asked for only says that it does not suit the model. A run to an exception
+ * is a result.
+ */
+export function isRefusal(error: unknown): error is InputError {
+  return error instanceof InputError && !(error instanceof StepError);
 }
 
 /** The kind of a search. */
@@ -58,7 +115,8 @@ function classify({ strategy, rounds, symmetry, relativeEpochs }: Exploration): 
 }
 
 /**
- * Gives each claim the verdict of the first search that has decided it, and says which that was.
+ * Gives each claim the verdict of the first search that has decided it, and says which that was. A counterexample
+ * comes before any other verdict.
  *
  * @param first - a search for all claims
  */
@@ -67,10 +125,11 @@ export function combineVerdicts(first: Exploration, others: readonly Exploration
     const found = [first, ...others].flatMap((search) =>
       search.verdicts
         .filter(({ claim, verdict }) => claim === own.claim && verdict !== "undecided")
-        .map((verdict) => ({ ...verdict, decidedBy: classify(search) })),
+        .map((verdict) => ({ decidedBy: classify(search), ...verdict })),
     );
     // Several threads make no trace after an interruption.
-    const best = found.find(({ trace }) => trace !== undefined) ?? found[0];
+    const best =
+      found.find(({ trace }) => trace !== undefined) ?? found.find(({ steps }) => steps !== undefined) ?? found[0];
     return best === undefined ? own : { ...best, ...(own.witnessOf && { witnessOf: own.witnessOf }) };
   });
 }

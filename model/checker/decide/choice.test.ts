@@ -26,7 +26,7 @@ function choose<V extends Vocabulary>(
   options: ExploreOptions = {},
   choice = atOnce,
 ): Exploration {
-  return finish(choosing(model, scenario, options, choice));
+  return finish(choosing(model as unknown as Model, scenario, options, choice));
 }
 
 function listVerdicts({ verdicts }: Exploration): unknown {
@@ -112,7 +112,10 @@ test("to the end, diagrams by levels count billions of states", () => {
 test("a search that is slower than the first is given up", () => {
   let time = 0;
   let pace = 0;
-  const run = choosing(bullyModel, { ...four, crashes: 1 }, alone, { now: () => (time += pace), from: 20 });
+  const run = choosing(bullyModel as unknown as Model, { ...four, crashes: 1 }, alone, {
+    now: () => (time += pace),
+    from: 20,
+  });
   let next = run.next();
   for (; next.done !== true; next = run.next()) if (next.value.walks !== undefined) pace = 10_000;
   expect(next.value).toMatchObject({ strategy: "breadth", exhaustive: true });
@@ -120,7 +123,12 @@ test("a search that is slower than the first is given up", () => {
 
 test("an interruption reports the search that has seen most, and nothing holds", () => {
   const signal = { aborted: false };
-  const run = choosing(raftModel, { ...calmScenario, nodes: 5, bounds: { term: 2 } }, { ...alone, signal }, atOnce);
+  const run = choosing(
+    raftModel as unknown as Model,
+    { ...calmScenario, nodes: 5, bounds: { term: 2 } },
+    { ...alone, signal },
+    atOnce,
+  );
   let next = run.next();
   for (; next.done !== true; next = run.next()) signal.aborted ||= next.value.states > 100_000;
   expect(next.value).toMatchObject({ strategy: "diagrams", stopped: "interrupted", exhaustive: false });

@@ -1,28 +1,35 @@
 /** Chooses among the strategies, for callers that name none. */
 import { type Claim, isLiveness } from "../../../spec/claim.ts";
 import type { Model } from "../../../spec/model.ts";
-import type { Vocabulary } from "../../../spec/vocabulary.ts";
-import { exploring } from "../explore/explore.ts";
 import type { ExploreOptions } from "../explore/options.ts";
 import type { Exploration } from "../explore/result.ts";
+import { markUntested } from "../explore/tested.ts";
+import { isMarked } from "../reduction/epochs/claim-shifts.ts";
 import { asymmetryOf } from "../reduction/symmetry/asymmetry.ts";
+import { configurationsOf } from "../semantics/check-model.ts";
 import { hazards, type Scenario } from "../semantics/scenario.ts";
 import { selectedClaims, type VerdictName } from "../state-space/claims.ts";
 import { type Progress, usualMostStates } from "../state-space/limits.ts";
-import { InputError, ProtocolError } from "../util/errors.ts";
-import { Attempt, combineVerdicts } from "./attempt.ts";
-import { countWalkSteps } from "./chance.ts";
+import { ClaimRefusal } from "../util/errors.ts";
+import { Attempt, combineVerdicts, isRefusal, withOnly } from "./attempt.ts";
+import type { Decision } from "./decision.ts";
+import { countWalkSteps } from "./failover.ts";
+import { isFinished } from "./judge.ts";
+import { replayRuns } from "./replay.ts";
+import { searchWithinGrowth } from "./within-growth.ts";
 
 /** When other searches are tried, and for how long. Times are in milliseconds. */
 export interface ChoiceOptions {
-  /** Reads a clock, at best one of processor time. */
-  readonly now: () => number;
-  /** The number of states at which other searches are tried; {@link countManyStates} by default. */
-  readonly from?: number;
+  /** Reads a clock, at best one of processor time. By default work is counted instead, so that every run is the same. */
+  readonly now?: (() => number) | undefined;
+  /** The number of states at which other searches are tried: by default 200,000, or 1.5 million with up to three processes. */
+  readonly from?: number | undefined;
   /** The time that a search gets before it must be as fast as breadth first; a second by default. */
-  readonly grace?: number;
+  readonly grace?: number | undefined;
   /** The time for all other searches together. By default three minutes, and no limit with `maxStates`. */
-  readonly patience?: number;
+  readonly patience?: number | undefined;
+  /** Whether walks look for counterexamples; `true` by default. Tests turn them off, since they hide faults of the others. */
+  readonly hasWalks?: boolean | undefined;
 }
 
 /** The number of states at which other searches are tried. Up to three processes, breadth first mostly ends soon. */
@@ -33,44 +40,55 @@ export function countManyStates({ nodes }: Scenario): number {
 /** The number of aimed walks that come first, and the time after which another search leaves room for more. */
 const [fewWalks, timeBeforeMoreWalks] = [30, 500];
 
+/** The time that a search gets although something grows without end: a long counter may still have an end. */
+const timeDespiteGrowth = 5_000;
+
 /**
  * Does the same as `exploring`, and tries other searches if there are many states. Yields progress.
  *
  * @remarks
  * It begins breadth first. Then aimed walks look for counterexamples. Then relative epochs, decision diagrams and
  * symmetry get the open claims, each while it finds states as fast as the first search did. If claims are still open,
- * the first search continues, and if that reaches a limit, the slower ones get their turn.
+ * the first search continues, and if that reaches a limit, the slower ones get their turn. If something grows without
+ * end, a search within a bound on it comes last.
  *
  * If another search has decided a claim, each verdict says in `decidedBy` where it comes from, and the counts are those
  * of the last search that has seen all states. Options that choose a search or store its states turn all this off.
  * With `toTheEnd`, only diagrams by levels are tried, since they have the same counts.
  */
-export function* choosing<V extends Vocabulary>(
-  model: Model<V>,
+export function* choosing(
+  model: Model,
   scenario: Scenario,
   options: ExploreOptions,
   choice: ChoiceOptions,
-): Generator<Progress, Exploration> {
-  const { strategy = "breadth", symmetry, relativeEpochs, reduction, profile, checkpoints, resume, disk } = options;
-  const isChosen = strategy !== "breadth" || symmetry || relativeEpochs || reduction || profile;
-  if (isChosen || (checkpoints ?? resume ?? disk) !== undefined) return yield* exploring(model, scenario, options);
-  return yield* new Choice(model, scenario, options, choice).running();
+): Generator<Progress, Decision> {
+  const { strategy, symmetry, relativeEpochs, reduction, profile, checkpoints, resume, disk } = options;
+  const isChosen = strategy !== undefined || symmetry || relativeEpochs || reduction || profile;
+  if (!isChosen && (checkpoints ?? resume ?? disk) === undefined)
+    return yield* new Choice(model, scenario, options, choice).running();
+  const only = new Attempt(model, scenario, { findsGrowth: true, ...options }, choice.now);
+  yield* only.running();
+  const result = only.result!;
+  const isUnfinished = !isFinished(result) && only.growing !== null;
+  return isUnfinished ? { growth: only.growing!.growth, ...result } : result;
 }
 
-class Choice<V extends Vocabulary> {
-  readonly #model: Model<V>;
+class Choice {
+  readonly #model: Model;
   readonly #scenario: Scenario;
   readonly #options: ExploreOptions;
   readonly #choice: ChoiceOptions;
-  readonly #first: Attempt<V>;
+  readonly #first: Attempt;
   /** The results of the other searches. */
   readonly #found: Exploration[] = [];
-  #claims: readonly Claim<V>[] = [];
+  readonly #unmarked = new Set<string>();
+  #claims: readonly Claim[] = [];
   /** The time that is left for other searches. */
   #patience: number;
   #seed = 0;
+  #hasTriedEpochs = false;
 
-  constructor(model: Model<V>, scenario: Scenario, options: ExploreOptions, choice: ChoiceOptions) {
+  constructor(model: Model, scenario: Scenario, options: ExploreOptions, choice: ChoiceOptions) {
     this.#model = model;
     this.#scenario = scenario;
     this.#options = options;
@@ -79,87 +97,154 @@ class Choice<V extends Vocabulary> {
     this.#patience = choice.patience ?? (options.maxStates === undefined ? 180_000 : Number.POSITIVE_INFINITY);
   }
 
-  *running(): Generator<Progress, Exploration> {
+  *running(): Generator<Progress, Decision> {
     const first = this.#first;
     const { nodes, timing } = this.#scenario;
     const { from = countManyStates(this.#scenario) } = this.#choice;
-    yield* first.running(() => first.progress.states >= from && !this.#isInterrupted);
-    if (first.result !== null && !this.#isAtLimit) return first.result;
+    yield* first.running(
+      () =>
+        (first.progress.states >= from || (first.growing !== null && from < Number.POSITIVE_INFINITY)) &&
+        !this.#isInterrupted,
+    );
+    if (first.result !== null && !this.#isAtLimit) {
+      const growth = isFinished(first.result) ? undefined : first.growing?.growth;
+      return { ...first.result, ...(growth && { growth }) };
+    }
     this.#claims = selectedClaims(this.#model, this.#options.claims);
-    // Claims about infinite runs need the first search anyway.
-    const isEarly = first.result === null && !this.#claims.some(isLiveness);
     const isCounting = this.#options.toTheEnd === true || this.#claims.length === 0;
-    if (isEarly && (nodes > 3 ? isCounting : timing === "asynchronous")) {
-      const found = yield* this.#trying(this.#model, { strategy: "diagrams" });
+    first.lookForGrowth();
+    // Claims about infinite runs need the first search anyway.
+    const isEarly = first.result === null && (!this.#claims.some(isLiveness) || first.growing !== null);
+    if (isEarly && first.growing === null && (nodes > 3 ? isCounting : timing === "asynchronous")) {
+      const found = yield* this.#counting();
       const isFurther = found !== null && found.stopped !== "interrupted" && found.states > usualMostStates;
       if (found !== null && (isFinished(found) || isFurther)) return found;
     }
     if (isEarly && !isCounting) yield* this.#tryingOthers(fewWalks, nodes > 3);
-    if (!this.#isOver) yield* first.running();
-    if (this.#isAtLimit && !isCounting) yield* this.#tryingOthers(10 * fewWalks, first.result!.growth === undefined);
-    return yield* this.#concluding();
+    if (!this.#isOver) yield* first.running(() => this.#isHopeless(first) && !this.#isInterrupted);
+    if (first.result !== null && this.#isAtLimit) first.lookForGrowth();
+    const isStuck = first.result === null || this.#isAtLimit;
+    if (isStuck && !isCounting) yield* this.#tryingOthers((first.growing === null ? 10 : 3) * fewWalks, true);
+    if (!isStuck || first.growing === null || this.#isOver || this.#options.toTheEnd === true)
+      return yield* this.#concluding();
+    const { growth } = first.growing;
+    const bounded = searchWithinGrowth(
+      this.#select(this.#open),
+      this.#scenario,
+      growth,
+      this.#shared,
+      this.#choice.now,
+    );
+    const { found, covered } = yield* this.#showing(bounded);
+    this.#found.push(...found);
+    const decision = yield* this.#concluding();
+    return isFinished(decision) || covered === undefined ? decision : { ...decision, covered };
   }
 
-  /** @param mayBeFinite - whether to try the searches that cannot end if there are infinitely many states */
-  *#tryingOthers(walks: number, mayBeFinite: boolean): Generator<Progress, void> {
+  /** Whether to give up a search because it has no end. A limit of the caller is the end instead. */
+  #isHopeless({ growing, milliseconds }: Attempt): boolean {
+    const { maxStates, toTheEnd } = this.#options;
+    return growing !== null && milliseconds > timeDespiteGrowth && maxStates === undefined && toTheEnd !== true;
+  }
+
+  /** Diagrams by levels for all claims; `null` if they are refused. */
+  *#counting(): Generator<Progress, Exploration | null> {
+    try {
+      return yield* this.#trying(this.#model, { strategy: "diagrams" });
+    } catch (error) {
+      if (isRefusal(error)) return null;
+      throw error;
+    }
+  }
+
+  /** @param isLarge - whether to try diagrams and symmetry */
+  *#tryingOthers(walks: number, isLarge: boolean): Generator<Progress, void> {
     const { nodes, bounds, timing } = this.#scenario;
     const symmetry = asymmetryOf(this.#model, this.#scenario) === null;
     const orbit = symmetry ? Array.from({ length: nodes }, (_, i) => i + 1).reduce((all, i) => all * i) : 1;
     const { maxStates = 5_000_000 } = this.#options;
-    yield* this.#walking(walks);
+    yield* this.#walking(fewWalks);
     const rounds = bounds["inflight"] === undefined && bounds["depth"] === undefined;
     const inSets = {
       strategy: "diagrams",
       rounds,
       symmetry: symmetry && rounds && hazards(this.#scenario).length > 0,
     } as const;
-    const having = (name?: string): readonly Claim<V>[] => this.#open.filter(({ history }) => history?.name === name);
+    const finite = (): readonly Claim[] => this.#open.filter((claim) => !isLiveness(claim));
+    const having = (name?: string): readonly Claim[] => finite().filter(({ history }) => history?.name === name);
     // A bound on epochs refuses these at once. Without one, no other search may end.
-    if (this.#model.epochs !== undefined && !this.#found.some(({ relativeEpochs }) => relativeEpochs)) {
-      const relative = { relativeEpochs: true };
+    if (this.#model.epochs !== undefined && !this.#hasTriedEpochs) {
+      const relative = { relativeEpochs: true, needsMark: true };
+      const always = Number.POSITIVE_INFINITY;
+      this.#hasTriedEpochs = true;
       if (nodes > 3 && rounds && timing === "timely") yield* this.#deciding(having(), { ...inSets, ...relative });
-      yield* this.#deciding(this.#open, { ...relative, symmetry, maxStates }, Number.POSITIVE_INFINITY);
+      yield* this.#deciding(finite(), { ...relative, symmetry, maxStates }, always);
+      yield* this.#deciding(this.#open.filter(isLiveness), { ...relative, maxStates }, always);
     }
-    if (!mayBeFinite) return;
+    if (walks > fewWalks) yield* this.#walking(walks - fewWalks);
+    if (!isLarge || this.#first.growing !== null) return;
     // Diagrams have a set for each value of the history variables, so each of these gets a search of its own.
-    for (const name of new Set([undefined, ...this.#open.map(({ history }) => history?.name)])) {
-      const found = yield* this.#deciding(having(name), inSets);
-      if (found === null && inSets.symmetry) yield* this.#deciding(having(name), { ...inSets, symmetry: false });
+    for (const name of new Set([undefined, ...finite().map(({ history }) => history?.name)])) {
+      yield* this.#deciding(having(name), inSets);
     }
-    if (symmetry) yield* this.#deciding(this.#open, { symmetry, maxStates }, orbit);
+    if (symmetry) yield* this.#deciding(finite(), { symmetry, maxStates }, orbit);
   }
 
   *#walking(walks: number): Generator<Progress, void> {
-    if (this.#isOver || this.#open.length === 0) return;
+    const open = (): readonly Claim[] => this.#open.filter((claim) => !isLiveness(claim));
+    if (this.#isOver || open().length === 0 || this.#choice.hasWalks === false) return;
     const steps = countWalkSteps(this.#scenario);
     const options = { strategy: "walk", aimed: true, walks, steps, seed: ++this.#seed } as const;
-    const attempt = this.#begin(this.#select(this.#open), options);
+    const attempt = this.#begin(this.#select(open()), options);
     yield* this.#showing(attempt.running());
-    this.#found.push(attempt.result!);
+    const result = attempt.result!;
+    this.#found.push(result);
+    const trace = this.#seed === 1 ? this.#first.growing?.trace?.() : undefined;
+    if (trace !== undefined)
+      this.#found.push({ ...result, verdicts: replayRuns(this.#model, result, open(), [{ trace }]) });
   }
 
-  *#deciding(some: readonly Claim<V>[], options: ExploreOptions, weight = 1): Generator<Progress, Exploration | null> {
-    return some.length === 0 ? null : yield* this.#trying(this.#select(some), options, weight);
+  /** Searches for some claims. If one is refused, the others go on without it. What symmetry refuses goes on without that. */
+  *#deciding(some: readonly Claim[], options: ExploreOptions, weight = 1): Generator<Progress, void> {
+    const asymmetric: Claim[] = [];
+    for (let left = some; left.length > 0; ) {
+      try {
+        yield* this.#trying(this.#select(left), options, weight);
+        break;
+      } catch (error) {
+        if (!isRefusal(error)) throw error;
+        const named = (claim: Claim): boolean =>
+          error instanceof ClaimRefusal && [claim.name, claim.witness?.name].includes(error.claim);
+        const refused = left.some(named) ? left.filter(named) : left;
+        if (error.code.startsWith("symmetry")) asymmetric.push(...refused);
+        if (error.code === "epochs-unmarked") for (const { name } of refused) this.#unmarked.add(name);
+        left = left.filter((claim) => !refused.includes(claim));
+      }
+    }
+    const isOtherSearch =
+      options.symmetry === true && (options.relativeEpochs === true || options.strategy !== undefined);
+    const open = this.#open.filter((claim) => asymmetric.includes(claim));
+    if (isOtherSearch) yield* this.#deciding(open, { ...options, symmetry: false }, weight);
   }
 
   /**
    * Runs a search while it is worth it, with more and more walks in between.
    *
    * @param weight - the number of states that each of its states stands for
-   * @returns null if it is refused, or was not begun
+   * @returns null if it was not begun
    */
-  *#trying(model: Model<V>, options: ExploreOptions, weight = 1): Generator<Progress, Exploration | null> {
+  *#trying(model: Model, options: ExploreOptions, weight = 1): Generator<Progress, Exploration | null> {
     if (this.#isOver || this.#patience <= 0) return null;
     const first = this.#first;
     const attempt = this.#begin(model, options);
-    const rate = first.result === null ? first.progress.states / Math.max(1, first.milliseconds) : 0;
+    const isRival = first.result === null && first.growing === null;
+    const rate = isRival ? first.progress.states / Math.max(1, first.milliseconds) : 0;
     const isSelection = model !== this.#model;
     const isSlow = (): boolean => {
       const { milliseconds, progress } = attempt;
       const isBehind = progress.states * weight < Math.min(rate * milliseconds, usualMostStates);
-      return (
-        (isBehind && milliseconds > (this.#choice.grace ?? 1_000)) || (isSelection && milliseconds > this.#patience)
-      );
+      if (isBehind && milliseconds > (this.#choice.grace ?? 1_000)) return true;
+      return isSelection && (milliseconds > this.#patience || this.#isHopeless(attempt));
     };
     const isWanted = (): boolean => !this.#isOver && model.claims.some(({ name }) => !this.#isDecided(name));
     try {
@@ -169,62 +254,89 @@ class Choice<V extends Vocabulary> {
       }
       this.#found.push(yield* this.#showing(attempt.ending()));
       return attempt.result;
-    } catch (error) {
-      // Nobody has asked for this search. Symmetry and relative epochs also refuse a protocol that does not have them.
-      if (
-        error instanceof InputError ||
-        (error instanceof ProtocolError && (options.symmetry || options.relativeEpochs))
-      )
-        return null;
-      throw error;
     } finally {
       this.#patience -= attempt.milliseconds;
     }
   }
 
-  #begin(model: Model<V>, options: ExploreOptions): Attempt<V> {
-    const { crew: _, claims, ...shared } = this.#options;
+  #begin(model: Model, options: ExploreOptions): Attempt {
+    const { claims } = this.#options;
     const named = model === this.#model && claims !== undefined ? { claims } : {};
-    return new Attempt(model, this.#scenario, { ...shared, ...named, ...options }, this.#choice.now);
+    return new Attempt(model, this.#scenario, { ...this.#shared, ...named, ...options }, this.#choice.now);
+  }
+
+  /** The options that every other search has. */
+  get #shared(): ExploreOptions {
+    const { crew: _, claims: __, ...shared } = this.#options;
+    return shared;
   }
 
   /** The model with only these claims. A witness that was seen is left out: it may read what the search refuses. */
-  #select(some: readonly Claim<V>[]): Model<V> {
+  #select(some: readonly Claim[]): Model {
     const claims = some.map((claim) => {
-      const { witness, ...rest } = claim;
-      return witness !== undefined && this.#listVerdicts(witness.name).includes("holds") ? rest : claim;
+      const { witness, ...rest } = { ...claim, relativeEpochs: isMarked(claim, this.#claims) };
+      return witness === undefined || this.#listVerdicts(witness.name).includes("holds") ? rest : { ...rest, witness };
     });
-    return Object.create(this.#model, { claims: { value: claims, enumerable: true } });
+    return withOnly(this.#model, claims);
   }
 
-  /** Yields the progress of another search with the violations of the first, which are the shortest. */
+  /** Yields the progress of another search with the violations and the growth of the first. */
   *#showing<R>(search: Generator<Progress, R>): Generator<Progress, R> {
-    const { violations } = this.#first.progress;
+    const {
+      progress: { violations },
+      growing,
+    } = this.#first;
     for (;;) {
       const next = search.next();
       if (next.done === true) return next.value;
-      const { violations: _, ...progress } = next.value;
-      yield { ...progress, ...(violations && { violations }) };
+      const { violations: _, endless: __, ...progress } = next.value;
+      yield { ...progress, ...(violations && { violations }), ...(growing && { endless: growing.growth }) };
     }
   }
 
-  *#concluding(): Generator<Progress, Exploration> {
+  *#concluding(): Generator<Progress, Decision> {
     const isOver = this.#isOver && !this.#isInterrupted;
+    const isGivenUp = this.#first.result === null;
     const first = yield* this.#first.ending();
     if (isFinished(first)) return first;
-    const verdicts = combineVerdicts(first, this.#found);
-    const isHelped = verdicts.some(({ decidedBy = "breadth" }) => decidedBy !== "breadth");
+    const verdicts = this.#markUntested(first, combineVerdicts(first, this.#found));
+    const isHelped =
+      verdicts.some(({ decidedBy = "breadth" }) => decidedBy !== "breadth") ||
+      this.#found.some(({ exhaustive }) => exhaustive);
     const isLeaderless = this.#found.some(({ leaderless }) => leaderless);
     const combined = isHelped ? { verdicts, ...(isLeaderless && { leaderless: true as const }) } : {};
-    const { growth: _, ...unfinished } = { ...first, ...combined };
+    const unfinished = { ...first, ...combined };
     if (this.#isInterrupted) {
       const furthest = this.#found.reduce((best, one) => (one.states > best.states ? one : best), first);
-      return { ...furthest, verdicts: unfinished.verdicts, stopped: "interrupted", exhaustive: false };
+      const growth = this.#first.growing?.growth;
+      return {
+        ...furthest,
+        ...(growth && { growth }),
+        verdicts: unfinished.verdicts,
+        stopped: "interrupted",
+        exhaustive: false,
+      };
     }
-    if (!isOver) return { ...first, ...combined };
-    if (this.#open.length > 0) return { ...unfinished, stopped: "violated" };
     const whole = this.#found.findLast(({ stopped }) => stopped === null);
+    if (!isOver && (whole === undefined || this.#claims.length > 0)) {
+      const growth = this.#first.growing?.growth;
+      const unmarked = [...this.#unmarked].filter((name) => !this.#isDecided(name));
+      const stopped = isGivenUp ? "states" : first.stopped;
+      return { ...unfinished, stopped, ...(growth && { growth }), ...(unmarked.length > 0 && { unmarked }) };
+    }
+    if (this.#open.length > 0) return { ...unfinished, stopped: "violated" };
     return whole === undefined ? { ...unfinished, stopped: "decided" } : { ...whole, ...combined, verdicts };
+  }
+
+  /** A claim and its witness may have been decided by different searches. */
+  #markUntested({ scenario, parameters }: Exploration, verdicts: Exploration["verdicts"]): Exploration["verdicts"] {
+    const marked = markUntested(verdicts, this.#claims, {
+      scenario,
+      configurations: configurationsOf(this.#model, scenario.nodes, parameters),
+    });
+    return verdicts.map((verdict, i) =>
+      verdict.notTested !== undefined && "needs" in verdict.notTested ? verdict : marked[i]!,
+    );
   }
 
   /** The verdicts on a claim that no further search can change. */
@@ -242,30 +354,25 @@ class Choice<V extends Vocabulary> {
     return this.#listVerdicts(name).length > 0;
   }
 
-  /** The claims about states and steps of which further searches may learn more. */
-  get #open(): readonly Claim<V>[] {
-    return this.#claims.filter((claim) => !isLiveness(claim) && !this.#isDecided(claim.name));
+  /** The claims of which further searches may learn more. */
+  get #open(): readonly Claim[] {
+    return this.#claims.filter(({ name }) => !this.#isDecided(name));
   }
 
   get #isInterrupted(): boolean {
     return this.#options.signal?.aborted === true;
   }
 
-  /** Whether the first search has ended at a default limit. A limit that the caller has set is the end of all. */
+  /** Whether the first search has ended at a limit of states or cells. Each other search has the same limit. */
   get #isAtLimit(): boolean {
-    const { maxStates, maxCells } = this.#options;
     const stopped = this.#first.result?.stopped;
-    return (stopped === "states" && maxStates === undefined) || (stopped === "cells" && maxCells === undefined);
+    return stopped === "states" || stopped === "cells";
   }
 
   /** Whether no search is needed any more. */
   get #isOver(): boolean {
     const isStopped = this.#found.some(({ stopped }) => stopped === "violated");
-    const areAllDecided = this.#claims.length > 0 && this.#claims.every(({ name }) => this.#isDecided(name));
+    const areAllDecided = this.#claims.length > 0 && this.#open.length === 0;
     return this.#isInterrupted || isStopped || (areAllDecided && this.#options.toTheEnd !== true);
   }
-}
-
-function isFinished({ stopped }: Exploration): boolean {
-  return stopped === null || stopped === "decided" || stopped === "violated";
 }

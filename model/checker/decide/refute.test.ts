@@ -4,8 +4,8 @@ import { leaseModel } from "../../../impl/algorithms/lease/model.ts";
 import { raftModel } from "../../../impl/algorithms/raft/model.ts";
 import { explore } from "../explore/explore.ts";
 import { calmScenario } from "../semantics/scenario.ts";
-import { findingChance, givingChance, raiseBounds } from "./chance.ts";
-import { refuting } from "./refute.ts";
+import { findFailover, raiseBounds, raiseBoundsUntilFailover } from "./failover.ts";
+import { refuteBeyondBounds } from "./refute.ts";
 
 const claims = ["at most one leads"];
 const firstTerm = { ...calmScenario, partitions: 1, bounds: { term: 1 } };
@@ -20,8 +20,8 @@ function finish<T>(search: Generator<unknown, T>): T {
 describe("the chance of a fault", () => {
   test("is missing if the bound allows no second leader, and then the bound rises", () => {
     const options = { maxStates: 2_000 };
-    expect(finish(findingChance(raftModel, firstTerm, options))).toBe("missing");
-    expect(finish(givingChance(raftModel, firstTerm, options))).toEqual({
+    expect(finish(findFailover(raftModel, firstTerm, options))).toBe("missing");
+    expect(finish(raiseBoundsUntilFailover(raftModel, firstTerm, options))).toEqual({
       scenario: { ...firstTerm, bounds: { term: 2 } },
       chance: "had",
     });
@@ -29,8 +29,8 @@ describe("the chance of a fault", () => {
 
   test("is impossible only if all states were seen", () => {
     const crash = { ...calmScenario, crashes: 1 };
-    expect(finish(findingChance(changRobertsModel, crash))).toBe("impossible");
-    expect(finish(findingChance(changRobertsModel, { ...crash, bounds: { depth: 3 } }))).toBe("missing");
+    expect(finish(findFailover(changRobertsModel, crash))).toBe("impossible");
+    expect(finish(findFailover(changRobertsModel, { ...crash, bounds: { depth: 3 } }))).toBe("missing");
   });
 });
 
@@ -42,8 +42,8 @@ test("a bound rises by a third, and by at least 1", () => {
 
 describe("an attempt to refute", () => {
   test("finds the second leader of a later term, in a scenario in which a full search finds it too", () => {
-    const [found] = finish(refuting(raftModel, firstTerm, { claims, walks: 40 }));
-    expect(found!.exploration.strategy).toBe("walk");
+    const [found] = finish(refuteBeyondBounds(raftModel, firstTerm, { claims, walks: 40 }));
+    expect(found!.strategy).toBe("walk");
     expect(found!.scenario.bounds["term"]).toBeGreaterThan(1);
     const { verdicts } = explore(raftModel, found!.scenario, { claims, symmetry: true, traces: false });
     expect(verdicts.find(({ claim }) => claim === claims[0])!.verdict).toBe("violated");
@@ -52,7 +52,7 @@ describe("an attempt to refute", () => {
   test("gives all ticks of a pause to the leader, and finds nothing if the pause is too short", () => {
     const pause = (missedTicks: number): number => {
       const scenario = { ...calmScenario, missedTicks, bounds: { epoch: 1 } };
-      return finish(refuting(leaseModel, scenario, { claims, walks: 40, maxStates: 1 })).length;
+      return finish(refuteBeyondBounds(leaseModel, scenario, { claims, walks: 40, maxStates: 1 })).length;
     };
     expect([pause(4), pause(6)]).toEqual([0, 1]);
   });

@@ -6,13 +6,13 @@ import { fromJson } from "../../../spec/values.ts";
 import type { Vocabulary } from "../../../spec/vocabulary.ts";
 import { exploring } from "../explore/explore.ts";
 import type { ExploreOptions } from "../explore/options.ts";
-import type { Exploration, Verdict } from "../explore/result.ts";
+import type { Exploration } from "../explore/result.ts";
 import type { Scenario } from "../semantics/scenario.ts";
-import type { Snapshot, Trace } from "../semantics/trace-types.ts";
+import type { Snapshot } from "../semantics/trace-types.ts";
 import type { Progress } from "../state-space/limits.ts";
-import { mostStatesForAProbe, type ProbeOptions, raiseBounds } from "./chance.ts";
+import { mostStatesForAProbe, type ProbeOptions, raiseBounds } from "./failover.ts";
 
-/** The options of {@link refuting}. */
+/** The options of {@link refuteBeyondBounds}. */
 export interface RefuteOptions extends ProbeOptions {
   /** The names of the claims; all by default. Only claims about states and steps are tried. */
   readonly claims?: readonly string[];
@@ -24,43 +24,33 @@ export interface RefuteOptions extends ProbeOptions {
   readonly raisesBounds?: boolean;
 }
 
-/** A counterexample beyond the bounds. */
-export interface Refutation {
-  /** The violated claim, with its trace. The trace need not be a shortest one. */
-  readonly verdict: Verdict;
-  /** A scenario with the same faults that has this run: its bounds are higher, and its network may be a simpler one. */
-  readonly scenario: Scenario;
-  /** The search that found it. */
-  readonly exploration: Exploration;
-}
-
 /**
  * Looks for counterexamples by aimed walks without bounds, then with each bound raised, then with all. Yields progress.
  *
  * @remarks
  * The same input gives the same result. Finding nothing proves nothing: each search ends at `maxStates`.
  *
- * @returns a refutation for each claim that was refuted
+ * @returns a search for each claim that was refuted, with only that verdict. Its scenario has the run: the bounds are
+ * higher, and the network may be a simpler one. The trace need not be a shortest one
  */
-export function* refuting<V extends Vocabulary>(
+export function* refuteBeyondBounds<V extends Vocabulary>(
   model: Model<V>,
   scenario: Scenario,
   { claims: names, ...options }: RefuteOptions = {},
-): Generator<Progress, readonly Refutation[]> {
-  const found: Refutation[] = [];
+): Generator<Progress, readonly Exploration[]> {
+  const found: Exploration[] = [];
   let claims = model.claims
     .filter((claim) => !isLiveness(claim) && claim.kind !== "sometimes" && (names?.includes(claim.name) ?? true))
     .map(({ name }) => name);
-  for (const [beyond, search] of listAttempts(scenario, options)) {
+  for (const [beyond, way] of listAttempts(scenario, options)) {
     if (claims.length === 0 || options.signal?.aborted === true) break;
-    const exploration = yield* exploring(model, beyond, { ...search, claims });
+    const exploration = yield* exploring(model, beyond, { ...way, claims, findsGrowth: false });
     for (const verdict of exploration.verdicts) {
       if (verdict.verdict !== "violated" || !claims.includes(verdict.claim)) continue;
       claims = claims.filter((name) => name !== verdict.claim);
-      const { trace } = verdict;
-      const isWalk = search.strategy === "walk" && trace !== undefined;
-      const bounds = isWalk ? fitBounds(model, scenario.bounds, trace) : beyond.bounds;
-      found.push({ verdict, scenario: { ...beyond, bounds }, exploration });
+      const search = { ...exploration, verdicts: [verdict] };
+      const isWalk = exploration.strategy === "walk";
+      found.push(isWalk ? fitBounds(model, { ...search, scenario: { ...beyond, bounds: scenario.bounds } }) : search);
     }
   }
   return found;
@@ -80,7 +70,8 @@ function listAttempts(
   }: RefuteOptions,
 ): readonly (readonly [Scenario, ExploreOptions])[] {
   // A duplicating network keeps every message, so a walk would mostly repeat old ones. It has the runs of the others.
-  const networks = scenario.network === "duplicating" ? (["fifo", "unordered"] as const) : [scenario.network];
+  const simpler = scenario.network === "duplicating" ? (["fifo", "unordered"] as const) : [scenario.network];
+  const networks = walks === 0 ? [] : simpler;
   const walking = { ...common, strategy: "walk", aimed: true, walks, steps } as const;
   const names = raisesBounds ? Object.keys(scenario.bounds) : [];
   const rises = [...names.map((name) => [name]), ...(names.length > 1 ? [names] : [])];
@@ -90,12 +81,10 @@ function listAttempts(
   ];
 }
 
-/** The bounds, raised as far as a trace needs. Those that cannot be read from it are left out. */
-function fitBounds<V extends Vocabulary>(
-  model: Model<V>,
-  bounds: Scenario["bounds"],
-  trace: Trace,
-): Scenario["bounds"] {
+/** A search with one counterexample, whose bounds are raised as far as that needs. Those that cannot be read from it are left out. */
+export function fitBounds<V extends Vocabulary>(model: Model<V>, search: Exploration): Exploration {
+  const { bounds } = search.scenario;
+  const trace = search.verdicts[0]!.trace!;
   const snapshots = [trace.initial, ...trace.steps.map(({ after }) => after)];
   const fitted = Object.entries(bounds).flatMap(([name, most]) => {
     const measure = model.bounds?.[name];
@@ -106,5 +95,5 @@ function fitBounds<V extends Vocabulary>(
         : processes.flatMap(({ state }) => (state === undefined ? [] : measure(fromJson(state))));
     return [[name, Math.max(most, ...snapshots.flatMap(measureAll))] as const];
   });
-  return Object.fromEntries(fitted);
+  return { ...search, scenario: { ...search.scenario, bounds: Object.fromEntries(fitted) } };
 }

@@ -13,6 +13,7 @@ import { breadthFirst, reduced } from "./breadth-first.ts";
 import { checkCompatible } from "./compatibility.ts";
 import { depthFirst } from "./depth-first.ts";
 import { diagrams } from "./diagrams.ts";
+import { findException, isException } from "./exception.ts";
 import { checkOptions, type ExploreOptions, type Job } from "./options.ts";
 import { randomWalks } from "./random-walks.ts";
 import type { Exploration } from "./result.ts";
@@ -30,7 +31,7 @@ const strategies = { breadth: breadthFirst, depth: depthFirst, walk: randomWalks
  * `toTheEnd` is set. The same input gives the same numbers.
  *
  * @throws InputError if the model, the scenario or an option is invalid
- * @throws ProtocolError if the protocol breaks its contract
+ * @throws ProtocolError if the protocol breaks its contract; a {@link StepError} with a run if it throws in a step
  *
  * @example
  * ```ts
@@ -45,9 +46,13 @@ export function explore<V extends Vocabulary>(
   scenario: Scenario,
   options: ExploreOptions = {},
 ): Exploration {
-  const exploration = exploring(model, scenario, options);
+  return finish(exploring(model, scenario, options));
+}
+
+/** Runs a search to its end. */
+export function finish<R>(search: Generator<Progress, R>): R {
   for (;;) {
-    const { done, value } = exploration.next();
+    const { done, value } = search.next();
     if (done === true) return value;
   }
 }
@@ -59,6 +64,19 @@ export function* exploring<V extends Vocabulary>(
   options: ExploreOptions = {},
 ): Generator<Progress, Exploration> {
   const complete = checkModel<V>(model, "explore");
+  try {
+    return yield* search(complete, scenario, options);
+  } catch (error) {
+    if (!isException(error)) throw error;
+    throw (yield* findException(complete as unknown as Model, scenario, options, search)) ?? error;
+  }
+}
+
+function* search<V extends Vocabulary>(
+  complete: Model<V>,
+  scenario: Scenario,
+  options: ExploreOptions,
+): Generator<Progress, Exploration> {
   checkScenario(complete, scenario);
   checkLimits(options);
   checkOptions(options);

@@ -140,6 +140,12 @@ export interface JobOptions extends Limits, LivenessOptions {
    */
   readonly needsMark?: boolean;
   /**
+   * Whether a search that ends at a limit looks for what grows, which can take a second; `true` by default.
+   *
+   * @internal
+   */
+  readonly findsGrowth?: boolean;
+  /**
    * With `relativeEpochs`: the width from which on gaps between epochs are merged, an
    * integer of at least 2; none by default. Epochs may then drift apart without
    * bound. A claim that holds for the merged states holds for the protocol; any other

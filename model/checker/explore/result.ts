@@ -15,9 +15,10 @@ export type NotTested = { readonly needs: string } | { readonly witness: string 
 
 /**
  * A kind of search: breadth first with all states, or with symmetry or relative epochs; aimed walks; decision diagrams
- * by levels, or in rounds. The traces of walks and rounds need not be shortest.
+ * by levels, or in rounds; breadth first within a bound on what grows; the replay of a run that was found for
+ * another purpose. The traces of walks, rounds and the last two need not be shortest.
  */
-export type DecidedBy = "breadth" | "representatives" | "walks" | "diagrams" | "rounds";
+export type DecidedBy = "breadth" | "representatives" | "walks" | "diagrams" | "rounds" | "bounded" | "replay";
 
 /** The result for one claim. */
 export interface Verdict {
@@ -40,7 +41,7 @@ export interface Verdict {
    */
   readonly steps?: number;
   readonly trace?: Trace;
-  /** The search that has decided it. Only the command `check` sets it, if it has combined several searches. */
+  /** The search that has decided it. Only {@link decide} sets it, if it has combined several searches. */
   readonly decidedBy?: DecidedBy;
   /** Of a claim of several parts: the names of those that the end of the trace violates. */
   readonly failed?: readonly string[];

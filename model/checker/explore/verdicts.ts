@@ -57,7 +57,14 @@ export interface Outcome extends Pick<Exploration, "stopped" | "strategy" | "wal
  * @throws ProtocolError if a repeated call of a reducer gives another result than before
  */
 export function resultOf<V extends Vocabulary>(
-  { model, space, claims, parameters, configurations, options: { examples = false, traces = true } }: Job<V>,
+  {
+    model,
+    space,
+    claims,
+    parameters,
+    configurations,
+    options: { examples = false, traces = true, findsGrowth = true },
+  }: Job<V>,
   counted: Counted,
   deciderOf: (claim: number) => Decider | undefined,
   {
@@ -98,7 +105,7 @@ export function resultOf<V extends Vocabulary>(
     };
   };
   const isEndless = stopped !== null && !["decided", "violated", "walks"].includes(stopped);
-  const growth = isEndless ? growthIn({ space, model, configurations }) : null;
+  const growth = isEndless && findsGrowth ? growthIn({ space, model, configurations }) : null;
   const result: Exploration = {
     algorithm: space.name,
     scenario: space.scenario,

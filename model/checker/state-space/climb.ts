@@ -7,6 +7,9 @@ import { SuccessorEnumerator } from "./successors.ts";
 /** The search gives up after this many steps without a new maximum. */
 const mostStepsInVain = 4_000;
 
+/** It also gives up at this many cells, which take about a second. */
+const mostCells = 100_000;
+
 /** The most steps of one attempt to rise above a state. */
 const stepsOfAnAttempt = 100;
 
@@ -37,7 +40,7 @@ export function keepsRising<V extends Vocabulary>(
   const path = found.slice(0, 1).map((state) => ({ state, value: measure(state), failures: 0 }));
   const visitor = new SuccessorEnumerator(space, { take, beyond: () => {} });
   let [best, risen, inVain] = [path[0]?.value ?? 0, 0, 0];
-  while (path.length > 0 && inVain < mostStepsInVain) {
+  while (path.length > 0 && inVain < mostStepsInVain && space.cells.size < mostCells) {
     const from = path.at(-1)!;
     let { state, value } = from;
     for (let step = 0; step < stepsOfAnAttempt && value <= from.value; step++) {

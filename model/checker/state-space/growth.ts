@@ -151,7 +151,7 @@ function growingIn(all: readonly Measures[], parts = 3): string[] {
 }
 
 /** The numbers in a value, and the lengths of its lists and texts, by their places. Of several in one place the greatest counts. */
-function measuresOf(value: unknown): Measures {
+export function measuresOf(value: unknown): Measures {
   const found = new Map<string, number>();
   const add = (place: string, number: number): void => {
     found.set(place, Math.max(found.get(place) ?? Number.NEGATIVE_INFINITY, number));

@@ -173,6 +173,8 @@ export interface Progress {
   readonly violations?: readonly Violation[];
   /** What seems to grow without end, if somebody wants to know before the exploration goes on; breadth and depth first only. */
   growth?(): Growth | null;
+  /** What `decide` has found to grow without end. */
+  readonly endless?: Growth;
 }
 
 /** A claim that an exploration has found violated, while it goes on. */

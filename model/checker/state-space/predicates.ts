@@ -33,16 +33,9 @@ export interface Lens {
 export interface ClaimTest {
   /**
    * @param further - runs the earlier tests on another situation, so that compositions are tested
-   * @param isImage - whether the situation comes from a later test
    * @throws InputError if an answer differs
    */
-  run(
-    claim: number,
-    answer: boolean,
-    situation: Situation,
-    further: (image: Situation) => void,
-    isImage: boolean,
-  ): void;
+  run(claim: number, answer: boolean, situation: Situation, further: (image: Situation) => void): void;
 }
 
 /**
@@ -156,9 +149,8 @@ export class Predicates<V extends Vocabulary> {
   }
 
   #test(claim: number, answer: boolean, situation: Situation, count: number): void {
-    const isImage = count < this.tests.length;
     for (let i = count - 1; i >= 0; i--) {
-      this.tests[i]!.run(claim, answer, situation, (image) => this.#test(claim, answer, image, i), isImage);
+      this.tests[i]!.run(claim, answer, situation, (image) => this.#test(claim, answer, image, i));
     }
   }
 

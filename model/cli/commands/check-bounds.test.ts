@@ -1,10 +1,9 @@
 /** What `check` does about claims that hold within its default bounds. */
 import { expect, test } from "vitest";
 import { registry } from "../../catalogue/registry.ts";
-import type { Exploration } from "../../checker/index.ts";
+import type { Exploration, Trial } from "../../checker/index.ts";
 import { readTrace } from "../../output/trace/read-file.ts";
 import { recorded } from "../fixtures/recorder.ts";
-import type { BoundsTrial } from "../report/bounds-trial.ts";
 
 /** Checks a built-in algorithm that has these default bounds. */
 async function checking(line: string, bounds: Readonly<Record<string, number>>) {
@@ -16,7 +15,7 @@ async function checking(line: string, bounds: Readonly<Record<string, number>>) 
 
 test("all epochs are explored if that ends, and the counts stay those within the bounds", async () => {
   const line = "raft --nodes 2 --claim at-most-one-leads --json";
-  const resultOf = async (rest: string): Promise<Exploration & { readonly trial?: BoundsTrial }> =>
+  const resultOf = async (rest: string): Promise<Exploration & { readonly trial?: Trial }> =>
     JSON.parse((await checking(line + rest, { term: 1 })).out);
   const [usual, given] = [await resultOf(""), await resultOf(" --bound term=1")];
   expect(usual.verdicts[0]!.verdict).toBe("holds");

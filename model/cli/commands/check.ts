@@ -4,15 +4,20 @@ import { resolve } from "node:path";
 import type { Model } from "../../../spec/model.ts";
 import { recoveryScenarioOf, scenarioOf } from "../../catalogue/crises.ts";
 import { exploringOnFifo } from "../../catalogue/explore-entry.ts";
-import { choosing } from "../../checker/decide/choice.ts";
+import { tryWhatIsLeftOut } from "../../checker/decide/decide.ts";
+import { findSource } from "../../checker/decide/decision.ts";
+import { isFinished } from "../../checker/decide/judge.ts";
 import {
   checkScenario,
+  deciding,
   type Exploration,
   type ExploreOptions,
   exploring,
   InputError,
+  judge,
   ProtocolError,
   type Scenario,
+  StepError,
   withWitnesses,
 } from "../../checker/index.ts";
 import { wrapped } from "../../output/text/layout.ts";
@@ -39,7 +44,6 @@ import { EarlyTraces } from "../report/early.ts";
 import { EndlessWarning } from "../report/growth.ts";
 import { otherForms, writeForCi, writeGraph } from "../report/other-forms.ts";
 import { reportOf, type Told } from "../report/report.ts";
-import { isExpected } from "../report/summary.ts";
 import {
   choiceInWords,
   isWithinReport,
@@ -50,7 +54,7 @@ import {
   writeTrace,
 } from "../report/trace-output.ts";
 import { VectorFile } from "../report/vectors.ts";
-import { dependsOnBounds, tryingBounds } from "./check-bounds.ts";
+import { writeException } from "./check-exception.ts";
 import { checkHelp } from "./check-help.ts";
 
 const claimOptions = {
@@ -230,7 +234,8 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
   // If only the crisis sets the network, a trace may be shown on a simpler network.
   const isAlongWith = given.crisis !== undefined && given.network === undefined && given.timing === undefined;
   const isEasier = isAlongWith && strategy.strategy === "breadth";
-  const endless = new EndlessWarning();
+  const isChosen = given.strategy !== undefined || given.workers !== undefined;
+  const endless = new EndlessWarning(model.epochs !== undefined && !isChosen && !relativeEpochs);
   const warn: Watching["warn"] = (progress, now) => {
     const warning = endless.note(progress, now);
     return warning === null ? null : [...wrapped(warning, terminal.width), ""].join("\n");
@@ -241,30 +246,37 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
   const telling = isShownEarly ? { tell: early.note.bind(early) } : {};
   // Bounds that the user gives keep their meaning.
   const hasDefaultBounds = Object.values(given.bound).every((most) => most === "none");
-  const { result, onFifo, trial } = await terminal
+  const tries = {
+    testsBounds: hasDefaultBounds,
+    triesRequests: given.requests === undefined,
+    choice: { now: readProcessorTime },
+  };
+  const search: Search = function* ({ strategy: name, ...all }) {
+    const options = { ...all, ...tries, ...(isChosen && { strategy: name! }) };
+    if (vectors === undefined) return yield* deciding(model, scenario, options);
+    // The vectors are the steps of one plain search: a reduction could leave some out, and other searches add some.
+    return yield* tryWhatIsLeftOut(
+      model,
+      yield* exploring(vectors.model, scenario, { ...all, strategy: name! }),
+      options,
+    );
+  };
+  const outputs = { given, request, subject, argument, terminal };
+  const { result, onFifo } = await terminal
     .interruptible(
       async (signal) => {
         const together = { ...chosen, signal, ...(crew === undefined ? {} : { crew }) };
-        // A reduction could leave steps out of the vectors.
-        const isChosen = given.strategy !== undefined || given.workers !== undefined || vectors !== undefined;
-        const search: Search = (all) =>
-          (isChosen ? exploring : choosing)(vectors?.model ?? model, scenario, all, { now: readProcessorTime });
         const exploration = resumeOrRestart(search, together, (error) => mayRestart(error, given.claim.length > 0));
-        const first = await watched(exploration, terminal, { ...watching, ...telling }).finally(() => crew?.dismiss());
-        const easier = isEasier
-          ? exploringOnFifo(model, first, { ...limits, parameters, symmetry: given.symmetry, signal })
-          : null;
-        const onFifo = easier === null ? undefined : await watched(easier, terminal, watching);
-        if (!hasDefaultBounds || !dependsOnBounds(first)) return { result: first, onFifo, trial: undefined };
-        const trying = tryingBounds(model, first, { ...shared, signal });
-        return {
-          onFifo,
-          ...(await watched(trying, terminal, { isAsked: given.progress, what: "beyond the bounds: " })),
-        };
+        const result = await watched(exploration, terminal, { ...watching, ...telling }).finally(() => crew?.dismiss());
+        const own = result.verdicts.filter(({ claim }) => findSource(claim, result.trial) === undefined);
+        const options = { ...limits, parameters, symmetry: given.symmetry, signal };
+        const easier = isEasier ? exploringOnFifo(model, { ...result, verdicts: own }, options) : null;
+        return { result, onFifo: easier === null ? undefined : await watched(easier, terminal, watching) };
       },
       subject.isBuiltIn ? undefined : (given["max-call"] ?? 10),
     )
     .catch((error: unknown) => {
+      if (error instanceof StepError) writeException(error, outputs);
       throw withParameters(named(error), given.set, parameters);
     })
     .finally(close);
@@ -274,7 +286,7 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
   const seconds = (user + system) / 1e6;
   const report = (): string =>
     given.json
-      ? JSON.stringify({ ...result, ...(onFifo && { onFifo }), ...(trial && { trial }), seconds }, null, 2)
+      ? JSON.stringify({ ...result, ...(onFifo && { onFifo }), seconds }, null, 2)
       : reportOf(
           result,
           {
@@ -283,7 +295,7 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
             shown: early.shown,
             isNamed: advice.isNamed,
             ...(onFifo && { onFifo }),
-            trial,
+            hasLimit: isChosen || chosen.toTheEnd === true || given["max-states"] !== undefined,
             call: { subject: argument, options: typed },
           },
           { ...terminal, isShort: request?.format === "short" },
@@ -292,18 +304,17 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
   writeForCi(given, result, advice, subject.isBuiltIn ? undefined : argument, terminal);
   vectors?.finish(result);
   const status = statusOf(result, given.smoke, given.claim.length === 0 ? [] : claims);
-  const isFinished = isDone(result);
   if (request === null || isWithinReport(request)) {
     terminal.out(report());
-    if (!isFinished) tellStopped();
+    if (!isFinished(result)) tellStopped();
     return status;
   }
-  const traces = tracesOf(result, onFifo, trial);
+  const traces = tracesOf(result, onFifo);
   const [first] = traces;
   const text = first === undefined ? null : renderedTrace(request, first, subject, terminal.directory);
   if (text !== null && request.out !== undefined) writeTrace(text, request.out);
   terminal.out(text !== null && request.out === undefined ? text.trimEnd() : report());
-  if (!isFinished) tellStopped();
+  if (!isFinished(result)) tellStopped();
   const choice = choiceInWords(traces, request);
   if (choice !== "") terminal.err(choice);
   return status;
@@ -323,7 +334,9 @@ function withParameters(error: unknown, set: Readonly<Record<string, string>>, p
   if (!(error instanceof ProtocolError) || Object.keys(set).length === 0) return error;
   const [what, ...rest] = error.message.split("\n");
   const lines = [what, `The parameters were: ${JSON.stringify(parameters)}`, ...rest];
-  return new InputError(error.code, lines.join("\n"));
+  return error instanceof StepError
+    ? new StepError(lines.join("\n"), error.exploration)
+    : new InputError(error.code, lines.join("\n"));
 }
 
 /** The description of each claim, by its name. */
@@ -342,26 +355,13 @@ function told({ title, model, isBuiltIn }: Subject, seconds: number): Told {
   };
 }
 
-/** Whether the exploration answered everything that was asked. */
-function isDone({ stopped }: Pick<Exploration, "stopped">): boolean {
-  return stopped === null || stopped === "decided" || stopped === "violated";
-}
-
 /**
  * The exit status of `check`. An interruption comes before a violation, because the rest was not explored.
  *
  * @param isSmoke - whether an unfinished exploration also ends with 0 if it found no violation
  * @param named - the claims that were asked for by name. If one of them was not tested, the question is still open
  */
-export function statusOf(
-  { verdicts, stopped }: Exploration,
-  isSmoke = false,
-  named: readonly string[] = [],
-): ExitStatus {
-  if (stopped === "interrupted") return 3;
-  const expected = verdicts.filter(isExpected);
-  if (expected.some(({ verdict }) => verdict === "violated")) return 1;
-  if (isSmoke) return 0;
-  if (expected.some(({ claim, notTested }) => notTested !== undefined && named.includes(claim))) return 3;
-  return isDone({ stopped }) && expected.every(({ verdict }) => verdict !== "undecided") ? 0 : 3;
+export function statusOf(result: Exploration, isSmoke = false, named: readonly string[] = []): ExitStatus {
+  const { outcome } = judge(result, { countsUnclaimed: true, mustBeTested: named, isSmoke });
+  return result.stopped === "interrupted" ? 3 : ({ passed: 0, failed: 1, open: 3 } as const)[outcome];
 }

@@ -1,25 +1,26 @@
-/** The explorations behind `interregnum docs`: one for each fault, which also records the roles. */
+/** The searches behind `interregnum docs`: the claims under each fault, and the roles. */
 import type { Claim } from "../../../spec/claim.ts";
 import type { Model } from "../../../spec/model.ts";
+import { findCrisis, isIncludedIn } from "../../catalogue/crises.ts";
 import { changed, type Entry } from "../../catalogue/entry.ts";
-import { calmScenario, type Exploration, exploring, InputError, withWitnesses } from "../../checker/index.ts";
+import { type Decision, exploring, InputError, withWitnesses } from "../../checker/index.ts";
 import { checkModel } from "../../checker/semantics/check-model.ts";
+import { decideClaims } from "../../matrix/any-entry.ts";
 import { entriesFor } from "../../matrix/any-protocol.ts";
+import { countAllRuns, splitDecision } from "../../matrix/shared-runs.ts";
 import { roleDiagram } from "../../output/pages/pictures/role-diagram.ts";
 import { type Change, type Role, recordRoles } from "../../output/pages/pictures/roles.ts";
 import { shorten } from "../../output/pages/pictures/words.ts";
-import { parametersFrom } from "../options/parameters.ts";
-import { boundsFrom } from "../options/scenario.ts";
+import { type everyCrisisOptions, readAs, readProtocol } from "../options/every-crisis.ts";
+import type { Given } from "../options/options.ts";
 import type { Subject } from "../options/subject.ts";
 import { compileFaster, memoryTaken } from "../process/memory.ts";
 import { watched } from "../process/progress.ts";
 import type { Terminal } from "../process/terminal.ts";
+import { describeRowLeftOut } from "../report/left-out.ts";
 
 /** The options that say how the protocol is explored. */
-interface Given {
-  readonly nodes: number | undefined;
-  readonly set: Readonly<Record<string, string>>;
-  readonly bound: Readonly<Record<string, string>>;
+interface DocsGiven extends Given<typeof everyCrisisOptions> {
   readonly "max-states": number | undefined;
   readonly "max-call": number | undefined;
 }
@@ -28,7 +29,9 @@ interface Given {
 export interface Found {
   /** The claims and their witnesses, with defaults for their missing parts. */
   readonly claims: readonly Claim[];
-  readonly faults: readonly { readonly entry: Entry; readonly exploration: Exploration }[];
+  readonly faults: readonly { readonly entry: Entry; readonly decision: Decision }[];
+  /** What the searches left out, as sentences. */
+  readonly leftOut: readonly string[];
   /** The role diagram, and the Markdown that shows it from a path; `undefined` if no process ever started. */
   readonly roles: { readonly svg: string; show(path: string): string } | undefined;
 }
@@ -42,39 +45,51 @@ export interface Found {
 export async function exploreForPage(
   name: string,
   subject: Subject,
-  given: Given,
+  given: DocsGiven,
   terminal: Terminal,
 ): Promise<Found | null> {
-  const { model } = subject;
-  const claims = listClaims(model);
+  const claims = listClaims(subject.model);
+  const asked = readAs("docs", () => readProtocol(name, subject, given));
+  const entries = readAs("docs", () => entriesFor(asked));
+  const { model } = asked;
   const { protocol, listChanges } = recordRoles(model.protocol);
-  const faults: Found["faults"][number][] = [];
+  // Bounds that the user gives keep their meaning, as in `check`.
+  const testsBounds = Object.values(given.bound).every((most) => most === "none");
+  const decided: Found["faults"][number][] = [];
   compileFaster();
   const isFinished = await terminal.interruptible(async (signal) => {
-    for (const entry of listEntries(name, subject, given)) {
+    for (const entry of entries) {
       const limits = { signal, memory: memoryTaken, maxStates: given["max-states"] ?? 100_000 };
-      // The search goes on after the last counterexample, so that it sees every change of role.
-      const options = { ...limits, parameters: entry.parameters, toTheEnd: true };
-      const search = exploring(changed(model, { protocol }), entry.scenario, options);
-      faults.push({ entry, exploration: await watched(search, terminal, { what: `${entry.crisis}: ` }) });
+      const watching = { what: `${entry.crisis}: ` };
+      decided.push({
+        entry,
+        decision: await watched(decideClaims(model, entry, limits, testsBounds), terminal, watching),
+      });
+      // A search of its own records the roles: those above end early, and call the protocol with other names and epochs.
+      const roles = exploring(changed(model, { protocol, claims: [] }), entry.scenario, {
+        ...limits,
+        parameters: entry.parameters,
+        findsGrowth: false,
+      });
+      await watched(roles, terminal, watching);
       if (signal.aborted) return false;
     }
     return true;
   }, given["max-call"] ?? 10);
-  return isFinished ? { claims, faults, roles: drawRoles(listChanges()) } : null;
-}
-
-function listEntries(name: string, subject: Subject, given: Given): readonly Entry[] {
-  const { model, isBuiltIn } = subject;
-  const { nodes = calmScenario.nodes } = given;
-  const processes = isBuiltIn ? Array.from({ length: Math.min(nodes, 1000) }, (_, i) => i + 1) : undefined;
-  try {
-    const parameters = parametersFrom(given.set, model, processes);
-    return entriesFor({ name, model, nodes, parameters, bounds: boundsFrom(given.bound, subject) });
-  } catch (error) {
-    // Functions of `check` read these options, so their messages name `check`.
-    throw error instanceof InputError ? new InputError(error.code, error.message.replace(/^check: /, "docs: ")) : error;
-  }
+  if (!isFinished) return null;
+  const faults = decided.map(({ entry, decision }) => {
+    const milder = decided.filter((other) => isIncludedIn(findCrisis(other.entry.crisis!), findCrisis(entry.crisis!)));
+    return {
+      entry,
+      decision: countAllRuns(
+        model,
+        decision,
+        milder.flatMap((other) => splitDecision(other.decision)),
+      ),
+    };
+  });
+  const leftOut = describeRowLeftOut(faults.map(({ decision }) => decision));
+  return { claims, faults, leftOut, roles: drawRoles(listChanges()) };
 }
 
 function listClaims(model: Model): readonly Claim[] {

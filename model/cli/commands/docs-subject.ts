@@ -3,23 +3,27 @@ import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { crises, storeCrash } from "../../../spec/crisis.ts";
 import { addReason, findReasons } from "../../catalogue/reasons.ts";
+import { findSource } from "../../checker/decide/decision.ts";
 import type { Exploration } from "../../checker/index.ts";
-import { writeCode } from "../../output/pages/markdown.ts";
+import { asExplored } from "../../matrix/answer.ts";
+import { escapeText, writeCode } from "../../output/pages/markdown.ts";
 import { sequenceDiagram } from "../../output/pages/pictures/sequence.ts";
 import { indexPredicates } from "../../output/pages/predicates.ts";
 import { type Counterexample, type Explored, listFailures, type Subject } from "../../output/pages/subject.ts";
 import { plainName } from "../../output/text/words.ts";
 import { packageRoot } from "../../package-root.ts";
+import { isShortest } from "../options/strategy.ts";
 import type { Subject as Protocol } from "../options/subject.ts";
 import { importedFiles } from "../process/imported-files.ts";
-import { checkCommand, quoted } from "../report/check-command.ts";
+import { checkCommand, listChanges, quoted } from "../report/check-command.ts";
+import { describeBounds } from "../report/left-out.ts";
 import type { Found } from "./docs-explore.ts";
 import { origin } from "./docs-files.ts";
 
 /** The subject of the page, without its roles. */
 export function gatherSubject(
   protocol: Protocol,
-  { claims: given, faults }: Found,
+  { claims: given, faults, leftOut }: Found,
   { file, directory }: { readonly file: string; readonly directory: string },
 ): Subject {
   const { name, isBuiltIn } = protocol;
@@ -28,15 +32,22 @@ export function gatherSubject(
   const findPredicate = indexPredicates(readSources(protocol, directory));
   const findCounterexample = (claim: string): Counterexample | undefined => {
     const found = listFailures(explored, claim).flatMap(({ explored: one, finding }) => {
-      const { verdicts, scenario } = faults[explored.indexOf(one)]!.exploration;
-      const trace = verdicts.find((verdict) => verdict.claim === claim)?.trace;
+      const { decision } = faults[explored.indexOf(one)]!;
+      const source = findSource(claim, decision.trial) ?? decision;
+      const { scenario } = source;
+      const verdict = source.verdicts.find((other) => other.claim === claim);
+      const trace = verdict?.trace;
+      const changes = listChanges(scenario, decision.scenario);
+      const story = changes.length === 0 ? undefined : `It needs ${changes.join(" ")}.`;
       // A defect comes first. Without faults, and without repeated messages, a trace is easier to follow.
       const effort = (finding.claimed ? 0 : 4) + (one.name === "calm" ? 0 : scenario.network === "duplicating" ? 2 : 1);
-      return trace === undefined ? [] : [{ explored: one, trace, effort }];
+      return trace === undefined
+        ? []
+        : [{ explored: one, trace, effort, story, mayBeLonger: !isShortest(source, verdict) }];
     });
     return found.sort((a, b) => a.effort - b.effort)[0];
   };
-  const { parameters } = faults[0]!.exploration;
+  const { parameters } = faults[0]!.decision;
   return {
     ...{ file, origin, explored, title: name },
     opening: [
@@ -44,6 +55,7 @@ export function gatherSubject(
       ...(parameters === null || parameters === undefined
         ? []
         : [`Parameters: ${writeCode(JSON.stringify(parameters))}`]),
+      ...leftOut.map(escapeText),
     ],
     claims: claims
       .filter(({ kind }) => kind !== "sometimes")
@@ -54,12 +66,17 @@ export function gatherSubject(
   };
 }
 
-function describeFault({ entry, exploration }: Found["faults"][number], claims: Found["claims"]): Explored {
-  const { scenario, states, cut, verdicts, relativeEpochs, stopped } = exploration;
+function describeFault({ entry, decision }: Found["faults"][number], claims: Found["claims"]): Explored {
+  const { verdicts, stopped, covered, trial } = decision;
+  const isBounded = verdicts.some(({ verdict }) => verdict === "holds within bounds");
+  const { scenario, states, cut, relativeEpochs } = (isBounded ? trial?.raised : trial?.inAllEpochs) ?? decision;
   return {
     ...{ scenario, states, cut, relativeEpochs, isFault: true, name: entry.crisis! },
     words: [...crises, storeCrash].find(({ name }) => name === entry.crisis)!.words,
-    ...(stopped !== null && { stopped: describeStop(stopped) }),
+    ...(stopped !== null && {
+      stopped:
+        covered === undefined ? describeStop(stopped) : `unfinished: all states with ${describeBounds(covered.bounds)}`,
+    }),
     findings: verdicts.map(({ claim, kind, verdict, notTested, claimed, steps = null }) => ({
       ...{ claim, claimed, steps },
       ...(notTested === undefined || kind === "sometimes" ? { verdict } : { verdict: "not tested", reason: notTested }),
@@ -67,7 +84,7 @@ function describeFault({ entry, exploration }: Found["faults"][number], claims: 
     writeCommand: (claim) => {
       const short = plainName(claim);
       const isClear = short !== "" && claims.filter(({ name }) => plainName(name) === short).length === 1;
-      return `${checkCommand(entry)} ${isClear ? `--claim ${short}` : quoted(`--claim=${claim}`)}`;
+      return `${checkCommand(asExplored(entry, findSource(claim, trial) ?? { ...decision, relativeEpochs: false }))} ${isClear ? `--claim ${short}` : quoted(`--claim=${claim}`)}`;
     },
   };
 }

@@ -4,18 +4,15 @@ import { listFailures, listResults, type Subject } from "../../output/pages/subj
 import { wrapped } from "../../output/text/layout.ts";
 import { counted, listed, printable } from "../../output/text/words.ts";
 import { type Command, type Context, helpOf, helpOption } from "../options/command.ts";
+import { everyCrisisOptions } from "../options/every-crisis.ts";
 import { parsed } from "../options/options.ts";
-import { boundOptions } from "../options/scenario.ts";
 import { subjectOf } from "../options/subject.ts";
 import type { ExitStatus } from "../process/stage.ts";
 import { checkTarget, findTarget, savePage } from "./docs-files.ts";
 
 const options = {
   out: { takes: "word", value: "FOLDER", words: "Where to write the page and its pictures; ./invariants by default" },
-  nodes: { takes: "number", least: 1, words: "The number of processes; 3 by default" },
-  set: { takes: "pairs", value: "name=value", words: "Set a parameter to a word or a JSON value. Repeatable" },
-  ...boundOptions,
-  "max-states": { takes: "number", least: 1, words: "The most states for each fault; 100,000 by default" },
+  "max-states": { takes: "number", least: 1, words: "The most states of each search; 100,000 by default" },
   "max-call": {
     takes: "number",
     value: "SECONDS",
@@ -33,13 +30,16 @@ export const docs: Command = {
   description: [
     "Checks every claim under every fault, and writes a page with the results, the roles, and a counterexample for each claim that fails. The status is 0 if the page was written, even then.",
   ],
-  options: [["Options", options]],
+  options: [
+    ["Options", options],
+    ["As in check. Each changes the scenario of every crisis", everyCrisisOptions],
+  ],
   examples: [["interregnum docs ./my-protocol.ts", "Writes invariants/my-protocol.md."]],
   run,
 };
 
 async function run(args: readonly string[], context: Context): Promise<ExitStatus> {
-  const { given, positionals } = parsed("docs", options, 1, args);
+  const { given, positionals } = parsed("docs", { ...options, ...everyCrisisOptions }, 1, args);
   const { terminal } = context;
   if (given.help) {
     terminal.out(helpOf(docs, context));
@@ -73,6 +73,7 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
   const lines = [
     `Wrote ${target.shown}, with ${counted(subject.claims.length, "claim")} and ${counted(all.size - 1, "picture")}.`,
     ...summarize(subject),
+    ...found.leftOut,
   ];
   terminal.out(lines.flatMap((line) => wrapped(printable(line), terminal.width)).join("\n"));
   return 0;

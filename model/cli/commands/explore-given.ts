@@ -2,17 +2,22 @@
 
 import { basename, resolve } from "node:path";
 import { toJson } from "../../../spec/values.ts";
+import { scenarioOf } from "../../catalogue/crises.ts";
 import { describeChange, findEarlier, nameEarlier } from "../../catalogue/earlier/index.ts";
-import { InputError } from "../../checker/index.ts";
+import { calmScenario, checkScenario, InputError } from "../../checker/index.ts";
 import { checkHeap, formatSize, mostBytes } from "../../output/input/limits.ts";
 import { asRun } from "../cluster/as-run.ts";
 import { markEarlierLogs } from "../cluster/earlier-logs.ts";
 import { listOf, pickOnePerList } from "../cluster/logs.ts";
 import { ordered, readJournals } from "../cluster/validate.ts";
 import type { Context } from "../options/command.ts";
+import { findGiven, readAs } from "../options/every-crisis.ts";
 import { isPath, type Loaded, statusOf } from "../options/load.ts";
+import type { Given } from "../options/options.ts";
 import { bundled } from "../options/own-script.ts";
-import { subjectOf } from "../options/subject.ts";
+import { parametersFrom } from "../options/parameters.ts";
+import { crisisOf, scenarioFrom, type settingOptions } from "../options/scenario.ts";
+import { type Subject, subjectOf } from "../options/subject.ts";
 import type { ServedFile, Service } from "../process/serve.ts";
 import type { Terminal } from "../process/terminal.ts";
 import { openedTrace } from "./replay.ts";
@@ -35,13 +40,57 @@ const nothingToWatch = async (): Promise<() => void> => () => {};
  *
  * @throws InputError if the argument names nothing, or something that cannot be played
  */
-export async function givenBy(argument: string | undefined, context: Context): Promise<GivenToPage> {
+export async function givenBy(
+  argument: string | undefined,
+  given: Given<typeof settingOptions>,
+  context: Context,
+): Promise<GivenToPage> {
+  const option = findGiven({ ...given, "relative-epochs": false });
+  const isRecorded = argument !== undefined && (argument.endsWith(".json") || isLog(argument, context.terminal));
+  if (option !== undefined && (argument === undefined || isRecorded)) {
+    throw new InputError(
+      "option-conflict",
+      `explore: --${option} works only for an algorithm or a protocol\nName one: interregnum explore raft --${option} …`,
+    );
+  }
   if (argument === undefined) return { scripts: new Map(), hash: "", watch: nothingToWatch };
-  if (argument.endsWith(".json")) return traceIn(argument, context);
-  if (isLog(argument, context.terminal)) return logsIn(argument, context);
-  const { loaded } = await subjectOf(argument, context);
-  if (loaded === undefined) return { scripts: new Map(), hash: `#${argument}`, watch: nothingToWatch };
-  return { hash: "#own", ...ownScript(loaded, context.terminal) };
+  if (isRecorded) return argument.endsWith(".json") ? traceIn(argument, context) : logsIn(argument, context);
+  const subject = await subjectOf(argument, context);
+  const { loaded } = subject;
+  const setting = option === undefined ? "" : readAs("explore", () => writeSetting(given, subject));
+  if (loaded === undefined) return { scripts: new Map(), hash: `#${argument}${setting}`, watch: nothingToWatch };
+  return { hash: `#own${setting}`, ...ownScript(loaded, context.terminal) };
+}
+
+/** The most processes of an address. */
+const mostPlayed = 9;
+
+/** What follows the algorithm in the address of a scenario: see `web/play/address.ts`. */
+function writeSetting(given: Given<typeof settingOptions>, subject: Subject): string {
+  const { model, isBuiltIn } = subject;
+  const scenario = scenarioFrom(given, subject);
+  checkScenario(model, scenario);
+  const { nodes, bounds, ...fields } = scenario;
+  if (nodes > mostPlayed) {
+    throw new InputError(
+      "scenario-nodes",
+      `explore: --nodes is ${nodes}\nThe page shows up to ${mostPlayed} processes.`,
+    );
+  }
+  const usual: Readonly<Record<string, unknown>> = {
+    ...(given.crisis === undefined ? calmScenario : scenarioOf(crisisOf(given.crisis))),
+  };
+  const processes = isBuiltIn ? Array.from({ length: nodes }, (_, i) => i + 1) : undefined;
+  const changes = {
+    // The page makes a missing link in its own way, so links are always given.
+    ...Object.fromEntries(
+      Object.entries(fields).filter(([name, value]) => value !== usual[name] || (name === "links" && value !== null)),
+    ),
+    ...(Object.keys(given.bound).length > 0 && { bounds }),
+    ...(Object.keys(given.set).length > 0 && { parameters: parametersFrom(given.set, model, processes) }),
+  };
+  const rest = Object.keys(changes).length === 0 ? "" : `//${encodeURIComponent(JSON.stringify(changes))}`;
+  return `/${given.crisis ?? ""}/${nodes}${rest}`;
 }
 
 /** The script for a user's own protocol. */

@@ -6,6 +6,7 @@ import { InputError } from "../../checker/index.ts";
 import { packageRoot } from "../../package-root.ts";
 import { type Command, type Context, helpOf, helpOption } from "../options/command.ts";
 import { parsed } from "../options/options.ts";
+import { settingOptions } from "../options/scenario.ts";
 import { openBrowser } from "../process/open-browser.ts";
 import { type ServedFile, serve } from "../process/serve.ts";
 import type { ExitStatus } from "../process/stage.ts";
@@ -28,7 +29,10 @@ export const explore: Command = {
     "Only programs on this machine can reach the page. Ctrl-C ends the command.",
     "Exit status: 0 ended with Ctrl-C, 2 bad input.",
   ],
-  options: [["Options", optionTable]],
+  options: [
+    ["Options", optionTable],
+    ["For an algorithm or a protocol, as in check", settingOptions],
+  ],
   examples: [
     ["interregnum explore", "Watch five processes of Raft."],
     ["interregnum explore raft", "Play an election of Raft."],
@@ -40,7 +44,7 @@ export const explore: Command = {
 };
 
 async function run(args: readonly string[], context: Context): Promise<ExitStatus> {
-  const { given: options, positionals } = parsed("explore", optionTable, 1, args);
+  const { given: options, positionals } = parsed("explore", { ...optionTable, ...settingOptions }, 1, args);
   const { terminal } = context;
   if (options.help) {
     terminal.out(helpOf(explore, context));
@@ -51,7 +55,7 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
     throw new InputError("option-port", `explore: --port is ${port}\nGive a number from 1 to 65535.`);
   }
   const [argument] = positionals;
-  const given = await givenBy(argument, context);
+  const given = await givenBy(argument, options, context);
   const { scripts } = given;
   const service = await serve(new Map([...pageFiles([...scripts.keys()]), ...scripts]), port);
   const stop = await given.watch(service);

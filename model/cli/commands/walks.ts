@@ -4,6 +4,7 @@ import {
   type Exploration,
   exploring,
   InputError,
+  judge,
   type Scenario,
   type Verdict,
 } from "../../checker/index.ts";
@@ -21,7 +22,6 @@ import { memoryTaken } from "../process/memory.ts";
 import { watched } from "../process/progress.ts";
 import { type ExitStatus, enter } from "../process/stage.ts";
 import { quoted } from "../report/check-command.ts";
-import { isExpected } from "../report/summary.ts";
 import type { Found } from "../sweep/part.ts";
 import { type Sweep, sweepOptions, swept } from "../sweep/sweep.ts";
 
@@ -143,7 +143,11 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
             ),
       );
       if (all.length < seeds) return 3;
-      return all.some(({ verdicts }) => verdicts.some(isBroken)) ? 1 : 0;
+      return all.some(
+        ({ verdicts }) => judge({ verdicts, stopped: "walks" }, { countsUnclaimed: true }).outcome === "failed",
+      )
+        ? 1
+        : 0;
     },
   };
   return swept(sweep, given, ["walks", ...args], context);
@@ -173,10 +177,6 @@ function briefly({ walks: taken, transitions, verdicts }: Exploration): Omit<OfS
       return { claim, kind, verdict, claimed, ...(steps === undefined ? {} : { steps }) };
     }),
   };
-}
-
-function isBroken(verdict: OfSeed["verdicts"][number]): boolean {
-  return verdict.verdict === "violated" && isExpected(verdict);
 }
 
 /** Makes the command that shows how a seed violates a claim. */

@@ -4,7 +4,8 @@ import { realpathSync, type Stats, statSync } from "node:fs";
 import { relative, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 import type { Model } from "../../../spec/model.ts";
-import { checkModel, InputError } from "../../checker/index.ts";
+import { optionalParts } from "../../checker/decide/unused.ts";
+import { checkModel, InputError, withWitnesses } from "../../checker/index.ts";
 import { said } from "../../checker/util/errors.ts";
 import { listed } from "../../output/text/words.ts";
 import { isUtf16 } from "../input/read-text.ts";
@@ -40,9 +41,11 @@ export async function loadModel(path: string, directory: string): Promise<Loaded
     throw new InputError("file-unnamed", `${path} does not belong to these runs\nStart the command with that file.`);
   }
   const exports = exportsOf(await imported(file, path));
+  const model = modelIn(exports, path);
   return {
-    model: noted(modelIn(exports, path)),
+    model: noted(model),
     file,
+    unused: listUnusedExports(exports, model),
     ...waysIn(exports),
     ...("proof" in exports ? { proof: exports["proof"] } : {}),
   };
@@ -57,23 +60,28 @@ export interface Loaded {
   readonly exported: { readonly model: "default" } | { readonly protocol: "default" | "protocol" };
   /** The parts of the model that are exported under their own names, if only the protocol is exported. */
   readonly parts: readonly string[];
+  /** A sentence for each export that looks like a part of the model, and is none. */
+  readonly unused: readonly string[];
   /** The export `proof`, unchecked. */
   readonly proof?: unknown;
 }
 
-/** The optional parts of a model. */
-const optionalParts = [
-  "parameters",
-  "bounds",
-  "configurations",
-  "initialStates",
-  "requests",
-  "processName",
-  "store",
-  "symmetry",
-  "epochs",
-  "plainState",
-] as const;
+function listUnusedExports(exports: Exports, model: Model): readonly string[] {
+  const { default: main } = exports;
+  const isBeside = (name: string): boolean =>
+    isObject(main) && "protocol" in main && name in exports && main[name] === undefined;
+  const names = withWitnesses(model.claims).map(({ name }) => name);
+  const isLost = (value: unknown): boolean =>
+    isObject(value) && typeof value["holds"] === "function" && !names.includes(value["name"] as string);
+  return [
+    ...optionalParts
+      .filter(isBeside)
+      .map((name) => `The export ${name} stands beside the default export: move it into the model.`),
+    ...Object.keys(exports)
+      .filter((name) => isLost(exports[name]))
+      .map((name) => `The exported claim ${name} is not among the claims of the model.`),
+  ];
+}
 
 function waysIn(exports: Exports): Pick<Loaded, "exported" | "parts"> {
   const { default: main } = exports;
@@ -173,7 +181,15 @@ export function exportsOf(module: Exports): Exports {
  */
 export function modelIn(exports: Exports, path: string): Model {
   const { default: main, protocol, claims = [] } = exports;
-  if (isObject(main) && "protocol" in main) return checkModel({ claims, ...main }, path);
+  if (isObject(main) && "protocol" in main) {
+    // A model may be an instance of a class, whose methods a copy would lose.
+    const methods = optionalParts.filter((name) => main[name] !== undefined && !Object.hasOwn(main, name));
+    const inherited = methods.map((name) => [
+      name,
+      typeof main[name] === "function" ? main[name].bind(main) : main[name],
+    ]);
+    return checkModel({ claims, ...main, ...Object.fromEntries(inherited) }, path);
+  }
   const bare = isProtocolLike(main) ? main : protocol;
   if (bare === undefined) throw noProtocol(exports, path);
   const present = Object.fromEntries(

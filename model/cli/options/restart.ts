@@ -1,9 +1,9 @@
 /** Starts a search again if its checkpoint was written before the algorithm or its claims changed. */
 
 import { SubjectDifference } from "../../checker/explicit/checkpoint/subject.ts";
-import { type Exploration, type ExploreOptions, InputError, type Progress } from "../../checker/index.ts";
+import { type Decision, type ExploreOptions, InputError, type Progress } from "../../checker/index.ts";
 
-export type Search = (options: ExploreOptions) => Generator<Progress, Exploration>;
+export type Search = (options: ExploreOptions) => Generator<Progress, Decision>;
 
 /** The parts of a checkpoint's subject that come from the model, and not from the command line. */
 const ofTheModel: readonly string[] = ["timers", "possible requests", "claims"];
@@ -32,7 +32,7 @@ export function* resumeOrRestart(
   search: Search,
   options: ExploreOptions,
   mayRestart: (error: unknown) => boolean,
-): Generator<Progress, Exploration> {
+): Generator<Progress, Decision> {
   const { resume, ...afresh } = options;
   try {
     return yield* search(options);

@@ -75,6 +75,14 @@ export const boundOptions = {
   },
 } as const;
 
+/** All options that say what is explored. `check`, `matrix`, `docs` and `explore` take them. */
+export const settingOptions = {
+  ...scenarioOptions,
+  ...budgetOptions,
+  set: { takes: "pairs", value: "name=value", words: "Set a parameter to a word or a JSON value. Repeatable" },
+  ...boundOptions,
+} as const;
+
 type ScenarioGiven = Given<typeof scenarioOptions & typeof budgetOptions & typeof boundOptions> & {
   readonly set?: Readonly<Record<string, string>>;
 };
@@ -90,16 +98,20 @@ export function scenarioFrom(
   subject: Subject,
   inCrisis: (crisis: Crisis) => Scenario = scenarioOf,
 ): Scenario {
-  const { crisis, bound, links, crashing, ...rest } = given;
+  const { crisis, bound } = given;
   const base =
     crisis === undefined ? calmScenario : { ...inCrisis(crisisOf(crisis)), ...fitTo(subject, crisisOf(crisis), given) };
-  const names = Object.keys(calmScenario) as readonly (keyof Scenario)[];
+  return { ...base, ...changesFrom(given), bounds: boundsFrom(bound, subject) };
+}
+
+/** The fields of a scenario that options set, except its bounds. */
+export function changesFrom({ links, crashing, ...rest }: Omit<ScenarioGiven, "bound">): Partial<Scenario> {
   const explicit = Object.entries(rest)
     .map(([option, value]) => [fieldOf(option), value] as const)
-    .filter(([name, value]) => value !== undefined && names.includes(name as keyof Scenario));
+    .filter(([name, value]) => value !== undefined && name in calmScenario);
   const linked = links === undefined ? {} : { links: linksFrom(links) };
   const aimed = crashing === undefined ? {} : { crashing: processesFrom(crashing) };
-  return { ...base, ...linked, ...aimed, ...Object.fromEntries(explicit), bounds: boundsFrom(bound, subject) };
+  return { ...linked, ...aimed, ...Object.fromEntries(explicit) };
 }
 
 /** What a crisis means for this model: how long a pause lasts, and who crashes. */
@@ -131,12 +143,12 @@ function processesFrom(text: string): readonly number[] {
 }
 
 /** The field of a scenario that an option sets: `missedTicks` for `missed-ticks`. */
-function fieldOf(option: string): string {
+export function fieldOf(option: string): string {
   return option.replaceAll(/-(.)/g, (_hyphen, letter: string) => letter.toUpperCase());
 }
 
 /** Finds a crisis by its name as it is typed, such as `leader-crash`. */
-function crisisOf(name: string): Crisis {
+export function crisisOf(name: string): Crisis {
   return allCrises.find((crisis) => plainName(crisis.name) === name)!;
 }
 

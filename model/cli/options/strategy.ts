@@ -58,6 +58,8 @@ const searchWords: Readonly<Record<DecidedBy, string>> = {
   walks: "aimed walks",
   diagrams: "decision diagrams",
   rounds: "decision diagrams",
+  bounded: "breadth-first search within a bound on what grows",
+  replay: "a run of another search",
 };
 
 /** What decided the claims, and whether their traces are shortest; null if there was only one search. */
@@ -88,9 +90,10 @@ export function strategyInWords(result: Exploration): string | null {
   return `${counted(taken, "random walk")} of at most ${counted(steps, "step")}, seed ${seed}; not all states`;
 }
 
-function isShortest({ strategy, reduction }: Exploration, verdict?: Verdict): boolean {
+/** Whether no shorter trace exists. */
+export function isShortest({ strategy, reduction }: Exploration, verdict?: Verdict): boolean {
   const by = verdict?.decidedBy;
-  if (by !== undefined) return by !== "walks" && by !== "rounds";
+  if (by !== undefined) return ["breadth", "representatives", "diagrams"].includes(by);
   return !reduction && strategy !== "depth" && strategy !== "walk";
 }
 

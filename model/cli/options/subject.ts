@@ -3,7 +3,7 @@
 import { resolve } from "node:path";
 import type { Algorithm } from "../../catalogue/registry.ts";
 import { InputError } from "../../checker/index.ts";
-import { insteadOf } from "../../output/text/words.ts";
+import { insteadOf, printable } from "../../output/text/words.ts";
 import type { Context } from "./command.ts";
 import { isPath, type Loaded, loadModel, statusOf } from "./load.ts";
 
@@ -27,6 +27,7 @@ export async function subjectOf(argument: string, { algorithms, terminal }: Cont
   if (isPath(argument)) {
     const loaded = await loadModel(argument, terminal.directory);
     const { model } = loaded;
+    for (const sentence of loaded.unused) terminal.err(`Not used: ${printable(sentence)}`);
     return { name: model.protocol.name, isBuiltIn: false, loaded, model, title: argument, line: "", bounds: {} };
   }
   const file = statusOf(resolve(terminal.directory, argument), argument);

@@ -1,33 +1,46 @@
-import { findCrisis, scenarioOf } from "../../catalogue/crises.ts";
+import type { Crisis } from "../../../spec/crisis.ts";
+import { findCrisis, fitCrisis, recoveryScenarioOf, scenarioOf } from "../../catalogue/crises.ts";
 import type { Entry } from "../../catalogue/index.ts";
 import { mustReturn } from "../../catalogue/recoveries.ts";
 import { registry } from "../../catalogue/registry.ts";
 import { calmScenario, canonical, type Scenario } from "../../checker/index.ts";
+import { linksAsTyped } from "../../output/text/links.ts";
 import { plainName, printable } from "../../output/text/words.ts";
+import { budgetOptions, fieldOf, scenarioOptions } from "../options/scenario.ts";
 
 /** The command that explores an entry of the matrix, on one line so that it can be copied. */
-export function checkCommand(entry: Entry): string {
-  const { algorithm, crisis, scenario } = entry;
-  const nodes = scenario.nodes === calmScenario.nodes ? "" : ` --nodes ${scenario.nodes}`;
+export function checkCommand(entry: Entry, inCrisis: (crisis: Crisis) => Scenario = scenarioOf): string {
+  const { algorithm, scenario, model, parameters } = entry;
+  const crisis = findCrisis(entry.crisis!);
+  // The length of a pause is always shown: it differs between protocols.
+  const usual = { ...inCrisis(crisis), ...fitCrisis(crisis, model, scenario.nodes, parameters) };
+  const changes = listChanges(scenario, { ...usual, ...(scenario.missedTicks > 0 && { missedTicks: 0 }) }, entry.given);
   const symmetry = entry.symmetry === true ? " --symmetry" : "";
-  return `npx interregnum check ${quoted(algorithm)} ${crisisFlags(crisis!, scenario)}${nodes}${flagsOf(entry)}${symmetry}`;
+  return (
+    [`npx interregnum check ${quoted(algorithm)} --crisis ${plainName(crisis.name)}`, ...changes].join(" ") +
+    flagsOf(entry) +
+    symmetry
+  );
 }
 
 /** The command that decides whether an entry of the matrix recovers. */
 export function recoveryCommand(entry: Entry): string {
-  return `${checkCommand(entry)} --recovers${mustReturn(entry) ? " --fairness returns=weak" : ""}`;
+  return `${checkCommand(entry, recoveryScenarioOf)} --recovers${mustReturn(entry) ? " --fairness returns=weak" : ""}`;
 }
 
-/** The options for a crisis. They include the ticks of a pause, and other ticks if they differ from the default. */
-function crisisFlags(crisis: string, { restarts, missedTicks, extraTicks, lateTicks }: Scenario): string {
-  const usual = scenarioOf(findCrisis(crisis));
-  return [
-    `--crisis ${plainName(crisis)}`,
-    ...(restarts === usual.restarts ? [] : [`--restarts ${restarts}`]),
-    ...(missedTicks === 0 ? [] : [`--missed-ticks ${missedTicks}`]),
-    ...(extraTicks === usual.extraTicks ? [] : [`--extra-ticks ${extraTicks}`]),
-    ...((lateTicks ?? 0) === usual.lateTicks ? [] : [`--late-ticks ${lateTicks}`]),
-  ].join(" ");
+/**
+ * The options that turn one scenario into another, except for bounds.
+ *
+ * @param given - fields that are shown even if they are equal
+ */
+export function listChanges(scenario: Scenario, usual: Scenario, given: readonly string[] = []): readonly string[] {
+  const options = [...Object.keys(budgetOptions), ...Object.keys(scenarioOptions).filter((name) => name !== "crisis")];
+  return options.flatMap((option) => {
+    const field = fieldOf(option) as keyof Scenario;
+    const [value, before] = [scenario, usual].map((one) => one[field] ?? calmScenario[field] ?? null);
+    if (value === null || (canonical(value) === canonical(before) && !given.includes(field))) return [];
+    return [`--${option} ${quoted(field === "links" ? linksAsTyped(scenario.links!) : String(value))}`];
+  });
 }
 
 /** The options of `check` for everything in an entry that is not a default, except network, links and faults. */

@@ -1,6 +1,6 @@
 /** Verdicts in the formats that CI systems show. */
 
-import type { Exploration, Verdict } from "../../checker/index.ts";
+import { type Decision, type Exploration, judge, type Verdict } from "../../checker/index.ts";
 import { claimInWords } from "../../output/text/claims.ts";
 import { reasonInWords } from "../../output/text/not-tested.ts";
 import { printable } from "../../output/text/words.ts";
@@ -8,16 +8,21 @@ import { traceLines } from "../../output/trace/lines.ts";
 import { element, text } from "../../output/trace/svg/elements.ts";
 import { plainly } from "../process/terminal.ts";
 import { partsInWords } from "./failed-parts.ts";
-import { type Advice, isApart, isExpected } from "./summary.ts";
+import { describeLeftOut } from "./left-out.ts";
+import type { Advice } from "./summary.ts";
 
 /** The result of a claim as that of a test: a reason if it failed or was not decided. */
-function outcomeOf(verdict: Verdict, advice: Advice): { readonly failed?: string; readonly skipped?: string } {
+function describeTest(
+  verdict: Verdict,
+  { isNamed = false }: Advice,
+): { readonly failed?: string; readonly skipped?: string } {
   const { verdict: name, steps, kind, failed, notTested } = verdict;
   if (notTested !== undefined) return { skipped: `not tested: ${reasonInWords(notTested)}` };
+  if (name.startsWith("holds")) return {};
   if (name === "undecided") return { skipped: "undecided" };
-  if (name !== "violated") return {};
-  if (isApart(verdict, advice)) return { skipped: "violated, not claimed here" };
-  if (!isExpected(verdict)) return { skipped: "not claimed in this scenario" };
+  if (judge({ verdicts: [verdict], stopped: null }, { countsUnclaimed: isNamed }).outcome === "passed") {
+    return { skipped: kind === "sometimes" ? "not claimed in this scenario" : "violated, not claimed here" };
+  }
   if (kind === "sometimes") return { failed: "never seen" };
   return { failed: (steps === undefined ? "violated" : `violated in ${steps} steps`) + partsInWords(failed) };
 }
@@ -27,8 +32,9 @@ function outcomeOf(verdict: Verdict, advice: Advice): { readonly failed?: string
  *
  * @param seconds - the processor time
  */
-export function junitOf({ algorithm, verdicts }: Exploration, advice: Advice, seconds: number): string {
-  const outcomes = verdicts.map((verdict) => ({ verdict, ...outcomeOf(verdict, advice) }));
+export function junitOf(decision: Decision, advice: Advice, seconds: number): string {
+  const { algorithm, verdicts } = decision;
+  const outcomes = verdicts.map((verdict) => ({ verdict, ...describeTest(verdict, advice) }));
   const tests = outcomes.map(({ verdict: { claim, kind, trace }, failed, skipped }) => {
     const lines = trace === undefined ? [] : traceLines(trace, { width: 100, paint: plainly });
     return element(
@@ -45,7 +51,13 @@ export function junitOf({ algorithm, verdicts }: Exploration, advice: Advice, se
     skipped: outcomes.filter(({ skipped }) => skipped !== undefined).length,
     time: seconds,
   };
-  const suite = element("testsuite", counts, ...tests);
+  const notes = describeLeftOut(decision).join("\n");
+  const suite = element(
+    "testsuite",
+    counts,
+    ...tests,
+    ...(notes === "" ? [] : [element("system-out", {}, text(notes))]),
+  );
   return `<?xml version="1.0" encoding="UTF-8"?>\n${element("testsuites", {}, suite)}\n`;
 }
 
@@ -60,7 +72,7 @@ export function annotationsOf(
   file: string | undefined,
 ): readonly string[] {
   return verdicts.flatMap((verdict) => {
-    const { failed } = outcomeOf(verdict, advice);
+    const { failed } = describeTest(verdict, advice);
     if (failed === undefined) return [];
     const where = file === undefined ? "" : `file=${property(file)},`;
     return [

@@ -4,7 +4,7 @@ import { claimInWords } from "../../output/text/claims.ts";
 import { hanging } from "../../output/text/layout.ts";
 import { counted, listed, plainName, printable } from "../../output/text/words.ts";
 import type { Page } from "../../output/trace/lines.ts";
-import { budgetOptions, scenarioOptions } from "../options/scenario.ts";
+import { budgetOptions, settingOptions } from "../options/scenario.ts";
 import type { Format } from "../process/terminal.ts";
 import { quoted } from "./check-command.ts";
 import { isExpected } from "./summary.ts";
@@ -85,9 +85,15 @@ function suggestNext(
   }
   if (violated.length > 0) return ["see which events never come", [...again, "--profile"]];
   if (stopped !== null && stopped !== "decided") {
-    const isOfScenario = (name: string): boolean =>
-      name in scenarioOptions || name in budgetOptions || name === "set" || name === "bound";
-    return ["look for violations with many random walks", ["walks", subject, ...typed(isOfScenario)]];
+    return [
+      "look for violations with many random walks",
+      ["walks", subject, ...typed((name) => name in settingOptions)],
+    ];
   }
-  return ["try every kind of fault", ["matrix", subject, ...typed((name) => ["nodes", "set", "bound"].includes(name))]];
+  // The matrix chooses the faults, and keeps all else.
+  const isKept = (name: string): boolean =>
+    name === "requests" ||
+    name === "relative-epochs" ||
+    (name in settingOptions && !(name in budgetOptions) && name !== "crisis");
+  return ["try every kind of fault", ["matrix", subject, ...typed(isKept)]];
 }

@@ -3,8 +3,8 @@ import type { Growth, Progress } from "../../checker/index.ts";
 import { actionInWords } from "../../output/text/actions.ts";
 import { grouped, printable } from "../../output/text/words.ts";
 
-/** The milliseconds before the warning about a seemingly infinite state space. Most finite ones end earlier. */
-const patience = 5_000;
+/** The milliseconds before the warning. An exploration that ends earlier says the same in its report. */
+const patience = 2_000;
 
 /** What seems to grow, the step that makes it grow, and how to bound it. */
 export function growthInWords({ field, most, step, bound }: Growth): string {
@@ -24,17 +24,19 @@ export function growthInWords({ field, most, step, bound }: Growth): string {
 /** Warns once during an exploration if the state space seems to be infinite. */
 export class EndlessWarning {
   #begun: number | null = null;
-  #asked = 0;
+  #isGiven = false;
+  readonly #next: string;
+
+  /** @param triesEpochs - whether relative epochs may still decide the claims */
+  constructor(triesEpochs: boolean) {
+    this.#next = triesEpochs ? " Relative epochs are tried first: they may need no bound." : "";
+  }
 
   /** @returns the warning if it is due, otherwise `null` */
-  note({ growth }: Progress, now: number): string | null {
+  note({ endless }: Progress, now: number): string | null {
     this.#begun ??= now;
-    // Checked a few times at growing intervals, because slow growth is not visible at first.
-    if (growth === undefined || now - this.#begun < patience * 4 ** this.#asked) return null;
-    this.#asked++;
-    const found = growth();
-    if (found === null) return null;
-    this.#asked = Number.POSITIVE_INFINITY;
-    return growthInWords(found);
+    if (endless === undefined || this.#isGiven || now - this.#begun < patience) return null;
+    this.#isGiven = true;
+    return growthInWords(endless) + this.#next;
   }
 }

@@ -1,13 +1,8 @@
 /** The results for the claims of a user's own protocol, in a cell of its matrix. */
 import { atMostOneLeads } from "../../../spec/claims/election.ts";
-import type { Exploration, Verdict } from "../../checker/index.ts";
+import { type Exploration, judge, type Verdict } from "../../checker/index.ts";
 import { counted, printable } from "../../output/text/words.ts";
 import type { Paint } from "../process/terminal.ts";
-
-/** The failed claims, among those that the model makes in this crisis. A `sometimes` claim fails if it is never met. */
-export function failuresIn({ verdicts }: Exploration): readonly Verdict[] {
-  return verdicts.filter(({ claimed, verdict }) => claimed && verdict === "violated");
-}
 
 /** The violated claims that the model does not make in this crisis. */
 export function unclaimedViolationsIn({ verdicts }: Exploration): readonly Verdict[] {
@@ -26,7 +21,8 @@ const opposites: Partial<Readonly<Record<Verdict["kind"], string>>> = { sometime
 
 /** All claims together: `hold`, the first failed one with the steps to it, or why they cannot be said to hold. */
 export function claimsMark(exploration: Exploration, paint: Paint): string {
-  const [first, ...others] = failuresIn(exploration);
+  const { failed, open } = judge(exploration);
+  const [first, ...others] = failed;
   if (first !== undefined) {
     const { claim, kind, steps, liveness } = first;
     const what = `✗ ${printable(claim)}${kind in opposites ? `: ${opposites[kind]}` : ""}`;
@@ -36,7 +32,7 @@ export function claimsMark(exploration: Exploration, paint: Paint): string {
   if (unclaimedViolationsIn(exploration).length > 0) return paint("yellow", "violated, not claimed here");
   const claimed = exploration.verdicts.filter(({ claimed }) => claimed);
   if (claimed.length === 0) return paint("dim", "–");
-  if (claimed.some(({ verdict }) => verdict === "undecided")) return paint("yellow", "?");
+  if (open.length > 0) return paint("yellow", "?");
   const isBounded = claimed.some(({ verdict }) => verdict === "holds within bounds");
   const hold = `hold${isBounded ? " ≤" : ""}`;
   const claims = claimed.filter(({ kind }) => kind !== "sometimes");

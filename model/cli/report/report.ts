@@ -1,7 +1,15 @@
 /** Prints the results of an exploration. */
 
 import { type Circumstances, type Crisis, hasHazard } from "../../../spec/crisis.ts";
-import { circumstances, type Exploration, type Scenario, type Trace, type Verdict } from "../../checker/index.ts";
+import { findSource } from "../../checker/decide/decision.ts";
+import {
+  circumstances,
+  type Decision,
+  type Exploration,
+  type Scenario,
+  type Trace,
+  type Verdict,
+} from "../../checker/index.ts";
 import { claimInWords } from "../../output/text/claims.ts";
 import { columns, hanging, padded, wrapped } from "../../output/text/layout.ts";
 import { reasonInWords } from "../../output/text/not-tested.ts";
@@ -11,9 +19,9 @@ import { breachInWords, fairnessInWords, remarkOn, soonInWords } from "../option
 import { scenarioInWords } from "../options/scenario.ts";
 import { depthInWords, lengthInWords, strategyInWords } from "../options/strategy.ts";
 import type { Format } from "../process/terminal.ts";
-import { findSource } from "./bounds-trial.ts";
 import { type Call, endingLines } from "./ending.ts";
 import { partsInWords } from "./failed-parts.ts";
+import { qualifyRequests } from "./left-out.ts";
 import { profileLines } from "./profile.ts";
 import { type Advice, isApart, isExpected, summaryLines, unitOf } from "./summary.ts";
 
@@ -33,7 +41,7 @@ export interface Told extends Advice {
 }
 
 /** The whole report, without a line break at the end. */
-export function reportOf(result: Exploration, told: Told, whole: Page): string {
+export function reportOf(result: Decision, told: Told, whole: Page): string {
   const page: Page = result.leaderless === true ? { ...whole, isLeaderless: true } : whole;
   return [
     ...headerLines(result, told, page),
@@ -119,7 +127,7 @@ const marks: Readonly<Record<Verdict["verdict"], readonly [mark: string, format:
 function claimLines(result: Exploration, told: Told, page: Page): readonly string[] {
   const claims = result.verdicts.filter((verdict) => verdict.kind !== "sometimes" && !isApart(verdict, told));
   if (claims.length === 0) return [];
-  const rows = claims.map((verdict) => [verdict, claimOutcome(verdict, result.scenario)] as const);
+  const rows = claims.map((verdict) => [verdict, claimOutcome(verdict, result)] as const);
   return ["", page.paint("bold", "Claims"), ...table(rows, page)];
 }
 
@@ -127,7 +135,7 @@ function claimLines(result: Exploration, told: Told, page: Page): readonly strin
 function otherLines(result: Exploration, told: Told, page: Page): readonly string[] {
   const others = result.verdicts.filter((verdict) => isApart(verdict, told));
   if (others.length === 0) return [];
-  const rows = others.map((verdict) => [verdict, claimOutcome(verdict, result.scenario)] as const);
+  const rows = others.map((verdict) => [verdict, claimOutcome(verdict, result)] as const);
   const failing = others.find(({ verdict }) => verdict === "violated");
   const how = failing === undefined ? "" : `To see how: --claim ${plainName(failing.claim)}`;
   return [
@@ -141,12 +149,14 @@ function otherLines(result: Exploration, told: Told, page: Page): readonly strin
 /** Whether a claim that is not made here gets the mark of a known failure. */
 const isKnownToFail = ({ verdict }: Verdict): boolean => verdict === "violated" || verdict === "undecided";
 
-function claimOutcome(result: Verdict, scenario: Scenario): string {
+function claimOutcome(result: Verdict, decision: Decision): string {
+  const { scenario } = decision;
   const { claimed, under, liveness, notTested } = result;
   if (notTested !== undefined) return `not tested: ${reasonInWords(notTested)}`;
   const remark = liveness === undefined ? "" : remarkOn(liveness);
   const soon = remark === "" && liveness?.staysAfter ? soonInWords(liveness.staysAfter) : "";
-  const outcome = [outcomeOf(result) + conditionOf(result, scenario), remark, soon]
+  const requests = result.verdict.startsWith("holds") ? qualifyRequests(decision) : "";
+  const outcome = [outcomeOf(result) + conditionOf(result, scenario) + requests, remark, soon]
     .filter((part) => part !== "")
     .join("; ");
   return claimed ? outcome : `${outcome}; ${unclaimed(under, circumstances(scenario))}`;
@@ -247,7 +257,7 @@ function inSteps(steps: number | undefined): string {
   return steps === 0 ? "in the initial state" : `in ${counted(steps ?? 0, "step")}`;
 }
 
-function tracesLines(result: Exploration, told: Told, page: Page): readonly string[] {
+function tracesLines(result: Decision, told: Told, page: Page): readonly string[] {
   const { words, onFifo, shown } = told;
   const lines: string[] = [];
   const printed: { claim: string; trace: Trace }[] = [];
@@ -263,7 +273,7 @@ function tracesLines(result: Exploration, told: Told, page: Page): readonly stri
       "",
       ...hanging(
         "",
-        `${mark}: ${what} (${lengthInWords(easier === undefined ? (findSource(claim, told.trial) ?? result) : onFifo!, easier ?? verdict)})`,
+        `${mark}: ${what} (${lengthInWords(easier === undefined ? (findSource(claim, result.trial) ?? result) : onFifo!, easier ?? verdict)})`,
         page.width,
       ),
       ...(words[claim] === undefined || words[claim] === claim

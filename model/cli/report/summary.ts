@@ -1,14 +1,16 @@
 /** The summary at the end of a report: the results of all claims, and how much was explored. */
 import { countManyStates } from "../../checker/decide/choice.ts";
-import type { Exploration, Verdict } from "../../checker/index.ts";
+import { isCounted } from "../../checker/decide/judge.ts";
+import type { Decision, Exploration, Verdict } from "../../checker/index.ts";
 import { claimInWords } from "../../output/text/claims.ts";
 import { wrapped } from "../../output/text/layout.ts";
 import { counted, grouped, listed, printable } from "../../output/text/words.ts";
 import type { Page } from "../../output/trace/lines.ts";
 import { depthInWords } from "../options/strategy.ts";
 import type { Format } from "../process/terminal.ts";
-import { type BoundsTrial, trialInWords } from "./bounds-trial.ts";
+import { trialInWords } from "./bounds-trial.ts";
 import { growthInWords } from "./growth.ts";
+import { describeLeftOut } from "./left-out.ts";
 import { howToClaim } from "./own-claims.ts";
 
 /**
@@ -18,8 +20,8 @@ import { howToClaim } from "./own-claims.ts";
  * A `sometimes` claim that is not made in a scenario need not be seen there. For example,
  * no process takes over from a crashed one in a scenario without crashes.
  */
-export function isExpected({ kind, claimed }: Pick<Verdict, "kind" | "claimed">): boolean {
-  return kind !== "sometimes" || claimed;
+export function isExpected(verdict: Pick<Verdict, "claim" | "kind" | "claimed">): boolean {
+  return isCounted(verdict, { countsUnclaimed: true });
 }
 
 /**
@@ -41,14 +43,14 @@ export interface Advice {
   readonly hasEpochs?: boolean;
   /** What was full after the memory was used up, if known: JavaScript's heap, or the memory of the process. */
   readonly full?: "heap" | "process" | undefined;
-  /** What was tried beyond the default bounds. */
-  readonly trial?: BoundsTrial | undefined;
+  /** Whether the user has set a limit on states, or chosen the search; `true` by default. */
+  readonly hasLimit?: boolean;
   /** Whether states already go to a disk. */
   readonly hasDisk?: boolean;
 }
 
 /** The results of all claims, how much of the state space was explored, and what could decide undecided claims. */
-export function summaryLines(result: Exploration, advice: Advice, { width, paint }: Page): readonly string[] {
+export function summaryLines(result: Decision, advice: Advice, { width, paint }: Page): readonly string[] {
   const { verdicts, stopped } = result;
   const expected = verdicts.filter((verdict) => isExpected(verdict) && !isApart(verdict, advice));
   const others = verdicts.filter((verdict) => isApart(verdict, advice));
@@ -68,8 +70,11 @@ export function summaryLines(result: Exploration, advice: Advice, { width, paint
   return [
     ...wrapped(outcome, width).map((line) => paint(format, line)),
     ...wrapped(`${extent(result, advice)}${remedy(result, advice)}`, width),
-    ...(advice.trial === undefined ? [] : wrapped(trialInWords(result, advice.trial), width)),
-    ...(result.growth === undefined ? [] : wrapped(growthInWords(result.growth), width)),
+    ...[
+      result.trial === undefined ? "" : trialInWords(result, result.trial),
+      result.growth === undefined ? "" : growthInWords(result.growth),
+      ...describeLeftOut(result),
+    ].flatMap((sentence) => (sentence === "" ? [] : wrapped(sentence, width))),
   ];
 }
 
@@ -159,7 +164,7 @@ function mayBeSeenInSets(result: Exploration): boolean {
 }
 
 /** How much of the state space was explored. */
-function extent(result: Exploration, { full, hasDisk = false }: Advice): string {
+function extent(result: Exploration, { full, hasDisk = false, hasLimit = true }: Advice): string {
   const { exhaustive, stopped, cut, states, symmetry, strategy, relativeEpochs, saturation, reduction, depth } = result;
   const seen = counted(states, unitOf(result));
   const alike = [
@@ -198,6 +203,8 @@ function extent(result: Exploration, { full, hasDisk = false }: Advice): string 
     case "walks":
       return `Random walks explored only a part of the states: ${seen}. More --walks, more --steps or another --seed may find more.`;
     case "states":
+      if (!hasLimit && result.growth !== undefined)
+        return `Not finished: the search was given up after ${seen}, ${depthInWords(result)}. With --max-states, it goes on to that limit.`;
       return `Not finished: --max-states was reached after ${seen}, depth ${grouped(depth)}. Raise it,${inSets} or set a --bound.`;
   }
 }

@@ -3,7 +3,15 @@
 import { writeFileSync } from "node:fs";
 import { dirname, relative, resolve } from "node:path";
 import type { Model } from "../../../spec/model.ts";
-import { type Exploration, InputError, type Trace, type Verdict, withWitnesses } from "../../checker/index.ts";
+import { findSource } from "../../checker/decide/decision.ts";
+import {
+  type Decision,
+  type Exploration,
+  InputError,
+  type Trace,
+  type Verdict,
+  withWitnesses,
+} from "../../checker/index.ts";
 import { said } from "../../checker/util/errors.ts";
 import { claimInWords } from "../../output/text/claims.ts";
 import { counted, listed, printable } from "../../output/text/words.ts";
@@ -17,7 +25,6 @@ import type { Given } from "../options/options.ts";
 import { scenarioInWords } from "../options/scenario.ts";
 import type { Subject } from "../options/subject.ts";
 import { plainly } from "../process/terminal.ts";
-import { type BoundsTrial, findSource } from "./bounds-trial.ts";
 
 /** The options for traces. */
 export const traceOptions = {
@@ -94,7 +101,7 @@ export interface Found {
  *
  * @param onFifo - the same exploration on a FIFO network, where a trace is easier to follow
  */
-export function tracesOf(result: Exploration, onFifo: Exploration | undefined, trial?: BoundsTrial): readonly Found[] {
+export function tracesOf(result: Decision, onFifo: Exploration | undefined): readonly Found[] {
   const found = result.verdicts.flatMap((verdict): readonly Found[] => {
     const easier = onFifo?.verdicts.find(({ claim, trace }) => claim === verdict.claim && trace !== undefined);
     const shown = easier ?? verdict;
@@ -103,7 +110,7 @@ export function tracesOf(result: Exploration, onFifo: Exploration | undefined, t
       {
         verdict: shown,
         trace: shown.trace,
-        exploration: easier === undefined ? (findSource(verdict.claim, trial) ?? result) : onFifo!,
+        exploration: easier === undefined ? (findSource(verdict.claim, result.trial) ?? result) : onFifo!,
       },
     ];
   });

@@ -121,7 +121,21 @@ const matrix = v.object({
   trial: v.exactOptional(
     v.object({ isUnearned: v.boolean(), refutations: v.array(exploration), runs: v.array(exploration) }),
   ),
-  own: v.exactOptional(exploration),
+  own: v.exactOptional(
+    v.object({
+      ...exploration.entries,
+      trial: v.exactOptional(
+        v.object({
+          refutations: v.array(exploration),
+          inAllEpochs: v.exactOptional(exploration),
+          raised: v.exactOptional(exploration),
+        }),
+      ),
+      requests: v.exactOptional(v.object({ explored: count, tried: count })),
+      unmarked: v.exactOptional(v.array(name)),
+      unused: v.exactOptional(v.array(name)),
+    }),
+  ),
 });
 
 /** The schema of the result of one run, by command. */

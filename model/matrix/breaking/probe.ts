@@ -6,14 +6,15 @@ import { epochsTellLeadersApart } from "../../../spec/claims/fencing.ts";
 import type { Model } from "../../../spec/model.ts";
 import { changed } from "../../catalogue/entry.ts";
 import { steppingDownClaims } from "../../catalogue/leaders.ts";
-import { refuting } from "../../checker/decide/refute.ts";
+import { isRefusal } from "../../checker/decide/attempt.ts";
+import { refuteBeyondBounds } from "../../checker/decide/refute.ts";
 import {
   calmScenario,
   canonical,
   type Exploration,
   type ExploreOptions,
   exploring,
-  InputError,
+  judge,
   type Progress,
   type Scenario,
 } from "../../checker/index.ts";
@@ -82,7 +83,7 @@ export function* probe(
 ): Generator<Progress, Outcome> {
   const brief = { ...setting, maxStates: lowerLimit(setting.maxStates) };
   for (const claims of guarantee(scenario.nodes)) {
-    const outcome = judge(yield* exploreClaims(isBrief ? brief : setting, scenario, claims));
+    const outcome = readOutcome(yield* exploreClaims(isBrief ? brief : setting, scenario, claims));
     if (outcome === "nothing found") {
       const deeper = yield* searchDeeper(brief, scenario, claims);
       const walked = deeper === "nothing found" ? yield* takeWalks(brief, scenario, claims) : deeper;
@@ -100,7 +101,7 @@ function* searchDeeper(setting: Setting, scenario: Scenario, claims: readonly Cl
   for (let inflight = nodes; inflight < (bounds["inflight"] ?? nodes * nodes + 1) && maxStates > 0; inflight++) {
     const narrow = { ...scenario, bounds: { ...bounds, inflight } };
     const exploration = yield* exploreClaims({ ...setting, maxStates }, narrow, claims);
-    const outcome = judge(exploration);
+    const outcome = readOutcome(exploration);
     if (typeof outcome === "object") return outcome;
     if (exploration.stopped !== null) break;
     maxStates -= exploration.states;
@@ -113,7 +114,7 @@ function* searchCell(setting: Setting, scenario: Scenario, claims: readonly Clai
   const cell = setting.cells?.find((one) => includesRuns(scenario, one) && includesRuns(one, scenario));
   if (cell === undefined || Object.keys(cell.bounds).length === 0 || claims.some(isLiveness)) return "nothing found";
   const deep = { ...setting, maxStates: 2 * setting.maxStates };
-  const outcome = judge(yield* exploreClaims(deep, { ...scenario, bounds: cell.bounds }, claims));
+  const outcome = readOutcome(yield* exploreClaims(deep, { ...scenario, bounds: cell.bounds }, claims));
   return typeof outcome === "object" ? outcome : "nothing found";
 }
 
@@ -125,14 +126,10 @@ function* takeWalks(
 ): Generator<Progress, Outcome> {
   const ticks = tickBudgets.reduce((sum, name) => sum + budgetIn(scenario, name), 0);
   const effort = { walks: mostWalks, steps: scenario.nodes * (40 + 3 * ticks) };
-  const [found] = yield* refuting(changed(model, { claims }), scenario, { ...options, ...effort });
+  const [found] = yield* refuteBeyondBounds(changed(model, { claims }), scenario, { ...options, ...effort });
   if (found === undefined) return "nothing found";
   // If the user has set bounds, they were also raised.
-  const { exploration } = found;
-  return {
-    ...describeRun(exploration, found.verdict.claim),
-    ...(exploration.strategy === "walk" && { walks: effort }),
-  };
+  return { ...describeRun(found, found.verdicts[0]!.claim), ...(found.strategy === "walk" && { walks: effort }) };
 }
 
 /** Explores with the reductions that the model declares, or without them if they are refused in this scenario. */
@@ -148,21 +145,22 @@ function* exploreClaims(
   const symmetry = isAboutStates && asymmetryOf(model, scenario) === null;
   const relativeEpochs = model.epochs !== undefined && scenario.amnesia === 0;
   try {
-    return yield* exploring(asked, scenario, { ...options, traces: false, symmetry, relativeEpochs });
+    return yield* exploring(asked, scenario, { ...options, traces: false, symmetry, relativeEpochs, needsMark: true });
   } catch (error) {
     // An error in the protocol itself is thrown again below.
-    if (!(error instanceof InputError && (symmetry || relativeEpochs))) throw error;
+    if (!(isRefusal(error) && (symmetry || relativeEpochs))) throw error;
     return yield* exploring(asked, scenario, { ...options, traces: false });
   }
 }
 
-function judge(exploration: Exploration): Outcome {
+function readOutcome(exploration: Exploration): Outcome {
   const { verdicts, exhaustive } = exploration;
-  const violated = verdicts.find(({ kind, verdict }) => kind !== "sometimes" && verdict === "violated");
+  const mustBeTested = verdicts.map(({ claim }) => claim);
+  const { outcome, failed } = judge(exploration, { countsUnclaimed: true, mustBeTested });
+  const violated = failed.find(({ kind }) => kind !== "sometimes");
   if (violated !== undefined) return describeRun(exploration, violated.claim);
   if (!exhaustive) return "nothing found";
-  if (verdicts.some(({ notTested }) => notTested !== undefined)) return "not tested";
-  return verdicts.every(({ verdict }) => verdict === "holds") ? "holds" : "nothing found";
+  return outcome === "passed" ? "holds" : "not tested";
 }
 
 function describeRun({ scenario, relativeEpochs, symmetry, states }: Exploration, claim: string): Run {

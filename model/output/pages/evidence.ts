@@ -89,7 +89,7 @@ export function writeFailures(explained: Explained, all: readonly Explored[], pi
   }
   return [
     where,
-    `${scenario}, a ${trace.repeatsFrom === undefined ? "shortest " : ""}counterexample has ${counted(trace.steps.length, "step")}.${describeEnd(trace)}${story === undefined ? "" : ` ${escapeText(story)}`}`,
+    `${scenario}, a ${trace.repeatsFrom === undefined && counterexample.mayBeLonger !== true ? "shortest " : ""}counterexample has ${counted(trace.steps.length, "step")}.${describeEnd(trace)}${story === undefined ? "" : ` ${escapeText(story)}`}`,
     `![Sequence diagram of the counterexample](${picture})`,
     ...(address === undefined ? [] : [writePlayComment(address)]),
     ...(trace.steps.length === 0 ? [] : [writeFolded("The steps in words", listSteps(trace))]),

@@ -42,6 +42,8 @@ export interface Explored {
 export interface Counterexample {
   readonly explored: Explored;
   readonly trace: Trace;
+  /** Set if it was not found breadth first. */
+  readonly mayBeLonger?: boolean;
   /** What it shows, in a sentence. */
   readonly story?: string | undefined;
   /** Its address in the explorer, for a site that contains the explorer. */

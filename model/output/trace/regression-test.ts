@@ -1,4 +1,5 @@
 /** Generates a test from a trace. The test fails until the bug is corrected. */
+import { noStepThrows } from "../../checker/explore/exception.ts";
 import { calmScenario, type Scenario, type ScheduledStep, scheduleOf, type Trace } from "../../checker/index.ts";
 import { actionInWords } from "../text/actions.ts";
 import { wrapped } from "../text/layout.ts";
@@ -58,10 +59,14 @@ export function regressionTestOf({ trace, claim, kind, about, scenario, paramete
     "};",
     "",
     `test(${JSON.stringify(claim)}, () => {`,
-    `  const options = ${literal({ claims: [claim], parameters })};`,
-    "  const { decided } = retake(model, scenario, schedule, options);",
-    `  const ${isViolated ? "violated" : "seen"} = decided.filter(({ claim }) => claim === ${JSON.stringify(claim)});`,
-    isViolated ? "  expect(violated).toEqual([]);" : "  expect(seen).toHaveLength(1);",
+    `  const options = ${literal({ claims: claim === noStepThrows ? [] : [claim], parameters })};`,
+    ...(claim === noStepThrows
+      ? ["  expect(() => retake(model, scenario, schedule, options)).not.toThrow();"]
+      : [
+          "  const { decided } = retake(model, scenario, schedule, options);",
+          `  const ${isViolated ? "violated" : "seen"} = decided.filter(({ claim }) => claim === ${JSON.stringify(claim)});`,
+          isViolated ? "  expect(violated).toEqual([]);" : "  expect(seen).toHaveLength(1);",
+        ]),
     "});",
   ].join("\n")}\n`;
 }

@@ -3,6 +3,7 @@
 import * as v from "valibot";
 import { livenessKinds } from "../../../spec/claim.ts";
 import type { Model } from "../../../spec/model.ts";
+import { catchExceptions, hideException, noStepThrows } from "../../checker/explore/exception.ts";
 import {
   canonical,
   InputError,
@@ -61,6 +62,21 @@ export function opened(file: TraceFile, model: Model, path: string): OpenedTrace
   }
 }
 
+/** Replays a run whose last step threw. */
+function retakeException({ scenario, parameters, trace }: TraceFile, model: Model, path: string): Trace {
+  const found = retake(catchExceptions(model, scenario), scenario, scheduleOf(trace), { parameters });
+  const { trace: shown, message } = hideException(found.trace);
+  if (message === undefined && found.refused === null) {
+    throw new TraceDifference(
+      "trace-claim",
+      `${path}: its last step does not throw any more\nWrite the trace anew.`,
+      trace.steps.length,
+    );
+  }
+  checkSteps(trace, { ...found, trace: shown }, path);
+  return shown;
+}
+
 /**
  * Replays the trace of a file with the current reducers of `model`.
  *
@@ -77,6 +93,8 @@ export function retaken(file: TraceFile, model: Model, path: string): Trace {
       `${path} is a trace of the protocol ${protocol}, and this is the protocol ${name}\nName the file or the algorithm that it belongs to: interregnum replay ${path} --model ./file.ts`,
     );
   }
+  if (claim === noStepThrows && !model.claims.some((one) => one.name === claim))
+    return retakeException(file, model, path);
   const own = withWitnesses(model.claims);
   const missing = [claim, ...claims].find((wanted) => !own.some((other) => other.name === wanted));
   const isOther = own.find((other) => other.name === claim)?.kind !== kind;

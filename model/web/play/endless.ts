@@ -3,7 +3,9 @@
 import { type Claim, isLiveness, type LivenessClaim } from "../../../spec/claim.ts";
 import { withClaims } from "../../catalogue/leaders.ts";
 import { recoveryClaims } from "../../catalogue/recoveries.ts";
-import type { Verdict } from "../../checker/index.ts";
+import { isRefusal } from "../../checker/decide/attempt.ts";
+import { isFinished } from "../../checker/decide/judge.ts";
+import type { Exploration, Progress, Verdict } from "../../checker/index.ts";
 import { placesOf } from "./address.ts";
 import { wayAlong } from "./along.ts";
 import { algorithms, boundsFrom, type Game, gameOf, type Setting } from "./game.ts";
@@ -26,7 +28,7 @@ export function isAboutWhatFollows({ kind }: Pick<Claim, "kind">): boolean {
 }
 
 /** Answers a question about infinite runs. */
-export function* lookAtRuns({ id, setting, codes, maxStates, about }: Question): Generator<Report> {
+export function* lookAtRuns({ id, setting, codes, maxStates }: Question): Generator<Report> {
   const game = gameOf(setting);
   const claims = endlessClaims(setting).filter(isAboutWhatFollows);
   const { amnesia, lostWrites = 0 } = game.scenario;
@@ -35,27 +37,32 @@ export function* lookAtRuns({ id, setting, codes, maxStates, about }: Question):
   const isRelative = hasEpochs && amnesia + lostWrites === 0;
   const snapshot = game.simulation.snapshot(placesOf(game, codes).at(-1)!);
   const bounds = boundsFrom(game.algorithm, snapshot);
-  const from = about === "all runs" ? null : codes;
   const ways = [...(isRelative ? [{ bounds: {}, relativeEpochs: true }] : []), { bounds, relativeEpochs: false }];
   let report: Report = { id, states: 0, depth: 0, found: [], end: "limit", bounds: {}, endless: [] };
   for (const { bounds, relativeEpochs } of ways) {
     const asked = gameOf(setting, bounds, claims);
-    const options = { maxStates, generate: false, relativeEpochs };
-    const search = asked.simulation.exploringFrom(from && placesOf(asked, from).at(-1)!, options);
-    let step = search.next();
-    for (; step.done !== true; step = search.next()) {
-      yield { ...report, states: step.value.states, depth: step.value.depth, end: null };
+    const options = { maxStates, generate: false, relativeEpochs, needsMark: true };
+    let step: IteratorResult<Progress, Exploration>;
+    try {
+      const search = asked.simulation.exploringFrom(placesOf(asked, codes).at(-1)!, options);
+      for (step = search.next(); step.done !== true; step = search.next()) {
+        yield { ...report, states: step.value.states, depth: step.value.depth, end: null };
+      }
+    } catch (error) {
+      // Nobody has asked for relative epochs. If a claim rules them out, the bounds are left.
+      if (relativeEpochs && isRefusal(error)) continue;
+      throw error;
     }
-    const { states, depth, stopped, verdicts, cut } = step.value;
+    const { states, depth, verdicts, cut } = step.value;
     const known = report.endless?.filter(isDecided) ?? [];
     const endless = verdicts.map((verdict) => {
-      return known.find(({ claim }) => claim === verdict.claim) ?? findingOf(game, from, verdict);
+      return known.find(({ claim }) => claim === verdict.claim) ?? findingOf(game, codes, verdict);
     });
     report = {
       ...report,
       states,
       depth,
-      end: stopped === null || stopped === "decided" ? "all" : "limit",
+      end: isFinished(step.value) ? "all" : "limit",
       endless,
       bounds: cut > 0 ? bounds : {},
     };
@@ -68,11 +75,7 @@ function isDecided({ verdict }: EndlessFinding): boolean {
   return verdict !== "undecided";
 }
 
-function findingOf(
-  game: Game,
-  codes: readonly string[] | null,
-  { claim, verdict, liveness, trace }: Verdict,
-): EndlessFinding {
+function findingOf(game: Game, codes: readonly string[], { claim, verdict, liveness, trace }: Verdict): EndlessFinding {
   const isAlmostSure = liveness?.almostSurely === true;
   if (trace === undefined) return { claim, verdict, isAlmostSure };
   return { claim, verdict, isAlmostSure, run: wayAlong(game, codes, trace) };

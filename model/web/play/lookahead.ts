@@ -1,4 +1,5 @@
 /** Explores the states that can follow the current one. It runs in a worker of the page, and reports its progress. */
+import { isFinished } from "../../checker/decide/judge.ts";
 import type { Scenario, VerdictName } from "../../checker/index.ts";
 import { placesOf } from "./address.ts";
 import { type Way, wayAlong } from "./along.ts";
@@ -22,9 +23,9 @@ export interface Question {
  * - `steps`: the states and steps that can follow
  * - `beginning`: the same from every initial state. The traces start with the number of their initial state
  * - `runs`: infinite runs
- * - `all runs`: the same from every initial state
+ * - `row`: the cells of the map
  */
-export type Topic = "steps" | "beginning" | "runs" | "all runs";
+export type Topic = "steps" | "beginning" | "runs" | "row";
 
 /** A claim that can be violated, and a shortest trace to the violation. */
 export interface WithinReach extends Way {
@@ -41,6 +42,17 @@ export interface EndlessFinding {
   readonly run?: Way;
 }
 
+/** A cell for a user's protocol. */
+export interface OwnCell {
+  /** The name of its crisis, as it is typed. */
+  readonly fault: string;
+  readonly mark: string;
+  readonly recovery: string;
+  /** The run that shows the worse line; the beginning if both are good. */
+  readonly address: string;
+  readonly explored: string;
+}
+
 /** The results so far. */
 export interface Report {
   readonly id: number;
@@ -54,6 +66,8 @@ export interface Report {
   readonly bounds: Readonly<Record<string, number>>;
   /** The results for infinite runs, if the question was about them. */
   readonly endless?: readonly EndlessFinding[];
+  /** The cells that are done, if the question was about the row. */
+  readonly cells?: readonly OwnCell[];
   /** The reason for a failure, if there was one. */
   readonly problem?: string;
 }
@@ -82,8 +96,8 @@ export function* lookAhead({ id, setting, codes, maxStates, about, claim: asked 
       for (const { claim, trace } of value.verdicts) {
         if (trace !== undefined && !found.has(claim)) found.set(claim, { claim, ...wayAlong(game, from, trace) });
       }
-      const { states, depth, stopped, cut } = value;
-      const end = stopped === null || stopped === "decided" ? "all" : "limit";
+      const { states, depth, cut } = value;
+      const end = isFinished(value) ? "all" : "limit";
       yield { id, states, depth, found: [...found.values()], end, bounds: cut > 0 ? bounds : {} };
       return;
     }

@@ -1,6 +1,7 @@
 /** The worker of the page. */
 import { lookAtRuns } from "./endless.ts";
 import { lookAhead, type Question, type Report } from "./lookahead.ts";
+import { decideRow } from "./own-row.ts";
 
 /** The part of a worker's global object that is used here. */
 export interface WorkerScope {
@@ -19,7 +20,8 @@ export function serveLookahead(scope: WorkerScope): void {
     if (question === null) return;
     try {
       let reported = 0;
-      for (const report of question.about.endsWith("runs") ? lookAtRuns(question) : lookAhead(question)) {
+      const answer = { steps: lookAhead, beginning: lookAhead, runs: lookAtRuns, row: decideRow }[question.about];
+      for (const report of answer(question)) {
         const now = performance.now();
         if (report.end === null && now - reported < sliceMs) continue;
         reported = now;

@@ -9,8 +9,8 @@ import { catalogue } from "../../catalogue/index.ts";
 import { isSteppingDown, steppingDownClaims } from "../../catalogue/leaders.ts";
 import { lookedAtForRecovery, modelOf } from "../../catalogue/recoveries.ts";
 import { finish } from "../../catalogue/test/finish.ts";
-import { raiseBounds } from "../../checker/decide/chance.ts";
-import { refuting } from "../../checker/decide/refute.ts";
+import { raiseBounds } from "../../checker/decide/failover.ts";
+import { refuteBeyondBounds } from "../../checker/decide/refute.ts";
 import { type Action, type Exploration, explore, type Scenario, type Trace } from "../../checker/index.ts";
 import type { Place } from "../../checker/simulate/simulation.ts";
 import { choosingBy } from "../../checker/util/random.ts";
@@ -64,9 +64,9 @@ function* findTraces(entry: Entry, showing: Showing): Generator<readonly [Scenar
     yield* listTraces(explore(model, scenario, { ...options, symmetry, claims }));
     const effort = { walks: 100, steps: 200 };
     for (const found of finish(
-      refuting(model, scenario, { parameters, relativeEpochs, symmetry, claims, ...effort }),
+      refuteBeyondBounds(model, scenario, { parameters, relativeEpochs, symmetry, claims, ...effort }),
     )) {
-      yield [found.scenario, found.verdict.trace!];
+      yield [found.scenario, found.verdicts[0]!.trace!];
     }
   } else {
     const { name } =

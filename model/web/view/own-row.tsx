@@ -1,26 +1,25 @@
 /** The row of the map for the user's own protocol. Nothing is recorded for it, so the checker fills it cell by cell. */
 import type { JSX } from "preact";
-import { useEffect, useMemo, useState } from "preact/hooks";
-import { addressOf } from "../play/address.ts";
-import { algorithms, faults, fitSetting } from "../play/game.ts";
-import { judgeCell, type OwnCell } from "../play/own-cell.ts";
+import { useMemo } from "preact/hooks";
+import { algorithms, faults } from "../play/game.ts";
 import { beginAtStart } from "../play/run.ts";
 import { useLookahead } from "./use-lookahead.ts";
 import { Word } from "./word.tsx";
 
-/** The most states for each line of a cell. */
+/** The most states of each search. */
 const mostStates = 50_000;
 
 export function OwnRow(): JSX.Element {
   const { title, model } = algorithms["own"]!;
   const names = [...faults.keys()].filter((name) => name !== "store-crash" || model.store !== undefined);
-  const [cells, setCells] = useState<readonly OwnCell[]>([]);
+  const start = useMemo(() => beginAtStart({ algorithm: "own", faults: [], nodes: 3 }), [model]);
+  const { cells = [], problem } = useLookahead(start, false, mostStates, "row") ?? {};
   return (
     <tr>
       <th scope="row">{title}</th>
       {[...faults].map(([fault, { name }]) => {
         const position = names.indexOf(fault);
-        const cell = cells[position];
+        const cell = cells.find((one) => one.fault === fault);
         return (
           <td key={fault} data-fault={position < 0 ? undefined : name}>
             {cell !== undefined && (
@@ -28,27 +27,15 @@ export function OwnRow(): JSX.Element {
                 <Word text={cell.mark} /> <Word text={cell.recovery} />
               </a>
             )}
-            {position === cells.length && <Search fault={fault} onDone={(found) => setCells([...cells, found])} />}
+            {position >= 0 && (problem !== undefined || position === cells.length) && (
+              <a class="tile" href={`#own/${fault}/3`} title={problem}>
+                <Word text={problem === undefined ? "checking" : "?"} />{" "}
+                <Word text={problem === undefined ? "…" : "?"} />
+              </a>
+            )}
           </td>
         );
       })}
     </tr>
-  );
-}
-
-function Search({ fault, onDone }: { readonly fault: string; readonly onDone: (cell: OwnCell) => void }): JSX.Element {
-  const run = useMemo(() => beginAtStart(fitSetting("own", [fault], 3)), [fault]);
-  const safety = useLookahead(run, false, mostStates, "beginning");
-  // This network can repeat a message forever, and then no recovery is permanent.
-  const isAsked = run.game.scenario.network !== "duplicating";
-  const runs = useLookahead(run, !isAsked, mostStates, "all runs");
-  const isDone = safety?.end != null && (!isAsked || runs?.end != null);
-  useEffect(() => {
-    if (isDone) onDone(judgeCell(run, safety, runs));
-  }, [isDone]);
-  return (
-    <a class="tile" href={`#${addressOf(run)}`}>
-      <Word text="checking" /> <Word text="…" />
-    </a>
   );
 }

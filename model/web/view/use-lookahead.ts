@@ -58,7 +58,7 @@ export function useLookahead(
   const [state, setState] = useState<{ readonly key: string; readonly report: Report } | null>(null);
   useEffect(() => {
     if (isPaused || known.has(key)) return;
-    const kind = about.endsWith("runs") ? "runs" : "steps";
+    const kind = about === "runs" ? "runs" : "steps";
     let isAsked = false;
     const pause = setTimeout(() => {
       const question: Question = { id: ++lastId, setting, codes, maxStates, about, claim };

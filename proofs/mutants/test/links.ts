@@ -9,7 +9,7 @@ import { join } from "node:path";
 import { runInNewContext } from "node:vm";
 import { build } from "esbuild";
 import { finish } from "../../../model/catalogue/test/finish.ts";
-import { refuting } from "../../../model/checker/decide/refute.ts";
+import { refuteBeyondBounds } from "../../../model/checker/decide/refute.ts";
 import { calmScenario, explore, type Scenario } from "../../../model/checker/index.ts";
 import { packageRoot } from "../../../model/package-root.ts";
 import { type Effort, efforts, generateRuns } from "../../../model/prover/comparison/generate.ts";
@@ -90,7 +90,8 @@ function violatesClaim({ link }: Proof, algorithm: string, protocol: Protocol): 
   const losses = link.network !== undefined && isProvedUnder(algorithm, claims[0]!, ["loss"]) ? 6 : 0;
   const faults = { crashes: 2, restarts: 2, requests: model.requests === undefined ? 0 : 2, losses };
   return (
-    finish(refuting(model, { ...usual, ...faults }, { claims, walks, steps: 100, raisesBounds: false })).length > 0
+    finish(refuteBeyondBounds(model, { ...usual, ...faults }, { claims, walks, steps: 100, raisesBounds: false }))
+      .length > 0
   );
 }
 

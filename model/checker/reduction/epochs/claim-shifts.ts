@@ -53,12 +53,11 @@ export class ClaimShifts<V extends Vocabulary> implements ClaimTest {
     this.#times = claims.map(() => 0);
   }
 
-  run(claim: number, answer: boolean, situation: Situation, _further: unknown, isImage: boolean): void {
+  run(claim: number, answer: boolean, situation: Situation): void {
     const { predicates } = this.#space.evaluator;
     const { needsMark, isBuiltIn, code, remedy } = this.#trial;
     const { name } = this.#claims[claim]!;
     const hasMark = this.#isMarked[claim]!;
-    if (isImage && hasMark) return;
     const raises = listRaises(isBuiltIn ? Number.POSITIVE_INFINITY : this.#times[claim]! / (hasMark ? 1 : 10));
     if (!hasMark || raises.length > 1) {
       this.#lenses.hasRead = false;

@@ -2,7 +2,7 @@
 import { isLiveness } from "../../../../spec/claim.ts";
 import { catalogue } from "../../../catalogue/index.ts";
 import { prepareForSearch } from "../../../cli/process/memory.ts";
-import { answering } from "../../../matrix/findings.ts";
+import { decideEntry } from "../../../matrix/findings.ts";
 import { type ExploreOptions, explore, type Scenario } from "../../index.ts";
 
 /** Explores an entry of the catalogue. By default, it decides all claims about states and steps. */
@@ -16,7 +16,7 @@ function checkEntry(id: string, changes: Partial<Scenario> = {}, options: Explor
 function answerCells(names: RegExp): void {
   const question = { safety: true, recovery: true, isBrief: true, isTimed: false };
   for (const entry of catalogue.filter(({ id }) => names.test(id))) {
-    for (const _ of answering(entry, question, { signal: { aborted: false }, memory: () => 0 }));
+    for (const _ of decideEntry(entry, question, { signal: { aborted: false }, memory: () => 0 }));
   }
 }
 

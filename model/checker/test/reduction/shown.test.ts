@@ -158,7 +158,7 @@ describe("random protocols", { tags: "random" }, () => {
 
   test("show the same states under partial-order reduction, and at least the same steps", () => {
     let smaller = 0;
-    const someProbes = arbitraryProbes(safetyKinds, partsWithoutInbox);
+    const someProbes = arbitraryProbes(safetyKinds, [...partsWithoutInbox, "step"]);
     fc.assert(
       fc.property(arbitraryRumourTable, arbitraryWideScenario, someProbes, (table, scenario, probes) => {
         const { all, reduced, isSmaller } = compareShown(buildRumourModel(table), scenario, probes, {

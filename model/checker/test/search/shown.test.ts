@@ -115,7 +115,7 @@ describe("random protocols show the values of the naive explorer", { tags: "rand
 
   test("to every kind of claim, with and without compiled code", () => {
     const names = ["interpreted", "compiled", "without traces"] as const;
-    expectShownAlike(names, arbitrarySpace, arbitraryProbes(allKinds, allParts), runs / 2);
+    expectShownAlike(names, arbitrarySpace, arbitraryProbes(allKinds, [...allParts, "step"]), runs / 2);
   });
 
   test("to claims that let steps sleep", () => {
@@ -125,15 +125,25 @@ describe("random protocols show the values of the naive explorer", { tags: "rand
 
   test("with workers, depth first, after a checkpoint, and on disk", () => {
     const names = ["three workers", "depth first", "resumed", "on disk"] as const;
-    expectShownAlike(names, arbitrarySpace, arbitraryProbes(safetyKinds, allParts), runs / 4);
+    expectShownAlike(names, arbitrarySpace, arbitraryProbes(safetyKinds, [...allParts, "step"]), runs / 4);
   });
 
   test("in diagrams", () => {
-    expectShownAlike(["diagrams"], arbitrarySpace, arbitraryProbes(safetyKinds, [...partsWithoutInbox, "step"]), runs / 2);
+    expectShownAlike(
+      ["diagrams"],
+      arbitrarySpace,
+      arbitraryProbes(safetyKinds, [...partsWithoutInbox, "step"]),
+      runs / 2,
+    );
   });
 
   test("in diagrams that take rounds", () => {
-    expectShownAlike(["rounds"], arbitrarySpace, arbitraryProbes(safetyKinds, [...partsWithoutInbox, "step"]), runs / 2);
+    expectShownAlike(
+      ["rounds"],
+      arbitrarySpace,
+      arbitraryProbes(safetyKinds, [...partsWithoutInbox, "step"]),
+      runs / 2,
+    );
   });
 });
 

@@ -32,7 +32,7 @@ export const partsWithoutInbox: readonly Part[] = [
   "faults",
   "history",
 ];
-export const allParts: readonly Part[] = [...partsWithoutInbox, "inbox", "all inbox", "step"];
+export const allParts: readonly Part[] = [...partsWithoutInbox, "inbox", "all inbox"];
 
 /** A probe as plain data. */
 export interface Probe {

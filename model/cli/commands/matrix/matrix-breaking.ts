@@ -17,6 +17,7 @@ import {
 import { columns, hanging, padded, wrapped } from "../../../output/text/layout.ts";
 import { counted, printable } from "../../../output/text/words.ts";
 import type { Context } from "../../options/command.ts";
+import { findGiven } from "../../options/every-crisis.ts";
 import { boundsFrom } from "../../options/scenario.ts";
 import { compileFaster, memoryTaken } from "../../process/memory.ts";
 import { watched } from "../../process/progress.ts";
@@ -34,7 +35,10 @@ import {
 import { protocolFrom } from "./matrix-of.ts";
 
 /** The options of `matrix` that have no meaning here. */
-const refused = ["all", "safe", "recovers", "trace", "late-ticks", "shard", "queue"] as const;
+const refused = ["all", "safe", "recovers", "trace", "shard", "queue"] as const;
+
+/** The options for scenarios that it takes. It chooses the faults itself. */
+const taken = { nodes: undefined, set: {}, bound: {}, "relative-epochs": false };
 
 type Given = Parameters<typeof protocolFrom>[1] & Readonly<Record<(typeof refused)[number], unknown>>;
 
@@ -58,7 +62,8 @@ export async function showBreakingPoints(
   context: Context,
 ): Promise<ExitStatus> {
   const { terminal } = context;
-  const other = refused.find((name) => given[name] !== undefined && given[name] !== false);
+  const other =
+    refused.find((name) => given[name] !== undefined && given[name] !== false) ?? findGiven({ ...given, ...taken });
   if (other !== undefined) {
     throw new InputError(
       "option-conflict",
@@ -81,7 +86,10 @@ export async function showBreakingPoints(
       const ofRow = entries.filter((entry) => entry.row === row);
       const plan = planSearch(ofRow, { maxStates, signal, memory: memoryTaken }, bounds);
       const model = subject.isBuiltIn ? sharingChecks(plan.setting.model) : plan.setting.model;
-      const questions = await watched(chooseQuestions(plan, subject.isBuiltIn ? [] : subject.model.claims), terminal);
+      const questions = await watched(
+        chooseQuestions(plan, subject.isBuiltIn ? [] : (ofRow[0]!.own?.claims ?? [])),
+        terminal,
+      );
       for (const claim of questions) {
         if (signal.aborted) return false;
         const guarantees = claim === null ? plan.guarantees : [() => [[claim]]];

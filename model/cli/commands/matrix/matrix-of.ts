@@ -1,33 +1,35 @@
 /** `interregnum matrix ./my-protocol.ts`: one protocol under every crisis. */
 
 import { somebodyLeads } from "../../../../spec/claims/election.ts";
+import { listCrises } from "../../../catalogue/crises.ts";
 import type { Entry } from "../../../catalogue/index.ts";
 import { findProvedClaim } from "../../../catalogue/proved.ts";
-import { calmScenario, InputError } from "../../../checker/index.ts";
+import { findSource } from "../../../checker/decide/decision.ts";
+import { hasRequests } from "../../../checker/decide/inputs.ts";
+import { judge } from "../../../checker/index.ts";
+import { asExplored } from "../../../matrix/answer.ts";
 import { electsSomebody, entriesFor } from "../../../matrix/any-protocol.ts";
-import { asExplored, type Question } from "../../../matrix/findings.ts";
+import { type CellResult, leadersOf, shownOf } from "../../../matrix/cell-result.ts";
+import type { Question } from "../../../matrix/findings.ts";
 import { hanging, layOutTable, wrapped } from "../../../output/text/layout.ts";
 import { counted, grouped, listed, plainName, printable } from "../../../output/text/words.ts";
 import type { Context } from "../../options/command.ts";
-import { parametersFrom } from "../../options/parameters.ts";
-import { boundsFrom } from "../../options/scenario.ts";
+import { type everyCrisisOptions, findGiven, readAs, readProtocol } from "../../options/every-crisis.ts";
+import type { Given } from "../../options/options.ts";
 import { type Subject, subjectOf } from "../../options/subject.ts";
 import type { Terminal } from "../../process/terminal.ts";
 import { amountsLegend } from "../../report/amounts.ts";
 import { leadersLegend, recoveryLegend } from "../../report/answers.ts";
 import { checkCommand, recoveryCommand } from "../../report/check-command.ts";
-import { cellOf, commandOf, type Found, leadersOf, shownOf } from "../../report/found.ts";
+import { cellOf, commandOf } from "../../report/found.ts";
 import { growthInWords } from "../../report/growth.ts";
-import { claimsMark, failuresIn, howToClaim, unclaimedViolationsIn } from "../../report/own-claims.ts";
+import { describeRowLeftOut } from "../../report/left-out.ts";
+import { claimsMark, howToClaim, unclaimedViolationsIn } from "../../report/own-claims.ts";
 import { explainProved } from "../../report/proved.ts";
 import { entriesOfTheMatrix } from "./matrix-runs.ts";
 
 /** The options that say how the protocol is explored. */
-interface ProtocolGiven {
-  readonly nodes: number | undefined;
-  readonly "late-ticks": number | undefined;
-  readonly set: Readonly<Record<string, string>>;
-  readonly bound: Readonly<Record<string, string>>;
+interface ProtocolGiven extends Given<typeof everyCrisisOptions> {
   readonly "max-states": number | undefined;
   readonly "max-call": number | undefined;
   readonly safe: boolean;
@@ -54,11 +56,7 @@ interface OneProtocol {
 export async function protocolFrom(argument: string, given: ProtocolGiven, context: Context): Promise<OneProtocol> {
   const subject = await subjectOf(argument, context);
   const question = { safety: true, recovery: !given.safe, mostStates: given["max-states"] ?? usualMostStates };
-  const lateTicks = given["late-ticks"];
-  const isUsual =
-    given.nodes === undefined &&
-    lateTicks === undefined &&
-    [given.set, given.bound].every((all) => Object.keys(all).length === 0);
+  const isUsual = findGiven(given) === undefined;
   const known = entriesOfTheMatrix.filter(({ algorithm }) => algorithm === argument);
   if (isUsual && known.length > 0) {
     return {
@@ -67,37 +65,23 @@ export async function protocolFrom(argument: string, given: ProtocolGiven, conte
       question: { ...question, mostStates: given["max-states"], isBrief: !given.json },
     };
   }
-  try {
-    const { nodes = calmScenario.nodes } = given;
-    const processes = Array.from({ length: nodes }, (_, i) => i + 1);
-    const parameters = parametersFrom(given.set, subject.model, subject.isBuiltIn ? processes : undefined);
-    const bounds = boundsFrom(given.bound, subject);
-    const protocol = { name: argument, model: subject.model, nodes, lateTicks, bounds, parameters };
-    // This calls the protocol's functions for the first time. If one never returns, the error must name it.
-    const elects = async (signal: { readonly aborted: boolean }): Promise<boolean> => electsSomebody(protocol, signal);
-    const mostSeconds = given["max-call"] ?? usualMostCall;
-    const recovery = question.recovery && (await context.terminal.interruptible(elects, mostSeconds));
-    return {
-      subject,
-      entries: entriesFor(protocol),
-      question: { ...question, recovery, isLimited: true },
-      ...(subject.isBuiltIn ? {} : { mostSeconds }),
-    };
-  } catch (error) {
-    // Functions of `check` read these options, so their messages name `check`.
-    if (!(error instanceof InputError)) throw error;
-    throw new InputError(error.code, error.message.replace(/^check: /, "matrix: "));
-  }
+  const protocol = readAs("matrix", () => readProtocol(argument, subject, given));
+  const entries = readAs("matrix", () => entriesFor(protocol));
+  // This calls the protocol's functions for the first time. If one never returns, the error must name it.
+  const elects = async (signal: { readonly aborted: boolean }): Promise<boolean> => electsSomebody(protocol, signal);
+  const mostSeconds = given["max-call"] ?? usualMostCall;
+  const recovery = question.recovery && (await context.terminal.interruptible(elects, mostSeconds));
+  return { subject, entries, question: { ...question, recovery }, ...(subject.isBuiltIn ? {} : { mostSeconds }) };
 }
 
 /** A column of the matrix of one protocol. */
 interface Column {
   readonly title: string;
-  readonly cell: (found: Found) => string;
+  readonly cell: (found: CellResult) => string;
 }
 
 /** The columns for leaders, recovery and the protocol's own claims. Columns without content are left out. */
-function columnsFor(all: readonly Found[], paint: Terminal["paint"]): readonly Column[] {
+function columnsFor(all: readonly CellResult[], paint: Terminal["paint"]): readonly Column[] {
   const leaders: Column = { title: "leaders", cell: (found) => cellOf(found, paint)[0] };
   const recovery: Column = { title: "after the last fault", cell: (found) => cellOf(found, paint)[1] };
   const claims: Column = {
@@ -114,7 +98,7 @@ function columnsFor(all: readonly Found[], paint: Terminal["paint"]): readonly C
 }
 
 /** Whether no process ever leads, and the protocol has claims of its own. */
-function isLeaderless(all: readonly Found[]): boolean {
+function isLeaderless(all: readonly CellResult[]): boolean {
   return all.every(({ own, recovery, exploration: { verdicts } }) => {
     const somebody = verdicts.find(({ claim }) => claim === somebodyLeads.name);
     return own !== undefined && recovery === undefined && somebody?.verdict !== "holds";
@@ -122,14 +106,17 @@ function isLeaderless(all: readonly Found[]): boolean {
 }
 
 /** The matrix of one protocol: a line for each crisis. */
-export function textOf({ title }: Subject, all: readonly Found[], terminal: Terminal): string {
+export function textOf({ title }: Subject, all: readonly CellResult[], terminal: Terminal): string {
   const { width, paint } = terminal;
   const rows = [...new Set(all.map(({ entry }) => entry.row!))];
   const size = all.length === 0 ? "" : `, ${counted(all[0]!.entry.scenario.nodes, "process", "processes")}`;
   const columns = columnsFor(all, paint);
   const titles = columns.map((column) => column.title);
   const head = ["crisis", ...titles];
-  const cellsOf = (found: Found): readonly string[] => [found.entry.crisis!, ...columns.map(({ cell }) => cell(found))];
+  const cellsOf = (found: CellResult): readonly string[] => [
+    found.entry.crisis!,
+    ...columns.map(({ cell }) => cell(found)),
+  ];
   const linesOf = layOutTable([head, ...all.map(cellsOf)], width);
   return [
     ...rows.flatMap((row, i) => [
@@ -139,12 +126,29 @@ export function textOf({ title }: Subject, all: readonly Found[], terminal: Term
       ...all.filter(({ entry }) => entry.row === row).flatMap((found) => linesOf(cellsOf(found))),
     ]),
     ...legendLines(all, terminal),
+    ...describeLeftOut(all).flatMap((sentence) => wrapped(sentence, width)),
     ...wrapped("Each fault has one amount here. For the smallest that breaks it, add --breaking-points.", width),
     ...commandLines(all),
   ].join("\n");
 }
 
-function legendLines(all: readonly Found[], terminal: Terminal): readonly string[] {
+/** What the searches left out. A recorded row makes no requests, and changed options may rule out a crisis. */
+function describeLeftOut(all: readonly CellResult[]): readonly string[] {
+  const [first] = all;
+  if (first === undefined) return [];
+  const { model, given } = first.entry;
+  if (given === undefined) {
+    return hasRequests(model, first.exploration) ? ["No requests are made here. To make some, add --requests 1."] : [];
+  }
+  const isShown = ({ name }: { readonly name: string }): boolean => all.some(({ entry }) => entry.crisis === name);
+  const missing = given.length === 0 || all.length === 1 ? [] : listCrises(model).filter((crisis) => !isShown(crisis));
+  return [
+    ...describeRowLeftOut(all.map(({ own, exploration }) => own ?? exploration)),
+    ...(missing.length === 0 ? [] : [`Not explored with these options: ${listed(missing.map(({ name }) => name))}.`]),
+  ];
+}
+
+function legendLines(all: readonly CellResult[], terminal: Terminal): readonly string[] {
   const recoveries = all.flatMap(({ recovery }) => recovery ?? []);
   const leaders = isLeaderless(all) ? [] : all.map(leadersOf);
   const parts = all.flatMap(({ exploration, recovery, own }) => [exploration, recovery?.exploration, own]);
@@ -186,9 +190,9 @@ function legendLines(all: readonly Found[], terminal: Terminal): readonly string
 }
 
 /** Commands that show the shortest traces to two leaders and to violated claims, and a run without a lasting leader. */
-function commandLines(all: readonly Found[]): readonly string[] {
+function commandLines(all: readonly CellResult[]): readonly string[] {
   const twos = all.filter((found) => leadersOf(found).leaders === "two");
-  const stepsOf = (found: Found): number => shownOf(found, leadersOf(found).because!).verdict.steps ?? 0;
+  const stepsOf = (found: CellResult): number => shownOf(found, leadersOf(found).because!).verdict.steps ?? 0;
   const [two] = twos.toSorted((a, b) => stepsOf(a) - stepsOf(b));
   const lost = all.find(({ recovery }) => recovery?.stays === "not always")?.recovery;
   const commands = [
@@ -200,14 +204,17 @@ function commandLines(all: readonly Found[]): readonly string[] {
 }
 
 /** For each of the protocol's own claims that is violated, the command that shows the shortest trace. */
-function ownCommands(all: readonly Found[]): readonly string[] {
+function ownCommands(all: readonly CellResult[]): readonly string[] {
   const shortest = new Map<string, { readonly steps: number; readonly command: string }>();
   for (const { entry, own } of all) {
     for (const { claim, steps = Number.POSITIVE_INFINITY } of own === undefined
       ? []
-      : [...failuresIn(own), ...unclaimedViolationsIn(own)]) {
+      : [...judge(own).failed, ...unclaimedViolationsIn(own)]) {
       if (steps >= (shortest.get(claim)?.steps ?? Number.POSITIVE_INFINITY) && shortest.has(claim)) continue;
-      shortest.set(claim, { steps, command: `${checkCommand(asExplored(entry, own!))} --claim ${plainName(claim)}` });
+      shortest.set(claim, {
+        steps,
+        command: `${checkCommand(asExplored(entry, findSource(claim, own!.trial) ?? own!))} --claim ${plainName(claim)}`,
+      });
     }
   }
   return [...shortest.values()].map(({ command }) => command);

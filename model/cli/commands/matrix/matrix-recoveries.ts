@@ -2,7 +2,7 @@
 
 import { type Entry, rows } from "../../../catalogue/index.ts";
 import type { RecoveryEvidence } from "../../../catalogue/recoveries.ts";
-import { type Answer, recoveryEvidenceIn } from "../../../matrix/findings.ts";
+import { type Answer, recoveryEvidenceIn } from "../../../matrix/answer.ts";
 import { hanging, wrapped } from "../../../output/text/layout.ts";
 import { grouped, short } from "../../../output/text/words.ts";
 import { traceLines } from "../../../output/trace/lines.ts";

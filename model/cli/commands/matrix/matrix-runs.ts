@@ -6,7 +6,8 @@ import { raftPrioritiesRow } from "../../../catalogue/algorithms/raft-production
 import { catalogue, type Entry } from "../../../catalogue/index.ts";
 import type { Progress } from "../../../checker/index.ts";
 import { beginThread } from "../../../checker/threads/begin.ts";
-import { type Answer, answering, type Question } from "../../../matrix/findings.ts";
+import type { Answer } from "../../../matrix/answer.ts";
+import { decideEntry, type Question } from "../../../matrix/findings.ts";
 import { compileFaster, memoryTaken } from "../../process/memory.ts";
 import { Pace } from "../../process/pace.ts";
 import { progressLine, watched } from "../../process/progress.ts";
@@ -108,7 +109,7 @@ async function oneByOne(
   const all: Gathered[] = [];
   for (const [index, entry] of entries.entries()) {
     if (signal.aborted) break;
-    const answer = answering(entry, question, { signal, memory: memoryTaken });
+    const answer = decideEntry(entry, question, { signal, memory: memoryTaken });
     const found = { entry, answer: await watched(answer, terminal, { what: place(entries, index), patience: 0 }) };
     all.push(found);
     onFound(found);

@@ -2,11 +2,12 @@
 
 import { crises, slowNetwork } from "../../../../spec/crisis.ts";
 import type { Entry } from "../../../catalogue/index.ts";
+import { type CellResult, foundIn } from "../../../matrix/cell-result.ts";
 import { enlargeEntry } from "../../../matrix/more-processes.ts";
 import { countTicks, tickWords } from "../../../matrix/words.ts";
 import { padded, wrapped } from "../../../output/text/layout.ts";
 import type { Terminal } from "../../process/terminal.ts";
-import { cellOf, type Found, foundIn } from "../../report/found.ts";
+import { cellOf } from "../../report/found.ts";
 import { entriesOfTheMatrix, type Gathered, gathered } from "./matrix-runs.ts";
 
 /** The rows of the matrix that are shown as columns, each with its name and its width. */
@@ -42,7 +43,7 @@ const next = "More: npx interregnum --all | matrix ./my-protocol.ts | check bull
 export async function shortMatrix(
   terminal: Terminal,
   nodes?: number,
-): Promise<{ readonly all: readonly Found[]; readonly count: number }> {
+): Promise<{ readonly all: readonly CellResult[]; readonly count: number }> {
   const { paint, width } = terminal;
   const sofar: Gathered[] = [];
   let printed = 0;
@@ -99,7 +100,7 @@ function describeTicks(nodes: number | undefined): string {
 }
 
 /** A line of the matrix. It shows the recovery only if a leader does not always stay, or if this is undecided. */
-function lineOf(line: readonly Found[], paint: Terminal["paint"]): string {
+function lineOf(line: readonly CellResult[], paint: Terminal["paint"]): string {
   const cells = line.map((one) => {
     const [leaders, recovery] = cellOf(one, paint);
     return one.recovery === undefined || recovery.includes("stays")

@@ -1,7 +1,7 @@
 /** Runs in each thread that explores entries of the matrix. */
 
 import { parentPort, workerData } from "node:worker_threads";
-import { answering, type Question } from "../../../matrix/findings.ts";
+import { decideEntry, type Question } from "../../../matrix/findings.ts";
 import { memoryTaken } from "../../process/memory.ts";
 import { entriesOfTheMatrix, type Message } from "./matrix-runs.ts";
 
@@ -16,7 +16,7 @@ const signal = {
 };
 
 parentPort!.on("message", ({ index, ...question }: Question & { readonly index: number }) => {
-  const answer = answering(entriesOfTheMatrix[index]!, question, { signal, memory: memoryTaken });
+  const answer = decideEntry(entriesOfTheMatrix[index]!, question, { signal, memory: memoryTaken });
   const begun = performance.now();
   let due = begun;
   for (;;) {

@@ -2,25 +2,26 @@
 
 import { type Row, rows } from "../../../catalogue/index.ts";
 import { findProvedClaim } from "../../../catalogue/proved.ts";
-import { InputError, type Verdict } from "../../../checker/index.ts";
+import { isFinished } from "../../../checker/decide/judge.ts";
+import { type Decision, InputError, judge, type Verdict } from "../../../checker/index.ts";
 import { usualMostStates } from "../../../matrix/breaking/search.ts";
 import { isOnePass } from "../../../matrix/brief.ts";
+import { type CellResult, foundIn, leadersOf, shownOf } from "../../../matrix/cell-result.ts";
 import { mostProcesses } from "../../../matrix/more-processes.ts";
 import { nameLeaders } from "../../../matrix/words.ts";
 import { hanging, wrapped } from "../../../output/text/layout.ts";
 import { counted, grouped } from "../../../output/text/words.ts";
 import { traceLines } from "../../../output/trace/lines.ts";
 import { type Command, type Context, helpOf, helpOption } from "../../options/command.ts";
+import { everyCrisisOptions } from "../../options/every-crisis.ts";
 import { type Given, parsed } from "../../options/options.ts";
-import { boundOptions } from "../../options/scenario.ts";
 import type { Subject } from "../../options/subject.ts";
 import type { ExitStatus } from "../../process/stage.ts";
 import type { Terminal } from "../../process/terminal.ts";
 import { amountsLegend } from "../../report/amounts.ts";
 import { leadersLegend, recoveryLegend } from "../../report/answers.ts";
-import { cellOf, commandOf, type Found, foundIn, leadersOf, shownOf } from "../../report/found.ts";
+import { cellOf, commandOf } from "../../report/found.ts";
 import { grid, gridWidth } from "../../report/grid.ts";
-import { failuresIn } from "../../report/own-claims.ts";
 import { listProved } from "../../report/proved.ts";
 import { sweepOptions, swept } from "../../sweep/sweep.ts";
 import { showBreakingPoints } from "./matrix-breaking.ts";
@@ -31,26 +32,16 @@ import { shortMatrix } from "./matrix-short.ts";
 
 /** The options that only make sense for one protocol. */
 const protocolOptions = {
+  ...everyCrisisOptions,
   nodes: {
     takes: "number",
     least: 1,
     words: `The number of processes; 3 by default. Without a protocol up to ${mostProcesses}, which takes minutes`,
   },
-  "late-ticks": {
-    takes: "number",
-    least: 1,
-    words: "For one protocol: the most ticks that pass while messages are in flight, under the crisis late-messages",
-  },
-  set: {
-    takes: "pairs",
-    value: "name=value",
-    words: "For one protocol: set a parameter to a word or a JSON value. Repeatable",
-  },
-  ...boundOptions,
   "max-states": {
     takes: "number",
     least: 1,
-    words: "For one protocol: the most states to explore for each cell; 100,000 by default",
+    words: "The most states of each search; 100,000 by default",
   },
   "max-call": {
     takes: "number",
@@ -60,7 +51,7 @@ const protocolOptions = {
   },
 } as const;
 
-const options = {
+const matrixOptions = {
   all: { takes: "flag", words: "Explore every algorithm and variant, not only the best-known four" },
   safe: { takes: "flag", words: "Show only how many can lead at the same time" },
   recovers: {
@@ -73,10 +64,11 @@ const options = {
     takes: "flag",
     words: `For one protocol: search for the smallest amount of each fault that breaks it, and for pairs of faults that do. Each search ends at --max-states, here ${grouped(usualMostStates)} by default. Status 0 unless interrupted`,
   },
-  ...protocolOptions,
   ...sweepOptions,
   ...helpOption,
 } as const;
+
+const options = { ...matrixOptions, ...protocolOptions } as const;
 
 type GivenToMatrix = Given<typeof options>;
 
@@ -88,11 +80,14 @@ export const matrix: Command = {
   description: [
     "Explores algorithms under every crisis, a named set of faults, and answers two questions. How many processes can lead at the same time? Does one process lead for good after the last fault?",
     "Without an argument, it explores the four best-known algorithms; with --all, every algorithm. Below the matrix there are commands that show the counterexamples.",
-    "A favourable answer within bounds must be earned: a leader must be replaced after the fault within the bounds, and searches beyond them must find nothing worse. For your own protocol the bounds rise until that is so, or the answer is undecided.",
+    "A result within bounds counts only if a leader can be replaced after the fault within them, and if searches beyond them find nothing worse. For your own protocol the bounds rise until that is so, or the answer is undecided.",
     "As text, it decides only these two questions. With --json or --trace it decides every claim of every algorithm, which takes about twice as long.",
-    "Exit status: 0 no claim is violated, 1 a claim is violated, 2 bad input, 3 not finished.",
+    "Exit status: 0 no claim is violated, 1 a claim is violated, 2 bad input, 3 not finished or undecided.",
   ],
-  options: [["Options", options]],
+  options: [
+    ["Options", matrixOptions],
+    ["For one protocol, as in check. Each changes the scenario of every crisis", protocolOptions],
+  ],
   examples: [
     ["interregnum", "Four algorithms under every crisis."],
     ["interregnum --nodes 4", "The same with four processes: how many can lead?"],
@@ -133,7 +128,12 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
   }
   for (const name of Object.keys(protocolOptions) as (keyof typeof protocolOptions)[]) {
     const value = given[name];
-    if (name === "nodes" || value === undefined || (typeof value === "object" && Object.keys(value).length === 0))
+    if (
+      name === "nodes" ||
+      value === undefined ||
+      value === false ||
+      (typeof value === "object" && Object.keys(value).length === 0)
+    )
       continue;
     throw new InputError(
       "matrix-protocol",
@@ -150,7 +150,7 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
     }
     const { all, count } = await shortMatrix(terminal, hasMore ? nodes : undefined);
     if (!hasMore) return statusOf(all, count);
-    const isOpen = (found: Found): boolean =>
+    const isOpen = (found: CellResult): boolean =>
       nameLeaders(leadersOf(found)) === "?" || found.exploration.stopped === "interrupted";
     return all.length < count || all.some(isOpen) ? 3 : 0;
   }
@@ -192,27 +192,27 @@ async function runOne(
 }
 
 /** Whether a claim that is made in the scenario is violated. */
-function isViolated({ exploration, own }: Found): boolean {
-  return failuresIn(exploration).length > 0 || (own !== undefined && failuresIn(own).length > 0);
+function isViolated({ exploration, own }: CellResult): boolean {
+  return [exploration, own].some((result) => result !== undefined && judge(result).outcome === "failed");
 }
 
 /** @param count - the number of cells that were to be explored */
-function statusOf(all: readonly Found[], count: number): ExitStatus {
+function statusOf(all: readonly CellResult[], count: number): ExitStatus {
   if (all.length < count || all.some(isUnfinished)) return 3;
   return all.some(isViolated) ? 1 : 0;
 }
 
 /** Whether a required exploration is unfinished. A recovery with bounds may stop at its limit of states. */
-function isUnfinished({ exploration, recovery, own }: Found): boolean {
+function isUnfinished({ exploration, recovery, own }: CellResult): boolean {
   const stopped = recovery?.exploration.stopped;
-  if (own !== undefined && !["decided", null].includes(own.stopped)) return true;
-  return !["decided", null].includes(exploration.stopped) || stopped === "interrupted" || stopped === "memory";
+  if (own !== undefined && judge(own).outcome === "open") return true;
+  return !isFinished(exploration) || stopped === "interrupted" || stopped === "memory";
 }
 
 type JsonRow = Pick<Row, "id" | "algorithm" | "title" | "promise" | "parameters">;
 
 /** The rows of one protocol. */
-function rowsFor({ title }: Subject, all: readonly Found[]): readonly JsonRow[] {
+function rowsFor({ title }: Subject, all: readonly CellResult[]): readonly JsonRow[] {
   const ids = [...new Set(all.map(({ entry }) => entry.row!))];
   return ids.map((id) => {
     const { algorithm, promise, parameters } = all.find(({ entry }) => entry.row === id)!.entry;
@@ -220,10 +220,11 @@ function rowsFor({ title }: Subject, all: readonly Found[]): readonly JsonRow[] 
   });
 }
 
-function asJson(all: readonly Found[], seconds: number, shown: readonly JsonRow[] = rows): unknown {
-  const cell = (evidence: Found): unknown => {
+function asJson(all: readonly CellResult[], seconds: number, shown: readonly JsonRow[] = rows): unknown {
+  const cell = (evidence: CellResult): unknown => {
     const { entry, exploration, recovery } = evidence;
     const { verdicts, scenario, states, transitions, depth, cut, exhaustive, stopped } = exploration;
+    const { requests }: Decision = evidence.own ?? exploration;
     const { verdict, exploration: shown } = shownOf(evidence, entry.promise!);
     return {
       crisis: entry.crisis,
@@ -237,6 +238,7 @@ function asJson(all: readonly Found[], seconds: number, shown: readonly JsonRow[
       verdicts: verdicts.map(briefly),
       ...(recovery === undefined ? {} : { recovers: recoveryAsJson(recovery) }),
       ...(evidence.own === undefined ? {} : { own: evidence.own.verdicts.map(briefly) }),
+      ...(requests === undefined ? {} : { requests }),
     };
   };
   const rowOf = ({ id, algorithm, title, promise, parameters }: JsonRow): unknown => ({
@@ -252,7 +254,7 @@ function briefly({ claim, kind, verdict, claimed, steps }: Verdict): unknown {
 }
 
 function asText(
-  all: readonly Found[],
+  all: readonly CellResult[],
   { seconds, traces }: { readonly seconds: number; readonly traces: boolean },
   terminal: Terminal,
 ): string {
@@ -299,7 +301,12 @@ function asText(
 }
 
 /** Why a store is not protected: the counterexamples, each with a command on one line so that it can be copied. */
-function violationLines(all: readonly Found[], traces: boolean, width: number, { paint }: Terminal): readonly string[] {
+function violationLines(
+  all: readonly CellResult[],
+  traces: boolean,
+  width: number,
+  { paint }: Terminal,
+): readonly string[] {
   const lines = all.flatMap((found) => {
     const { leaders, because } = leadersOf(found);
     if (leaders !== "two") return [];

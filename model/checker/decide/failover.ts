@@ -1,4 +1,4 @@
-/** Whether bounds leave a fault the chance to do harm. If no leader can be replaced within them, a ✓ says nothing. */
+/** A result within bounds counts only if a leader can be replaced within them. */
 import { type Claim, everyStep } from "../../../spec/claim.ts";
 import type { History } from "../../../spec/history.ts";
 import type { Model } from "../../../spec/model.ts";
@@ -20,7 +20,7 @@ export type ProbeOptions = Pick<
  * - `impossible`: that never happens, and no bound cut anything off
  * - `missing`: it was not seen, and bounds or limits left out states
  */
-export type Chance = "had" | "impossible" | "missing";
+export type FailoverCoverage = "had" | "impossible" | "missing";
 
 /** How often the bounds rise before the search gives up. */
 const mostRises = 3;
@@ -29,11 +29,11 @@ const mostRises = 3;
 export const mostStatesForAProbe = 50_000;
 
 /** Decides whether the faults of a scenario have their chance within its bounds. Yields progress. */
-export function* findingChance<V extends Vocabulary>(
+export function* findFailover<V extends Vocabulary>(
   model: Model<V>,
   scenario: Scenario,
   options: ProbeOptions = {},
-): Generator<Progress, Chance> {
+): Generator<Progress, FailoverCoverage> {
   const claims = [leaderStaysAfterFaults(scenario)];
   const asked: Model<V> = Object.create(model, { claims: { value: claims, enumerable: true } });
   const { relativeEpochs: _, symmetry: __, ...absolute } = options;
@@ -44,6 +44,7 @@ export function* findingChance<V extends Vocabulary>(
       ...search,
       endAtViolation: true,
       traces: false,
+      findsGrowth: false,
     });
     if (verdicts[0]!.verdict === "violated") return "had";
     if (exhaustive) return "impossible";
@@ -56,14 +57,14 @@ export function* findingChance<V extends Vocabulary>(
  *
  * @returns the first scenario in which the chance is not `missing`, or else the given one
  */
-export function* givingChance<V extends Vocabulary>(
+export function* raiseBoundsUntilFailover<V extends Vocabulary>(
   model: Model<V>,
   given: Scenario,
   options: ProbeOptions = {},
-): Generator<Progress, { readonly scenario: Scenario; readonly chance: Chance }> {
+): Generator<Progress, { readonly scenario: Scenario; readonly chance: FailoverCoverage }> {
   const rises = Object.keys(given.bounds).length === 0 ? 0 : mostRises;
   for (let scenario = given, i = 0; i <= rises && options.signal?.aborted !== true; i++) {
-    const chance = yield* findingChance(model, scenario, options);
+    const chance = yield* findFailover(model, scenario, options);
     if (chance !== "missing") return { scenario, chance };
     scenario = raiseBounds(scenario);
   }

@@ -1,0 +1,147 @@
+/** The one way to a verdict: it chooses searches, tests what they left out, and merges what they found. */
+import type { Model } from "../../../spec/model.ts";
+import type { Vocabulary } from "../../../spec/vocabulary.ts";
+import { finish } from "../explore/explore.ts";
+import type { ExploreOptions } from "../explore/options.ts";
+import type { Exploration } from "../explore/result.ts";
+import { checkModel } from "../semantics/check-model.ts";
+import type { Scenario } from "../semantics/scenario.ts";
+import { withWitnesses } from "../state-space/claims.ts";
+import type { Progress } from "../state-space/limits.ts";
+import { canonical } from "../util/canonical-json.ts";
+import { type ChoiceOptions, choosing } from "./choice.ts";
+import { addRefutations, type Decision, isRefutable } from "./decision.ts";
+import { hasRequests, tryLongPause, tryRequests } from "./inputs.ts";
+import { fitBounds } from "./refute.ts";
+import { listCounterexamples, replayRuns } from "./replay.ts";
+import { dependsOnBounds, type Shared, testBounds } from "./test-bounds.ts";
+import { listUnused } from "./unused.ts";
+
+/** The options of {@link decide}. Those that name a search, such as `strategy` or `symmetry`, turn the choice off. */
+export interface DecideOptions extends ExploreOptions {
+  /** Whether what holds within the bounds is also tried beyond them; `false` by default. */
+  readonly testsBounds?: boolean;
+  /** Whether requests are tried if the model declares some and the scenario has none; `true` by default. */
+  readonly triesRequests?: boolean;
+  /** Whether a pause is also tried at several times its length; `false` by default. */
+  readonly triesLongPause?: boolean;
+  /** When other searches are tried. */
+  readonly choice?: ChoiceOptions;
+}
+
+/**
+ * Decides the claims of a model in a scenario, as the command `check` does. {@link judge} says whether that is a pass.
+ *
+ * @remarks
+ * It begins breadth first, and tries other searches if there are many states. `maxStates` applies to each of them. The
+ * same input gives the same result.
+ *
+ * @throws InputError if the model, the scenario or an option is invalid
+ * @throws ProtocolError if the protocol breaks its contract; a {@link StepError} with a run if it throws in a step
+ *
+ * @example
+ * ```ts
+ * import { calmScenario, decide } from "interregnum/model";
+ * import { raftModel } from "interregnum/raft/model";
+ *
+ * const { verdicts } = decide(raftModel, calmScenario, { claims: ["at most one leads"], maxStates: 20_000 });
+ * ```
+ */
+export function decide<V extends Vocabulary>(
+  model: Model<V>,
+  scenario: Scenario,
+  options: DecideOptions = {},
+): Decision {
+  return finish(deciding(model, scenario, options));
+}
+
+/** Does the same as {@link decide}, and yields its progress. */
+export function* deciding<V extends Vocabulary>(
+  model: Model<V>,
+  scenario: Scenario,
+  options: DecideOptions = {},
+): Generator<Progress, Decision> {
+  const { testsBounds: _, triesRequests: __, triesLongPause: ___, choice = {}, ...rest } = options;
+  const complete = checkModel<Vocabulary>(model, "decide");
+  return yield* tryWhatIsLeftOut(complete, yield* choosing(complete, scenario, rest, choice), options);
+}
+
+/** The second half of {@link deciding}: the searches in other scenarios. Yields progress. */
+export function* tryWhatIsLeftOut(
+  model: Model,
+  first: Decision,
+  options: DecideOptions,
+): Generator<Progress, Decision> {
+  const { testsBounds = false, triesRequests = true, triesLongPause = false, choice = {} } = options;
+  const { scenario } = first;
+  let decision = first;
+  const shared = share(options);
+  const mayGoOn = (): boolean => !["interrupted", "memory", "violated"].includes(decision.stopped ?? "");
+  if (testsBounds && dependsOnBounds(decision)) decision = yield* aside(testBounds(model, decision, shared, choice));
+  if (triesLongPause && scenario.missedTicks > 0 && mayGoOn())
+    decision = yield* aside(tryLongPause(model, decision, shared));
+  const unused = [...listUnused(model)];
+  if (!hasRequests(model, decision)) {
+    if (scenario.requests > 0) unused.push("The scenario allows requests, but the model declares none.");
+  } else if (scenario.requests === 0) {
+    // Walks that were asked for are a quick look, and stay one.
+    const isTried = triesRequests && mayGoOn() && options.strategy !== "walk";
+    decision = isTried
+      ? yield* aside(tryRequests(model, decision, shared, choice))
+      : { ...decision, requests: { explored: 0, tried: 0 } };
+  }
+  for (const search of [decision, ...(decision.trial?.refutations ?? [])])
+    decision = countRuns(model, decision, [search], search);
+  const stopped = options.signal?.aborted === true && decision.requests?.tried ? "interrupted" : decision.stopped;
+  return { ...decision, stopped, ...(unused.length > 0 && { unused }) };
+}
+
+/**
+ * Counts the counterexamples of other searches for every claim of a decision that they violate.
+ *
+ * @param where - the search in whose scenario the runs are taken again
+ */
+export function countRuns(
+  model: Model,
+  decision: Decision,
+  searches: readonly Exploration[],
+  where: Exploration,
+): Decision {
+  const isSame = canonical(where.scenario) === canonical(decision.scenario);
+  const open = decision.verdicts
+    .filter((one) => isRefutable(one) && !(isSame && one.verdict === "holds"))
+    .map(({ claim }) => claim);
+  const runs = searches.flatMap(listCounterexamples);
+  if (open.length === 0 || runs.length === 0) return decision;
+  const claims = withWitnesses(model.claims).filter(({ name }) => open.includes(name));
+  const { trial: _, ...search }: Decision = where;
+  const found = replayRuns(model, where, claims, runs).map((verdict) => ({ ...search, verdicts: [verdict] }));
+  return addRefutations(
+    decision,
+    found.map((one) => fitBounds(model, one)),
+  );
+}
+
+function share({
+  parameters,
+  fairness,
+  staysAfter,
+  examples,
+  symmetry,
+  signal,
+  memory,
+  maxStates,
+}: ExploreOptions): Shared {
+  const all = Object.entries({ parameters, fairness, staysAfter, examples, symmetry, signal, memory, maxStates });
+  return Object.fromEntries(all.filter(([, value]) => value !== undefined));
+}
+
+/** Yields the progress of searches in other scenarios. What they violate and what grows there is not yet a result. */
+function* aside<R>(search: Generator<Progress, R>): Generator<Progress, R> {
+  for (;;) {
+    const next = search.next();
+    if (next.done === true) return next.value;
+    const { violations: _, endless: __, growth: ___, ...progress } = next.value;
+    yield progress;
+  }
+}

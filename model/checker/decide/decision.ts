@@ -1,0 +1,62 @@
+/** The result of `decide`. */
+import type { Exploration, Verdict } from "../explore/result.ts";
+import type { Scenario } from "../semantics/scenario.ts";
+import type { FailoverCoverage } from "./failover.ts";
+
+/** The searches in other scenarios than the given one. Each has only the verdicts that replace earlier ones. */
+export interface Trial {
+  /** The search with relative epochs and without bounds, if it has decided something. */
+  readonly inAllEpochs?: Exploration;
+  /** Whether another process leads after the faults, within the given bounds or raised ones. */
+  readonly chance?: FailoverCoverage;
+  /** The search with raised bounds, if no leader is replaced within the given ones. */
+  readonly raised?: Exploration;
+  /** The searches that found a counterexample beyond the bounds, with requests or in a longer pause. Each has a scenario with that run. */
+  readonly refutations: readonly Exploration[];
+}
+
+/** The verdicts of all searches, with the counts of the last one that has seen all states of the given scenario. */
+export interface Decision extends Exploration {
+  readonly trial?: Trial;
+  /** If something grows without end: the greatest bounds within which all states were explored, and their number. */
+  readonly covered?: { readonly bounds: Scenario["bounds"]; readonly states: number };
+  /**
+   * Set if the model declares requests and the scenario has none. All states with up to `explored` requests were
+   * searched for a counterexample, and some with up to `tried`.
+   */
+  readonly requests?: { readonly explored: number; readonly tried: number };
+  /** The claims that were not decided for all epochs, because they read one and lack the mark `relativeEpochs`. */
+  readonly unmarked?: readonly string[];
+  /** Declarations of the model that have no effect, each as a sentence. */
+  readonly unused?: readonly string[];
+}
+
+/** The search in another scenario that decided a claim, if any. */
+export function findSource(claim: string, trial: Trial | undefined): Exploration | undefined {
+  const all = [...(trial?.refutations ?? []), trial?.inAllEpochs, trial?.raised];
+  return all.find((found) => found?.verdicts.some((verdict) => verdict.claim === claim));
+}
+
+/** Whether a run could still violate a claim. */
+export function isRefutable({ kind, verdict }: Verdict): boolean {
+  return kind !== "sometimes" && verdict !== "violated";
+}
+
+/** A decision with the counterexamples of further searches. */
+export function addRefutations(decision: Decision, found: readonly Exploration[]): Decision {
+  if (found.length === 0) return decision;
+  const violated = found.flatMap(({ verdicts }) => verdicts);
+  return {
+    ...decision,
+    verdicts: decision.verdicts.map((own) => violated.find(({ claim }) => claim === own.claim) ?? own),
+    trial: { ...decision.trial, refutations: [...(decision.trial?.refutations ?? []), ...found] },
+  };
+}
+
+/** A search for each of these claims that it has found violated, with only that verdict. */
+export function listRefutations(search: Exploration, claims: readonly string[]): readonly Exploration[] {
+  const { growth: _, covered: __, unmarked: ___, ...rest }: Decision = search;
+  return search.verdicts
+    .filter(({ claim, kind, verdict }) => kind !== "sometimes" && verdict === "violated" && claims.includes(claim))
+    .map((verdict) => ({ ...rest, verdicts: [verdict] }));
+}

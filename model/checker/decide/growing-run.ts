@@ -1,0 +1,164 @@
+/** Looks for a run in which something rises again and again. It needs no search, so it is as quick for a large model. */
+import type { Model } from "../../../spec/model.ts";
+import { toJson } from "../../../spec/values.ts";
+import type { Vocabulary } from "../../../spec/vocabulary.ts";
+import { type Aim, type GlobalChoice, type LocalChoices, RandomWalker } from "../explicit/random-walk.ts";
+import type { ExploreOptions } from "../explore/options.ts";
+import { RelativeEpochs } from "../reduction/epochs/relative.ts";
+import type { Scenario } from "../semantics/scenario.ts";
+import type { StepAction, Trace } from "../semantics/trace-types.ts";
+import { globalTransitions, transitionKinds } from "../semantics/transition-kinds.ts";
+import { type Growth, measuresOf } from "../state-space/growth.ts";
+import { openStateSpace } from "../state-space/open.ts";
+import type { TakenAction } from "../state-space/snapshots.ts";
+import type { StateSpace } from "../state-space/state-space.ts";
+import { traceOfActions } from "../trace/trace.ts";
+import { InputError } from "../util/errors.ts";
+import { type Choose, choosingBy } from "../util/random.ts";
+
+/** What grows, and the beginning of a run in which it does. */
+export interface GrowingRun {
+  readonly growth: Growth;
+  trace?(): Trace;
+}
+
+/** How often a field must rise. Few counters of a finite model go that far. */
+const risesOfAField = 1_100;
+
+/** The length of an inbox that counts as growing, for each process that can send to it. */
+const lengthOfAnInbox = 64;
+
+/** A field that multiplies is not followed beyond this length: the states would fill the memory. */
+const greatestLength = 100_000;
+
+/** A walk ends after this many steps without a new maximum, for each process. */
+const stepsInVain = 100;
+
+/** A trace ends after this many steps, or at an inbox of this length: taking it again must be quick. */
+const [mostSteps, mostWaiting] = [600, 24];
+
+/** How a walk is aimed. Elections fail again and again if all timers are equally long and run out before messages arrive. */
+interface Habit {
+  /** Timeouts come first while no inbox is longer than this. */
+  readonly haste: number;
+  readonly hasEqualTimers: boolean;
+  readonly hasFaults: boolean;
+}
+
+const habits: readonly Habit[] = [
+  { haste: 4, hasEqualTimers: true, hasFaults: false },
+  { haste: -1, hasEqualTimers: false, hasFaults: false },
+  ...[true, true, false, false, false, false].map((hasEqualTimers) => ({ haste: 4, hasEqualTimers, hasFaults: true })),
+  { haste: Number.POSITIVE_INFINITY, hasEqualTimers: false, hasFaults: false },
+];
+
+/** A run in which a field of the state or an inbox keeps growing; `null` if a few walks find none. The same each time. */
+export function findGrowingRun(model: Model, scenario: Scenario, options: ExploreOptions): GrowingRun | null {
+  if (scenario.bounds["depth"] !== undefined) return null;
+  try {
+    const opened = openStateSpace("decide", model, scenario, () => [], options.parameters);
+    for (const [seed, habit] of habits.entries()) {
+      if (
+        habit.hasFaults &&
+        opened.space.localKinds(firstEnvironment(opened.space)).length === 1 &&
+        scenario.partitions === 0
+      )
+        continue;
+      const found = walk(opened.model, opened.space, habit, choosingBy(seed), options.relativeEpochs === true);
+      if (found !== null) return found;
+    }
+    return null;
+  } catch (error) {
+    // The search itself reports a faulty protocol, with a run, if it gets that far.
+    if (error instanceof InputError) return null;
+    throw error;
+  }
+}
+
+function firstEnvironment({ environments, evaluator }: StateSpace<Vocabulary>): number {
+  return environments.initial(0, evaluator.historyValues.initial());
+}
+
+function walk(
+  model: Model,
+  space: StateSpace<Vocabulary>,
+  habit: Habit,
+  choose: Choose,
+  isRelative: boolean,
+): GrowingRun | null {
+  const { cells, protocol, size, scenario } = space;
+  const longestInbox = (state: Int32Array): number =>
+    Math.max(...cells.tables.map(({ inFlight }, i) => inFlight[state[i]!]!));
+  const walker = new RandomWalker(space, aim(habit, choose, longestInbox));
+  const relative = isRelative ? new RelativeEpochs(space, space.epochs!) : null;
+  const draw: Choose = habit.hasEqualTimers ? () => 0 : choose;
+  const [states, actions]: [Int32Array[], TakenAction[]] = [[walker.begin(draw)], []];
+  const trace = (): Trace => traceOfActions(space, states, actions);
+  const tops = new Map<string, { most: number; rises: number }>();
+  const seen = new Set<number>();
+  let state = states[0]!;
+  let first: unknown;
+  for (let inVain = 0, longest = 0; inVain < stepsInVain * size; inVain++) {
+    const step = walker.step(state, draw);
+    if (step === null || step === "quiet") return null;
+    state = step.state;
+    relative?.normalise(state);
+    if (actions.length < mostSteps && longest < mostWaiting)
+      [states[states.length], actions[actions.length]] = [state, step];
+    if (longestInbox(state) > longest) [longest, inVain] = [longestInbox(state), 0];
+    const shown = relative === null ? { trace } : {};
+    if (longest > lengthOfAnInbox * size && scenario.bounds["inflight"] === undefined) {
+      return { growth: { field: null, most: longest, step: null, bound: "inflight" }, ...shown };
+    }
+    const { status, local } =
+      step.by === undefined ? { status: "gone", local: -1 } : cells.core(step.by.position, state[step.by.position]!);
+    if (status !== "up" || seen.has(local)) continue;
+    seen.add(local);
+    const value = protocol.locals.value(local);
+    first ??= value;
+    const grown: string[] = [];
+    for (const [field, most] of measuresOf(value)) {
+      const top = tops.get(field) ?? { most: Number.NEGATIVE_INFINITY, rises: 0 };
+      if (most <= top.most) continue;
+      tops.set(field, { most, rises: top.rises + 1 });
+      inVain = 0;
+      if (top.rises >= risesOfAField || (most > greatestLength && /(^|\.)(length|size)$/.test(field)))
+        grown.push(field);
+    }
+    // Of several fields that grow together, the plainest is named.
+    const [field] = grown.sort((a, b) => a.length - b.length);
+    if (field === undefined) continue;
+    const hasRisen = ([, measure]: [string, (state: unknown) => number]): boolean =>
+      measure(value) - measure(first) > risesOfAField / 10;
+    const bound = Object.entries(model.bounds ?? {}).find(hasRisen)?.[0] ?? null;
+    return { growth: { field, most: tops.get(field)!.most, step: toJson(step.action) as StepAction, bound }, ...shown };
+  }
+  return null;
+}
+
+/** Takes timeouts first or last, and faults now and then. A partition stays. */
+function aim({ haste, hasFaults }: Habit, choose: Choose, longestInbox: (state: Int32Array) => number): Aim {
+  return {
+    begin: () => {},
+    pick: (state, choices) => {
+      const single = choices.flatMap((choice): readonly (LocalChoices | GlobalChoice)[] =>
+        "action" in choice
+          ? [choice]
+          : choice.enabledActions.map((enabled) => ({ ...choice, enabledActions: [enabled] })),
+      );
+      const isHasty = longestInbox(state) <= haste;
+      const mayFail = hasFaults && choose(20) === 0;
+      const rank = (choice: LocalChoices | GlobalChoice): number => {
+        const kind = "action" in choice ? choice.action.kind : choice.kind;
+        if (kind === globalTransitions.heal) return 5;
+        if (kind === globalTransitions.tick) return 3;
+        if (kind !== transitionKinds.free && kind !== transitionKinds.cutOff) return mayFail ? 0 : 4;
+        const isTimeout = (choice as LocalChoices).enabledActions[0]!.from < 0;
+        return isTimeout === isHasty ? 1 : 2;
+      };
+      const best = Math.min(...single.map(rank));
+      const some = single.filter((choice) => rank(choice) === best);
+      return some[choose(some.length)]!;
+    },
+  };
+}

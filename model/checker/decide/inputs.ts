@@ -1,0 +1,91 @@
+/** Tries what a scenario leaves out although the model has it: requests, and a pause that outlasts a counted timeout. */
+import type { Model } from "../../../spec/model.ts";
+import type { Exploration } from "../explore/result.ts";
+import { configurationsOf } from "../semantics/check-model.ts";
+import { ProtocolCache } from "../semantics/protocol-cache.ts";
+import type { Progress } from "../state-space/limits.ts";
+import { type ChoiceOptions, choosing } from "./choice.ts";
+import { addRefutations, type Decision, isRefutable, listRefutations } from "./decision.ts";
+import { countWalkSteps, mostStatesForAProbe } from "./failover.ts";
+import { isFinished } from "./judge.ts";
+import { refuteBeyondBounds } from "./refute.ts";
+import type { Shared } from "./test-bounds.ts";
+
+/** The most requests in one run. */
+const mostRequests = 3;
+
+/** The greatest limit of a search with requests. */
+const mostStatesWithRequests = 200_000;
+
+/** Whether some process can get a request. */
+export function hasRequests(
+  model: Model,
+  { scenario, parameters }: Pick<Exploration, "scenario" | "parameters">,
+): boolean {
+  if (model.requests === undefined) return false;
+  const configurations = configurationsOf(model, scenario.nodes, parameters);
+  const protocol = new ProtocolCache(model, configurations);
+  return configurations.some(({ processes }, i) =>
+    processes.some((_, position) => protocol.requests(i, position).length > 0),
+  );
+}
+
+/** Looks for counterexamples with one request, and with more while all states can be seen; then by walks. Yields progress. */
+export function* tryRequests(
+  model: Model,
+  given: Decision,
+  shared: Shared,
+  choice: ChoiceOptions,
+): Generator<Progress, Decision> {
+  const { scenario } = given.trial?.raised ?? given;
+  const { symmetry: _, maxStates: limit = mostStatesWithRequests, ...common } = shared;
+  const maxStates = Math.min(limit, mostStatesWithRequests, Math.max(mostStatesForAProbe, 10 * given.states));
+  let decision = given;
+  let [explored, tried] = [0, 0];
+  const open = (): readonly string[] =>
+    shared.signal?.aborted ? [] : decision.verdicts.filter(isRefutable).map(({ claim }) => claim);
+  for (let claims = open(); claims.length > 0 && explored === tried && tried < mostRequests; claims = open()) {
+    const options = { ...common, claims, maxStates, staysAfter: false };
+    const found = yield* choosing(model, { ...scenario, requests: ++tried }, options, {
+      ...choice,
+      from: Number.POSITIVE_INFINITY,
+    });
+    decision = addRefutations(decision, listRefutations(found, claims));
+    if (isFinished(found)) explored = tried;
+  }
+  if (open().length > 0 && explored < mostRequests && choice.hasWalks !== false) {
+    const effort = { claims: open(), walks: 100, steps: countWalkSteps(scenario), raisesBounds: false };
+    const { parameters, signal, memory } = common;
+    const limits = { parameters, ...(signal && { signal }), ...(memory && { memory }) };
+    decision = addRefutations(
+      decision,
+      yield* refuteBeyondBounds(model, { ...scenario, requests: mostRequests }, { ...limits, ...effort }),
+    );
+    tried = mostRequests;
+  }
+  return { ...decision, requests: { explored, tried } };
+}
+
+/** A timeout may be several timers in a row, or a count in the state. So walks try a far longer pause. Yields progress. */
+export function* tryLongPause(
+  model: Model,
+  given: Decision,
+  { parameters, signal, memory }: Shared,
+): Generator<Progress, Decision> {
+  const { scenario } = given;
+  const long = { ...scenario, missedTicks: 12 + 3 * scenario.missedTicks };
+  const claims = given.verdicts.filter(isRefutable).map(({ claim }) => claim);
+  const limits = { parameters, ...(signal && { signal }), ...(memory && { memory }) };
+  const found = yield* refuteBeyondBounds(model, long, {
+    ...limits,
+    claims,
+    walks: 60,
+    steps: countWalkSteps(long),
+    raisesBounds: false,
+  });
+  const fitted = found.map((search): Exploration => {
+    const missed = search.verdicts[0]!.trace!.steps.filter(({ action }) => action.type === "missedTick").length;
+    return { ...search, scenario: { ...search.scenario, missedTicks: Math.max(scenario.missedTicks, missed) } };
+  });
+  return addRefutations(given, fitted);
+}

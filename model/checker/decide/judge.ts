@@ -1,0 +1,66 @@
+/** The one rule for a pass. */
+import type { Exploration, Verdict } from "../explore/result.ts";
+
+/** What a caller asks for. By default, each claim must hold under the faults for which it is made. */
+export interface Policy {
+  /** Whether a claim also counts outside its premises, as in `check`. A `sometimes` never does. */
+  readonly countsUnclaimed?: boolean;
+  /** The names of claims that count, whatever their premises are. */
+  readonly demanded?: readonly string[];
+  /** The names of claims that are open if they were not tested. Others pass then, unless their witness counts. */
+  readonly mustBeTested?: readonly string[];
+  /** Whether it is enough that no violation was found, as with `--smoke`. */
+  readonly isSmoke?: boolean;
+}
+
+/** The parts of a verdict that {@link judge} reads. */
+export type Judged = Pick<Verdict, "claim" | "kind" | "verdict" | "claimed" | "notTested">;
+
+/** The result of {@link judge}. */
+export interface Judgement<T extends Judged = Verdict> {
+  /** `failed` if a claim that counts is violated. Otherwise `open` if one has no verdict, or the search did not end. */
+  readonly outcome: "passed" | "failed" | "open";
+  /** The claims that count and are violated. A `sometimes` is violated if it is never true. */
+  readonly failed: readonly T[];
+  /** The claims that count and have no verdict. */
+  readonly open: readonly T[];
+}
+
+/**
+ * Says whether a result is a pass. Nothing passes without evidence: an undecided claim and an unfinished search are open.
+ *
+ * @example
+ * ```ts
+ * import { bullyModel } from "interregnum/bully/model";
+ * import { calmScenario, decide, judge } from "interregnum/model";
+ *
+ * const { outcome, failed, open } = judge(decide(bullyModel, calmScenario));
+ * ```
+ */
+export function judge<T extends Judged>(
+  result: { readonly verdicts: readonly T[]; readonly stopped: Exploration["stopped"] },
+  policy: Policy = {},
+): Judgement<T> {
+  const { mustBeTested = [], isSmoke = false } = policy;
+  const counted = result.verdicts.filter((verdict) => isCounted(verdict, policy));
+  const failed = counted.filter(({ verdict }) => verdict === "violated");
+  const isOpen = ({ claim, verdict, notTested }: T): boolean =>
+    verdict === "undecided" || (verdict !== "violated" && notTested !== undefined && mustBeTested.includes(claim));
+  const open = counted.filter(isOpen);
+  const isEnough = isSmoke ? result.stopped !== "interrupted" : open.length === 0 && isFinished(result);
+  return { outcome: failed.length > 0 ? "failed" : isEnough ? "passed" : "open", failed, open };
+}
+
+/** Whether the verdict on a claim affects the outcome. A `sometimes` need not be seen without what it needs. */
+export function isCounted(
+  { claim, kind, claimed, notTested }: Omit<Judged, "verdict">,
+  { countsUnclaimed = false, demanded = [] }: Policy,
+): boolean {
+  if (kind === "sometimes") return claimed || (demanded.includes(claim) && notTested === undefined);
+  return claimed || countsUnclaimed || demanded.includes(claim);
+}
+
+/** Whether a search has answered everything that it was asked. */
+export function isFinished({ stopped }: Pick<Exploration, "stopped">): boolean {
+  return stopped === null || stopped === "decided" || stopped === "violated";
+}

@@ -1,0 +1,113 @@
+/** A counterexample counts for every claim that it violates, and in every scenario that has its run. */
+import { type Claim, isLiveness } from "../../../spec/claim.ts";
+import type { Model } from "../../../spec/model.ts";
+import { isException } from "../explore/exception.ts";
+import { failedParts } from "../explore/failed-parts.ts";
+import type { Exploration, Verdict } from "../explore/result.ts";
+import { type Retaken, type RetakeOptions, retake } from "../explore/retake.ts";
+import { isClaimedIn } from "../explore/tested.ts";
+import { configurationsOf } from "../semantics/check-model.ts";
+import type { Scenario } from "../semantics/scenario.ts";
+import type { Trace } from "../semantics/trace-types.ts";
+import { type Schedule, scheduleOf } from "../trace/schedule.ts";
+import { withOnly } from "./attempt.ts";
+
+/** A run, and the fairness that it has if it is infinite. */
+export interface KnownRun {
+  readonly trace: Trace;
+  readonly liveness?: Verdict["liveness"] | undefined;
+}
+
+/**
+ * Takes runs again in a scenario, and looks at some claims on the way.
+ *
+ * @param where - the scenario, whose bounds are ignored, and the parameters
+ * @returns a verdict for each claim that one of the runs violates
+ */
+export function replayRuns(
+  model: Model,
+  where: Pick<Exploration, "scenario" | "parameters">,
+  claims: readonly Claim[],
+  runs: readonly KnownRun[],
+): readonly Verdict[] {
+  const { parameters } = where;
+  const scenario = { ...where.scenario, bounds: {} };
+  const take = (some: readonly Claim[], schedule: Schedule, options: RetakeOptions = {}): Retaken | null => {
+    try {
+      return retake(
+        withOnly(
+          model,
+          some.map(({ witness: _, ...claim }) => claim),
+        ),
+        scenario,
+        schedule,
+        { parameters, ...options },
+      );
+    } catch (error) {
+      // Some step beside the run throws. A search of this scenario reports that.
+      if (isException(error)) return null;
+      throw error;
+    }
+  };
+  const found = new Map<string, Verdict>();
+  const add = (claim: Claim, trace: Trace, more: Partial<Verdict> = {}): void => {
+    const claimed = isClaimedIn(claim, {
+      scenario,
+      configurations: configurationsOf(model, scenario.nodes, parameters),
+    });
+    const { name, kind, under } = claim;
+    const steps = trace.steps.length;
+    const failed = failedParts(model, scenario, claim, trace);
+    found.set(name, {
+      claim: name,
+      kind,
+      verdict: "violated",
+      claimed,
+      under,
+      steps,
+      trace,
+      decidedBy: "replay",
+      ...failed,
+      ...more,
+    });
+  };
+  for (const { trace, liveness } of runs.toSorted((a, b) => a.trace.steps.length - b.trace.steps.length)) {
+    const open = claims.filter(({ name, kind }) => kind !== "sometimes" && !found.has(name));
+    const schedule = fitSchedule(scheduleOf(trace), scenario);
+    const finite = open.filter((claim) => !isLiveness(claim));
+    const taken = finite.length === 0 ? null : take(finite, schedule);
+    // A run that does not begin here is taken from another initial state.
+    for (const { claim: name, step } of taken?.refused?.step === 0 ? [] : (taken?.decided ?? [])) {
+      const claim = finite.find((one) => one.name === name)!;
+      add(claim, take([claim], { ...schedule, steps: schedule.steps.slice(0, step) })!.trace);
+    }
+    const { repeatsFrom, epochsRise } = trace;
+    // Only a loop to the very same state is certain to look the same to another claim in each pass.
+    if (repeatsFrom === undefined || epochsRise !== undefined || schedule.steps.length < trace.steps.length) continue;
+    for (const claim of open.filter(isLiveness).filter(({ kind }) => kind !== "recoverable")) {
+      const again = take([claim], schedule, { endless: { claim: claim.name, repeatsFrom } });
+      if (again?.doubt === null)
+        add(claim, { ...again.trace, repeatsFrom }, { liveness: { ...liveness!, fairness: claim.fairness } });
+    }
+  }
+  return [...found.values()];
+}
+
+/** The runs of a search that violate a claim. */
+export function listCounterexamples({ verdicts }: Exploration): readonly KnownRun[] {
+  return verdicts.flatMap(({ verdict, trace, liveness }) =>
+    verdict === "violated" && trace ? [{ trace, liveness }] : [],
+  );
+}
+
+/** The same run on a slow network. There no tick passes, and a message that is lost or cut off just never arrives. */
+function fitSchedule(schedule: Schedule, { timing, network }: Scenario): Schedule {
+  if (timing !== "asynchronous") return schedule;
+  const keeps = network === "duplicating";
+  const { timers: _, ...rest } = schedule;
+  const steps = schedule.steps.flatMap(({ action }): Schedule["steps"] => {
+    if (/tick$/i.test(action.type) || (keeps && ["drop", "cut", "heal"].includes(action.type))) return [];
+    return [{ action: keeps && action.type === "duplicate" ? { ...action, type: "deliver" } : action }];
+  });
+  return { ...rest, steps };
+}

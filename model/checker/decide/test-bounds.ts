@@ -1,0 +1,169 @@
+/** Tests what holds within bounds. It counts only if a leader can be replaced within them, and nothing is found beyond. */
+import type { Model } from "../../../spec/model.ts";
+import { exploring } from "../explore/explore.ts";
+import type { ExploreOptions } from "../explore/options.ts";
+import type { Exploration, Verdict } from "../explore/result.ts";
+import { markUntested } from "../explore/tested.ts";
+import { configurationsOf } from "../semantics/check-model.ts";
+import { withWitnesses } from "../state-space/claims.ts";
+import type { Progress } from "../state-space/limits.ts";
+import { ClaimRefusal } from "../util/errors.ts";
+import { isRefusal } from "./attempt.ts";
+import { type ChoiceOptions, choosing } from "./choice.ts";
+import type { Decision, Trial } from "./decision.ts";
+import { countWalkSteps, mostStatesForAProbe, raiseBoundsUntilFailover } from "./failover.ts";
+import { isFinished } from "./judge.ts";
+import { refuteBeyondBounds } from "./refute.ts";
+
+/** The options that the further searches share with the first. */
+export type Shared = Pick<
+  ExploreOptions,
+  "parameters" | "fairness" | "staysAfter" | "examples" | "symmetry" | "signal" | "memory" | "maxStates"
+>;
+
+/** The limit of the search with raised bounds, unless the user gave one. */
+const mostStatesWithRaisedBounds = 1_000_000;
+
+/** The limit of the search with relative epochs, which often has no end. */
+const mostStatesInAllEpochs = 200_000;
+
+/** The greatest limit of a search for a counterexample. */
+const mostStatesToRefute = 500_000;
+
+/** Whether an exploration ended with a verdict that depends on its bounds. */
+export function dependsOnBounds({ stopped, verdicts, cut }: Exploration): boolean {
+  return stopped === null && cut > 0 && verdicts.some(isOpen);
+}
+
+function isOpen(result: Verdict): boolean {
+  return !lacksNeed(result) && (result.verdict === "holds within bounds" || result.verdict === "undecided");
+}
+
+function lacksNeed({ notTested }: Verdict): boolean {
+  return notTested !== undefined && "needs" in notTested;
+}
+
+/**
+ * Decides the open claims of an exploration again: in all epochs if that ends, else with bounds within which a leader
+ * is replaced, and then by searches beyond the bounds. Yields progress.
+ *
+ * @returns the exploration with its own counts and the new verdicts, and the searches that they come from
+ */
+export function* testBounds(
+  model: Model,
+  first: Decision,
+  shared: Shared,
+  choice: ChoiceOptions,
+): Generator<Progress, Decision> {
+  let claims = first.verdicts.filter(isOpen).map(({ claim }) => claim);
+  const keepOpen = (found: Exploration): Exploration => ({
+    ...found,
+    verdicts: found.verdicts.filter(({ claim }) => claims.includes(claim)),
+  });
+  const unmarked: string[] = [];
+  const whole = yield* exploreAllEpochs(
+    model,
+    first,
+    { ...shared, claims, maxStates: mostStatesInAllEpochs },
+    unmarked,
+  );
+  const decided = whole === null ? {} : { inAllEpochs: keepOpen(whole) };
+  const end = (trial: Trial): Decision => conclude(model, first, { ...decided, ...trial }, unmarked, shared);
+  claims = claims.filter((name) => !whole?.verdicts.some(({ claim }) => claim === name));
+  const isBounded = ({ claim, verdict }: Verdict): boolean =>
+    claims.includes(claim) && verdict === "holds within bounds";
+  if (!first.verdicts.some(isBounded)) return end({ refutations: [] });
+
+  const { parameters, signal, memory } = shared;
+  const probing = { parameters, ...(signal && { signal }), ...(memory && { memory }) };
+  const { scenario, chance } = yield* raiseBoundsUntilFailover(model, first.scenario, probing);
+  // With more processes the search above rarely ends, and nothing else can decide if no leader is ever replaced.
+  if (chance === "missing" && first.scenario.nodes > 3 && whole === null) {
+    const found = yield* chooseInAllEpochs(model, first, { ...shared, claims }, choice);
+    if (found !== null) return end({ inAllEpochs: keepOpen(found), refutations: [] });
+  }
+  const steps = countWalkSteps(scenario);
+  const maxStates = Math.min(mostStatesToRefute, Math.max(mostStatesForAProbe, 2 * first.states));
+  const walks = choice.hasWalks === false ? 0 : 100;
+  const refutations = yield* refuteBeyondBounds(model, scenario, { ...probing, claims, walks, steps, maxStates });
+  const left = claims.filter((name) => !refutations.some(({ verdicts }) => verdicts[0]!.claim === name));
+  const isLeft = first.verdicts.some(({ claim, kind }) => kind !== "sometimes" && left.includes(claim));
+  if (scenario === first.scenario || !isLeft) return end({ chance, refutations });
+  const raised = yield* exploring(model, scenario, { maxStates: mostStatesWithRaisedBounds, ...shared, claims: left });
+  return end({ chance, raised: keepOpen(raised), refutations });
+}
+
+/**
+ * The exploration with relative epochs and without bounds, of the claims that allow it; `null` if it does not end, or
+ * is not possible.
+ *
+ * @param unmarked - gets the claims that lack only the mark
+ */
+function* exploreAllEpochs(
+  model: Model,
+  { scenario }: Exploration,
+  options: ExploreOptions & { readonly claims: readonly string[] },
+  unmarked: string[],
+): Generator<Progress, Exploration | null> {
+  if (model.epochs === undefined || scenario.network === "duplicating") return null;
+  const all = withWitnesses(model.claims);
+  for (let claims = options.claims; claims.length > 0; ) {
+    try {
+      const relative = { ...options, claims, relativeEpochs: true, needsMark: true, findsGrowth: false };
+      const found = yield* exploring(model, { ...scenario, bounds: {} }, relative);
+      return isFinished(found) ? found : null;
+    } catch (error) {
+      // After amnesia, for example, epochs are not relative. Nobody asked for this search, so that is no error.
+      if (!isRefusal(error)) throw error;
+      if (!(error instanceof ClaimRefusal)) return null;
+      const isRefused = (name: string): boolean =>
+        [name, all.find((claim) => claim.name === name)!.witness?.name].includes(error.claim);
+      if (!claims.some(isRefused)) return null;
+      if (error.code === "epochs-unmarked") unmarked.push(...claims.filter(isRefused));
+      claims = claims.filter((name) => !isRefused(name));
+    }
+  }
+  return null;
+}
+
+/** The same by the searches that the checker chooses; `null` unless they have seen all states for every claim. */
+function* chooseInAllEpochs(
+  model: Model,
+  { scenario }: Exploration,
+  options: ExploreOptions,
+  choice: ChoiceOptions,
+): Generator<Progress, Exploration | null> {
+  if (model.epochs === undefined || scenario.timing !== "timely" || scenario.amnesia > 0) return null;
+  const found = yield* choosing(model, { ...scenario, bounds: {} }, { ...options, symmetry: false }, choice);
+  return found.exhaustive ? found : null;
+}
+
+function conclude(
+  model: Model,
+  first: Decision,
+  trial: Trial,
+  unmarked: readonly string[],
+  { signal }: Shared,
+): Decision {
+  const { scenario, parameters } = first;
+  const isInterrupted = signal?.aborted === true;
+  const later = [...trial.refutations, trial.inAllEpochs, trial.raised].flatMap((found) => found?.verdicts ?? []);
+  const verdicts = first.verdicts.map((verdict): Verdict => {
+    const { witnessOf } = verdict;
+    const last = {
+      ...(later.find(({ claim }) => claim === verdict.claim) ?? verdict),
+      ...(witnessOf && { witnessOf }),
+    };
+    const saysNothing = last.verdict === "holds within bounds" && (trial.chance === "missing" || isInterrupted);
+    return saysNothing && last.notTested === undefined ? { ...last, verdict: "undecided" } : last;
+  });
+  const all = withWitnesses(model.claims);
+  const claims = verdicts.map(({ claim }) => all.find(({ name }) => name === claim)!);
+  const explored = { scenario, configurations: configurationsOf(model, scenario.nodes, parameters) };
+  const marked = markUntested(verdicts, claims, explored);
+  // A later search may reach a witness, but it has the same options and faults.
+  const final = first.verdicts.map((verdict, i) => (lacksNeed(verdict) ? verdict : marked[i]!));
+  const stopped = isInterrupted ? "interrupted" : first.stopped;
+  const left = unmarked.filter((name) => final.some((one) => one.claim === name && isOpen(one)));
+  return { ...first, stopped, verdicts: final, trial, ...(left.length > 0 && { unmarked: left }) };
+}

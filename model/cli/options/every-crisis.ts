@@ -1,0 +1,64 @@
+/** The options of `matrix` and `docs`, which explore one protocol under every crisis. */
+import { changed } from "../../catalogue/entry.ts";
+import { calmScenario, InputError } from "../../checker/index.ts";
+import type { AnyProtocol } from "../../matrix/any-protocol.ts";
+import type { Given } from "./options.ts";
+import { parametersFrom } from "./parameters.ts";
+import { boundsFrom, changesFrom, crisisOf, scenarioFrom, settingOptions } from "./scenario.ts";
+import type { Subject } from "./subject.ts";
+
+/** The options of `check` for scenarios. Each changes the scenario of every crisis. */
+export const everyCrisisOptions = {
+  ...settingOptions,
+  crisis: { ...settingOptions.crisis, words: "Explore only this crisis" },
+  "late-ticks": {
+    takes: "number",
+    least: 1,
+    words: "Under the crisis late-messages: the most ticks that pass while messages are in flight",
+  },
+  "relative-epochs": {
+    takes: "flag",
+    words: "Treat every claim as marked with relativeEpochs, so that it can be decided for all epochs",
+  },
+} as const;
+
+/** The first of these options that was given. */
+export function findGiven(given: Given<typeof everyCrisisOptions>): string | undefined {
+  return (Object.keys(everyCrisisOptions) as (keyof typeof everyCrisisOptions)[]).find((name) => {
+    const value = given[name];
+    return typeof value === "object" ? Object.keys(value).length > 0 : value !== undefined && value !== false;
+  });
+}
+
+/**
+ * The protocol with its options.
+ *
+ * @param name - the algorithm or the file, as it was typed
+ * @throws InputError if an option does not suit it
+ */
+export function readProtocol(name: string, subject: Subject, given: Given<typeof everyCrisisOptions>): AnyProtocol {
+  const { nodes = calmScenario.nodes, crisis } = given;
+  const processes = subject.isBuiltIn ? Array.from({ length: Math.min(nodes, 1000) }, (_, i) => i + 1) : undefined;
+  const parameters = parametersFrom(given.set, subject.model, processes);
+  // This refuses a crisis that the model cannot have.
+  if (crisis !== undefined) scenarioFrom(given, subject);
+  const lateTicks = given["late-ticks"];
+  const { nodes: _, ...changes } = changesFrom({
+    ...given,
+    "late-ticks": crisis === undefined ? undefined : lateTicks,
+  });
+  const claims = subject.model.claims.map((claim) => ({ ...claim, relativeEpochs: true }));
+  const model = given["relative-epochs"] ? changed(subject.model, { claims }) : subject.model;
+  const bounds = boundsFrom(given.bound, subject);
+  return { name, model, nodes, lateTicks, bounds, parameters, changes, crisis: crisis && crisisOf(crisis).name };
+}
+
+/** Runs `read`. The functions that read options are those of `check`, and their errors name that command. */
+export function readAs<T>(command: string, read: () => T): T {
+  try {
+    return read();
+  } catch (error) {
+    if (!(error instanceof InputError)) throw error;
+    throw new InputError(error.code, error.message.replace(/^check: /, `${command}: `));
+  }
+}

@@ -1,0 +1,35 @@
+/** The results for an entry of the matrix, as plain data that can be sent to a thread or stored in a file. */
+import type { Entry, Evidence } from "../catalogue/entry.ts";
+import { lookedAtForRecovery, type RecoveryEvidence } from "../catalogue/recoveries.ts";
+import type { Decision, Exploration } from "../checker/index.ts";
+import type { Trial } from "./trial.ts";
+
+/** The results for an entry, without the entry, which has functions. */
+export interface Answer {
+  readonly safety?: Omit<Evidence, "entry">;
+  readonly recovery?: Omit<RecoveryEvidence, "entry">;
+  /** What else decides how many can lead; absent if nothing does. */
+  readonly trial?: Trial;
+  /** The results for the claims of a user's own protocol. */
+  readonly own?: Decision;
+}
+
+/** The evidence on whether an entry keeps its promises, with the entry as it was explored. */
+export function evidenceIn({ safety }: Answer, entry: Entry): Evidence | undefined {
+  return safety && { entry: asExplored(entry, safety.exploration), ...safety };
+}
+
+/** The evidence on whether an entry recovers, with the entry as it was explored for this. */
+export function recoveryEvidenceIn({ recovery }: Answer, entry: Entry): RecoveryEvidence | undefined {
+  return recovery && { entry: asExplored(lookedAtForRecovery(entry), recovery.exploration), ...recovery };
+}
+
+/** An entry with the scenario of an exploration, whose bounds or faults may have risen. */
+export function asExplored(entry: Entry, { scenario, relativeEpochs, symmetry }: Exploration): Entry {
+  return { ...entry, scenario, relativeEpochs, symmetry: symmetry && entry.symmetry === true };
+}
+
+/** Evidence without its entry. */
+export function without<T extends { readonly entry: Entry }>({ entry: _, ...rest }: T): Omit<T, "entry"> {
+  return rest;
+}

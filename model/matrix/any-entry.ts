@@ -1,0 +1,80 @@
+/** Decides a cell that is not recorded: one of a user's protocol, or one with other options. */
+import { atMostOneLeads } from "../../spec/claims/election.ts";
+import type { Model } from "../../spec/model.ts";
+import { changed, type Entry } from "../catalogue/entry.ts";
+import { exploringOnFifo } from "../catalogue/explore-entry.ts";
+import { needsRuns, steppingDownClaims } from "../catalogue/leaders.ts";
+import { recovering } from "../catalogue/recoveries.ts";
+import { findSource } from "../checker/decide/decision.ts";
+import { raiseBounds } from "../checker/decide/failover.ts";
+import { type Decision, deciding, type Exploration, exploring, type Limits, type Progress } from "../checker/index.ts";
+import { type Answer, asExplored, without } from "./answer.ts";
+import { decidingRecovery } from "./brief.ts";
+import { addRuns, type Trial } from "./trial.ts";
+
+/** The time limit for each question, in seconds. Even a few states may be very large. */
+const mostSeconds = 20;
+
+/** A signal that is also set after this many seconds, counted from the first time that it is read. */
+export function withinSeconds(seconds: number, signal: Limits["signal"]): { readonly aborted: boolean } {
+  let end = 0;
+  return {
+    get aborted() {
+      end ||= performance.now() + seconds * 1000;
+      return signal?.aborted === true || performance.now() > end;
+    },
+  };
+}
+
+/** Decides the claims of a model in the scenario of an entry. What the user has not set is also tried in greater amounts. */
+export function decideClaims(
+  model: Model,
+  { scenario, parameters, given = [] }: Entry,
+  limits: Limits,
+  testsBounds = true,
+): Generator<Progress, Decision> {
+  const tries = { triesRequests: !given.includes("requests"), triesLongPause: !given.includes("missedTicks") };
+  return deciding(model, scenario, { ...limits, ...tries, parameters, testsBounds });
+}
+
+/** Decides how many can lead, the protocol's own claims and, if asked, whether it recovers. Yields progress. */
+export function* decideAnyEntry(asked: Entry, isRecoveryAsked: boolean, limits: Limits): Generator<Progress, Answer> {
+  const limit = (): Limits => ({ ...limits, signal: withinSeconds(mostSeconds, limits.signal) });
+  const { model, parameters } = asked;
+  let widened = asked;
+  let decision = yield* decideClaims(model, asked, limit());
+  // If two lead only with requests or in a longer pause, all else is asked about that scenario.
+  const { requests, missedTicks } = (findSource(atMostOneLeads().name, decision.trial) ?? asked).scenario;
+  const earlier = decision.trial?.refutations ?? [];
+  if (requests > asked.scenario.requests || missedTicks > asked.scenario.missedTicks) {
+    widened = { ...asked, scenario: { ...asked.scenario, requests, missedTicks } };
+    decision = yield* decideClaims(model, { ...widened, given: ["requests", "missedTicks"] }, limit());
+  }
+  const own = asked.own === undefined ? undefined : yield* decideClaims(asked.own, asked, limit());
+  const { trial: tried, ...first } = decision;
+  const { verdicts, stopped } = first;
+  const whole: Exploration = tried?.inAllEpochs ?? tried?.raised ?? first;
+  const exploration = { ...first, ...whole, verdicts, stopped: stopped ?? whole.stopped };
+  const entry = asExplored(widened, exploration);
+  const easier = exploringOnFifo(model, exploration, { ...limit(), parameters });
+  const safety = { exploration, onFifo: easier === null ? null : yield* easier };
+  const isMissing = ({ verdicts: [one] }: Exploration): boolean =>
+    verdicts.some(({ claim, verdict }) => claim === one!.claim && verdict !== "violated");
+  const refutations = [...(tried?.refutations ?? []), ...(widened === asked ? [] : earlier.filter(isMissing))];
+  let trial: Trial = { isUnearned: false, refutations, runs: [] };
+  const answer = (): Answer => ({ safety, trial, ...(own && { own }) });
+  if (limits.signal?.aborted === true) return answer();
+
+  // Infinite runs say nothing on a duplicating network: see `recoveryScenarioOf`.
+  const { scenario, relativeEpochs = false } = entry;
+  const isFenced = needsRuns(verdicts);
+  if (isFenced && exploration.stopped === null && exploration.cut > 0 && scenario.network !== "duplicating") {
+    const stepping = changed(model, { claims: steppingDownClaims(scenario.nodes) });
+    const beyond = yield* exploring(stepping, raiseBounds(scenario), { ...limit(), parameters, relativeEpochs });
+    if (beyond.verdicts.some(({ verdict }) => verdict === "violated")) trial = addRuns(trial, beyond);
+  }
+  if (isRecoveryAsked) return { ...answer(), recovery: without(yield* recovering(entry, limits)) };
+  if (isFenced)
+    trial = addRuns(trial, (yield* decidingRecovery(entry, limits, { safety, isTimed: false })).exploration);
+  return answer();
+}

@@ -1,0 +1,64 @@
+/** A counterexample of any search counts for every claim that it violates, and for every crisis that includes its own. */
+import type { Model } from "../../spec/model.ts";
+import type { Evidence } from "../catalogue/entry.ts";
+import { modelOf, type RecoveryEvidence, recoveryIn, stayingIn } from "../catalogue/recoveries.ts";
+import { countRuns } from "../checker/decide/decide.ts";
+import type { Decision, Exploration } from "../checker/index.ts";
+import { checkModel } from "../checker/semantics/check-model.ts";
+import type { Answer } from "./answer.ts";
+
+type Cell = Evidence & Pick<Answer, "own" | "trial"> & { readonly recovery?: RecoveryEvidence };
+
+/** A cell with the counterexamples of all its searches, and of those of milder cells, taken again for each open claim. */
+export function shareCounterexamples<T extends Cell>(cell: T, milder: readonly Cell[]): T {
+  const searches = [cell, ...milder].flatMap(listSearches);
+  const { entry, own, recovery, trial = { isUnearned: false, refutations: [], runs: [] } } = cell;
+  const { trial: added, ...exploration } = countAllRuns(entry.model, cell.exploration, searches);
+  const runs = recovery && countAllRuns(modelOf(recovery.entry), recovery.exploration, searches, false);
+  return {
+    ...cell,
+    exploration,
+    trial: { ...trial, refutations: [...trial.refutations, ...(added?.refutations ?? [])] },
+    ...(own && { own: countAllRuns(entry.own!, own, searches) }),
+    ...(runs && { recovery: { ...recovery, exploration: runs, recovery: recoveryIn(runs), stays: stayingIn(runs) } }),
+  };
+}
+
+/**
+ * A decision with the counterexamples of other searches.
+ *
+ * @param mayWiden - whether a run also counts if it needs more requests or a longer pause
+ */
+export function countAllRuns(
+  model: Model,
+  decision: Decision,
+  searches: readonly Exploration[],
+  mayWiden = true,
+): Decision {
+  const complete = checkModel(model, "matrix");
+  const { scenario } = decision;
+  return searches.reduce((known: Decision, search) => {
+    const requests = Math.max(scenario.requests, search.scenario.requests);
+    const missedTicks = scenario.missedTicks === 0 ? 0 : Math.max(scenario.missedTicks, search.scenario.missedTicks);
+    const where = mayWiden ? { ...decision, scenario: { ...scenario, requests, missedTicks } } : decision;
+    return countRuns(complete, known, [search], where);
+  }, decision);
+}
+
+/** The searches of a decision, each with only the verdicts whose traces belong to its scenario. */
+export function splitDecision(
+  decision: Decision,
+  refutations: readonly Exploration[] = decision.trial?.refutations ?? [],
+): readonly Exploration[] {
+  const isElsewhere = (claim: string): boolean => refutations.some(({ verdicts }) => verdicts[0]!.claim === claim);
+  return [{ ...decision, verdicts: decision.verdicts.filter(({ claim }) => !isElsewhere(claim)) }, ...refutations];
+}
+
+function listSearches({ exploration, trial, own, recovery }: Cell): readonly Exploration[] {
+  return [
+    ...splitDecision(exploration, trial?.refutations),
+    ...(own === undefined ? [] : splitDecision(own)),
+    ...(recovery === undefined ? [] : [recovery.exploration]),
+    ...(trial?.runs ?? []),
+  ];
+}

@@ -1,0 +1,60 @@
+/** The row of the map for a protocol that is not recorded. It is what `interregnum matrix` computes. */
+import type { Entry } from "../../catalogue/entry.ts";
+import { type Answer, asExplored } from "../../matrix/answer.ts";
+import { decideAnyEntry } from "../../matrix/any-entry.ts";
+import { entriesFor } from "../../matrix/any-protocol.ts";
+import { type CellResult, countStepsToTwo, foundIn, leadersOf, shownOf } from "../../matrix/cell-result.ts";
+import { markLeaders, nameRecovery } from "../../matrix/words.ts";
+import { grouped, plainName } from "../../output/text/words.ts";
+import { addressOf, placesOf } from "./address.ts";
+import { wayAlong } from "./along.ts";
+import { algorithms } from "./game.ts";
+import { settingFor } from "./given.ts";
+import type { OwnCell, Question, Report } from "./lookahead.ts";
+import { beginAtStart } from "./run.ts";
+
+/** Decides the cells one after the other, and yields those that are done. Without faults in its setting, it takes all. */
+export function* decideRow({ id, setting, maxStates }: Question): Generator<Report> {
+  const { model, bounds } = algorithms[setting.algorithm]!;
+  const parameters = model.parameters ?? null;
+  // The map shows no claims of the protocol.
+  const entries = entriesFor({ name: setting.algorithm, model, nodes: setting.nodes, bounds, parameters })
+    .filter(({ crisis }) => setting.faults.length === 0 || setting.faults.includes(plainName(crisis!)))
+    .map(({ own: _, ...entry }) => entry);
+  const done: { entry: Entry; answer: Answer }[] = [];
+  let report: Report = { id, states: 0, depth: 0, found: [], end: null, bounds: {}, cells: [] };
+  for (const entry of entries) {
+    const search = decideAnyEntry(entry, true, { maxStates });
+    let next = search.next();
+    for (; next.done !== true; next = search.next()) yield report;
+    done.push({ entry, answer: next.value });
+    // A later cell may be a milder one, and add a counterexample. So all are made again at the end.
+    const all = foundIn(done);
+    const isLast = done.length === entries.length;
+    report = { ...report, cells: isLast ? all.map(describeCell) : [...report.cells!, describeCell(all.at(-1)!)] };
+  }
+  yield { ...report, end: "all" };
+}
+
+function describeCell(cell: CellResult): OwnCell {
+  const leaders = leadersOf(cell);
+  const { recovery, stays, exploration: runs, entry } = cell.recovery!;
+  const lost = runs.verdicts.findLast(({ trace }) => trace !== undefined && stays === "not always");
+  const shown =
+    leaders.because === null
+      ? { verdict: lost, exploration: lost ? runs : cell.exploration, entry }
+      : shownOf(cell, leaders.because);
+  const { algorithm, crisis, scenario, parameters } = asExplored(shown.entry, shown.exploration);
+  const start = beginAtStart(
+    settingFor(algorithm, crisis, scenario, parameters === algorithms[algorithm]!.model.parameters ? null : parameters),
+  );
+  const trace = shown.verdict?.trace;
+  const places = trace === undefined ? start.places : placesOf(start.game, wayAlong(start.game, null, trace).codes);
+  return {
+    fault: plainName(cell.entry.crisis!),
+    mark: markLeaders(leaders, countStepsToTwo(cell)),
+    recovery: nameRecovery(recovery, stays === "surely" || stays === "almost surely")[1],
+    address: addressOf({ ...start, places, at: places.length - 1 }),
+    explored: `${grouped(cell.exploration.states)} states were explored here. npx interregnum matrix ./FILE explores more.`,
+  };
+}
