@@ -16,7 +16,7 @@ const sources = files
  * of properties that are called `code`.
  */
 function findCodes(text: string, functions: readonly string[]): readonly string[] {
-  const before = `(?:\\b(?:new \\w+Error|${["super", "fail", ...functions].join("|")})\\(\\s*|\\bcode: )`;
+  const before = `(?:\\b(?:new \\w+(?:Error|Refusal)|${["super", "fail", ...functions].join("|")})\\(\\s*|\\bcode: )`;
   // A condition may choose between two codes.
   const value = String.raw`(?:[^,;?\n]+\? "([a-z][a-z-]*)" : )?"([a-z][a-z-]*)"(?=,| })`;
   return [...text.matchAll(new RegExp(before + value, "g"))].flatMap(([, ...codes]) => codes.filter(Boolean));

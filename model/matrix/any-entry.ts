@@ -13,7 +13,7 @@ import { decidingRecovery } from "./brief.ts";
 import { addRuns, type Trial } from "./trial.ts";
 
 /** The time limit for each question, in seconds. Even a few states may be very large. */
-const mostSeconds = 20;
+const mostSeconds = 30;
 
 /** A signal that is also set after this many seconds, counted from the first time that it is read. */
 export function withinSeconds(seconds: number, signal: Limits["signal"]): { readonly aborted: boolean } {
@@ -31,26 +31,33 @@ export function decideClaims(
   model: Model,
   { scenario, parameters, given = [] }: Entry,
   limits: Limits,
-  testsBounds = true,
+  { testsBounds = true, now }: { readonly testsBounds?: boolean; readonly now?: () => number },
 ): Generator<Progress, Decision> {
   const tries = { triesRequests: !given.includes("requests"), triesLongPause: !given.includes("missedTicks") };
-  return deciding(model, scenario, { ...limits, ...tries, parameters, testsBounds });
+  return deciding(model, scenario, {
+    ...limits,
+    ...tries,
+    parameters,
+    testsBounds,
+    choice: { goesOnAtLimit: true, now },
+  });
 }
 
 /** Decides how many can lead, the protocol's own claims and, if asked, whether it recovers. Yields progress. */
 export function* decideAnyEntry(asked: Entry, isRecoveryAsked: boolean, limits: Limits): Generator<Progress, Answer> {
   const limit = (): Limits => ({ ...limits, signal: withinSeconds(mostSeconds, limits.signal) });
+  const timed = { now: () => performance.now() };
   const { model, parameters } = asked;
   let widened = asked;
-  let decision = yield* decideClaims(model, asked, limit());
+  let decision = yield* decideClaims(model, asked, limit(), timed);
   // If two lead only with requests or in a longer pause, all else is asked about that scenario.
   const { requests, missedTicks } = (findSource(atMostOneLeads().name, decision.trial) ?? asked).scenario;
   const earlier = decision.trial?.refutations ?? [];
   if (requests > asked.scenario.requests || missedTicks > asked.scenario.missedTicks) {
     widened = { ...asked, scenario: { ...asked.scenario, requests, missedTicks } };
-    decision = yield* decideClaims(model, { ...widened, given: ["requests", "missedTicks"] }, limit());
+    decision = yield* decideClaims(model, { ...widened, given: ["requests", "missedTicks"] }, limit(), timed);
   }
-  const own = asked.own === undefined ? undefined : yield* decideClaims(asked.own, asked, limit());
+  const own = asked.own === undefined ? undefined : yield* decideClaims(asked.own, asked, limit(), timed);
   const { trial: tried, ...first } = decision;
   const { verdicts, stopped } = first;
   const whole: Exploration = tried?.inAllEpochs ?? tried?.raised ?? first;

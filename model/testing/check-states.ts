@@ -31,7 +31,7 @@ export interface CheckAllStatesOptions extends ModelOptions {
   readonly nodes?: number;
   /** None by default. */
   readonly faults?: Faults;
-  /** The most states of each search; 2,000,000 by default. */
+  /** With more states than this, there is no verdict. By default, each search of `decide` gets 2,000,000. */
   readonly maxStates?: number;
   /** The path of an SVG file, into which the trace of a failure is drawn. */
   readonly diagram?: string;
@@ -66,7 +66,7 @@ export function checkAllStates<V extends Vocabulary>(model: Model<V>, options: C
     ...{ claims, parameters, maxStates, memory: measureHeap, endAtViolation: true },
     triesRequests: faults.requests === undefined,
     // Breadth first has its whole turn, so that a trace is a shortest one.
-    choice: { from: Number.POSITIVE_INFINITY },
+    choice: { from: Number.POSITIVE_INFINITY, goesOnAtLimit: options.maxStates === undefined },
   });
   const judgement = judge(result, { demanded: options.claims ?? [] });
   const failed = judgement.failed.find(({ trace }) => trace !== undefined) ?? judgement.failed[0];

@@ -17,6 +17,9 @@ export type Clock = (() => number) | undefined;
 /** After how many milliseconds a search first looks for growth. It looks again whenever it has run four times as long. */
 const timeBeforeGrowth = 2_000;
 
+/** It looks earlier if it gets this deep. Few finite models do. */
+const depthBeforeGrowth = 500;
+
 /** A search that can be left, continued, or ended early. */
 export class Attempt {
   /** Set once it has ended. */
@@ -62,8 +65,9 @@ export class Attempt {
       else {
         this.progress = next.value;
         this.#findGrowth = next.value.growth ?? this.#findGrowth;
-        if (this.milliseconds > this.#nextLook && !this.#isEnded) {
-          this.#nextLook = 4 * this.milliseconds;
+        const isDeep = this.#findGrowingRun !== null && next.value.depth > depthBeforeGrowth;
+        if ((isDeep || this.milliseconds > this.#nextLook) && !this.#isEnded) {
+          this.#nextLook = Math.max(this.#nextLook, 4 * this.milliseconds);
           this.lookForGrowth();
         }
         yield this.growing === null ? this.progress : { ...this.progress, endless: this.growing.growth };
@@ -75,7 +79,8 @@ export class Attempt {
   lookForGrowth(): void {
     this.growing ??= this.#findGrowingRun?.() ?? null;
     this.#findGrowingRun = null;
-    if (this.growing !== null) return;
+    // A search that is only deep has seen too little to be asked: a counter of a few hundred would seem to grow.
+    if (this.growing !== null || (this.result === null && this.milliseconds < timeBeforeGrowth)) return;
     const growth = this.#findGrowth?.();
     if (growth) this.growing = { growth };
   }
@@ -90,7 +95,7 @@ export class Attempt {
   /** The work since the last progress, in about the milliseconds that it takes. Diagrams yield after equal amounts. */
   #estimate({ depth, transitions, walks }: Progress): number {
     if (this.#isInSets) return depth === this.progress.depth ? 50 : 2;
-    return 1 + Math.max(0, transitions - this.progress.transitions) / (walks === undefined ? 2_000 : 50);
+    return 0.3 + Math.max(0, transitions - this.progress.transitions) / (walks === undefined ? 2_000 : 50);
   }
 }
 

@@ -28,6 +28,8 @@ export interface ChoiceOptions {
   readonly grace?: number | undefined;
   /** The time for all other searches together. By default three minutes, and no limit with `maxStates`. */
   readonly patience?: number | undefined;
+  /** Whether `maxStates` and `maxCells` end only one search, so that the next begins. By default they end all. */
+  readonly goesOnAtLimit?: boolean | undefined;
   /** Whether walks look for counterexamples; `true` by default. Tests turn them off, since they hide faults of the others. */
   readonly hasWalks?: boolean | undefined;
 }
@@ -66,11 +68,17 @@ export function* choosing(
   const isChosen = strategy !== undefined || symmetry || relativeEpochs || reduction || profile;
   if (!isChosen && (checkpoints ?? resume ?? disk) === undefined)
     return yield* new Choice(model, scenario, options, choice).running();
-  const only = new Attempt(model, scenario, { findsGrowth: true, ...options }, choice.now);
+  const only = new Attempt(model, scenario, options, choice.now);
   yield* only.running();
-  const result = only.result!;
-  const isUnfinished = !isFinished(result) && only.growing !== null;
-  return isUnfinished ? { growth: only.growing!.growth, ...result } : result;
+  return endAlone(only);
+}
+
+/** The result of the only search, with what grows if that may be why it is unfinished. */
+function endAlone(attempt: Attempt): Decision {
+  const result = attempt.result!;
+  if (isFinished(result) || result.stopped === "walks") return result;
+  attempt.lookForGrowth();
+  return attempt.growing === null ? result : { ...result, growth: attempt.growing.growth };
 }
 
 class Choice {
@@ -101,15 +109,8 @@ class Choice {
     const first = this.#first;
     const { nodes, timing } = this.#scenario;
     const { from = countManyStates(this.#scenario) } = this.#choice;
-    yield* first.running(
-      () =>
-        (first.progress.states >= from || (first.growing !== null && from < Number.POSITIVE_INFINITY)) &&
-        !this.#isInterrupted,
-    );
-    if (first.result !== null && !this.#isAtLimit) {
-      const growth = isFinished(first.result) ? undefined : first.growing?.growth;
-      return { ...first.result, ...(growth && { growth }) };
-    }
+    yield* first.running(() => (first.progress.states >= from || first.growing !== null) && !this.#isInterrupted);
+    if (first.result !== null && !this.#isAtLimit) return endAlone(first);
     this.#claims = selectedClaims(this.#model, this.#options.claims);
     const isCounting = this.#options.toTheEnd === true || this.#claims.length === 0;
     first.lookForGrowth();
@@ -122,7 +123,7 @@ class Choice {
     }
     if (isEarly && !isCounting) yield* this.#tryingOthers(fewWalks, nodes > 3);
     if (!this.#isOver) yield* first.running(() => this.#isHopeless(first) && !this.#isInterrupted);
-    if (first.result !== null && this.#isAtLimit) first.lookForGrowth();
+    if (first.result !== null && !isFinished(first.result)) first.lookForGrowth();
     const isStuck = first.result === null || this.#isAtLimit;
     if (isStuck && !isCounting) yield* this.#tryingOthers((first.growing === null ? 10 : 3) * fewWalks, true);
     if (!isStuck || first.growing === null || this.#isOver || this.#options.toTheEnd === true)
@@ -144,7 +145,8 @@ class Choice {
   /** Whether to give up a search because it has no end. A limit of the caller is the end instead. */
   #isHopeless({ growing, milliseconds }: Attempt): boolean {
     const { maxStates, toTheEnd } = this.#options;
-    return growing !== null && milliseconds > timeDespiteGrowth && maxStates === undefined && toTheEnd !== true;
+    const isLimited = maxStates !== undefined && this.#choice.goesOnAtLimit !== true;
+    return growing !== null && milliseconds > timeDespiteGrowth && !isLimited && toTheEnd !== true;
   }
 
   /** Diagrams by levels for all claims; `null` if they are refused. */
@@ -363,10 +365,14 @@ class Choice {
     return this.#options.signal?.aborted === true;
   }
 
-  /** Whether the first search has ended at a limit of states or cells. Each other search has the same limit. */
+  /** Whether the first search has ended at a limit after which others are tried. */
   get #isAtLimit(): boolean {
     const stopped = this.#first.result?.stopped;
-    return stopped === "states" || stopped === "cells";
+    if (stopped !== "states" && stopped !== "cells") return false;
+    return (
+      this.#choice.goesOnAtLimit === true ||
+      this.#options[stopped === "states" ? "maxStates" : "maxCells"] === undefined
+    );
   }
 
   /** Whether no search is needed any more. */

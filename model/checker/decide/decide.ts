@@ -33,7 +33,7 @@ export interface DecideOptions extends ExploreOptions {
  * Decides the claims of a model in a scenario, as the command `check` does. {@link judge} says whether that is a pass.
  *
  * @remarks
- * It begins breadth first, and tries other searches if there are many states. `maxStates` applies to each of them. The
+ * It begins breadth first, and tries other searches if there are many states. The
  * same input gives the same result.
  *
  * @throws InputError if the model, the scenario or an option is invalid
@@ -44,7 +44,7 @@ export interface DecideOptions extends ExploreOptions {
  * import { calmScenario, decide } from "interregnum/model";
  * import { raftModel } from "interregnum/raft/model";
  *
- * const { verdicts } = decide(raftModel, calmScenario, { claims: ["at most one leads"], maxStates: 20_000 });
+ * const { verdicts } = decide(raftModel, calmScenario, { claims: ["at most one leads"], choice: { from: 20_000 } });
  * ```
  */
 export function decide<V extends Vocabulary>(

@@ -49,6 +49,7 @@ export function* tryRequests(
     const found = yield* choosing(model, { ...scenario, requests: ++tried }, options, {
       ...choice,
       from: Number.POSITIVE_INFINITY,
+      goesOnAtLimit: true,
     });
     decision = addRefutations(decision, listRefutations(found, claims));
     if (isFinished(found)) explored = tried;

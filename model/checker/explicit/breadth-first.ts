@@ -108,32 +108,6 @@ export class BreadthFirstSearch<V extends Vocabulary> implements Levels {
     this.decisions.push(...decisions);
   }
 
-  /** Shows claims all steps that led to the restored states. Earlier versions showed only those that change a process. */
-  *showingStepsAgain(pace: number): Generator<void, void> {
-    const space = this.#space;
-    const { evaluator, size } = space;
-    const visitor = new SuccessorEnumerator(space, {
-      take: (next, environment, change) => {
-        if (change !== 0 && evaluator.needsEvaluation(change, environment))
-          this.#evaluateStep(change, next, environment);
-      },
-      beyond: () => {},
-    });
-    const [depth, state] = [this.#depth, this.#state];
-    this.#depth = 0;
-    for (const _ of space.initial((...start) => this.#noteStart(...start)));
-    for (let level = 0, shown = 0; level < this.counts.depth; level++) {
-      this.#depth = level + 1;
-      for (const stored of this.statesOfLevel(level)) {
-        if ((evaluator.open & evaluator.aboutSteps) === 0) break;
-        state.set(stored);
-        space.expand(this.#cells, state[size]!, visitor);
-        if (++shown % pace === 0) yield;
-      }
-    }
-    this.#depth = depth;
-  }
-
   /**
    * Runs to the end, unless the caller stops earlier.
    *
@@ -281,7 +255,9 @@ export class BreadthFirstSearch<V extends Vocabulary> implements Levels {
     const { counts, visited } = this;
     let found = 0;
     for (const _ of this.#space.initial((vector, environment, violated) => {
-      this.#noteStart(vector, environment, violated);
+      this.#space.evaluator.decide(violated, (claim) =>
+        this.#decide(claim, Int32Array.of(...vector, environment), null),
+      );
       this.#add(vector, environment);
     })) {
       if (++found % pace === 0) {
@@ -293,10 +269,6 @@ export class BreadthFirstSearch<V extends Vocabulary> implements Levels {
     visited.prepare();
     counts.initial = visited.size;
     this.#setCounts(0, visited.size);
-  }
-
-  #noteStart(vector: Int32Array, environment: number, violated: number): void {
-    this.#space.evaluator.decide(violated, (claim) => this.#decide(claim, Int32Array.of(...vector, environment), null));
   }
 
   #setCounts(depth: number, frontier: number): void {

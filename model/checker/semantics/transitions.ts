@@ -1,9 +1,9 @@
 /** The transitions of one process at a time, on cells: docs/reference/semantics.md in code. */
 
 import type { Effect } from "../../../spec/effect.ts";
-import type { Configuration, Vocabulary } from "../../../spec/vocabulary.ts";
-import { InputError } from "../util/errors.ts";
+import type { Vocabulary } from "../../../spec/vocabulary.ts";
 import { type ArmedTimer, type Cell, withTimer } from "./cell.ts";
+import { crashKinds, mayCrash } from "./crashing.ts";
 import { crashed, crashedWithLostWrite, lost, overwrittenBy, prefixes, restarted } from "./faults.ts";
 import type { Network, SenderOf } from "./networks.ts";
 import { networks, Reach } from "./networks.ts";
@@ -63,30 +63,6 @@ export interface EnabledAction {
   readonly from: number;
   /** A transition for each possible outcome; calls the reducer if this step is not known yet. */
   transitions(): readonly Transition[];
-}
-
-/** All kinds of crashes. */
-const crashKinds: ReadonlySet<TransitionKind> = new Set([
-  transitionKinds.crash,
-  transitionKinds.crashForEver,
-  transitionKinds.crashLosing,
-  ...tornSteps.flatMap(({ torn, tornForEver }) => [torn, tornForEver]),
-]);
-
-/** @throws InputError if the scenario names a process that may crash, and a configuration does not have it */
-function mayCrash(
-  { crashing }: Scenario,
-  configurations: readonly Configuration[],
-): readonly (readonly boolean[])[] | null {
-  if (crashing === undefined) return null;
-  return configurations.map(({ processes }) => {
-    const stranger = crashing.find((process) => !processes.includes(process));
-    if (stranger === undefined) return processes.map((process) => crashing.includes(process));
-    throw new InputError(
-      "scenario-crashing",
-      `crashing names the process ${stranger}, and there is none: the processes are ${processes.join(", ")}`,
-    );
-  });
 }
 
 /**

@@ -6,6 +6,7 @@ export const checkHelp: Pick<Command, "description" | "brief" | "examples"> = {
     "Explores every state that the algorithm can reach, and decides each claim. If a claim is violated, you see a shortest counterexample. Ctrl-C ends the run and shows what was found so far.",
     "Your file may be TypeScript or JavaScript. Its default export is a model, an object with `protocol` and `claims`, or the file exports `protocol` and `claims` by name. To start with an example: interregnum new my-protocol.ts",
     "A built-in algorithm has default bounds. What holds within them is then tested beyond them, and the bounds rise if no leader can be replaced within them. If you give a number with --bound, only your bounds are explored.",
+    "If the model declares requests and --requests is not given, a few are tried, and a violation counts. If the states grow without end, the search ends within a bound that it names.",
     "The counterexample of a claim about infinite runs ends with a loop, or with a state in which nothing happens any more. The report says which fairness was assumed.",
     "Exit status: 0 no claim is violated, 1 a claim is violated (even if it is not made in this scenario: see --claimed), 2 bad input, 3 not finished, undecided, or a claim that --claim names was not tested.",
   ],

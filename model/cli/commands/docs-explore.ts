@@ -63,7 +63,7 @@ export async function exploreForPage(
       const watching = { what: `${entry.crisis}: ` };
       decided.push({
         entry,
-        decision: await watched(decideClaims(model, entry, limits, testsBounds), terminal, watching),
+        decision: await watched(decideClaims(model, entry, limits, { testsBounds }), terminal, watching),
       });
       // A search of its own records the roles: those above end early, and call the protocol with other names and epochs.
       const roles = exploring(changed(model, { protocol, claims: [] }), entry.scenario, {

@@ -42,10 +42,10 @@ const nothingToWatch = async (): Promise<() => void> => () => {};
  */
 export async function givenBy(
   argument: string | undefined,
-  given: Given<typeof settingOptions>,
   context: Context,
+  given?: Given<typeof settingOptions>,
 ): Promise<GivenToPage> {
-  const option = findGiven({ ...given, "relative-epochs": false });
+  const option = given && findGiven({ ...given, "relative-epochs": false });
   const isRecorded = argument !== undefined && (argument.endsWith(".json") || isLog(argument, context.terminal));
   if (option !== undefined && (argument === undefined || isRecorded)) {
     throw new InputError(
@@ -57,7 +57,7 @@ export async function givenBy(
   if (isRecorded) return argument.endsWith(".json") ? traceIn(argument, context) : logsIn(argument, context);
   const subject = await subjectOf(argument, context);
   const { loaded } = subject;
-  const setting = option === undefined ? "" : readAs("explore", () => writeSetting(given, subject));
+  const setting = option === undefined ? "" : readAs("explore", () => writeSetting(given!, subject));
   if (loaded === undefined) return { scripts: new Map(), hash: `#${argument}${setting}`, watch: nothingToWatch };
   return { hash: `#own${setting}`, ...ownScript(loaded, context.terminal) };
 }

@@ -55,7 +55,7 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
     throw new InputError("option-port", `explore: --port is ${port}\nGive a number from 1 to 65535.`);
   }
   const [argument] = positionals;
-  const given = await givenBy(argument, options, context);
+  const given = await givenBy(argument, context, options);
   const { scripts } = given;
   const service = await serve(new Map([...pageFiles([...scripts.keys()]), ...scripts]), port);
   const stop = await given.watch(service);

@@ -16,6 +16,7 @@ import { canonical } from "../../util/canonical-json.ts";
 import type { BreadthFirstSearch, SearchState } from "../breadth-first.ts";
 import { checkAnswers, writeAnswers } from "./answers.ts";
 import { Decoder, Encoder } from "./codec.ts";
+import { showEarlierSteps } from "./earlier-steps.ts";
 import { checkLearned, writeLearned } from "./learned.ts";
 import { readSearchState, writeSearchState } from "./search-state.ts";
 import { allStepsShown, compareSubjects, type Subject } from "./subject.ts";
@@ -107,6 +108,6 @@ export class Resumption<V extends Vocabulary> {
     }
     yield* readSearchState(this.#from, this.#space, search, this.#claims, pace);
     this.#from.end();
-    if (this.#lacksSteps) for (const _ of search.showingStepsAgain(pace)) yield { ...search.counts };
+    if (this.#lacksSteps) for (const _ of showEarlierSteps(this.#space, search, pace)) yield { ...search.counts };
   }
 }

@@ -18,7 +18,8 @@ import { sharingChecks } from "../../semantics/checked-calls.ts";
 import { exploreNaively } from "../naive/explore.ts";
 import { arbitraryNeedle, hide, type Needle } from "./needles.ts";
 
-const runs = Number(process.env["INTERREGNUM_RUNS"] ?? 25);
+/** Each case is searched in about twenty ways. */
+const runs = Math.ceil(Number(process.env["INTERREGNUM_RUNS"] ?? 15) / 3);
 
 const rounds = { strategy: "diagrams", rounds: true } as const;
 const relative = { relativeEpochs: true } as const;
@@ -102,12 +103,12 @@ describe("a needle", { tags: "random" }, () => {
         expect(look(needle, (model, scenario) => explore(sharingChecks(model), addBound(scenario, needle)))).toBe(
           "violated",
         );
-        const choice = { from: 0, hasWalks: false };
+        const choice = { from: 0, hasWalks: false, goesOnAtLimit: true };
         const search = (model: Model, scenario: Scenario): Exploration =>
           finish(choosing(model, isBounded ? addBound(scenario, needle) : scenario, { maxStates: 5_000 }, choice));
         expect(look(needle, search)).toBe("violated");
       }),
-      { numRuns: Math.ceil(runs / 10) },
+      { numRuns: Math.ceil(runs / 3) },
     );
   });
 

@@ -92,7 +92,7 @@ describe("random protocols of names and epochs", () => {
     ["a step ranks names", "symmetry-protocol"],
     ["an epoch is special", "epochs-protocol"],
     ["the second epoch of process 2 is special", "epochs-protocol"],
-    ["a claim names a process in a later epoch", "symmetry-claim"],
+    ["a claim names a process in a later epoch", "epochs-claim"],
     ["a name in a state is not renamed", "symmetry-protocol"],
     ["an epoch in a message is not shifted", "epochs-protocol"],
     ["a message is shifted for one name only", "symmetry-epochs"],

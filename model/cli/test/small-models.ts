@@ -1,0 +1,125 @@
+/** Small models, right and wrong, as the text of a file. Each has one claim, which is about the crisis beside it. */
+
+/** A model with the verdict that every way into the checker must give. */
+export interface SmallModel {
+  readonly source: string;
+  readonly crisis: string;
+  readonly outcome: "passed" | "failed" | "open" | "throws";
+}
+
+const imports = `import { always, atMostOneLeads, everyStep, everythingBut, eventually, leads, monotone, oneLeaderPerEpoch, send, setTimer } from "interregnum";`;
+
+/** Process 1 leads from the start, and nothing happens. `protocol` and `rest` replace parts of that. */
+function write(claim: string, protocol = "", rest = ""): string {
+  return `${imports}
+const later = (value, shift) => ({ ...value, term: shift(value.term) });
+export default {
+  protocol: {
+    name: "small",
+    init: ({ self }) => ({ leads: self === 1, term: 0 }),
+    durable: () => null,
+    leadership: ({ self }, { leads, term }) => ({ leader: leads ? self : null, epoch: term }),
+    timers: () => ({ beat: 1 }),
+    step: (_, state) => [state],
+    ${protocol}
+  },
+  claims: [${claim}],
+  ${rest}
+};`;
+}
+
+const alone = "atMostOneLeads(everythingBut())";
+
+/** The leader begins a new term at every tick, and the others learn it. */
+const terms = `step: ({ processes }, state, event) => {
+  if (event.type === "receive") return [{ ...state, term: event.message.term }];
+  if (!state.leads) return [state];
+  const term = state.term + 1;
+  return [{ ...state, term }, ...processes.slice(1).map((other) => send(other, { term })), setTimer("beat")];
+},`;
+const epochs = "epochs: { state: later, message: later },";
+
+const asking = (answer: string): string => `step: ({ self }, state, event) =>
+  event.type === "start" && self === 2 ? [state, send(1, "ask")] : event.message === "ask" ? ${answer} : [state],`;
+
+const noRefusal = `everyStep("nobody refuses", (_, __, ___, { effects }) => effects.every(({ message }) => message !== "no"))`;
+
+const requests = `requests: () => ["promote"],`;
+
+export const smallModels: Readonly<Record<string, SmallModel>> = {
+  "one leads": { source: write(alone), crisis: "calm", outcome: "passed" },
+  "all lead": { source: write(alone, "init: () => ({ leads: true, term: 0 }),"), crisis: "calm", outcome: "failed" },
+  "nobody leads": {
+    source: write(alone, "init: () => ({ leads: false, term: 0 }),"),
+    crisis: "calm",
+    outcome: "failed",
+  },
+  "a harmless request": { source: write(alone, "", requests), crisis: "calm", outcome: "passed" },
+  "a request that promotes": {
+    source: write(
+      alone,
+      `step: (_, state, { type }) => [type === "request" ? { ...state, leads: true } : state],`,
+      requests,
+    ),
+    crisis: "calm",
+    outcome: "failed",
+  },
+  "two requests that promote": {
+    source: write(
+      alone,
+      `step: (_, state, { type }) => [type === "request" ? { term: state.term + 1, leads: state.leads || state.term > 0 } : state],`,
+      requests,
+    ),
+    crisis: "calm",
+    outcome: "failed",
+  },
+  "an answer": { source: write(noRefusal, asking(`[state, send(2, "yes")]`)), crisis: "calm", outcome: "passed" },
+  "a refusal that changes nothing": {
+    source: write(noRefusal, asking(`[state, send(2, "no")]`)),
+    crisis: "calm",
+    outcome: "failed",
+  },
+  "a refusal at the start": {
+    source: write(noRefusal, `step: (_, state, { type }) => type === "start" ? [state, send(2, "no")] : [state],`),
+    crisis: "calm",
+    outcome: "failed",
+  },
+  "an assertion": {
+    source: write(alone, asking(`(() => { throw new Error("who asks?"); })()`)),
+    crisis: "calm",
+    outcome: "throws",
+  },
+  "a count that a crash forgets": {
+    source: write(
+      `monotone("the term never falls", ({ state }) => state?.term ?? null)`,
+      `step: (_, state) => [{ ...state, term: 1 }],`,
+    ),
+    crisis: "crash-and-return",
+    outcome: "failed",
+  },
+  "a leader that never comes": {
+    source: write(`eventually("process 2 leads", ({ processes }) => leads(processes[1]))`),
+    crisis: "calm",
+    outcome: "failed",
+  },
+  "terms without end": { source: write("oneLeaderPerEpoch()", terms, epochs), crisis: "calm", outcome: "passed" },
+  "terms that must stay small": {
+    source: write(
+      `always("terms are small", ({ processes }) => processes.every(({ state }) => !(state?.term > 7)))`,
+      terms,
+      epochs,
+    ),
+    crisis: "calm",
+    outcome: "failed",
+  },
+  "terms without end, and no declaration": { source: write(alone, terms), crisis: "calm", outcome: "open" },
+  "terms without end, and a claim without a mark": {
+    source: write(
+      `always("process 1 is ahead", ({ processes }) => processes.every(({ state }) => !(state?.term > processes[0].state?.term)))`,
+      terms,
+      epochs,
+    ),
+    crisis: "calm",
+    outcome: "open",
+  },
+};
