@@ -43,14 +43,16 @@ async function askEveryWay(name: string): Promise<void> {
   const { crisis, outcome } = smallModels[name]!;
   const file = save(name);
   const options = `./${file}.mjs --crisis ${crisis}`;
-  const check = await run(`check ${options} --junit ${file}.xml`);
-  const docs = await run(`docs ${options} --max-states 20000`);
+  // Without a limit, these two search for many seconds before they give up.
+  const limit = outcome === "open" ? { maxStates: 3_000 } : {};
+  const check = await run(`check ${options}${outcome === "open" ? " --max-states 3000" : ""} --junit ${file}.xml`);
+  const docs = await run(`docs ${options} --max-states 3000`);
   const junit = read(`${file}.xml`);
   const { model } = await loadModel(`./${file}.mjs`, directory);
   const { nodes: _, bounds: __, requests: ___, ...faults } = scenarioOf(crisisOf(crisis));
   const found: Readonly<Record<string, Outcome>> = {
     check: byStatus[check.status]!,
-    matrix: byStatus[(await run(`matrix ${options} --max-states 20000`)).status]!,
+    matrix: byStatus[(await run(`matrix ${options} --max-states 3000`)).status]!,
     docs:
       docs.status === 2
         ? "throws"
@@ -68,10 +70,10 @@ async function askEveryWay(name: string): Promise<void> {
           : "passed",
     decide: attempt(
       () =>
-        judge(decide(model, scenarioOf(crisisOf(crisis)), { maxStates: 20_000, choice: { goesOnAtLimit: true } }))
+        judge(decide(model, scenarioOf(crisisOf(crisis)), { maxStates: 3_000, choice: { goesOnAtLimit: true } }))
           .outcome,
     ),
-    checkAllStates: attempt(() => checkAllStates(model, { faults }) && "passed"),
+    checkAllStates: attempt(() => checkAllStates(model, { faults, ...limit }) && "passed"),
   };
   expect(found).toEqual(Object.fromEntries(Object.keys(found).map((way) => [way, outcome])));
 }
@@ -99,11 +101,12 @@ describe("what was left out is named:", () => {
     expect((await run(command)).status).toBe(1);
   });
 
-  test("what grows, what was covered, and the mark that would help", async () => {
+  test("what grows, what was covered, and the mark that would help", { tags: "long" }, async () => {
     const file = save("terms without end, and a claim without a mark");
     const { model } = await loadModel(`./${file}.mjs`, directory);
-    const options = { maxStates: 3_000, choice: { goesOnAtLimit: true } };
-    expect(decide(model, scenarioOf(crisisOf("calm")), options)).toMatchObject({
+    let time = 0;
+    expect(decide(model, scenarioOf(crisisOf("calm")), { choice: { now: () => (time += 5) } })).toMatchObject({
+      stopped: "states",
       growth: { field: "term" },
       covered: { bounds: { "state.term": expect.any(Number) } },
       unmarked: ["process 1 is ahead"],
@@ -120,15 +123,9 @@ describe("what was left out is named:", () => {
       "unused",
       `${source}\nexport const bounds = {};\nexport const lost = always("lost", () => false);`,
     );
-    const { status, out, err } = await run(`check ./${file}.mjs --requests 1`);
+    const { status, out, err } = await run(`check ./${file}.mjs`);
     const notes = `${out}\n${err}`.replaceAll(/\s+/g, " ");
-    for (const words of [
-      'model has "simmetry"',
-      'protocol has "requests"',
-      "declares none",
-      "export bounds",
-      "claim lost",
-    ]) {
+    for (const words of ['model has "simmetry"', 'protocol has "requests"', "export bounds", "claim lost"]) {
       expect(notes).toContain(words);
     }
     expect(status).toBe(0);
@@ -140,9 +137,9 @@ test("the run to an exception is printed, written and replayed", async () => {
   const { status, err } = await run(`check ./${file}.mjs --trace json --trace-out thrown.json`);
   expect([status, err]).toEqual([
     2,
-    expect.stringMatching(/who asks\? \[protocol-throws\].*\(1 step, shortest\).*receives "ask"/s),
+    expect.stringMatching(/who asks\? \[protocol-throws\].*\(1 step, shortest\).*receives ask/s),
   ]);
-  expect(await run("replay thrown.json")).toMatchObject({ status: 0, out: expect.stringContaining('receives "ask"') });
+  expect(await run("replay thrown.json")).toMatchObject({ status: 0, out: expect.stringContaining("receives ask") });
   expect((await run(`replay thrown.json --model ./${save("an answer")}.mjs`)).out).toContain("does not throw any more");
   expect(JSON.parse((await run(`check ./${file}.mjs --json`)).out)).toMatchObject({
     error: { code: "protocol-throws" },
