@@ -3,6 +3,7 @@
  * of known failures, its recovery, and its cell of the matrix. Other tests read the pinned results.
  */
 import { describe, expect } from "vitest";
+import { finish } from "../checker/explore/explore.ts";
 import { type Exploration, exploring, type Verdict } from "../checker/index.ts";
 import { plainly } from "../cli/process/terminal.ts";
 import { recoveryMark } from "../cli/report/answers.ts";
@@ -17,7 +18,6 @@ import { nonClaims } from "./non-claims.ts";
 import { pinnedFile, type RecoveryPin, recoveriesFile } from "./pins.ts";
 import { type RecoveryEvidence, recovering } from "./recoveries.ts";
 import { testEach } from "./test/each-entry.ts";
-import { finish } from "./test/finish.ts";
 import { printedCellOf } from "./test/printed-matrix.ts";
 import { expectRecorded, isRecording } from "./test/recording.ts";
 

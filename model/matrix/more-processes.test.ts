@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { catalogue } from "../catalogue/index.ts";
 import { decideCell } from "../catalogue/leaders.ts";
 import { pinned, pinnedRecoveries } from "../catalogue/pins.ts";
-import { finish } from "../catalogue/test/finish.ts";
+import { finish } from "../checker/explore/explore.ts";
 import { plainName } from "../output/text/words.ts";
 import { mapOf } from "./map.ts";
 import { countingAmongMore, enlargeEntry } from "./more-processes.ts";

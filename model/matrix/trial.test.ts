@@ -4,7 +4,7 @@ import { leaseModel } from "../../impl/algorithms/lease/model.ts";
 import { setTimer } from "../../spec/effect.ts";
 import type { Model } from "../../spec/model.ts";
 import { anyModel } from "../catalogue/registry.ts";
-import { finish } from "../catalogue/test/finish.ts";
+import { finish } from "../checker/explore/explore.ts";
 import type { Scenario } from "../checker/index.ts";
 import { plainly } from "../cli/process/terminal.ts";
 import { cellOf, commandOf } from "../cli/report/found.ts";

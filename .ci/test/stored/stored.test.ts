@@ -11,6 +11,7 @@
  * | `endless.trace.json` | `check lelann --nodes 2 --losses 1 --network fifo --recovers --trace json --trace-out FILE` |
  * | `tls` | `certificates tls 1`. This authority serves only the test below. |
  * | `restart.checkpoint`, `orbits.checkpoint` | `check` with the options in the test below, `--max-states 200` or `100`, and `--checkpoint FILE` |
+ * | `refusing.checkpoint` | `check ./refusing.ts --nodes 2 --max-states 15 --checkpoint FILE`, by the third release |
  * | `rotated` | The second part of the log of one process with `logBytesMost: 100_000`, by the first version that split logs. |
  * | `parts` | The second release wrote these with `--shard`. Each `.json` names its command, and the `.txt` is what that release printed for `merge`. |
  */
@@ -156,6 +157,16 @@ test.each([
   // It goes on from where it stood: with the lowest limit, it stops there and not at the beginning.
   const stopped = (await jsonOf(...check, ...resume, "--max-states", "1")) as Exploration;
   expect(stopped.depth).toBeGreaterThan(5);
+});
+
+test("A resumed search shows its claims the steps that only send, which the third release left out", async () => {
+  const check = ["check", join(import.meta.dirname, "refusing.ts"), "--nodes", "2"];
+  const { verdicts, states } = (await jsonOf(
+    ...check,
+    "--resume",
+    join(released, "refusing.checkpoint"),
+  )) as Exploration;
+  expect({ states, ...verdicts[0] }).toMatchObject({ states: 15, verdict: "violated", steps: 1 });
 });
 
 test("An authority signs more certificates", async () => {

@@ -2,8 +2,8 @@
 import { expect, test } from "vitest";
 import { findFailover } from "../../checker/decide/failover.ts";
 import { refuteBeyondBounds } from "../../checker/decide/refute.ts";
+import { finish } from "../../checker/explore/explore.ts";
 import { calmScenario, explore, type Scenario } from "../../checker/index.ts";
-import { finish } from "../test/finish.ts";
 import { makeLostFileModel } from "./lost-file.ts";
 
 const wiped = (bounds: Scenario["bounds"]): Scenario => ({ ...calmScenario, crashes: 1, amnesia: 1, bounds });

@@ -8,7 +8,7 @@ import type { Model } from "../../../spec/model.ts";
 import type { Vocabulary } from "../../../spec/vocabulary.ts";
 import { leads } from "../../../spec/world.ts";
 import raftElection from "../../catalogue/known/raft-election.ts";
-import { finish } from "../../catalogue/test/finish.ts";
+import { finish } from "../explore/explore.ts";
 import { calmScenario, type Exploration, type ExploreOptions, explore, type Scenario } from "../index.ts";
 import { expectWalk } from "../test/support/expect-walk.ts";
 import { type ChoiceOptions, choosing } from "./choice.ts";

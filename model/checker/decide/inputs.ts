@@ -1,8 +1,10 @@
 /** Tries what a scenario leaves out although the model has it: requests, and a pause that outlasts a counted timeout. */
+import { isClaimed } from "../../../spec/claim.ts";
 import type { Model } from "../../../spec/model.ts";
-import type { Exploration } from "../explore/result.ts";
+import type { Exploration, Verdict } from "../explore/result.ts";
 import { configurationsOf } from "../semantics/check-model.ts";
 import { ProtocolCache } from "../semantics/protocol-cache.ts";
+import { circumstances } from "../semantics/scenario.ts";
 import type { Progress } from "../state-space/limits.ts";
 import { type ChoiceOptions, choosing } from "./choice.ts";
 import { addRefutations, type Decision, isRefutable, listRefutations } from "./decision.ts";
@@ -41,10 +43,10 @@ export function* tryRequests(
   const { symmetry: _, maxStates: limit = mostStatesWithRequests, ...common } = shared;
   const maxStates = Math.min(limit, mostStatesWithRequests, Math.max(mostStatesForAProbe, 10 * given.states));
   let decision = given;
-  let [explored, tried] = [0, 0];
+  let [explored, tried, isSeen] = [0, 0, true];
   const open = (): readonly string[] =>
     shared.signal?.aborted ? [] : decision.verdicts.filter(isRefutable).map(({ claim }) => claim);
-  for (let claims = open(); claims.length > 0 && explored === tried && tried < mostRequests; claims = open()) {
+  for (let claims = open(); claims.length > 0 && isSeen && tried < mostRequests; claims = open()) {
     const options = { ...common, claims, maxStates, staysAfter: false };
     const found = yield* choosing(model, { ...scenario, requests: ++tried }, options, {
       ...choice,
@@ -52,7 +54,12 @@ export function* tryRequests(
       goesOnAtLimit: true,
     });
     decision = addRefutations(decision, listRefutations(found, claims));
-    if (isFinished(found)) explored = tried;
+    isSeen = isFinished(found);
+    // Bounds that leave nothing out without requests may do so with them.
+    const isWhole = ({ claim, verdict }: Verdict): boolean =>
+      verdict !== "holds within bounds" ||
+      !given.verdicts.some((one) => one.claim === claim && one.verdict === "holds");
+    if (isSeen && explored === tried - 1 && found.verdicts.every(isWhole)) explored = tried;
   }
   if (open().length > 0 && explored < mostRequests && choice.hasWalks !== false) {
     const effort = { claims: open(), walks: 100, steps: countWalkSteps(scenario), raisesBounds: false };
@@ -85,8 +92,11 @@ export function* tryLongPause(
     raisesBounds: false,
   });
   const fitted = found.map((search): Exploration => {
-    const missed = search.verdicts[0]!.trace!.steps.filter(({ action }) => action.type === "missedTick").length;
-    return { ...search, scenario: { ...search.scenario, missedTicks: Math.max(scenario.missedTicks, missed) } };
+    const verdict = search.verdicts[0]!;
+    const missed = verdict.trace!.steps.filter(({ action }) => action.type === "missedTick").length;
+    const needed = { ...search.scenario, missedTicks: Math.max(scenario.missedTicks, missed) };
+    const claimed = isClaimed(model.claims.find(({ name }) => name === verdict.claim)!, circumstances(needed));
+    return { ...search, scenario: needed, verdicts: [{ ...verdict, claimed }] };
   });
   return addRefutations(given, fitted);
 }

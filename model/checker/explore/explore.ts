@@ -50,7 +50,7 @@ export function explore<V extends Vocabulary>(
 }
 
 /** Runs a search to its end. */
-export function finish<R>(search: Generator<Progress, R>): R {
+export function finish<R>(search: Generator<unknown, R>): R {
   for (;;) {
     const { done, value } = search.next();
     if (done === true) return value;

@@ -1,4 +1,5 @@
 /** `interregnum walks`: random walks with many seeds. */
+import { hasRequests } from "../../checker/decide/inputs.ts";
 import {
   checkScenario,
   type Exploration,
@@ -134,7 +135,9 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
     report: (found) => {
       const all = found.map(([, one]) => one);
       const page = { ...terminal, width: terminal.width };
-      const about = hanging("  ", scenarioInWords(scenario).join("; "), page.width);
+      const leavesRequestsOut = scenario.requests === 0 && hasRequests(subject.model, { scenario, parameters });
+      const leftOut = leavesRequestsOut ? ["no requests, which --requests 1 adds"] : [];
+      const about = hanging("  ", [...scenarioInWords(scenario), ...leftOut].join("; "), page.width);
       terminal.out(
         given.json
           ? JSON.stringify({ algorithm: subject.name, scenario, parameters, seeds: all }, null, 2)
@@ -143,11 +146,8 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
             ),
       );
       if (all.length < seeds) return 3;
-      return all.some(
-        ({ verdicts }) => judge({ verdicts, stopped: "walks" }, { countsUnclaimed: true }).outcome === "failed",
-      )
-        ? 1
-        : 0;
+      const verdicts = all.flatMap((one) => one.verdicts);
+      return judge({ verdicts, stopped: "walks" }, { countsUnclaimed: true }).outcome === "failed" ? 1 : 0;
     },
   };
   return swept(sweep, given, ["walks", ...args], context);

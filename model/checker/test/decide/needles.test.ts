@@ -2,8 +2,8 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import type { Model } from "../../../../spec/model.ts";
-import { finish } from "../../../catalogue/test/finish.ts";
 import { choosing } from "../../decide/choice.ts";
+import { finish } from "../../explore/explore.ts";
 import {
   decide,
   type Exploration,

@@ -175,6 +175,24 @@ export const shortcuts: readonly Shortcut[] = [
     ],
   },
   {
+    name: "claims on merged states",
+    test: "decide/needles.test.ts",
+    weakened: [
+      ["reduction/epochs/claim-shifts.ts", "if (needsMark && !hasMark) throw refuseUnmarked(name);", ""],
+      ["reduction/epochs/claim-shifts.ts", "raises.flatMap(", "[1].flatMap("],
+      [
+        "reduction/symmetry/invariance.ts",
+        "if (before === undefined) return renamed;",
+        "return step === undefined ? renamed : { vector, environment, step };",
+      ],
+      [
+        "state-space/predicates.ts",
+        "this.#test(claim, answer, situation, this.tests.length);",
+        "const own = { ...this.lastRead }; this.#test(claim, answer, situation, this.tests.length); Object.assign(this.lastRead, own);",
+      ],
+    ],
+  },
+  {
     name: "merged gaps between epochs",
     test: "reduction/saturation.test.ts",
     weakened: [
