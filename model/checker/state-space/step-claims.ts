@@ -110,6 +110,18 @@ export class StepClaims<V extends Vocabulary> {
     environment: number,
   ): number {
     const historyValues = this.#environments.historyValues[environment]!;
+    const plain = this.#plain[change]!;
+    if (plain !== 0 && plain !== change) {
+      // What holds without a look at the call holds for every call.
+      this.#closed[change]! |= this.#closed[plain]!;
+      const closed = this.#closedWithHistory.bits(historyValues, plain);
+      if (closed !== 0)
+        this.#closedWithHistory.set(
+          historyValues,
+          change,
+          this.#closedWithHistory.bits(historyValues, change) | closed,
+        );
+    }
     let left = claims & ~this.#closed[change]! & ~this.#closedWithHistory.bits(historyValues, change);
     const situation: Situation = {
       vector,

@@ -110,7 +110,7 @@ const raises = [1, 1_000] as const;
  */
 export function listRaises(times: number): readonly number[] {
   const most = Math.floor(2_000 / (times + 20));
-  return most < 2 ? [farRaise] : [...Array.from({ length: most - 1 }, (_, i) => i + 2), 1_000, farRaise];
+  return most < 2 ? [farRaise] : [...Array.from({ length: most }, (_, i) => i + 1), 1_000, farRaise];
 }
 
 /** All epochs higher by a number. */

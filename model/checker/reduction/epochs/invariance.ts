@@ -28,6 +28,8 @@ export function invariantUnderShifts<V extends Vocabulary>(
   };
   return {
     imagesOf: ({ vector, environment, step }) => {
+      // Images add cells, and a checkpoint has no answers for such steps. The lenses of `ClaimShifts` test them.
+      if (step !== undefined && step.change.before === step.change.after) return [];
       const state = raise(vector, environment);
       const raised = { vector: state, environment: state[size]! };
       if (step === undefined) return [raised];
