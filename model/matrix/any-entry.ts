@@ -4,7 +4,7 @@ import type { Model } from "../../spec/model.ts";
 import { changed, type Entry } from "../catalogue/entry.ts";
 import { exploringOnFifo } from "../catalogue/explore-entry.ts";
 import { needsRuns, steppingDownClaims } from "../catalogue/leaders.ts";
-import { recovering } from "../catalogue/recoveries.ts";
+import { recovering, recoveryClaimsFor } from "../catalogue/recoveries.ts";
 import { findSource } from "../checker/decide/decision.ts";
 import { raiseBounds } from "../checker/decide/failover.ts";
 import { type Decision, deciding, type Exploration, exploring, type Limits, type Progress } from "../checker/index.ts";
@@ -80,7 +80,17 @@ export function* decideAnyEntry(asked: Entry, isRecoveryAsked: boolean, limits: 
     const beyond = yield* exploring(stepping, raiseBounds(scenario), { ...limit(), parameters, relativeEpochs });
     if (beyond.verdicts.some(({ verdict }) => verdict === "violated")) trial = addRuns(trial, beyond);
   }
-  if (isRecoveryAsked) return { ...answer(), recovery: without(yield* recovering(entry, limits)) };
+  if (isRecoveryAsked) {
+    const found = yield* recovering(entry, limits);
+    if (widened === asked || found.recovery === "never again") return { ...answer(), recovery: without(found) };
+    // A request or a longer pause may be the only way out of a state in which the given scenario is stuck.
+    const faults = { requests: asked.scenario.requests, missedTicks: asked.scenario.missedTicks };
+    const narrow = { ...entry, scenario: { ...scenario, ...faults } };
+    const given = yield* recovering(narrow, limits, { claims: recoveryClaimsFor(narrow) });
+    if (given.recovery !== "never again") return { ...answer(), recovery: without(found) };
+    trial = addRuns(trial, found.exploration);
+    return { ...answer(), recovery: without(given) };
+  }
   if (isFenced)
     trial = addRuns(trial, (yield* decidingRecovery(entry, limits, { safety, isTimed: false })).exploration);
   return answer();

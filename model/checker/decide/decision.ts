@@ -11,7 +11,7 @@ export interface Trial {
   readonly chance?: FailoverCoverage;
   /** The search with raised bounds, if no leader is replaced within the given ones. */
   readonly raised?: Exploration;
-  /** The searches that found a counterexample beyond the bounds, with requests or in a longer pause. Each has a scenario with that run. */
+  /** The searches that found a counterexample beyond the bounds, with requests or in a longer pause, or an example with requests. Each has a scenario with that run. */
   readonly refutations: readonly Exploration[];
 }
 
@@ -55,8 +55,13 @@ export function addRefutations(decision: Decision, found: readonly Exploration[]
 
 /** A search for each of these claims that it has found violated, with only that verdict. */
 export function listRefutations(search: Exploration, claims: readonly string[]): readonly Exploration[] {
-  const { growth: _, covered: __, unmarked: ___, ...rest }: Decision = search;
   return search.verdicts
     .filter(({ claim, kind, verdict }) => kind !== "sometimes" && verdict === "violated" && claims.includes(claim))
-    .map((verdict) => ({ ...rest, verdicts: [verdict] }));
+    .map((verdict) => keepOnly(search, verdict));
+}
+
+/** A search with only one of its verdicts. */
+export function keepOnly(search: Exploration, verdict: Verdict): Exploration {
+  const { growth: _, covered: __, unmarked: ___, ...rest }: Decision = search;
+  return { ...rest, verdicts: [verdict] };
 }

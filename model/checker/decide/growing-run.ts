@@ -1,4 +1,5 @@
 /** Looks for a run in which something rises again and again. It needs no search, so it is as quick for a large model. */
+import type { Claim } from "../../../spec/claim.ts";
 import type { Model } from "../../../spec/model.ts";
 import { toJson } from "../../../spec/values.ts";
 import type { Vocabulary } from "../../../spec/vocabulary.ts";
@@ -8,6 +9,7 @@ import { RelativeEpochs } from "../reduction/epochs/relative.ts";
 import type { Scenario } from "../semantics/scenario.ts";
 import type { StepAction, Trace } from "../semantics/trace-types.ts";
 import { globalTransitions, transitionKinds } from "../semantics/transition-kinds.ts";
+import { selectedClaims } from "../state-space/claims.ts";
 import { type Growth, measuresOf } from "../state-space/growth.ts";
 import { openStateSpace } from "../state-space/open.ts";
 import type { TakenAction } from "../state-space/snapshots.ts";
@@ -55,8 +57,13 @@ const habits: readonly Habit[] = [
 /** A run in which a field of the state or an inbox keeps growing; `null` if a few walks find none. The same each time. */
 export function findGrowingRun(model: Model, scenario: Scenario, options: ExploreOptions): GrowingRun | null {
   if (scenario.bounds["depth"] !== undefined) return null;
+  // The walks evaluate no claim, but its history variable may be what grows.
+  const selectHistories = (): readonly Claim[] =>
+    options.relativeEpochs === true
+      ? []
+      : selectedClaims(model, options.claims).filter(({ history }) => history !== undefined);
   try {
-    const opened = openStateSpace("decide", model, scenario, () => [], options.parameters);
+    const opened = openStateSpace("decide", model, scenario, selectHistories, options.parameters);
     for (const [seed, habit] of habits.entries()) {
       if (
         habit.hasFaults &&
@@ -94,7 +101,9 @@ function walk(
   const draw: Choose = habit.hasEqualTimers ? () => 0 : choose;
   const [states, actions]: [Int32Array[], TakenAction[]] = [[walker.begin(draw)], []];
   const trace = (): Trace => traceOfActions(space, states, actions);
-  const tops = new Map<string, { most: number; rises: number }>();
+  const [ofStates, loose] = [new Maxima(), { state: new Maxima(), message: new Maxima(), history: new Maxima() }];
+  const histories = space.evaluator.historyValues.values;
+  let [messagesSeen, historiesSeen] = [0, 0];
   const seen = new Set<number>();
   let state = states[0]!;
   let first: unknown;
@@ -112,28 +121,54 @@ function walk(
     }
     const { status, local } =
       step.by === undefined ? { status: "gone", local: -1 } : cells.core(step.by.position, state[step.by.position]!);
-    if (status !== "up" || seen.has(local)) continue;
-    seen.add(local);
-    const value = protocol.locals.value(local);
-    first ??= value;
-    const grown: string[] = [];
-    for (const [field, most] of measuresOf(value)) {
-      const top = tops.get(field) ?? { most: Number.NEGATIVE_INFINITY, rises: 0 };
-      if (most <= top.most) continue;
-      tops.set(field, { most, rises: top.rises + 1 });
-      inVain = 0;
-      if (top.rises >= risesOfAField || (most > greatestLength && /(^|\.)(length|size)$/.test(field)))
-        grown.push(field);
+    const isNew = status === "up" && !seen.has(local);
+    const values = isNew ? [protocol.locals.value(local)] : [];
+    if (isNew) seen.add(local);
+    first ??= values[0];
+    const action = (): StepAction | null => (step.by === undefined ? null : (toJson(step.action) as StepAction));
+    if (ofStates.add(values)) inVain = 0;
+    if (ofStates.grown !== null) {
+      const hasRisen = ([, measure]: [string, (state: unknown) => number]): boolean =>
+        measure(values[0]) - measure(first) > risesOfAField / 10;
+      const bound = Object.entries(model.bounds ?? {}).find(hasRisen)?.[0] ?? null;
+      return { growth: { ...ofStates.grown, step: action(), bound }, ...shown };
     }
-    // Of several fields that grow together, the plainest is named.
-    const [field] = grown.sort((a, b) => a.length - b.length);
-    if (field === undefined) continue;
-    const hasRisen = ([, measure]: [string, (state: unknown) => number]): boolean =>
-      measure(value) - measure(first) > risesOfAField / 10;
-    const bound = Object.entries(model.bounds ?? {}).find(hasRisen)?.[0] ?? null;
-    return { growth: { field, most: tops.get(field)!.most, step: toJson(step.action) as StepAction, bound }, ...shown };
+    // A walk with relative epochs lowers them, and so makes values that no run has.
+    if (relative !== null) continue;
+    const others = { state: values, message: [] as unknown[], history: [] as unknown[] };
+    while (messagesSeen < protocol.messages.size) others.message.push(protocol.messages.value(messagesSeen++));
+    while (historiesSeen < histories.size) others.history.push(histories.value(historiesSeen++).value);
+    for (const of of ["state", "message", "history"] as const) {
+      if (loose[of].add(others[of], true)) inVain = 0;
+      const { grown } = loose[of];
+      if (grown !== null) return { growth: { ...grown, of, step: action(), bound: "depth" }, ...shown };
+    }
   }
   return null;
+}
+
+/** Counts how often each field of some values has had a new maximum. */
+class Maxima {
+  /** The plainest field that has risen often enough. */
+  grown: { readonly field: string; readonly most: number } | null = null;
+  readonly #tops = new Map<string, { most: number; rises: number }>();
+
+  /** @returns whether there is a new maximum */
+  add(values: readonly unknown[], isLoose = false): boolean {
+    // A field of the state is named before one that copies it, since it can be bounded.
+    const enough = isLoose ? 2 * risesOfAField : risesOfAField;
+    let hasRisen = false;
+    for (const [field, most] of values.flatMap((value) => [...measuresOf(value, isLoose)])) {
+      const top = this.#tops.get(field) ?? { most: Number.NEGATIVE_INFINITY, rises: 0 };
+      if (most <= top.most) continue;
+      this.#tops.set(field, { most, rises: top.rises + 1 });
+      hasRisen = true;
+      const isGrown = top.rises >= enough || (most > greatestLength && /(^|\.)(length|size)$/.test(field));
+      if (isGrown && field.length < (this.grown?.field.length ?? Number.POSITIVE_INFINITY))
+        this.grown = { field, most };
+    }
+    return hasRisen;
+  }
 }
 
 /** Takes timeouts first or last, and faults now and then. A partition stays. */

@@ -7,7 +7,7 @@ import { ProtocolCache } from "../semantics/protocol-cache.ts";
 import { circumstances } from "../semantics/scenario.ts";
 import type { Progress } from "../state-space/limits.ts";
 import { type ChoiceOptions, choosing } from "./choice.ts";
-import { addRefutations, type Decision, isRefutable, listRefutations } from "./decision.ts";
+import { addRefutations, type Decision, isRefutable, keepOnly, listRefutations } from "./decision.ts";
 import { countWalkSteps, mostStatesForAProbe } from "./failover.ts";
 import { isFinished } from "./judge.ts";
 import { refuteBeyondBounds } from "./refute.ts";
@@ -45,7 +45,9 @@ export function* tryRequests(
   let decision = given;
   let [explored, tried, isSeen] = [0, 0, true];
   const open = (): readonly string[] =>
-    shared.signal?.aborted ? [] : decision.verdicts.filter(isRefutable).map(({ claim }) => claim);
+    shared.signal?.aborted
+      ? []
+      : decision.verdicts.filter((one) => isRefutable(one) || isUnseen(one)).map(({ claim }) => claim);
   for (let claims = open(); claims.length > 0 && isSeen && tried < mostRequests; claims = open()) {
     const options = { ...common, claims, maxStates, staysAfter: false };
     const found = yield* choosing(model, { ...scenario, requests: ++tried }, options, {
@@ -53,7 +55,7 @@ export function* tryRequests(
       from: Number.POSITIVE_INFINITY,
       goesOnAtLimit: true,
     });
-    decision = addRefutations(decision, listRefutations(found, claims));
+    decision = addSightings(addRefutations(decision, listRefutations(found, claims)), found);
     isSeen = isFinished(found);
     // Bounds that leave nothing out without requests may do so with them.
     const isWhole = ({ claim, verdict }: Verdict): boolean =>
@@ -61,7 +63,12 @@ export function* tryRequests(
       !given.verdicts.some((one) => one.claim === claim && one.verdict === "holds");
     if (isSeen && explored === tried - 1 && found.verdicts.every(isWhole)) explored = tried;
   }
-  if (open().length > 0 && explored < mostRequests && choice.hasWalks !== false) {
+  if (
+    open().length > 0 &&
+    decision.verdicts.some(isRefutable) &&
+    explored < mostRequests &&
+    choice.hasWalks !== false
+  ) {
     const effort = { claims: open(), walks: 100, steps: countWalkSteps(scenario), raisesBounds: false };
     const { parameters, signal, memory } = common;
     const limits = { parameters, ...(signal && { signal }), ...(memory && { memory }) };
@@ -72,6 +79,31 @@ export function* tryRequests(
     tried = mostRequests;
   }
   return { ...decision, requests: { explored, tried } };
+}
+
+function isUnseen({ kind, verdict, notTested }: Verdict): boolean {
+  return kind === "sometimes" && verdict !== "holds" && notTested === undefined;
+}
+
+/** Counts what a search with requests has seen. A witness counts only if that search has also tested its claims. */
+function addSightings(decision: Decision, found: Exploration): Decision {
+  const there = (name: string): Verdict | undefined => found.verdicts.find(({ claim }) => claim === name);
+  const isWaitingFor = ({ notTested }: Verdict, name: string): boolean =>
+    notTested !== undefined && "witness" in notTested && notTested.witness === name;
+  const seen = decision.verdicts
+    .filter((one) => isUnseen(one) && there(one.claim)?.verdict === "holds")
+    .map(({ claim }) => claim)
+    .filter((name) =>
+      decision.verdicts.every((one) => !isWaitingFor(one, name) || there(one.claim)?.verdict.startsWith("holds")),
+    );
+  const verdicts = decision.verdicts.map((one) => {
+    const { notTested: _, ...tested } = one;
+    return seen.some((name) => isWaitingFor(one, name)) ? tested : one;
+  });
+  return addRefutations(
+    { ...decision, verdicts },
+    seen.map((name) => keepOnly(found, there(name)!)),
+  );
 }
 
 /** A timeout may be several timers in a row, or a count in the state. So walks try a far longer pause. Yields progress. */

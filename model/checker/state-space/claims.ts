@@ -4,7 +4,7 @@
 import { type Claim, isLiveness, type LivenessClaim } from "../../../spec/claim.ts";
 import type { Model } from "../../../spec/model.ts";
 import type { Vocabulary } from "../../../spec/vocabulary.ts";
-import { InputError, placeOf, said, shown } from "../util/errors.ts";
+import { InputError, ProtocolError, placeOf, said, shown } from "../util/errors.ts";
 
 /** The claims with these names, and their witnesses. Without names: all claims and witnesses. */
 export function selectedClaims<V extends Vocabulary>(
@@ -60,6 +60,8 @@ export function answered(claim: string, ask: () => unknown): boolean {
   try {
     answer = ask();
   } catch (error) {
+    // The state of a process that is down is what `init` returns.
+    if (error instanceof ProtocolError) throw error;
     throw new InputError(
       "claim-throws",
       `the claim ${shown(claim)} threw ${said(error)}${placeOf(error)}\n  Make it return true or false in every state; a process that is down may have no state.`,

@@ -16,6 +16,8 @@ export interface Growth {
    * state itself is a number; `null` for the number of messages on their way to one process.
    */
   readonly field: string | null;
+  /** Set if no measure of the state rises: where the field is. It may also fall, or be a number in a text. */
+  readonly of?: "state" | "message" | "history";
   /** The greatest value so far. */
   readonly most: number;
   /** The step that raised it last; `null` for messages on their way. */
@@ -69,7 +71,7 @@ function growthOfFields<V extends Vocabulary>(explored: Explored<V>): Growth | n
   const stride = Math.max(1, Math.ceil(steps.length / mostSteps));
   const sampled = steps.filter((_, i) => i % stride === 0);
   const states = sampled.map(([, , , , { local }]) => space.protocol.locals.value(local));
-  const measured = states.map(measuresOf);
+  const measured = states.map((state) => measuresOf(state));
   const growing = steps.length < fewestSteps ? [] : growingIn(measured);
   const field = growing
     .sort((a, b) => a.length - b.length || (a < b ? -1 : 1))
@@ -150,16 +152,21 @@ function growingIn(all: readonly Measures[], parts = 3): string[] {
   });
 }
 
-/** The numbers in a value, and the lengths of its lists and texts, by their places. Of several in one place the greatest counts. */
-export function measuresOf(value: unknown): Measures {
+/**
+ * The numbers in a value, and the lengths of its lists and texts, by their places. Of several in one place the greatest
+ * counts. If `isLoose`, signs are dropped, and numbers in texts count.
+ */
+export function measuresOf(value: unknown, isLoose = false): Measures {
   const found = new Map<string, number>();
   const add = (place: string, number: number): void => {
     found.set(place, Math.max(found.get(place) ?? Number.NEGATIVE_INFINITY, number));
   };
   const look = (part: unknown, place: string): void => {
-    if (typeof part === "number") add(place, part);
-    else if (typeof part === "string") add(place === "" ? "length" : `${place}.length`, part.length);
-    else if (Array.isArray(part)) {
+    if (typeof part === "number") add(place, isLoose ? Math.abs(part) : part);
+    else if (typeof part === "string") {
+      add(place === "" ? "length" : `${place}.length`, part.length);
+      if (isLoose) for (const digits of part.slice(-100).match(/\d+/g) ?? []) add(place, Number(digits));
+    } else if (Array.isArray(part)) {
       add(place === "" ? "length" : `${place}.length`, part.length);
       for (const one of part.length > mostElements ? part.slice(-mostElements) : part) look(one, `${place}[]`);
     } else if (part instanceof Set || part instanceof Map) {

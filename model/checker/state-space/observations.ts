@@ -186,8 +186,19 @@ export class WorldView {
   readonly #readSet: ReadSet;
   readonly #environment: number;
   readonly #claim: number;
+  readonly #after: readonly [position: number, view: unknown] | undefined;
+  /** A predicate may compare views by identity, so it gets the same ones each time. */
+  #views: readonly unknown[] | undefined;
 
-  constructor(source: WorldSource, readSet: ReadSet, environment: number, claim: number) {
+  /** @param after - for a step: the view of its process that the predicate gets beside this */
+  constructor(
+    source: WorldSource,
+    readSet: ReadSet,
+    environment: number,
+    claim: number,
+    after?: readonly [position: number, view: unknown],
+  ) {
+    this.#after = after;
     this.#source = source;
     this.#readSet = readSet;
     this.#environment = environment;
@@ -200,7 +211,9 @@ export class WorldView {
 
   static readonly #processes = function (this: WorldView): unknown {
     this.#readSet.world = true;
-    return this.#source.processes();
+    this.#views ??=
+      this.#after === undefined ? this.#source.processes() : this.#source.processes().with(...this.#after);
+    return this.#views;
   };
 
   static readonly #history = function (this: WorldView): unknown {

@@ -133,12 +133,15 @@ export class Predicates<V extends Vocabulary> {
   call(claim: number, situation: Situation, lens?: Lens): boolean {
     this.#current = situation;
     const called = this.#claims[claim] as Claim;
-    const whole = new WorldView(this.#source, this.lastRead, situation.environment, claim) as unknown as World;
-    const world = lens === undefined ? whole : lens.world(whole, called);
-    if (situation.step === undefined) return answered(called.name, () => (called as StateClaim).holds(world));
+    const viewWorld = (after?: readonly [number, View]): World => {
+      const whole = new WorldView(this.#source, this.lastRead, situation.environment, claim, after) as unknown as World;
+      return lens === undefined ? whole : lens.world(whole, called);
+    };
+    if (situation.step === undefined) return answered(called.name, () => (called as StateClaim).holds(viewWorld()));
     const { change } = situation.step;
     const before = this.#observations.view(change.before, "before") as View;
     const after = this.#observations.view(change.after) as View;
+    const world = viewWorld([change.position, after]);
     const taken = this.#viewStep(change);
     const step = situation.mapStep?.(taken) ?? taken;
     return answered(called.name, () =>

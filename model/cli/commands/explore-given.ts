@@ -4,6 +4,7 @@ import { basename, resolve } from "node:path";
 import { toJson } from "../../../spec/values.ts";
 import { scenarioOf } from "../../catalogue/crises.ts";
 import { describeChange, findEarlier, nameEarlier } from "../../catalogue/earlier/index.ts";
+import { noStepThrows } from "../../checker/explore/exception.ts";
 import { calmScenario, checkScenario, InputError } from "../../checker/index.ts";
 import { checkHeap, formatSize, mostBytes } from "../../output/input/limits.ts";
 import { asRun } from "../cluster/as-run.ts";
@@ -20,6 +21,7 @@ import { crisisOf, scenarioFrom, type settingOptions } from "../options/scenario
 import { type Subject, subjectOf } from "../options/subject.ts";
 import type { ServedFile, Service } from "../process/serve.ts";
 import type { Terminal } from "../process/terminal.ts";
+import { quoted } from "../report/check-command.ts";
 import { openedTrace } from "./replay.ts";
 import { filesIn } from "./validate.ts";
 
@@ -119,6 +121,12 @@ function ownScript(loaded: Loaded, terminal: Terminal): Pick<GivenToPage, "scrip
 /** A trace from a file, with its protocol. */
 async function traceIn(path: string, context: Context): Promise<GivenToPage> {
   const { file, subject, trace, changed } = await openedTrace(path, undefined, context);
+  if (file.claim === noStepThrows) {
+    throw new InputError(
+      "trace-throws",
+      `explore: ${path} ends with an exception, and the page cannot play that\nStep through it with: interregnum replay ${quoted(path)}`,
+    );
+  }
   const { loaded } = subject;
   const name = changed === undefined ? subject.name : nameEarlier(subject.name);
   if (changed !== undefined) context.terminal.err(changed);

@@ -9,10 +9,11 @@ export function trialInWords(first: Exploration, { inAllEpochs, chance, raised, 
   const refuted = refutations.flatMap(({ scenario, verdicts: [verdict] }) => {
     const name = printable(claimInWords(verdict!.claim, verdict!.kind));
     const flags = flagsFor(scenario, first.scenario);
-    return flags === "" ? [] : `“${name}” is violated with ${flags}.`;
+    return flags === "" ? [] : `“${name}” is ${verdict!.kind === "sometimes" ? "seen" : "violated"} with ${flags}.`;
   });
   const isLeft = first.verdicts.some(({ verdict }) => verdict === "holds within bounds");
-  const survived = `Searches beyond the bounds found no ${refuted.length === 0 ? "" : "other "}violation.`;
+  const isRefuted = refutations.some(({ verdicts: [verdict] }) => verdict!.kind !== "sometimes");
+  const survived = `Searches beyond the bounds found no ${isRefuted ? "other " : ""}violation.`;
   const isOpen = first.verdicts.some(({ kind, verdict }) => kind !== "sometimes" && verdict === "undecided");
   const states = counted(inAllEpochs?.states ?? 0, "state");
   return [

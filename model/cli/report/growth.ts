@@ -7,12 +7,16 @@ import { grouped, printable } from "../../output/text/words.ts";
 const patience = 2_000;
 
 /** What seems to grow, the step that makes it grow, and how to bound it. */
-export function growthInWords({ field, most, step, bound }: Growth): string {
+export function growthInWords({ field, of, most, step, bound }: Growth): string {
   if (field === null) {
     return `The number of states seems to grow without end: one process has up to ${grouped(most)} messages in its inbox, and more arrive. To explore only states with up to 6 messages in flight, use --bound inflight=6.`;
   }
-  const what = field === "" ? "the state itself" : `“${printable(field)}” in the state`;
+  const place = { state: "the state", message: "a message", history: "a history variable" }[of ?? "state"];
+  const what = field === "" ? `${place} itself` : `“${printable(field)}” in ${place}`;
   const when = step === null ? "" : ` when ${actionInWords(step)}`;
+  if (of !== undefined) {
+    return `The number of states seems to grow without end: ${what} keeps taking new values${when}. To explore only runs of up to 20 steps, use --bound depth=20.`;
+  }
   const grows = `The number of states seems to grow without end: ${what} keeps growing, to ${grouped(most)} so far${when}.`;
   if (bound !== null) return `${grows} To explore only values up to 3, use --bound ${bound}=3.`;
   const name = (field.match(/\w+/g) ?? ["most"]).at(-1)!;

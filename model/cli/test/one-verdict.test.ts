@@ -101,6 +101,12 @@ describe("what was left out is named:", () => {
     expect((await run(command)).status).toBe(1);
   });
 
+  test("the requests that an example needs", async () => {
+    expect((await run(`check ./${save("a witness that needs a request")}.mjs`)).out).toContain(
+      "“asked” is seen with --requests 1.",
+    );
+  });
+
   test("what grows, what was covered, and the mark that would help", { tags: "long" }, async () => {
     const file = save("terms without end, and a claim without a mark");
     const { model } = await loadModel(`./${file}.mjs`, directory);
@@ -141,6 +147,7 @@ test("the run to an exception is printed, written and replayed", async () => {
   ]);
   expect(await run("replay thrown.json")).toMatchObject({ status: 0, out: expect.stringContaining("receives ask") });
   expect((await run(`replay thrown.json --model ./${save("an answer")}.mjs`)).out).toContain("does not throw any more");
+  expect((await run("explore thrown.json --no-open")).err).toContain("interregnum replay thrown.json");
   expect(JSON.parse((await run(`check ./${file}.mjs --json`)).out)).toMatchObject({
     error: { code: "protocol-throws" },
     verdicts: [{ steps: 1 }],
@@ -171,4 +178,12 @@ export default {
     `matrix ./${save("counting", counting)}.mjs --nodes 2 --safe --crisis paused-process`,
   );
   expect([status, out]).toEqual([1, expect.stringMatching(/paused process +two \d+ +✗ at most one leads/)]);
+});
+
+test("the matrix says stuck if only a request leads out, although it takes requests to show two leaders", async () => {
+  const { source } = smallModels["two requests that promote"]!;
+  const file = save("way out", source.replace('() => ["promote"]', '(process) => (process === 2 ? ["promote"] : [])'));
+  const line = `matrix ./${file}.mjs --nodes 2 --crisis leader-crash`;
+  expect((await run(line)).out).toMatch(/leader crash +two[ \d]+stuck/);
+  expect((await run(`${line} --requests 2`)).out).toMatch(/leader crash +two[ \d]+loops/);
 });

@@ -7,7 +7,7 @@ export interface SmallModel {
   readonly outcome: "passed" | "failed" | "open" | "throws";
 }
 
-const imports = `import { always, atMostOneLeads, everyStep, everythingBut, eventually, leads, monotone, oneLeaderPerEpoch, send, setTimer } from "interregnum";`;
+const imports = `import { always, atMostOneLeads, everyStep, everythingBut, eventually, leads, monotone, oneLeaderPerEpoch, send, setTimer, sometimes } from "interregnum";`;
 
 /** Process 1 leads from the start, and nothing happens. `protocol` and `rest` replace parts of that. */
 function write(claim: string, protocol = "", rest = ""): string {
@@ -55,6 +55,30 @@ export const smallModels: Readonly<Record<string, SmallModel>> = {
     outcome: "failed",
   },
   "a harmless request": { source: write(alone, "", requests), crisis: "calm", outcome: "passed" },
+  "a witness that needs a request": {
+    source: write(
+      `always("low", ({ processes }) => processes.every(({ state }) => state.term < 9), { witness: sometimes("asked", ({ processes }) => processes[1].state.term > 0) })`,
+      `step: (_, state, { type }) => [type === "request" ? { ...state, term: 1 } : state],`,
+      requests,
+    ),
+    crisis: "calm",
+    outcome: "passed",
+  },
+  "processes that are compared by identity": {
+    source: write(
+      `everyStep("alone", (_, after, world) => !leads(after) || world.processes.every((one) => (one === after || !leads(one)) && world.processes.includes(one)))`,
+    ),
+    crisis: "calm",
+    outcome: "passed",
+  },
+  "an assertion in init, and a claim that reads every state": {
+    source: write(
+      `always("low", ({ processes }) => processes.every(({ state }) => !(state?.term > 9)), { under: everythingBut() })`,
+      `init: ({ self }, ...disk) => { if (disk.length > 0) throw new Error("a disk?"); return { leads: self === 1, term: 0 }; },`,
+    ),
+    crisis: "crash-and-return",
+    outcome: "throws",
+  },
   "a request that promotes": {
     source: write(
       alone,

@@ -58,14 +58,15 @@ export class ClaimShifts<V extends Vocabulary> implements ClaimTest {
     const { needsMark, isBuiltIn, code, remedy } = this.#trial;
     const { name } = this.#claims[claim]!;
     const hasMark = this.#isMarked[claim]!;
-    const raises = listRaises(isBuiltIn ? Number.POSITIVE_INFINITY : this.#times[claim]! / (hasMark ? 1 : 10));
+    let raises = listRaises(isBuiltIn ? Number.POSITIVE_INFINITY : this.#times[claim]! / (hasMark ? 1 : 10));
     if (!hasMark || raises.length > 1) {
       this.#lenses.hasRead = false;
       predicates.call(claim, situation, this.#lenses.watching);
-      if (!this.#lenses.hasRead) return;
-      if (needsMark && !hasMark) throw refuseUnmarked(name);
+      if (this.#lenses.hasRead && needsMark && !hasMark) throw refuseUnmarked(name);
+      // Property descriptors get past the getters. So the far raise is tried in any case.
+      if (!this.#lenses.hasRead) raises = raises.slice(-1);
     }
-    this.#times[claim]!++;
+    if (raises.length > 1) this.#times[claim]!++;
     for (const by of raises.flatMap((raise) => this.#trial.raisingsOf(situation, raise))) {
       if (predicates.call(claim, situation, this.#lenses.raising(by)) === answer) continue;
       const problem = `distinguishes epochs: its answer changes with ${by.words}`;

@@ -78,6 +78,8 @@ function watch(value: unknown, shifted: unknown, onRead: () => void): () => unkn
   for (const [key, part] of Object.entries(value)) {
     Object.defineProperty(copy, key, { enumerable: true, get: watch(part, shifted[key], onRead) });
   }
+  // Node's `inspect` calls no getter.
+  Object.defineProperty(copy, Symbol.for("nodejs.util.inspect.custom"), { value: () => watch(value, null, onRead)() });
   Object.freeze(copy);
   return () => copy;
 }
@@ -97,12 +99,16 @@ function createLens(replace: (kind: Kind, value: unknown) => unknown): Lens {
     event: (event: StepView["event"]) => event && change(event, ofMessages),
     effects: (effects: StepView["effects"]) => effects.map((effect) => change(effect, ofMessages)),
   };
+  // A predicate may compare views by identity.
+  const shown = new WeakMap<object, object>();
+  const show = <T extends object>(view: T): T =>
+    (shown.get(view) ?? shown.set(view, change(view, ofViews)).get(view)) as T;
   return {
-    view: (view) => change(view, ofViews),
+    view: show,
     step: (step) => change(step, ofSteps),
     world: (world, { history }) =>
       change(world, {
-        processes: (views: readonly object[]) => views.map((view) => change(view, ofViews)),
+        processes: (views: readonly object[]) => views.map(show),
         history: (value) => (history === undefined ? value : replace(history, value)),
       }),
   };

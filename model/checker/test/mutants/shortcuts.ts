@@ -178,7 +178,11 @@ export const shortcuts: readonly Shortcut[] = [
     name: "claims on merged states",
     test: "decide/needles.test.ts",
     weakened: [
-      ["reduction/epochs/claim-shifts.ts", "if (needsMark && !hasMark) throw refuseUnmarked(name);", ""],
+      [
+        "reduction/epochs/claim-shifts.ts",
+        "if (this.#lenses.hasRead && needsMark && !hasMark) throw refuseUnmarked(name);",
+        "",
+      ],
       ["reduction/epochs/claim-shifts.ts", "raises.flatMap(", "[1].flatMap("],
       [
         "reduction/symmetry/invariance.ts",

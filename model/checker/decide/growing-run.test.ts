@@ -1,0 +1,38 @@
+import { expect, test } from "vitest";
+import { always, type Model, send, setTimer } from "../../../spec/index.ts";
+import { calmScenario } from "../index.ts";
+import { findGrowingRun } from "./growing-run.ts";
+
+/** One process that changes its state at every tick, and sends itself a number again and again if `hop` is given. */
+function createModel<T>(first: T, next: (state: T) => T, hop?: (last: number) => number): Model {
+  return {
+    protocol: {
+      name: "growing",
+      init: () => first,
+      durable: () => null,
+      leadership: () => ({ leader: 1 }),
+      timers: () => ({ beat: 1 }),
+      step(_, state, event) {
+        if (hop === undefined) return [next(state as T), setTimer("beat")];
+        return [state, send(1, { hop: event.type === "receive" ? hop((event.message as { hop: number }).hop) : 0 })];
+      },
+    },
+    claims: [],
+  };
+}
+
+const history = { name: "steps", words: "the steps so far", initial: 0, next: (steps: number) => steps + 1 };
+const counted = { ...createModel(false, (flag) => !flag), claims: [always("any", () => true, { history })] } as Model;
+
+test.for<[string, Model, object | undefined]>([
+  ["a counter that rises", createModel({ n: 0 }, ({ n }) => ({ n: n + 1 })), { field: "n", bound: null }],
+  ["a counter that falls", createModel({ n: 0 }, ({ n }) => ({ n: n - 1 })), { field: "n", of: "state" }],
+  ["a number in a text", createModel("id0", (id) => `id${Number(id.slice(2)) + 1}`), { field: "", of: "state" }],
+  ["a message", createModel(0, Number, (hop) => hop + 1), { field: "hop", of: "message", bound: "depth" }],
+  ["a history variable", counted, { field: "", of: "history", bound: "depth" }],
+  ["a counter that ends", createModel(0, (n) => Math.max(-1_000, n - 1)), undefined],
+  ["a message that repeats", createModel(0, Number, (hop) => (hop + 1) % 1_000), undefined],
+])("what grows in %s", ([, model, growth]) => {
+  const found = findGrowingRun(model, { ...calmScenario, nodes: 1 }, {})?.growth;
+  expect(found).toEqual(growth && expect.objectContaining(growth));
+});
