@@ -12,6 +12,7 @@ import { canonical } from "../util/canonical-json.ts";
 import { type ChoiceOptions, choosing } from "./choice.ts";
 import { addRefutations, type Decision, isRefutable } from "./decision.ts";
 import { hasRequests, tryLongPause, tryRequests } from "./inputs.ts";
+import { isFinished } from "./judge.ts";
 import { fitBounds } from "./refute.ts";
 import { listCounterexamples, replayRuns } from "./replay.ts";
 import { dependsOnBounds, type Shared, testBounds } from "./test-bounds.ts";
@@ -85,7 +86,8 @@ export function* tryWhatIsLeftOut(
     if (scenario.requests > 0) unused.push("The scenario allows requests, but the model declares none.");
   } else if (scenario.requests === 0) {
     // Walks that were asked for are a quick look, and stay one.
-    const isTried = triesRequests && mayGoOn() && options.strategy !== "walk";
+    const isAtOwnLimit = !isFinished(decision) && options.maxStates !== undefined && choice.goesOnAtLimit !== true;
+    const isTried = triesRequests && mayGoOn() && options.strategy !== "walk" && !isAtOwnLimit;
     decision = isTried
       ? yield* aside(tryRequests(model, decision, shared, choice))
       : { ...decision, requests: { explored: 0, tried: 0 } };

@@ -54,6 +54,7 @@ export function* tryRequests(
       ...choice,
       from: Number.POSITIVE_INFINITY,
       goesOnAtLimit: true,
+      hasWalks: false,
     });
     decision = addSightings(addRefutations(decision, listRefutations(found, claims)), found);
     isSeen = isFinished(found);

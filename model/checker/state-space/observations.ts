@@ -109,7 +109,7 @@ export class Observations<V extends Vocabulary> {
  * created for each view, creating views takes twelve times as long, which was a third of the time
  * of the whole matrix. `Object.defineProperty` does the same, and takes half as long again.
  */
-function addGetter<T>(view: T, name: string, read: (this: T) => unknown): void {
+export function addGetter<T>(view: T, name: string, read: (this: T) => unknown): void {
   (view as { __defineGetter__(name: string, read: () => unknown): void }).__defineGetter__(name, read);
 }
 

@@ -103,10 +103,10 @@ export const candidatesAreConnected: StepClaim<OmniPaxos> = everyStep<OmniPaxos>
 /** Claims that a leader that a majority follows is not replaced by a process that this majority does not hear. */
 export const followedLeadersStay: StepClaim<OmniPaxos> = everyStep<OmniPaxos>(
   "followed leaders stay",
-  (before, after, { processes }) => {
+  (before, after, world) => {
     if (before.status !== "up" || after.status !== "up" || !leads(before) || leads(after)) return true;
     const { ballot } = before.state;
-    const followers = processes.filter(({ status, state }) => status === "up" && state?.ballot === ballot);
+    const followers = world.processes.filter(({ status, state }) => status === "up" && state?.ballot === ballot);
     return !isQuorum(after.cluster.processes, [before.process, ...followers.map(({ process }) => process)]);
   },
   {

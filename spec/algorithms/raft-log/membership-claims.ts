@@ -67,7 +67,7 @@ export const changesOverlap: StepClaim<RaftLog> = everyStep<RaftLog>(
 /** Claims that a process gets the log before it gets a vote. */
 export const newVotersHaveCaughtUp: StepClaim<RaftLog> = everyStep<RaftLog>(
   "new voters have caught up",
-  (before, after, { processes }) => {
+  (before, after, world) => {
     const entry = leads(before) ? newConfiguration(before, after) : undefined;
     if (entry === undefined || before.state?.role !== "leader") return true;
     const { log, term, catchingUp } = before.state;
@@ -75,7 +75,7 @@ export const newVotersHaveCaughtUp: StepClaim<RaftLog> = everyStep<RaftLog>(
     const joining = everybodyIn(entry.voters).filter((process) => !old.includes(process) && process !== after.process);
     const upTo = catchingUp?.upTo ?? endOf(log).index;
     return joining.every((process) => {
-      const state = processes.find((view) => view.process === process)?.state;
+      const state = world.processes.find((view) => view.process === process)?.state;
       // A process that has seen a later leader may have lost uncommitted entries.
       return state === undefined || state.term > term || endOf(state.log).index >= upTo;
     });

@@ -22,9 +22,9 @@ const followed = "∃p: leader(p) = p ∧ |{q: leader(q) = p ∧ term(q) = term(
 /** Claims that a leader is never deposed if a majority, itself included, follows it. */
 export const followedLeadersStay: StepClaim<RaftProduction> = everyStep<RaftProduction>(
   "whom a majority follows is not deposed",
-  (before, after, { processes }) => {
+  (before, after, world) => {
     if (before.status !== "up" || after.status !== "up" || !leads(before) || leads(after)) return true;
-    const asBefore = processes.map((view) => (view.process === before.process ? before : view));
+    const asBefore = world.processes.map((view) => (view.process === before.process ? before : view));
     return !isFollowed(before.process, asBefore);
   },
   {

@@ -88,9 +88,9 @@ export const currentEpochsWereAccepted: StateClaim<Zookeeper> = always<Zookeeper
  */
 export const leadersAreMostRecent: StepClaim<Zookeeper> = everyStep<Zookeeper>(
   "leaders are most recent",
-  (before, after, { processes, faults }) => {
-    if (isAccepted(before) || !isAccepted(after) || faults.requests > 0) return true;
-    const behind = processes.filter((view) => isBehind(view, after)).map(({ process }) => process);
+  (before, after, world) => {
+    if (isAccepted(before) || !isAccepted(after) || world.faults.requests > 0) return true;
+    const behind = world.processes.filter((view) => isBehind(view, after)).map(({ process }) => process);
     return isQuorum(after.cluster.processes, behind);
   },
   {
@@ -113,11 +113,11 @@ export const leadersAreMostRecent: StepClaim<Zookeeper> = everyStep<Zookeeper>(
  */
 export const leadersAreFollowed: StepClaim<Zookeeper> = everyStep<Zookeeper>(
   "leaders are followed",
-  (before, after, { processes }) => {
+  (before, after, world) => {
     if (leads(before) || !leads(after) || after.state?.role !== "leading") return true;
     const { epoch } = after.state;
     // The epoch of a process that can never restart is not known, so it is counted.
-    const level = processes.filter(({ state }) => state === undefined || state.currentEpoch >= epoch);
+    const level = world.processes.filter(({ state }) => state === undefined || state.currentEpoch >= epoch);
     const names = level.map(({ process }) => process);
     return isQuorum(after.cluster.processes, names);
   },

@@ -63,7 +63,7 @@ export class ClaimShifts<V extends Vocabulary> implements ClaimTest {
       this.#lenses.hasRead = false;
       predicates.call(claim, situation, this.#lenses.watching);
       if (this.#lenses.hasRead && needsMark && !hasMark) throw refuseUnmarked(name);
-      // Property descriptors get past the getters. So the far raise is tried in any case.
+      // `util.inspect` and property descriptors get past the getters. So the far raise is tried in any case.
       if (!this.#lenses.hasRead) raises = raises.slice(-1);
     }
     if (raises.length > 1) this.#times[claim]!++;

@@ -6,6 +6,7 @@ import { isPlainObject } from "../../../../spec/values.ts";
 import type { Vocabulary } from "../../../../spec/vocabulary.ts";
 import type { Envelope, StepView } from "../../../../spec/world.ts";
 import { type Part, type Shifting, shiftBy, shiftedText } from "../../state-space/epochs.ts";
+import { addGetter } from "../../state-space/observations.ts";
 import type { Lens } from "../../state-space/predicates.ts";
 import { frozen, isEqual } from "../../util/canonical-json.ts";
 import type { Raising } from "./gaps.ts";
@@ -78,8 +79,6 @@ function watch(value: unknown, shifted: unknown, onRead: () => void): () => unkn
   for (const [key, part] of Object.entries(value)) {
     Object.defineProperty(copy, key, { enumerable: true, get: watch(part, shifted[key], onRead) });
   }
-  // Node's `inspect` calls no getter.
-  Object.defineProperty(copy, Symbol.for("nodejs.util.inspect.custom"), { value: () => watch(value, null, onRead)() });
   Object.freeze(copy);
   return () => copy;
 }
@@ -100,17 +99,20 @@ function createLens(replace: (kind: Kind, value: unknown) => unknown): Lens {
     effects: (effects: StepView["effects"]) => effects.map((effect) => change(effect, ofMessages)),
   };
   // A predicate may compare views by identity.
-  const shown = new WeakMap<object, object>();
+  const shown = new Map<object, object>();
   const show = <T extends object>(view: T): T =>
-    (shown.get(view) ?? shown.set(view, change(view, ofViews)).get(view)) as T;
+    (shown.get(view) ?? shown.set(view, new ChangedView(view, ofViews)).get(view)) as T;
   return {
     view: show,
     step: (step) => change(step, ofSteps),
-    world: (world, { history }) =>
-      change(world, {
+    world: (world, { history }) => {
+      // Each call of a predicate begins here, and has views of its own.
+      shown.clear();
+      return new ChangedView(world, {
         processes: (views: readonly object[]) => views.map(show),
         history: (value) => (history === undefined ? value : replace(history, value)),
-      }),
+      }) as unknown as typeof world;
+    },
   };
 }
 
@@ -123,4 +125,27 @@ function change<T extends object>(original: T, changes: Changes): T {
     Object.defineProperty(copy, key, { enumerable: true, get: changed ? () => changed(read() as never) : read });
   }
   return copy as T;
+}
+
+/** The same for views, of which each call of a predicate gets new ones. They share their getters: see `addGetter`. */
+class ChangedView {
+  static readonly #getters = new Map<string, (this: ChangedView) => unknown>();
+  readonly #original: Readonly<Record<string, unknown>>;
+  readonly #changes: Changes;
+
+  constructor(original: object, changes: Changes) {
+    this.#original = original as Readonly<Record<string, unknown>>;
+    this.#changes = changes;
+    for (const key of Object.keys(original)) addGetter(this, key, ChangedView.#findGetter(key));
+  }
+
+  static #findGetter(key: string): (this: ChangedView) => unknown {
+    if (!ChangedView.#getters.has(key)) {
+      ChangedView.#getters.set(key, function (this: ChangedView): unknown {
+        const changed = this.#changes[key];
+        return changed === undefined ? this.#original[key] : changed(this.#original[key] as never);
+      });
+    }
+    return ChangedView.#getters.get(key)!;
+  }
 }
