@@ -24,7 +24,7 @@ import { recoveryLooks } from "./recovery-looks.ts";
 import { anyModel, registry } from "./registry.ts";
 import { rows } from "./rows.ts";
 
-export { type Entry, type Evidence, type Pin, pinOf, type Row } from "./entry.ts";
+export { type Entry, type Pin, pinOf, type Row } from "./entry.ts";
 export { rows, rowsOnGraphs } from "./rows.ts";
 
 /** The entries of the crisis matrix: every row under every crisis. */
