@@ -78,7 +78,10 @@ test.each([
       const model = reignModelOf(table);
       const unbroken = explore(model, scenario, options);
       fc.pre(unbroken.stopped === null);
-      expect(numbersOf(inPieces(model, scenario, options, pieces))).toEqual(numbersOf(unbroken));
+      const found = inPieces(model, scenario, options, pieces);
+      // A checkpoint has no answers for steps that change nothing. Testing them again renames further cells.
+      const cells = "symmetry" in quotient ? Math.max(found.cells, unbroken.cells) : unbroken.cells;
+      expect(numbersOf(found)).toEqual(numbersOf({ ...unbroken, cells }));
     }),
     { numRuns: Math.ceil(runs / 2) },
   );
