@@ -2,20 +2,13 @@ import { describe, expect, test } from "vitest";
 import { changRobertsModel } from "../../../impl/algorithms/chang-roberts/model.ts";
 import { leaseModel } from "../../../impl/algorithms/lease/model.ts";
 import { raftModel } from "../../../impl/algorithms/raft/model.ts";
-import { explore } from "../explore/explore.ts";
+import { explore, finish } from "../explore/explore.ts";
 import { calmScenario } from "../semantics/scenario.ts";
 import { findFailover, raiseBounds, raiseBoundsUntilFailover } from "./failover.ts";
 import { refuteBeyondBounds } from "./refute.ts";
 
 const claims = ["at most one leads"];
 const firstTerm = { ...calmScenario, partitions: 1, bounds: { term: 1 } };
-
-function finish<T>(search: Generator<unknown, T>): T {
-  for (;;) {
-    const { done, value } = search.next();
-    if (done === true) return value;
-  }
-}
 
 describe("the chance of a fault", () => {
   test("is missing if the bound allows no second leader, and then the bound rises", () => {
