@@ -115,10 +115,11 @@ function leaderStaysAfterFaults(scenario: Scenario): Claim {
   const isCalm = hazards(scenario).length === 0;
   return everyStep<Vocabulary, ProcessId | null>(
     "no other process leads after the faults",
-    (before, after, { history, faults }) =>
+    // The world is read last: an answer that does without it is stored, and used for every such step.
+    (before, after, world) =>
       leads(before) ||
       !leads(after) ||
-      !(isCalm || (history !== null && history !== after.process && haveHappened(faults))),
+      !(isCalm || (world.history !== null && world.history !== after.process && haveHappened(world.faults))),
     { history: firstLeader },
   );
 }

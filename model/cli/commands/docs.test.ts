@@ -48,8 +48,10 @@ test("A claim that is made and false is called a defect, and one beyond the limi
   expect(page).toMatch(/\| amnesia \| \*\*✗\s\d+\sdefect\*\*/);
   expect(page).toContain("**Why it should hold.**");
   const limited = await document("limited", guide, "--max-states", "2");
-  expect(limited).toContain("| calm | ? | ? |");
-  expect(limited).not.toContain("✓");
+  expect(limited).toContain("| leader crash | ? | ? |");
+  expect(limited).toContain("| partition | ? | ? |");
+  // A search in rounds sees all of a few states before it looks at the limit.
+  expect(limited).toMatch(/\*\*Explored completely\*\* \(\d+ states\): it holds without faults/);
 });
 
 test("The user's text stays text, in the page and in its pictures", async () => {

@@ -21,12 +21,13 @@ export const bounds = { count: (count) => count };
 `;
 const hang = 'console.log("hangs"); for (;;);';
 
-/** Explores such a protocol. If `isInterrupted`, sends a Ctrl-C after the first output. */
+/** Explores such a protocol. If `isInterrupted`, sends a Ctrl-C once it hangs. */
 async function checked(parts: { step?: string; claim?: string }, options: string, isInterrupted = false) {
   let ended = { status: null as number | null, out: "", err: "" };
   await withFile("counting.mjs", counting(parts), async (file) => {
     ended = await interregnum(["check", file, "--timing", "asynchronous", ...options.split(" ")], (child) => {
-      if (isInterrupted) child.stderr?.once("data", () => child.kill("SIGINT"));
+      // On a busy machine, a note on the growing count may come first.
+      if (isInterrupted) child.stderr?.on("data", (text) => String(text).includes("hangs") && child.kill("SIGINT"));
     });
   });
   return ended;
