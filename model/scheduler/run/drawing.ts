@@ -93,7 +93,9 @@ function convertTrace(entries: readonly TraceEntry[], processes: number): { trac
   const episodes = selectEpisodes(all);
   const first = entries.some(({ process, type }) => process === 0 && type !== "violation") ? 0 : 1;
   const lanes = new Map<number, ProcessSnapshot>();
-  for (let process = first; process <= processes; process++) {
+  // Replacements have higher numbers.
+  const last = entries.reduce((most, { process }) => Math.max(most, process), processes);
+  for (let process = first; process <= last; process++) {
     const status = process === 0 ? "up" : "waiting";
     lanes.set(process, { process, status, leadership: { leader: null }, timers: {}, inbox: [] });
   }

@@ -63,7 +63,7 @@ export interface Election<Shared> {
   readonly quorum?: number;
   /** `fenced` allows two leaders at a time if their epochs differ, and `two` allows any. `one` by default. */
   readonly safety?: "one" | "fenced" | "two";
-  /** By default all but `duplicate`, `sleep` and `clock set back`. */
+  /** By default all but `duplicate`, `sleep`, `clock set back` and `replacement`. */
   readonly faults?: readonly Fault[];
   /** Whether something late holds up what follows it, as on one TCP connection. True by default. */
   readonly ordered?: boolean;

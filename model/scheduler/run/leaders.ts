@@ -8,7 +8,7 @@ export class Leaders {
   readonly #timeline: Timeline;
   readonly #processes: readonly SimulatedProcess[];
   readonly #enter: (process: SimulatedProcess, code: () => void) => void;
-  readonly #leaderOfEpoch = new Map<number, number>();
+  readonly #leaderOfEpoch = new Map<number, SimulatedProcess>();
 
   /** @param enter - runs code as a process */
   constructor(
@@ -61,9 +61,11 @@ export class Leaders {
     const text = leads === false ? "no longer leads" : leads === true ? "leads" : `leads in epoch ${leads}`;
     this.#timeline.log(id, "leadership", () => text);
     if (typeof leads === "number") {
-      const first = this.#leaderOfEpoch.get(leads) ?? id;
-      this.#leaderOfEpoch.set(leads, first);
-      this.#timeline.claim(0, builtInClaims.fenced, first === id, `processes ${first} and ${id} led in epoch ${leads}`);
+      const first = this.#leaderOfEpoch.get(leads) ?? process;
+      // A replacement may go on in the epoch of the old program, as a process may after a restart.
+      const isSame = first === process || (first.name === process.name && first.memory.leads !== leads);
+      this.#leaderOfEpoch.set(leads, isSame ? process : first);
+      this.#timeline.claim(0, builtInClaims.fenced, isSame, `processes ${first.id} and ${id} led in epoch ${leads}`);
     }
     return leads !== false;
   }

@@ -38,7 +38,7 @@ export class Network {
   readonly #callFaults: readonly string[];
   readonly #messageFaults: readonly string[];
   /** When the last thing arrives on each link. */
-  readonly #busyUntilMs: number[] = [];
+  readonly #busyUntilMs: number[][] = [];
 
   constructor(timeline: Timeline, processes: readonly SimulatedProcess[]) {
     const { faults } = timeline.setting;
@@ -49,18 +49,22 @@ export class Network {
   }
 
   send(from: SimulatedProcess, to: number, message: unknown): void {
-    const receiver = to > 0 ? this.#processes[to] : undefined;
-    if (receiver === undefined) throw new RangeError(`there is no process ${to}`);
+    // During a replacement there are two.
+    const receivers = this.#processes.filter(({ name }) => name === Number(to) && name > 0);
+    if (receivers.length === 0) throw new RangeError(`there is no process ${to}`);
     if (!from.isUp) return;
     const timeline = this.#timeline;
     const copy = copyData(message);
     const text = timeline.isTraced ? showValue(copy) : "";
     timeline.log(from.id, "send", () => `sends to ${to}: ${text}`, timeline.stack());
-    this.#transmit(from, `message to ${to}`, receiver, (lateMs) =>
-      this.#carry(from, receiver, null, lateMs, `message from ${from.id}`, `message from ${from.id}: ${text}`, () =>
-        receiver.memory.listener?.(copy, from.id),
-      ),
-    );
+    this.#transmit(from, `message to ${to}`, receivers.at(-1)!, (lateMs) => {
+      for (const receiver of receivers) {
+        const own = receiver === receivers[0] ? copy : copyData(copy);
+        this.#carry(from, receiver, null, lateMs, `message from ${from.id}`, `message from ${from.id}: ${text}`, () =>
+          receiver.memory.listener?.(own, from.name),
+        );
+      }
+    });
   }
 
   /** A call without a reply, such as `postMessage`. It has the faults of a message. */
@@ -155,9 +159,9 @@ export class Network {
     act: () => void,
   ): void {
     const timeline = this.#timeline;
-    const link = from.id * this.#processes.length + to.id;
-    const dueMs = Math.max(timeline.nowMs + latencyMs + lateMs, this.#busyUntilMs[link] ?? 0);
-    if (timeline.setting.ordered) this.#busyUntilMs[link] = dueMs;
+    const links = (this.#busyUntilMs[from.id] ??= []);
+    const dueMs = Math.max(timeline.nowMs + latencyMs + lateMs, links[to.id] ?? 0);
+    if (timeline.setting.ordered) links[to.id] = dueMs;
     if (lateMs > 0) timeline.disturb(lateMs);
     const about = timeline.isTraced ? { name: point, sent: { process: from.id, step: timeline.turns } } : undefined;
     timeline.add({ dueMs, process: to.id, life, type: "arrival", point, act, text, stack: undefined, about });

@@ -27,8 +27,13 @@ function createMemory(): Memory {
 }
 
 export class SimulatedProcess implements Machine {
+  /** Its number in schedules and traces. A replacement gets the next free one. */
   readonly id: number;
-  readonly kept: Map<string, unknown> = new Map();
+  /** The number that the checked code sees. */
+  readonly name: number;
+  readonly kept: Map<string, unknown>;
+  /** Whether another program replaces it, and whether it has been told to end for that. */
+  replacement: "none" | "begun" | "over" = "none";
   readonly random: () => number;
   /** The number of crashes so far. */
   life = 0;
@@ -45,8 +50,10 @@ export class SimulatedProcess implements Machine {
   #zeroMs = 0;
   readonly #timeline: Timeline;
 
-  constructor(id: number, timeline: Timeline) {
+  constructor(id: number, timeline: Timeline, replaced?: SimulatedProcess) {
     this.id = id;
+    this.name = replaced?.name ?? id;
+    this.kept = replaced?.kept ?? new Map();
     this.#timeline = timeline;
     this.random = createRandom(timeline.schedule.seed, id);
   }

@@ -14,9 +14,12 @@ import { showValue } from "./trace.ts";
 /** So many steps at one moment are taken for an endless loop. */
 const mostStepsAtOnce = 100_000;
 
+/** No action may be named like these. `replacement` is free unless it is a fault of the election. */
+const usedNames: readonly string[] = [...faultsAt.step, ...faultsAt.start].filter((fault) => fault !== "replacement");
+
 export class Run {
   readonly #timeline: Timeline;
-  readonly #processes: readonly SimulatedProcess[];
+  readonly #processes: SimulatedProcess[];
   readonly #network: Network;
   readonly #leaders: Leaders;
   readonly #stepFaults: readonly string[];
@@ -83,7 +86,8 @@ export class Run {
       task.type === "start"
         ? faultsAt.start.filter((fault) => faults.includes(fault))
         : (process.memory.kinds ?? this.#stepFaults);
-    const deviation = this.#timeline.choose(process.id, task.point, kinds);
+    const possible = process.replacement === "none" ? kinds : kinds.filter((kind) => kind !== "replacement");
+    const deviation = this.#timeline.choose(process.id, task.point, possible);
     if (deviation === undefined) return true;
     task.point = null;
     this.#timeline.tasks.push(task);
@@ -97,6 +101,7 @@ export class Run {
     else if (kind === "sleep") process.sleep(ms);
     else if (kind === "slow clock") process.rate = timeline.setting.slowClockRate;
     else if (kind === "clock set back") process.behindMs += ms;
+    else if (kind === "replacement") this.#replace(process, ms);
     else if (kind === "crash" || kind === "restart") {
       process.crash();
       if (kind === "restart") this.#startLater(process, ms);
@@ -105,6 +110,23 @@ export class Run {
       const act = (): unknown => (kind === "stop" ? this.#stop(process) : memory.contender!.actions![kind]!());
       timeline.tasks.push({ dueMs: timeline.nowMs, process: id, life, type: "arrival", point: null, act, text: "" });
     }
+  }
+
+  /** Starts a second program, and ends the first one after some time: by `stop` if it has one. */
+  #replace(old: SimulatedProcess, ms: number): void {
+    const timeline = this.#timeline;
+    const process = new SimulatedProcess(this.#processes.length, timeline, old);
+    this.#processes.push(process);
+    this.#startLater(process, 0);
+    timeline.log(old.id, "note", () => `is replaced by process ${process.id}, whose id is ${old.name}, too`);
+    old.replacement = "begun";
+    const end = async (): Promise<void> => {
+      if (old.memory.kinds?.includes("stop") === true) await this.#stop(old);
+      if (!old.memory.isStopping) old.exit();
+    };
+    const task = { dueMs: timeline.nowMs + ms, life: null, type: "arrival", point: null, text: "" } as const;
+    timeline.add({ ...task, process: 0, act: () => void (old.replacement = "over") });
+    timeline.add({ ...task, process: old.id, act: end, text: "is told to end" });
   }
 
   async #stop({ memory, id }: SimulatedProcess): Promise<void> {
@@ -135,6 +157,7 @@ export class Run {
     const timeline = this.#timeline;
     const { id, life } = process;
     const act = async (): Promise<void> => {
+      if (process.replacement === "over") return;
       process.boot();
       const shared = new Connection(this.#network, process, timeline.setting.immediate).view(this.#shared);
       const contender = await timeline.setting.process(shared, this.#createSelf(process));
@@ -152,7 +175,7 @@ export class Run {
       return;
     }
     const actions = Object.keys(contender.actions ?? {});
-    const taken = actions.find((name) => ["stop", ...faultsAt.step, ...faultsAt.start].includes(name));
+    const taken = actions.find((name) => ["stop", ...usedNames, ...this.#stepFaults].includes(name));
     if (taken !== undefined) refuse(`an action is named "${taken}", like a deviation\nGive it another name.`);
     memory.contender = contender;
     memory.kinds = [...this.#stepFaults, ...(contender.stop === undefined ? [] : ["stop"]), ...actions];
@@ -160,9 +183,9 @@ export class Run {
 
   #createSelf(process: SimulatedProcess): Self<unknown> {
     const timeline = this.#timeline;
-    const { id, kept, memory } = process;
+    const { id, name, kept, memory } = process;
     return {
-      id,
+      id: name,
       kept,
       direct: this.#shared,
       send: (to, message) => this.#network.send(process, to, message),
@@ -180,7 +203,7 @@ export class Run {
     const timeline = this.#timeline;
     const { quorum, recoveryMs } = timeline.setting;
     const up = this.#processes.filter(({ id, isUp }) => id > 0 && isUp);
-    const isExpected = up.filter(({ memory }) => !memory.hasLeft).length >= quorum;
+    const isExpected = new Set(up.flatMap(({ memory, name }) => (memory.hasLeft ? [] : name))).size >= quorum;
     const leaders = this.#leaders.count();
     const stopping = up.find(({ memory }) => memory.isStopping);
     const hasRecovered = (leaders === 1 || (leaders === 0 && !isExpected)) && stopping === undefined;

@@ -4,7 +4,7 @@
 export const faultsAt = {
   call: ["late request", "late reply", "lost request", "lost reply", "refusal", "error after effect", "outage"],
   message: ["late message", "lost message", "duplicate", "outage"],
-  step: ["pause", "crash", "restart", "sleep", "clock set back"],
+  step: ["pause", "crash", "restart", "sleep", "clock set back", "replacement"],
   start: ["pause", "slow clock"],
 } as const;
 
@@ -15,6 +15,8 @@ export const faultsAt = {
  * - A `refusal` rejects a call that had no effect, and `error after effect` one that had.
  * - During an `outage`, all calls of a process are refused, and all messages from and to it are lost.
  * - A `crash` is final. A `restart` is a crash after which the process starts again.
+ * - In a `replacement`, a new program starts with the same `id` and `kept`, and both get its messages. After the
+ *   duration, the old one is stopped.
  * - The clocks of a process continue during a `pause`. During `sleep` only the time of day does.
  */
 export type Fault =
@@ -33,10 +35,13 @@ export type Fault =
   | "restart"
   | "sleep"
   | "clock set back"
-  | "slow clock";
+  | "slow clock"
+  | "replacement";
 
-/** Every fault that the scheduler knows. */
-export const allFaults: readonly Fault[] = [...new Set(Object.values(faultsAt).flat())];
+export const knownFaults: readonly Fault[] = [...new Set(Object.values(faultsAt).flat())];
+
+/** Every fault but `replacement`, which only suits code that expects to run twice with one `id`. */
+export const allFaults: readonly Fault[] = knownFaults.filter((fault) => fault !== "replacement");
 
 /** The faults that most code is meant to survive. */
 export const usualFaults: readonly Fault[] = allFaults.filter(
@@ -53,6 +58,7 @@ export const timedFaults: ReadonlySet<string> = new Set<Fault>([
   "restart",
   "sleep",
   "clock set back",
+  "replacement",
 ]);
 
 /**

@@ -1,7 +1,7 @@
 /** The options of a check, and their defaults. */
 import { InputError } from "../../checker/util/errors.ts";
 import type { Election, Setting } from "../run/election.ts";
-import { allFaults, type Schedule, usualFaults } from "../run/schedule.ts";
+import { knownFaults, type Schedule, usualFaults } from "../run/schedule.ts";
 import { showValue } from "../run/trace.ts";
 import { createWalks, type Walk } from "./walks.ts";
 
@@ -59,8 +59,8 @@ const rules: Readonly<Record<keyof Options, Rule>> = {
   quorum: wholeNumber(1, 100),
   safety: [(value) => value === "one" || value === "fenced" || value === "two", '"one", "fenced" or "two"'],
   faults: [
-    (value) => Array.isArray(value) && value.every((fault) => allFaults.includes(fault)),
-    `an array with some of: ${allFaults.join(", ")}`,
+    (value) => Array.isArray(value) && value.every((fault) => knownFaults.includes(fault)),
+    `an array with some of: ${knownFaults.join(", ")}`,
   ],
   ordered: [(value) => typeof value === "boolean", "true or false"],
   slowClockRate: [(value) => typeof value === "number" && value > 0 && value <= 1, "a number above 0, at most 1"],

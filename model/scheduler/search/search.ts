@@ -1,5 +1,5 @@
 /** The order in which schedules are tried. The generators yield after each run, so that the event loop gets turns. */
-import { allFaults, type Deviation, type Fault, type Point, type Schedule, timedFaults } from "../run/schedule.ts";
+import { type Deviation, type Fault, knownFaults, type Point, type Schedule, timedFaults } from "../run/schedule.ts";
 import type { Timeline } from "../run/timeline.ts";
 import { listDelays, thinDelays } from "./delays.ts";
 import type { Options } from "./options.ts";
@@ -78,7 +78,7 @@ export class Search {
    */
   *#tryAfterActions(calm: Timeline, isOnlyVeryLate: boolean): Generator<void, Timeline | null> {
     for (const [turn, point] of calm.points.entries()) {
-      for (const action of listDeviations(point, []).filter(({ kind }) => !allFaults.includes(kind as Fault))) {
+      for (const action of listDeviations(point, []).filter(({ kind }) => !knownFaults.includes(kind as Fault))) {
         const run = this.#runner.extend(calm, point, action, "points");
         yield;
         if (run.failure !== null && this.record(run)) return run;

@@ -326,3 +326,46 @@ test("A stop that never returns is a violation", async () => {
   });
   expect(counterexample?.claim).toBe("stop returns");
 });
+
+test("In a replacement two programs have one id, one disk and the same messages, until the old one is stopped", async () => {
+  const said: string[] = [];
+  await checkElection({
+    leaseMs: 100,
+    processes: 2,
+    faults: ["replacement"],
+    shared: () => void said.splice(0),
+    process(_, self) {
+      if (self.id === 2) {
+        for (const ms of [20, 60]) setTimeout(() => self.send(1, ms), ms);
+        return { leads: () => true };
+      }
+      const program = self.kept.has("started") ? "new" : "old";
+      self.kept.set("started", true);
+      self.listen((message) => said.push(`${program} ${self.id} gets ${message}`));
+      setTimeout(() => {}, 10);
+      return { leads: () => false, stop: () => said.push(`${program} stops`) };
+    },
+    replay: { seed: 1, deviations: [{ process: 1, at: "timer", count: 1, kind: "replacement", ms: 30 }] },
+  });
+  expect(said).toEqual(["old 1 gets 20", "new 1 gets 20", "old stops", "new 1 gets 60"]);
+});
+
+test("A replacement is found to break a lock that tells processes apart by their id, and is drawn", async () => {
+  const election: Election<{ take(id: number): boolean }> & SearchOptions = {
+    leaseMs: 100,
+    walks: 0,
+    shared() {
+      let holder: number | undefined;
+      return { take: (id) => id === (holder ??= id) };
+    },
+    async process(lock, { id }) {
+      const leads = await lock.take(id);
+      setTimeout(() => {}, 10);
+      return { leads: () => leads };
+    },
+  };
+  await checkElection({ ...election, faults: [] });
+  await expect(checkElection({ ...election, faults: ["replacement"] })).rejects.toThrow(
+    /is replaced by process 4.*processes 1 and 4 lead/s,
+  );
+});
