@@ -5,6 +5,7 @@ import { join } from "node:path";
 import type { Model } from "../../spec/model.ts";
 import type { Vocabulary } from "../../spec/vocabulary.ts";
 import { InputError } from "../checker/util/errors.ts";
+import { describeWrongVersion } from "../output/optional-packages.ts";
 import { findOwnFile } from "../scheduler/runtime/places.ts";
 import { type Run, type RunOptions, Runs } from "./run.ts";
 import { type Cursor, listSmaller } from "./runs/shrink.ts";
@@ -18,6 +19,13 @@ type FastCheck = typeof import("fast-check");
 
 function loadFastCheck(): FastCheck {
   for (const base of [findOwnFile(), join(process.cwd(), "package.json")]) {
+    const wrong = describeWrongVersion("fast-check", base);
+    if (wrong !== null) {
+      throw new InputError(
+        "testing-fast-check",
+        `arbitraryRuns: ${wrong}\nUpgrade it, or use checkRuns, which does without.`,
+      );
+    }
     try {
       return createRequire(base)("fast-check");
     } catch (error) {

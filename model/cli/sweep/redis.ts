@@ -4,6 +4,7 @@ import { isIP } from "node:net";
 import { join } from "node:path";
 import { InputError } from "../../checker/index.ts";
 import { said } from "../../checker/util/errors.ts";
+import { describeWrongVersion } from "../../output/optional-packages.ts";
 import type { Terminal } from "../process/terminal.ts";
 import type { Bull, Redis, RedisOptions } from "./bull.ts";
 
@@ -108,8 +109,12 @@ function reasonIn(error: unknown): string {
 
 /** The packages that are installed beside this one, or otherwise in the current directory. */
 function clientsFor(directory: string): Bull & { readonly Redis: new (options: RedisOptions) => Redis } {
+  let wrong: string | null = null;
   for (const from of [import.meta.url, join(directory, "package.json")]) {
     const require = createRequire(from);
+    const here = describeWrongVersion("bullmq", from) ?? describeWrongVersion("ioredis", from);
+    wrong ??= here;
+    if (here !== null) continue;
     try {
       return { ...(require("bullmq") as Bull), Redis: require("ioredis").Redis };
     } catch (error) {
@@ -118,6 +123,8 @@ function clientsFor(directory: string): Bull & { readonly Redis: new (options: R
   }
   throw new InputError(
     "queue-packages",
-    "a queue needs the packages bullmq and ioredis, which are not installed\nInstall them here: npm install bullmq@6 ioredis",
+    wrong === null
+      ? "a queue needs the packages bullmq and ioredis, which are not installed\nInstall them here: npm install bullmq@6 ioredis"
+      : `a queue cannot be used: ${wrong}\nRun this command in a directory in which you have run: npm install bullmq@6 ioredis`,
   );
 }

@@ -1,5 +1,7 @@
 /** Finds a solver on this machine. */
+
 import { InputError } from "../../checker/index.ts";
+import { describeWrongVersion } from "../../output/optional-packages.ts";
 import { packagedZ3 } from "./packaged-z3.ts";
 import { installedProgram } from "./program.ts";
 import { type Solver, usualSeconds } from "./solver.ts";
@@ -20,12 +22,15 @@ const remedy =
  * @throws InputError `solver-missing` if it is not installed
  */
 export async function installedSolver(name?: SolverName, seconds: number = usualSeconds): Promise<Solver> {
+  const wrong = describeWrongVersion("z3-solver", import.meta.url);
   for (const wanted of name === undefined ? solverNames : [name]) {
+    if (wanted === "z3-solver" && wrong !== null) continue;
     const solver = wanted === "z3-solver" ? await packaged(seconds) : installedProgram(wanted, seconds);
     if (solver !== null) return solver;
   }
   const what = name === undefined ? "there is no solver on this machine" : `the solver ${name} is not installed`;
-  throw new InputError("solver-missing", `prove: ${what}\n${remedy}`);
+  const why = wrong !== null && (name ?? "z3-solver") === "z3-solver" ? `: ${wrong}` : "";
+  throw new InputError("solver-missing", `prove: ${what}${why}\n${remedy}`);
 }
 
 async function packaged(seconds: number): Promise<Solver | null> {
