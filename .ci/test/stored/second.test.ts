@@ -5,6 +5,7 @@
  * |---|---|
  * | `named-disks`, `named-logs` | Two electors with names and the default algorithm, until one was elected. |
  * | `links.json` | Addresses of the page, with what that release showed for each. Most have random steps. |
+ * | `pause.checkpoint`, `store-crash.checkpoint` | `check` with the options in the test below, `--max-states 40` and `--checkpoint FILE` |
  * | `records.json` | See `.ci/releases/records.ts`. `npm run test:releases` reads them from real servers. |
  */
 import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
@@ -47,3 +48,28 @@ test("Their logs, which begin at an epoch from the clock, are validated", async 
   expect({ status, err }).toEqual({ status: 0, err: "" });
   expect(out).toContain("raft-production: 2 boots");
 });
+
+test.each([
+  ["pause", "paused-process", { states: 18_298, transitions: 44_095 }],
+  ["store-crash", "leader-crash", { states: 887, transitions: 1_400 }],
+])(
+  "The checkpoint “%s” resumes in the scenario that %s had, with the counts of that release",
+  async (name, crisis, counts) => {
+    const check = [
+      "check",
+      "lease",
+      "--crisis",
+      crisis,
+      "--bound",
+      "epoch=2",
+      "--resume",
+      join(released, `${name}.checkpoint`),
+    ];
+    const { out, err } = await recorded([...check, "--json"], { algorithms: registry });
+    expect(err).toMatch(/^\S+ has the scenario that this crisis had in an earlier release, and the search keeps it.$/);
+    expect(JSON.parse(out)).toMatchObject(counts);
+    // What the user asks for is never replaced.
+    const asked = name === "pause" ? ["--missed-ticks", "7"] : ["--crashing", "2"];
+    expect(await recorded([...check, ...asked], { algorithms: registry })).toMatchObject({ status: 2 });
+  },
+);

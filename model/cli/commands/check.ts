@@ -30,7 +30,7 @@ import { limitOptions, limitsFrom, mostMemory } from "../options/limits.ts";
 import { isPath } from "../options/load.ts";
 import { parsed } from "../options/options.ts";
 import { parametersFrom } from "../options/parameters.ts";
-import { resumeOrRestart, type Search } from "../options/restart.ts";
+import { type Fallbacks, findEarlierScenario, resumeOrRestart, type Search } from "../options/restart.ts";
 import { boundOptions, budgetOptions, scenarioFrom, scenarioOptions } from "../options/scenario.ts";
 import { strategyFrom, strategyOptions } from "../options/strategy.ts";
 import { type Subject, subjectOf } from "../options/subject.ts";
@@ -251,7 +251,7 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
     triesRequests: given.requests === undefined,
     choice: { now: readProcessorTime },
   };
-  const search: Search = function* ({ strategy: name, ...all }) {
+  const search: Search = function* (scenario, { strategy: name, ...all }) {
     const options = { ...all, ...tries, ...(isChosen && { strategy: name! }) };
     if (vectors === undefined) return yield* deciding(model, scenario, options);
     // The vectors are the steps of one plain search: a reduction could leave some out, and other searches add some.
@@ -261,12 +261,23 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
       options,
     );
   };
+  const fallbacks: Fallbacks = {
+    mayRestart: (error) => mayRestart(error, given.claim.length > 0),
+    findEarlier(error) {
+      const earlier = findEarlierScenario(error, scenario, given);
+      if (earlier !== null)
+        terminal.err(
+          `${given.resume} has the scenario that this crisis had in an earlier release, and the search keeps it.`,
+        );
+      return earlier;
+    },
+  };
   const outputs = { given, request, subject, argument, terminal };
   const { result, onFifo } = await terminal
     .interruptible(
       async (signal) => {
         const together = { ...chosen, signal, ...(crew === undefined ? {} : { crew }) };
-        const exploration = resumeOrRestart(search, together, (error) => mayRestart(error, given.claim.length > 0));
+        const exploration = resumeOrRestart(search, scenario, together, fallbacks);
         const result = await watched(exploration, terminal, { ...watching, ...telling }).finally(() => crew?.dismiss());
         const own = result.verdicts.filter(({ claim }) => findSource(claim, result.trial) === undefined);
         const options = { ...limits, parameters, symmetry: given.symmetry, signal };

@@ -80,7 +80,7 @@ export function keepingFrom(
   let resumed = from;
   return {
     ...(kept === undefined ? {} : { checkpoints: kept }),
-    ...(from === undefined ? {} : { resume: readChunks(from) }),
+    ...(from === undefined ? {} : { resume: { [Symbol.iterator]: () => readChunks(from)[Symbol.iterator]() } }),
     tellStopped: () => kept?.tellStopped(resumed),
     mayRestart: (error, hasNamedClaims) => {
       const change = explainChange(error, hasNamedClaims);

@@ -1,9 +1,9 @@
-/** Starts a search again if its checkpoint was written before the algorithm or its claims changed. */
+/** Resumes a search whose checkpoint was written before its crisis, its algorithm or its claims changed. */
 
 import { SubjectDifference } from "../../checker/explicit/checkpoint/subject.ts";
-import { type Decision, type ExploreOptions, InputError, type Progress } from "../../checker/index.ts";
+import { type Decision, type ExploreOptions, InputError, type Progress, type Scenario } from "../../checker/index.ts";
 
-export type Search = (options: ExploreOptions) => Generator<Progress, Decision>;
+export type Search = (scenario: Scenario, options: ExploreOptions) => Generator<Progress, Decision>;
 
 /** The parts of a checkpoint's subject that come from the model, and not from the command line. */
 const ofTheModel: readonly string[] = ["timers", "possible requests", "claims"];
@@ -27,17 +27,51 @@ export function explainChange(error: unknown, hasNamedClaims: boolean): string |
   return error.code === "checkpoint-bounds" ? "its bounds differ" : null;
 }
 
-/** Runs a search. If `mayRestart` accepts an error, runs it again without its checkpoint. */
+/** The options that say what the user has chosen beside a crisis. */
+interface CrisisGiven {
+  readonly crisis: string | undefined;
+  readonly crashing: unknown;
+  readonly "missed-ticks": number | undefined;
+}
+
+/**
+ * The scenario that a crisis had in the second release, if the checkpoint was refused because it has that one;
+ * otherwise `null`. A pause then had three ticks, and a crash could also stop the store of a lease.
+ */
+export function findEarlierScenario(error: unknown, scenario: Scenario, given: CrisisGiven): Scenario | null {
+  if (!(error instanceof SubjectDifference)) return null;
+  const { aspects, there } = error;
+  const { crashing: _, ...anyCrash } = scenario;
+  if (given.crisis === "paused-process" && given["missed-ticks"] === undefined) {
+    return aspects.includes("missedTicks") && there["missedTicks"] === 3 ? { ...scenario, missedTicks: 3 } : null;
+  }
+  const wasAny = aspects.includes("crashing") && there["crashing"] === undefined;
+  return given.crisis === "leader-crash" && given.crashing === undefined && wasAny ? anyCrash : null;
+}
+
+/** What is done if a checkpoint is refused. */
+export interface Fallbacks {
+  /** The scenario in which to resume it instead, if there is one. */
+  findEarlier(error: unknown): Scenario | null;
+  /** Whether to search again without it. */
+  mayRestart(error: unknown): boolean;
+}
+
+/** Runs a search, from its checkpoint if that is possible. */
 export function* resumeOrRestart(
   search: Search,
+  scenario: Scenario,
   options: ExploreOptions,
-  mayRestart: (error: unknown) => boolean,
+  { findEarlier, mayRestart }: Fallbacks,
 ): Generator<Progress, Decision> {
   const { resume, ...afresh } = options;
   try {
-    return yield* search(options);
+    return yield* search(scenario, options);
   } catch (error) {
+    const earlier = resume === undefined ? null : findEarlier(error);
+    if (earlier !== null)
+      return yield* resumeOrRestart(search, earlier, options, { findEarlier: () => null, mayRestart });
     if (resume === undefined || !mayRestart(error)) throw error;
   }
-  return yield* search(afresh);
+  return yield* search(scenario, afresh);
 }
