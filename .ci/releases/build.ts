@@ -1,6 +1,6 @@
 /** Builds the released commits from the history of this clone, as packages that a program can import. */
 import { execFileSync, spawnSync } from "node:child_process";
-import { mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
+import { cpSync, mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { transform } from "esbuild";
 
@@ -10,13 +10,14 @@ export const root: string = join(import.meta.dirname, "../..");
 export const releases = {
   first: "79de08ad8df822cd58ade6a2d3452d84510a21cd",
   second: "6bd138828269c3d9c02c536a2f36d83f330f8c08",
+  third: "e04b141de60ccf11855b652209d2950ea8c65cb9",
 } as const;
 
 export type Release = keyof typeof releases;
 
 /**
  * Builds a release in a new directory. Its own build would install its tools and check its types, which takes
- * minutes. This one only removes the types, and uses today's copies of its two dependencies.
+ * minutes. This one only removes the types, and uses today's copies of its dependencies.
  */
 export async function buildRelease(release: Release, directory: string): Promise<void> {
   const commit = releases[release];
@@ -28,12 +29,17 @@ export async function buildRelease(release: Release, directory: string): Promise
   mkdirSync(directory, { recursive: true });
   const rooms = ["spec", "impl", "model", "proofs"];
   const archive = join(directory, "sources.tar");
-  execFileSync("git", ["archive", "--output", archive, commit, "package.json", ...rooms], { cwd: root });
+  execFileSync("git", ["archive", "--output", archive, commit, "package.json", "README.md", "docs", ...rooms], {
+    cwd: root,
+  });
   execFileSync("tar", ["-xf", archive], { cwd: directory });
   symlinkSync(join(root, "node_modules"), join(directory, "node_modules"), "junction");
-  const sources = rooms
-    .flatMap((room) => readdirSync(join(directory, room), { recursive: true }).map((file) => join(room, String(file))))
-    .filter((file) => file.endsWith(".ts") && !/\.(test|d)\.ts$/.test(file));
+  const files = rooms.flatMap((room) =>
+    readdirSync(join(directory, room), { recursive: true }).map((file) => join(room, String(file))),
+  );
+  const sources = files.filter((file) => file.endsWith(".ts") && !/\.(test|d)\.ts$/.test(file));
+  for (const file of files.filter((each) => each.endsWith(".json")))
+    cpSync(join(directory, file), join(directory, "dist", file));
   await Promise.all(sources.map((file) => compileFile(directory, file)));
 }
 

@@ -1,5 +1,6 @@
 /** `npm run test:releases`: programs, reducers and processes of the released commits meet today's package. */
 import "./programs.ts";
+import "./manuals.ts";
 import "./reducers.ts";
 import "./processes.ts";
 import "./stores.ts";

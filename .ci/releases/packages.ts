@@ -1,4 +1,4 @@
-/** Both releases and today's package, side by side in a temporary directory. */
+/** The releases and today's package, side by side in a temporary directory. */
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -23,6 +23,9 @@ export function createProject(version: Version): string {
   if (existsSync(project)) return project;
   mkdirSync(join(project, "node_modules"), { recursive: true });
   symlinkSync(findPackage(version), join(project, "node_modules/interregnum"), "junction");
+  for (const name of ["ts-pattern", "fast-check"]) {
+    symlinkSync(join(root, "node_modules", name), join(project, "node_modules", name), "junction");
+  }
   return project;
 }
 

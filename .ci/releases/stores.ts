@@ -1,4 +1,4 @@
-/** Processes of the second release and of today share an election over each store. The first release had no stores. */
+/** Processes of a release and of today share an election over each store. The first release had no stores. */
 import assert from "node:assert/strict";
 import { mkdtempSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
@@ -7,17 +7,21 @@ import { pathToFileURL } from "node:url";
 import type * as Host from "../../impl/hosts/store/index.ts";
 import { kubernetesKinds, openLeases } from "../../impl/hosts/test/stores/servers/kinds/kubernetes.ts";
 import { clientsFolder, type StoreKind, storeKinds } from "../../impl/hosts/test/stores/servers/kinds.ts";
+import type { Release } from "./build.ts";
 import { findPackage, importEntry, scratch, waitUntil } from "./packages.ts";
 import { restoreRecord, storedRecord } from "./records.ts";
 
-// The release opens its adapters as its own tests did, with today's clients.
-const clients = join(findPackage("second"), "dist/proofs/stores");
-symlinkSync(join(clientsFolder, "node_modules"), join(clients, "node_modules"), "junction");
-const released: { readonly storeKinds: readonly StoreKind[] } = await import(
-  pathToFileURL(join(findPackage("second"), "dist/proofs/testing/stores/kinds.js")).href
-);
+/** A release opens its adapters as its own tests did, with today's clients. */
+async function loadKinds(release: Release, clients: string, file: string): Promise<readonly StoreKind[]> {
+  const built = join(findPackage(release), "dist");
+  symlinkSync(join(clientsFolder, "node_modules"), join(built, clients, "node_modules"), "junction");
+  return (await import(pathToFileURL(join(built, file)).href)).storeKinds;
+}
 
-/** The release was tested against a stand-in for Kubernetes. Here its adapter gets the real server. */
+const second = await loadKinds("second", "proofs/stores", "proofs/testing/stores/kinds.js");
+const third = await loadKinds("third", "impl/hosts/test/stores", "impl/hosts/test/stores/servers/kinds.js");
+
+/** The second release was tested against a stand-in for Kubernetes. Here its adapter gets the real server. */
 const overKubernetes: StoreKind = {
   ...kubernetesKinds[0]!,
   async open(port) {
@@ -26,7 +30,13 @@ const overKubernetes: StoreKind = {
   },
 };
 
-for (const before of released.storeKinds.map((kind) => (kind.name.includes("Kubernetes") ? overKubernetes : kind))) {
+// The stores that the third release added are mixed with that one.
+const released = [
+  ...second.map((kind) => ["second", kind.name.includes("Kubernetes") ? overKubernetes : kind] as const),
+  ...third.filter(({ name }) => !second.some((kind) => kind.name === name)).map((kind) => ["third", kind] as const),
+];
+
+for (const [release, before] of released) {
   const kind = storeKinds.find(({ name }) => name === before.name)!;
   const mustRun = process.env["INTERREGNUM_RUNTIMES"] === "all" && !kind.name.includes("node:sqlite");
   test(kind.name, { skip: !mustRun && (kind.missing ?? false) }, async (context) => {
@@ -36,15 +46,20 @@ for (const before of released.storeKinds.map((kind) => (kind.name.includes("Kube
     context.after(async () => {
       for (const cleanup of cleanups.reverse()) await cleanup();
     });
-    const open = async (version: "second" | "today"): Promise<Host.Store> => {
+    const open = async (version: Release | "today"): Promise<Host.Store> => {
       const opened = await (version === "today" ? kind : before).open(port, directory);
       cleanups.push(opened.close, () => opened.store.close?.());
       return opened.store;
     };
 
     await context.test("A stored record is read, and written over", async () => {
-      await restoreRecord(kind.name, port, directory);
       const [store, { signal }] = [await open("today"), new AbortController()];
+      if (release === "second") await restoreRecord(kind.name, port, directory);
+      else {
+        const earlier = await open(release);
+        await retry(() => earlier.read("stored", signal));
+        await retry(() => earlier.write("stored", storedRecord, null, signal));
+      }
       const { version, ...record } = (await retry(() => store.read("stored", signal)))!;
       // Kubernetes counts whole seconds.
       assert.ok(record.leaseMs >= storedRecord.leaseMs && record.leaseMs <= 2 * storedRecord.leaseMs);
@@ -54,8 +69,8 @@ for (const before of released.storeKinds.map((kind) => (kind.name.includes("Kube
     });
 
     for (const [slow, fast] of [
-      ["second", "today"],
-      ["today", "second"],
+      [release, "today"],
+      ["today", release],
     ] as const) {
       await context.test(`A leader of ${slow} with a long tick is outwaited by a process of ${fast}`, async () => {
         const start = async (version: typeof slow, tickMs: number, store: Host.Store): Promise<Host.StoreElector> => {

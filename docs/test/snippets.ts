@@ -31,10 +31,14 @@ function entriesIn(manifest: string): Readonly<Record<string, string>> {
  * contains the comment `<!-- one program -->`, all its blocks are one.
  */
 export function snippetsOfPage(file: string): readonly Snippet[] {
+  return snippetsOfText(file, readFileSync(join(root, file), "utf8"));
+}
+
+/** The same for the text of a page. */
+export function snippetsOfText(file: string, text: string): readonly Snippet[] {
   const programs: { where: string; code: string }[] = [];
   let isInside = false;
   let isFirstOfSection = true;
-  const text = readFileSync(join(root, file), "utf8");
   const isOneProgram = text.includes("<!-- one program -->");
   for (const [index, line] of text.split("\n").entries()) {
     if (!isInside && !isOneProgram && line.startsWith("## ")) isFirstOfSection = true;
@@ -99,7 +103,7 @@ export function atHome(code: string, directory: string): string {
 }
 
 /** Turns `expression; // value` into an assertion, and also `console.log(...); // output`. */
-function asserting(code: string): string {
+export function asserting(code: string): string {
   return code
     .split("\n")
     .map((line) => {
