@@ -2,13 +2,16 @@
 import type { Leadership } from "../../spec/protocol.ts";
 import type { ProcessId } from "../../spec/vocabulary.ts";
 import { isPromise } from "./duty.ts";
-import type { ElectionEvents, Reign } from "./participant.ts";
+import type { ElectionEvents, LossReason, Reign } from "./participant.ts";
 
 /** A signal and the function that aborts it: an AbortController. */
 export interface Controller<Signal> {
   readonly signal: Signal;
-  abort(): void;
+  abort(reason: unknown): void;
 }
+
+/** Every runtime has it, and `abort()` without a reason makes one, too. */
+declare const DOMException: new (message: string, name: string) => Error;
 
 type Listener<T> = (event: T) => void;
 
@@ -54,7 +57,7 @@ export class Announcer<Signal> {
   ): () => void {
     this.#listeners[name].add(listener);
     const standing = { leader: this.#reign, follower: this.#following, lost: null }[name];
-    if (standing !== null) this.#guarded(() => listener(standing as ElectionEvents<Signal>[Name]));
+    if (standing !== null) this.#guarded(() => listener(standing as unknown as ElectionEvents<Signal>[Name]));
     return () => void this.#listeners[name].delete(listener);
   }
 
@@ -68,7 +71,7 @@ export class Announcer<Signal> {
   /** The leader as this process knows it has changed, or its epoch. */
   tell({ leader, epoch }: Leadership): void {
     const withEpoch = epoch === undefined ? {} : { epoch };
-    if (this.#reign !== null && (leader !== this.#self || epoch !== this.#reign.epoch)) this.end();
+    if (this.#reign !== null && (leader !== this.#self || epoch !== this.#reign.epoch)) this.end("replaced");
     this.#following = null;
     if (leader === this.#self) {
       if (this.#reign !== null) return;
@@ -84,15 +87,15 @@ export class Announcer<Signal> {
     }
   }
 
-  /** Ends the reign of this process if it leads, because it stops or has resigned. */
-  end(): void {
+  /** Ends the reign of this process if it leads. */
+  end(reason: LossReason): void {
     this.#following = null;
     const [reign, controller] = [this.#reign, this.#controller];
     if (reign === null) return;
     this.#reign = null;
     // Listeners of the signal may throw, too.
-    this.#guarded(() => controller?.abort());
-    this.#emit("lost", reign.epoch === undefined ? {} : { epoch: reign.epoch });
+    this.#guarded(() => controller?.abort(new DOMException(`this process no longer leads: ${reason}`, "AbortError")));
+    this.#emit("lost", reign.epoch === undefined ? { reason } : { epoch: reign.epoch, reason });
   }
 
   /** The last event about another leader no longer applies. */

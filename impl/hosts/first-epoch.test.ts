@@ -22,16 +22,24 @@ describe("a first epoch", () => {
     expect(epoch).toBeLessThan(1_000_100);
   });
 
-  test.each(Object.keys(registry))("is never ignored by %s", (name) => {
-    const options = { algorithm: registry[name]!.model, size: 3, seed: 1, firstEpoch: 1_000_001 };
-    if (["omni-paxos", "viewstamped"].includes(name)) {
-      expect(() => createMemoryCluster(options)).toThrow(`firstEpoch is 1000001, and ${name} cannot begin there`);
-      return;
-    }
-    const cluster = createMemoryCluster(options);
+  test.each(Object.keys(registry))("is never silently ignored by %s", (name) => {
+    const warnings: string[] = [];
+    const onWarning = ({ message }: Error): unknown => warnings.push(message);
+    const cluster = createMemoryCluster({
+      algorithm: registry[name]!.model,
+      size: 3,
+      seed: 1,
+      firstEpoch: 1_000_001,
+      onWarning,
+    });
     cluster.advance(50);
     expect(cluster.leaders).toHaveLength(1);
-    expect(cluster.leaders[0]!.reign!.epoch ?? 1_000_001).toBeGreaterThanOrEqual(1_000_001);
+    const isIgnored = (cluster.leaders[0]!.reign!.epoch ?? 1_000_001) < 1_000_001;
+    expect(isIgnored).toBe(["omni-paxos", "viewstamped"].includes(name));
+    const about = warnings.filter((warning) =>
+      warning.includes(`ignores firstEpoch, because ${name} cannot begin at 1000001`),
+    );
+    expect(about).toHaveLength(isIgnored ? 1 : 0);
   });
 
   test("is ignored with one warning if the algorithm does not say where its epochs are", () => {

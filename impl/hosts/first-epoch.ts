@@ -4,7 +4,8 @@ import type { Model } from "../../spec/model.ts";
 import type { Protocol } from "../../spec/protocol.ts";
 import { toJson } from "../../spec/values.ts";
 import type { Cluster, Vocabulary } from "../../spec/vocabulary.ts";
-import { type Caller, warnOfIgnored } from "./known-options.ts";
+import { warnOfIgnored } from "./known-options.ts";
+import type { WarningOptions } from "./warnings.ts";
 
 /** The beginning of 2020, in milliseconds since 1970. */
 const beginMs = 1_577_836_800_000;
@@ -52,24 +53,24 @@ export function raised<V extends Vocabulary>(
 }
 
 /**
- * Checks that a process without a disk can begin with the epoch `first`.
+ * Warns if a process without a disk cannot begin with the epoch `firstEpoch`.
  *
- * @throws the error of `caller` if the algorithm cannot. An algorithm that does not say where its epochs are only gets
- * a warning, because released programs pass such an algorithm together with `firstEpoch`
+ * @param caller - the name of the function that has got the options
  */
 export function checkFirstEpoch<V extends Vocabulary>(
   { protocol, epochs }: Pick<Model<V>, "protocol" | "epochs">,
   cluster: Cluster<V>,
-  first: number,
-  caller: Caller,
+  options: WarningOptions & { readonly firstEpoch?: number },
+  caller: string,
 ): void {
+  const { firstEpoch: first = 0 } = options;
+  const ignore = (why: string): void => warnOfIgnored(caller, options, `firstEpoch, because ${why}`);
   // Without epochs, there is none that could be too low.
   if ((protocol.leadership(cluster, protocol.init(cluster)).epoch ?? first) >= first) return;
-  if (epochs?.durable === undefined) {
-    warnOfIgnored(caller, `firstEpoch, because algorithm has no epochs.durable. Give the model of ${protocol.name}.`);
-  } else if (!startsFromDisk(protocol, cluster)) {
-    throw caller.fail(
-      `firstEpoch is ${first}, and ${protocol.name} cannot begin there: it would behave as after a restart\nLeave firstEpoch out, and add ${first} to the epoch where you use it.`,
+  if (epochs?.durable === undefined) ignore(`algorithm has no epochs.durable. Give the model of ${protocol.name}.`);
+  else if (!startsFromDisk(protocol, cluster)) {
+    ignore(
+      `${protocol.name} cannot begin at ${first}: it would behave as after a restart\nLeave firstEpoch out, and add ${first} to the epoch where you use it.`,
     );
   }
 }

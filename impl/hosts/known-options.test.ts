@@ -8,7 +8,7 @@ import { createTabElector } from "./browser/index.ts";
 import { type Kind, readOptions } from "./known-options.ts";
 import { createMemoryCluster } from "./memory/index.ts";
 import { createElector, createObserver } from "./node/index.ts";
-import { createStoreElector, createStoreObserver } from "./store/index.ts";
+import { createStoreElector, createStoreObserver, postgres } from "./store/index.ts";
 import { pageWith } from "./test/page.ts";
 import { Memory } from "./test/stores/servers/memory.ts";
 
@@ -27,8 +27,8 @@ const kinds: Readonly<Record<string, Kind>> = {
 
 function read(given: object): { readonly options: object; readonly warnings: readonly string[] } {
   const warnings: string[] = [];
-  const caller = { name: "create", fail: (message: string) => new Error(message), warn: warnings.push.bind(warnings) };
-  return { options: readOptions(given, kinds, caller), warnings };
+  vi.spyOn(console, "warn").mockImplementation((message: string) => warnings.push(message));
+  return { options: readOptions(given, kinds, { name: "create", fail: (message) => new Error(message) }), warnings };
 }
 
 test.each([
@@ -69,6 +69,25 @@ test("What is ignored is named once, without its value", () => {
     ],
   });
   expect(read(given).warnings).toEqual([]);
+});
+
+test("onWarning gets it instead, each time, and may throw", async () => {
+  const onWarning = vi.fn(() => Promise.reject(new Error("no log")));
+  expect([read({ tickMS: 6, onWarning }).warnings, read({ tickMS: 6, onWarning }).warnings]).toEqual([[], []]);
+  expect(onWarning.mock.calls).toMatchObject([[{ code: "option", isFatal: false }], [{ code: "option" }]]);
+  await vi.waitFor(() =>
+    expect(console.warn).toHaveBeenCalledWith(expect.stringContaining("onWarning throws Error: no log")),
+  );
+});
+
+test("An adapter warns of a misspelt place, which the second release ignored", () => {
+  const warn = vi.spyOn(console, "warn").mockImplementation(() => {});
+  postgres({ query: vi.fn() }, { tabel: "leaders" } as object);
+  expect(warn.mock.calls).toEqual([
+    [
+      "interregnum: postgres ignores the unknown option tabel. The options are table, create, ownConnection, timeoutMs.",
+    ],
+  ]);
 });
 
 describe("Every host accepts a whole configuration, and warns about the other keys", () => {

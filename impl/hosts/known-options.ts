@@ -3,6 +3,8 @@
  * configuration, so this accepts all that has a clear meaning. It warns about what it ignores:
  * otherwise a typo such as `tickMS` would go unnoticed.
  */
+import { HostError } from "./error.ts";
+import { type WarningOptions, warn } from "./warnings.ts";
 
 /** The type of an option, as in `typeof`. A list, an object or a buffer is an `object`. */
 export type Kind = "string" | "number" | "boolean" | "function" | "object" | "unknown";
@@ -12,18 +14,11 @@ export interface Caller {
   readonly name: string;
   /** Creates the error for a message. */
   fail(message: string): Error;
-  /** Prints a warning. It must not go to `onError`, where many programs end. */
-  warn(message: string): void;
 }
 
-/** The warnings that were printed. A test may create thousands of clusters with the same options. */
-const printed = new Set<string>();
-
-/** Warns that `caller` ignores something, unless that was printed before. */
-export function warnOfIgnored(caller: Caller, what: string): void {
-  const message = `interregnum: ${caller.name} ignores ${what}`;
-  if (!printed.has(message)) caller.warn(message);
-  printed.add(message);
+/** Warns that a function ignores something. */
+export function warnOfIgnored(name: string, { onWarning }: WarningOptions, what: string): void {
+  warn(onWarning, new HostError("option", `${name} ignores ${what}`));
 }
 
 /**
@@ -38,11 +33,11 @@ export function readOptions<Options extends object>(
   caller: Caller,
 ): Options {
   const fail = (what: string): Error => caller.fail(`${caller.name}: ${what}`);
-  const warn = (what: string): void => warnOfIgnored(caller, what);
+  const ignore = (what: string): void => warnOfIgnored(caller.name, given, what);
   if (Object(given) !== given) throw fail("there are no options\nGive an object.");
   const names = Object.keys(known);
   const unknown = Object.keys(given).filter((name) => !names.includes(name));
-  if (unknown.length > 0) warn(describeUnknown(unknown, names));
+  if (unknown.length > 0) ignore(describeUnknown(unknown, names));
 
   const options: Record<string, unknown> = {};
   for (const [name, kind] of Object.entries(known)) {
@@ -51,7 +46,7 @@ export function readOptions<Options extends object>(
     if (converted !== undefined) options[name] = converted;
     else if (value === undefined || value === null || (value === false && kind === "function")) continue;
     // A configuration may have a key of its own with this name, such as `log: "info"`.
-    else if (kind === "function") warn(`the option ${name}, which is no function.`);
+    else if (kind === "function") ignore(`the option ${name}, which is no function.`);
     else throw fail(`${name} is ${shown(value)}\nGive ${kind === "object" ? "an" : "a"} ${kind}.`);
   }
   return options as Options;
@@ -84,7 +79,7 @@ function shown(value: unknown): string {
 }
 
 /** The option that was probably meant, if at most a third of the letters differ. */
-export function nearest(typed: string, names: readonly string[]): string | null {
+function nearest(typed: string, names: readonly string[]): string | null {
   const ranked = names
     .map((name) => ({ name, edits: edits(typed.toLowerCase(), name.toLowerCase()) }))
     .sort((a, b) => a.edits - b.edits);

@@ -4,9 +4,10 @@ import type { ProcessId } from "../../spec/vocabulary.ts";
 import { Announcer, type Controller } from "./announcer.ts";
 import { mostWaitMs } from "./clock.ts";
 import { Duty } from "./duty.ts";
-import { HostError } from "./error.ts";
+import { HostError, markPassing } from "./error.ts";
 import {
   computeRestMs,
+  isStuck,
   type Life,
   type LifeEffect,
   type LifeEvent,
@@ -41,7 +42,8 @@ export interface Office<Signal> {
   /** Gets errors of the work. */
   report(error: unknown): void;
   /** Gets `no-leader` and `work-stuck`. Without an `onError`, these must not end the program. */
-  warn(error: HostError): void;
+  complain(error: HostError): void;
+  warn(warning: HostError): void;
 }
 
 /** The default of `graceMs`, where ticks give none. It is half of the time that Docker gives a program to end. */
@@ -52,6 +54,9 @@ export function findGraceMistake(graceMs: unknown): string | null {
   if (graceMs === undefined || (typeof graceMs === "number" && graceMs >= 0 && graceMs <= mostWaitMs)) return null;
   return `graceMs is ${String(graceMs)}\nGive a number of milliseconds from 0 to ${mostWaitMs}.`;
 }
+
+const leadsAlthoughStuck =
+  "this process leads although its earlier work still runs, since no other one took the lead. That work is not started again, and the lead is offered to the others every 30 seconds\nLet the work stop when its signal aborts.";
 
 export class Lifecycle<Signal> {
   /** The events of this process, and its reign. */
@@ -71,9 +76,9 @@ export class Lifecycle<Signal> {
     this.announcer = new Announcer(office.self, office.makeController, office.fail);
   }
 
-  /** Whether the work has failed lately. Such a process should let others ask for the lead first. */
+  /** Whether the work has failed lately, or is stuck. Such a process should let others ask for the lead first. */
   get hasFailed(): boolean {
-    return this.#life.failures > 0;
+    return this.#life.failures > 0 || isStuck(this.#life);
   }
 
   /** Whether the process waits for work to stop, before it gives back the lead or leaves. */
@@ -89,8 +94,15 @@ export class Lifecycle<Signal> {
     this.#leadership = leadership;
     this.announcer.forgetLeader();
     this.#feed({ type: leads ? "elected" : leader === null ? "vacant" : "following" });
+    // Where processes can abstain, one that cannot work never gets the lead.
+    if (!leads && leader !== null && this.#office.abstain !== undefined) this.noteOtherReign();
     // A listener of `lost` may have closed the process.
     if (!leads && this.#leadership === leadership && this.#life.stage !== "closed") this.announcer.tell(leadership);
+  }
+
+  /** Another process has a reign. */
+  noteOtherReign(): void {
+    if (this.#life.hasPassed) this.#feed({ type: "served" });
   }
 
   /** The process takes no part until the next `tell`: it has crashed, or is frozen. */
@@ -167,7 +179,7 @@ export class Lifecycle<Signal> {
         this.#begin();
         break;
       case "end":
-        this.announcer.end();
+        this.announcer.end(effect.reason);
         break;
       case "run":
         this.#run(effect.work, this.announcer.reign!);
@@ -186,7 +198,9 @@ export class Lifecycle<Signal> {
         this.#setTimer(effect.timer, effect.type === "arm");
         break;
       case "report":
-        this.#office.warn(effect.what === "stuck" ? this.#describeStuckWork() : this.#describeVacancy());
+        this.#office.complain(
+          markPassing(effect.what === "stuck" ? this.#describeStuckWork() : this.#describeVacancy()),
+        );
         break;
     }
   }
@@ -194,7 +208,9 @@ export class Lifecycle<Signal> {
   #begin(): void {
     // A listener of `lost` may have caused further steps since this one.
     if (this.#life.lead !== "reigning" || this.#leadership.leader !== this.#office.self) return;
+    const isLast = isStuck(this.#life);
     this.announcer.tell(this.#leadership);
+    if (isLast) this.#office.warn(new HostError("work-stuck", leadsAlthoughStuck));
     for (const work of this.#duties.keys()) this.#feed({ type: "start", work });
   }
 
@@ -229,7 +245,10 @@ export class Lifecycle<Signal> {
     if (!isOn) return;
     const { graceMs: grace, vacancyMs: vacancy, wait } = this.#office;
     const rest = computeRestMs(this.#life.failures);
-    const ms = { grace, vacancy, rest, decline: Math.min(rest, 4_000), steady: 30_000 }[timer];
+    // A process that cannot abstain gives the others their turn when it is elected.
+    const turn = this.#office.abstain === undefined ? vacancy : 1_000;
+    const decline = Math.min(rest, 4_000);
+    const ms = { grace, vacancy, rest, turn, decline, steady: 30_000, offer: 30_000 }[timer];
     this.#timers.set(
       timer,
       wait(Math.min(mostWaitMs, ms), () => this.#feed({ type: "timeout", timer }), timer),
@@ -240,17 +259,15 @@ export class Lifecycle<Signal> {
     const { graceMs, words: { grace = `${graceMs} ms`, option = "graceMs" } = {} } = this.#office;
     return new HostError(
       "work-stuck",
-      `the work in lead() still runs ${grace} after its signal aborted: another process may lead now, and this one does not until the work has ended\nLet the work stop when its signal aborts, and not wait for close(); or raise ${option}.`,
+      `the work in lead() still runs ${grace} after its signal aborted: another process may lead now. Until the work has ended, this one only leads if no other does\nLet the work stop when its signal aborts, and not wait for close(); or raise ${option}.`,
     );
   }
 
   #describeVacancy(): HostError {
     const { vacancyMs, words: { vacancy = `${Math.round(vacancyMs)} ms` } = {} } = this.#office;
-    const { runs, isResting } = this.#life;
-    const own = runs.includes("stuck")
-      ? "its own work has not stopped, so it may not lead\nLet the work stop when its signal aborts, or restart the process."
-      : "its own work has failed, and it waits before the next try\nSee the earlier errors of the work.";
-    const why = runs.includes("stuck") || isResting ? own : this.#office.explainVacancy();
+    const why = this.#life.isResting
+      ? "its own work has failed, and it waits before the next try\nSee the earlier errors of the work."
+      : this.#office.explainVacancy();
     return new HostError("no-leader", `this process has known no leader for ${vacancy}: ${why}`);
   }
 }

@@ -4,6 +4,7 @@
  * The algorithm decides who holds the lead. This reducer decides when the program hears of it, when
  * its work runs, and when the lead is given back. `model/catalogue/lifecycle` explores it.
  */
+import type { LossReason } from "./participant.ts";
 
 /**
  * The state of one function that was given to `lead`. It is `done` if it has returned in this reign,
@@ -23,6 +24,8 @@ export interface Life {
   readonly failures: number;
   /** Whether the delay after a failure runs. */
   readonly isResting: boolean;
+  /** Whether a process with stuck work has left the lead to the others, and none has had a reign since. */
+  readonly hasPassed: boolean;
   /** Whether the process knows no leader, and whether it has reported this. */
   readonly vacancy: "none" | "begun" | "reported";
 }
@@ -33,12 +36,16 @@ export interface Life {
  * - `decline`: how long an idle process keeps the lead, so that such processes do not elect without a pause
  * - `steady`: a reign of this length clears the failures
  * - `vacancy`: the time without a leader that is reported
+ * - `turn`: how long a process with stuck work waits for another one to take the lead
+ * - `offer`: how long a process with stuck work leads before it lets the others try again
  */
-export type LifeTimer = "grace" | "rest" | "decline" | "steady" | "vacancy";
+export type LifeTimer = "grace" | "rest" | "decline" | "steady" | "vacancy" | "turn" | "offer";
 
 export type LifeEvent =
   /** The algorithm says that this process leads in a new epoch, that another one leads, or that nobody does. */
   | { readonly type: "elected" | "following" | "vacant" }
+  /** Another process has a reign: it does not only pass the lead on. */
+  | { readonly type: "served" }
   /** The process takes no part for now, and so cannot know who leads. */
   | { readonly type: "absent" }
   | { readonly type: "resign" | "close" }
@@ -50,8 +57,10 @@ export type LifeEvent =
   | { readonly type: "timeout"; readonly timer: LifeTimer };
 
 export type LifeEffect =
-  /** Begin a reign and send `start` for each work; end the reign and abort its signal. */
-  | { readonly type: "begin" | "end" }
+  /** Begin a reign, and send `start` for each work. */
+  | { readonly type: "begin" }
+  /** End the reign, and abort its signal. */
+  | { readonly type: "end"; readonly reason: LossReason }
   | { readonly type: "run"; readonly work: number }
   /** Give back the lead; leave the election, and give back the lead if the process has it. */
   | { readonly type: "release" | "leave" }
@@ -65,7 +74,15 @@ export type LifeStep = readonly [life: Life, ...effects: readonly LifeEffect[]];
 /** After this many failures the delay grows no more. */
 export const mostFailures = 6;
 
-export const newLife: Life = { stage: "open", lead: "none", runs: [], failures: 0, isResting: false, vacancy: "none" };
+export const newLife: Life = {
+  stage: "open",
+  lead: "none",
+  runs: [],
+  failures: 0,
+  isResting: false,
+  hasPassed: false,
+  vacancy: "none",
+};
 
 /** Takes one step. Timers come first among the effects, since the others call the user's code. */
 export function stepLife(before: Life, event: LifeEvent): LifeStep {
@@ -77,16 +94,18 @@ export function stepLife(before: Life, event: LifeEvent): LifeStep {
 function react(life: Life, event: LifeEvent): LifeStep {
   switch (event.type) {
     case "elected":
-      return endReign(life, life.stage === "open" ? "idle" : "draining");
+      return endReign(life, life.stage === "open" ? "idle" : "draining", "replaced");
     case "following":
     case "absent":
-      return endReign({ ...life, vacancy: "none" }, "none");
+      return endReign({ ...life, vacancy: "none" }, "none", event.type === "absent" ? "stopped" : "replaced");
     case "vacant":
-      return endReign({ ...life, vacancy: life.vacancy === "none" ? "begun" : life.vacancy }, "none");
+      return endReign({ ...life, vacancy: life.vacancy === "none" ? "begun" : life.vacancy }, "none", "not-confirmed");
+    case "served":
+      return [life.lead === "reigning" ? life : { ...life, hasPassed: false }];
     case "resign":
-      return life.lead === "reigning" ? endReign(life, "draining") : [life];
+      return life.lead === "reigning" ? endReign(life, "draining", "resigned") : [life];
     case "close":
-      return endReign({ ...life, stage: "closing" }, life.lead === "none" ? "none" : "draining");
+      return endReign({ ...life, stage: "closing" }, life.lead === "none" ? "none" : "draining", "closed");
     case "abandon":
       return stopWaiting(life);
     case "start":
@@ -108,10 +127,13 @@ function proceed(life: Life): LifeStep {
 }
 
 /** Ends the reign, if there is one. Work that runs has to stop. */
-function endReign(life: Life, lead: Life["lead"]): LifeStep {
+function endReign(life: Life, lead: Life["lead"], reason: LossReason): LifeStep {
   if (life.lead !== "reigning") return [{ ...life, lead }];
   const runs = life.runs.map((run) => (run === "running" ? "stopping" : run === "done" ? "ready" : run));
-  return [{ ...life, lead, runs }, { type: "end" }];
+  return [
+    { ...life, lead, runs, hasPassed: false },
+    { type: "end", reason },
+  ];
 }
 
 /** A work runs once in each reign, and only after its last run has ended. */
@@ -127,9 +149,11 @@ function startRun(life: Life, work: number): LifeStep {
 /** A failure costs the lead and begins a delay. It does not count if the lead was already lost. */
 function endRun(life: Life, work: number, hasFailed: boolean): LifeStep {
   const isCurrent = life.runs[work] === "running";
-  const ended = { ...life, runs: life.runs.with(work, isCurrent ? "done" : "ready") };
+  const runs = life.runs.with(work, isCurrent ? "done" : "ready");
+  const ended = { ...life, runs, hasPassed: life.hasPassed && runs.includes("stuck") };
   if (!hasFailed || life.isResting || !(isCurrent || life.lead === "draining")) return [ended];
-  return endReign({ ...ended, failures: Math.min(mostFailures, life.failures + 1), isResting: true }, "draining");
+  const failed = { ...ended, failures: Math.min(mostFailures, life.failures + 1), isResting: true };
+  return endReign(failed, "draining", "work-failed");
 }
 
 function expire(life: Life, timer: LifeTimer): LifeStep {
@@ -139,7 +163,11 @@ function expire(life: Life, timer: LifeTimer): LifeStep {
     case "rest":
       return [{ ...life, isResting: false }];
     case "decline":
-      return [{ ...life, lead: "draining" }];
+      return [{ ...life, lead: "draining", hasPassed: isStuck(life) }];
+    case "turn":
+      return [{ ...life, hasPassed: true }];
+    case "offer":
+      return endReign(life, "draining", "work-stuck");
     case "steady":
       return [{ ...life, failures: 0 }];
     case "vacancy":
@@ -154,12 +182,20 @@ function expire(life: Life, timer: LifeTimer): LifeStep {
 function stopWaiting(life: Life): LifeStep {
   if (!life.runs.includes("stopping")) return [life];
   const stuck = { ...life, runs: life.runs.map((run) => (run === "stopping" ? "stuck" : run)) };
-  return life.lead === "reigning" ? endReign(stuck, "draining") : [stuck];
+  return life.lead === "reigning" ? endReign(stuck, "draining", "work-stuck") : [stuck];
 }
 
-/** Whether the process should leave the lead to others. */
-export function abstains({ isResting, runs }: Life): boolean {
-  return isResting || runs.includes("stuck");
+/** Whether work still runs long after its signal has aborted. */
+export function isStuck({ runs }: Life): boolean {
+  return runs.includes("stuck");
+}
+
+/**
+ * Whether the process should leave the lead to others. One with stuck work stands last: that work may hang, or be a
+ * loop that reads `reign` before each job.
+ */
+export function abstains(life: Life): boolean {
+  return life.isResting || (isStuck(life) && !life.hasPassed);
 }
 
 /** The timers that run in a state. */
@@ -170,6 +206,8 @@ function listTimers(life: Life): readonly LifeTimer[] {
     decline: life.lead === "idle",
     steady: life.lead === "reigning" && life.failures > 0,
     vacancy: life.vacancy === "begun" && life.stage === "open",
+    turn: isStuck(life) && life.lead === "none" && !life.hasPassed && life.vacancy !== "none",
+    offer: isStuck(life) && life.lead === "reigning",
   };
   return (Object.keys(isNeeded) as LifeTimer[]).filter((timer) => isNeeded[timer]);
 }

@@ -12,18 +12,37 @@ export interface ElectionEvents<Signal> {
   /** Another process leads now. */
   readonly follower: { readonly leader: ProcessId; readonly epoch?: number };
   /** This process no longer leads. The event follows the abort of its signal, and precedes all other events. */
-  readonly lost: { readonly epoch?: number };
+  readonly lost: { readonly epoch?: number; readonly reason: LossReason };
 }
+
+/**
+ * Why a reign has ended.
+ *
+ * @remarks
+ * - `resigned`, `closed`: the program has called `resign` or `close`
+ * - `work-failed`, `work-stuck`: the work has thrown, or an earlier run has not ended
+ * - `replaced`: there is a later epoch, or another leader
+ * - `not-confirmed`: the store or the other processes have not confirmed the lead in time, or have begun an election
+ * - `stopped`: this process takes no part for now, for example since its storage fails or its tab is frozen
+ */
+export type LossReason =
+  | "resigned"
+  | "closed"
+  | "work-failed"
+  | "work-stuck"
+  | "replaced"
+  | "not-confirmed"
+  | "stopped";
 
 /** The time during which a process leads. */
 export interface Reign<Signal> {
   /**
    * The fencing token. Send it with everything that the leader writes, and let the store refuse
-   * writes if it has seen a higher epoch. Absent if the algorithm has no epochs. With Paxos and
-   * Omni-Paxos, two reigns of the same process can have the same epoch.
+   * writes if it has seen a higher epoch. Absent if the algorithm has no epochs. With some
+   * algorithms, two reigns of the same process can have the same epoch.
    */
   readonly epoch?: number;
-  /** Aborts when this process no longer leads. */
+  /** Aborts when this process no longer leads. Its `reason` is an `AbortError` whose message says why. */
   readonly signal: Signal;
 }
 
@@ -54,8 +73,8 @@ export interface Participant<Signal> {
    *
    * @remarks
    * - `work` must stop when its signal aborts. The next run waits until the previous one has ended.
-   *   If that takes longer than the option `graceMs`, `onError` gets `work-stuck`, and this process
-   *   does not lead until the run has ended.
+   *   If that takes longer than the option `graceMs`, `onError` gets `work-stuck`, and until the run has ended
+   *   this process only leads if no other one does.
    * - If `work` throws, `onError` gets the error, and this process gives up the lead. It does not
    *   lead for 1 second, and for twice as long after each further failure, up to 30 seconds. An
    *   `AbortError` after the signal has aborted does not count as an error.

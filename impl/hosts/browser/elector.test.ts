@@ -49,3 +49,33 @@ test("A worker is elected, and a second one once it is gone", async () => {
   second.close();
   expect(errors).toEqual([]);
 });
+
+test.each(["open", "transaction"])(
+  "If IndexedDB never answers %s, that is reported once, and the tab goes on",
+  async (call) => {
+    vi.useFakeTimers({ now: Date.UTC(2026, 0, 1), toFake: ["Date", "performance", "setTimeout", "clearTimeout"] });
+    const page = pageWith(new Map<string, Records>());
+    for (const [name, value] of Object.entries(page)) vi.stubGlobal(name, value);
+    let hangs = true;
+    const open = (name: string): object => {
+      if (hangs && call === "open") return {};
+      const request = (page["indexedDB"] as { open(name: string): { result: { transaction(): object } } }).open(name);
+      const { transaction } = request.result;
+      const silent = { objectStore: () => ({ get: () => ({}) }), abort() {} };
+      request.result.transaction = () => (hangs ? { ...silent } : transaction());
+      return request;
+    };
+    vi.stubGlobal("indexedDB", { open });
+    const onError = vi.fn();
+    const tab = createTabElector({ name: "e", locks: false, onError });
+    await vi.advanceTimersByTimeAsync(75_000);
+    expect(onError.mock.calls).toMatchObject([[{ code: "database", isFatal: false }]]);
+    hangs = false;
+    await vi.advanceTimersByTimeAsync(31_000);
+    expect(tab.reign).not.toBeNull();
+    hangs = true;
+    await vi.advanceTimersByTimeAsync(20_000);
+    await tab.close();
+    expect(vi.getTimerCount()).toBe(0);
+  },
+);

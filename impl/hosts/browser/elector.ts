@@ -3,16 +3,18 @@ import type { Leadership, Protocol } from "../../../spec/protocol.ts";
 import type { ProcessId } from "../../../spec/vocabulary.ts";
 import { lease } from "../../algorithms/lease/lease.ts";
 import type { Announcer } from "../announcer.ts";
+import { HostError, markPassing } from "../error.ts";
 import { type Kind, readOptions } from "../known-options.ts";
 import { defaultGraceMs, findGraceMistake, Lifecycle } from "../lifecycle-runner.ts";
 import type { ElectionEvents, Participant, Reign, Work } from "../participant.ts";
 import { restTicks } from "../runner.ts";
+import { type WarningOptions, warn } from "../warnings.ts";
 import { grantorId } from "./register.ts";
 import { Tab } from "./tab.ts";
 import { browserTime } from "./time.ts";
 
 /** The options of an election among tabs. */
-export interface TabElectorOptions {
+export interface TabElectorOptions extends WarningOptions {
   /** The name of the election, not empty. Tabs of the same origin with the same name have one leader. */
   readonly name: string;
   /**
@@ -32,7 +34,7 @@ export interface TabElectorOptions {
   readonly algorithm?: Protocol<Lease>;
   /**
    * Gets errors, for example if the database is full. The election continues. Default: `reportError`,
-   * but `no-leader` and `work-stuck` are only printed.
+   * but `no-leader`, `work-stuck` and `database` are only printed.
    */
   readonly onError?: (error: unknown) => void;
 }
@@ -44,10 +46,17 @@ const kinds: Readonly<Record<keyof TabElectorOptions, Kind>> = {
   locks: "boolean",
   algorithm: "object",
   onError: "function",
+  onWarning: "function",
 };
 
 /** The number of this tab for the announcer, since its real number changes each time it joins. */
 const me: ProcessId = 0;
+
+/** How long a tab waits before each silent attempt to join again, in milliseconds. */
+const retryMs: readonly number[] = [100, 200, 400, 800];
+
+/** What IndexedDB answers while the data of the site are being cleared. */
+const closingErrors = ["AbortError", "InvalidStateError", "UnknownError"];
 
 /** One tab of an election. */
 export class TabElector implements Participant<AbortSignal> {
@@ -63,11 +72,17 @@ export class TabElector implements Participant<AbortSignal> {
   #abstains = false;
   /** The last error of the database or the algorithm since a tab has led. */
   #failure: string | null = null;
+  /** Whether it was reported that the database does not answer, since a tab has led. */
+  #isSlow = false;
+  /** The attempts to join that have failed in a row. */
+  #attempts = 0;
+  readonly #complain: (error: unknown) => void;
 
   /** @internal */
-  constructor(options: Required<TabElectorOptions>, warn: (error: unknown) => void) {
+  constructor(options: Required<TabElectorOptions>, complain: (error: unknown) => void) {
     this.#options = options;
-    const { algorithm, tickMs, graceMs, onError } = options;
+    this.#complain = complain;
+    const { algorithm, tickMs, graceMs, onError, onWarning } = options;
     this.#lifecycle = new Lifecycle({
       self: me,
       graceMs,
@@ -86,7 +101,8 @@ export class TabElector implements Participant<AbortSignal> {
       explainVacancy: () => explainVacancy(this.#failure),
       fail: onError,
       report: onError,
-      warn,
+      complain,
+      warn: onWarning,
     });
     this.#announcer = this.#lifecycle.announcer;
     this.#listen();
@@ -190,14 +206,17 @@ export class TabElector implements Participant<AbortSignal> {
     this.#lifecycle.tell(this.#leadership);
     const { name, algorithm: protocol, tickMs, onError } = this.#options;
     const fail = (error: unknown): void => {
-      this.#failure = String(error);
-      onError(error);
+      const isSlow = error instanceof HostError;
+      this.#failure = isSlow ? null : String(error);
+      if (!isSlow) onError(error);
+      else if (!this.#isSlow) this.#complain(markPassing(error));
+      this.#isSlow ||= isSlow;
     };
     const locks = this.#options.locks && "locks" in navigator ? navigator.locks : null;
     const tell = ({ leader, epoch }: Leadership, self: ProcessId): void => {
       const withEpoch = epoch === undefined ? {} : { epoch };
       this.#leadership = { leader, ...withEpoch };
-      if (leader !== null) this.#failure = null;
+      if (leader !== null) [this.#failure, this.#isSlow] = [null, false];
       this.#lifecycle.tell({ leader: leader === self ? me : leader, ...withEpoch });
     };
     const lost = (): void => {
@@ -208,17 +227,20 @@ export class TabElector implements Participant<AbortSignal> {
     // Without a database, or with an algorithm that throws, the tab cannot take part. It tries again later.
     const broke = (error: unknown): void => {
       if (this.#stay !== stay) return;
-      stay.signal.addEventListener("abort", browserTime.wait(tickMs, lost));
-      this.#tab = null;
-      this.#leadership = { leader: null };
-      this.#lifecycle.tell(this.#leadership);
-      fail(error);
+      const isClosing = error instanceof DOMException && closingErrors.includes(error.name);
+      const soonMs = isClosing ? retryMs[this.#attempts++] : undefined;
+      stay.signal.addEventListener(
+        "abort",
+        browserTime.wait(soonMs ?? (isClosing ? Math.min(tickMs, 2_000) : tickMs), lost),
+      );
+      this.#drop();
+      if (soonMs === undefined) fail(error);
     };
     const abstains = (): boolean => this.#abstains;
     const hasFailed = (): boolean => this.#lifecycle.hasFailed;
     Tab.join(name, { protocol, tickMs, locks, tell, fail, lost, broke, abstains, hasFailed }, stay.signal).then(
       (tab) => {
-        if (!stay.signal.aborted) this.#tab = tab;
+        if (!stay.signal.aborted) [this.#tab, this.#attempts] = [tab, 0];
       },
       broke,
     );
@@ -227,8 +249,14 @@ export class TabElector implements Participant<AbortSignal> {
   #leave(): void {
     this.#stay?.abort();
     this.#stay = null;
+    this.#drop();
+  }
+
+  /** The tab has stopped. */
+  #drop(): void {
     this.#tab = null;
     this.#leadership = { leader: null };
+    if (this.#announcer.reign !== null) this.#lifecycle.suspend();
     this.#lifecycle.tell(this.#leadership);
   }
 }
@@ -247,11 +275,7 @@ function explainVacancy(failure: string | null): string {
  * @throws RangeError if `tickMs` or `graceMs` is out of its range
  */
 export function createTabElector(options: TabElectorOptions): TabElector {
-  const given = readOptions(options, kinds, {
-    name: "createTabElector",
-    fail: (message) => new TypeError(message),
-    warn: (message) => console.warn(message),
-  });
+  const given = readOptions(options, kinds, { name: "createTabElector", fail: (message) => new TypeError(message) });
   const { name, tickMs = 20_000, locks = true, algorithm = lease, graceMs = defaultGraceMs } = given;
   if (typeof name !== "string" || name === "") {
     throw new TypeError(`name is ${JSON.stringify(name)}: give the election a name that is not empty`);
@@ -269,6 +293,7 @@ export function createTabElector(options: TabElectorOptions): TabElector {
       reportError(thrown);
     }
   };
-  const warn = given.onError ? onError : (error: unknown): void => console.error(error);
-  return new TabElector({ name, tickMs, graceMs, locks, algorithm, onError }, warn);
+  const complain = given.onError ? onError : (error: unknown): void => console.error(error);
+  const onWarning = (warning: HostError): void => warn(given.onWarning, warning);
+  return new TabElector({ name, tickMs, graceMs, locks, algorithm, onError, onWarning }, complain);
 }

@@ -31,5 +31,8 @@
  *
  * @module interregnum/hosts/browser
  */
-export type { ElectionEvents, Participant, Reign, Work } from "../participant.ts";
+
+export { HostError } from "../error.ts";
+export type { ElectionEvents, LossReason, Participant, Reign, Work } from "../participant.ts";
+export type { WarningOptions } from "../warnings.ts";
 export { createTabElector, type TabElector, type TabElectorOptions } from "./elector.ts";

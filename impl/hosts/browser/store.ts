@@ -2,16 +2,21 @@
 import type { Lease, LeaseMessage } from "../../../spec/algorithms/lease/vocabulary.ts";
 import type { Protocol } from "../../../spec/protocol.ts";
 import type { ProcessId } from "../../../spec/vocabulary.ts";
+import { HostError } from "../error.ts";
 import { attend, type Errand, emptyRegister, enrol, type Register } from "./register.ts";
 
 const table = "register";
 const key = "grantor";
 
+/** How long IndexedDB may take to answer, in milliseconds. */
+const mostCallMs = 10_000;
+
 /** The connection of one tab to the database. */
 export class Store {
   readonly #protocol: Protocol<Lease>;
   readonly #database: IDBDatabase;
-  readonly #running = new Set<IDBTransaction>();
+  /** The transactions that run, with the timers of their limits. */
+  readonly #running = new Map<IDBTransaction, ReturnType<typeof setTimeout>>();
 
   private constructor(protocol: Protocol<Lease>, database: IDBDatabase, lost: () => void) {
     this.#protocol = protocol;
@@ -26,11 +31,32 @@ export class Store {
    *
    * @param lost - is called if the database was or will be deleted; the caller then closes the
    * connection
+   * @param signal - ends the wait
+   * @throws HostError `database` if there is no answer
    */
-  static async open(protocol: Protocol<Lease>, name: string, lost: () => void): Promise<Store> {
-    const request = indexedDB.open(`interregnum:${name}`, 1);
-    request.onupgradeneeded = () => request.result.createObjectStore(table);
-    return new Store(protocol, await settled(request), lost);
+  static open(protocol: Protocol<Lease>, name: string, lost: () => void, signal: AbortSignal): Promise<Store> {
+    return new Promise((resolve, reject) => {
+      const request = indexedDB.open(`interregnum:${name}`, 1);
+      const end = (): void => {
+        clearTimeout(limit);
+        signal.removeEventListener("abort", abort);
+      };
+      const giveUp = (error: unknown): void => {
+        end();
+        // A request cannot be cancelled, and an open connection would keep the database from being deleted.
+        request.onsuccess = () => request.result.close();
+        reject(error);
+      };
+      const abort = (): void => giveUp(signal.reason);
+      const limit = setTimeout(() => giveUp(describeSilence()), mostCallMs);
+      signal.addEventListener("abort", abort);
+      request.onupgradeneeded = () => request.result.createObjectStore(table);
+      request.onsuccess = () => {
+        end();
+        resolve(new Store(protocol, request.result, lost));
+      };
+      request.onerror = () => giveUp(request.error);
+    });
   }
 
   /** Gets a number for a tab that no other tab ever has. */
@@ -58,7 +84,10 @@ export class Store {
    * a transaction would block all other tabs.
    */
   close(): void {
-    for (const transaction of this.#running) brokenOff(transaction);
+    for (const [transaction, limit] of this.#running) {
+      clearTimeout(limit);
+      brokenOff(transaction);
+    }
     this.#database.close();
   }
 
@@ -69,13 +98,19 @@ export class Store {
   ): Promise<Register> {
     return new Promise((resolve, reject) => {
       const transaction = this.#database.transaction(table, "readwrite", { durability });
-      this.#running.add(transaction);
+      const limit = setTimeout(() => {
+        reject(describeSilence());
+        brokenOff(transaction);
+      }, mostCallMs);
+      this.#running.set(transaction, limit);
       let changed: Register;
       transaction.oncomplete = () => {
+        clearTimeout(limit);
         this.#running.delete(transaction);
         resolve(changed);
       };
       transaction.onabort = () => {
+        clearTimeout(limit);
         this.#running.delete(transaction);
         reject(transaction.error ?? new DOMException("the tab left the election", "AbortError"));
       };
@@ -101,9 +136,9 @@ function brokenOff(transaction: IDBTransaction): void {
   }
 }
 
-function settled<T>(request: IDBRequest<T>): Promise<T> {
-  return new Promise((resolve, reject) => {
-    request.onsuccess = () => resolve(request.result);
-    request.onerror = () => reject(request.error);
-  });
+function describeSilence(): HostError {
+  return new HostError(
+    "database",
+    `IndexedDB has not answered after ${mostCallMs} ms, perhaps since another tab was stopped while it used it\nThis tab keeps trying. Close or reload the other tabs of this site.`,
+  );
 }

@@ -36,6 +36,9 @@ export interface Surroundings {
 /** How long it may take to get a lock that no other tab wants, in milliseconds. */
 const lockMsMax = 5000;
 
+/** How long the browser may take to say that it has closed the database, in milliseconds. */
+const closeMsMax = 1000;
+
 /** The message of a tab that leaves. */
 interface Farewell {
   readonly type: "gone";
@@ -106,9 +109,10 @@ export class Tab {
 
   /** Joins the election. If `signal` aborts before that, the tab does not join, and the result is `null`. */
   static async join(name: string, surroundings: Surroundings, signal: AbortSignal): Promise<Tab | null> {
-    const store = await Store.open(surroundings.protocol, name, surroundings.lost);
+    const store = await Store.open(surroundings.protocol, name, surroundings.lost, signal);
     try {
       if (signal.aborted) throw signal.reason;
+      signal.addEventListener("abort", () => store.close(), { once: true });
       const tab = new Tab(await store.enrol(), name, store, surroundings);
       signal.addEventListener("abort", () => tab.leave(), { once: true });
       if (signal.aborted) tab.leave();
@@ -233,7 +237,11 @@ export class Tab {
       this.#stopWaiting = null;
       if (message.type === "resign") this.#channel.postMessage(news);
     } catch (error) {
-      if (!this.#life.signal.aborted) this.#surroundings.fail(error);
+      // If the data of the site are cleared, the transaction fails just before the tab learns why, and leaves.
+      const mayBeCleared = error instanceof DOMException && error.name !== "QuotaExceededError";
+      if (this.#life.signal.aborted) return;
+      if (mayBeCleared) this.#clock.arm(closeMsMax, () => this.#surroundings.fail(error));
+      else this.#surroundings.fail(error);
     }
     // Run overdue timers first, so that an answer that is too late has no effect.
     this.#clock.catchUp();

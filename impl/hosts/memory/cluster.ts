@@ -5,12 +5,14 @@ import { hostAlgorithm } from "../as-checked.ts";
 import type { HostError } from "../error.ts";
 import { checkFirstEpoch } from "../first-epoch.ts";
 import { type Caller, type Kind, readOptions } from "../known-options.ts";
+import { describeLacks, findBargain } from "../needs.ts";
 import { latest, Observer } from "../observer.ts";
+import { type WarningOptions, warn } from "../warnings.ts";
 import { Agenda, chances } from "./agenda.ts";
 import { type Mail, MemoryProcess } from "./process.ts";
 
 /** The options of a cluster in memory. */
-export interface MemoryOptions<V extends Vocabulary> {
+export interface MemoryOptions<V extends Vocabulary> extends WarningOptions {
   /** The algorithm: a model of this package, or your own. */
   readonly algorithm: Pick<Model<V>, "protocol" | "parameters" | "configurations" | "epochs" | "plainState">;
   /** The number of processes: an integer of at least 1. */
@@ -56,6 +58,7 @@ const kinds: Readonly<Record<keyof MemoryOptions<Vocabulary>, Kind>> = {
   firstEpoch: "number",
   graceTicks: "number",
   onError: "function",
+  onWarning: "function",
 };
 
 /** The number of an observer, which no process has. */
@@ -87,6 +90,7 @@ export class MemoryCluster {
     this.#loss = (options.lossPercent ?? 0) / 100;
     this.#chance = chances(options.seed ?? 0);
     this.#fail = options.onError ?? thrown;
+    const made: MemoryProcess[] = [];
     const shared = {
       name: options.name ?? "memory",
       agenda: this.#agenda,
@@ -95,18 +99,24 @@ export class MemoryCluster {
       firstEpoch: options.firstEpoch ?? 0,
       graceTicks: options.graceTicks ?? 20,
       fail: this.#fail,
-      warn: options.onError ?? printStuckWork,
-      changed: () => this.#inform(),
+      complain: options.onError ?? printStuckWork,
+      warn: (warning: HostError) => warn(options.onWarning, warning),
+      changed: () => {
+        for (const process of made) process.lookAtLeader();
+        this.#inform();
+      },
+      find: (id: ProcessId) => made.find((process) => process.id === id),
       post: ({ from, to, ...mail }: Mail) => {
         this.#messages += 1;
         this.#travel(from, to, (receiver) => receiver.deliver({ from, to, ...mail }));
       },
-      introduce: (to: ProcessId, from: ProcessId, incarnation: number) =>
-        this.#travel(from, to, (receiver) => receiver.meet(from, incarnation)),
+      introduce: (from: MemoryProcess) => {
+        for (const process of made) if (process !== from) process.meet(from);
+      },
     };
-    this.processes = configuration.processes.map(
-      (self) => new MemoryProcess(algorithm, { ...configuration, self }, shared),
-    );
+    for (const self of configuration.processes)
+      made.push(new MemoryProcess(algorithm, { ...configuration, self }, shared));
+    this.processes = made;
   }
 
   /** The time, in ticks from 0. */
@@ -209,11 +219,7 @@ export class MemoryCluster {
  * ```
  */
 export function createMemoryCluster<V extends Vocabulary>(given: MemoryOptions<V>): MemoryCluster {
-  const caller: Caller = {
-    name: "createMemoryCluster",
-    fail: (message) => new RangeError(message),
-    warn: (message) => console.warn(message),
-  };
+  const caller: Caller = { name: "createMemoryCluster", fail: (message) => new RangeError(message) };
   const options = readOptions(given, kinds, caller);
   const {
     algorithm,
@@ -248,9 +254,11 @@ export function createMemoryCluster<V extends Vocabulary>(given: MemoryOptions<V
   const parameters = options.parameters ?? algorithm.parameters ?? null;
   const processes = Array.from({ length: size }, (_, index) => index + 1);
   const configuration = anyAlgorithm.configurations?.(size, parameters)[0] ?? { processes, parameters };
-  for (const self of configuration.processes) {
-    checkFirstEpoch(anyAlgorithm, { ...configuration, self }, firstEpoch, caller);
-  }
+  const cluster = { ...configuration, self: configuration.processes[0]! };
+  checkFirstEpoch(anyAlgorithm, cluster, options, caller.name);
+  const bargain = findBargain(anyAlgorithm, cluster);
+  const lacks = describeLacks(anyAlgorithm.protocol.name, bargain);
+  if (lacks !== null) warn(options.onWarning, lacks);
   return new MemoryCluster(anyAlgorithm, configuration, anyOptions);
 }
 

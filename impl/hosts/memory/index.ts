@@ -5,7 +5,9 @@
  * @module interregnum/hosts/memory
  */
 
+export { HostError } from "../error.ts";
 export type { Observer } from "../observer.ts";
-export type { ElectionEvents, Participant, Reign, Work } from "../participant.ts";
+export type { ElectionEvents, LossReason, Participant, Reign, Work } from "../participant.ts";
+export type { WarningOptions } from "../warnings.ts";
 export { createMemoryCluster, MemoryCluster, type MemoryOptions } from "./cluster.ts";
 export { MemoryProcess } from "./process.ts";

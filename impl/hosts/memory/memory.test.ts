@@ -1,4 +1,6 @@
 import { describe, expect, test } from "vitest";
+import { send } from "../../../spec/effect.ts";
+import type { Protocol } from "../../../spec/protocol.ts";
 import { bullyModel } from "../../algorithms/bully/model.ts";
 import { changRobertsModel } from "../../algorithms/chang-roberts/model.ts";
 import { raftModel } from "../../algorithms/raft/model.ts";
@@ -110,6 +112,30 @@ describe("a cluster in memory", () => {
     expect(leadersOf(cluster)).toEqual([next!.id]);
   });
 
+  test("loses no message that is sent after a restart", () => {
+    const arrived: unknown[] = [];
+    const protocol: Protocol = {
+      ...{
+        name: "notes",
+        init: () => null,
+        durable: () => null,
+        leadership: () => ({ leader: null }),
+        timers: () => ({}),
+      },
+      step({ self }, state, event) {
+        if (event.type === "receive") arrived.push(event.message);
+        return event.type === "request" ? [state, send(3 - self, event.request)] : [state];
+      },
+    };
+    const cluster = createMemoryCluster({ algorithm: { protocol }, size: 2 });
+    cluster.process(2).ask("hello");
+    cluster.advance(1);
+    cluster.process(2).restart();
+    cluster.process(1).ask("at once");
+    cluster.advance(1);
+    expect(arrived).toEqual(["hello", "at once"]);
+  });
+
   test("the others know the new incarnation of a restarted process before it would stand for election", () => {
     const cluster = createMemoryCluster({ algorithm: raftModel, size: 3, seed: 8 });
     cluster.advance(10);
@@ -118,7 +144,7 @@ describe("a cluster in memory", () => {
     follower.restart();
     cluster.advance(10);
     expect(leadersOf(cluster)).toEqual([leader!.id]);
-    expect(follower.refused).toBeGreaterThan(0);
+    expect(follower.refused).toBe(0);
     expect(follower.leadership.leader).toBe(leader!.id);
   });
 

@@ -2,12 +2,13 @@ import type { Model } from "../../../spec/model.ts";
 import type { Leadership, Protocol } from "../../../spec/protocol.ts";
 import type { Cluster, ProcessId, Vocabulary } from "../../../spec/vocabulary.ts";
 import type { Announcer } from "../announcer.ts";
-import type { HostError } from "../error.ts";
+import { type HostError, markFatal } from "../error.ts";
 import { raised } from "../first-epoch.ts";
-import type { Refusal } from "../interpreter.ts";
 import { Lifecycle } from "../lifecycle-runner.ts";
 import { type BootEntry, bootEntry, type EndEntry, LogWriter, type StepEntry, type WrittenEntry } from "../log.ts";
+import { type Bargain, explainLack, findBargain } from "../needs.ts";
 import type { ElectionEvents, Participant, Reign, Work } from "../participant.ts";
+import { Premises } from "../premises.ts";
 import { drawnTicks, Runner, restTicks, type Surroundings } from "../runner.ts";
 import type { Agenda } from "./agenda.ts";
 import { watchForTurn } from "./turn.ts";
@@ -38,14 +39,16 @@ export interface Shared {
   readonly firstEpoch: number;
   readonly graceTicks: number;
   post(mail: Mail): void;
-  /** Reports the incarnation of `from` to `to`. */
-  introduce(to: ProcessId, from: ProcessId, incarnation: number): void;
+  /** Reports a new boot to all others, as real processes do when they connect. */
+  introduce(from: MemoryProcess): void;
+  find(process: ProcessId): MemoryProcess | undefined;
   /** The leader that a process knows has changed, or a process has crashed. */
   changed(): void;
   /** Gets errors of listeners and of the leader's work. */
   fail(error: unknown): void;
   /** Gets `no-leader` and `work-stuck`. */
-  warn(error: HostError): void;
+  complain(error: HostError): void;
+  warn(warning: HostError): void;
 }
 
 /**
@@ -60,6 +63,10 @@ export class MemoryProcess implements Participant<AbortSignal> {
   readonly #shared: Shared;
   readonly #announcer: Announcer<AbortSignal>;
   readonly #lifecycle: Lifecycle<AbortSignal>;
+  readonly #bargain: Bargain;
+  readonly #premises: Premises;
+  /** Whether the lifecycle was told that the known leader is down. */
+  #isLeaderGone = false;
   /** Cancels the boot that follows a resignation. */
   #cancelBoot: () => void = () => {};
   /** The content of the disk; `null` if it is empty. */
@@ -83,6 +90,17 @@ export class MemoryProcess implements Participant<AbortSignal> {
     this.#protocol = algorithm.protocol;
     this.#cluster = cluster;
     this.#shared = shared;
+    this.#bargain = findBargain(algorithm, cluster);
+    this.#premises = new Premises(this.id, this.#bargain, {
+      rest: (then) => this.#wait(restTicks(this.#protocol, cluster), then, () => true),
+      tell: (leadership) => this.#tell(leadership),
+      reboot: () => {
+        this.#cancelBoot = shared.agenda.after(0, () => this.#boot());
+        this.crash();
+      },
+      // It is kept until the disk is wiped.
+      remember: () => {},
+    });
     const vacancyTicks = 2 * restTicks(this.#protocol, cluster);
     this.#lifecycle = new Lifecycle({
       self: this.id,
@@ -94,9 +112,11 @@ export class MemoryProcess implements Participant<AbortSignal> {
       release: () => this.#release(),
       leave: () => this.#leave(),
       explainVacancy: () =>
+        explainLack(this.#protocol.name, this.#bargain) ??
         "too many processes are down, paused or cut off, or too many messages are lost\nRestart or resume processes, or heal the cluster.",
       fail: shared.fail,
       report: shared.fail,
+      complain: shared.complain,
       warn: shared.warn,
     });
     this.#announcer = this.#lifecycle.announcer;
@@ -171,7 +191,9 @@ export class MemoryProcess implements Participant<AbortSignal> {
     this.#runner?.stop();
     this.#runner = null;
     this.#missed = null;
+    this.#premises.stop();
     this.#leadership = { leader: null };
+    this.#isLeaderGone = false;
     this.#lifecycle.suspend();
     this.#shared.changed();
   }
@@ -186,6 +208,7 @@ export class MemoryProcess implements Participant<AbortSignal> {
   wipe(): void {
     this.crash();
     this.#disk = null;
+    this.#premises.forget();
   }
 
   /** Pauses the process. It does not notice, and all events for it wait. */
@@ -202,7 +225,7 @@ export class MemoryProcess implements Participant<AbortSignal> {
 
   /**
    * Gives up the lead: when the work has ended, the process stops, stays silent until the others
-   * have elected another leader, and boots again.
+   * have elected another leader, and boots again. If a restart would harm the algorithm, it keeps its state.
    */
   resign(): void {
     this.#lifecycle.resign();
@@ -224,11 +247,32 @@ export class MemoryProcess implements Participant<AbortSignal> {
   }
 
   /** @internal */
-  meet(other: ProcessId, incarnation: number): void {
-    this.#happens(() => this.#runner?.feed({ type: "meeting", with: other, incarnation }));
+  meet(other: MemoryProcess): void {
+    const meeting = { type: "meeting", with: other.id, incarnation: other.#boots } as const;
+    this.#happens(() => this.#runner?.feed(meeting));
+    if (this.isUp) other.#premises.hear(this.#premises.highestEpoch);
+  }
+
+  /** Learns what real processes learn from their connections: whether the leader works, or is down. @internal */
+  lookAtLeader(): void {
+    const { leader } = this.#leadership;
+    const found = leader === null ? undefined : this.#shared.find(leader);
+    if (found !== this && found?.reign) this.#lifecycle.noteOtherReign();
+    // An algorithm without failover does not notice that by itself.
+    const isGone = leader !== null && this.#bargain.lacks.includes("failover") && found?.isUp === false;
+    if (isGone === this.#isLeaderGone) return;
+    this.#isLeaderGone = isGone;
+    this.#lifecycle.tell(isGone ? { leader: null } : this.#leadership);
+  }
+
+  #tell(leadership: Leadership): void {
+    [this.#leadership, this.#isLeaderGone] = [leadership, false];
+    this.#lifecycle.tell(leadership);
+    this.#shared.changed();
   }
 
   #release(): void {
+    if (this.#premises.standAside()) return;
     this.#cancelBoot = this.#shared.agenda.after(restTicks(this.#protocol, this.#cluster), () => this.#boot());
     this.crash();
   }
@@ -264,8 +308,14 @@ export class MemoryProcess implements Participant<AbortSignal> {
     this.#lifecycle.tell(this.#leadership);
     this.#boots += 1;
     const incarnation = this.#boots;
+    this.#shared.introduce(this);
     const held = this.#disk?.durable;
-    const durable = raised(this.#algorithm, this.#cluster, held, this.#shared.firstEpoch);
+    const durable = raised(
+      this.#algorithm,
+      this.#cluster,
+      held,
+      Math.max(this.#shared.firstEpoch, this.#premises.highestEpoch),
+    );
     this.#writer = new LogWriter();
     this.#logs = [...this.#logs, ""];
     const names = { protocol: this.#protocol.name, cluster: this.#shared.name };
@@ -273,6 +323,7 @@ export class MemoryProcess implements Participant<AbortSignal> {
     this.#runner = new Runner(this.#guardProtocol(), this.#cluster, this.#surroundings(incarnation));
     if (durable === undefined) this.#runner.boot(incarnation);
     else this.#runner.boot(incarnation, durable);
+    this.#shared.changed();
   }
 
   /** If a protocol throws, it is broken: the process crashes. A wrong request is the error of its caller. */
@@ -284,7 +335,7 @@ export class MemoryProcess implements Participant<AbortSignal> {
       } catch (error) {
         if (event.type === "request") throw error;
         this.crash();
-        this.#shared.fail(error);
+        this.#shared.fail(markFatal(error));
         return [state];
       }
     };
@@ -299,7 +350,7 @@ export class MemoryProcess implements Participant<AbortSignal> {
   }
 
   #surroundings(incarnation: number): Surroundings<Vocabulary> {
-    const { agenda, chance, diskTicks, post, introduce } = this.#shared;
+    const { agenda, chance, diskTicks, post } = this.#shared;
     return {
       write: (durable, done) => {
         const runner = this.#runner;
@@ -310,16 +361,13 @@ export class MemoryProcess implements Participant<AbortSignal> {
           this.#happens(done);
         });
       },
-      send: (to, toIncarnation, message) => post({ from: this.id, incarnation, to, toIncarnation, message }),
-      arm: (_timer, ticks, ring) => agenda.after(drawnTicks(ticks, chance()), () => this.#happens(ring)),
-      tell: (_before, after) => {
-        this.#leadership = after;
-        this.#lifecycle.tell(after);
-        this.#shared.changed();
+      send: (to, toIncarnation, message) => {
+        if (!this.#premises.isSilent) post({ from: this.id, incarnation, to, toIncarnation, message });
       },
-      refuse: (from: ProcessId, why: Refusal) => {
+      arm: (_timer, ticks, ring) => agenda.after(drawnTicks(ticks, chance()), () => this.#happens(ring)),
+      tell: (_before, after) => this.#premises.tell(after),
+      refuse: () => {
         this.#refused += 1;
-        if (why === "for another incarnation") introduce(from, this.id, incarnation);
       },
       note: (entry) => this.#note(entry),
     };

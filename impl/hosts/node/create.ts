@@ -49,6 +49,7 @@ export async function createElector(unread: DefaultElectorOptions | NamedElector
   const elector = new Elector(checked, {
     transport: new Tcp(checkTcpOptions(given, checked)),
     storage: createFileStorage(checked.id, dataDir),
+    mayLoadAgain: true,
     createLog: (report) => (logDir === undefined ? null : new LogFile(logDir, checked.id, report, logBytesMost)),
   });
   await elector.begin();

@@ -4,10 +4,10 @@ import type { Storage } from "../portable/storage.ts";
 import { Disk } from "./disk.ts";
 import { locked } from "./lock.ts";
 
-/** The file of a process. It is locked from `load` until `close`. */
+/** The file of a process. It is locked from the first `load` until `close`. */
 export function createFileStorage(id: ProcessId, dataDir: string): Storage {
   const disk = new Disk(dataDir, id);
-  let unlock = async (): Promise<void> => {};
+  let unlock: (() => Promise<void>) | undefined;
   return {
     name: disk.path,
     async load() {
@@ -16,10 +16,10 @@ export function createFileStorage(id: ProcessId, dataDir: string): Storage {
         () => true,
         () => false,
       );
-      if (isThere) unlock = await locked(dataDir, id);
+      if (isThere) unlock ??= await locked(dataDir, id);
       return disk.load();
     },
     save: (text) => disk.save(text),
-    close: () => unlock(),
+    close: () => unlock?.(),
   };
 }

@@ -6,13 +6,14 @@
 
 export type { Refusal } from "../interpreter.ts";
 export type { Observer } from "../observer.ts";
-export type { ElectionEvents, Participant, Reign, Work } from "../participant.ts";
+export type { ElectionEvents, LossReason, Participant, Reign, Work } from "../participant.ts";
 export type { ConnectionRefusal } from "../portable/connection.ts";
 export type { Counters, ElectorRefusal } from "../portable/counters.ts";
 export { Elector } from "../portable/elector.ts";
 export { HostError } from "../portable/error.ts";
 export type { FrameRefusal } from "../portable/frames.ts";
 export type { CommonOptions } from "../portable/options.ts";
+export type { WarningOptions } from "../warnings.ts";
 export { createElector, type DefaultElectorOptions, type NamedElectorOptions } from "./create.ts";
 export type { Credentials } from "./credentials.ts";
 export { createObserver, type ObserverOptions } from "./observer.ts";

@@ -5,13 +5,14 @@ import { latest, Observer } from "../observer.ts";
 import { describeCaller, errorsOf, HostError, skipRepeats } from "../portable/error.ts";
 import { Names, numberOf } from "../portable/names.ts";
 import type { Channel } from "../portable/transport.ts";
+import type { WarningOptions } from "../warnings.ts";
 import { addressOf } from "./addresses.ts";
 import { type Credentials, checkSecurity, Renewal } from "./credentials.ts";
 import { Observation } from "./observation.ts";
 import { dial, wrapSocket } from "./sockets.ts";
 
 /** The options of an observer of an election between processes. */
-export interface ObserverOptions {
+export interface ObserverOptions extends WarningOptions {
   /** The processes of the election with their addresses, as in their own options. */
   readonly processes: Readonly<Record<ProcessId | string, string>>;
   /** The name of the cluster: "interregnum" by default. */
@@ -33,6 +34,7 @@ const kinds: Readonly<Record<keyof ObserverOptions, Kind>> = {
   credentials: "object",
   insecure: "boolean",
   onError: "function",
+  onWarning: "function",
 };
 
 /** How long to wait for the first report, in milliseconds. */
@@ -58,7 +60,7 @@ export async function createObserver(options: ObserverOptions): Promise<Observer
   const renewal = credentials === undefined ? null : new Renewal(credentials);
 
   const names = new Names(all.map(([name]) => name));
-  const { report } = errorsOf(given.onError);
+  const { report } = errorsOf(given);
   const nobody: ProcessId = 0;
   const announcer = new Announcer<AbortSignal>(nobody, () => new AbortController(), report);
   const observer = new Observer(announcer, () => {

@@ -12,6 +12,7 @@ import { isBullyMessage } from "../../algorithms/bully/index.ts";
 import { bullyModel } from "../../algorithms/bully/model.ts";
 import { isLeaseMessage } from "../../algorithms/lease/index.ts";
 import { leaseModel } from "../../algorithms/lease/model.ts";
+import { bargains, findBargain } from "../needs.ts";
 import { Names } from "../portable/names.ts";
 import { chooseTickPolicy, Ticks } from "../portable/ticks.ts";
 import { createElector, type DefaultElectorOptions, type Elector, type HostError } from "./index.ts";
@@ -37,11 +38,11 @@ async function prepareCluster(size: number, shared: object) {
 
 test.each(Object.values(registry).map(({ model }) => [model.protocol.name, model] as const))(
   "%s mixes ticks only if it claims one leader without clocks, and only refuses if it does so in a partition",
-  (name, { claims, parameters }) => {
+  (name, { claims }) => {
     const main = claims.filter((claim) => [atMostOneLeads().name, oneLeaderPerEpoch().name].includes(claim.name));
     const isSafe = (...hazards: readonly ("asynchrony" | "fast clock" | "partition")[]): boolean =>
       main.some((claim) => isClaimed(claim, { hazards, times: 2 }));
-    const policy = chooseTickPolicy(name, parameters ?? null);
+    const policy = chooseTickPolicy(bargains[name]!);
     if (policy === "together") expect(isSafe("asynchrony", "fast clock")).toBe(true);
     else if (policy === "refuse")
       expect(main.every((claim) => isClaimed(claim, { hazards: ["partition"], times: 1 }))).toBe(true);
@@ -53,8 +54,10 @@ test.each(Object.values(registry).map(({ model }) => [model.protocol.name, model
 );
 
 test("Raft with lease reads relies on time, and so may a user's protocol", () => {
-  expect(chooseTickPolicy("raft-production", { leaderLease: true })).toBe("refuse");
-  expect(chooseTickPolicy("mine", null)).toBe("withdraw");
+  const { protocol } = registry["raft-production"]!.model;
+  const cluster = { self: 1, processes: [1], parameters: { priority: {}, leaderLease: true } };
+  expect(chooseTickPolicy(findBargain({ protocol }, cluster))).toBe("refuse");
+  expect(chooseTickPolicy(findBargain({ protocol: { ...protocol, name: "mine" } }, cluster))).toBe("withdraw");
 });
 
 test.each([
@@ -68,7 +71,7 @@ test.each([
 ])("A lease with a tick of %d ms (default: %s) meets the terms %j", (tickMs, isDefault, sent, said) => {
   const cluster = { self: 1, processes: [1, 2], parameters: null };
   const terms = sent && { members: [1, 2], parameters: null, epoch: 1, ...sent };
-  const ticks = new Ticks("lease", cluster, { tickMs, isDefault }, new Names([]));
+  const ticks = new Ticks("lease", bargains["lease"]!, cluster.self, { tickMs, isDefault }, new Names([]));
   const mismatch = ticks.judge(1, { id: 2, incarnation: 1, hasPulse: sent !== null }, terms);
   expect(mismatch?.error?.message ?? null).toEqual(said && expect.stringContaining(said));
 });

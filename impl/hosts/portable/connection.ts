@@ -33,6 +33,10 @@ export interface Party {
   readonly incarnation: number;
   /** How often it sends a sign of life, in milliseconds. */
   readonly beatMs: number;
+  /** Whether messages are delivered however old they are. */
+  readonly takesOld: boolean;
+  /** Whether this process has a reign. */
+  reigns(): boolean;
   /** The configuration of this process. */
   terms(): Terms;
 }
@@ -59,6 +63,8 @@ export interface ConnectionReports {
   /** The other end looks for a twin. Returns the answer, or `null` for none. */
   probed(token: unknown): string | null;
   message(frame: Frame): void;
+  /** The other end has a reign. */
+  reigned(): void;
   /** The transport has thrown. */
   failed(error: unknown): void;
   /** This process has refused something. */
@@ -86,7 +92,8 @@ export class Connection {
   readonly #patience: ReturnType<typeof setTimeout>;
   #token: string | undefined;
   #other: Other | null = null;
-  #greetedAt = 0;
+  /** When this end sent its terms. */
+  #termsAt = 0;
   #hasAgreed = false;
   /** Whether the other end is an observer. */
   #isObserved = false;
@@ -131,7 +138,6 @@ export class Connection {
 
   /** Identifies this process to the other end, which should be the process `to`. */
   greet(to: ProcessId): void {
-    this.#greetedAt = this.#pulse.beat().at;
     this.#send("hello", to, this.#party.protocol, greeting);
   }
 
@@ -209,7 +215,8 @@ export class Connection {
   /** Sends a pulse, and returns the time in it. */
   #sendPulse(other: Other): number {
     const { at, echo } = this.#pulse.beat();
-    this.#send("pulse", other.id, [at, echo]);
+    // Earlier releases refuse a longer content, and ignore the receiver's incarnation in a pulse.
+    this.#send("pulse", other.id, [at, echo], this.#party.reigns() ? 1 : null);
     return at;
   }
 
@@ -252,6 +259,7 @@ export class Connection {
         const beat = beatOf(frame.content);
         if (beat === null) return "garbage";
         this.#pulse.take(beat);
+        if (frame.toIncarnation === 1) this.#reports.reigned();
         this.#answerChallenges();
         return null;
       }
@@ -259,7 +267,8 @@ export class Connection {
         this.#reports.turnedAway(String(frame.content));
         return null;
       default:
-        if (other.hasPulse && this.#pulse.ageMs > this.#silenceMs) this.#reports.refused("too old");
+        if (other.hasPulse && !this.#party.takesOld && this.#pulse.ageMs > this.#silenceMs)
+          this.#reports.refused("too old");
         else this.#reports.message(frame);
         return null;
     }
@@ -271,6 +280,7 @@ export class Connection {
     const refusal = this.#reports.greeted(this, other);
     if (refusal !== null || this.#isClosed) return refusal;
     if (!other.hasPulse) return this.#agree(other, null);
+    this.#termsAt = this.#pulse.beat().at;
     this.#send("terms", id, this.#party.terms());
     return null;
   }
@@ -279,8 +289,8 @@ export class Connection {
     this.#hasAgreed = true;
     this.#token = terms?.token;
     clearTimeout(this.#patience);
-    // All following frames were sent after the other end had read our hello.
-    this.#pulse.take({ at: 0, echo: this.#greetedAt });
+    // The other end sends messages only after it has read our terms. Our hello may have waited for it for seconds.
+    this.#pulse.take({ at: 0, echo: this.#termsAt });
     if (other.hasPulse) this.#sendPulse(other);
     // A process with longer ticks sends signs of life less often.
     this.#silenceMs = silentBeats * Math.max(this.#party.beatMs, terms?.beatMs ?? 0);

@@ -35,7 +35,7 @@ const kinds: Readonly<Record<keyof PortableOptions<Vocabulary>, Kind>> = {
 /**
  * Takes part in an election with other processes over any transport.
  *
- * @returns once this process listens and has read its storage; it boots right after that
+ * @returns once this process listens, and has read its storage or found another program with its id
  * @throws HostError if an option is invalid, or if the storage cannot be read or is damaged
  */
 export function createElector(options: DefaultPortableOptions): Promise<Elector>;
@@ -59,6 +59,7 @@ export async function createElector(unread: DefaultPortableOptions | PortableOpt
   const elector = new Elector(checkOptions(given as GivenOptions, processes.map(String)), {
     transport,
     storage,
+    mayLoadAgain: storage.close === undefined,
     createLog: (report) => (storage.appendLog === undefined ? null : new StoredLog(storage, report)),
   });
   await elector.begin();

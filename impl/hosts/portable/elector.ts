@@ -23,7 +23,7 @@ export class Elector implements Participant<AbortSignal> {
     this.id = checked.id;
     this.#names = checked.names;
     this.#cluster = checked.cluster;
-    this.#member = new Member(checked, services, errorsOf(checked.options.onError));
+    this.#member = new Member(checked, services, errorsOf(checked.options));
     this.#announcer = this.#member.lifecycle.announcer;
   }
 
@@ -117,7 +117,8 @@ export class Elector implements Participant<AbortSignal> {
    * If the algorithm can transfer the lead, another process leads within a tick or two. Otherwise
    * this process behaves as if it had crashed and restarted, which was explored for every algorithm
    * of the kit. It stops at once and stays silent for three times its longest timer, so that the
-   * others elect another leader. Then it boots again.
+   * others elect another leader. Then it boots again. If a restart would harm the algorithm, the
+   * process keeps its state, and leads again unless another one has taken over.
    */
   resign(): void {
     if (this.reign !== null) this.#member.lifecycle.resign();

@@ -1,12 +1,13 @@
-import { HostError } from "../error.ts";
+import { HostError, markPassing } from "../error.ts";
 import type { Caller } from "../known-options.ts";
+import { type WarningOptions, warn } from "../warnings.ts";
 import { runSoon } from "./time.ts";
 
 export { HostError };
 
-/** The errors and warnings about the options of a function. */
+/** The errors about the options of a function. */
 export function describeCaller(name: string): Caller {
-  return { name, fail: (message) => new HostError("option", message), warn: (message) => console.warn(message) };
+  return { name, fail: (message) => new HostError("option", message) };
 }
 
 /** The error for a value that a transport has thrown. */
@@ -21,13 +22,17 @@ export interface Errors {
   report(error: unknown): void;
   /** Gets an error that was not handled anywhere else. */
   fail(error: unknown): void;
+  warn(warning: HostError): void;
 }
 
 /**
  * By default, errors for `report` are printed. Errors for `fail` are thrown, which ends the program
  * unless it handles uncaught exceptions. So is an error that `onError` throws: it never reaches the host.
  */
-export function errorsOf(onError: ((error: unknown) => void) | undefined): Errors {
+export function errorsOf({
+  onError,
+  onWarning,
+}: WarningOptions & { readonly onError?: (error: unknown) => void }): Errors {
   const fail = (error: unknown): void => {
     runSoon(() => {
       throw error;
@@ -35,12 +40,12 @@ export function errorsOf(onError: ((error: unknown) => void) | undefined): Error
   };
   const report = (error: unknown): void => {
     try {
-      (onError ?? console.error)(error);
+      (onError ?? console.error)(markPassing(error));
     } catch (thrown) {
       fail(thrown);
     }
   };
-  return { report, fail: typeof onError === "function" ? report : fail };
+  return { report, fail: typeof onError === "function" ? report : fail, warn: (warning) => warn(onWarning, warning) };
 }
 
 /** The number of messages that `skipRepeats` remembers. */

@@ -4,7 +4,8 @@
  * @module interregnum/hosts/portable
  */
 
-export type { ElectionEvents, Participant, Reign, Work } from "../participant.ts";
+export type { ElectionEvents, LossReason, Participant, Reign, Work } from "../participant.ts";
+export type { WarningOptions } from "../warnings.ts";
 export type { Counters } from "./counters.ts";
 export { createElector, type DefaultPortableOptions, type PortableOptions } from "./create.ts";
 export { Elector } from "./elector.ts";

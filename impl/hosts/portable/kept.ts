@@ -16,6 +16,8 @@ export interface Kept {
   readonly order?: readonly ProcessId[];
   /** The length of the tick in milliseconds; absent in files of the first two releases. */
   readonly tickMs?: number;
+  /** The highest epoch that has had a leader, if the algorithm needs it: see `needs.ts`. */
+  readonly highestEpoch?: number;
   /** Earlier lists of processes, as long as processes with these lists may still take part. */
   readonly former?: readonly (readonly ProcessId[])[];
 }

@@ -4,8 +4,8 @@ import { expect, test } from "vitest";
 import { registry } from "../../../model/catalogue/registry.ts";
 import type { Protocol } from "../../../spec/protocol.ts";
 import { createMemoryCluster } from "../memory/index.ts";
+import { bargains } from "../needs.ts";
 import { numberOf } from "./names.ts";
-import { orderless } from "./order.ts";
 
 test("The number of a name comes from SHA-256, as in the files of earlier releases", () => {
   const names = fc.string({ unit: "binary", maxLength: 150, size: "max" }).map((text) => `n${text}`);
@@ -44,5 +44,9 @@ test("The algorithms that may list their processes in any order are those whose 
     Object.keys(registry)
       .filter((name) => !findsOrderInSteps(name))
       .sort(),
-  ).toEqual(orderless);
+  ).toEqual(
+    Object.keys(bargains)
+      .filter((name) => !bargains[name]!.needs.includes("one order"))
+      .sort(),
+  );
 });

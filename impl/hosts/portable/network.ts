@@ -2,8 +2,9 @@
 import type { Leadership } from "../../../spec/protocol.ts";
 import type { ProcessId } from "../../../spec/vocabulary.ts";
 import { Connection, type ConnectionRefusal, type Other, type Party, silentBeats } from "./connection.ts";
-import { describeTransportError } from "./error.ts";
+import { describeTransportError, HostError } from "./error.ts";
 import { type Frame, formatFrame } from "./frames.ts";
+import { mostCallMs, mostStartMs, waitAtMost } from "./limits.ts";
 import { Link } from "./link.ts";
 import { drawToken, type Names } from "./names.ts";
 import type { Terms } from "./terms.ts";
@@ -15,13 +16,15 @@ import { TwinCheck } from "./twin-check.ts";
 /** The events of the network. */
 export interface NetworkReports {
   meeting(other: ProcessId, incarnation: number): void;
-  /** The connection to another process has ended. */
-  parted(other: ProcessId): void;
+  /** The connection to another process stands, or has ended. */
+  changed(other: ProcessId, isConnected: boolean): void;
   /** Another process has sent its terms; the first release has none. Returns why it is refused, or `null`. */
   agreed(other: Other, terms: Terms | null): ConnectionRefusal | null;
   /** Process `by` has refused this one for this reason. */
   turnedAway(by: ProcessId, why: string): void;
   message(frame: Frame): void;
+  /** Another process has a reign. */
+  reigned(): void;
   refused(why: ConnectionRefusal): void;
   /** Another process answers at the address of this one. */
   foundTwin(): void;
@@ -42,8 +45,12 @@ export interface NetworkOptions {
   readonly tickMs: number;
   /** The configuration of this process. */
   terms(): Omit<Terms, "beatMs">;
+  /** Whether this process has a reign. */
+  reigns(): boolean;
   /** The maximum number of messages that wait for one process. */
   readonly queueMost: number;
+  /** Whether messages are delivered however old they are. */
+  readonly takesOld: boolean;
 }
 
 /** The maximum number of connections whose other end has not identified itself. */
@@ -53,6 +60,10 @@ const mostStrangers = 64;
 const mostObservers = 1_000;
 
 export class Network {
+  /** How old a message may become while it waits, in milliseconds. */
+  readonly mostAgeMs: number;
+  /** How long a process that runs may need to connect to a new one, in milliseconds. It may first have to miss the last one. */
+  readonly meetingMs: number;
   readonly #options: NetworkOptions;
   readonly #reports: NetworkReports;
   /** How often both ends of a connection send a sign of life, in milliseconds. */
@@ -76,10 +87,12 @@ export class Network {
     const { self, others, tickMs, queueMost, cluster, names } = options;
     const retry = { leastMs: Math.max(5, Math.min(250, tickMs / 4)), mostMs: Math.max(20, Math.min(500, 10 * tickMs)) };
     this.#beatMs = computeBeatMs(tickMs);
+    this.mostAgeMs = options.takesOld ? Number.POSITIVE_INFINITY : silentBeats * this.#beatMs;
+    this.meetingMs = (silentBeats + 2) * this.#beatMs + retry.mostMs;
     this.#links = new Map(
       others.map((other) => {
         const dial = other > self ? () => this.#dial(other) : null;
-        return [other, new Link(other, dial, retry, { most: queueMost, mostMs: silentBeats * this.#beatMs })];
+        return [other, new Link(other, dial, retry, { most: queueMost, mostMs: this.mostAgeMs })];
       }),
     );
     this.#twins = new TwinCheck(
@@ -103,18 +116,33 @@ export class Network {
    */
   async listen(): Promise<void> {
     const { transport, self, others, names } = this.#options;
-    await transport.listen({
+    const listening = transport.listen({
       name: names.of(self),
       others: others.map((other) => names.of(other)),
       accept: (channel) => this.#accept(channel),
       report: (error) => this.#reports.failed(error),
       refuse: (why) => this.#reports.refused(why),
     });
+    await waitAtMost(mostStartMs, listening, () => {
+      void this.close();
+      const remedy = "Check that the network can be reached, and start again.";
+      throw new HostError("transport", `the transport's listen has not returned after ${mostStartMs} ms\n${remedy}`);
+    });
+  }
+
+  /** Whether another program may have the name of this process without being refused by the transport. */
+  get mayHaveTwin(): boolean {
+    return this.#options.transport.mayHaveTwin === true;
+  }
+
+  /** Whether the first look for another program with the name of this process has found none. */
+  async isAloneAtFirst(): Promise<boolean> {
+    return !this.mayHaveTwin || (await this.#twins.isAloneAtFirst());
   }
 
   /** Is fulfilled once no other process is known to answer at the address of this one, or the network is closed. */
   async whenAlone(): Promise<void> {
-    if (this.#options.transport.mayHaveTwin === true) await this.#twins.whenAlone();
+    if (this.mayHaveTwin) await this.#twins.whenAlone();
   }
 
   /** Connects to all others as this incarnation, which must already be on the disk. */
@@ -139,7 +167,12 @@ export class Network {
     this.#closing ??= (async () => {
       this.#twins.stop();
       this.rest();
-      await this.#options.transport.close();
+      await waitAtMost(mostCallMs, this.#options.transport.close(), () => {
+        const what = `the transport's close has not returned after ${mostCallMs} ms`;
+        this.#reports.failed(
+          new HostError("transport", `${what}\nThe process has left the election without waiting for it.`),
+        );
+      });
     })().catch((error: unknown) => this.#fail(error));
     await this.#closing;
   }
@@ -171,9 +204,18 @@ export class Network {
   }
 
   #describeParty(incarnation: number): Party {
-    const { cluster, protocol, self, terms } = this.#options;
+    const { cluster, protocol, self, takesOld, reigns, terms } = this.#options;
     const beatMs = this.#beatMs;
-    return { cluster, protocol, self, incarnation, beatMs, terms: () => ({ ...terms(), beatMs, token: this.#token }) };
+    return {
+      cluster,
+      protocol,
+      self,
+      incarnation,
+      beatMs,
+      takesOld,
+      reigns,
+      terms: () => ({ ...terms(), beatMs, token: this.#token }),
+    };
   }
 
   /** The timer waits for arrived data. Otherwise, after a long computation, the others would seem to be silent. */
@@ -226,6 +268,7 @@ export class Network {
     };
     const made: Connection = new Connection(channel, party, {
       greeted: (connection, other) => (closeIfResting() ? null : this.#greeted(connection, channel, expected, other)),
+      reigned: () => this.#reports.reigned(),
       probed: (token) => this.#twins.answer(token),
       failed: (error) => this.#fail(error),
       agreed: (connection, other, terms) => {
@@ -262,7 +305,7 @@ export class Network {
         const link = this.#links.get(other);
         const stood = link?.connection === connection;
         link?.lost(connection);
-        if (stood) this.#reports.parted(other);
+        if (stood) this.#reports.changed(other, false);
       },
     });
     this.#connections.add(made);
@@ -301,6 +344,7 @@ export class Network {
     const admit = (): void => {
       this.#reports.meeting(other.id, other.incarnation);
       link.adopt(connection, other.incarnation);
+      this.#reports.changed(other.id, true);
     };
     // Two programs that start in the same millisecond have the same incarnation.
     const isSame = standing?.other?.incarnation === other.incarnation && standing.token === connection.token;

@@ -7,12 +7,13 @@ import { mostWaitMs } from "../clock.ts";
 import type { Kind } from "../known-options.ts";
 import { findGraceMistake } from "../lifecycle-runner.ts";
 import { restTicks } from "../runner.ts";
+import type { WarningOptions } from "../warnings.ts";
 import { HostError } from "./error.ts";
 import { Names, numberOf } from "./names.ts";
 import { standard } from "./standard.ts";
 
 /** The options of one process of an election that do not depend on its transport and storage. */
-export interface CommonOptions<V extends Vocabulary> {
+export interface CommonOptions<V extends Vocabulary> extends WarningOptions {
   /** The algorithm: a model of this package, or your own. */
   readonly algorithm: Pick<
     Model<V>,
@@ -38,8 +39,8 @@ export interface CommonOptions<V extends Vocabulary> {
   readonly parameters?: V["Parameters"];
   /**
    * The lowest epoch: a whole number of at least 0. By default, a process that has stored nothing
-   * starts with an epoch from the clock, so that epochs grow even if all disks are lost. It is refused
-   * if the algorithm cannot begin there.
+   * starts with an epoch from the clock, so that epochs grow even if all disks are lost. It is ignored, with a
+   * warning, if the algorithm cannot begin there.
    */
   readonly firstEpoch?: number;
   /** The name of the cluster, "interregnum" by default. Processes of other clusters are refused. */
@@ -55,7 +56,7 @@ export interface CommonOptions<V extends Vocabulary> {
    * Gets each error. By default, errors of `lead` and of logs, `no-leader`, `work-stuck` and refusals
    * by other processes are printed.
    * If a listener throws, or if the election cannot continue, for example because the disk is
-   * full, the default is to throw the error, which ends the program.
+   * full, the default is to throw the error, which ends the program. In the last case it has `isFatal: true`.
    */
   readonly onError?: (error: unknown) => void;
 }
@@ -74,6 +75,7 @@ export const commonKinds: Readonly<Record<keyof CommonOptions<Vocabulary> | "id"
   log: "function",
   queueMost: "number",
   onError: "function",
+  onWarning: "function",
 };
 
 /** The options as a program may give them. */

@@ -6,21 +6,14 @@
  */
 import type { Model } from "../../../spec/model.ts";
 import type { Cluster, ProcessId } from "../../../spec/vocabulary.ts";
-
-/** The algorithms that treat their processes as a set. A test compares this list with their steps. */
-export const orderless: readonly string[] = [
-  "bully",
-  "garcia-molina",
-  "omni-paxos",
-  "raft",
-  "raft-log",
-  "raft-production",
-  "zookeeper",
-];
+import { findBuiltIn } from "../needs.ts";
 
 /** Whether two processes could list these processes differently, and then disagree about their parts. */
 export function dependsOnOrder(protocol: string, processes: readonly ProcessId[]): boolean {
-  return !orderless.includes(protocol) && processes.filter((process) => process >= 2 ** 32 - 1).length > 1;
+  return (
+    (findBuiltIn(protocol)?.needs.includes("one order") ?? true) &&
+    processes.filter((process) => process >= 2 ** 32 - 1).length > 1
+  );
 }
 
 /** The cluster in the order of the model, if it has its own, such as that of a ring. */

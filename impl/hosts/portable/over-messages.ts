@@ -5,13 +5,15 @@
  * Each end of a channel has an identifier, and numbers its packets. A packet that arrives after a later one is
  * dropped. The first packet is repeated until another end answers, since its receiver may not listen yet.
  */
+import { isPromise } from "../duty.ts";
 import { describeTransportError } from "./error.ts";
+import { mostCallMs } from "./limits.ts";
 import { drawToken } from "./names.ts";
 import type { Channel, ChannelListener, Transport, TransportHost } from "./transport.ts";
 
 /** A network that carries texts between processes, such as a WebSocket or a message broker. */
 export interface Messages {
-  /** Sends a text to the process with this name, or to all. It may get lost. Errors go to `onError`. */
+  /** Sends a text to the process with this name, or to all. It may get lost. Errors go to `onError`, also a wait of 10 seconds. */
   send(to: string, text: string): unknown;
   /** Calls `receive` with each text for this process. Returns a function that ends this. */
   listen(receive: (text: string) => void): (() => unknown) | Promise<() => unknown>;
@@ -38,12 +40,28 @@ export function overMessages(messages: Messages): Transport {
   let host: TransportHost | null = null;
   let stop: () => unknown = () => {};
   let count = 0;
+  /** The calls of `send` that have not returned, the oldest first. */
+  const sending = new Set<{ readonly sinceMs: number }>();
 
   async function post(packet: Packet): Promise<void> {
+    const call = { sinceMs: performance.now() };
     try {
-      await messages.send(packet[1], JSON.stringify(packet));
+      const sent = messages.send(packet[1], JSON.stringify(packet));
+      if (isPromise(sent)) sending.add(call);
+      reportHanging(call.sinceMs);
+      await sent;
     } catch (error) {
       host?.report(describeTransportError(error));
+    }
+    sending.delete(call);
+  }
+
+  /** Nothing waits for `send`, so it needs no timer: a process that is not connected keeps sending. */
+  function reportHanging(nowMs: number): void {
+    for (const call of sending) {
+      if (nowMs - call.sinceMs < mostCallMs) return;
+      sending.delete(call);
+      host?.report(describeTransportError(new Error(`send has not returned after ${mostCallMs} ms`)));
     }
   }
 
@@ -76,6 +94,8 @@ export function overMessages(messages: Messages): Transport {
       host = given;
       // A network in memory may call this within `send`.
       stop = await messages.listen((text) => queueMicrotask(() => take(parsePacket(text))));
+      // The host has given up waiting.
+      if (host !== given) await stop();
     },
     connect: (to) => createEnd(to, null),
     async close() {

@@ -322,8 +322,6 @@ test.each([
   ["option", { processes: ["b"] }, /id is a, and processes names b/],
   ["option", { transport: undefined }, /transport lacks listen, connect or close/],
   ["option", { storage: {} }, /storage lacks load or save/],
-  ["option", { ...pickAlgorithm("viewstamped"), firstEpoch: 1000 }, /firstEpoch is 1000, and viewstamped cannot begin/],
-  ["option", { ...pickAlgorithm("omni-paxos"), firstEpoch: 1000 }, /firstEpoch is 1000, and omni-paxos cannot begin/],
   ["disk-damaged", { storage: { ...createMemoryStorage(), text: "{}" } }, /the storage of process a is damaged/],
   ["disk-unreadable", { storage: { ...createMemoryStorage(), load: () => ({}) } }, /returns no string/],
   ["disk-unreadable", { storage: { ...createMemoryStorage(), load: () => JSON.parse("{") } }, /cannot be read/],

@@ -34,7 +34,8 @@ export class Pulse {
   /** A pulse arrived. */
   take({ at, echo }: Beat): void {
     this.#theirs = at;
-    this.#echo = echo;
+    // The first pulse of the other end has not heard ours yet.
+    this.#echo = Math.max(this.#echo, echo);
   }
 
   /** Whether the other end has sent something after it received our time `at`. */

@@ -1,10 +1,19 @@
 /** What the host needs of a disk. */
 
-/** Keeps one short text for one process: its votes. No other process may use it. */
+/**
+ * Keeps one short text for one process: its votes. Only that process may use it, and the program that replaces it.
+ *
+ * @remarks
+ * If a call has not returned after 10 seconds, `onError` gets an error, and the process takes no part until it does.
+ */
 export interface Storage {
   /** What error messages call it, such as the path of a file. */
   readonly name?: string;
-  /** The text that was saved last; `null` if there is none. It is called once. If it throws, `createElector` does. */
+  /**
+   * The text that was saved last, also by another program; `null` if there is none. If it throws at the start, or takes
+   * 25 seconds, `createElector` throws. It is called again if a program with the same id may have saved since; with a
+   * `close`, only if this process has taken part and then met such a program.
+   */
   load(): string | null | Promise<string | null>;
   /**
    * Replaces the text as a whole, and returns once it survives a crash. Calls do not overlap. If it throws, the process

@@ -17,6 +17,8 @@ export interface Terms {
   readonly order?: readonly ProcessId[];
   /** The shorter list to which the sender changes once enough others can follow: see `Shrink`. */
   readonly next?: readonly ProcessId[];
+  /** The highest epoch that has had a leader, if the algorithm needs it: see `needs.ts`. */
+  readonly highestEpoch?: number;
   /** Tells two programs apart that have the same number and the same incarnation. */
   readonly token?: string;
 }
@@ -28,7 +30,7 @@ type Setup = Pick<Terms, "members" | "parameters" | "order">;
 export function termsOf(content: unknown): Terms | null {
   if (typeof content !== "object" || content === null) return null;
   const given = content as Partial<Record<keyof Terms, unknown>>;
-  const { members, parameters = null, epoch, beatMs, tickMs, order, next, token } = given;
+  const { members, parameters = null, epoch, beatMs, tickMs, order, next, highestEpoch, token } = given;
   const isBeat = Number.isSafeInteger(beatMs) && (beatMs as number) >= 1;
   if (!isList(members) || !isBeat || !(epoch === null || Number.isSafeInteger(epoch))) return null;
   return {
@@ -39,6 +41,7 @@ export function termsOf(content: unknown): Terms | null {
     ...(typeof tickMs === "number" && tickMs > 0 ? { tickMs } : {}),
     ...(isList(order) ? { order } : {}),
     ...(isList(next) ? { next } : {}),
+    ...(Number.isSafeInteger(highestEpoch) ? { highestEpoch: highestEpoch as number } : {}),
     ...(typeof token === "string" ? { token } : {}),
   };
 }

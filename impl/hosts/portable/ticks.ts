@@ -2,7 +2,8 @@
  * Decides whether processes with different ticks take part in an election together. To an algorithm,
  * a shorter tick is a fast clock, so this depends on whether its safety relies on time.
  */
-import type { Cluster } from "../../../spec/vocabulary.ts";
+import type { ProcessId } from "../../../spec/vocabulary.ts";
+import type { Bargain } from "../needs.ts";
 import type { Other } from "./connection.ts";
 import { HostError } from "./error.ts";
 import type { Names } from "./names.ts";
@@ -11,35 +12,13 @@ import type { Terms } from "./terms.ts";
 /** The default tick of the first release, which sends no terms. */
 const firstDefaultMs = 50;
 
-/** The algorithms that are safe with clocks of any speed. A test compares this list with their claims. */
-const timeless: readonly string[] = [
-  "chang-roberts",
-  "dolev-klawe-rodeh",
-  "hirschberg-sinclair",
-  "invitation",
-  "itai-rodeh",
-  "lelann",
-  "omni-paxos",
-  "paxos",
-  "raft",
-  "raft-log",
-  "raft-production",
-  "synod",
-  "viewstamped",
-  "zookeeper",
-];
-
-/** The algorithms that rely on time, but are safe in a partition. */
-const leases: readonly string[] = ["lease", "raft-production", "record-lease"];
-
 /**
  * What processes with different ticks do. They work together, or they refuse each other. If each side
  * could then elect a leader, one of them also withdraws. That includes the protocols of users.
  */
-export function chooseTickPolicy(protocol: string, parameters: unknown): "together" | "refuse" | "withdraw" {
-  const hasLease = Boolean((parameters as { readonly leaderLease?: unknown } | null)?.leaderLease);
-  if (timeless.includes(protocol) && !hasLease) return "together";
-  return leases.includes(protocol) ? "refuse" : "withdraw";
+export function chooseTickPolicy({ needs }: Bargain): "together" | "refuse" | "withdraw" {
+  if (needs.includes("answers in time")) return "withdraw";
+  return needs.includes("equal ticks") ? "refuse" : "together";
 }
 
 /** How often a process sends a sign of life. With a shorter beat, a busy program would look like one that has ended. */
@@ -70,9 +49,9 @@ export class Ticks {
   /** The last message about each other process. */
   readonly #reported: Map<number, string> = new Map();
 
-  constructor(protocol: string, { self, parameters }: Cluster, own: Tick, names: Names) {
+  constructor(protocol: string, bargain: Bargain, self: ProcessId, own: Tick, names: Names) {
     this.#protocol = protocol;
-    this.#policy = chooseTickPolicy(protocol, parameters);
+    this.#policy = chooseTickPolicy(bargain);
     this.#self = names.of(self);
     this.#own = own;
     this.#names = names;

@@ -51,6 +51,7 @@ export class TwinCheck {
   /** Is fulfilled by `release`; `null` if nobody waits. */
   #alone: Promise<void> | null = null;
   #resolve: () => void = () => {};
+  #foundFirst: () => void = () => {};
 
   constructor(asker: Asker, services: Services) {
     this.#asker = asker;
@@ -64,6 +65,14 @@ export class TwinCheck {
     this.#alone = alone;
     if (this.#state === "new") this.#probe();
     return alone;
+  }
+
+  /** Begins the check, and says whether the first probe has found no twin. */
+  isAloneAtFirst(): Promise<boolean> {
+    return new Promise((resolve) => {
+      this.#foundFirst = () => resolve(false);
+      void this.whenAlone().then(() => resolve(true));
+    });
   }
 
   /** The answer to a probe. A process that has given way is silent between its own probes, or both would wait forever. */
@@ -124,8 +133,9 @@ export class TwinCheck {
     const ms =
       answer === "twin" ? mostPauseMs * Math.random() : Math.min(mostPauseMs, leastPauseMs * 1.1 ** this.#unanswered);
     if (answer !== "self") this.#cancel = hostTime.wait(ms, () => this.#probe());
-    if (answer === "twin") this.#services.found();
-    else this.#release();
+    if (answer !== "twin") return void this.#release();
+    this.#foundFirst();
+    this.#services.found();
   }
 
   #release(): void {

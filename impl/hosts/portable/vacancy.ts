@@ -1,23 +1,46 @@
-import type { ProcessId } from "../../../spec/vocabulary.ts";
+/** Why a process knows no leader. */
+import type { Cluster, ProcessId } from "../../../spec/vocabulary.ts";
+import { type Bargain, explainLack } from "../needs.ts";
 import type { Names } from "./names.ts";
+
+/** What a process knows of its election. */
+export interface Outlook {
+  readonly protocol: string;
+  readonly bargain: Bargain;
+  readonly cluster: Cluster;
+  readonly connected: readonly ProcessId[];
+  readonly names: Names;
+}
+
+/** The processes without which nobody can be elected, in words; `null` if enough are connected. */
+export function describeMissing({ bargain: { needs }, cluster, connected, names }: Outlook): string | null {
+  const { self, processes } = cluster;
+  const missing = processes.filter((other) => other !== self && !connected.includes(other));
+  if (missing.length === 0) return null;
+  const lack = `it has no connection to process ${missing.map((other) => names.of(other)).join(", ")}`;
+  if (needs.includes("every message")) return `${lack}, and the algorithm needs all`;
+  if (!needs.includes("first process"))
+    return 2 * missing.length < processes.length ? null : `${lack}, and so no majority`;
+  if (missing.includes(processes[0]!)) return `${lack}, and nobody leads without process ${names.of(processes[0]!)}`;
+  return self === processes[0] && connected.length === 0 ? `${lack}, and never leads itself` : null;
+}
 
 /**
  * The likely reason why no process leads, a line break, and the remedy.
  *
+ * @param hasMet - whether this process has ever been connected to enough others
  * @param refusal - the last error between this process and another one, with its remedy; empty if there was none
  */
-export function explainVacancy(
-  others: readonly ProcessId[],
-  connected: readonly ProcessId[],
-  names: Names,
-  refusal: string,
-): string {
-  const missing = others.filter((other) => !connected.includes(other));
-  if (missing.length === 0 || 2 * (connected.length + 1) > others.length + 1) {
+export function explainVacancy(outlook: Outlook, hasMet: boolean, refusal: string): string {
+  const missing = describeMissing(outlook);
+  const { protocol, bargain } = outlook;
+  const isLack = missing === null || (hasMet && bargain.lacks.includes("failover"));
+  const lack = isLack ? explainLack(protocol, bargain) : null;
+  if (lack !== null) return lack;
+  if (missing === null) {
     return "it reaches a majority, but elections do not succeed\nRaise tickMs if the network, the disks or the programs are slow, and check that the others reach each other.";
   }
-  const lack = `it has no connection to process ${missing.map((other) => names.of(other)).join(", ")}, and so no majority`;
   return refusal === ""
-    ? `${lack}\nStart these processes, and check their addresses, firewalls, cluster names, algorithms and credentials.`
-    : `${lack}. The last error was: ${refusal}`;
+    ? `${missing}\nStart these processes, and check their addresses, firewalls, cluster names, algorithms and credentials.`
+    : `${missing}. The last error was: ${refusal}`;
 }

@@ -1,15 +1,11 @@
 /** What all adapters need: checks of their arguments, and errors that are fit for a log. */
 import { mostWaitMs } from "../clock.ts";
-import { type Kind, nearest, readOptions } from "../known-options.ts";
+import { type Kind, readOptions } from "../known-options.ts";
 import { describeCaller, HostError } from "../portable/error.ts";
 import type { Store } from "./store.ts";
 
-/** Words that say where a record is kept. */
-const places = ["table", "schema", "prefix", "path", "namespace", "collection", "bucket", "container"];
-
 /**
- * Returns the options of an adapter. An unknown option gets a warning, as in all hosts. A misspelt
- * place, such as `tabel`, is refused: the process would join another election than was meant.
+ * Returns the options of an adapter. An unknown option gets a warning, as in all hosts.
  *
  * @throws HostError `option`
  */
@@ -18,13 +14,6 @@ export function readAdapterOptions<Options extends object>(
   given: Options,
   known: Readonly<Record<keyof Options, Kind>>,
 ): Options {
-  const names = Object.keys(known);
-  for (const name of Object.keys(Object(given))) {
-    const place = names.includes(name) ? null : nearest(name, places);
-    // `schemas` and `dbPath` are words of their own, which a whole configuration may have.
-    if (place === null || name.toLowerCase().includes(place) || name[0] !== place[0]) continue;
-    throw new HostError("option", `${adapter}: there is no option ${name}\nThe options are ${names.join(", ")}.`);
-  }
   const options = readOptions(given, known, describeCaller(adapter));
   const { timeoutMs = 0 } = options as { readonly timeoutMs?: number };
   if (timeoutMs >= 0) return options;

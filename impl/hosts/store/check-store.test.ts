@@ -58,7 +58,6 @@ const pool = { query: () => Promise.reject() };
 
 test.each<[() => unknown, string]>([
   [() => postgres((() => {}) as never), "postgres: the client has no query()"],
-  [() => postgres(pool, { shema: "app" } as never), "there is no option shema"],
   [() => postgres(pool, { table: "" }), 'table is ""'],
   [() => postgres(pool, { timeoutMs: "soon" as never }), 'timeoutMs is "soon"'],
   [() => redis(Promise.resolve() as never), "must be awaited"],

@@ -55,11 +55,11 @@ export class StoreElector implements Participant<AbortSignal> {
   /** @internal */
   constructor(options: StoreElectorOptions) {
     this.#options = checkedOptions(options, "createStoreElector");
-    const { store, name, label, graceMs, onError } = this.#options;
+    const { store, name, label, graceMs, onError, onWarning } = this.#options;
     this.identity = identityOf(label);
     this.#id = numberOf(this.identity);
     this.#cluster = { self: this.#id, processes: [storeId, this.#id], parameters: { versions: 2 ** 31 } };
-    this.#questions = new Questions(store, name, this.#ms("lease"), onError);
+    this.#questions = new Questions(store, name, this.#ms("lease"), this.#options);
     this.#lifecycle = new Lifecycle({
       self: this.#id,
       graceMs,
@@ -74,7 +74,8 @@ export class StoreElector implements Participant<AbortSignal> {
       explainVacancy: () => explainVacancy(this.#questions.failure),
       fail: onError,
       report: onError,
-      warn: onError,
+      complain: onError,
+      warn: onWarning,
     });
     this.#announcer = this.#lifecycle.announcer;
     this.#runner = new Runner(this.#protocol, this.#cluster, {

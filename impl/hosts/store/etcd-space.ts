@@ -16,6 +16,8 @@ const pauseMs = 2_000;
 const remedy = "Start etcd with --auto-compaction-retention=1h, or run etcdctl compact regularly.";
 
 export class EtcdSpace {
+  /** The last warning, if there was one. */
+  readonly warnings: Error[] = [];
   readonly #gateway: EtcdGateway;
   /** The number of writes until the next measurement. */
   #left = 0;
@@ -33,7 +35,7 @@ export class EtcdSpace {
    * Counts writes that are about to be sent.
    *
    * @param perRevision - how many of them share a revision
-   * @throws HostError `store` if they must not be sent. The warning is thrown once, and costs one renewal
+   * @throws HostError `store` if they must not be sent.
    */
   admit(writes: number, perRevision: number): void {
     const isFull = this.#share >= stopAt;
@@ -44,7 +46,9 @@ export class EtcdSpace {
     const what = isFull
       ? `${100 * stopAt}% of its quota, so elections write no more, and leave the rest to other programs`
       : `${100 * warnAt}% of its quota, and elections will stop at ${100 * stopAt}%`;
-    throw new HostError("store", `etcd keeps each renewal in its history, and has used ${what}\n${remedy}`);
+    const error = new HostError("store", `etcd keeps each renewal in its history, and has used ${what}\n${remedy}`);
+    if (isFull) throw error;
+    this.warnings[0] = error;
   }
 
   close(): void {

@@ -53,15 +53,17 @@ const perTransaction = 64;
 export function etcd(given: EtcdOptions): Store {
   const { prefix = "interregnum/", ...options } = readAdapterOptions("etcd", given, kinds);
   const gateway = new EtcdGateway(options);
-  const make = (): Store => gatherRequests(makeBatches(gateway), { size: 4 * perTransaction });
+  const make = (): Store => {
+    const space = new EtcdSpace(gateway);
+    return { ...gatherRequests(makeBatches(gateway, space), { size: 4 * perTransaction }), warnings: space.warnings };
+  };
   // A program may change its object of headers later, to renew a token. So that object is not shared.
   const { headers, fetch: send = fetch, url, user, password } = options;
   const owner = headers === undefined ? send : options.fetch === undefined ? headers : gateway;
   return shareStore(owner, ["etcd", url, user, password], make, (election) => prefix + election);
 }
 
-function makeBatches(gateway: EtcdGateway): BatchStore {
-  const space = new EtcdSpace(gateway);
+function makeBatches(gateway: EtcdGateway, space: EtcdSpace): BatchStore {
   /** The version and epoch of the last write, for each record that this process holds. */
   const held = new Map<string, string>();
   const transact = (transaction: object, signal: AbortSignal): Promise<TransactionAnswer> =>

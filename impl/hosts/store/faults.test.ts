@@ -152,8 +152,12 @@ test("Elections that began at any time share one round trip per tick, and the la
 
 test("A store may have its own default tick, and warnings, which one process gets once", async () => {
   const store = Object.assign(new Memory(), { defaultTickMs: 200, warnings: [new Error("a risk")] });
-  await join(store, { tickMs: undefined as never });
-  await join(store);
+  const onWarning = vi.fn();
+  await join(store, { tickMs: undefined as never, onWarning });
+  await join(store, { onWarning });
   await pass(5);
-  expect([store.record?.leaseMs, errors]).toEqual([1_200, ["Error: a risk"]]);
+  expect([store.record?.leaseMs, errors]).toEqual([1_200, []]);
+  expect(onWarning.mock.calls).toEqual([
+    [expect.objectContaining({ code: "store", message: "a risk", isFatal: false })],
+  ]);
 });

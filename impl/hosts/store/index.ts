@@ -6,8 +6,9 @@
  */
 export type { Address } from "../node/addresses.ts";
 export type { Observer } from "../observer.ts";
-export type { ElectionEvents, Participant, Reign, Work } from "../participant.ts";
+export type { ElectionEvents, LossReason, Participant, Reign, Work } from "../participant.ts";
 export { HostError } from "../portable/error.ts";
+export type { WarningOptions } from "../warnings.ts";
 export {
   type AzureAnswer,
   type AzureBlob,

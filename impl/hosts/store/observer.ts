@@ -19,8 +19,8 @@ const patienceTicks = 6;
  * @throws HostError `option` if an option is wrong
  */
 export async function createStoreObserver(options: StoreObserverOptions): Promise<Observer<AbortSignal>> {
-  const { store, name, tickMs, onError } = checkedOptions(options, "createStoreObserver");
-  const questions = new Questions(store, name, patienceTicks * tickMs, onError);
+  const { store, name, tickMs, onError, onWarning } = checkedOptions(options, "createStoreObserver");
+  const questions = new Questions(store, name, patienceTicks * tickMs, { onError, onWarning });
   let timeout: NodeJS.Timeout | undefined;
   let isClosed = false;
   const announcer = new Announcer<AbortSignal>(storeId, () => new AbortController(), onError);

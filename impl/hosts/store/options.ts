@@ -2,10 +2,11 @@ import { hostname } from "node:os";
 import { type Kind, readOptions } from "../known-options.ts";
 import { findGraceMistake } from "../lifecycle-runner.ts";
 import { describeCaller, errorsOf, HostError } from "../portable/error.ts";
+import type { WarningOptions } from "../warnings.ts";
 import type { Store } from "./store.ts";
 
 /** The options of a process in an election over a store. */
-export interface StoreElectorOptions {
+export interface StoreElectorOptions extends WarningOptions {
   /** The adapter of the store: `postgres(pool)`, `redis(client)` and so on, or your own. */
   readonly store: Store;
   /** The name of the election, not empty. Processes with the same name and store have one leader. */
@@ -53,6 +54,7 @@ const observerKinds: Readonly<Record<keyof StoreObserverOptions, Kind>> = {
   name: "string",
   tickMs: "number",
   onError: "function",
+  onWarning: "function",
 };
 
 const kinds: Readonly<Record<keyof StoreElectorOptions, Kind>> = {
@@ -74,7 +76,7 @@ export function checkedOptions(
   const fail = (what: string): HostError => new HostError("option", `${of}: ${what}`);
   const options = readOptions(given, of === "createStoreElector" ? kinds : observerKinds, describeCaller(of));
   const { store, name, tickMs = store?.defaultTickMs ?? 350, label = hostname(), firstEpoch } = options;
-  const { onError = (error: unknown) => console.error(error) } = options;
+  const { report, warn } = errorsOf(options);
   if (typeof store?.read !== "function" || typeof store.write !== "function") {
     throw fail("store has no functions read and write\nGive postgres(pool), redis(client) or another store.");
   }
@@ -101,7 +103,8 @@ export function checkedOptions(
     tickMs,
     graceMs,
     label,
-    onError: errorsOf(onError).report,
+    onError: report,
+    onWarning: warn,
     ...(firstEpoch === undefined ? {} : { firstEpoch }),
   };
 }

@@ -33,6 +33,7 @@ interface Pool {
     verify?(client: Client, done: (error?: unknown) => void): void;
   };
   emit?(event: string, ...values: unknown[]): unknown;
+  listenerCount?(event: string): number;
 }
 
 /** How to create a connection, and how to prepare it after its login. */
@@ -49,12 +50,20 @@ export function listSecrets(pool: object): readonly unknown[] {
   return [(pool as Pool).options?.password, (pool as Client).password];
 }
 
+/** Whether a pool has hooks, in which a program can choose its schema. */
+export function hasHooks(pool: object): boolean {
+  const { Client, options } = pool as Pool;
+  const hasListener = ["connect", "acquire"].some((event) => ((pool as Pool).listenerCount?.(event) ?? 0) > 0);
+  return Client !== undefined && (hasListener || (options?.onConnect ?? options?.verify) !== undefined);
+}
+
 /**
  * Opens connections like those of a pool or client; `null` if it does not expose its settings.
  *
  * @param marker - the beginning of all statements that are sent over them
+ * @param runsHooks - whether the hooks of a pool run on them
  */
-export function findConnector(pool: object, marker: string): Connector<Client> | null {
+export function findConnector(pool: object, marker: string, runsHooks: boolean): Connector<Client> | null {
   const recipe = copyPool(pool) ?? copyClient(pool as Client);
   if (recipe === null) return null;
   /** The backend of the last connection that broke, until it is known to be gone. */
@@ -71,7 +80,7 @@ export function findConnector(pool: object, marker: string): Connector<Client> |
         if (leftover !== null) await terminate(client, leftover, marker);
         signal.throwIfAborted();
         leftover = null;
-        await recipe.prepare(client);
+        if (runsHooks) await recipe.prepare(client);
       };
       try {
         await untilAborted(logIn(), signal);

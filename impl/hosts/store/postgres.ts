@@ -1,7 +1,8 @@
 import { HostError } from "../portable/error.ts";
 import { checkClient, codeOf, readAdapterOptions } from "./adapter.ts";
+import { respectEarlierPlace } from "./earlier-place.ts";
 import { OwnConnection } from "./own-connection.ts";
-import { findConnector, listSecrets } from "./postgres-connection.ts";
+import { findConnector, hasHooks, listSecrets } from "./postgres-connection.ts";
 import { createPostgresStore, type PostgresLink, type PostgresTableOptions } from "./postgres-sql.ts";
 import type { Store } from "./store.ts";
 
@@ -47,9 +48,19 @@ const kinds = { table: "string", create: "boolean", ownConnection: "boolean", ti
 export function postgres(pool: PostgresPool, options: PostgresOptions = {}): Store {
   checkClient("postgres", pool, ["query"], "Give a Pool of the package pg.");
   const { ownConnection = true, ...others } = readAdapterOptions("postgres", options, kinds);
-  const makeLink = (marker: string): PostgresLink =>
-    (ownConnection ? linkBeside(pool, marker, others.timeoutMs) : null) ?? linkThrough(pool);
-  return createPostgresStore(pool, makeLink, others, `own: ${ownConnection}`);
+  const open = (runsHooks: boolean, more: PostgresTableOptions = {}): Store => {
+    const makeLink = (marker: string): PostgresLink =>
+      (ownConnection ? linkBeside(pool, marker, others.timeoutMs, runsHooks) : null) ?? linkThrough(pool);
+    return createPostgresStore(pool, makeLink, { ...others, ...more }, `own: ${ownConnection}, hooks: ${runsHooks}`);
+  };
+  if (!ownConnection || others.table?.includes(".") === true) return open(true);
+  return respectEarlierPlace(open(true), {
+    open: () => (hasHooks(pool) ? open(false, { create: false }) : null),
+    // The table is missing, is not allowed, or is another one.
+    isUnused: ({ cause, message }) => /^(42|3F)/.test(codeOf(cause)) || /^the table .* does not exist/s.test(message),
+    words: "the table that a connection finds without the hooks of the pool",
+    remedy: "name your schema in the option table, such as app.interregnum_elections",
+  });
 }
 
 /** Sends statements through the pool or client itself. */
@@ -74,8 +85,13 @@ function linkThrough(pool: PostgresPool): PostgresLink {
 }
 
 /** Sends statements over a connection with the settings of the pool; `null` if it does not expose them. */
-function linkBeside(pool: PostgresPool, marker: string, timeoutMs: number | undefined): PostgresLink | null {
-  const connector = findConnector(pool, marker);
+function linkBeside(
+  pool: PostgresPool,
+  marker: string,
+  timeoutMs: number | undefined,
+  runsHooks: boolean,
+): PostgresLink | null {
+  const connector = findConnector(pool, marker, runsHooks);
   if (connector === null) return null;
   const [own, through] = [new OwnConnection(connector, timeoutMs), linkThrough(pool)];
   /** Whether the database accepts no more connections. The pool may still have one. */

@@ -15,7 +15,7 @@ const mostUses = 7;
 /** The most different errors that are reported in one outage. */
 const mostReported = 10;
 
-/** The warnings of stores that an `onError` has got. */
+/** The warnings of stores that an `onWarning` has got. */
 const passedWarnings = new WeakSet<Error>();
 
 /** The milliseconds until the next tick begins. All elections of a process with this tick agree on it. */
@@ -23,11 +23,17 @@ export function measureToBeat(tickMs: number): number {
   return tickMs - (hostTime.steadyMs() % tickMs);
 }
 
+interface Listeners {
+  /** Gets errors of the store. Each kind is reported once, until all has worked for ten times `patienceMs`. */
+  onError(error: unknown): void;
+  onWarning(warning: HostError): void;
+}
+
 export class Questions {
   readonly #store: Store;
   readonly #election: string;
   readonly #patienceMs: number;
-  readonly #fail: (error: unknown) => void;
+  readonly #listeners: Listeners;
   /** The functions that cancel waiting requests. */
   readonly #waiting: Set<() => void> = new Set();
   /** The controller of a request that was answered. With many elections, new ones would cost much time. */
@@ -44,15 +50,12 @@ export class Questions {
   #lostEpoch: number | null = null;
   #isClosed = false;
 
-  /**
-   * @param patienceMs - the time after which an answer is too late
-   * @param fail - gets errors of the store; each kind is reported once, until all has worked for ten such times
-   */
-  constructor(store: Store, election: string, patienceMs: number, fail: (error: unknown) => void) {
+  /** @param patienceMs - the time after which an answer is too late */
+  constructor(store: Store, election: string, patienceMs: number, listeners: Listeners) {
     this.#store = store;
     this.#election = election;
     this.#patienceMs = patienceMs;
-    this.#fail = fail;
+    this.#listeners = listeners;
     store.retain?.();
   }
 
@@ -162,7 +165,9 @@ export class Questions {
     for (const warning of warnings) {
       if (!(warning instanceof Error) || passedWarnings.has(warning)) continue;
       passedWarnings.add(warning);
-      this.#fail(warning);
+      this.#listeners.onWarning(
+        warning instanceof HostError ? warning : new HostError("store", warning.message, { cause: warning }),
+      );
     }
   }
 
@@ -187,6 +192,6 @@ export class Questions {
     this.#failedAtMs = hostTime.steadyMs();
     if (this.#reported.has(kind) || this.#reported.size >= mostReported) return;
     this.#reported.add(kind);
-    this.#fail(error);
+    this.#listeners.onError(error);
   }
 }

@@ -45,6 +45,11 @@ export function findDatabase(client: object): number | undefined {
   return (client as Client).condition?.select ?? (client as Client).options?.db;
 }
 
+/** The database in the options of a client of `ioredis`. */
+export function findFirstDatabase(client: object): number {
+  return Number((client as Client).options?.db ?? 0);
+}
+
 /** Whether an error is a reply that another connection would get, too. A server that has become a replica is left. */
 export function isReply(error: unknown): boolean {
   return /^(NOPERM|OOM|MISCONF|NOREPLICAS|BUSY|WRONGTYPE)\b/.test(String((error as Error | null)?.message));

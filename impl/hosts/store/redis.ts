@@ -1,7 +1,15 @@
 import { randomUUID } from "node:crypto";
 import { checkClient, describeFailure, readAdapterOptions, shareStore } from "./adapter.ts";
 import { type BatchStore, gatherRequests } from "./batches.ts";
-import { findDatabase, isReply, linkBeside, listSecrets, type RedisLink } from "./redis-connection.ts";
+import { respectEarlierPlace } from "./earlier-place.ts";
+import {
+  findDatabase,
+  findFirstDatabase,
+  isReply,
+  linkBeside,
+  listSecrets,
+  type RedisLink,
+} from "./redis-connection.ts";
 import { describeForeignRecord, type Store } from "./store.ts";
 
 /** The methods of a client of the package `ioredis` that are used. */
@@ -89,13 +97,22 @@ const kinds = { prefix: "string", ownConnection: "boolean", timeoutMs: "number" 
 export function redis(client: IoRedisClient | NodeRedisClient, options: RedisOptions = {}): Store {
   checkClient("redis", client, ["eval"], "Give a client of the package ioredis or redis.");
   const { prefix = "interregnum:", ownConnection = true, timeoutMs } = readAdapterOptions("redis", options, kinds);
-  const database = findDatabase(client);
-  const make = (): Store => {
-    const link = (ownConnection ? linkBeside(client, database, timeoutMs) : null) ?? { ask: (use) => use(client) };
-    // A script holds up the server, by some milliseconds at this size.
-    return gatherRequests(makeBatches(client, link), { timeoutMs, size: 1_000 });
+  const open = (database: number | undefined): Store => {
+    const make = (): Store => {
+      const link = (ownConnection ? linkBeside(client, database, timeoutMs) : null) ?? { ask: (use) => use(client) };
+      // A script holds up the server, by some milliseconds at this size.
+      return gatherRequests(makeBatches(client, link), { timeoutMs, size: 1_000 });
+    };
+    return shareStore(client, ["redis", ownConnection, database, timeoutMs], make, (election) => prefix + election);
   };
-  return shareStore(client, ["redis", ownConnection, database, timeoutMs], make, (election) => prefix + election);
+  const [database, first] = [findDatabase(client), findFirstDatabase(client)];
+  if (!ownConnection || Number(database ?? first) === first) return open(database);
+  return respectEarlierPlace(open(database), {
+    open: () => open(first),
+    isUnused: ({ message }) => /NOPERM|select|DB index/i.test(message.split("\n")[0]!),
+    words: `the database ${first} of Redis`,
+    remedy: `give the client the option db: ${database} instead of calling select`,
+  });
 }
 
 function makeBatches(client: object, link: RedisLink<IoRedisClient | NodeRedisClient>): BatchStore {

@@ -56,7 +56,7 @@ export interface Store {
    * such a record continues with an epoch from the clock.
    */
   readonly othersCreateRecords?: boolean;
-  /** Risks that the store has noticed, and that do not stop an election. Each goes to one `onError`, once. */
+  /** Risks that the store has noticed, and that do not stop an election. Each goes to one `onWarning`, once. */
   readonly warnings?: readonly Error[];
   /** Each elector or observer calls this once when it starts, so that a store can count its users. */
   retain?(): void;

@@ -58,15 +58,21 @@ const claims: readonly Claim<V>[] = [
     ({ owesDelay, armed }) => owesDelay && armed.includes("decline"),
   ),
   claim(
-    "a process with stuck work has no reign, and abstains",
-    ({ works, hasReign, abstains, hasLeft }) => !works.includes("overdue") || hasLeft || (!hasReign && abstains),
-    "a process with stuck work is elected",
-    ({ works, armed }) => works.includes("overdue") && armed.includes("decline"),
+    "a process with stuck work leads only after the others have had their turn, and offers it to them again",
+    ({ works, hasReign, abstains, hasWaited, hasLeft, armed }) =>
+      !works.includes("overdue") ||
+      hasLeft ||
+      (hasWaited ? !hasReign || armed.includes("offer") : !hasReign && abstains),
+    "a process with stuck work leads",
+    ({ works, hasReign }) => works.includes("overdue") && hasReign,
   ),
   claim(
-    "a process competes again after its delay, and when stuck work has ended",
-    ({ abstains, works, armed, hasLeft }) =>
-      !abstains || hasLeft || works.includes("overdue") || armed.includes("rest"),
+    "a process competes again after its delay, and with stuck work when nobody leads",
+    ({ abstains, works, armed, hasLeft, holds, vacancy }) =>
+      !abstains ||
+      hasLeft ||
+      armed.includes("rest") ||
+      (works.includes("overdue") && (holds || vacancy === "none" || armed.includes("turn"))),
     "a process abstains",
     ({ abstains }) => abstains,
   ),

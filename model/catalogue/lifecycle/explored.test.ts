@@ -26,8 +26,8 @@ function expectAllClaims(works: number, counts: { readonly states: number; reado
 }
 
 describe("every claim holds and has its witness, and the naive explorer counts the same states", () => {
-  test("with one work", () => expectAllClaims(1, { states: 273, transitions: 4_095 }));
-  test("with two works", { tags: "long" }, () => expectAllClaims(2, { states: 1_622, transitions: 29_196 }));
+  test("with one work", () => expectAllClaims(1, { states: 307, transitions: 5_526 }));
+  test("with two works", { tags: "long" }, () => expectAllClaims(2, { states: 2_136, transitions: 44_856 }));
 });
 
 test("the delay doubles with each failure, and is longest after the last one that is counted", () => {
@@ -52,16 +52,24 @@ const mistakes: readonly (readonly [name: string, claim: string, ...change: Repl
   [
     "a reign outlasts the lead",
     "a reign ends",
-    'return endReign({ ...life, vacancy: "none" }, "none");',
+    'return endReign({ ...life, vacancy: "none" }, "none", event.type === "absent" ? "stopped" : "replaced");',
     'return [{ ...life, vacancy: "none" }];',
   ],
   ["there is no delay", "a failure is", "isResting: true }", "isResting: false }"],
   ["the delay does not grow", "a failure is", "life.failures + 1", "1"],
-  ["stuck work does not matter", "a process with stuck", ' || runs.includes("stuck")', ""],
+  ["stuck work does not matter", "a process with stuck", " || (isStuck(life) && !life.hasPassed)", ""],
+  ["a process with stuck work keeps the lead", "a process with stuck", "offer: isStuck(life) &&", "offer: false &&"],
+  [
+    "a process with stuck work never leads",
+    "a process competes",
+    "(isStuck(life) && !life.hasPassed);",
+    "isStuck(life);",
+  ],
+  ["one wait is enough for good", "a process with stuck", "life : { ...life, hasPassed: false }", "life : life"],
   [
     "a reign continues without its stuck work",
     "a process with stuck",
-    'life.lead === "reigning" ? endReign(stuck, "draining") : [stuck]',
+    'life.lead === "reigning" ? endReign(stuck, "draining", "work-stuck") : [stuck]',
     "[stuck]",
   ],
   ["a process abstains for good", "a process competes", "abstains(before) !== abstains(after)", "abstains(after)"],

@@ -23,6 +23,8 @@ export interface Seen {
   readonly abstains: boolean;
   /** Whether a work has failed in its reign, and no delay has passed since. */
   readonly owesDelay: boolean;
+  /** Whether the others have had their turn: since its work is overdue and since the last reign of any process, it has waited or declined. */
+  readonly hasWaited: boolean;
   readonly vacancy: "none" | "unreported" | "reported";
   readonly isCloseCalled: boolean;
   readonly hasLeft: boolean;
@@ -48,7 +50,7 @@ export interface InSurroundings {
   readonly Parameters: null;
 }
 
-const timers: readonly LifeTimer[] = ["grace", "rest", "decline", "steady", "vacancy"];
+const timers: readonly LifeTimer[] = ["grace", "rest", "decline", "steady", "vacancy", "turn", "offer"];
 const isRunning = (work: Seen["works"][number] | undefined): boolean =>
   work === "live" || work === "aborted" || work === "overdue";
 
@@ -66,6 +68,7 @@ export function surround(
     armed: [],
     abstains: false,
     owesDelay: false,
+    hasWaited: false,
     vacancy: "none",
     isCloseCalled: false,
     hasLeft: false,
@@ -93,7 +96,7 @@ export function surround(
 }
 
 function listEvents(works: number): ReadonlyMap<string, LifeEvent> {
-  const plain = ["elected", "following", "vacant", "absent", "resign", "close", "abandon"] as const;
+  const plain = ["elected", "following", "vacant", "absent", "served", "resign", "close", "abandon"] as const;
   return new Map<string, LifeEvent>([
     ...plain.map((type) => [type, { type }] as const),
     ...timers.map((timer) => [timer, { type: "timeout", timer }] as const),
@@ -121,6 +124,8 @@ function seeEvent(seen: Seen, event: LifeEvent): Seen {
       return { ...seen, holds: false, vacancy: "none" };
     case "vacant":
       return { ...seen, holds: false, vacancy: seen.vacancy === "none" ? "unreported" : seen.vacancy };
+    case "served":
+      return { ...seen, hasWaited: seen.hasWaited && seen.hasReign };
     case "resign":
       return seen;
     case "close":
@@ -132,7 +137,8 @@ function seeEvent(seen: Seen, event: LifeEvent): Seen {
     case "ended": {
       const isLive = seen.works[event.work] === "live";
       const works = seen.works.with(event.work, isLive ? "returned" : "idle");
-      return { ...seen, works, owesDelay: seen.owesDelay || (isLive && event.hasFailed) };
+      const hasWaited = seen.hasWaited && works.includes("overdue");
+      return { ...seen, works, hasWaited, owesDelay: seen.owesDelay || (isLive && event.hasFailed) };
     }
     case "timeout":
       return {
@@ -140,6 +146,7 @@ function seeEvent(seen: Seen, event: LifeEvent): Seen {
         armed: seen.armed.filter((timer) => timer !== event.timer),
         works: event.timer === "grace" ? overdue : seen.works,
         owesDelay: seen.owesDelay && event.timer !== "rest",
+        hasWaited: ["turn", "decline"].includes(event.timer) ? seen.works.includes("overdue") : seen.hasWaited,
       };
   }
 }
@@ -150,7 +157,7 @@ function seeEffect(seen: Seen, effect: LifeEffect): Seen {
       return { ...seen, hasReign: true, vacancy: "none" };
     case "end": {
       const works = seen.works.map((work) => (work === "live" ? "aborted" : work === "returned" ? "idle" : work));
-      return { ...seen, hasReign: false, works };
+      return { ...seen, hasReign: false, hasWaited: false, works };
     }
     case "run":
       return { ...seen, works: seen.works.with(effect.work, "live") };

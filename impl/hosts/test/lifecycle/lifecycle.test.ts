@@ -144,7 +144,7 @@ describe.each(hosts)("an election $name", (host) => {
     await until(findLeader);
   });
 
-  test("keeps a process with stuck work from leading until the work has ended, and reports it once", async () => {
+  test("keeps a process with stuck work from leading while others can, and reports it once", async () => {
     const first = await start();
     let [runs, unstick] = [0, (): void => {}];
     void first.lead(() => (++runs > 1 ? null : new Promise<void>((resolve) => (unstick = resolve))));
@@ -162,6 +162,67 @@ describe.each(hosts)("an election $name", (host) => {
     unstick();
     await crown(first);
     expect(runs).toBe(2);
+  });
+
+  test("lets a process with stuck work lead if no other can, until another one can again", {
+    tags: "long",
+  }, async () => {
+    await start();
+    const unstick = election.members.map(() => (): void => {});
+    let jobs = 0;
+    for (const [i, member] of election.members.entries()) {
+      let isLooping = true;
+      unstick[i] = () => void (isLooping = false);
+      // As the manual of the second release allowed: a loop that reads `reign` before each job.
+      void member.lead(async () => {
+        for (; isLooping; await sleep(100)) if (member.reign !== null) jobs++;
+      });
+    }
+    while (withCode("work-stuck").length < 3) {
+      await until(findLeader);
+      const before = withCode("work-stuck").length;
+      findLeader()!.resign();
+      await until(() => withCode("work-stuck").length > before || !findLeader());
+      await pass(1_000);
+    }
+    await until(findLeader);
+    jobs = 0;
+    await pass(100_000);
+    expect(jobs).toBeGreaterThan(500);
+    await until(findLeader);
+    const healed = election.members.findIndex((member) => member.reign === null);
+    unstick[healed]!();
+    const { signal } = (
+      await Promise.all([election.members[healed]!.whenLeader(), until(() => election.members[healed]!.reign)])
+    )[0]!;
+    await pass(70_000);
+    expect(signal.aborted).toBe(false);
+    for (const end of unstick) end();
+  });
+
+  test("says why each reign has ended", async () => {
+    await start();
+    const reasons: string[] = [];
+    for (const member of election.members) member.on("lost", ({ reason }) => reasons.push(reason));
+    const endBy = async (act: (leader: Member) => unknown): Promise<void> => {
+      await until(findLeader);
+      await pass(500);
+      const leader = findLeader()!;
+      const { signal } = leader.reign!;
+      act(leader);
+      await until(() => signal.aborted);
+      expect(signal.reason).toMatchObject({
+        name: "AbortError",
+        message: `this process no longer leads: ${reasons.at(-1)}`,
+      });
+    };
+    await endBy((leader) => leader.resign());
+    let runs = 0;
+    await endBy((leader) => leader.lead(() => (runs++ === 0 ? Promise.reject(new Error("down")) : null)));
+    await endBy(() => election.setBroken(true));
+    election.setBroken(false);
+    await endBy((leader) => leader.close());
+    expect(reasons).toEqual(["resigned", "work-failed", "not-confirmed", "closed"]);
   });
 
   test("retries work that throws with a growing delay, and continues when it works again", {

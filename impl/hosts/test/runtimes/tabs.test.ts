@@ -155,6 +155,18 @@ describe.skipIf(isPassedOver)(`Tabs of a browser${why}`, () => {
     );
   });
 
+  test("elect again, without a tick and without an error, when the data of the site are cleared", async () => {
+    const pages = await opened(3, patient);
+    const { epoch } = await look(await tabs.leaderAmong(pages));
+    // The clock gives four epochs a second.
+    await new Promise((resolve) => setTimeout(resolve, 1_000));
+    const session = await pages[0]!.context().newCDPSession(pages[0]!);
+    await session.send("Storage.clearDataForOrigin", { origin: "http://localhost", storageTypes: "all" });
+    await vi.waitFor(async () => expect((await look(await tabs.leaderAmong(pages))).epoch).toBeGreaterThan(epoch!), {
+      timeout: 60_000,
+    });
+  });
+
   test("that are duplicated take part as separate tabs", async () => {
     const [first] = await opened(1, patient);
     await first!.evaluate(`sessionStorage.setItem("copied", "yes")`);

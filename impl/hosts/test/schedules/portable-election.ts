@@ -8,6 +8,7 @@ type Shared = { readonly witness: Witness };
 
 export const storageClaims = {
   serial: "saves do not overlap",
+  current: "a save never overwrites what another program has saved since the last load",
   fails: "a process whose storage fails reports it, and does not lead",
 } as const;
 
@@ -15,6 +16,8 @@ class Disk implements portable.Storage {
   isOpen = false;
   hasFailed = false;
   #isSaving = false;
+  /** The text that this program has loaded or saved last. */
+  #known: unknown;
   readonly #self: Self<Shared>;
   readonly #program: Program;
   readonly #troubles: readonly string[];
@@ -27,7 +30,8 @@ class Disk implements portable.Storage {
 
   load(): string | null {
     this.isOpen = true;
-    return (this.#self.kept.get("text") as string | undefined) ?? null;
+    this.#known = this.#self.kept.get("text");
+    return (this.#known as string | undefined) ?? null;
   }
 
   /** The text is kept only after some time, so a crash can come before that. */
@@ -39,7 +43,8 @@ class Disk implements portable.Storage {
     const trouble = self.choose("save", this.#troubles);
     await new Promise((resolve) => setTimeout(resolve, trouble === "slow save" ? 12 * tickMs : 2));
     this.#isSaving = false;
-    if (trouble !== "failed save") return void self.kept.set("text", text);
+    self.claim(storageClaims.current, self.kept.get("text") === this.#known);
+    if (trouble !== "failed save") return void self.kept.set("text", (this.#known = text));
     this.hasFailed = true;
     self.retire();
     throw Object.assign(new Error("the disk is full"), { code: "ENOSPC" });
@@ -55,12 +60,14 @@ class Disk implements portable.Storage {
  * @param hasFaults - if not, processes only resign and close, and their work misbehaves
  * @param algorithm - the options that choose another algorithm than the default
  * @param mayResume - whether that lets a process lead again in its last epoch
+ * @param isPlain - whether the storage has no `close`, so that the host may read it at any time
  */
 export function createPortableElection(
   { createElector, overMessages }: Host,
   hasFaults: boolean,
   algorithm: object = {},
   mayResume = false,
+  isPlain = false,
 ): Election<Shared> {
   return {
     leaseMs: 6 * tickMs,
@@ -88,11 +95,12 @@ export function createPortableElection(
           return () => (isListening = false);
         },
       });
-      const { onError } = program;
-      const options = { id: self.id, processes: [1, 2, 3], transport, storage, tickMs, graceMs, onError, ...algorithm };
-      const elector = await createElector(options);
+      const { onError, onWarning } = program;
+      const plain = { load: () => storage.load(), save: (text: string) => storage.save(text) };
+      const given = { transport, storage: isPlain ? plain : storage, onError, onWarning, ...algorithm };
+      const elector = await createElector({ id: self.id, processes: [1, 2, 3], tickMs, graceMs, ...given });
       const contender = program.start(elector, () =>
-        isListening ? "a listener" : storage.isOpen ? "the storage" : null,
+        isListening ? "a listener" : storage.isOpen && !isPlain ? "the storage" : null,
       );
       return {
         ...contender,

@@ -16,6 +16,11 @@ import { runs, sampleWalks } from "./walks.ts";
 const elections = {
   withFaults: (host: Host) => createPortableElection(host, true),
   voluntary: (host: Host) => createPortableElection(host, false),
+  // A storage with `close` is read once, and one without is read again.
+  voluntaryPlain: (host: Host) => createPortableElection(host, false, {}, false, true),
+  replaced: (host: Host) => ({ ...createPortableElection(host, true), faults: ["replacement"] }) as const,
+  replacedPlain: (host: Host) =>
+    ({ ...createPortableElection(host, true, {}, false, true), faults: ["replacement"] }) as const,
   // The default algorithm is only fenced. A lease has one leader, but only if the host keeps its timers.
   lease: (host: Host) =>
     ({
@@ -36,6 +41,19 @@ test("No schedule with one deviation violates a claim", { tags: ["long"] }, asyn
   ];
   expect(report.checked).toEqual(expect.arrayContaining(expected));
 });
+
+test.each(["replaced", "replacedPlain"] as const)(
+  "No replacement violates a claim: %s",
+  { tags: ["long"] },
+  async (name) => {
+    const report = await checkElection({
+      ...elections[name](real),
+      walks: sampleWalks(0.2),
+      mostDelays: Math.ceil(runs / 150),
+    });
+    expect(report.checked).toContain(storageClaims.current);
+  },
+);
 
 test.each(["withFaults", "lease"] as const)(
   "No random schedule violates a claim: %s",
@@ -82,7 +100,7 @@ describe("A planted fault is found", { tags: ["long"] }, () => {
     ],
     [
       "close keeps looking for a twin",
-      "voluntary",
+      "voluntaryPlain",
       [],
       claims.clean,
       ["portable/network.ts", "this.#twins.stop();", ""],
@@ -92,9 +110,22 @@ describe("A planted fault is found", { tags: ["long"] }, () => {
       "voluntary",
       [],
       storageClaims.serial,
-      ["portable/files.ts", "??= this.#writing", "??= Promise.resolve()"],
+      ["portable/files.ts", "      this.#giveUp = resolve;", "resolve(); void this.#storage.close?.();"],
     ],
-    ["a failed save is not reported", "withFaults", [], storageClaims.fails, [member, "this.#errors.fail(error);", ""]],
+    [
+      "a replacement does not read the storage again",
+      "replacedPlain",
+      ["replacement"],
+      storageClaims.current,
+      [member, "      await this.#files.read();", ""],
+    ],
+    [
+      "a failed save is not reported",
+      "withFaults",
+      [],
+      storageClaims.fails,
+      [member, "this.#errors.fail(markFatal(error));", ""],
+    ],
     [
       "reign does not check the time",
       "lease",

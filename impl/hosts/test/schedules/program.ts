@@ -73,6 +73,8 @@ export class Program {
     this.#self.claim(claims.reports, typeof (error as { code?: unknown }).code === "string", String(error));
   };
 
+  readonly onWarning = (warning: Error): void => this.#self.note(`onWarning gets ${warning}`);
+
   hasReported(code: string): boolean {
     return this.errors.some((error) => (error as { code?: unknown }).code === code);
   }

@@ -64,10 +64,10 @@ describe.skipIf(isPassedOver(azureBlobKinds[0]!))("Azure Blob Storage", () => {
   // Azurite has no versioning.
   test("warns once if answers name a version", async () => {
     const store = azureBlob(intercept(() => ({ versionId: "2026-01-01T00:00:00.0000000Z" })));
-    const { elector, errors } = await joinElection({ store, name: "versions" });
+    const { elector, warnings } = await joinElection({ store, name: "versions" });
     await elector.whenLeader();
     await elector.close();
-    expect(errors.filter((error) => /keeps a version.*\n.*lifecycle/.test(error))).toHaveLength(1);
+    expect(warnings.filter((error) => /keeps a version.*\n.*lifecycle/.test(error))).toHaveLength(1);
   });
 
   test("leaves another blob alone, and takes a lease on the blob for no lost race", async () => {

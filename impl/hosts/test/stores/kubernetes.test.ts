@@ -5,6 +5,7 @@ import { once } from "node:events";
 import { createServer, type Socket } from "node:net";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import { type KubernetesLease, type KubernetesLeases, kubernetes } from "../../store/index.ts";
+import { later } from "./election.ts";
 import { testDirectory } from "./servers/kind.ts";
 import { kubernetesKinds, leasesPath, openLeases } from "./servers/kinds/kubernetes.ts";
 import { askKubernetes, kubernetesTokens, startScheduler } from "./servers/kubernetes.ts";
@@ -60,6 +61,8 @@ describe.skipIf(isPassedOver(kind))("Kubernetes", () => {
     const { epoch } = (await first.elector.whenLeader())!;
     await first.elector.close();
     await kind.remove!(server.port, "", "again");
+    // The clock gives four epochs a second.
+    await later(300);
     const scheduler = runScheduler("again");
     scheduler.stderr!.resume();
     expect((await eventually(() => readSpec("again")))?.leaseTransitions).toBe(0);

@@ -128,9 +128,9 @@ for (const kind of mysqlKinds) {
 
     test("warns once of a server that can lose a commit, and elects", async () => {
       await setGlobal("innodb_flush_log_at_trx_commit", 2, 1);
-      const { elector, errors } = await joinElection({ store: mysql(await openPool()), name: "flush" });
+      const { elector, warnings } = await joinElection({ store: mysql(await openPool()), name: "flush" });
       await elector.whenLeader();
-      expect(errors.filter((error) => /flush_log_at_trx_commit = 2.*\nSet it to 1/.test(error))).toHaveLength(1);
+      expect(warnings.filter((error) => /flush_log_at_trx_commit = 2.*\nSet it to 1/.test(error))).toHaveLength(1);
     });
 
     test("names the remedy for a table that is missing or unfit", async () => {
@@ -155,7 +155,6 @@ for (const kind of mysqlKinds) {
       expect(() => mysql(connection as never)).toThrow(/no pool\nGive the result of createPool/);
       expect(() => mysql(undefined as never)).toThrow(/no pool/);
       expect(() => mysql(pool, { table: "a.b.c" })).toThrow(/table is "a.b.c"/);
-      expect(() => mysql(pool, { tale: "a" } as never)).toThrow(/no option tale/);
     });
   });
 }

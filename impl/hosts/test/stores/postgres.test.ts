@@ -2,6 +2,7 @@
 /** Tests that only apply to PostgreSQL: its table, its settings, and the pool or client of the program. */
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { createStoreElector, type PostgresPool, postgres, postgresTable } from "../../store/index.ts";
+import { upgradeTo } from "./earlier-place.ts";
 import { Election, later, until } from "./election.ts";
 import { askPostgres, openPool } from "./servers/kinds/postgres.ts";
 import { client, missingPostgres } from "./servers/kinds.ts";
@@ -107,6 +108,19 @@ describe.skipIf(why !== null)(`PostgreSQL${why === null ? "" : `: passed over, s
         const schemas =
           "select string_agg(schemaname, '' order by schemaname) from pg_tables where tablename = 'hooked'";
         expect(await sql(schemas)).toBe("abcd");
+      }));
+
+    test("a pool with a hook waits for the leader of a release that ignored it", () =>
+      Election.run(async (election) => {
+        await sql("create schema moved");
+        const onConnect = (single: Pool): unknown => single.query({ text: "set search_path to moved" });
+        const [plain, hooked] = [await open(election), await open(election, { onConnect })];
+        await upgradeTo(
+          election,
+          () => postgres(plain, { table: "upgraded" }),
+          () => postgres(hooked, { table: "upgraded" }),
+        );
+        expect(await sql("select count(*) from moved.upgraded")).toBe("1");
       }));
 
     test("the election stays outside the transaction of a client, or says that it cannot", () =>

@@ -88,11 +88,11 @@ describe.skipIf(isPassedOver(s3Kinds[0]!))("S3", () => {
   test("warns once of a bucket that keeps each renewal, and elects", async () => {
     await own.createBucket({ Bucket: "versions" });
     await own.putBucketVersioning({ Bucket: "versions", VersioningConfiguration: { Status: "Enabled" } });
-    const { elector, errors } = await joinElection({ store: s3(own, { bucket: "versions" }), name: "cron" });
+    const { elector, warnings } = await joinElection({ store: s3(own, { bucket: "versions" }), name: "cron" });
     await elector.whenLeader();
     await elector.close();
     await eventually(() =>
-      expect(errors.filter((error) => /keeps a version.*\n.*lifecycle/.test(error))).toHaveLength(1),
+      expect(warnings.filter((error) => /keeps a version.*\n.*lifecycle/.test(error))).toHaveLength(1),
     );
   });
 

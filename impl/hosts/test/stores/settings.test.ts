@@ -2,6 +2,7 @@
 /** Stores with other settings than the defaults. */
 import { describe, expect, test } from "vitest";
 import { etcd, type NodeRedisClient, redis, type SqliteDatabase, type Store, sqlite } from "../../store/index.ts";
+import { upgradeTo } from "./earlier-place.ts";
 import { Election, later, until } from "./election.ts";
 import { askEtcd } from "./servers/kinds/etcd.ts";
 import { askRedis, openIoRedis } from "./servers/kinds/redis.ts";
@@ -84,9 +85,12 @@ describe.skipIf(isPassedOver("etcd"))("etcd", { concurrent: true }, () => {
     Election.run(async (election) => {
       const { port } = await start(election, ["--quota-backend-bytes=400000", "--backend-batch-interval=10ms"]);
       const store = etcd({ url: `http://127.0.0.1:${port}` });
-      const [member] = await Promise.all([..."abcd"].map((name) => election.join(store, { name, tickMs: 20 })));
+      const warnings: Error[] = [];
+      const options = { tickMs: 20, onWarning: (warning: Error) => warnings.push(warning) };
+      const [member] = await Promise.all([..."abcd"].map((name) => election.join(store, { name, ...options })));
       await until("writes stop", () => election.members.some(({ errors }) => /write no more/.test(errors.join())));
-      expect(election.members.flatMap(({ errors }) => errors).join()).toMatch(/will stop at 80%/);
+      expect(warnings.join()).toMatch(/will stop at 80%/);
+      expect(election.members.flatMap(({ errors }) => errors).join()).not.toMatch(/will stop/);
       const { header } = await askEtcd(port, "kv/put", { key: btoa("other"), value: btoa("works") });
       await until("the lead is lost", () => member!.elector.reign === null);
       await askEtcd(port, "kv/compaction", { revision: (header as { revision: string }).revision, physical: true });
@@ -103,6 +107,21 @@ describe.skipIf(isPassedOver("etcd"))("etcd", { concurrent: true }, () => {
 });
 
 describe.skipIf(isPassedOver("Redis"))("Redis", { concurrent: true }, () => {
+  test("waits for the leader of a release that ignored select", () =>
+    Election.run(async (election) => {
+      const { port, close } = await startRedis();
+      const [plain, selecting] = [await openIoRedis({ port }), await openIoRedis({ port })];
+      election.defer(close);
+      for (const each of [plain, selecting]) election.defer(() => each.disconnect());
+      await selecting.call("select", "3");
+      await upgradeTo(
+        election,
+        () => redis(plain),
+        () => redis(selecting),
+      );
+      expect(await selecting.call("exists", `interregnum:${election.name}`)).toBe(1);
+    }));
+
   test("uses the selected database, and leaves keys of other programs alone", () =>
     Election.run(async (election) => {
       const { port, close } = await startRedis();

@@ -33,13 +33,19 @@ export function eventually<T>(check: () => T | Promise<T>): Promise<T> {
 }
 
 /** An elector that is closed after the test, and the messages of its errors. */
-export async function joinElection(
-  options: StoreElectorOptions,
-): Promise<{ readonly elector: StoreElector; readonly errors: readonly string[] }> {
-  const errors: string[] = [];
-  const elector = await createStoreElector({ ...options, onError: (error) => errors.push((error as Error).message) });
+export async function joinElection(options: StoreElectorOptions): Promise<{
+  readonly elector: StoreElector;
+  readonly errors: readonly string[];
+  readonly warnings: readonly string[];
+}> {
+  const [errors, warnings]: [string[], string[]] = [[], []];
+  const elector = await createStoreElector({
+    ...options,
+    onError: (error) => errors.push((error as Error).message),
+    onWarning: ({ message }) => warnings.push(message),
+  });
   onTestFinished(() => elector.close());
-  return { elector, errors };
+  return { elector, errors, warnings };
 }
 
 /** Creates a record for each name, with that name as its holder, renews it, and returns the holders that are read. */

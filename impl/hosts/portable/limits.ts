@@ -1,0 +1,26 @@
+/** How long the host waits for the user's storage and transport. */
+import { hostTime } from "./time.ts";
+
+/** The limit for a call, in milliseconds. */
+export const mostCallMs = 10_000;
+
+/** The limit for the first `listen` and `load`, in milliseconds. They may have to wait for a database that starts. */
+export const mostStartMs = 25_000;
+
+/**
+ * Waits for a call, but at most `ms` milliseconds. The call may still end after that.
+ *
+ * @param late - is called instead of waiting longer; it may throw
+ */
+export async function waitAtMost(ms: number, call: unknown, late: () => void): Promise<void> {
+  let cancel = (): void => {};
+  const isLate = Symbol();
+  const limit = new Promise((resolve) => {
+    cancel = hostTime.wait(ms, () => resolve(isLate));
+  });
+  try {
+    if ((await Promise.race([call, limit])) === isLate) late();
+  } finally {
+    cancel();
+  }
+}

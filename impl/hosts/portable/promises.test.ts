@@ -1,0 +1,264 @@
+/** What the host between processes promises if the user's code hangs, a program is replaced, or others start late. */
+import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
+import { registry } from "../../../model/catalogue/registry.ts";
+import { send } from "../../../spec/effect.ts";
+import type { Protocol } from "../../../spec/protocol.ts";
+import { Bus, createMemoryStorage, seedRandom } from "../test/bus.ts";
+import { createElector, type DefaultPortableOptions, type Elector, type HostError, overMessages } from "./index.ts";
+
+const names = ["a", "b", "c"];
+const never = new Promise<never>(() => {});
+let bus: Bus;
+let open: Elector[];
+let errors: HostError[];
+let warnings: HostError[];
+let epochs: number[];
+
+const advance = (ms: number): Promise<unknown> => vi.advanceTimersByTimeAsync(ms);
+const sleep = (ms: number): Promise<unknown> => new Promise((resolve) => setTimeout(resolve, ms));
+const findLeader = (): Elector => open.find(({ reign }) => reign !== null)!;
+const listCodes = (all: readonly HostError[]): readonly string[] => all.map(({ code }) => code);
+
+/** Lets time pass until a promise is settled. Returns its result or error, and how long that took. */
+async function settle(promise: Promise<unknown>): Promise<{ readonly outcome: unknown; readonly ms: number }> {
+  const found: unknown[] = [];
+  const note = (outcome: unknown): unknown => found.push(outcome);
+  promise.then(note, note);
+  await advance(0);
+  let ms = 0;
+  for (; found.length === 0 && ms < 60_000; ms += 50) await advance(50);
+  return { outcome: found[0], ms };
+}
+
+async function start(id: string, more: object = {}): Promise<Elector> {
+  const elector = await createElector({
+    ...{ id, processes: names, transport: bus.connect(), storage: createMemoryStorage() },
+    onError: (error) => errors.push(error as HostError),
+    onWarning: (warning) => warnings.push(warning),
+    ...more,
+  } as DefaultPortableOptions);
+  elector.on("leader", ({ epoch }) => epochs.push(epoch!));
+  open.push(elector);
+  return elector;
+}
+
+beforeEach(() => {
+  vi.useFakeTimers();
+  vi.spyOn(Math, "random").mockImplementation(seedRandom(1));
+  [bus, open, errors, warnings, epochs] = [new Bus(), [], [], [], []];
+});
+afterEach(async () => {
+  await settle(Promise.all(open.map((elector) => elector.close())));
+  await advance(100);
+  const timers = vi.getTimerCount() - bus.inFlight;
+  vi.useRealTimers();
+  vi.restoreAllMocks();
+  expect(timers).toBe(0);
+});
+
+describe("a call that never returns has a limit and a named error:", () => {
+  test.each([
+    ["load", "disk-unreadable", () => ({ storage: { load: () => never, save() {} } })],
+    ["listen", "transport", () => ({ transport: overMessages({ send() {}, listen: () => never }) })],
+  ])("%s at the start", async (call, code, options) => {
+    const { outcome, ms } = await settle(start("a", options()));
+    expect(outcome).toMatchObject({
+      code,
+      message: expect.stringContaining(`${call} has not returned after 25000 ms`),
+    });
+    expect(ms).toBeLessThan(25_200);
+  });
+
+  test("send", async () => {
+    await start("a", { transport: overMessages({ ...bus.messages, send: () => never }) });
+    await advance(30_000);
+    expect(errors).toMatchObject([
+      { code: "transport", isFatal: false, message: expect.stringContaining("send has not returned") },
+    ]);
+  });
+
+  test.each([
+    ["of the storage", "disk-unwritable", () => ({ storage: { ...createMemoryStorage(), close: () => never } })],
+    ["of the transport", "transport", () => ({ transport: { ...bus.connect(), close: () => never } })],
+  ])("close %s", async (_, code, options) => {
+    const elector = (await settle(start("a", { processes: ["a"], ...options() }))).outcome as Elector;
+    await advance(3_000);
+    expect((await settle(elector.close())).ms).toBeLessThan(11_000);
+    expect(errors).toMatchObject([{ code, message: expect.stringContaining("close has not returned after 10000 ms") }]);
+  });
+
+  test.each([true, false])("save; the process takes part again if it returns: %s", async (returns) => {
+    let [hangs, saves, resume] = ["", 0, (): void => {}];
+    for (const id of names) {
+      const save = (): unknown => (id === hangs && saves++ === 0 ? new Promise<void>((go) => (resume = go)) : null);
+      await start(id, { storage: { load: () => null, save } });
+    }
+    await advance(5_000);
+    const first = findLeader();
+    hangs = first.nameOf(first.id);
+    first.resign();
+    await advance(30_000);
+    const stall = errors.find(({ code }) => code === "disk-unwritable");
+    expect(stall).toMatchObject({
+      isFatal: false,
+      message: expect.stringContaining("save has not returned after 10000 ms"),
+    });
+    expect(errors.join()).not.toContain("tickMs");
+    // A later write could be overwritten by this one.
+    expect(saves).toBe(1);
+    if (!returns) return expect((await settle(first.close())).ms).toBe(0);
+    resume();
+    await advance(10_000);
+    expect(first.leaderName).toBe(findLeader().leaderName);
+  });
+});
+
+describe("a program that replaces another", () => {
+  test.each([
+    ["without close", {}],
+    ["with close", { close() {} }],
+  ])("goes on from its last votes, in a storage %s", async (_, more) => {
+    const disks = names.map(() => createMemoryStorage());
+    const loads = names.map(() => 0);
+    const begin = (id: string, i: number): Promise<Elector> => {
+      const load = (): unknown => [disks[i]!.text, loads[i]!++][0];
+      return start(id, { storage: { load, save: (text: string) => disks[i]!.save(text), ...more } });
+    };
+    const old = (await settle(Promise.all(names.map(begin)))).outcome as Elector[];
+    await advance(5_000);
+    await settle(Promise.all(names.map(begin)));
+    for (let i = 0; i < 2; i++) {
+      await advance(2_000);
+      findLeader().resign();
+    }
+    await advance(2_000);
+    await settle(Promise.all(old.map((elector) => elector.close())));
+    await advance(15_000);
+    expect(old).not.toContain(findLeader());
+    expect(epochs.length).toBeGreaterThanOrEqual(4);
+    expect(epochs).toEqual([...new Set(epochs)].sort((a, b) => a - b));
+    // What `load` takes is taken once by each program.
+    if ("close" in more) expect(loads).toEqual([2, 2, 2]);
+  });
+
+  test("does not read the storage while the last write of the old one is on its way", async () => {
+    const disk = createMemoryStorage();
+    let [isSaving, hasOverlapped] = [false, false];
+    const save = async (text: string): Promise<void> => {
+      isSaving = true;
+      await sleep(8_000);
+      isSaving = false;
+      disk.save(text);
+    };
+    const old = await start("a", { processes: ["a"], storage: { load: () => disk.text, save } });
+    await advance(1_000);
+    void old.close();
+    const load = (): unknown => {
+      hasOverlapped ||= isSaving;
+      return disk.text;
+    };
+    await settle(start("a", { processes: ["a"], storage: { load, save: () => {}, close() {} } }));
+    await advance(20_000);
+    expect([hasOverlapped, findLeader() === open[1]]).toEqual([false, true]);
+  });
+});
+
+test("A load that always gives the text from the start, as earlier releases allowed, loses no votes", async () => {
+  const { model: algorithm, isMessage } = registry["raft"]!;
+  const [disk, alone] = [createMemoryStorage(), { processes: ["a"], algorithm, isMessage }];
+  const first = await start("a", { ...alone, storage: disk });
+  await advance(3_000);
+  await settle(first.close());
+  const { text } = disk;
+  const second = await start("a", { ...alone, storage: { load: () => text, save() {} } });
+  for (let i = 0; i < 3; i++) {
+    await advance(10_000);
+    second.resign();
+  }
+  expect(epochs.map((epoch) => epoch - epochs[0]!)).toEqual([0, 1, 2, 3]);
+});
+
+describe("without a fault no message is lost:", () => {
+  test.each([0, 700, 3_000, 12_000])("if its receiver starts %i ms later", async (ms) => {
+    const arrived: unknown[] = [];
+    const protocol: Protocol = {
+      ...{
+        name: "notes",
+        init: () => null,
+        durable: () => null,
+        leadership: () => ({ leader: null }),
+        timers: () => ({}),
+      },
+      step({ self, processes }, state, event) {
+        if (event.type === "receive") arrived.push(event.message);
+        return event.type === "start"
+          ? [state, ...processes.filter((to) => to !== self).map((to) => send(to, 1))]
+          : [state];
+      },
+    };
+    for (const id of names) {
+      await start(id, { algorithm: { protocol }, isMessage: () => true });
+      await advance(ms);
+    }
+    await advance(5_000);
+    expect(arrived).toHaveLength(6);
+  });
+
+  test.each([500, 1_600, 2_700, 3_800, 4_500])(
+    "if the leader of Bully as published returns after %i ms",
+    async (ms) => {
+      const { model: algorithm, isMessage } = registry["garcia-molina"]!;
+      for (const id of names) await start(id, { algorithm, isMessage });
+      await advance(5_000);
+      const first = findLeader();
+      await settle(first.close());
+      await advance(ms);
+      await start(first.nameOf(first.id), { algorithm, isMessage });
+      for (let passed = 0; passed < 10_000; passed += 10) {
+        await advance(10);
+        expect(open.filter(({ reign }) => reign !== null).length).toBeLessThan(2);
+      }
+      expect(findLeader()).toBe(open.at(-1));
+      expect(JSON.stringify(open.map(({ counters }) => counters))).not.toContain("too old");
+    },
+  );
+});
+
+describe("no leader", () => {
+  test("is a warning until the processes have met, and then an error", async () => {
+    const first = await start("a");
+    await advance(20_000);
+    expect([listCodes(errors), listCodes(warnings)]).toEqual([[], ["no-leader"]]);
+    const second = await start("b");
+    await advance(10_000);
+    expect([first.leaderName, errors]).toEqual([expect.any(String), []]);
+    await settle(second.close());
+    await advance(20_000);
+    expect(errors).toMatchObject([{ code: "no-leader", isFatal: false }]);
+  });
+
+  test("names the grantor of a lease, without which a majority is of no use", async () => {
+    const { model: algorithm, isMessage } = registry["lease"]!;
+    for (const id of ["2", "3"]) await start(id, { processes: [1, 2, 3], algorithm, isMessage });
+    await advance(20_000);
+    expect([errors, warnings[0]!.message]).toEqual([[], expect.stringContaining("nobody leads without process 1")]);
+  });
+});
+
+test.each([
+  ["the storage", { storage: { load: () => null, save: () => Promise.reject(new Error("full")) } }],
+  [
+    "the algorithm",
+    {
+      algorithm: {
+        protocol: { ...registry["raft"]!.model.protocol, step: () => JSON.parse("{") },
+        parameters: registry["raft"]!.model.parameters,
+      },
+      isMessage: () => true,
+    },
+  ],
+])("An error of %s says that it has ended the election", async (_, options) => {
+  const elector = await start("a", options);
+  expect((await settle(elector.whenLeader())).outcome).toBeNull();
+  expect(errors.map(({ isFatal }) => isFatal)).toEqual([true]);
+});
