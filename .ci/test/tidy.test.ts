@@ -125,6 +125,8 @@ const mayImport: Readonly<Record<string, readonly string[]>> = {
     "model/checker",
     "@babel/parser",
     "@viz-js/viz",
+    "node:fs",
+    "node:module",
     "node:path",
     "node:util",
     "node:v8",
