@@ -76,7 +76,7 @@ export function checkFirstEpoch<V extends Vocabulary>(
 }
 
 /** With some algorithms, a process that finds anything on its disk has to ask the others for what it missed. */
-function startsFromDisk<V extends Vocabulary>(protocol: Protocol<V>, cluster: Cluster<V>): boolean {
+export function startsFromDisk<V extends Vocabulary>(protocol: Protocol<V>, cluster: Cluster<V>): boolean {
   const state = protocol.init(cluster);
   return JSON.stringify(toJson(protocol.init(cluster, protocol.durable(state)))) === JSON.stringify(toJson(state));
 }

@@ -6,6 +6,7 @@ import { mostWaitMs } from "./clock.ts";
 import { Duty } from "./duty.ts";
 import { HostError, markPassing } from "./error.ts";
 import {
+  abstains,
   computeRestMs,
   isStuck,
   type Life,
@@ -79,6 +80,11 @@ export class Lifecycle<Signal> {
   /** Whether the work has failed lately, or is stuck. Such a process should let others ask for the lead first. */
   get hasFailed(): boolean {
     return this.#life.failures > 0 || isStuck(this.#life);
+  }
+
+  /** Whether the process would not work if it were elected now. */
+  get abstains(): boolean {
+    return abstains(this.#life);
   }
 
   /** Whether the process waits for work to stop, before it gives back the lead or leaves. */

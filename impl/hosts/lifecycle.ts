@@ -131,7 +131,8 @@ function endReign(life: Life, lead: Life["lead"], reason: LossReason): LifeStep 
   if (life.lead !== "reigning") return [{ ...life, lead }];
   const runs = life.runs.map((run) => (run === "running" ? "stopping" : run === "done" ? "ready" : run));
   return [
-    { ...life, lead, runs, hasPassed: false },
+    // A reign that the algorithm ends may have been short. The others have had no turn since.
+    { ...life, lead, runs, hasPassed: life.hasPassed && lead !== "draining" },
     { type: "end", reason },
   ];
 }

@@ -11,6 +11,7 @@ import { HostError } from "./error.ts";
  * - `equal ticks`: it relies on time, but is safe in a partition. Processes with different ticks refuse each other.
  * - `first process`: nobody leads without the first process, which never leads itself. A host says so if it is missing.
  * - `every message`: it repeats nothing. A message waits for its receiver, and is never too old.
+ * - `fit to lead`: a process that returns may take the lead. So one that could not work stays out while another works.
  * - `no restarts`: a restart loses something that it needs. A process gives up the lead without one.
  * - `highest epoch`: each process counts its own epochs. One that is elected below a known epoch boots again above it.
  * - `no later epoch`: a process whose first epoch comes from the clock joins no leader of an earlier one, and cannot
@@ -22,6 +23,7 @@ export type Need =
   | "equal ticks"
   | "first process"
   | "every message"
+  | "fit to lead"
   | "no restarts"
   | "highest epoch"
   | "no later epoch"
@@ -37,9 +39,8 @@ export interface Bargain {
 }
 
 const quorum: Bargain = { needs: [], lacks: [] };
-const ordered: Bargain = { needs: ["one order"], lacks: [] };
 const lease: Bargain = { needs: ["equal ticks", "first process", "one order"], lacks: [] };
-const bully: Bargain = { needs: ["answers in time"], lacks: ["rising epochs"] };
+const bully: Bargain = { needs: ["answers in time", "fit to lead"], lacks: ["rising epochs"] };
 const ring: Bargain = { needs: ["every message", "no restarts", "one order"], lacks: ["failover", "rising epochs"] };
 
 /** By the name of the protocol, with its default parameters. */
@@ -47,15 +48,15 @@ export const bargains: Readonly<Record<string, Bargain>> = {
   raft: quorum,
   "raft-production": quorum,
   "raft-log": quorum,
-  "omni-paxos": quorum,
+  "omni-paxos": { needs: ["fit to lead"], lacks: [] },
   zookeeper: { needs: ["no later epoch"], lacks: [] },
-  paxos: ordered,
+  paxos: { needs: ["fit to lead", "one order"], lacks: [] },
   lease,
   "record-lease": lease,
   "token-ring": { needs: ["answers in time", "one order"], lacks: [] },
-  stoller: { needs: ["answers in time", "highest epoch", "one order"], lacks: [] },
+  stoller: { needs: ["answers in time", "fit to lead", "highest epoch", "one order"], lacks: [] },
   viewstamped: { needs: ["no restarts", "one order"], lacks: ["restart of all"] },
-  invitation: { needs: ["one order"], lacks: ["rising epochs"] },
+  invitation: { needs: ["fit to lead", "one order"], lacks: ["rising epochs"] },
   bully,
   "garcia-molina": bully,
   synod: { needs: ["one order"], lacks: ["failover", "rising epochs"] },

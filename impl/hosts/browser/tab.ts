@@ -69,6 +69,8 @@ export class Tab {
   #stopWaiting: (() => void) | null = null;
   /** Whether the grantor has been silent for as long as a lease, so that the last known leader no longer counts. */
   #isInDoubt = false;
+  /** A leader that has left while this tab abstained, so that the grantor was not told. */
+  #unreported: ProcessId | null = null;
   /** Lets a timer run out early. This does nothing if it no longer runs. */
   readonly #rings: Map<Lease["Timer"], () => void> = new Map();
 
@@ -223,9 +225,16 @@ export class Tab {
 
   async #send(wanted: LeaseMessage): Promise<void> {
     const abstains = wanted.type === "ask" && this.#surroundings.abstains();
-    if (abstains && wanted.gone !== null) return;
-    // The grantor refuses to renew a lease that nobody has, and names the holder.
-    const message: LeaseMessage = abstains ? { type: "renew", epoch: 0 } : wanted;
+    let message = wanted;
+    if (abstains) {
+      this.#unreported = wanted.gone ?? this.#unreported;
+      if (wanted.gone !== null) return;
+      // The grantor refuses to renew a lease that nobody has, and names the holder.
+      message = { type: "renew", epoch: 0 };
+    } else if (wanted.type === "ask") {
+      message = { ...wanted, gone: wanted.gone ?? this.#unreported };
+      this.#unreported = null;
+    }
     this.#errands += 1;
     const errand = this.#errands;
     this.#afterAnswer ??= [];

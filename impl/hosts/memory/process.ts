@@ -3,7 +3,7 @@ import type { Leadership, Protocol } from "../../../spec/protocol.ts";
 import type { Cluster, ProcessId, Vocabulary } from "../../../spec/vocabulary.ts";
 import type { Announcer } from "../announcer.ts";
 import { type HostError, markFatal } from "../error.ts";
-import { raised } from "../first-epoch.ts";
+import { raised, startsFromDisk } from "../first-epoch.ts";
 import { Lifecycle } from "../lifecycle-runner.ts";
 import { type BootEntry, bootEntry, type EndEntry, LogWriter, type StepEntry, type WrittenEntry } from "../log.ts";
 import { type Bargain, explainLack, findBargain } from "../needs.ts";
@@ -243,7 +243,11 @@ export class MemoryProcess implements Participant<AbortSignal> {
 
   /** @internal */
   deliver({ from, incarnation, toIncarnation: to, message }: Mail): void {
-    this.#happens(() => this.#runner?.feed({ type: "arrival", from, incarnation, to, message }));
+    this.#happens(() => {
+      const sender = this.#shared.find(from);
+      if (this.isUp && sender !== undefined) this.#premises.hear(sender.#premises.highestEpoch);
+      this.#runner?.feed({ type: "arrival", from, incarnation, to, message });
+    });
   }
 
   /** @internal */
@@ -273,8 +277,19 @@ export class MemoryProcess implements Participant<AbortSignal> {
 
   #release(): void {
     if (this.#premises.standAside()) return;
-    this.#cancelBoot = this.#shared.agenda.after(restTicks(this.#protocol, this.#cluster), () => this.#boot());
+    this.#bootAfterRest();
     this.crash();
+  }
+
+  #bootAfterRest(): void {
+    const { agenda, find } = this.#shared;
+    this.#cancelBoot = agenda.after(restTicks(this.#protocol, this.#cluster), () => {
+      const isServed =
+        this.#bargain.needs.includes("fit to lead") && this.#cluster.processes.some((id) => find(id)?.reign);
+      if (isServed) this.#lifecycle.noteOtherReign();
+      if (isServed && this.#lifecycle.abstains) this.#bootAfterRest();
+      else this.#boot();
+    });
   }
 
   #leave(): void {
@@ -310,12 +325,9 @@ export class MemoryProcess implements Participant<AbortSignal> {
     const incarnation = this.#boots;
     this.#shared.introduce(this);
     const held = this.#disk?.durable;
-    const durable = raised(
-      this.#algorithm,
-      this.#cluster,
-      held,
-      Math.max(this.#shared.firstEpoch, this.#premises.highestEpoch),
-    );
+    // What is ignored at the first start must not put this process above the others at a restart.
+    const first = startsFromDisk(this.#protocol, this.#cluster) ? this.#shared.firstEpoch : 0;
+    const durable = raised(this.#algorithm, this.#cluster, held, Math.max(first, this.#premises.highestEpoch));
     this.#writer = new LogWriter();
     this.#logs = [...this.#logs, ""];
     const names = { protocol: this.#protocol.name, cluster: this.#shared.name };

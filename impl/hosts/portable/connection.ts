@@ -1,7 +1,7 @@
 import type { Leadership } from "../../../spec/protocol.ts";
 import type { ProcessId } from "../../../spec/vocabulary.ts";
 import { type Frame, type FrameKind, type FrameRefusal, formatFrame, greeting, parseFrame } from "./frames.ts";
-import { beatOf, Pulse } from "./pulse.ts";
+import { beatOf, formatNews, type News, Pulse, parseNews } from "./pulse.ts";
 import { type Terms, termsOf } from "./terms.ts";
 import type { Channel } from "./transport.ts";
 
@@ -35,8 +35,8 @@ export interface Party {
   readonly beatMs: number;
   /** Whether messages are delivered however old they are. */
   readonly takesOld: boolean;
-  /** Whether this process has a reign. */
-  reigns(): boolean;
+  /** What its pulses say. */
+  news(): News;
   /** The configuration of this process. */
   terms(): Terms;
 }
@@ -63,8 +63,10 @@ export interface ConnectionReports {
   /** The other end looks for a twin. Returns the answer, or `null` for none. */
   probed(token: unknown): string | null;
   message(frame: Frame): void;
-  /** The other end has a reign. */
-  reigned(): void;
+  /** A pulse has arrived. */
+  heard(news: News): void;
+  /** The other end has accepted the connection. */
+  welcomed(): void;
   /** The transport has thrown. */
   failed(error: unknown): void;
   /** This process has refused something. */
@@ -95,6 +97,7 @@ export class Connection {
   /** When this end sent its terms. */
   #termsAt = 0;
   #hasAgreed = false;
+  #hasHeardPulse = false;
   /** Whether the other end is an observer. */
   #isObserved = false;
   #isClosed = false;
@@ -136,6 +139,11 @@ export class Connection {
     return this.#isClosed;
   }
 
+  /** Whether the other end takes messages, which it shows by a pulse. It may first wait for an earlier program to fall silent. */
+  get isWelcome(): boolean {
+    return this.#hasHeardPulse || this.#other?.hasPulse === false;
+  }
+
   /** Identifies this process to the other end, which should be the process `to`. */
   greet(to: ProcessId): void {
     this.#send("hello", to, this.#party.protocol, greeting);
@@ -148,9 +156,13 @@ export class Connection {
 
   /** Closes the connection if the other end is silent. Otherwise sends a sign of life. Called every beat. */
   beat(): void {
-    if (this.#other?.hasPulse !== true || !this.#hasAgreed) return;
-    if (this.#pulse.silenceMs > this.#silenceMs) this.refuse("silent");
-    else this.#sendPulse(this.#other);
+    if (this.#other?.hasPulse === true && this.#pulse.silenceMs > this.#silenceMs) this.refuse("silent");
+    else this.showLife();
+  }
+
+  /** Sends a pulse, if the other end knows them. */
+  showLife(): void {
+    if (this.#other?.hasPulse === true) this.#sendPulse(this.#other);
   }
 
   /** Reports the leader to an observer. An observer that does not read is disconnected. */
@@ -216,7 +228,7 @@ export class Connection {
   #sendPulse(other: Other): number {
     const { at, echo } = this.#pulse.beat();
     // Earlier releases refuse a longer content, and ignore the receiver's incarnation in a pulse.
-    this.#send("pulse", other.id, [at, echo], this.#party.reigns() ? 1 : null);
+    this.#send("pulse", other.id, [at, echo], formatNews(this.#party.news()));
     return at;
   }
 
@@ -259,7 +271,9 @@ export class Connection {
         const beat = beatOf(frame.content);
         if (beat === null) return "garbage";
         this.#pulse.take(beat);
-        if (frame.toIncarnation === 1) this.#reports.reigned();
+        this.#reports.heard(parseNews(frame.toIncarnation));
+        if (!this.#hasHeardPulse) this.#reports.welcomed();
+        this.#hasHeardPulse = true;
         this.#answerChallenges();
         return null;
       }
@@ -291,7 +305,6 @@ export class Connection {
     clearTimeout(this.#patience);
     // The other end sends messages only after it has read our terms. Our hello may have waited for it for seconds.
     this.#pulse.take({ at: 0, echo: this.#termsAt });
-    if (other.hasPulse) this.#sendPulse(other);
     // A process with longer ticks sends signs of life less often.
     this.#silenceMs = silentBeats * Math.max(this.#party.beatMs, terms?.beatMs ?? 0);
     return this.#isClosed ? null : this.#reports.agreed(this, other, terms);

@@ -18,6 +18,8 @@ export interface Kept {
   readonly tickMs?: number;
   /** The highest epoch that has had a leader, if the algorithm needs it: see `needs.ts`. */
   readonly highestEpoch?: number;
+  /** A `firstEpoch` that was ignored at the first start. To use it at a restart would put this process far above the others. */
+  readonly ignoredEpoch?: number;
   /** Earlier lists of processes, as long as processes with these lists may still take part. */
   readonly former?: readonly (readonly ProcessId[])[];
 }

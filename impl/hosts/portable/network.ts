@@ -7,6 +7,7 @@ import { type Frame, formatFrame } from "./frames.ts";
 import { mostCallMs, mostStartMs, waitAtMost } from "./limits.ts";
 import { Link } from "./link.ts";
 import { drawToken, type Names } from "./names.ts";
+import type { News } from "./pulse.ts";
 import type { Terms } from "./terms.ts";
 import { computeBeatMs } from "./ticks.ts";
 import { hostTime } from "./time.ts";
@@ -23,8 +24,10 @@ export interface NetworkReports {
   /** Process `by` has refused this one for this reason. */
   turnedAway(by: ProcessId, why: string): void;
   message(frame: Frame): void;
-  /** Another process has a reign. */
-  reigned(): void;
+  /** Another process has sent a pulse. */
+  heard(news: News): void;
+  /** Another process takes the messages of this one from now on. */
+  welcomed(): void;
   refused(why: ConnectionRefusal): void;
   /** Another process answers at the address of this one. */
   foundTwin(): void;
@@ -45,8 +48,8 @@ export interface NetworkOptions {
   readonly tickMs: number;
   /** The configuration of this process. */
   terms(): Omit<Terms, "beatMs">;
-  /** Whether this process has a reign. */
-  reigns(): boolean;
+  /** What the pulses of this process say. */
+  news(): News;
   /** The maximum number of messages that wait for one process. */
   readonly queueMost: number;
   /** Whether messages are delivered however old they are. */
@@ -109,6 +112,16 @@ export class Network {
   /** The processes to which there is a connection. */
   get connected(): readonly ProcessId[] {
     return [...this.#links.values()].filter(({ connection }) => connection !== null).map(({ other }) => other);
+  }
+
+  /** Whether messages to this process would be taken. */
+  reaches(other: ProcessId): boolean {
+    return this.#links.get(other)?.connection?.isWelcome === true;
+  }
+
+  /** Sends the news now, so that they arrive before any later message. */
+  spreadNews(): void {
+    for (const { connection } of this.#links.values()) connection?.showLife();
   }
 
   /**
@@ -204,7 +217,7 @@ export class Network {
   }
 
   #describeParty(incarnation: number): Party {
-    const { cluster, protocol, self, takesOld, reigns, terms } = this.#options;
+    const { cluster, protocol, self, takesOld, news, terms } = this.#options;
     const beatMs = this.#beatMs;
     return {
       cluster,
@@ -213,7 +226,7 @@ export class Network {
       incarnation,
       beatMs,
       takesOld,
-      reigns,
+      news,
       terms: () => ({ ...terms(), beatMs, token: this.#token }),
     };
   }
@@ -268,7 +281,8 @@ export class Network {
     };
     const made: Connection = new Connection(channel, party, {
       greeted: (connection, other) => (closeIfResting() ? null : this.#greeted(connection, channel, expected, other)),
-      reigned: () => this.#reports.reigned(),
+      heard: (news) => this.#reports.heard(news),
+      welcomed: () => this.#reports.welcomed(),
       probed: (token) => this.#twins.answer(token),
       failed: (error) => this.#fail(error),
       agreed: (connection, other, terms) => {
@@ -342,6 +356,8 @@ export class Network {
     const link = this.#links.get(other.id)!;
     const standing = link.connection;
     const admit = (): void => {
+      connection.showLife();
+      if (connection.isClosed) return;
       this.#reports.meeting(other.id, other.incarnation);
       link.adopt(connection, other.incarnation);
       this.#reports.changed(other.id, true);

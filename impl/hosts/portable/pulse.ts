@@ -65,3 +65,22 @@ export function beatOf(content: unknown): Beat | null {
   const isTime = (value: unknown): value is number => Number.isSafeInteger(value) && (value as number) >= 0;
   return isTime(at) && isTime(echo) ? { at, echo } : null;
 }
+
+/** What a process tells the others in each pulse. */
+export interface News {
+  /** Whether it has a reign. */
+  readonly reigns: boolean;
+  /** See `highest epoch` in `needs.ts`; 0 if the algorithm does not need it. */
+  readonly highestEpoch: number;
+}
+
+/** The news as one number; `null` if there are none. */
+export function formatNews({ reigns, highestEpoch }: News): number | null {
+  // A frame only takes safe integers, so the sign carries the reign.
+  return reigns ? highestEpoch || 1 : -highestEpoch || null;
+}
+
+export function parseNews(number: number | null): News {
+  const size = Math.abs(number ?? 0);
+  return { reigns: number !== null && number > 0, highestEpoch: number === 1 ? 0 : size };
+}

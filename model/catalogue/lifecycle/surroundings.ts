@@ -23,7 +23,10 @@ export interface Seen {
   readonly abstains: boolean;
   /** Whether a work has failed in its reign, and no delay has passed since. */
   readonly owesDelay: boolean;
-  /** Whether the others have had their turn: since its work is overdue and since the last reign of any process, it has waited or declined. */
+  /**
+   * Whether the others have had their turn: it has waited or declined since its work is overdue, since the last reign
+   * of another process, and since it last gave up a reign.
+   */
   readonly hasWaited: boolean;
   readonly vacancy: "none" | "unreported" | "reported";
   readonly isCloseCalled: boolean;
@@ -157,7 +160,8 @@ function seeEffect(seen: Seen, effect: LifeEffect): Seen {
       return { ...seen, hasReign: true, vacancy: "none" };
     case "end": {
       const works = seen.works.map((work) => (work === "live" ? "aborted" : work === "returned" ? "idle" : work));
-      return { ...seen, hasReign: false, hasWaited: false, works };
+      const wasTaken = ["replaced", "not-confirmed", "stopped"].includes(effect.reason);
+      return { ...seen, hasReign: false, hasWaited: seen.hasWaited && wasTaken, works };
     }
     case "run":
       return { ...seen, works: seen.works.with(effect.work, "live") };

@@ -52,6 +52,8 @@ const node: Host = {
   successionMs: 3 * tickMs,
   cause: /no connection to process .*no majority\nStart these processes/,
   async start({ size, ...options }) {
+    // Tests that ran earlier in this process may have left some.
+    const foreign = listResources(/TCP|Connect/).length;
     const ports = await freePorts(size);
     const processes = Object.fromEntries(ports.map((port, index) => [index + 1, `127.0.0.1:${port}`]));
     const ids = ports.map((_, index) => index + 1);
@@ -68,7 +70,7 @@ const node: Host = {
       setBroken(isBroken) {
         for (const member of members) member.cutOff(isBroken ? ids : []);
       },
-      listOpen: () => listResources(/TCP|FSReq|Connect/),
+      listOpen: () => [...listResources(/TCP|Connect/).slice(foreign), ...listResources(/FSReq/)],
     };
   },
 };

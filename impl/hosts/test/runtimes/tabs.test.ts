@@ -136,6 +136,15 @@ describe.skipIf(isPassedOver)(`Tabs of a browser${why}`, () => {
     await tabs.leaderAmong(pages);
   });
 
+  test("with a tab whose work is stuck: it leads again soon after its successor is closed", async () => {
+    const pages = await opened(2, patient);
+    const first = await tabs.leaderAmong(pages);
+    await first.evaluate("elector.lead(() => new Promise(() => {})); elector.resign()");
+    await (await tabs.leaderAmong(others(first))).close();
+    // The lease of the closed tab would last an hour.
+    await vi.waitFor(async () => expect(await first.evaluate("elector.reign !== null")).toBe(true), 20_000);
+  });
+
   test("share the election with their workers", async () => {
     const [page] = await opened(1, hasty);
     await tabs.leaderAmong(open);
@@ -160,8 +169,8 @@ describe.skipIf(isPassedOver)(`Tabs of a browser${why}`, () => {
     const { epoch } = await look(await tabs.leaderAmong(pages));
     // The clock gives four epochs a second.
     await new Promise((resolve) => setTimeout(resolve, 1_000));
-    const session = await pages[0]!.context().newCDPSession(pages[0]!);
-    await session.send("Storage.clearDataForOrigin", { origin: "http://localhost", storageTypes: "all" });
+    const tools = await pages[0]!.context().newCDPSession(pages[0]!);
+    await tools.send("Storage.clearDataForOrigin", { origin: "http://localhost", storageTypes: "all" });
     await vi.waitFor(async () => expect((await look(await tabs.leaderAmong(pages))).epoch).toBeGreaterThan(epoch!), {
       timeout: 60_000,
     });
