@@ -11,6 +11,7 @@ const suitable = {
   bullmq: [6, 6, 0],
   "fast-check": [3, Number.POSITIVE_INFINITY, 0],
   ioredis: [5, Number.POSITIVE_INFINITY, 0],
+  wasmoon: [1, 1, 16],
   "z3-solver": [5, 5, 2],
 } as const;
 

@@ -4,6 +4,10 @@
  *
  * @module interregnum/testing
  */
+export { type Caller, currentCaller } from "../scheduler/boundary/caller.ts";
+export { type FakeBrowser, fakeBrowser } from "../scheduler/fakes/browser.ts";
+export { type FakePg, type FakePgClient, type FakePgPool, fakePostgres } from "../scheduler/fakes/postgres.ts";
+export { type FakeRedis, loadFakeRedis } from "../scheduler/fakes/redis.ts";
 export type { Contender, Election, Self } from "../scheduler/run/election.ts";
 export {
   allFaults,
@@ -15,8 +19,10 @@ export {
 } from "../scheduler/run/schedule.ts";
 export type { TraceEntry } from "../scheduler/run/trace.ts";
 export { loadUnderControl } from "../scheduler/runtime/globals.ts";
-export { type Counterexample, checkElection, type ElectionReport, exploreElection } from "../scheduler/search/check.ts";
+export { checkElection, exploreElection } from "../scheduler/search/check.ts";
 export type { SearchOptions } from "../scheduler/search/options.ts";
+export type { Counterexample, ElectionReport } from "../scheduler/search/report.ts";
+export type { ExpectedTable, Failure, Row } from "../scheduler/search/table.ts";
 export type { Draw, Walk } from "../scheduler/search/walks.ts";
 export { arbitraryRuns, type RunArbitrary } from "./arbitrary.ts";
 export { type CheckRunsOptions, checkRuns, type RunsReport } from "./check-runs.ts";

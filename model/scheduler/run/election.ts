@@ -5,7 +5,7 @@ import type { Fault } from "./schedule.ts";
 export interface Contender {
   /** Whether the process considers itself the leader now. A number says that it does, in this epoch. */
   leads(): boolean | number | null | undefined;
-  /** Leaves the election. The scheduler may call it before any step. If it returns a promise, that must be settled. */
+  /** Leaves the election. The scheduler may call it before any step. If it returns a promise, that must be settled. After that, the process must not lead, and its timers must neither call nor stay. */
   stop?(): unknown;
   /** Other things that the program may do before any step, such as `resign`. */
   readonly actions?: Readonly<Record<string, () => unknown>>;
@@ -48,24 +48,34 @@ export interface Election<Shared> {
   /**
    * Starts a process, also after a restart.
    *
-   * @param shared - each call of a method is a request and a reply, and returns a promise. A function among the
-   * arguments is called back by a message
+   * @param shared - each call of a method is a request and a reply. A function among the arguments is called back
+   * by a message. The same holds for every object and function that comes from it
    */
   process(shared: Shared, self: Self<Shared>): Contender | Promise<Contender>;
   /**
-   * The names of methods of the shared object that run at once and without faults, such as `collection` of a database
+   * The names of methods of the shared object that run at once and without faults, such as `isReady` of a
    * client. An object that they return is shared, too.
    */
   readonly immediate?: readonly string[];
+  /**
+   * What the calls of a method are, by its name, if its behaviour does not show it: a `request`; one whose last argument
+   * is a `callback` in the style of Node; or one whose functions are each a `listener`.
+   */
+  readonly calls?: Readonly<Record<string, "request" | "callback" | "listener">>;
+  /**
+   * Makes the shared object lose what the real store would. It is called at a `store restart` with 0, and at a
+   * `store failover` with the number of milliseconds whose writes are lost.
+   */
+  recover?(shared: Shared, lostMs: number): void;
   /** The number of processes; 3 by default, since some bugs need two leaders after one process has stopped. */
   readonly processes?: number;
   /** How many processes must take part for a leader to be expected; 1 by default. */
   readonly quorum?: number;
   /** `fenced` allows two leaders at a time if their epochs differ, and `two` allows any. `one` by default. */
   readonly safety?: "one" | "fenced" | "two";
-  /** By default all but `duplicate`, `sleep`, `clock set back` and `replacement`. */
+  /** `usualFaults` by default. */
   readonly faults?: readonly Fault[];
-  /** Whether something late holds up what follows it, as on one TCP connection. True by default. */
+  /** Whether something late holds up what follows it, as on one TCP connection. By default it does, except that the calls of `stop` may overtake a request. */
   readonly ordered?: boolean;
   /** The speed of a slow clock; 0.99 by default. */
   readonly slowClockRate?: number;
@@ -78,7 +88,7 @@ export interface Election<Shared> {
 }
 
 /** An election with its defaults. */
-export type Setting = Required<Election<unknown>>;
+export type Setting = Required<Election<unknown>> & { readonly isStopOrdered: boolean };
 
 /** The claims that every run checks. */
 export const builtInClaims = {
@@ -87,5 +97,6 @@ export const builtInClaims = {
   returns: "a leader returns",
   remains: "only one leader remains",
   stops: "stop returns",
+  quiet: "a stopped process is quiet",
   throws: "no error is left uncaught",
 } as const;

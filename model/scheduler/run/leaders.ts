@@ -42,9 +42,11 @@ export class Leaders {
     this.#timeline.claim(0, builtInClaims.fenced, leaders.length === 1 || haveEpochs, why);
   }
 
-  /** The number of processes that lead now. */
+  /** The number of processes that lead now, and have not stopped. */
   count(): number {
-    return this.#processes.filter((process) => process.memory.leads !== false && this.#ask(process)).length;
+    return this.#processes.filter(
+      (process) => process.memory.leads !== false && this.#ask(process) && !process.memory.hasStopped,
+    ).length;
   }
 
   #ask(process: SimulatedProcess): boolean {
@@ -57,7 +59,14 @@ export class Leaders {
       else throw new TypeError(`leads() returned ${showValue(answer)}. Return a boolean or an epoch, not a promise.`);
     });
     const { leads } = memory;
-    if (leads === before) return leads !== false;
+    if (leads !== before) this.#noteChange(process, leads);
+    if (memory.hasStopped)
+      this.#timeline.claim(id, builtInClaims.quiet, leads === false, "it leads after stop has settled");
+    return leads !== false;
+  }
+
+  #noteChange(process: SimulatedProcess, leads: boolean | number): void {
+    const { id } = process;
     const text = leads === false ? "no longer leads" : leads === true ? "leads" : `leads in epoch ${leads}`;
     this.#timeline.log(id, "leadership", () => text);
     if (typeof leads === "number") {
@@ -67,6 +76,5 @@ export class Leaders {
       this.#leaderOfEpoch.set(leads, isSame ? process : first);
       this.#timeline.claim(0, builtInClaims.fenced, isSame, `processes ${first.id} and ${id} led in epoch ${leads}`);
     }
-    return leads !== false;
   }
 }

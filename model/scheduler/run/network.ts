@@ -1,25 +1,33 @@
 /** Calls of the shared object, and messages between processes. Each one is a choice point. */
+import { Session, serving } from "../boundary/caller.ts";
+import { copyData } from "../boundary/values.ts";
+import { runAs } from "../runtime/machine.ts";
 import { captureStack } from "../runtime/places.ts";
+import { builtInClaims } from "./election.ts";
 import type { SimulatedProcess } from "./process.ts";
-import { type Deviation, faultsAt } from "./schedule.ts";
+import { type Deviation, faultsAt, racingStop } from "./schedule.ts";
 import type { Timeline } from "./timeline.ts";
 import { showValue } from "./trace.ts";
-
-type AnyFunction = (...args: unknown[]) => unknown;
 
 /** How long a request, a reply or a message takes in the calm run. */
 export const latencyMs = 1;
 
-/** Copies plain data, so that the receiver does not see later changes. Other objects are passed as they are. */
-export function copyData(value: unknown): unknown {
-  if (typeof value !== "object" || value === null) return value;
-  if (Array.isArray(value)) return value.map(copyData);
-  const prototype = Object.getPrototypeOf(value);
-  if (prototype !== Object.prototype && prototype !== null) return value;
-  const copy: Record<string, unknown> = { ...value };
-  for (const key in copy) if (typeof copy[key] === "object") copy[key] = copyData(copy[key]);
-  return copy;
+/** How long a request is on its way in a racing stop. A few calls of `stop` fit into this time. */
+const raceMs = 10;
+
+/** Something that arrives. */
+interface Arrival {
+  /** The life of the receiver for which it is meant; `null` for any. */
+  readonly life: number | null;
+  readonly lateMs?: number;
+  /** Whether later things may overtake it. */
+  readonly isLoose?: boolean;
+  readonly point: string | null;
+  readonly text: string;
+  act(): void;
 }
+
+type Cross = (value: unknown) => unknown;
 
 /** @param stack - that of the call, if the run has a trace. Otherwise the error has none, which saves time */
 function createConnectionError(code: string, message: string, stack: Error | undefined): Error {
@@ -31,8 +39,14 @@ function delayOf(deviation: Deviation | undefined, kind: string): number {
 }
 
 export class Network {
-  /** The methods that have returned a promise in this run. */
-  readonly promising: Set<string> = new Set();
+  /** Whether the step that runs was begun by a timer. */
+  isTimersStep = false;
+  /** Whether the shared object is in the same machine: calls can then only be late. */
+  isLocal = false;
+  /** Is called for a racing stop. */
+  onRace: (process: SimulatedProcess) => void = () => {};
+  /** Until when the store refuses all calls. */
+  #downUntilMs = 0;
   readonly #timeline: Timeline;
   readonly #processes: readonly SimulatedProcess[];
   readonly #callFaults: readonly string[];
@@ -48,6 +62,10 @@ export class Network {
     this.#messageFaults = faultsAt.message.filter((fault) => faults.includes(fault));
   }
 
+  get server(): SimulatedProcess {
+    return this.#processes[0]!;
+  }
+
   send(from: SimulatedProcess, to: number, message: unknown): void {
     // During a replacement there are two.
     const receivers = this.#processes.filter(({ name }) => name === Number(to) && name > 0);
@@ -56,72 +74,243 @@ export class Network {
     const timeline = this.#timeline;
     const copy = copyData(message);
     const text = timeline.isTraced ? showValue(copy) : "";
+    this.#checkQuiet(from, `sends to ${to}`);
     timeline.log(from.id, "send", () => `sends to ${to}: ${text}`, timeline.stack());
     this.#transmit(from, `message to ${to}`, receivers.at(-1)!, (lateMs) => {
       for (const receiver of receivers) {
         const own = receiver === receivers[0] ? copy : copyData(copy);
-        this.#carry(from, receiver, null, lateMs, `message from ${from.id}`, `message from ${from.id}: ${text}`, () =>
-          receiver.memory.listener?.(own, from.name),
-        );
+        const act = (): unknown => receiver.memory.listener?.(own, from.name);
+        const point = `message from ${from.id}`;
+        this.#carry(from, receiver, { life: null, lateMs, point, text: `${point}: ${text}`, act });
       }
     });
+  }
+
+  /** Runs a method of the shared object within the step of a process. */
+  serveAtOnce(caller: SimulatedProcess, serve: () => unknown): unknown {
+    const before = serving.sessions;
+    serving.sessions = caller.sessions;
+    try {
+      return runAs(this.server, serve);
+    } finally {
+      serving.sessions = before;
+    }
   }
 
   /** A call without a reply, such as `postMessage`. It has the faults of a message. */
   post(caller: SimulatedProcess, name: string, args: readonly unknown[], serve: () => unknown): void {
     if (!caller.isUp) return;
-    const [timeline, server] = [this.#timeline, this.#processes[0]!];
-    const text = timeline.isTraced ? `${name}(${args.map(showValue).join(", ")})` : "";
-    timeline.log(caller.id, "send", () => `calls ${text}`, timeline.stack());
+    const text = `message from ${caller.id}: ${this.#logCall(caller, name, args)}`;
+    const { sessions } = caller;
+    const act = (): void => {
+      serving.sessions = sessions;
+      serve();
+    };
     this.#transmit(caller, `call of ${name}`, caller, (lateMs) =>
-      this.#carry(caller, server, null, lateMs, name, `message from ${caller.id}: ${text}`, serve),
+      this.#carry(caller, this.server, { life: null, lateMs, point: name, text, act }),
     );
   }
 
   /** The shared object calls a function of a process. */
-  callBack(to: SimulatedProcess, life: number, callback: AnyFunction, values: readonly unknown[]): void {
+  callBack(
+    to: SimulatedProcess,
+    life: number,
+    values: readonly unknown[],
+    act: () => void,
+    kinds?: readonly string[],
+  ): void {
     if (to.life !== life) return;
-    const copies = values.map(copyData);
-    const text = this.#timeline.isTraced ? copies.map(showValue).join(", ") : "";
-    this.#transmit(to, "sending of a callback", to, (lateMs) =>
-      this.#carry(this.#processes[0]!, to, life, lateMs, "callback", `callback: ${text}`, () => callback(...copies)),
-    );
+    const text = this.#timeline.isTraced ? `callback: ${values.map(showValue).join(", ")}` : "";
+    const carry = (lateMs: number): void =>
+      this.#carry(this.server, to, { life, lateMs, point: "callback", text, act });
+    this.#transmit(to, "sending of a callback", to, carry, kinds);
   }
 
-  #transmit(owner: SimulatedProcess, at: string, other: SimulatedProcess, carry: (lateMs: number) => void): void {
+  /**
+   * The shared object waits for a function of a process, such as the body of a transaction. Neither its start nor its end
+   * is lost, since a real client would repeat it or fail the call. A crash of the process rejects it.
+   */
+  runBody(
+    to: SimulatedProcess,
+    life: number,
+    values: readonly unknown[],
+    body: () => unknown,
+    cross: Cross,
+  ): Promise<unknown> {
+    return new Promise((resolve, reject) => {
+      const fail = (): void => reject(createConnectionError("ECONNRESET", "the process has ended", undefined));
+      if (to.life !== life) return fail();
+      const { signal } = to.sessions.life.watch();
+      signal.addEventListener("abort", fail);
+      const end = (settle: (value: unknown) => void, value: unknown): void =>
+        this.tellShared(to, "the function has ended", () => {
+          signal.removeEventListener("abort", fail);
+          settle(value);
+        });
+      const act = (): void =>
+        void new Promise((done) => done(body())).then(
+          (value) => end(resolve, cross(value)),
+          (error: unknown) => end(reject, error),
+        );
+      this.callBack(to, life, values, act, this.#messageFaults.filter(isDelay));
+    });
+  }
+
+  /** A message of a process that has no faults of its own. */
+  tellShared(from: SimulatedProcess, what: string, act: () => void): void {
+    if (from.isUp)
+      this.#carry(from, this.server, { life: null, point: null, text: `message from ${from.id}: ${what}`, act });
+  }
+
+  /** A promise on the other side that is settled by a message. */
+  carryPromise(
+    process: SimulatedProcess,
+    way: "to shared" | "to process",
+    promise: Promise<unknown>,
+    cross: Cross,
+  ): Promise<unknown> {
+    const { life } = process;
+    const tell = (act: () => void): void => {
+      if (way === "to process")
+        this.#carry(this.server, process, { life, point: "callback", text: "a promise is settled", act });
+      else if (process.life === life) this.tellShared(process, "a promise is settled", act);
+    };
+    const carried = new Promise((resolve, reject) => {
+      const fulfil = (value: unknown): void => tell(resolve.bind(null, cross(value)));
+      promise.then(fulfil, (error: unknown) => tell(() => reject(error)));
+    });
+    // Its owner may have handled the error.
+    carried.catch(() => {});
+    return carried;
+  }
+
+  /** Ends the connection of a process, after what it has sent. The next call has a new one. */
+  disconnect(process: SimulatedProcess, isCrash = false): void {
+    const { connection, life } = process.sessions;
+    process.sessions = { connection: new Session(process.id), life: isCrash ? new Session(process.id) : life };
+    const act = (): void => {
+      connection.end();
+      if (isCrash) life.end();
+    };
+    const text =
+      connection.isWatched || (isCrash && life.isWatched) ? `the connection of process ${process.id} ends` : "";
+    this.#carry(process, this.server, { life: null, isLoose: true, point: null, text, act });
+  }
+
+  /** Ends all connections at once, and refuses calls for some time. Then `recover` runs in the shared object. */
+  restartStore(downMs: number, recover: () => void): void {
     const timeline = this.#timeline;
-    const isCut = timeline.nowMs < Math.max(owner.outageEndsMs, other.outageEndsMs);
-    const deviation = timeline.choose(owner.id, at, isCut ? [] : this.#messageFaults);
-    if (deviation?.kind === "outage") owner.outageEndsMs = timeline.nowMs + delayOf(deviation, "outage");
+    this.#downUntilMs = timeline.nowMs + downMs;
+    const sessions = this.#processes.map((process) => {
+      const { connection, life } = process.sessions;
+      process.sessions = { connection: new Session(process.id), life };
+      return connection;
+    });
+    const act = (): void => {
+      for (const session of sessions) session.end();
+      recover();
+    };
+    timeline.tasks.push({
+      dueMs: timeline.nowMs,
+      process: 0,
+      life: null,
+      type: "arrival",
+      point: null,
+      act,
+      text: "ends all connections",
+    });
+  }
+
+  #transmit(
+    owner: SimulatedProcess,
+    at: string,
+    other: SimulatedProcess,
+    carry: (lateMs: number) => void,
+    reliable?: readonly string[],
+  ): void {
+    const timeline = this.#timeline;
+    const kinds = reliable ?? (this.isLocal ? this.#messageFaults.filter(isDelay) : this.#messageFaults);
+    const isCut = reliable === undefined && timeline.nowMs < Math.max(owner.outageEndsMs, other.outageEndsMs);
+    const deviation = timeline.choose(owner.id, at, isCut ? [] : kinds);
+    if (deviation?.kind === "outage") this.#beginOutage(owner, deviation);
     if (isCut || deviation?.kind === "outage" || deviation?.kind === "lost message") return;
     carry(delayOf(deviation, "late message"));
     if (deviation?.kind === "duplicate") carry(0);
   }
 
-  /** A request, which `method` answers in the shared object, and its reply. */
-  call(caller: SimulatedProcess, name: string, args: readonly unknown[], method: () => unknown): Promise<unknown> {
+  #beginOutage(process: SimulatedProcess, deviation: Deviation | undefined): void {
+    process.outageEndsMs = this.#timeline.nowMs + delayOf(deviation, "outage");
+    this.disconnect(process);
+  }
+
+  /** Writes a call into the trace, and returns its text. */
+  #logCall(caller: SimulatedProcess, name: string, args: readonly unknown[]): string {
+    const timeline = this.#timeline;
+    const text = timeline.isTraced ? `${name}(${args.map(showValue).join(", ")})` : "";
+    timeline.log(caller.id, "send", () => `calls ${text}`, timeline.stack());
+    this.#checkQuiet(caller, `calls ${name}`);
+    return text;
+  }
+
+  /** After `stop` a process may still answer a reply, for example to give back a lock that it has just got. */
+  #checkQuiet({ id, memory }: SimulatedProcess, what: string): void {
+    if (!memory.hasStopped) return;
+    const timeline = this.#timeline;
+    timeline.claim(
+      id,
+      builtInClaims.quiet,
+      !this.isTimersStep,
+      `a timer ${what} after stop has settled`,
+      timeline.stack(),
+    );
+  }
+
+  /**
+   * A request, which `method` answers in the shared object, and its reply.
+   *
+   * @param cross - makes the reply of the method's result
+   * @param answered - is called when the method has its result
+   */
+  call(
+    caller: SimulatedProcess,
+    name: string,
+    args: readonly unknown[],
+    method: () => unknown,
+    cross: Cross,
+    answered?: () => void,
+  ): Promise<unknown> {
     return new Promise((resolve, reject) => {
       if (!caller.isUp) return;
-      const [timeline, server, { life }] = [this.#timeline, this.#processes[0]!, caller];
-      const text = timeline.isTraced ? `${name}(${args.map(showValue).join(", ")})` : "";
+      const [timeline, { life, sessions }] = [this.#timeline, caller];
+      const text = this.#logCall(caller, name, args);
       const stack = timeline.stack();
-      timeline.log(caller.id, "send", () => `calls ${text}`, stack);
-      const isCut = timeline.nowMs < caller.outageEndsMs;
-      const deviation = timeline.choose(caller.id, `call of ${name}`, isCut ? [] : this.#callFaults);
+      const isCut = timeline.nowMs < Math.max(caller.outageEndsMs, this.#downUntilMs);
+      const deviation = timeline.choose(caller.id, `call of ${name}`, isCut ? [] : this.#listCallFaults(caller));
       const kind = isCut ? "refusal" : deviation?.kind;
-      if (kind === "outage") caller.outageEndsMs = timeline.nowMs + delayOf(deviation, "outage");
+      if (kind === "outage") this.#beginOutage(caller, deviation);
       if (kind === "lost request" || kind === "lost reply") this.#timeOut(caller, name, reject, stack);
-      const reply = (settle: (value: unknown) => void, value: unknown): void => {
+      const reply = (settle: (value: unknown) => void, value: unknown, shown: unknown = value): void => {
+        answered?.();
         if (kind === "lost reply") return;
-        const lateMs = delayOf(deviation, "late reply");
-        const shown = timeline.isTraced ? `reply to ${name}: ${showValue(value)}` : "";
-        this.#carry(server, caller, life, lateMs, `reply to ${name}`, shown, () => settle(value));
+        const [point, lateMs] = [`reply to ${name}`, delayOf(deviation, "late reply")];
+        const act = (): void => settle(value);
+        this.#carry(this.server, caller, {
+          life,
+          lateMs,
+          point,
+          text: timeline.isTraced ? `${point}: ${showValue(shown)}` : "",
+          act,
+        });
       };
+      const lose = (): void => reply(reject, createConnectionError("ECONNRESET", "the connection was lost", stack));
       const succeed = (value: unknown): void => {
-        if (kind !== "error after effect") reply(resolve, copyData(value));
-        else reply(reject, createConnectionError("ECONNRESET", "the connection was lost", stack));
+        const isLost = kind === "error after effect";
+        if (isLost && caller.sessions === sessions) this.disconnect(caller);
+        if (isLost) lose();
+        else reply(resolve, cross(value), value);
       };
       const serve = (): void => {
+        serving.sessions = sessions;
         try {
           const result = method() as PromiseLike<unknown> | null | undefined;
           if (typeof result?.then !== "function") succeed(result);
@@ -130,40 +319,57 @@ export class Network {
           reply(reject, error);
         }
       };
+      const act = (): void => (timeline.nowMs < this.#downUntilMs ? lose() : serve());
       if (kind === "refusal" || kind === "outage") {
         reply(reject, createConnectionError("ECONNREFUSED", "the connection was refused", stack));
       } else if (kind !== "lost request") {
-        const shown = timeline.isTraced ? `request of ${caller.id}: ${text}` : "";
-        this.#carry(caller, server, null, delayOf(deviation, "late request"), name, shown, serve);
+        const isRace = kind === racingStop;
+        const lateMs = isRace ? raceMs : delayOf(deviation, "late request");
+        const isLoose = isRace && !timeline.setting.isStopOrdered && !this.isLocal;
+        this.#carry(caller, this.server, {
+          life: null,
+          lateMs,
+          isLoose,
+          point: name,
+          text: text && `request of ${caller.id}: ${text}`,
+          act,
+        });
+        if (isRace) this.onRace(caller);
       }
     });
   }
 
-  #timeOut({ id, life }: SimulatedProcess, name: string, reject: (error: Error) => void, stack?: Error): void {
-    const timeline = this.#timeline;
+  #listCallFaults({ memory }: SimulatedProcess): readonly string[] {
+    const faults = this.isLocal ? this.#callFaults.filter(isDelay) : this.#callFaults;
+    return memory.kinds?.includes("stop") === true ? [...faults, racingStop] : faults;
+  }
+
+  #timeOut(caller: SimulatedProcess, name: string, reject: (error: Error) => void, stack?: Error): void {
+    const [timeline, { id, life, sessions }] = [this.#timeline, caller];
     const ms = timeline.setting.connectionTimeoutMs;
     if (!Number.isFinite(ms)) return;
     timeline.disturb(ms);
-    const act = (): void => reject(createConnectionError("ETIMEDOUT", "the connection timed out", stack));
+    const act = (): void => {
+      if (caller.sessions === sessions) this.disconnect(caller);
+      reject(createConnectionError("ETIMEDOUT", "the connection timed out", stack));
+    };
     const [point, text] = [`reply to ${name}`, `the connection of ${name} times out`];
     timeline.add({ dueMs: timeline.nowMs + ms, process: id, life, type: "arrival", point, act, text });
   }
 
-  #carry(
-    from: SimulatedProcess,
-    to: SimulatedProcess,
-    life: number | null,
-    lateMs: number,
-    point: string,
-    text: string,
-    act: () => void,
-  ): void {
+  #carry(from: SimulatedProcess, to: SimulatedProcess, { life, lateMs = 0, isLoose, point, text, act }: Arrival): void {
     const timeline = this.#timeline;
     const links = (this.#busyUntilMs[from.id] ??= []);
     const dueMs = Math.max(timeline.nowMs + latencyMs + lateMs, links[to.id] ?? 0);
-    if (timeline.setting.ordered) links[to.id] = dueMs;
+    if (timeline.setting.ordered && isLoose !== true) links[to.id] = dueMs;
     if (lateMs > 0) timeline.disturb(lateMs);
-    const about = timeline.isTraced ? { name: point, sent: { process: from.id, step: timeline.turns } } : undefined;
+    const about = timeline.isTraced
+      ? { name: point ?? "message", sent: { process: from.id, step: timeline.turns } }
+      : undefined;
     timeline.add({ dueMs, process: to.id, life, type: "arrival", point, act, text, stack: undefined, about });
   }
+}
+
+function isDelay(fault: string): boolean {
+  return fault.startsWith("late ");
 }

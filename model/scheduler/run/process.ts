@@ -1,6 +1,8 @@
 /** A simulated process: its clocks, its timers, and whether it is up. The shared object lives in process 0. */
+import { Session } from "../boundary/caller.ts";
 import { exited } from "../runtime/globals.ts";
 import type { Machine } from "../runtime/machine.ts";
+import type { OwnGlobals } from "../runtime/own-globals.ts";
 import { captureStack } from "../runtime/places.ts";
 import { createRandom } from "../runtime/random.ts";
 import { builtInClaims, type Contender } from "./election.ts";
@@ -20,10 +22,22 @@ interface Memory {
   leads: boolean | number;
   hasLeft: boolean;
   isStopping: boolean;
+  /** Whether `stop` has settled. */
+  hasStopped: boolean;
+  readonly globals: OwnGlobals;
 }
 
 function createMemory(): Memory {
-  return { contender: null, kinds: null, listener: null, leads: false, hasLeft: false, isStopping: false };
+  return {
+    contender: null,
+    kinds: null,
+    listener: null,
+    leads: false,
+    hasLeft: false,
+    isStopping: false,
+    hasStopped: false,
+    globals: {},
+  };
 }
 
 export class SimulatedProcess implements Machine {
@@ -43,8 +57,14 @@ export class SimulatedProcess implements Machine {
   held: Task[] | null = null;
   /** The speed of its clocks. */
   rate = 1;
-  /** How far its time of day was set back. */
+  /** How far its time of day was set back; below 0 if it is ahead. */
   behindMs = 0;
+  /** Its current connection to the shared object, and one that lasts until it crashes. */
+  sessions: { readonly connection: Session; readonly life: Session };
+  /** What is left to do in the current step. */
+  readonly finishing: (() => void)[] = [];
+  /** Is called just before a crash. */
+  onCrash: () => void = () => {};
   outageEndsMs = 0;
   /** The simulated time at which its steady clock would have shown 0. */
   #zeroMs = 0;
@@ -54,6 +74,7 @@ export class SimulatedProcess implements Machine {
     this.id = id;
     this.name = replaced?.name ?? id;
     this.kept = replaced?.kept ?? new Map();
+    this.sessions = { connection: new Session(id), life: new Session(id) };
     this.#timeline = timeline;
     this.random = createRandom(timeline.schedule.seed, id);
   }
@@ -66,7 +87,7 @@ export class SimulatedProcess implements Machine {
     return (this.#timeline.nowMs - this.#zeroMs) * this.rate;
   }
 
-  setTimer(ms: number, ring: () => void): () => void {
+  setTimer(ms: number, ring: () => void, hasRef?: () => boolean): () => void {
     const timeline = this.#timeline;
     const task = timeline.add({
       dueMs: timeline.nowMs + Math.ceil(ms / this.rate),
@@ -77,11 +98,16 @@ export class SimulatedProcess implements Machine {
       act: this.isUp ? ring : null,
       text: timeline.isTraced && ms > 0 ? `a timer of ${ms} ms ends` : "",
       stack: timeline.stack(),
+      hasRef,
       about: timeline.isTraced ? { name: "timer" } : undefined,
     });
     return () => {
       task.act = null;
     };
+  }
+
+  finishWith(ring: () => void): void {
+    this.finishing.push(ring);
   }
 
   /** The timers and immediates that are set. */
@@ -97,12 +123,22 @@ export class SimulatedProcess implements Machine {
   }
 
   fail(error: unknown): void {
-    if (error !== exited && this.isUp)
-      this.#timeline.claim(this.id, builtInClaims.throws, false, showValue(error), error);
+    if (error === exited || !this.isUp) return;
+    const timeline = this.#timeline;
+    timeline.claim(this.id, builtInClaims.throws, false, showValue(error), error);
+    // If the run goes on, the process ends, as in Node.
+    if (timeline.failure === null && this.id > 0) this.crash();
   }
 
   escape(what: string, stack: Error = captureStack()): void {
-    this.#timeline.escape ??= { process: this.id, what, stack };
+    const remedy = what.startsWith("real I/O")
+      ? "Put it behind a method of the shared object, and use a fake there."
+      : "The code has kept the function since it was loaded. Load it with loadUnderControl(() => import(…)).";
+    this.#timeline.refusal ??= { code: "scheduler-escape", process: this.id, what: `uses ${what}`, remedy, stack };
+  }
+
+  refuse(code: string, what: string, remedy: string): void {
+    this.#timeline.refusal ??= { code, process: this.id, what, remedy, stack: captureStack() };
   }
 
   exit(): void {
@@ -111,6 +147,7 @@ export class SimulatedProcess implements Machine {
   }
 
   crash(): void {
+    if (this.isUp) this.onCrash();
     this.isUp = false;
     this.life += 1;
     this.memory = createMemory();

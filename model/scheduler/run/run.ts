@@ -1,21 +1,26 @@
 /** One run: the processes take their steps, one at a time, in the order of simulated time. */
 import { InputError } from "../../checker/util/errors.ts";
+import { serving } from "../boundary/caller.ts";
+import { guardMethods } from "../boundary/guard.ts";
+import { attach, type Local } from "../boundary/local.ts";
+import { Views } from "../boundary/views.ts";
 import { drainMicrotasks } from "../runtime/control.ts";
+import { replaced } from "../runtime/globals.ts";
 import { running } from "../runtime/machine.ts";
-import { Connection } from "./connection.ts";
+import { readGlobals, withGlobals } from "../runtime/own-globals.ts";
 import { builtInClaims, type Contender, type Self } from "./election.ts";
 import { Leaders } from "./leaders.ts";
 import { Network } from "./network.ts";
 import { SimulatedProcess } from "./process.ts";
-import { type Deviation, faultsAt } from "./schedule.ts";
+import { type Deviation, faultsAt, racingStop } from "./schedule.ts";
 import type { Task, Timeline } from "./timeline.ts";
 import { showValue } from "./trace.ts";
 
 /** So many steps at one moment are taken for an endless loop. */
 const mostStepsAtOnce = 100_000;
 
-/** No action may be named like these. `replacement` is free unless it is a fault of the election. */
-const usedNames: readonly string[] = [...faultsAt.step, ...faultsAt.start].filter((fault) => fault !== "replacement");
+/** No action may be named like these, or like a fault of its election. */
+const usedNames: readonly string[] = ["stop", "pause", "crash", "restart", "sleep", "clock set back", "slow clock"];
 
 export class Run {
   readonly #timeline: Timeline;
@@ -23,7 +28,9 @@ export class Run {
   readonly #network: Network;
   readonly #leaders: Leaders;
   readonly #stepFaults: readonly string[];
+  readonly #globals = readGlobals();
   #shared: unknown;
+  #unguard: () => void = () => {};
   #misuse: InputError | null = null;
 
   constructor(timeline: Timeline) {
@@ -31,7 +38,9 @@ export class Run {
     this.#timeline = timeline;
     this.#processes = Array.from({ length: processes + 1 }, (_, id) => new SimulatedProcess(id, timeline));
     this.#network = new Network(timeline, this.#processes);
-    this.#leaders = new Leaders(timeline, this.#processes, enter);
+    this.#leaders = new Leaders(timeline, this.#processes, (process, code) => this.#ask(process, code));
+    this.#network.onRace = (process) => this.#act(process, "stop");
+    for (const process of this.#processes.slice(1)) process.onCrash = () => this.#network.disconnect(process, true);
     this.#stepFaults = faultsAt.step.filter((fault) => faults.includes(fault));
   }
 
@@ -42,11 +51,19 @@ export class Run {
    * @returns false if time stands still, or the last step is reached
    */
   execute(lastStep: number = Number.POSITIVE_INFINITY): boolean {
+    try {
+      return this.#takeSteps(lastStep);
+    } finally {
+      this.#unguard();
+    }
+  }
+
+  #takeSteps(lastStep: number): boolean {
     const timeline = this.#timeline;
     const { tasks, setting } = timeline;
     this.#createShared();
     let [checkMs, stepsBefore] = [0, 0];
-    while (timeline.failure === null && timeline.escape === null) {
+    while (timeline.failure === null && timeline.refusal === null && timeline.shapes.lesson === "none") {
       if (this.#misuse !== null) throw this.#misuse;
       checkMs = Math.max(checkMs, timeline.calmMs + setting.windowMs);
       const task = tasks.at(-1);
@@ -66,7 +83,9 @@ export class Run {
         if (task.text === "") timeline.log(process.id, "step", () => "an immediate runs", task.stack);
         return false;
       }
-      enter(process, task.act!);
+      this.#network.isTimersStep = task.type === "timer";
+      this.#enter(process, task.act!);
+      this.#network.isTimersStep = false;
       if (task.type !== "waking") this.#leaders.observe(process);
     }
     return true;
@@ -86,7 +105,11 @@ export class Run {
       task.type === "start"
         ? faultsAt.start.filter((fault) => faults.includes(fault))
         : (process.memory.kinds ?? this.#stepFaults);
-    const possible = process.replacement === "none" ? kinds : kinds.filter((kind) => kind !== "replacement");
+    const isPossible = (kind: string): boolean =>
+      kind === "replacement"
+        ? process.replacement === "none"
+        : kind !== "lost connection" || process.sessions.connection.isWatched;
+    const possible = kinds.filter(isPossible);
     const deviation = this.#timeline.choose(process.id, task.point, possible);
     if (deviation === undefined) return true;
     task.point = null;
@@ -95,21 +118,31 @@ export class Run {
     return false;
   }
 
-  #deviate(process: SimulatedProcess, { kind, ms = 0 }: Deviation): void {
+  #deviate(process: SimulatedProcess, { kind, ms = 0 }: Pick<Deviation, "kind" | "ms">): void {
     const timeline = this.#timeline;
-    if (kind === "pause") process.pause(ms);
+    // An action may have the name of a fault that the election does not have.
+    const isAction = kind === "stop" || Object.hasOwn(process.memory.contender?.actions ?? {}, kind);
+    if (isAction) this.#act(process, kind);
+    else if (kind === "pause") process.pause(ms);
     else if (kind === "sleep") process.sleep(ms);
     else if (kind === "slow clock") process.rate = timeline.setting.slowClockRate;
     else if (kind === "clock set back") process.behindMs += ms;
+    else if (kind === "clock ahead") process.behindMs -= ms;
+    else if (kind === "lost connection") this.#network.disconnect(process);
+    else if (kind === "store restart") this.#network.restartStore(ms, () => timeline.setting.recover(this.#shared, 0));
+    else if (kind === "store failover") this.#network.restartStore(0, () => timeline.setting.recover(this.#shared, ms));
     else if (kind === "replacement") this.#replace(process, ms);
-    else if (kind === "crash" || kind === "restart") {
+    else {
       process.crash();
       if (kind === "restart") this.#startLater(process, ms);
-    } else {
-      const { memory, id, life } = process;
-      const act = (): unknown => (kind === "stop" ? this.#stop(process) : memory.contender!.actions![kind]!());
-      timeline.tasks.push({ dueMs: timeline.nowMs, process: id, life, type: "arrival", point: null, act, text: "" });
     }
+  }
+
+  #act(process: SimulatedProcess, kind: string): void {
+    const [timeline, { memory, id, life }] = [this.#timeline, process];
+    const act = (): unknown => (kind === "stop" ? this.#stop(process) : memory.contender!.actions![kind]!());
+    if (kind === "stop") memory.kinds = memory.kinds!.filter((each) => each !== "stop");
+    timeline.tasks.push({ dueMs: timeline.nowMs, process: id, life, type: "arrival", point: null, act, text: "" });
   }
 
   /** Starts a second program, and ends the first one after some time: by `stop` if it has one. */
@@ -117,6 +150,7 @@ export class Run {
     const timeline = this.#timeline;
     const process = new SimulatedProcess(this.#processes.length, timeline, old);
     this.#processes.push(process);
+    process.onCrash = () => this.#network.disconnect(process, true);
     this.#startLater(process, 0);
     timeline.log(old.id, "note", () => `is replaced by process ${process.id}, whose id is ${old.name}, too`);
     old.replacement = "begun";
@@ -137,10 +171,12 @@ export class Run {
       await memory.contender!.stop!();
     } catch (error) {
       // It may report a fault to its caller, such as a release that has failed.
-      if (this.#timeline.taken.every(({ kind }) => kind === "stop")) throw error;
+      if (this.#timeline.taken.every(({ kind }) => kind === "stop" || kind === racingStop)) throw error;
       outcome = `stop throws ${showValue(error)}`;
     }
-    memory.isStopping = false;
+    [memory.isStopping, memory.hasStopped] = [false, true];
+    // Its timers get the time to end.
+    this.#timeline.disturb(0);
     this.#timeline.log(id, "note", () => outcome);
   }
 
@@ -148,6 +184,8 @@ export class Run {
     const timeline = this.#timeline;
     const act = async (): Promise<void> => {
       this.#shared = await timeline.setting.shared();
+      this.#network.isLocal = attach in Object(this.#shared);
+      if (timeline.isTraced) this.#unguard = guardMethods(this.#shared, timeline);
       for (const process of this.#processes.slice(1)) this.#startLater(process, 0);
     };
     timeline.add({ dueMs: 0, process: 0, life: 0, type: "start", point: null, act, text: "" });
@@ -159,13 +197,23 @@ export class Run {
     const act = async (): Promise<void> => {
       if (process.replacement === "over") return;
       process.boot();
-      const shared = new Connection(this.#network, process, timeline.setting.immediate).view(this.#shared);
+      const shared = this.#connect(process);
       const contender = await timeline.setting.process(shared, this.#createSelf(process));
       if (process.life === life) this.#admit(process, contender);
     };
     // A clock has one speed for the whole run, so only the first start is a choice point.
     const point = life === 0 ? "start" : null;
     timeline.add({ dueMs: timeline.nowMs + ms, process: id, life, type: "start", point, act, text: "starts" });
+  }
+
+  /** The shared object as a process sees it. */
+  #connect(process: SimulatedProcess): unknown {
+    // In `shared`, a stub of `fetch` is hidden behind the scheduler's own.
+    const shared = typeof this.#shared === "function" ? (replaced.get(this.#shared) ?? this.#shared) : this.#shared;
+    const view = new Views(this.#timeline, this.#network, process).open(shared);
+    const stubs = [replaced.get(Object(this.#globals.fetch)), this.#processes[0]!.memory.globals.fetch];
+    if (typeof shared === "function" && stubs.includes(shared)) Reflect.set(globalThis, "fetch", view);
+    return this.#network.isLocal ? (shared as Local<unknown>)[attach](view as Local<unknown>) : view;
   }
 
   #admit({ memory }: SimulatedProcess, contender: Contender): void {
@@ -175,7 +223,7 @@ export class Run {
       return;
     }
     const actions = Object.keys(contender.actions ?? {});
-    const taken = actions.find((name) => ["stop", ...usedNames, ...this.#stepFaults].includes(name));
+    const taken = actions.find((name) => [...usedNames, ...this.#stepFaults].includes(name));
     if (taken !== undefined) refuse(`an action is named "${taken}", like a deviation\nGive it another name.`);
     memory.contender = contender;
     memory.kinds = [...this.#stepFaults, ...(contender.stop === undefined ? [] : ["stop"]), ...actions];
@@ -184,10 +232,14 @@ export class Run {
   #createSelf(process: SimulatedProcess): Self<unknown> {
     const timeline = this.#timeline;
     const { id, name, kept, memory } = process;
+    const shared = this.#shared;
     return {
       id: name,
       kept,
-      direct: this.#shared,
+      get direct() {
+        timeline.isGuarded = false;
+        return shared;
+      },
       send: (to, message) => this.#network.send(process, to, message),
       listen: (listener) => void (memory.listener = listener),
       choose: (at, kinds) => timeline.choose(id, at, kinds)?.kind as (typeof kinds)[number] | undefined,
@@ -208,7 +260,8 @@ export class Run {
     const stopping = up.find(({ memory }) => memory.isStopping);
     const hasRecovered = (leaders === 1 || (leaders === 0 && !isExpected)) && stopping === undefined;
     let isBusy = false;
-    for (const process of up) enter(process, () => (isBusy ||= process.memory.contender?.isBusy?.() === true));
+    for (const process of up) this.#ask(process, () => (isBusy ||= process.memory.contender?.isBusy?.() === true));
+    isBusy ||= up.some((process) => process.memory.hasStopped && findTimer(process) !== undefined);
     if ((!hasRecovered || isBusy) && timeline.nowMs < timeline.calmMs + recoveryMs) return false;
     const when = `${recoveryMs} ms after ${timeline.taken.length > 0 ? "the last deviation" : "the start"}`;
     const starting = up.find(({ memory }) => memory.contender === null);
@@ -216,19 +269,39 @@ export class Run {
     timeline.claim(stopping?.id ?? 0, builtInClaims.stops, stopping === undefined, `it still waits ${when}`);
     if (isExpected) timeline.claim(0, builtInClaims.returns, leaders > 0, `nobody leads ${when}${hint}`);
     timeline.claim(0, builtInClaims.remains, leaders < 2, `${leaders} processes lead ${when}`);
-    for (const process of up) enter(process, () => process.memory.contender?.atEnd?.());
+    for (const { id } of up.filter(({ memory }) => memory.hasStopped)) {
+      const timer = findTimer(this.#processes[id]!);
+      timeline.claim(id, builtInClaims.quiet, timer === undefined, `it still has a timer ${when}`, timer?.stack);
+    }
+    for (const process of up) this.#ask(process, () => process.memory.contender?.atEnd?.());
     return true;
+  }
+
+  /** Asks a process something. The answer may use the shared object directly, as a claim does. */
+  #ask(process: SimulatedProcess, code: () => void): void {
+    this.#timeline.isAsking = true;
+    this.#enter(process, code);
+    this.#timeline.isAsking = false;
+  }
+
+  /** Runs code as a process, and then all microtasks that follow from it. */
+  #enter(process: SimulatedProcess, code: () => void): void {
+    running.machine = process;
+    withGlobals(process.memory.globals, this.#globals, () => {
+      for (let next: (() => void) | undefined = code; next !== undefined; next = process.finishing.shift()) {
+        try {
+          next();
+        } catch (error) {
+          process.fail(error);
+        }
+        drainMicrotasks();
+      }
+    });
+    [running.machine, serving.sessions] = [null, null];
   }
 }
 
-/** Runs code as a process, and then all microtasks that follow from it. */
-function enter(process: SimulatedProcess, code: () => void): void {
-  running.machine = process;
-  try {
-    code();
-  } catch (error) {
-    process.fail(error);
-  }
-  drainMicrotasks();
-  running.machine = null;
+/** A timer that would keep the program running. */
+function findTimer(process: SimulatedProcess): Task | undefined {
+  return process.listTimers().find(({ hasRef }) => hasRef?.() !== false);
 }

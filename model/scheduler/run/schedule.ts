@@ -4,8 +4,18 @@
 export const faultsAt = {
   call: ["late request", "late reply", "lost request", "lost reply", "refusal", "error after effect", "outage"],
   message: ["late message", "lost message", "duplicate", "outage"],
-  step: ["pause", "crash", "restart", "sleep", "clock set back", "replacement"],
-  start: ["pause", "slow clock"],
+  step: [
+    "pause",
+    "crash",
+    "restart",
+    "sleep",
+    "clock set back",
+    "replacement",
+    "lost connection",
+    "store restart",
+    "store failover",
+  ],
+  start: ["pause", "slow clock", "clock ahead"],
 } as const;
 
 /**
@@ -17,6 +27,9 @@ export const faultsAt = {
  * - A `crash` is final. A `restart` is a crash after which the process starts again.
  * - In a `replacement`, a new program starts with the same `id` and `kept`, and both get its messages. After the
  *   duration, the old one is stopped.
+ * - A `lost connection` ends the session of a process, which goes on. It is only tried if the shared object uses
+ *   `currentCaller`. A `store restart` ends all sessions, and refuses calls for its duration. A `store failover` ends all
+ *   sessions, and loses the writes of its duration: see `recover`.
  * - The clocks of a process continue during a `pause`. During `sleep` only the time of day does.
  */
 export type Fault =
@@ -36,12 +49,22 @@ export type Fault =
   | "sleep"
   | "clock set back"
   | "slow clock"
-  | "replacement";
+  | "clock ahead"
+  | "replacement"
+  | "lost connection"
+  | "store restart"
+  | "store failover";
 
 export const knownFaults: readonly Fault[] = [...new Set(Object.values(faultsAt).flat())];
 
-/** Every fault but `replacement`, which only suits code that expects to run twice with one `id`. */
-export const allFaults: readonly Fault[] = knownFaults.filter((fault) => fault !== "replacement");
+/** The faults that break a premise of most locks. They are tried only if you name them. */
+const rareFaults: readonly Fault[] = ["clock ahead", "replacement", "store restart", "store failover"];
+
+/** Every fault but `clock ahead`, `replacement`, `store restart` and `store failover`. */
+export const allFaults: readonly Fault[] = knownFaults.filter((fault) => !rareFaults.includes(fault));
+
+/** The deviation in which `stop` is called while a request is on its way. */
+export const racingStop = "racing stop";
 
 /** The faults that most code is meant to survive. */
 export const usualFaults: readonly Fault[] = allFaults.filter(
@@ -58,7 +81,10 @@ export const timedFaults: ReadonlySet<string> = new Set<Fault>([
   "restart",
   "sleep",
   "clock set back",
+  "clock ahead",
   "replacement",
+  "store restart",
+  "store failover",
 ]);
 
 /**

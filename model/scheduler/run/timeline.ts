@@ -1,8 +1,9 @@
 /** The simulated time of one run: what is due, which deviations strike, and what is recorded. */
 
+import type { Shapes } from "../boundary/shapes.ts";
 import { captureStack, findPlace } from "../runtime/places.ts";
 import { mixHash } from "../runtime/random.ts";
-import { builtInClaims, type Setting } from "./election.ts";
+import type { Setting } from "./election.ts";
 import type { Deviation, Point, Schedule } from "./schedule.ts";
 import type { TraceEntry } from "./trace.ts";
 
@@ -20,6 +21,8 @@ export interface Task {
   /** The line of the trace; empty if there is none. */
   readonly text: string;
   readonly stack?: Error | undefined;
+  /** Whether a timer would keep the program running. */
+  readonly hasRef?: (() => boolean) | undefined;
   /** What the first line of the step says besides, if the run has a trace. */
   readonly about?: Pick<TraceEntry, "name" | "sent"> | undefined;
 }
@@ -27,8 +30,26 @@ export interface Task {
 /** What a run records besides violations. Points and the trace cost time. */
 export type Detail = "nothing" | "points" | "trace";
 
+/** Why a run gives no verdict. `what` follows the name of the process. */
+export interface Refusal {
+  readonly code: string;
+  readonly process: number;
+  readonly what: string;
+  readonly remedy: string;
+  readonly stack: Error;
+}
+
 export class Timeline {
   readonly setting: Setting;
+  readonly shapes: Shapes;
+  /** Whether the run goes on after a violation of a claim. */
+  readonly tolerates: (claim: string) => boolean;
+  /** Whether a process that calls the shared object directly is refused. */
+  isGuarded = true;
+  /** Whether the scheduler is asking a process, which may then look at the shared object. */
+  isAsking = false;
+  /** The stack of the first call of each method, if the run has a trace. */
+  readonly places: Map<string, Error> = new Map();
   readonly schedule: Schedule;
   readonly isTraced: boolean;
   nowMs = 0;
@@ -54,15 +75,23 @@ export class Timeline {
   /** The first violated claim that the election has to keep. */
   failure: string | null = null;
   /** The first use of something that the scheduler does not control. */
-  escape: { readonly process: number; readonly what: string; readonly stack: Error } | null = null;
+  refusal: Refusal | null = null;
   /** The last one is due first. */
   readonly tasks: Task[] = [];
   readonly #keepsPoints: boolean;
   readonly #counts: Map<string, { count: number }>[] = [];
   readonly #entries: (Omit<TraceEntry, "place"> & { readonly stack: unknown })[] = [];
 
-  constructor(setting: Setting, schedule: Schedule, detail: Detail) {
+  constructor(
+    setting: Setting,
+    schedule: Schedule,
+    detail: Detail,
+    shapes: Shapes,
+    tolerates: (claim: string) => boolean,
+  ) {
     this.setting = setting;
+    this.shapes = shapes;
+    this.tolerates = tolerates;
     this.schedule = schedule;
     this.isTraced = detail === "trace";
     this.#keepsPoints = detail !== "nothing";
@@ -111,10 +140,38 @@ export class Timeline {
     this.checked.add(name);
     if (holds || this.violated.has(name)) return;
     this.violated.set(name, why);
-    const { safety } = this.setting;
-    if ((name === builtInClaims.one && safety !== "one") || (name === builtInClaims.fenced && safety === "two")) return;
+    if (this.tolerates(name)) return;
     this.log(process, "violation", () => (why === "" ? name : `${name}: ${why}`), stack);
     this.failure ??= name;
+  }
+
+  notePlace(name: string): void {
+    if (this.isTraced && !this.places.has(name)) this.places.set(name, captureStack());
+  }
+
+  /** A process has called a method of the shared object itself. */
+  refuseShortcut(process: number, name: string): void {
+    const remedy = "It would run without faults. Use the first argument of process(); for a claim, use self.direct.";
+    this.refusal ??= {
+      code: "scheduler-boundary",
+      process,
+      what: `calls ${name} of the shared object directly`,
+      remedy,
+      stack: captureStack(),
+    };
+  }
+
+  /** The connection of one process is used within the step of another. */
+  refuseStranger(owner: number, name: string, process: number): void {
+    const remedy =
+      "Something passes control between them, such as a variable of a module, or a stream. Create all state in shared() and process().";
+    this.refusal ??= {
+      code: "scheduler-boundary",
+      process,
+      what: `calls ${name} over the connection of process ${owner}`,
+      remedy,
+      stack: captureStack(),
+    };
   }
 
   /** The current stack, if the run has a trace. */

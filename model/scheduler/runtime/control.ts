@@ -5,7 +5,6 @@
 import { performance } from "node:perf_hooks";
 import timers from "node:timers";
 import { createContext, Script } from "node:vm";
-import { InputError } from "../../checker/util/errors.ts";
 import { watchEventLoop } from "./escapes.ts";
 import { replaceGlobals, restoreGlobals } from "./globals.ts";
 import { mainGlobal, running } from "./machine.ts";
@@ -13,7 +12,7 @@ import { mainGlobal, running } from "./machine.ts";
 const { process } = mainGlobal;
 // The fake timers of a test runner may have replaced the globals.
 const { setImmediate } = timers;
-const readRealMs = performance.now.bind(performance);
+export const readRealMs: () => number = performance.now.bind(performance);
 
 /** After this time, the real event loop gets a turn. */
 const sliceMs = 100;
@@ -62,19 +61,19 @@ function clearAsyncStack(): never {
  * Runs `work` to its end with the replaced globals. It must yield between two runs.
  *
  * @param patienceMs - the real time that may pass without a yield
+ * @param between - is called whenever the real event loop has had a turn
  * @returns its result; or, if it was interrupted, the processor time since it last had a turn
  */
 export function runUnderControl<T>(
   work: Iterator<void, T>,
   patienceMs: number,
+  between?: () => void,
 ): Promise<{ value: T } | { usedMs: number }> {
-  if (typeof drainMicrotasks !== "function") {
-    throw new InputError("scheduler-runtime", "this runtime has no process._tickCallback\nRun the check in Node.");
-  }
   return new Promise((resolve, reject) => {
     setImmediate(function proceed() {
       const before = process.cpuUsage();
       try {
+        between?.();
         const result = runSlice(work, patienceMs);
         if (result.done === true) resolve(result);
         else setImmediate(proceed);

@@ -1,6 +1,6 @@
 /** Notices when a simulated process uses the real event loop, a real clock or real random numbers. */
 import hooks from "node:async_hooks";
-import inspector from "node:inspector";
+import { loadInspector } from "./inspector.ts";
 import { type Machine, mainGlobal, running } from "./machine.ts";
 import { captureStack } from "./places.ts";
 import { adoptTimer, clearRealTimer } from "./timers.ts";
@@ -64,7 +64,7 @@ export function watchOriginals(): () => void {
     return false;
   };
   for (const owner of [globalThis, mainGlobal]) Reflect.set(owner, exposed, { originals, report });
-  const debugging = new inspector.Session();
+  const debugging = new (loadInspector().Session)();
   debugging.connect();
   debugging.post("Debugger.enable");
   for (const index of originals.keys()) {

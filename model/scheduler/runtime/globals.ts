@@ -9,6 +9,7 @@ import promises from "node:timers/promises";
 import { format, promisify } from "node:util";
 import { BroadcastChannel, MessagePort } from "node:worker_threads";
 import { type Machine, mainGlobal, type Replacement, running } from "./machine.ts";
+import { ownNames } from "./own-globals.ts";
 import { randomReplacements } from "./random.ts";
 import { timerReplacements } from "./timers.ts";
 
@@ -104,6 +105,33 @@ const replacements: readonly Replacement[] = [
   ...forbid(childProcess, "execFileSync", "execSync", "spawnSync"),
 ];
 
+/** What is used of `Temporal`, which Node has since version 26. */
+interface TemporalApi {
+  readonly Now: { timeZoneId(): string };
+  readonly Instant: {
+    fromEpochMilliseconds(ms: number): { toZonedDateTimeISO(zone: unknown): Record<string, AnyFunction> };
+  };
+}
+
+/** A polyfill may be installed after this module was loaded. */
+function listTemporalReplacements(): readonly Replacement[] {
+  const { Temporal } = globalThis as { readonly Temporal?: TemporalApi };
+  if (Temporal === undefined) return [];
+  const { Now, Instant } = Temporal;
+  const zoned = (machine: Machine, zone: unknown = Now.timeZoneId()) =>
+    Instant.fromEpochMilliseconds(machine.wallMs()).toZonedDateTimeISO(zone);
+  return [
+    [Now, "instant", (machine) => Instant.fromEpochMilliseconds(machine.wallMs())],
+    [Now, "zonedDateTimeISO", zoned],
+    ...["DateTime", "Date", "Time"].map(
+      (part): Replacement => [Now, `plain${part}ISO`, (machine, zone) => zoned(machine, zone)[`toPlain${part}`]!()],
+    ),
+  ];
+}
+
+/** The functions for which the replacements stand. */
+export const replaced: WeakMap<object, unknown> = new WeakMap();
+
 function createDispatcher([owner, name, simulated]: Replacement): AnyFunction {
   const real = Reflect.get(owner, name) as AnyFunction;
   function dispatch(this: unknown, ...args: unknown[]): unknown {
@@ -111,6 +139,7 @@ function createDispatcher([owner, name, simulated]: Replacement): AnyFunction {
     return machine === null ? real.apply(this ?? owner, args) : simulated(machine, ...(args as never[]));
   }
   Object.assign(dispatch, real);
+  replaced.set(dispatch, real);
   if (name === "setTimeout" || name === "setImmediate") {
     const promised = (...args: unknown[]): unknown => (promises[name] as AnyFunction)(...args);
     Object.defineProperty(dispatch, promisify.custom, { value: promised });
@@ -138,7 +167,12 @@ function replaceProperty(owner: object, name: string, by: PropertyDescriptor): v
 /** Replaces the globals. Each call needs a call of `restoreGlobals`, even if it throws. */
 export function replaceGlobals(): void {
   if (users++ > 0) return;
-  for (const each of replacements) replaceProperty(each[0], each[1], { value: createDispatcher(each), writable: true });
+  // Each process may set these.
+  for (const name of ownNames)
+    replaceProperty(globalThis, name, { value: Reflect.get(globalThis, name), writable: true });
+  for (const each of [...replacements, ...listTemporalReplacements()]) {
+    replaceProperty(each[0], each[1], { value: createDispatcher(each), writable: true });
+  }
   replaceProperty(globalThis, "Date", { value: createDate(), writable: true });
   // Many locks take it for the name of their owner.
   const { pid } = process;

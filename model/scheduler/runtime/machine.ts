@@ -16,7 +16,9 @@ export interface Machine {
   /** A number from 0 to below 1. */
   random(): number;
   /** Calls `ring` after `ms` by the steady clock; with 0, as `setImmediate` does. Returns a function that cancels it. */
-  setTimer(ms: number, ring: () => void): () => void;
+  setTimer(ms: number, ring: () => void, hasRef?: () => boolean): () => void;
+  /** Calls `ring` at the end of the current step. */
+  finishWith(ring: () => void): void;
   /** Adds a line to the trace. */
   note(text: () => string): void;
   /** Gets an error that nothing has caught. */
@@ -25,6 +27,8 @@ export interface Machine {
   exit(): void;
   /** Called when the code has used something that the scheduler does not control. */
   escape(what: string, stack?: Error): void;
+  /** Ends the check without a verdict. `what` follows the name of the process. */
+  refuse(code: string, what: string, remedy: string): void;
 }
 
 /**
@@ -39,3 +43,14 @@ export type Replacement = readonly [
   name: string,
   simulated: (machine: Machine, ...args: never[]) => unknown,
 ];
+
+/** Runs code of one machine within the step of another. */
+export function runAs<T>(machine: Machine, code: () => T): T {
+  const before = running.machine;
+  running.machine = before && machine;
+  try {
+    return code();
+  } finally {
+    running.machine = before;
+  }
+}

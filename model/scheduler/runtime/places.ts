@@ -39,7 +39,7 @@ export function findPlace(error: unknown): string {
     const file = toPath(location);
     // Below this frame is only the scheduler's caller.
     if (/^runtime.control\./.test(relative(ownFolder, file))) break;
-    if (!/^(runtime|run|search)[\\/][\w-]+\.[jt]s$/.test(relative(ownFolder, file))) {
+    if (!/^(runtime|run|search|boundary|fakes)[\\/][\w-]+\.[jt]s$/.test(relative(ownFolder, file))) {
       return `${relative(process.cwd(), file)}:${row}`;
     }
   }

@@ -1,15 +1,22 @@
 /** Node's timers, on the clock of a simulated process. */
+import { AsyncResource } from "node:async_hooks";
 import timers from "node:timers";
 import promises from "node:timers/promises";
 import type { Machine, Replacement } from "./machine.ts";
 
 type Callback = (...args: unknown[]) => void;
-type Abortable = { readonly signal?: AbortSignal };
+type Abortable = { readonly signal?: AbortSignal; readonly ref?: boolean };
 
 const real = { ...timers };
 
 /** The timers that were turned into numbers, by process. */
 const numbered = new WeakMap<Machine, Timer[]>();
+
+/** A callback of a timer sees the `AsyncLocalStorage` of the code that set it. */
+function keepContext(ring: () => void): () => void {
+  const resource = new AsyncResource("SimulatedTimer");
+  return () => resource.runInAsyncScope(ring);
+}
 
 class Timer {
   readonly #machine: Machine;
@@ -19,16 +26,20 @@ class Timer {
   #isClosed = false;
   #hasRef = true;
 
-  constructor(machine: Machine, ms: number, ring: () => void) {
+  readonly #isKept: () => boolean;
+
+  /** @param isKept - whether it would keep the program running */
+  constructor(machine: Machine, ms: number, ring: () => void, isKept = (): boolean => this.#hasRef) {
     this.#machine = machine;
     this.#ms = ms;
-    this.#ring = ring;
-    this.#cancel = machine.setTimer(ms, ring);
+    this.#ring = keepContext(ring);
+    this.#isKept = isKept;
+    this.#cancel = machine.setTimer(ms, this.#ring, isKept);
   }
 
   refresh(): this {
     this.#cancel();
-    if (!this.#isClosed) this.#cancel = this.#machine.setTimer(this.#ms, this.#ring);
+    if (!this.#isClosed) this.#cancel = this.#machine.setTimer(this.#ms, this.#ring, this.#isKept);
     return this;
   }
 
@@ -102,11 +113,19 @@ interface RealTimer {
  */
 export function adoptTimer(machine: Machine, resource: object): object {
   const timer = resource as RealTimer;
-  const simulated: Timer = new Timer(machine, Math.trunc(timer._idleTimeout ?? 0), () => {
+  const ring = (): void => {
     if (timer._destroyed) return;
     if (timer._repeat) simulated.refresh();
     (timer._onTimeout ?? timer._onImmediate)!.apply(timer, timer._timerArgs ?? timer._argv ?? []);
-  });
+  };
+  // Libraries of promises, such as Bluebird, keep `setImmediate` and one queue for all processes. That queue must be
+  // empty before another process takes a step.
+  if (timer._idleTimeout === undefined) {
+    machine.finishWith(keepContext(ring));
+    return resource;
+  }
+  const isKept = (): boolean => !timer._destroyed && (resource as NodeJS.Timeout).hasRef();
+  const simulated: Timer = new Timer(machine, Math.trunc(timer._idleTimeout), ring, isKept);
   return Object.assign(resource, { refresh: () => simulated.refresh() && resource });
 }
 
@@ -121,17 +140,18 @@ function clearTimer(machine: Machine, timer: unknown): void {
   else if (typeof timer === "number" || typeof timer === "string") numbered.get(machine)?.[Number(timer) - 1]?.close();
 }
 
-function wait<T>(machine: Machine, ms: number, value: T, { signal }: Abortable = {}): Promise<T> {
+function wait<T>(machine: Machine, ms: number, value: T, { signal, ref = true }: Abortable = {}): Promise<T> {
   return new Promise((resolve, reject) => {
     const abort = (): void => {
       cancel();
       const error = new Error("The operation was aborted", { cause: signal?.reason });
       reject(Object.assign(error, { name: "AbortError", code: "ABORT_ERR" }));
     };
-    const cancel = machine.setTimer(ms, () => {
+    const ring = (): void => {
       signal?.removeEventListener("abort", abort);
       resolve(value);
-    });
+    };
+    const cancel = machine.setTimer(ms, ring, () => ref);
     if (signal?.aborted) abort();
     else signal?.addEventListener("abort", abort, { once: true });
   });
@@ -146,9 +166,9 @@ async function* repeat<T>(machine: Machine, delay: unknown, value: T, options?: 
 
 function abortLater(machine: Machine, ms: number): AbortSignal {
   const controller = new AbortController();
-  machine.setTimer(normalizeDelay(ms), () =>
-    controller.abort(new DOMException("The operation was aborted due to timeout", "TimeoutError")),
-  );
+  const abort = (): void =>
+    controller.abort(new DOMException("The operation was aborted due to timeout", "TimeoutError"));
+  machine.setTimer(normalizeDelay(ms), abort, () => false);
   return controller.signal;
 }
 

@@ -1,54 +1,28 @@
 /** Checks an election in async code, and says what was found. */
-import inspector from "node:inspector";
 import { InputError } from "../../checker/util/errors.ts";
-import { printable } from "../../output/text/words.ts";
-import { drawRun, printRun } from "../run/drawing.ts";
-import { builtInClaims, type Election } from "../run/election.ts";
+import type { Election } from "../run/election.ts";
 import { describeDeviation, type Schedule } from "../run/schedule.ts";
 import type { Timeline } from "../run/timeline.ts";
-import type { TraceEntry } from "../run/trace.ts";
-import { runUnderControl } from "../runtime/control.ts";
+import { readRealMs, runUnderControl } from "../runtime/control.ts";
 import { watchOriginals } from "../runtime/escapes.ts";
+import { loadInspector } from "../runtime/inspector.ts";
 import { completeOptions, type Options, type SearchOptions } from "./options.ts";
-import { Runner } from "./runner.ts";
-import { saveDiagram } from "./save-diagram.ts";
+import { type Counterexample, createReport, type ElectionReport } from "./report.ts";
+import { Runner, relearn, type Tolerance } from "./runner.ts";
 import { Search } from "./search.ts";
-
-/** A run that violates a claim. */
-export interface Counterexample {
-  readonly claim: string;
-  /** Give it as the option `replay` to run it again. */
-  readonly schedule: Schedule;
-  readonly trace: readonly TraceEntry[];
-}
-
-/** What the schedules that were tried have shown. It says nothing about others. The search ends at a counterexample. */
-export interface ElectionReport {
-  /** `one`: never two leaders at a time. `fenced`: two at a time, but never in one epoch. Otherwise `two`. */
-  readonly safety: "one" | "fenced" | "two";
-  /** Whether somebody led at the end of each run in which a leader was expected. */
-  readonly leaderReturns: boolean;
-  /** All with few deviations; those with an action such as `stop` and a fault right after it; those of the walks. */
-  readonly schedules: { readonly systematic: number; readonly afterActions: number; readonly random: number };
-  /** Whether `mostDelays` has left out durations. */
-  readonly isThinned: boolean;
-  /** The claims that some run has checked. A claim of yours that is missing here was never reached. */
-  readonly checked: readonly string[];
-  readonly counterexample: Counterexample | null;
-  /** The result for people, with the trace of a counterexample. */
-  readonly text: string;
-}
+import { identify, listTolerated, otherRows, type Row, Table } from "./table.ts";
 
 /**
  * Runs the election under many schedules, until one violates a claim. If two lead in different epochs and `safety` is not
  * given, it searches again, to tell `fenced` from `two`.
  *
  * @throws InputError `scheduler-option` if an option is wrong. If there is no verdict: `scheduler-escape` for real I/O
- * or a real clock, `scheduler-replay` for a replay that differs, `scheduler-endless` for an endless loop
+ * or a real clock, `scheduler-boundary` for an ambiguous call, `scheduler-replay` for a replay that differs, `scheduler-endless` for an endless loop
  */
 export async function exploreElection<Shared>(election: Election<Shared> & SearchOptions): Promise<ElectionReport> {
   const report = await searchPatiently(election);
-  const isOpen = report.safety === "fenced" && election.safety === undefined && election.replay === undefined;
+  const isOpen =
+    report.safety === "fenced" && election.safety === undefined && (election.replay ?? election.table) === undefined;
   if (!isOpen) return report;
   const { diagram: _, ...rest } = election;
   const { safety, leaderReturns, text } = await searchPatiently({ ...rest, safety: "fenced" });
@@ -62,60 +36,147 @@ export async function exploreElection<Shared>(election: Election<Shared> & Searc
 
 /** The time limit is one of real time. If other programs have used that up, the search begins again with a longer one. */
 async function searchPatiently<Shared>(election: Election<Shared> & SearchOptions): Promise<ElectionReport> {
-  for (let stretch = 1; ; stretch *= 3) {
+  const [runner, begunMs] = [new Runner(completeOptions(election)), readRealMs()];
+  for (let stretch = 1; ; ) {
     try {
-      return await searchOnce(completeOptions(election), stretch);
+      return await new Check(completeOptions(election), runner, stretch, begunMs).run();
     } catch (error) {
-      if (error !== tooEarly) throw error;
+      if (error === tooEarly) stretch *= 3;
+      else if (error !== relearn) throw error;
     }
   }
 }
 
 const tooEarly = Symbol("a run was interrupted before it had its share of the processor");
 
-async function searchOnce(options: Options, stretch: number): Promise<ElectionReport> {
-  const runner = new Runner(options);
-  const search = new Search(options, runner);
-  // Neither a time limit nor breakpoints may disturb somebody who steps through a replay.
-  const isDebugged = inspector.url() !== undefined;
-  const control = async <T>(work: Iterator<void, T>, factor = 1): Promise<T> => {
-    const result = await runUnderControl(work, isDebugged ? Infinity : factor * stretch * options.patienceMs);
-    if ("value" in result) return result.value;
-    // Code that blocks uses no processor time at all.
-    if (result.usedMs < options.patienceMs / 2 && stretch < 9) throw tooEarly;
-    const what = `did not end a run within ${options.patienceMs} ms (patienceMs)`;
-    const explained = await runUnderControl(
-      callOnce(() => runner.explainLoop(runner.current!, what)),
-      options.patienceMs,
-    );
-    throw "value" in explained ? explained.value : new InputError("scheduler-endless", `no verdict: the code ${what}`);
-  };
-  const trace = async (schedule: Schedule, earlier?: Timeline): Promise<readonly [Timeline, readonly TraceEntry[]]> => {
-    const unwatch = isDebugged ? null : watchOriginals();
+const always: Tolerance = () => true;
+
+/** One search, from its calm run to its report. */
+class Check {
+  readonly #options: Options;
+  readonly #runner: Runner;
+  readonly #search: Search;
+  readonly #stretch: number;
+  readonly #begunMs: number;
+  #reportedMs: number;
+  /** Neither a time limit nor breakpoints may disturb somebody who steps through a replay. */
+  readonly #isDebugged = loadInspector().url() !== undefined;
+
+  constructor(options: Options, runner: Runner, stretch: number, begunMs: number) {
+    this.#options = options;
+    this.#runner = runner;
+    this.#search = new Search(options, runner);
+    this.#stretch = stretch;
+    this.#begunMs = this.#reportedMs = begunMs;
+  }
+
+  async run(): Promise<ElectionReport> {
+    const [options, runner, search] = [this.#options, this.#runner, this.#search];
+    const { replay, seed, table, budgetMs } = options;
+    const first = replay ?? { seed, deviations: [] };
+    runner.tolerates = table === undefined || replay !== undefined ? this.#tolerate(first) : always;
+    await this.#study(first);
+    const [run, shown] = await this.#trace(first);
+    const report = (counterexample: Counterexample | null, rows?: readonly Row[]): ElectionReport =>
+      createReport(options, { search, counterexample, rows, immediate: runner.shapes.listImmediate() });
+    if (replay !== undefined) {
+      refuseOutdated(run);
+      search.systematic = 1;
+      search.record(run);
+      return report(shown);
+    }
+    const found = new Table();
+    if (table !== undefined) search.onRun = (each) => found.add(each);
+    const failed = await this.#control(search.findFailure(() => readRealMs() - this.#begunMs > budgetMs));
+    if (table !== undefined) {
+      const rows = await this.#control(found.finish(options.faults, (each, fails) => search.shrink(each, fails)));
+      return report(await this.#findUnexpected(rows), rows);
+    }
+    if (failed === null) return report(null);
+    const least = await this.#control(search.shrink(failed, ({ failure }) => failure === failed.failure));
+    const schedule = { seed: least.schedule.seed, deviations: least.taken };
+    await this.#study(schedule);
+    return report((await this.#trace(schedule, least))[1]);
+  }
+
+  /** The claims that `safety` and `table` allow a schedule to violate. */
+  #tolerate({ deviations }: Schedule): Tolerance {
+    const tolerated = listTolerated(this.#options.table ?? {}, this.#options.safety, deviations);
+    return (claim) => tolerated.includes(claim);
+  }
+
+  /**
+   * Runs a schedule past its violations. One may only come of a call that was misread, which its reply then shows. So
+   * each deviation is first left out, as in the search.
+   */
+  async #study({ seed, deviations }: Schedule): Promise<void> {
+    for (let length = 0; length <= deviations.length; length++) {
+      const schedule = { seed, deviations: deviations.slice(0, length) };
+      await this.#control(callOnce(() => this.#runner.run(schedule, "nothing", always)));
+    }
+  }
+
+  /** The first failure that the table does not allow. */
+  async #findUnexpected(rows: readonly Row[]): Promise<Counterexample | null> {
+    const { table = {}, faults } = this.#options;
+    const names: readonly string[] = [...otherRows, ...faults, ...rows.map(({ fault }) => fault)];
+    const unknown = Object.keys(table).find((row) => !names.includes(row));
+    if (unknown !== undefined && !this.#search.isCutShort) {
+      throw new InputError(
+        "scheduler-option",
+        `table has a row "${unknown}", which the search has not\nThe rows are ${[...new Set(names)].join(", ")}.`,
+      );
+    }
+    const worse = rows
+      .flatMap(({ failures }) => failures)
+      .find(({ claim, schedule }) => !this.#tolerate(schedule)(claim));
+    if (worse === undefined) return null;
+    const [run, shown] = await this.#trace(worse.schedule, undefined, this.#tolerate(worse.schedule));
+    if (shown !== null) return shown;
+    const why = `a run violated "${identify(worse.claim, worse.why)}", but its replay does not`;
+    throw new InputError("scheduler-replay", `no verdict: ${why}\nThe schedule: ${JSON.stringify(run.schedule)}`);
+  }
+
+  async #trace(
+    schedule: Schedule,
+    earlier?: Timeline,
+    tolerates?: Tolerance,
+  ): Promise<readonly [Timeline, Counterexample | null]> {
+    const unwatch = this.#isDebugged ? null : watchOriginals();
     try {
       // Node does not survive an interruption while there are breakpoints. This schedule is known to end.
-      return await control(
-        callOnce(() => runner.trace(schedule, earlier)),
+      const [run, trace] = await this.#control(
+        callOnce(() => this.#runner.trace(schedule, earlier, tolerates)),
         100,
       );
+      return [run, run.failure === null ? null : { claim: run.failure, schedule: run.schedule, trace }];
     } finally {
       unwatch?.();
     }
-  };
-
-  const first = options.replay ?? { seed: options.seed, deviations: [] };
-  await control(callOnce(() => runner.run(first, "nothing")));
-  let [run, entries] = await trace(first);
-  if (options.replay !== undefined) {
-    refuseOutdated(run);
-    search.systematic = 1;
-    search.record(run);
-  } else {
-    const failed = await control(search.findFailure());
-    if (failed !== null) [run, entries] = await trace({ seed: failed.schedule.seed, deviations: failed.taken }, failed);
   }
-  const { failure: claim, schedule } = run;
-  return createReport(options, search, claim === null ? null : { claim, schedule, trace: entries });
+
+  async #control<T>(work: Iterator<void, T>, factor = 1): Promise<T> {
+    const [runner, { patienceMs }] = [this.#runner, this.#options];
+    const limitMs = this.#isDebugged ? Infinity : factor * this.#stretch * patienceMs;
+    const result = await runUnderControl(work, limitMs, () => this.#reportProgress());
+    if ("value" in result) return result.value;
+    // Code that blocks uses no processor time at all.
+    if (result.usedMs < patienceMs / 2 && this.#stretch < 9) throw tooEarly;
+    const what = `did not end a run within ${patienceMs} ms (patienceMs)`;
+    const explained = await runUnderControl(
+      callOnce(() => runner.explainLoop(runner.current!, what)),
+      patienceMs,
+    );
+    throw "value" in explained ? explained.value : new InputError("scheduler-endless", `no verdict: the code ${what}`);
+  }
+
+  #reportProgress(): void {
+    const nowMs = readRealMs();
+    if (nowMs - this.#reportedMs < 1_000) return;
+    this.#reportedMs = nowMs;
+    const { schedules, violated } = this.#search;
+    this.#options.onProgress({ schedules, ms: Math.round(nowMs - this.#begunMs), violated: [...violated] });
+  }
 }
 
 /**
@@ -141,57 +202,4 @@ function refuseOutdated({ schedule, taken, failure }: Timeline): void {
     "scheduler-replay",
     `no verdict: the replay does not reach this: ${describeDeviation(missed)}\nThe code or the options have changed. Search again, without replay.`,
   );
-}
-
-function createReport(options: Options, search: Search, counterexample: Counterexample | null): ElectionReport {
-  const { systematic, afterActions, random, isThinned, violated } = search;
-  const safety = !violated.has(builtInClaims.one) ? "one" : violated.has(builtInClaims.fenced) ? "two" : "fenced";
-  const count = (n: number, noun: string): string => `${n.toLocaleString("en-US")} ${noun}${n === 1 ? "" : "s"}`;
-  const tried = count(systematic + afterActions + random, "schedule");
-  const scope =
-    options.replay !== undefined
-      ? "a replay"
-      : `${systematic.toLocaleString("en-US")} with at most ${count(options.deviations, "deviation")}` +
-        `${isThinned ? ` and ${count(options.mostDelays, "duration")} of a fault at each point` : ""}, ` +
-        `${afterActions > 0 ? `${afterActions.toLocaleString("en-US")} with a fault after an action, ` : ""}` +
-        `${random.toLocaleString("en-US")} at random`;
-  return {
-    safety,
-    leaderReturns: !violated.has(builtInClaims.returns),
-    schedules: { systematic, afterActions, random },
-    isThinned,
-    checked: [...search.checked].sort(),
-    counterexample,
-    text:
-      counterexample === null
-        ? `Violations: none found in ${tried} (${scope}). Leaders at a time: ${safety}.`
-        : describeCounterexample(counterexample, tried, options, safety),
-  };
-}
-
-function describeCounterexample(
-  { claim, schedule, trace }: Counterexample,
-  tried: string,
-  { processes, quorum, diagram }: Options,
-  safety: ElectionReport["safety"],
-): string {
-  const heading = `Violated: ${printable(claim)}`;
-  const listed = schedule.deviations.map((deviation) => printable(describeDeviation(deviation)));
-  const deviations = listed.length === 0 ? ["without any deviation"] : listed;
-  const hasLost = schedule.deviations.some(({ kind }) => kind === "crash" || kind === "stop");
-  const hints = [
-    claim === builtInClaims.one && safety === "fenced" && 'Their epochs differ. To allow that, give safety: "fenced".',
-    claim === builtInClaims.returns && hasLost && quorum === 1 && "If a leader needs a majority, give that as quorum.",
-  ];
-  return [
-    `${heading} (after ${tried})`,
-    ...deviations.map((line) => `  ${line}`),
-    "",
-    ...printRun(trace, processes),
-    "",
-    ...hints.filter((hint) => hint !== false),
-    ...(diagram === undefined ? [] : [saveDiagram(diagram, drawRun(trace, processes, heading, deviations))]),
-    "To run it again, add this option:",
-    `  replay: ${JSON.stringify(schedule)}`,
-  ].join("\n");
 }

@@ -3,6 +3,7 @@ import { InputError } from "../../checker/util/errors.ts";
 import type { Election, Setting } from "../run/election.ts";
 import { knownFaults, type Schedule, usualFaults } from "../run/schedule.ts";
 import { showValue } from "../run/trace.ts";
+import type { ExpectedTable } from "./table.ts";
 import { createWalks, type Walk } from "./walks.ts";
 
 /** Which schedules are tried. */
@@ -15,6 +16,20 @@ export interface SearchOptions {
   readonly seed?: number;
   /** The most durations that are tried for a fault at one choice point; 32 by default. */
   readonly mostDelays?: number;
+  /**
+   * Lets the search go on after a violation, and gives a verdict for each fault. It states what a row may show, such as
+   * `{ "late reply": "two" }`; a row that is left out must have no violation. Begin with `{}`. The default of `faults`
+   * then also has `clock ahead`.
+   */
+  readonly table?: ExpectedTable;
+  /** The search ends after this many real milliseconds, and its report says so. By default it has no limit. */
+  readonly budgetMs?: number;
+  /** Is called about once a second, with the schedules, the milliseconds and the violated claims so far. */
+  onProgress?(progress: {
+    readonly schedules: number;
+    readonly ms: number;
+    readonly violated: readonly string[];
+  }): void;
   /** Runs only this schedule. */
   readonly replay?: Schedule;
   /** A run that takes more processor time than this is taken for an endless loop; 3,000 by default. */
@@ -23,7 +38,8 @@ export interface SearchOptions {
   readonly diagram?: string;
 }
 
-export interface Options extends Setting, Required<Omit<SearchOptions, "walks" | "replay" | "diagram">> {
+export interface Options extends Setting, Required<Omit<SearchOptions, "walks" | "replay" | "diagram" | "table">> {
+  readonly table: ExpectedTable | undefined;
   readonly walks: Iterable<Walk>;
   readonly replay: Schedule | undefined;
   readonly diagram: string | undefined;
@@ -41,6 +57,10 @@ const duration = wholeNumber(1, 2 ** 31 - 1);
 const [isCount] = wholeNumber(0, Number.MAX_SAFE_INTEGER);
 const aFunction: Rule = [(value) => typeof value === "function", "a function"];
 
+function isRecordOf(value: unknown, isValid: (each: unknown) => boolean): boolean {
+  return typeof value === "object" && value !== null && !Array.isArray(value) && Object.values(value).every(isValid);
+}
+
 function isSchedule(value: unknown): boolean {
   const { seed, deviations } = (value ?? {}) as Partial<Schedule>;
   return (
@@ -50,11 +70,22 @@ function isSchedule(value: unknown): boolean {
   );
 }
 
-const rules: Readonly<Record<keyof Options, Rule>> = {
+const rules: Readonly<Record<Exclude<keyof Options, "isStopOrdered">, Rule>> = {
   leaseMs: wholeNumber(20, 86_400_000),
   shared: aFunction,
   process: aFunction,
   immediate: [(value) => Array.isArray(value) && value.every((name) => typeof name === "string"), "an array of names"],
+  calls: [
+    (value) => isRecordOf(value, (each) => ["request", "callback", "listener"].includes(each as string)),
+    'an object with "request", "callback" or "listener" for the names of methods',
+  ],
+  recover: aFunction,
+  table: [
+    (value) => isRecordOf(value, (each) => [each].flat().every((word) => typeof word === "string")),
+    'an object such as { "late reply": "two" }, or {}',
+  ],
+  budgetMs: duration,
+  onProgress: aFunction,
   processes: wholeNumber(1, 100),
   quorum: wholeNumber(1, 100),
   safety: [(value) => value === "one" || value === "fenced" || value === "two", '"one", "fenced" or "two"'],
@@ -88,7 +119,7 @@ export function completeOptions<Shared>(given: Election<Shared> & SearchOptions)
   for (const [name, value] of Object.entries({ leaseMs: undefined, process: undefined, ...defined })) {
     if (!Object.hasOwn(rules, name))
       refuse(`there is no option ${name}\nThe options are ${Object.keys(rules).join(", ")}.`);
-    const [isValid, expected] = rules[name as keyof Options];
+    const [isValid, expected] = rules[name as keyof typeof rules];
     if (!isValid(value)) refuse(`${name} is ${showValue(value)}\nGive ${expected}.`);
   }
   const { leaseMs, walks = 500, seed = 1, windowMs = 2 * leaseMs } = given;
@@ -98,8 +129,13 @@ export function completeOptions<Shared>(given: Election<Shared> & SearchOptions)
     processes: 3,
     quorum: 1,
     safety: "one",
-    faults: usualFaults,
+    calls: {},
+    recover: () => {},
+    faults: given.table === undefined ? usualFaults : [...usualFaults, "clock ahead"],
     ordered: true,
+    isStopOrdered: given.ordered === true,
+    budgetMs: Number.POSITIVE_INFINITY,
+    onProgress: () => {},
     slowClockRate: 0.99,
     connectionTimeoutMs: 2 * leaseMs,
     recoveryMs: Math.max(windowMs, 10 * leaseMs),
@@ -113,6 +149,11 @@ export function completeOptions<Shared>(given: Election<Shared> & SearchOptions)
   } as unknown as Options;
   const { quorum, processes, recoveryMs } = options;
   if (quorum > processes) refuse(`quorum is ${quorum}\nGive at most the number of processes, ${processes}.`);
+  if (options.faults.includes("store failover") && given.recover === undefined) {
+    refuse(
+      'the fault "store failover" needs the option recover\nGive a function that makes the shared object lose its last writes.',
+    );
+  }
   if (recoveryMs < windowMs) refuse(`recoveryMs is ${recoveryMs}\nGive at least windowMs, ${windowMs}.`);
   return options;
 }

@@ -1,5 +1,6 @@
 /** Runs schedules, and refuses a verdict if a run is not under control. */
 import { InputError } from "../../checker/util/errors.ts";
+import { Shapes } from "../boundary/shapes.ts";
 import type { Setting } from "../run/election.ts";
 import { Run } from "../run/run.ts";
 import { type Deviation, describeDeviation, type Point, type Schedule } from "../run/schedule.ts";
@@ -17,41 +18,70 @@ function refuseVerdict(code: string, message: string, { seed, deviations }: Sche
 
 /**
  * Whether two lines differ only in random identifiers. Packages such as uuid and nanoid keep random bytes from one run
- * to the next. That does no harm if they are only compared for equality; otherwise the steps differ, too.
+ * to the next. Others count microseconds on. That does no harm if the values only compare as before; otherwise the steps differ, too.
  */
 function isSameText(one = "", other = ""): boolean {
   const [words, others] = [one, other].map((text) => text.split(/([\w+/=-]+)/)) as [string[], string[]];
-  const isIdentifier = (word: string): boolean => word.length >= 8 && /[^\d-]/.test(word);
+  const isIdentifier = (word: string): boolean => word.length >= (/[^\d-]/.test(word) ? 8 : 16);
   return (
     one.length === other.length &&
     words.every((word, i) => word === others[i] || (isIdentifier(word) && word.length === others[i]?.length))
   );
 }
 
+/** Is thrown if a run has shown that earlier ones took a call for something else. The search must begin again. */
+export const relearn: unique symbol = Symbol("earlier runs have misread a call");
+
+/** Whether a run goes on after a violation of this claim. */
+export type Tolerance = (claim: string) => boolean;
+
 export class Runner {
   /** The run that began last. */
   current: Timeline | null = null;
+  readonly shapes: Shapes = new Shapes();
+  /** The default for all runs. */
+  tolerates: Tolerance = () => false;
   readonly #setting: Setting;
 
   constructor(setting: Setting) {
     this.#setting = setting;
   }
 
-  /** @throws InputError `scheduler-escape`, `scheduler-endless` */
-  run(schedule: Schedule, detail: Detail): Timeline {
-    const timeline = (this.current = new Timeline(this.#setting, schedule, detail));
-    const hasEnded = new Run(timeline).execute();
-    if (timeline.escape !== null) {
-      const { process, what, stack } = timeline.escape;
-      const who = process === 0 ? "the shared object" : `process ${process}`;
-      const remedy = what.startsWith("real I/O")
-        ? "Put it behind a method of the shared object, and use a fake there."
-        : "The code has kept the function since it was loaded. Load it with loadUnderControl(() => import(…)).";
-      const place = findPlace(stack) || "an unknown place";
-      throw refuseVerdict("scheduler-escape", `${who} uses ${what} at ${place}\n${remedy}`, schedule);
+  /** @throws InputError if there is no verdict; `relearn` */
+  run(schedule: Schedule, detail: Detail, tolerates: Tolerance = this.tolerates): Timeline {
+    const { shapes } = this;
+    shapes.beginSchedule();
+    for (;;) {
+      const timeline = this.#begin(schedule, detail, tolerates);
+      const hasEnded = new Run(timeline).execute();
+      if (shapes.lesson === "all runs") throw relearn;
+      if (shapes.lesson === "this run") continue;
+      this.#checkBoundary(timeline);
+      if (!hasEnded) throw this.explainLoop(timeline, "takes steps without end, and no time passes");
+      return timeline;
     }
-    if (!hasEnded) throw this.explainLoop(timeline, "takes steps without end, and no time passes");
-    return timeline;
+  }
+
+  #begin(schedule: Schedule, detail: Detail, tolerates: Tolerance): Timeline {
+    this.shapes.begin();
+    return (this.current = new Timeline(this.#setting, schedule, detail, this.shapes, tolerates));
+  }
+
+  /** @throws InputError `scheduler-escape`, `scheduler-boundary` */
+  #checkBoundary({ refusal, schedule, tolerates }: Timeline): void {
+    const locate = (stack: Error | undefined): string => findPlace(stack) || "an unknown place";
+    if (refusal !== null) {
+      const { code, process, what, remedy, stack } = refusal;
+      const who = process === 0 ? "the shared object" : `process ${process}`;
+      throw refuseVerdict(code, `${who} ${what} at ${locate(stack)}\n${remedy}`, schedule);
+    }
+    const shape = this.shapes.findDoubt();
+    if (shape === undefined) return;
+    const { name, doubt } = shape;
+    const traced = this.#begin(schedule, "trace", tolerates);
+    new Run(traced).execute();
+    const message = `the call of ${name} at ${locate(traced.places.get(name))} is ambiguous: it ${doubt!.why}\n${doubt!.remedy}`;
+    throw refuseVerdict("scheduler-boundary", message, schedule);
   }
 
   /**
@@ -74,8 +104,8 @@ export class Runner {
    * @param earlier - a run of the same schedule
    * @throws InputError `scheduler-replay` if the runs differ
    */
-  trace(schedule: Schedule, earlier?: Timeline): readonly [Timeline, readonly TraceEntry[]] {
-    const [run, again] = [this.run(schedule, "trace"), this.run(schedule, "trace")];
+  trace(schedule: Schedule, earlier?: Timeline, tolerates?: Tolerance): readonly [Timeline, readonly TraceEntry[]] {
+    const [run, again] = [this.run(schedule, "trace", tolerates), this.run(schedule, "trace", tolerates)];
     const trace = run.readTrace();
     const [first, second] = [trace, again.readTrace()];
     for (let i = 0; i < Math.max(first.length, second.length); i++) {
@@ -91,8 +121,8 @@ export class Runner {
   }
 
   /** The error for a run that did not end. It repeats the run up to its last step, for the trace. */
-  explainLoop({ schedule, steps }: Timeline, what: string): InputError {
-    const timeline = new Timeline(this.#setting, schedule, "trace");
+  explainLoop({ schedule, steps, tolerates }: Timeline, what: string): InputError {
+    const timeline = this.#begin(schedule, "trace", tolerates);
     new Run(timeline).execute(steps);
     const lines = timeline.readTrace().slice(-10).map(formatEntry).join("\n");
     const remedy = "Simulated time passes only while the code waits for a timer or a reply. Let the loop wait for one.";

@@ -1,5 +1,5 @@
 /** The order in which schedules are tried. The generators yield after each run, so that the event loop gets turns. */
-import { type Deviation, type Fault, knownFaults, type Point, type Schedule, timedFaults } from "../run/schedule.ts";
+import { type Deviation, type Fault, type Point, racingStop, type Schedule, timedFaults } from "../run/schedule.ts";
 import type { Timeline } from "../run/timeline.ts";
 import { listDelays, thinDelays } from "./delays.ts";
 import type { Options } from "./options.ts";
@@ -13,6 +13,12 @@ export class Search {
   random = 0;
   /** Whether `mostDelays` has left out durations. */
   isThinned = false;
+  /** Whether `budgetMs` has ended the search. */
+  isCutShort = false;
+  /** The kinds of deviation that have struck. */
+  readonly tried: Set<string> = new Set();
+  /** Is called with each run that is recorded. */
+  onRun: (run: Timeline) => void = () => {};
   readonly checked: Set<string> = new Set();
   readonly violated: Set<string> = new Set();
   readonly #options: Options;
@@ -23,22 +29,36 @@ export class Search {
     this.#runner = runner;
   }
 
-  /** Returns a run that fails and has no needless deviation; `null` if it finds none. */
-  *findFailure(): Generator<void, Timeline | null> {
+  get schedules(): number {
+    return this.systematic + this.afterActions + this.random;
+  }
+
+  /** Returns a run that fails; `null` if it finds none before `isOver`. */
+  *findFailure(isOver: () => boolean): Generator<void, Timeline | null> {
+    for (const search = this.#tryAllKinds(); ; yield) {
+      const next = search.next();
+      if (next.done === true) return next.value;
+      this.isCutShort = this.systematic > 0 && isOver();
+      if (this.isCutShort) return null;
+    }
+  }
+
+  *#tryAllKinds(): Generator<void, Timeline | null> {
     const { deviations, seed } = this.#options;
     const calm = this.#runner.run({ seed, deviations: [] }, "points");
     const searches = [
       this.#tryUpTo(calm, deviations),
       ...(deviations === 1 ? [this.#tryAfterActions(calm, false), this.#tryOutOfStep()] : []),
     ];
-    const failed = (yield* alternate(searches)) ?? (yield* this.#tryWalks());
-    return failed === null ? null : yield* this.#shrink(failed);
+    return (yield* alternate(searches)) ?? (yield* this.#tryWalks());
   }
 
   /** Adds the claims of a run to those of the search. Returns whether it has failed. */
   record(run: Timeline): boolean {
     for (const claim of run.checked) this.checked.add(claim);
     for (const claim of run.violated.keys()) this.violated.add(claim);
+    for (const { kind } of run.taken) this.tried.add(kind);
+    this.onRun(run);
     return run.failure !== null;
   }
 
@@ -78,7 +98,7 @@ export class Search {
    */
   *#tryAfterActions(calm: Timeline, isOnlyVeryLate: boolean): Generator<void, Timeline | null> {
     for (const [turn, point] of calm.points.entries()) {
-      for (const action of listDeviations(point, []).filter(({ kind }) => !knownFaults.includes(kind as Fault))) {
+      for (const action of listDeviations(point, []).filter(({ kind }) => this.#isAction(kind))) {
         const run = this.#runner.extend(calm, point, action, "points");
         yield;
         if (run.failure !== null && this.record(run)) return run;
@@ -125,6 +145,10 @@ export class Search {
     return this.record(run) ? run : yield* this.#tryAfterActions(run, true);
   }
 
+  #isAction(kind: string): boolean {
+    return kind !== racingStop && !this.#options.faults.includes(kind as Fault);
+  }
+
   *#tryWalks(): Generator<void, Timeline | null> {
     for (const { seed, draws } of this.#options.walks) {
       let run = this.#runner.run({ seed, deviations: [] }, "points");
@@ -140,15 +164,15 @@ export class Search {
     return null;
   }
 
-  /** Removes one or two deviations at a time, as long as the same claim fails. */
-  *#shrink(failed: Timeline): Generator<void, Timeline> {
-    const { taken, schedule, failure } = failed;
+  /** Removes one or two deviations at a time, as long as the run `fails`. */
+  *shrink(failed: Timeline, fails: (run: Timeline) => boolean): Generator<void, Timeline> {
+    const { taken, schedule } = failed;
     for (let i = 0; i < taken.length; i++) {
       for (let j = i; j < taken.length; j++) {
         const shorter: Schedule = { seed: schedule.seed, deviations: taken.filter((_, k) => k !== i && k !== j) };
         const run = this.#runner.run(shorter, "nothing");
         yield;
-        if (run.failure === failure) return yield* this.#shrink(run);
+        if (fails(run)) return yield* this.shrink(run, fails);
       }
     }
     return failed;

@@ -215,7 +215,8 @@ test("A stop may throw because of a fault, but not without one", async () => {
       shared: createCounter,
       process(counter) {
         setTimeout(() => {}, 5);
-        return { leads: () => true, stop: () => stop(counter) };
+        let leads = true;
+        return { leads: () => leads, stop: () => stop(counter).finally(() => (leads = false)) };
       },
     });
     return counterexample?.claim;

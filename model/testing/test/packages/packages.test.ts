@@ -1,77 +1,101 @@
 // @module-tag long
-/** Published packages, unmodified, and the manual's recipe for Redis. Without INTERREGNUM_RUNTIMES=all they may be missing. */
-import type { EventEmitter } from "node:events";
-import { existsSync } from "node:fs";
+/** Published packages, unmodified. Each verdict names the part of the package's source that causes it. */
 import { createRequire } from "node:module";
-import { fileURLToPath, pathToFileURL } from "node:url";
 import { describe, expect, test } from "vitest";
-import { snippetsOfPage, written } from "../../../../docs/test/snippets.ts";
-import { checkElection, type Election, exploreElection } from "../../index.ts";
+import { checkElection, type ElectionReport, exploreElection, type Row } from "../../index.ts";
+import {
+  isMissing,
+  overBroadcastChannel,
+  overMongoLeader,
+  overMutex,
+  overRedisLeader,
+  overRedlock,
+  overTabElection,
+  overUsing,
+} from "./elections.ts";
 
-const require = createRequire(import.meta.url);
-const isMissing =
-  !existsSync(new URL("node_modules", import.meta.url)) && process.env["INTERREGNUM_RUNTIMES"] !== "all";
+/** Fewer schedules than by default. */
+const brief = { walks: 20, mostDelays: 3, table: {} };
 
-interface Redis {
-  flushall(): Promise<unknown>;
-}
-
-async function createRedis(): Promise<Redis> {
-  const redis: Redis = new (require("ioredis-mock"))();
-  await redis.flushall();
-  return redis;
-}
+const listBad = ({ rows = [] }: ElectionReport): readonly string[] =>
+  rows.filter(({ failures }) => failures.length > 0).map(({ fault }) => fault);
+const findRow = ({ rows = [] }: ElectionReport, name: string): Row => rows.find(({ fault }) => fault === name)!;
 
 describe.skipIf(isMissing)("With npm run test:packages", () => {
-  const overRedisLeader = (): Election<Redis> => {
-    const Leader = require("redis-leader");
-    return {
-      leaseMs: 3000,
-      processes: 2,
-      shared: createRedis,
-      process(redis) {
-        const leader: EventEmitter & { elect(): void } = new Leader(redis, { ttl: 3000, wait: 1000 });
-        let isLeader = false;
-        leader.on("elected", () => (isLeader = true));
-        leader.on("revoked", () => (isLeader = false));
-        leader.on("error", () => {});
-        leader.elect();
-        return { leads: () => isLeader };
-      },
-    };
-  };
+  // Each counts `expiration` from before the request, with a margin for drift.
+  test.each(["redlock-4", "redlock-5", "@sesamecare-oss/redlock"])(
+    "%s has one leader until its expiration, unless Redis loses writes",
+    async (name) => {
+      const election = await overRedlock(name);
+      const { notTried } = await checkElection({ ...election, ...brief });
+      expect(["late request", "late reply", "lost reply", "pause"].filter((each) => notTried.includes(each))).toEqual(
+        [],
+      );
+      expect(listBad(await exploreElection({ ...election, ...brief, faults: ["store failover"] }))).toEqual([
+        "store failover",
+      ]);
+    },
+  );
 
-  const overMutex = (): Election<Redis> => {
-    const { Mutex } = require("redis-semaphore");
-    return {
-      leaseMs: 3000,
-      processes: 2,
-      shared: createRedis,
-      process(redis) {
-        const compete = (): void => void mutex.acquire().catch(() => setTimeout(compete, 1000));
-        const mutex = new Mutex(redis, "jobs", { lockTimeout: 3000, retryInterval: 1000, onLockLost: compete });
-        compete();
-        return { leads: () => mutex.isAcquired };
-      },
-    };
-  };
-
-  test.each([
-    ["redis-leader", overRedisLeader],
-    ["redis-semaphore", overMutex],
-  ])("%s keeps one leader if processes crash, and has two if a reply is late", async (name, create) => {
-    const { schedules } = await checkElection({ ...create(), faults: ["crash"], walks: 0 });
-    expect(schedules.systematic).toBeGreaterThan(10);
-    const { safety, counterexample, text } = await exploreElection(create());
-    expect(safety).toBe("two");
-    expect(counterexample?.schedule.deviations.map(({ kind }) => kind)).toEqual(["late reply"]);
-    expect(text).toMatch(new RegExp(`node_modules.${name}.\\S*\\.js:\\d+`));
+  // `using` aborts its signal only when `extend` has failed, which may be long after the lock has expired.
+  test.each(["redlock-5", "@sesamecare-oss/redlock"])("the signal of using in %s aborts too late", async (name) => {
+    const report = await exploreElection({ ...(await overUsing(name)), ...brief });
+    expect(listBad(report)).toEqual(["late request", "late reply", "lost request", "lost reply", "pause"]);
   });
 
-  test("The manual's recipe for Redis runs", async () => {
-    const recipes = snippetsOfPage("docs/check/testing-async.md").filter(({ code }) => code.includes("ioredis-mock"));
-    const files = written(recipes, "recipes", fileURLToPath(new URL("generated", import.meta.url)));
-    expect(files).toHaveLength(1);
-    await import(pathToFileURL(files[0]!).href);
+  // `renew` does not change `createdAt`, so the document expires while its owner leads. A process that has started at
+  // another time finds that out first.
+  test("mongo-leader has two leaders after a mere restart", async () => {
+    const report = await exploreElection({ ...overMongoLeader(), ...brief });
+    expect(["calm", "crash", "restart"].map((row) => findRow(report, row).safety)).toEqual(["one", "one", "two"]);
+  });
+
+  // `isLeader` is only true within the callback of a Web Lock.
+  test("tab-election has one leader", async () => {
+    const report = await checkElection({ ...(await overTabElection()), table: {} });
+    expect(findRow(report, "stop").schedules).toBeGreaterThan(10);
+  });
+
+  // It emits `elected` at the reply, however late that is.
+  test("redis-leader has two leaders if a reply is late", async () => {
+    const { counterexample, text } = await exploreElection(await overRedisLeader());
+    expect(counterexample?.schedule.deviations.map(({ kind }) => kind)).toEqual(["late reply"]);
+    expect(text).toMatch(/node_modules.redis-leader.\S*\.js:\d+/);
+  });
+
+  /** The failures of the row `stop` in a buggy version. No other row tells it from its fix. */
+  function compare(buggy: ElectionReport, fixed: ElectionReport): Row["failures"] {
+    expect(listBad(buggy).filter((row) => row !== "stop")).toEqual(listBad(fixed));
+    return findRow(buggy, "stop").failures;
+  }
+
+  // 7.4.0 looks at `isDead` before it applies or leads.
+  test("broadcast-channel 7.3.0 goes on after die(), and 7.4.0 does not", async () => {
+    const explore = (name: string): Promise<ElectionReport> =>
+      exploreElection({ ...overBroadcastChannel(name), table: {} });
+    const failures = compare(await explore("broadcast-channel-7.3"), await explore("broadcast-channel-7.4"));
+    expect(failures.map(({ claim }) => claim)).toEqual(["a stopped process is quiet", "a leader returns"]);
+  });
+
+  // 5.5.1 ignores a refresh that fails after the release.
+  test("redis-semaphore 5.5.0 throws if a release races with a refresh, and 5.5.1 does not", async () => {
+    const explore = async (name: string): Promise<ElectionReport> =>
+      exploreElection({ ...(await overMutex(name)), table: {} });
+    const failures = compare(await explore("redis-semaphore-5.5.0"), await explore("redis-semaphore-5.5.1"));
+    expect(failures).toMatchObject([
+      { why: expect.stringContaining("Lost mutex"), schedule: { deviations: [{ kind: "racing stop" }] } },
+    ]);
+  });
+
+  test("ioredis-mock can be shared, as the manual of the third release said", async () => {
+    const Redis = createRequire(import.meta.url)("ioredis-mock");
+    const shared = async (): Promise<never> => {
+      const redis = new Redis();
+      await redis.flushall();
+      return redis as never;
+    };
+    const mutex = { ...(await overMutex("redis-semaphore")), shared, processes: 2, walks: 0 };
+    const { counterexample } = await exploreElection({ ...mutex, faults: ["late reply"] });
+    expect(counterexample?.schedule.deviations.map(({ kind }) => kind)).toEqual(["late reply"]);
   });
 });

@@ -1,0 +1,71 @@
+/** What the shared object can learn of the process that calls it. */
+import { InputError } from "../../checker/util/errors.ts";
+import { running } from "../runtime/machine.ts";
+
+/** The connection of a process to the shared object. */
+export interface Caller {
+  /** The number of the process in the trace. */
+  readonly process: number;
+  /**
+   * Aborts when the connection has ended: by a crash, an error, or a restart of the store. It may have done so already,
+   * if the request was late. The next call of the process has a new connection.
+   */
+  readonly signal: AbortSignal;
+}
+
+/** A connection as the scheduler keeps it. */
+export class Session {
+  /** Whether the shared object has asked for it. */
+  isWatched = false;
+  readonly #process: number;
+  #caller: Caller | undefined;
+  #controller: AbortController | undefined;
+  #hasEnded = false;
+
+  constructor(process: number) {
+    this.#process = process;
+  }
+
+  watch(): Caller {
+    this.isWatched = true;
+    this.#controller ??= new AbortController();
+    if (this.#hasEnded) this.#controller.abort();
+    return (this.#caller ??= { process: this.#process, signal: this.#controller.signal });
+  }
+
+  end(): void {
+    this.#hasEnded = true;
+    this.#controller?.abort();
+  }
+}
+
+/** The connection of the call that the shared object is serving, and one that lasts as long as the calling process. */
+export const serving: { sessions: { readonly connection: Session; readonly life: Session } | null } = {
+  sessions: null,
+};
+
+const outside = new Session(0);
+
+/**
+ * The connection of the process whose call the shared object is serving. Use it for a lock that a session holds. Call it
+ * before the method waits for a timer. Outside of a check, all calls have one connection, which never ends.
+ */
+export function currentCaller(): Caller {
+  return findSessions().connection.watch();
+}
+
+/** The same for a lock that only a crash releases. */
+export function currentProcess(): Caller {
+  return findSessions().life.watch();
+}
+
+function findSessions(): NonNullable<typeof serving.sessions> {
+  if (running.machine === null) return { connection: outside, life: outside };
+  if (serving.sessions !== null) return serving.sessions;
+  running.machine.refuse(
+    "scheduler-boundary",
+    "calls currentCaller() outside of a call",
+    "Call it at the beginning of a method of the shared object.",
+  );
+  throw new InputError("scheduler-boundary", "currentCaller() is called outside of a call");
+}

@@ -1,0 +1,165 @@
+/** Web Locks and `BroadcastChannel` in memory. Each process is a tab. */
+import { currentProcess } from "../boundary/caller.ts";
+import { attach, type Local } from "../boundary/local.ts";
+import { running } from "../runtime/machine.ts";
+import { type Claim, LockQueue } from "./queue.ts";
+
+interface LockOptions {
+  readonly mode?: "exclusive" | "shared";
+  readonly ifAvailable?: boolean;
+  readonly steal?: boolean;
+  readonly signal?: AbortSignal;
+}
+
+interface LockInfo {
+  readonly name: string;
+  readonly mode: "exclusive" | "shared";
+}
+
+/** The globals of one tab. In a check they are also its `navigator.locks` and its `BroadcastChannel`. */
+export interface FakeBrowser {
+  readonly locks: {
+    request<T>(name: string, callback: (lock: LockInfo | null) => T): Promise<Awaited<T>>;
+    request<T>(name: string, options: LockOptions, callback: (lock: LockInfo | null) => T): Promise<Awaited<T>>;
+    query(): Promise<Record<"held" | "pending", readonly (LockInfo & { readonly clientId: string })[]>>;
+  };
+  readonly BroadcastChannel: new (
+    name: string,
+  ) => EventTarget & {
+    onmessage: ((event: { readonly data: unknown }) => void) | null;
+    postMessage(data: unknown): void;
+    close(): void;
+  };
+}
+
+interface Lock extends Claim {
+  readonly tab: number;
+  stolen(): void;
+}
+
+/** The part of the browser that all tabs share. */
+class FakeBrowserHost implements Local<FakeBrowser> {
+  readonly #locks = new LockQueue<Lock>();
+  #listeners: {
+    readonly name: string;
+    readonly id: number;
+    readonly signal: AbortSignal;
+    hear(data: unknown): void;
+  }[] = [];
+  #channels = 0;
+
+  /** The steps of the specification of Web Locks that run in the lock task queue. */
+  async request(
+    name: string,
+    { mode, ifAvailable, steal, signal }: LockOptions,
+    hold: (isGranted: boolean) => unknown,
+  ): Promise<unknown> {
+    const [locks, { process: tab, signal: ended }] = [this.#locks, currentProcess()];
+    if (ended.aborted || signal?.aborted === true) return undefined;
+    return new Promise((resolve, reject) => {
+      const release = (): void => locks.remove((each) => each === lock);
+      const lock: Lock = {
+        ...{ name, tab, owner: {}, isShared: mode === "shared" },
+        granted: () => void Promise.resolve(hold(true)).finally(release).then(resolve, reject),
+        stolen: () => reject(new DOMException("Lock broken by another request with the 'steal' option.", "AbortError")),
+      };
+      const withdraw = (): void => void (locks.waiting.includes(lock) && resolve(release()));
+      for (const each of [signal, ended]) each?.addEventListener("abort", withdraw);
+      if (steal === true) {
+        for (const each of locks.held) if (each.name === name) each.stolen();
+        locks.held = [...locks.held.filter((each) => each.name !== name), lock];
+        lock.granted();
+      } else if (ifAvailable === true && !locks.isFree(lock)) resolve(hold(false));
+      else locks.request(lock);
+    });
+  }
+
+  async query(): ReturnType<FakeBrowser["locks"]["query"]> {
+    const describe = ({ name, isShared, tab }: Lock) =>
+      ({ name, mode: isShared ? "shared" : "exclusive", clientId: `tab-${tab}` }) as const;
+    return { held: this.#locks.held.map(describe), pending: this.#locks.waiting.map(describe) };
+  }
+
+  /** @returns the number of the channel */
+  onChannel(name: string, hear: (data: unknown) => void): number {
+    this.#listeners.push({ name, id: ++this.#channels, signal: currentProcess().signal, hear });
+    return this.#channels;
+  }
+
+  postMessage(name: string, from: number, data: unknown): void {
+    this.#listeners = this.#listeners.filter(({ signal }) => !signal.aborted);
+    for (const each of this.#listeners) if (each.name === name && each.id !== from) each.hear(data);
+  }
+
+  /** The part that runs in a tab. @internal */
+  [attach](host: this): FakeBrowser {
+    const tab = { locks: createLocks(host), BroadcastChannel: createChannelClass(host) };
+    if (running.machine !== null)
+      Object.assign(globalThis, { navigator: { locks: tab.locks }, BroadcastChannel: tab.BroadcastChannel });
+    return tab;
+  }
+}
+
+function createLocks(host: FakeBrowserHost): FakeBrowser["locks"] {
+  const request = (name: string, ...rest: unknown[]): Promise<unknown> =>
+    new Promise((resolve, reject) => {
+      const callback = rest.pop() as (lock: LockInfo | null) => unknown;
+      const options = (rest[0] ?? {}) as LockOptions;
+      const { mode = "exclusive", ifAvailable, steal, signal } = options;
+      const isWrong =
+        name.startsWith("-") || (steal && (ifAvailable || mode !== "exclusive")) || (signal && (steal || ifAvailable));
+      if (isWrong) throw new DOMException("These options of a lock cannot be used together.", "NotSupportedError");
+      signal?.throwIfAborted();
+      const abort = (): void => reject(signal!.reason);
+      signal?.addEventListener("abort", abort);
+      const hold = async (isGranted: boolean): Promise<void> => {
+        // The lock may have been granted while the abort was on its way.
+        if (signal?.aborted === true) return;
+        signal?.removeEventListener("abort", abort);
+        // What the callback returns stays in the tab.
+        result = (async () => callback(isGranted ? { name, mode } : null))();
+        await result.catch(() => {});
+      };
+      let result: Promise<unknown> | undefined;
+      host.request(name, options, hold).then(() => resolve(result), reject);
+    });
+  return { request, query: () => host.query() } as FakeBrowser["locks"];
+}
+
+function createChannelClass(host: FakeBrowserHost): FakeBrowser["BroadcastChannel"] {
+  return class extends EventTarget {
+    onmessage: ((event: { readonly data: unknown }) => void) | null = null;
+    readonly name: string;
+    readonly #id: number;
+    #isClosed = false;
+
+    constructor(name: string) {
+      super();
+      this.name = name;
+      this.#id = host.onChannel(name, (data) => {
+        if (this.#isClosed) return;
+        const event = Object.assign(new Event("message"), { data });
+        this.onmessage?.(event);
+        this.dispatchEvent(event);
+      });
+    }
+
+    postMessage(data: unknown): void {
+      if (this.#isClosed) throw new DOMException("Channel is closed", "InvalidStateError");
+      host.postMessage(this.name, this.#id, data);
+    }
+
+    close(): void {
+      this.#isClosed = true;
+    }
+  };
+}
+
+/**
+ * For the option `shared`: a browser whose tabs are the processes. Each gets its own `navigator.locks` and
+ * `BroadcastChannel`, as globals and as the first argument of `process`. Its calls can be late, but are never lost.
+ */
+export function fakeBrowser(): FakeBrowser {
+  // The scheduler gives each process its part instead.
+  return new FakeBrowserHost() as unknown as FakeBrowser;
+}

@@ -1,0 +1,192 @@
+/** The result of a check, for programs and for people. */
+import { printable } from "../../output/text/words.ts";
+import { drawRun, printRun } from "../run/drawing.ts";
+import { builtInClaims } from "../run/election.ts";
+import { describeDeviation, knownFaults, racingStop, type Schedule } from "../run/schedule.ts";
+import { shortenText, type TraceEntry } from "../run/trace.ts";
+import type { Options } from "./options.ts";
+import { saveDiagram } from "./save-diagram.ts";
+import type { Search } from "./search.ts";
+import { findSafety, identify, type Row, stateRows } from "./table.ts";
+
+/** A run that violates a claim. */
+export interface Counterexample {
+  readonly claim: string;
+  /** Give it as the option `replay` to run it again. */
+  readonly schedule: Schedule;
+  readonly trace: readonly TraceEntry[];
+}
+
+/** What the schedules that were tried have shown. It says nothing about others. Without `table`, the search ends at a counterexample. */
+export interface ElectionReport {
+  /** `one`: never two leaders at a time. `fenced`: two at a time, but never in one epoch. Otherwise `two`. */
+  readonly safety: "one" | "fenced" | "two";
+  /** Whether somebody led at the end of each run in which a leader was expected. */
+  readonly leaderReturns: boolean;
+  /** All with few deviations; those with an action such as `stop` and a fault right after it; those of the walks. */
+  readonly schedules: { readonly systematic: number; readonly afterActions: number; readonly random: number };
+  /** Whether `mostDelays` has left out durations. */
+  readonly isThinned: boolean;
+  /** Whether `budgetMs` has ended the search. */
+  readonly isCutShort: boolean;
+  /** The faults that no run has had: they were not asked for, or the code gave no occasion. */
+  readonly notTried: readonly string[];
+  /** The claims that some run has checked. A claim of yours that is missing here was never reached. */
+  readonly checked: readonly string[];
+  /** With `table`: a row for each kind of deviation that was tried. */
+  readonly rows?: readonly Row[];
+  /** With `table`: the first failure that it does not allow. */
+  readonly counterexample: Counterexample | null;
+  /** The result for people, with the trace of a counterexample. */
+  readonly text: string;
+}
+
+/** What a search has found. */
+export interface Findings {
+  readonly search: Search;
+  readonly counterexample: Counterexample | null;
+  readonly rows: readonly Row[] | undefined;
+  /** The methods that were found to run at once. */
+  readonly immediate: readonly string[];
+}
+
+function count(n: number, noun: string): string {
+  return `${n.toLocaleString("en-US")} ${noun}${n === 1 ? "" : "s"}`;
+}
+
+export function createReport(options: Options, findings: Findings): ElectionReport {
+  const { search, counterexample, rows } = findings;
+  const { systematic, afterActions, random, isThinned, isCutShort, violated } = search;
+  const safety = findSafety(
+    (claim) =>
+      violated.has(claim) && (claim === builtInClaims.one || rows !== undefined || violated.has(builtInClaims.one)),
+  );
+  const notTried = knownFaults.filter((fault) => !search.tried.has(fault));
+  const tried = count(search.schedules, "schedule");
+  const scope = `${tried} (${describeScope(options, search)})`;
+  const leftOut = options.replay === undefined ? describeLeftOut(options, findings, notTried) : [];
+  const failure = counterexample === null ? [] : describeCounterexample(counterexample, tried, options, safety);
+  const passed = [`Violations: none found in ${scope}. Leaders at a time: ${safety}.`, ...leftOut];
+  const lines =
+    rows === undefined
+      ? counterexample === null
+        ? passed
+        : failure
+      : [...failure, ...(failure.length > 0 ? [""] : []), ...describeRows(rows, scope), ...leftOut];
+  return {
+    safety,
+    leaderReturns: !violated.has(builtInClaims.returns),
+    schedules: { systematic, afterActions, random },
+    isThinned,
+    isCutShort,
+    notTried,
+    checked: [...search.checked].sort(),
+    ...(rows && { rows }),
+    counterexample,
+    text: lines.join("\n"),
+  };
+}
+
+function describeScope(
+  { replay, deviations, mostDelays }: Options,
+  { systematic, afterActions, random, isThinned }: Search,
+): string {
+  if (replay !== undefined) return "a replay";
+  return (
+    `${systematic.toLocaleString("en-US")} with at most ${count(deviations, "deviation")}` +
+    `${isThinned ? ` and ${count(mostDelays, "duration")} of a fault at each point` : ""}, ` +
+    `${afterActions > 0 ? `${afterActions.toLocaleString("en-US")} with a fault after an action, ` : ""}` +
+    `${random.toLocaleString("en-US")} at random`
+  );
+}
+
+function describeLeftOut(
+  { faults, budgetMs }: Options,
+  { search, immediate }: Findings,
+  notTried: readonly string[],
+): readonly string[] {
+  const isAsked = (fault: string): boolean => (faults as readonly string[]).includes(fault);
+  const list = (heading: string, names: readonly string[]): readonly string[] =>
+    names.length === 0 ? [] : [`${heading}: ${printable(names.join(", "))}.`];
+  return [
+    ...(search.isCutShort
+      ? [`The search is incomplete: it ended after ${count(budgetMs, "millisecond")} (budgetMs).`]
+      : []),
+    ...list(
+      "Not tried, since faults does not name them",
+      notTried.filter((fault) => !isAsked(fault)),
+    ),
+    ...list("Not tried, since no run gave an occasion", [
+      ...notTried.filter(isAsked),
+      ...(search.tried.has("stop") ? [] : ["stop"]),
+    ]),
+    ...list("These calls ran at once and without faults, since their results are used without waiting", immediate),
+  ];
+}
+
+function describeRows(rows: readonly Row[], scope: string): readonly string[] {
+  const ids = [...new Set(rows.flatMap(({ failures }) => failures.map(({ claim, why }) => identify(claim, why))))];
+  const cells = rows.map(({ fault, safety, leaderReturns, schedules, failures }) => [
+    printable(fault),
+    safety,
+    leaderReturns ? "yes" : "no",
+    schedules.toLocaleString("en-US"),
+    failures
+      .map(({ claim, why }) => ids.indexOf(identify(claim, why)) + 1)
+      .sort((a, b) => a - b)
+      .join(", "),
+  ]);
+  const all = [["fault", "leaders", "one returns", "schedules", "failures"], ...cells];
+  const widths = all[0]!.map((_, i) => Math.max(...all.map((row) => row[i]!.length)));
+  const failures = ids.flatMap((id, i) => {
+    const { claim, why, schedule } = rows
+      .flatMap((row) => row.failures)
+      .find((each) => identify(each.claim, each.why) === id)!;
+    return [
+      `${i + 1}. Violated: ${shortenText(why === "" ? claim : `${claim}: ${why}`)}`,
+      `   replay: ${JSON.stringify(schedule)}`,
+    ];
+  });
+  return [
+    `Found in ${scope}:`,
+    "",
+    ...all.map((row) => `  ${row.map((cell, i) => cell.padEnd(widths[i]!)).join("  ")}`.trimEnd()),
+    "",
+    ...(ids.length === 0
+      ? []
+      : [...failures, "", "To accept these rows, give this option:", `  table: ${JSON.stringify(stateRows(rows))}`]),
+  ];
+}
+
+function describeCounterexample(
+  { claim, schedule, trace }: Counterexample,
+  tried: string,
+  { processes, quorum, diagram, isStopOrdered }: Options,
+  safety: ElectionReport["safety"],
+): readonly string[] {
+  const heading = `Violated: ${printable(claim)}`;
+  const listed = schedule.deviations.map((deviation) => printable(describeDeviation(deviation)));
+  const deviations = listed.length === 0 ? ["without any deviation"] : listed;
+  const has = (...kinds: readonly string[]): boolean => schedule.deviations.some(({ kind }) => kinds.includes(kind));
+  const hints = [
+    claim === builtInClaims.one && safety === "fenced" && 'Their epochs differ. To allow that, give safety: "fenced".',
+    claim === builtInClaims.returns &&
+      has("crash", "stop", racingStop) &&
+      quorum === 1 &&
+      "If a leader needs a majority, give that as quorum.",
+    has(racingStop) &&
+      !isStopOrdered &&
+      "In a racing stop, the calls of stop overtake a request. If your client rules that out, give ordered: true.",
+  ];
+  return [
+    `${heading} (after ${tried})`,
+    ...deviations.map((line) => `  ${line}`),
+    "",
+    ...printRun(trace, processes),
+    "",
+    ...hints.filter((hint) => hint !== false),
+    ...(diagram === undefined ? [] : [saveDiagram(diagram, drawRun(trace, processes, heading, deviations))]),
+    "To run it again, add this option:",
+    `  replay: ${JSON.stringify(schedule)}`,
+  ];
+}
