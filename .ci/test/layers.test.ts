@@ -79,7 +79,8 @@ test("No import in the command line runs upward", () => {
 });
 
 test("No import in the scheduler runs upward", () => {
-  const layerIn = (file: string): number => ["search", "run", "runtime"].indexOf(file.split("/")[2]!);
+  const layerIn = (file: string): number =>
+    ["search", "fakes", "boundary", "run", "runtime"].indexOf(file.split("/")[2]!);
   const wrong = modulesOf("model/scheduler").flatMap((file) =>
     filesImportedBy(file)
       .filter((target) => target.startsWith("model/scheduler/") && layerIn(target) < layerIn(file))

@@ -4,10 +4,11 @@
  *
  * @module interregnum/testing
  */
-export { type Caller, currentCaller } from "../scheduler/boundary/caller.ts";
+
 export { type FakeBrowser, fakeBrowser } from "../scheduler/fakes/browser.ts";
 export { type FakePg, type FakePgClient, type FakePgPool, fakePostgres } from "../scheduler/fakes/postgres.ts";
 export { type FakeRedis, loadFakeRedis } from "../scheduler/fakes/redis.ts";
+export { type Caller, currentCaller } from "../scheduler/run/caller.ts";
 export type { Contender, Election, Self } from "../scheduler/run/election.ts";
 export {
   allFaults,

@@ -2,12 +2,11 @@
 import { types } from "node:util";
 import type { Network } from "../run/network.ts";
 import type { SimulatedProcess } from "../run/process.ts";
+import type { Shape } from "../run/shapes.ts";
 import type { Timeline } from "../run/timeline.ts";
+import { type AnyFunction, hasOwnMethods, isObject, isOpaque, isThenable, listMethods } from "../run/values.ts";
 import { runAs, running } from "../runtime/machine.ts";
-import { type Call, findMeaning, type Outgoing, showing } from "./outgoing.ts";
-import type { Shape } from "./shapes.ts";
-import { type AnyFunction, isObject, isOpaque, isThenable, listMethods } from "./values.ts";
-import type { Views } from "./views.ts";
+import { type Call, findMeaning, type Incoming, type Outgoing, Probe, showing } from "./outgoing.ts";
 
 /** Where an object has come from. */
 export interface Origin {
@@ -17,6 +16,14 @@ export interface Origin {
   readonly isResult: boolean;
 }
 
+/** What is needed of the views of a process. */
+export interface Seen extends Incoming {
+  cross(value: unknown, origin?: Origin): unknown;
+  view(target: unknown, origin: Origin): unknown;
+  /** Returns the function that lets the changes of the process arrive. */
+  takeWrites(): () => void;
+}
+
 /** The methods of emitters and clients that a client runs itself, without the network. */
 const clientMethods: ReadonlySet<string> = new Set([
   ...["on", "once", "off", "addListener", "prependListener", "removeListener", "setMaxListeners", "listenerCount"],
@@ -24,6 +31,8 @@ const clientMethods: ReadonlySet<string> = new Set([
 ]);
 
 const subscribes = /^(on[A-Z]|listen|subscribe|watch)/;
+
+const unsubscribes = /^(off|remove(Event)?Listener|unlisten|unsubscribe|unwatch)$/;
 
 /** What code reads of a promise, or to see whether something is one. */
 const ofPromises: ReadonlySet<string | symbol> = new Set([
@@ -48,12 +57,12 @@ export class Calls {
   readonly #timeline: Timeline;
   readonly #network: Network;
   readonly #process: SimulatedProcess;
-  readonly #views: Views;
+  readonly #views: Seen;
   readonly #outgoing: Outgoing;
   /** The answers of methods that may turn out to be immediate. */
   readonly #undecided = new WeakMap<object, Shape>();
 
-  constructor(timeline: Timeline, network: Network, process: SimulatedProcess, views: Views, outgoing: Outgoing) {
+  constructor(timeline: Timeline, network: Network, process: SimulatedProcess, views: Seen, outgoing: Outgoing) {
     this.#timeline = timeline;
     this.#network = network;
     this.#process = process;
@@ -89,6 +98,7 @@ export class Calls {
     const { machine } = running;
     if (machine !== null && machine !== this.#process)
       this.#timeline.refuseStranger(this.#process.id, name, machine.id);
+    if (unsubscribes.test(key) && !types.isAsyncFunction(method)) this.#outgoing.noteRemoval(given);
     if (clientMethods.has(key)) return this.#runAtOnce(invocation, "listeners");
     if (setting.immediate.includes(key))
       return this.#runAtOnce(invocation, subscribes.test(key) ? "listeners" : "inline");
@@ -119,7 +129,7 @@ export class Calls {
 
   /** Sends the arguments across. Returns them, and the function that calls the method with them. */
   #prepare(
-    { target, name, method, given }: Invocation,
+    { target, key, name, method, given }: Invocation,
     functions: Call["functions"],
   ): readonly [readonly unknown[], (...more: unknown[]) => unknown, Call] {
     const call: Call = { name, method, functions, isRunning: false, isPending: true };
@@ -127,7 +137,10 @@ export class Calls {
       const at = typeof arg === "function" && i === given.length - 1 ? "last" : `${i}`;
       return this.#outgoing.cross(arg, { call, at });
     });
+    if (!unsubscribes.test(key)) this.#outgoing.noteUse(given, functions === "listeners" || subscribes.test(key));
+    const write = this.#views.takeWrites();
     const serve = (...more: unknown[]): unknown => {
+      write();
       call.isRunning = true;
       try {
         return method.apply(target, [...args, ...more]);
@@ -144,13 +157,19 @@ export class Calls {
     call.isPending = false;
     const result = this.#network.serveAtOnce(this.#process, serve);
     if (types.isPromise(result)) {
-      if (shape !== undefined) this.#timeline.shapes.learn(shape, "request");
+      const isBuilder = shape?.kind === "immediate" && hasOwnMethods(result);
+      if (shape !== undefined && !isBuilder) this.#timeline.shapes.learn(shape, "request");
       this.#timeline.isGuarded = false;
     }
     // Nothing came in a reply, unless it is a function, such as the one that ends a subscription.
-    return this.#views.cross(result, {
-      ...invocation.origin,
-      isResult: invocation.origin.isResult || typeof result === "function",
+    const isResult = invocation.origin.isResult || typeof result === "function";
+    const seen = this.#views.cross(result, { ...invocation.origin, isResult });
+    if (typeof seen !== "function" || !subscribes.test(invocation.key)) return seen;
+    return new Proxy(seen as AnyFunction, {
+      apply: (end, _, args) => {
+        this.#outgoing.noteRemoval(invocation.given);
+        return end(...args);
+      },
     });
   }
 
@@ -179,6 +198,8 @@ export class Calls {
     const { shapes } = this.#timeline;
     const answer = this.#request(invocation, (result) => {
       if (types.isPromise(result)) return shapes.learn(shape, "request");
+      // A lazy query that nobody waits for does not run.
+      if (isThenable(result) && !(result instanceof Probe) && !shape.isAwaited) return shapes.learn(shape, "immediate");
       const isValue =
         result !== undefined &&
         !isThenable(result) &&
@@ -254,12 +275,16 @@ export class Calls {
   /** A transaction or a pipeline of Redis: the commands wait in the process, and `exec` sends them as one request. */
   #collect(invocation: Invocation): unknown {
     const [args, begin] = this.#prepare(invocation, "listeners");
+    const shape = this.#timeline.shapes.find(invocation.name, invocation.method);
+    const remedy = `If another method sends the commands, give immediate: ["${invocation.key}"].`;
     const commands: (readonly [string, ...unknown[]])[] = [];
     const serve = (): unknown =>
       commands.reduce((chain, [key, ...rest]) => (chain as Record<string, AnyFunction>)[key]!(...rest), begin());
     const chain: unknown = new Proxy(commands, {
       get: (_, key) => {
+        if (key === "then" && commands.length > 0) shape.doubt = { why: "is awaited without exec", remedy };
         if (typeof key === "symbol" || key === "then") return undefined;
+        shape.isAwaited ||= key.startsWith("exec");
         return (...rest: unknown[]) => {
           const isLast = key === "exec" || key === "execAsPipeline";
           const done = isLast && typeof rest.at(-1) === "function" ? (rest.pop() as AnyFunction) : null;
@@ -285,7 +310,11 @@ export class Calls {
     const emitter = target as NodeJS.EventEmitter;
     runAs(this.#network.server, () => {
       for (const name of event === undefined ? emitter.eventNames() : [event as string]) {
-        for (const listener of this.#outgoing.listeners) emitter.removeListener(name, listener);
+        const own = this.#outgoing.listeners.filter((listener) => emitter.listeners(name).includes(listener));
+        for (const listener of own) {
+          emitter.removeListener(name, listener);
+          this.#outgoing.noteRemoval([name, this.#outgoing.findOriginal(listener)]);
+        }
       }
     });
     return this.#views.view(target, origin);

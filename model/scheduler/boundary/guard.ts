@@ -1,8 +1,8 @@
 /** Notices a process that calls the shared object without the boundary, by a variable that both can see. */
 import { types } from "node:util";
 import type { Timeline } from "../run/timeline.ts";
+import { isObject, isOpaque, listMethods } from "../run/values.ts";
 import { running } from "../runtime/machine.ts";
-import { isObject, isOpaque, listMethods } from "./values.ts";
 
 const unguarded = new WeakMap<object, object>();
 

@@ -1,11 +1,12 @@
 /** What a process hands to the shared object: data is copied, and everything else stays in the process. */
+import { AsyncResource } from "node:async_hooks";
 import { types } from "node:util";
 import type { Network } from "../run/network.ts";
 import type { SimulatedProcess } from "../run/process.ts";
+import type { Shape } from "../run/shapes.ts";
 import type { Timeline } from "../run/timeline.ts";
-import { runAs } from "../runtime/machine.ts";
-import type { Shape } from "./shapes.ts";
-import { type AnyFunction, copyWith, isOpaque, isThenable } from "./values.ts";
+import { type AnyFunction, copyWith, isObject, isOpaque, isThenable } from "../run/values.ts";
+import { runAs, running } from "../runtime/machine.ts";
 
 /** One call of a method of the shared object. */
 export interface Call {
@@ -32,6 +33,8 @@ export interface Incoming {
   cross(value: unknown): unknown;
   /** The object of the shared side for which this one stands. */
   findTarget(value: object): object | undefined;
+  /** The other way round, if the process has met the object. */
+  findView(target: object): unknown;
 }
 
 /** Methods that only show a value, which no other side takes part in. */
@@ -48,6 +51,20 @@ export const showing: ReadonlySet<string | symbol> = new Set([
   Symbol.for("nodejs.util.inspect.custom"),
 ]);
 
+/** Is returned for a function of a process, to notice whether the shared object waits for it. */
+export class Probe {
+  readonly #notice: () => unknown;
+
+  constructor(notice: () => unknown) {
+    this.#notice = notice;
+  }
+
+  // biome-ignore lint/suspicious/noThenProperty: waiting calls it
+  then(): void {
+    this.#notice();
+  }
+}
+
 export class Outgoing {
   readonly #timeline: Timeline;
   readonly #network: Network;
@@ -57,6 +74,10 @@ export class Outgoing {
   /** The same thing must arrive as the same one, so that a listener can be removed. Its place is that of its last use. */
   readonly #sent = new Map<object, { readonly stand: object; place: Place }>();
   readonly #originals = new Map<object, object>();
+  /** The events for which each listener is still wanted. A client does not call one that was removed. */
+  readonly #events = new Map<unknown, Set<unknown>>();
+  /** What the body of a transaction sees of `AsyncLocalStorage`. */
+  readonly #contexts = new WeakMap<Call, AsyncResource>();
 
   constructor(timeline: Timeline, network: Network, process: SimulatedProcess, incoming: Incoming) {
     this.#timeline = timeline;
@@ -76,10 +97,33 @@ export class Outgoing {
     return this.#originals.get(value);
   }
 
+  /** The functions among these arguments are in use. */
+  noteUse(given: readonly unknown[], areListeners: boolean): void {
+    for (const each of given.filter((arg) => typeof arg === "function")) {
+      if (areListeners) this.#events.set(each, (this.#events.get(each) ?? new Set()).add(findEvent(given)));
+      else this.#events.delete(each);
+    }
+  }
+
+  /** The process removes the listeners among these arguments; if there is none, all of the event. */
+  noteRemoval(given: readonly unknown[]): void {
+    const [event, named] = [findEvent(given), given.filter((arg) => typeof arg === "function")];
+    if (named.length === 0 && event === null) return;
+    for (const each of named.length > 0 ? named : this.#events.keys()) this.#events.get(each)?.delete(event);
+  }
+
   cross(given: unknown, place: Place): unknown {
     return copyWith(given, (value, isData) => {
       const target = this.#incoming.findTarget(value);
       if (target !== undefined) return target;
+      const { call } = place;
+      if (
+        typeof value === "function" &&
+        call !== null &&
+        running.machine === this.#process &&
+        !this.#contexts.has(call)
+      )
+        this.#contexts.set(call, new AsyncResource("SimulatedCall"));
       const known = this.#sent.get(value);
       if (known !== undefined) return Object.assign(known, { place }).stand;
       if (typeof value === "object" && isOpaque(value)) return value;
@@ -94,8 +138,13 @@ export class Outgoing {
   }
 
   #createStand(value: object, place: () => Place): object {
-    if (typeof value === "function")
-      return (...values: unknown[]) => this.#callBack(value as AnyFunction, values, place(), false);
+    const callBack = (self: unknown, values: unknown[]): unknown =>
+      this.#callBack(value as AnyFunction, values, place(), false, self);
+    if (typeof value === "function") {
+      return function (this: unknown, ...values: unknown[]) {
+        return callBack(this, values);
+      };
+    }
     if (types.isPromise(value))
       return this.#network.carryPromise(this.#process, "to shared", value, (each) => this.cross(each, place()));
     if (value instanceof AbortSignal) return this.#mirror(value);
@@ -136,7 +185,13 @@ export class Outgoing {
   }
 
   /** The shared object calls a function of the process. */
-  #callBack(callback: AnyFunction, values: readonly unknown[], place: Place, isMethod: boolean): unknown {
+  #callBack(
+    callback: AnyFunction,
+    values: readonly unknown[],
+    place: Place,
+    isMethod: boolean,
+    self?: unknown,
+  ): unknown {
     const { call, at } = place;
     const shape =
       call === null || call.functions === "listeners" ? null : this.#timeline.shapes.find(call.name, call.method, at);
@@ -144,24 +199,21 @@ export class Outgoing {
     if (isAtOnce && (shape?.kind === "inline" || call.functions === "inline"))
       return this.#runInline(callback, values, place);
     const args = values.map((value) => this.#incoming.cross(value));
+    const owner = isObject(self) ? this.#incoming.findView(self) : undefined;
+    const context = shape?.kind === "body" ? this.#contexts.get(call!) : undefined;
+    const run = (): unknown =>
+      context ? context.runInAsyncScope(callback, owner, ...args) : callback.apply(owner, args);
     const [network, process, life] = [this.#network, this.#process, this.#life];
-    if (shape?.kind === "body")
-      return network.runBody(
-        process,
-        life,
-        args,
-        () => callback(...args),
-        (result) => this.cross(result, place),
-      );
+    if (shape?.kind === "body") return network.runBody(process, life, args, run, (result) => this.cross(result, place));
     let isAwaited = false;
     network.callBack(process, life, args, () => {
-      const result = callback(...args);
+      if (this.#events.get(callback)?.size === 0) return;
+      const result = run();
       if (shape?.kind !== "unknown") return;
       const isNeeded = isAtOnce && result !== undefined && !isThenable(result);
       this.#study(shape, place, callback, values, { isAwaited, isNeeded, isMethod, isAsync: isThenable(result) });
     });
-    // biome-ignore lint/suspicious/noThenProperty: it notices whether the shared object waits for the function
-    return shape?.kind === "unknown" && call!.isPending ? { then: () => void (isAwaited = true) } : undefined;
+    return shape?.kind === "unknown" && call!.isPending ? new Probe(() => (isAwaited = true)) : undefined;
   }
 
   /** Learns from the first calls of a function what it is for. */
@@ -211,4 +263,8 @@ function isBag(value: object): boolean {
   const prototype: unknown = Object.getPrototypeOf(value);
   const isPlain = prototype === null || Object.getPrototypeOf(prototype) === null;
   return isPlain && Object.getOwnPropertySymbols(value).length === 0;
+}
+
+function findEvent([first]: readonly unknown[]): unknown {
+  return typeof first === "string" || typeof first === "symbol" ? first : null;
 }

@@ -3,19 +3,28 @@ import { types } from "node:util";
 import type { Network } from "../run/network.ts";
 import type { SimulatedProcess } from "../run/process.ts";
 import type { Timeline } from "../run/timeline.ts";
+import { type AnyFunction, copyWith, hasOwnMethods, isObject, isOpaque } from "../run/values.ts";
 import { runAs } from "../runtime/machine.ts";
-import { Calls, type Origin } from "./calls.ts";
+import { Calls, type Origin, type Seen } from "./calls.ts";
 import { findUnguarded } from "./guard.ts";
-import { type Incoming, Outgoing } from "./outgoing.ts";
-import { type AnyFunction, copyWith, isObject, isOpaque } from "./values.ts";
+import { Outgoing } from "./outgoing.ts";
 
-export class Views implements Incoming {
+export class Views implements Seen {
   readonly #network: Network;
   readonly #process: SimulatedProcess;
   readonly #outgoing: Outgoing;
   readonly #calls: Calls;
   readonly #views = new Map<object, unknown>();
   readonly #targets = new Map<object, object>();
+  /** The fields that the process has set in results since its last call. */
+  #writes: {
+    readonly target: object;
+    readonly members: object;
+    readonly name: string | symbol;
+    readonly value: unknown;
+  }[] = [];
+  /** The arrays in results, each with its elements at the last call. */
+  readonly #arrays: { readonly target: unknown[]; readonly view: unknown[]; last: readonly unknown[] }[] = [];
 
   constructor(timeline: Timeline, network: Network, process: SimulatedProcess) {
     this.#network = network;
@@ -28,12 +37,32 @@ export class Views implements Incoming {
   open(shared: unknown): unknown {
     const origin = { path: "", isResult: false };
     // A map of ports only says where they are, but a map of data is the store.
-    const isStore = types.isMap(shared) && (shared.size === 0 || ![...shared.values()].every(isObject));
+    const isStore = types.isMap(shared) && (shared.size === 0 || ![...shared].every(([, each]) => isObject(each)));
     return isStore ? this.#remember(shared, this.#createView(shared, origin)) : this.view(shared, origin);
+  }
+
+  findView(target: object): unknown {
+    return this.#views.get(target);
   }
 
   findTarget(value: object): object | undefined {
     return this.#targets.get(value) ?? this.#calls.noteUse(value);
+  }
+
+  /** What the process has changed in results travels with its next call, as the fields of a document do with `save`. */
+  takeWrites(): () => void {
+    const send = (value: unknown): unknown => this.#outgoing.cross(value, { call: null, at: "field" });
+    const fields = this.#writes.splice(0).map((write) => ({ ...write, sent: send(write.value) }));
+    const arrays = this.#arrays
+      .filter(({ view, last }) => view.length !== last.length || view.some((each, i) => each !== last[i]))
+      .map((array) => ({ target: array.target, sent: (array.last = [...array.view]).map(send) }));
+    return () => {
+      for (const { target, sent } of arrays) target.splice(0, target.length, ...sent);
+      for (const { target, members, name, value, sent } of fields) {
+        if (Reflect.set(target, name, sent) && Reflect.get(members, name) === value)
+          Reflect.deleteProperty(members, name);
+      }
+    };
   }
 
   /** A result, or an argument of a callback. Data is copied. */
@@ -41,7 +70,8 @@ export class Views implements Incoming {
     return copyWith(given, (value, isData) => {
       const known = this.#outgoing.findOriginal(value) ?? this.#views.get(value);
       if (known !== undefined && (!isData() || this.#outgoing.findOriginal(value) !== undefined)) return known;
-      return isData() && !isOpaque(value) ? undefined : this.view(value, origin);
+      // A proxy may make its methods when they are asked for.
+      return isData() && !isOpaque(value) && !types.isProxy(value) ? undefined : this.view(value, origin);
     });
   }
 
@@ -50,18 +80,40 @@ export class Views implements Incoming {
     if (!isObject(target)) return target;
     const known = this.#outgoing.findOriginal(target) ?? this.#views.get(target);
     if (known !== undefined) return known;
+    if (types.isNativeError(target)) return this.#crossError(target, origin);
     if (typeof target === "object" && isOpaque(target)) return target;
     const inner = (key: unknown, each: unknown): unknown =>
       this.view(each, { ...origin, path: `${origin.path}${String(key)}.` });
     let view: object;
-    if (types.isPromise(target))
+    if (types.isPromise(target) && !hasOwnMethods(target))
       view = this.#network.carryPromise(this.#process, "to process", target, (value) => this.cross(value));
     else if (target instanceof AbortSignal) view = this.#mirror(target);
-    else if (Array.isArray(target)) view = target.map((each, i) => inner(i, each));
-    else if (types.isMap(target) && target.size > 0)
+    else if (Array.isArray(target)) {
+      const copy = target.map((each, i) => inner(i, each));
+      if (origin.isResult) this.#arrays.push({ target, view: copy, last: [...copy] });
+      view = copy;
+    } else if (types.isMap(target) && target.size > 0)
       view = new Map([...target].map(([key, each]) => [key, inner(key, each)]));
     else view = this.#createView(target, origin);
     return this.#remember(target, view);
+  }
+
+  /** An error crosses as it is, unless it holds something that can be called. */
+  #crossError(error: Error, origin: Origin): Error {
+    let isData = true;
+    copyWith({ ...error }, (part, isPlain) => {
+      if (typeof part === "object" && (isOpaque(part) || isPlain())) return isPlain() ? undefined : part;
+      isData = false;
+      return part;
+    });
+    if (isData) return error;
+    const copy = Object.defineProperties(new Error(), Object.getOwnPropertyDescriptors(error));
+    this.#remember(error, Object.setPrototypeOf(copy, Object.getPrototypeOf(error)));
+    for (const [key, value] of Object.entries(error)) {
+      const method = typeof value === "function" && this.#viewMethod(error, origin, key, value as AnyFunction);
+      Reflect.set(copy, key, method || this.cross(value, origin));
+    }
+    return copy;
   }
 
   #remember(target: object, view: object): object {
@@ -87,28 +139,38 @@ export class Views implements Incoming {
     const methods = new Map<string | symbol, { readonly method: unknown; readonly view: unknown }>();
     const [key, self] = [owner?.key ?? ((isFunction && target.name) || "function"), owner?.target];
     const inner = owner === undefined ? origin : { ...origin, path: `${origin.path}${key}.` };
-    return new Proxy(members, {
+    const view: object = new Proxy(members, {
       apply: (_, __, args) => this.#calls.invoke(self, origin, key, target as AnyFunction, args),
-      construct: (_, args) => this.#calls.construct(origin, key, target as AnyFunction, args),
+      construct: (_, args, made) => {
+        if (made !== view)
+          this.#process.refuse(
+            "scheduler-boundary",
+            `extends the class ${key} of the shared object`,
+            "Its methods would run in the process. Extend it in shared().",
+          );
+        return this.#calls.construct(origin, key, target as AnyFunction, args);
+      },
       has: (_, name) => name in members || name in target,
       ownKeys: () => [...new Set([...Object.keys(target), ...Reflect.ownKeys(members)])],
       getOwnPropertyDescriptor: (_, name) =>
         Reflect.getOwnPropertyDescriptor(members, name) ??
         (Object.hasOwn(target, name) ? { configurable: true, enumerable: true, writable: true } : undefined),
       // A handler such as `onmessage` belongs to the other end. Everything else stays in the process.
-      set: (_, name, value) =>
-        typeof name === "string" && /^on[a-z]/i.test(name)
-          ? runAs(this.#network.server, () =>
-              Reflect.set(target, name, this.#outgoing.cross(value, { call: null, at: name })),
-            )
-          : Reflect.defineProperty(members, name, { value, configurable: true, enumerable: true, writable: true }),
+      set: (_, name, value) => {
+        if (typeof name === "string" && /^on[a-z]/i.test(name)) {
+          const sent = this.#outgoing.cross(value, { call: null, at: name });
+          return runAs(this.#network.server, () => Reflect.set(target, name, sent));
+        }
+        if (origin.isResult && typeof value !== "function") this.#writes.push({ target, members, name, value });
+        return Reflect.defineProperty(members, name, { value, configurable: true, enumerable: true, writable: true });
+      },
       get: (_, name) => {
         if (isFunction && (name === "prototype" || name === "name" || name === "length"))
           return Reflect.get(target, name);
         if (Object.hasOwn(members, name)) return members[name];
         if (isFunction && name in Function.prototype && !Object.hasOwn(target, name))
           return Reflect.get(Function.prototype, name);
-        const value = findUnguarded(runAs(this.#network.server, () => Reflect.get(target, name)));
+        const value = findUnguarded(this.#network.serveAtOnce(this.#process, () => Reflect.get(target, name)));
         if (name === "constructor") return value;
         if (typeof value !== "function") return this.view(value, { ...inner, path: `${inner.path}${String(name)}.` });
         const original = this.#outgoing.findOriginal(value);
@@ -118,6 +180,7 @@ export class Views implements Incoming {
         return methods.get(name)!.view;
       },
     });
+    return view;
   }
 
   #viewMethod(target: object, origin: Origin, key: string | symbol, method: AnyFunction): unknown {

@@ -1,6 +1,7 @@
 /** Web Locks and `BroadcastChannel` in memory. Each process is a tab. */
-import { currentProcess } from "../boundary/caller.ts";
+
 import { attach, type Local } from "../boundary/local.ts";
+import { currentProcess } from "../run/caller.ts";
 import { running } from "../runtime/machine.ts";
 import { type Claim, LockQueue } from "./queue.ts";
 
@@ -146,7 +147,7 @@ function createChannelClass(host: FakeBrowserHost): FakeBrowser["BroadcastChanne
 
     postMessage(data: unknown): void {
       if (this.#isClosed) throw new DOMException("Channel is closed", "InvalidStateError");
-      host.postMessage(this.name, this.#id, data);
+      host.postMessage(this.name, this.#id, structuredClone(data));
     }
 
     close(): void {

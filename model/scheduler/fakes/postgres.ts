@@ -1,28 +1,31 @@
 /** The advisory locks of PostgreSQL in memory, behind the classes of the package `pg`. */
 import { createHash } from "node:crypto";
 import { EventEmitter } from "node:events";
-import { currentCaller } from "../boundary/caller.ts";
+import { currentCaller } from "../run/caller.ts";
 import { type Claim, LockQueue } from "./queue.ts";
 import { refuseUnknown } from "./unknown.ts";
 
 /** A statement: a text, or a text with its values. */
-type Query = string | { readonly text: string; readonly values?: readonly unknown[] };
+type Query = string | { readonly text: string; readonly values?: readonly unknown[]; readonly rowMode?: "array" };
+
+/** The options of `pg` that change what a lock does. */
+type Settings = Readonly<Record<string, number | undefined>>;
 
 interface Result {
   readonly rows: readonly Readonly<Record<string, unknown>>[];
   readonly rowCount: number | null;
 }
 
-/** One session. Its locks are released when its connection ends, and it then emits `error`. */
+/** One connection. Its locks are released when its connection ends, and it then emits `error`. */
 export interface FakePgClient extends EventEmitter {
   connect(): Promise<void>;
   query(query: Query, values?: readonly unknown[]): Promise<Result>;
-  /** Gives a client back to its pool, with its locks. With an error or `true`, its session ends. */
+  /** Gives a client back to its pool, with its locks. With an error or `true`, its connection ends. */
   release(error?: unknown): void;
   end(): Promise<void>;
 }
 
-/** As in `pg`, a statement runs in the session that was idle last, or in a new one. */
+/** As in `pg`, a statement runs in the connection that was idle last, or in a new one. An idle one is closed after 10 seconds. */
 export interface FakePgPool extends EventEmitter {
   connect(): Promise<FakePgClient>;
   query(query: Query, values?: readonly unknown[]): Promise<Result>;
@@ -78,21 +81,25 @@ function answer<T>(
 
 class Client extends EventEmitter implements FakePgClient {
   /** Is called if it belongs to a pool. */
-  onRelease: (client: Client) => void = () => {};
+  onRelease: (isBroken: boolean) => void = () => {};
+  uses = 0;
   state: "new" | "open" | "ended" = "new";
   readonly #locks: LockQueue<Lock>;
   #isInTransaction = false;
-  /** A session runs one statement at a time. */
+  /** A connection runs one statement at a time. */
   #last: Promise<unknown> = Promise.resolve();
   #interrupt: (error: Error) => void = () => {};
 
-  constructor(locks: LockQueue<Lock>) {
+  /** How long a statement may wait for a lock, in milliseconds. */
+  readonly #limitMs: number;
+
+  constructor(locks: LockQueue<Lock>, settings: Settings) {
     super();
     this.#locks = locks;
+    this.#limitMs = Math.min(settings["statement_timeout"] || Infinity, settings["lock_timeout"] || Infinity);
   }
 
-  connect(done?: unknown): Promise<void> {
-    const { signal } = currentCaller();
+  connect(done?: unknown, signal = currentCaller().signal): Promise<void> {
     return answer(done, async () => {
       if (this.state !== "new") throw new Error("Client has already been connected. You cannot reuse a client.");
       this.state = "open";
@@ -122,13 +129,13 @@ class Client extends EventEmitter implements FakePgClient {
         ),
       );
       this.#last = result.catch(() => {});
-      return result;
+      if (typeof query === "string" || query.rowMode !== "array") return result;
+      return result.then((found) => ({ ...found, rows: found.rows.map(Object.values) as never }));
     });
   }
 
   release(error?: unknown): void {
-    if (error) void this.end();
-    else this.onRelease(this);
+    this.onRelease(Boolean(error));
   }
 
   async end(): Promise<void> {
@@ -185,22 +192,47 @@ class Client extends EventEmitter implements FakePgClient {
     );
     if (tries !== "" && !isHeld && locks.waiting.some(({ name }) => name === lock.name))
       refuseUnknown("cannot say whether PostgreSQL grants a lock in a second mode while others wait for it");
+    let timer: ReturnType<typeof setTimeout> | undefined;
     await new Promise<void>((granted, reject) => {
+      const request = { ...lock, granted };
+      const cancel = (): void => {
+        if (this.#isInTransaction) refuseUnknown("does not know a transaction that has failed");
+        locks.remove((each) => each === request);
+        reject(Object.assign(new Error("canceling statement due to statement timeout"), { code: "57014" }));
+      };
+      if (!locks.isFree(request) && Number.isFinite(this.#limitMs)) timer = setTimeout(cancel, this.#limitMs);
       this.#interrupt = reject;
-      locks.request({ ...lock, granted });
-    });
+      locks.request(request);
+    }).finally(() => clearTimeout(timer));
     return give(tries === "" ? "" : true);
   }
 }
 
 class Pool extends EventEmitter implements FakePgPool {
   readonly #locks: LockQueue<Lock>;
-  readonly #all: Client[] = [];
-  #idle: Client[] = [];
+  readonly #settings: Settings;
+  readonly #all = new Set<Client>();
+  /** The idle clients, each with the timer that ends it. */
+  readonly #idle = new Map<Client, ReturnType<typeof setTimeout> | undefined>();
+  readonly #waiting: (() => void)[] = [];
+  #hasEnded = false;
 
-  constructor(locks: LockQueue<Lock>) {
+  constructor(locks: LockQueue<Lock>, settings: Settings) {
     super();
     this.#locks = locks;
+    this.#settings = settings;
+  }
+
+  get totalCount(): number {
+    return this.#all.size;
+  }
+
+  get idleCount(): number {
+    return this.#idle.size;
+  }
+
+  get waitingCount(): number {
+    return this.#waiting.length;
   }
 
   connect(done?: unknown): Promise<FakePgClient> {
@@ -219,24 +251,63 @@ class Pool extends EventEmitter implements FakePgPool {
   }
 
   async end(): Promise<void> {
-    for (const client of this.#idle.splice(0)) await client.end();
-    for (const client of this.#all) client.onRelease = () => void client.end();
+    this.#hasEnded = true;
+    for (const client of [...this.#idle.keys()]) await client.end();
   }
 
   async #take(): Promise<Client> {
-    this.#idle = this.#idle.filter(({ state }) => state === "open");
-    const idle = this.#idle.pop();
-    if (idle !== undefined) return idle;
-    const client = new Client(this.#locks);
-    this.#all.push(client);
-    client.onRelease = () => this.#idle.includes(client) || this.#idle.push(client);
-    client.on(
-      "error",
-      (error) => this.#idle.includes(client) && this.listenerCount("error") > 0 && this.emit("error", error, client),
-    );
-    await client.connect();
+    const { signal } = currentCaller();
+    if (this.#hasEnded) throw new Error("Cannot use a pool after calling end on the pool");
+    while (this.#idle.size === 0 && this.#all.size >= (this.#settings["max"] || 10))
+      await new Promise<void>((resolve) => this.#waiting.push(resolve));
+    const client = [...this.#idle.keys()].at(-1) ?? this.#add();
+    this.#wake(client);
+    if (client.state === "new") await client.connect(undefined, signal);
+    client.onRelease = (isBroken) => this.#takeBack(client, isBroken);
     return client;
   }
+
+  #add(): Client {
+    const client = new Client(this.#locks, this.#settings);
+    this.#all.add(client);
+    client.on(
+      "error",
+      (error) => this.#idle.has(client) && this.listenerCount("error") > 0 && this.emit("error", error, client),
+    );
+    client.on("end", () => {
+      this.#wake(client);
+      this.#all.delete(client);
+      this.#waiting.shift()?.();
+    });
+    return client;
+  }
+
+  #wake(client: Client): void {
+    clearTimeout(this.#idle.get(client));
+    this.#idle.delete(client);
+  }
+
+  #takeBack(client: Client, isBroken: boolean): void {
+    const { idleTimeoutMillis = 10_000, maxUses, min = 0 } = this.#settings;
+    client.onRelease = () => {
+      throw new Error("Release called on client which has already been released to the pool.");
+    };
+    if (isBroken || this.#hasEnded || client.state === "ended" || ++client.uses >= (maxUses || Infinity)) {
+      void client.end();
+      return;
+    }
+    const end = (): unknown => this.#all.size > min && client.end();
+    this.#idle.set(client, idleTimeoutMillis > 0 ? setTimeout(end, idleTimeoutMillis) : undefined);
+    this.#waiting.shift()?.();
+  }
+}
+
+function readSettings(options: unknown): Settings {
+  const settings = Object(options) as Settings;
+  const unknown = ["query_timeout", "idle_in_transaction_session_timeout", "maxLifetimeSeconds"].find(
+    (name) => settings[name],
+  );
+  return unknown === undefined ? settings : refuseUnknown(`does not know the option ${unknown} of pg`);
 }
 
 /** For the option `shared`: a database with advisory locks. Each process makes its own `Pool` or `Client` of it. */
@@ -244,13 +315,13 @@ export function fakePostgres(): FakePg {
   const locks = new LockQueue<Lock>();
   return {
     Client: class extends Client {
-      constructor() {
-        super(locks);
+      constructor(options?: unknown) {
+        super(locks, readSettings(options));
       }
     },
     Pool: class extends Pool {
-      constructor() {
-        super(locks);
+      constructor(options?: unknown) {
+        super(locks, readSettings(options));
       }
     },
   };

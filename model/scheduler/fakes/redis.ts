@@ -1,9 +1,11 @@
 /** Clients of Redis in memory, with the methods of the packages `ioredis` and `redis`. */
 import { EventEmitter } from "node:events";
 import { InputError } from "../../checker/util/errors.ts";
+import { currentProgram } from "../run/caller.ts";
 import { loadLua } from "./lua.ts";
 import { commands, type Reply, ReplyError } from "./redis-commands.ts";
 import { RedisServer } from "./redis-server.ts";
+import { refuseUnknown } from "./unknown.ts";
 
 /** A client with the commands that locks use. Cast it to the type of your client. */
 export type FakeRedis = {
@@ -13,7 +15,7 @@ export type FakeRedis = {
 
 /** Commands that locks sometimes use, and that the server does not know. A call of one gives no verdict. */
 const unknownCommands =
-  "blpop brpop bzpopmin client config fcall function getdel getex hmset hsetnx info keys lindex llen lpop lpush lrange lrem mset msetnx psubscribe publish rpop rpush sadd scan scard sismember smembers srem subscribe unsubscribe unwatch wait watch xadd xread zcount zpopmin zrangebyscore zremrangebyrank";
+  "blpop brpop bzpopmin client config discard exec fcall function getdel getex hmset hsetnx info keys lindex llen lpop lpush lrange lrem mset msetnx psubscribe publish rpop rpush sadd scan scard sismember smembers srem subscribe unsubscribe unwatch wait watch xadd xread zcount zpopmin zrangebyscore zremrangebyrank";
 
 const names = [
   ...Object.keys(commands),
@@ -45,13 +47,38 @@ type Method = (this: Client, ...args: unknown[]) => unknown;
 abstract class Client extends EventEmitter {
   readonly options: object = {};
   readonly #server: RedisServer;
+  /** All processes get one client. For each it is open or closed, and each may have seen that. */
+  readonly #uses = new WeakMap<object, { isOpen: boolean; hasLooked: boolean }>();
+  readonly #isOpenAtFirst: boolean;
+  protected abstract readonly closedMessage: string;
 
-  constructor(server: RedisServer) {
+  constructor(server: RedisServer, isOpen = true) {
     super();
     this.#server = server;
+    this.#isOpenAtFirst = isOpen;
+    // It is connected already. A program that has not seen this waits for the event.
+    this.on("newListener", (event: unknown, listener: () => void) => {
+      const use = this.#use;
+      if (event === "ready" || event === "connect") setTimeout(() => use.hasLooked || listener(), 1);
+    });
+  }
+
+  get #use(): { isOpen: boolean; hasLooked: boolean } {
+    const program = currentProgram();
+    return (
+      this.#uses.get(program) ??
+      this.#uses.set(program, { isOpen: this.#isOpenAtFirst, hasLooked: false }).get(program)!
+    );
+  }
+
+  protected look(): boolean {
+    const use = this.#use;
+    use.hasLooked ||= use.isOpen;
+    return use.isOpen;
   }
 
   static run(client: Client, command: readonly string[]): unknown {
+    if (!client.#use.isOpen) throw new Error(client.closedMessage);
     const value = toValue(client.#server.run(command));
     if (command[0]!.toLowerCase() !== "hgetall") return value;
     const texts = value as readonly string[];
@@ -62,15 +89,23 @@ abstract class Client extends EventEmitter {
     this.#server.loseWrites(ms);
   }
 
-  duplicate(): this {
-    return new (this.constructor as new (server: RedisServer) => this)(this.#server);
+  duplicate({ db, database, keyPrefix }: Readonly<Record<string, unknown>> = {}): this {
+    if (db || database || keyPrefix) refuseUnknown("has only the database 0 of Redis, and no keyPrefix");
+    // A client of `ioredis` connects by itself.
+    return Reflect.construct(this.constructor, [this.#server, "status" in this]);
   }
 
-  async connect(): Promise<void> {}
+  async connect(): Promise<void> {
+    this.#use.isOpen = true;
+  }
 
-  async disconnect(): Promise<void> {}
+  disconnect(): void {
+    this.#use.isOpen = false;
+  }
 
   async quit(): Promise<string> {
+    Client.run(this, ["ping"]);
+    this.#use.isOpen = false;
     return "OK";
   }
 
@@ -120,7 +155,11 @@ function withCallback(translate: (args: unknown[]) => readonly string[]): Method
 }
 
 class IoRedis extends Client {
-  readonly status: string = "ready";
+  protected readonly closedMessage = "Connection is closed.";
+
+  get status(): string {
+    return this.look() ? "ready" : "end";
+  }
 
   defineCommand(name: string, { lua, numberOfKeys }: { readonly lua: string; readonly numberOfKeys?: number }): void {
     Reflect.set(
@@ -150,6 +189,8 @@ for (const name of names)
     name,
     withCallback((args) => toTexts([name, args])),
   );
+for (const name of names)
+  Reflect.set(IoRedis.prototype, `${name}Buffer`, async () => refuseUnknown(`does not know ${name}Buffer`));
 Reflect.set(IoRedis.prototype, "call", withCallback(toTexts));
 
 interface Expiration {
@@ -182,12 +223,23 @@ function translateForRedis(method: string, args: unknown[]): readonly string[] {
 }
 
 class NodeRedis extends Client {
-  readonly isOpen: boolean = true;
-  readonly isReady: boolean = true;
+  protected readonly closedMessage = "The client is closed";
 
-  async close(): Promise<void> {}
+  get isOpen(): boolean {
+    return this.look();
+  }
 
-  destroy(): void {}
+  get isReady(): boolean {
+    return this.look();
+  }
+
+  async close(): Promise<void> {
+    await this.quit();
+  }
+
+  destroy(): void {
+    this.disconnect();
+  }
 
   multi(): object {
     return this.collect(translateForRedis, (results) => {

@@ -1,13 +1,14 @@
 /** Calls of the shared object, and messages between processes. Each one is a choice point. */
-import { Session, serving } from "../boundary/caller.ts";
-import { copyData } from "../boundary/values.ts";
+
 import { runAs } from "../runtime/machine.ts";
 import { captureStack } from "../runtime/places.ts";
+import { Connection, serving } from "./caller.ts";
 import { builtInClaims } from "./election.ts";
 import type { SimulatedProcess } from "./process.ts";
 import { type Deviation, faultsAt, racingStop } from "./schedule.ts";
 import type { Timeline } from "./timeline.ts";
 import { showValue } from "./trace.ts";
+import { copyData } from "./values.ts";
 
 /** How long a request, a reply or a message takes in the calm run. */
 export const latencyMs = 1;
@@ -88,12 +89,12 @@ export class Network {
 
   /** Runs a method of the shared object within the step of a process. */
   serveAtOnce(caller: SimulatedProcess, serve: () => unknown): unknown {
-    const before = serving.sessions;
-    serving.sessions = caller.sessions;
+    const before = serving.connections;
+    serving.connections = caller.connections;
     try {
       return runAs(this.server, serve);
     } finally {
-      serving.sessions = before;
+      serving.connections = before;
     }
   }
 
@@ -101,9 +102,9 @@ export class Network {
   post(caller: SimulatedProcess, name: string, args: readonly unknown[], serve: () => unknown): void {
     if (!caller.isUp) return;
     const text = `message from ${caller.id}: ${this.#logCall(caller, name, args)}`;
-    const { sessions } = caller;
+    const { connections } = caller;
     const act = (): void => {
-      serving.sessions = sessions;
+      serving.connections = connections;
       serve();
     };
     this.#transmit(caller, `call of ${name}`, caller, (lateMs) =>
@@ -140,7 +141,7 @@ export class Network {
     return new Promise((resolve, reject) => {
       const fail = (): void => reject(createConnectionError("ECONNRESET", "the process has ended", undefined));
       if (to.life !== life) return fail();
-      const { signal } = to.sessions.life.watch();
+      const { signal } = to.connections.life.watch();
       signal.addEventListener("abort", fail);
       const end = (settle: (value: unknown) => void, value: unknown): void =>
         this.tellShared(to, "the function has ended", () => {
@@ -162,7 +163,7 @@ export class Network {
       this.#carry(from, this.server, { life: null, point: null, text: `message from ${from.id}: ${what}`, act });
   }
 
-  /** A promise on the other side that is settled by a message. */
+  /** A promise on the other side that is settled by a message. On its way to a process, that can be late. */
   carryPromise(
     process: SimulatedProcess,
     way: "to shared" | "to process",
@@ -171,13 +172,16 @@ export class Network {
   ): Promise<unknown> {
     const { life } = process;
     const tell = (act: () => void): void => {
-      if (way === "to process")
-        this.#carry(this.server, process, { life, point: "callback", text: "a promise is settled", act });
-      else if (process.life === life) this.tellShared(process, "a promise is settled", act);
+      if (way === "to process") {
+        if (process.life !== life) return;
+        const kinds = this.#callFaults.filter((fault) => fault === "late reply");
+        const lateMs = delayOf(this.#timeline.choose(process.id, "settling of a promise", kinds), "late reply");
+        this.#carry(this.server, process, { life, lateMs, point: "callback", text: "a promise is settled", act });
+      } else if (process.life === life) this.tellShared(process, "a promise is settled", act);
     };
     const carried = new Promise((resolve, reject) => {
       const fulfil = (value: unknown): void => tell(resolve.bind(null, cross(value)));
-      promise.then(fulfil, (error: unknown) => tell(() => reject(error)));
+      promise.then(fulfil, (error: unknown) => tell(reject.bind(null, cross(error))));
     });
     // Its owner may have handled the error.
     carried.catch(() => {});
@@ -186,14 +190,13 @@ export class Network {
 
   /** Ends the connection of a process, after what it has sent. The next call has a new one. */
   disconnect(process: SimulatedProcess, isCrash = false): void {
-    const { connection, life } = process.sessions;
-    process.sessions = { connection: new Session(process.id), life: isCrash ? new Session(process.id) : life };
+    const { current, life } = process.connections;
+    process.connections = { current: new Connection(process.id), life: isCrash ? new Connection(process.id) : life };
     const act = (): void => {
-      connection.end();
+      current.end();
       if (isCrash) life.end();
     };
-    const text =
-      connection.isWatched || (isCrash && life.isWatched) ? `the connection of process ${process.id} ends` : "";
+    const text = current.isWatched || (isCrash && life.isWatched) ? `the connection of process ${process.id} ends` : "";
     this.#carry(process, this.server, { life: null, isLoose: true, point: null, text, act });
   }
 
@@ -201,13 +204,13 @@ export class Network {
   restartStore(downMs: number, recover: () => void): void {
     const timeline = this.#timeline;
     this.#downUntilMs = timeline.nowMs + downMs;
-    const sessions = this.#processes.map((process) => {
-      const { connection, life } = process.sessions;
-      process.sessions = { connection: new Session(process.id), life };
-      return connection;
+    const connections = this.#processes.map((process) => {
+      const { current, life } = process.connections;
+      process.connections = { current: new Connection(process.id), life };
+      return current;
     });
     const act = (): void => {
-      for (const session of sessions) session.end();
+      for (const connection of connections) connection.end();
       recover();
     };
     timeline.tasks.push({
@@ -281,7 +284,7 @@ export class Network {
   ): Promise<unknown> {
     return new Promise((resolve, reject) => {
       if (!caller.isUp) return;
-      const [timeline, { life, sessions }] = [this.#timeline, caller];
+      const [timeline, { life, connections }] = [this.#timeline, caller];
       const text = this.#logCall(caller, name, args);
       const stack = timeline.stack();
       const isCut = timeline.nowMs < Math.max(caller.outageEndsMs, this.#downUntilMs);
@@ -305,18 +308,18 @@ export class Network {
       const lose = (): void => reply(reject, createConnectionError("ECONNRESET", "the connection was lost", stack));
       const succeed = (value: unknown): void => {
         const isLost = kind === "error after effect";
-        if (isLost && caller.sessions === sessions) this.disconnect(caller);
+        if (isLost && caller.connections === connections) this.disconnect(caller);
         if (isLost) lose();
         else reply(resolve, cross(value), value);
       };
       const serve = (): void => {
-        serving.sessions = sessions;
+        serving.connections = connections;
         try {
           const result = method() as PromiseLike<unknown> | null | undefined;
           if (typeof result?.then !== "function") succeed(result);
-          else result.then(succeed, (error) => reply(reject, error));
+          else result.then(succeed, (error) => reply(reject, cross(error), error));
         } catch (error) {
-          reply(reject, error);
+          reply(reject, cross(error), error);
         }
       };
       const act = (): void => (timeline.nowMs < this.#downUntilMs ? lose() : serve());
@@ -345,12 +348,12 @@ export class Network {
   }
 
   #timeOut(caller: SimulatedProcess, name: string, reject: (error: Error) => void, stack?: Error): void {
-    const [timeline, { id, life, sessions }] = [this.#timeline, caller];
+    const [timeline, { id, life, connections }] = [this.#timeline, caller];
     const ms = timeline.setting.connectionTimeoutMs;
     if (!Number.isFinite(ms)) return;
     timeline.disturb(ms);
     const act = (): void => {
-      if (caller.sessions === sessions) this.disconnect(caller);
+      if (caller.connections === connections) this.disconnect(caller);
       reject(createConnectionError("ETIMEDOUT", "the connection timed out", stack));
     };
     const [point, text] = [`reply to ${name}`, `the connection of ${name} times out`];

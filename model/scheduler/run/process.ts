@@ -1,10 +1,11 @@
 /** A simulated process: its clocks, its timers, and whether it is up. The shared object lives in process 0. */
-import { Session } from "../boundary/caller.ts";
+
 import { exited } from "../runtime/globals.ts";
 import type { Machine } from "../runtime/machine.ts";
 import type { OwnGlobals } from "../runtime/own-globals.ts";
 import { captureStack } from "../runtime/places.ts";
 import { createRandom } from "../runtime/random.ts";
+import { Connection } from "./caller.ts";
 import { builtInClaims, type Contender } from "./election.ts";
 import type { Task, Timeline } from "./timeline.ts";
 import { showValue } from "./trace.ts";
@@ -60,12 +61,13 @@ export class SimulatedProcess implements Machine {
   /** How far its time of day was set back; below 0 if it is ahead. */
   behindMs = 0;
   /** Its current connection to the shared object, and one that lasts until it crashes. */
-  sessions: { readonly connection: Session; readonly life: Session };
+  connections: { readonly current: Connection; readonly life: Connection };
   /** What is left to do in the current step. */
   readonly finishing: (() => void)[] = [];
   /** Is called just before a crash. */
   onCrash: () => void = () => {};
   outageEndsMs = 0;
+  originMs: number = beginMs;
   /** The simulated time at which its steady clock would have shown 0. */
   #zeroMs = 0;
   readonly #timeline: Timeline;
@@ -74,7 +76,7 @@ export class SimulatedProcess implements Machine {
     this.id = id;
     this.name = replaced?.name ?? id;
     this.kept = replaced?.kept ?? new Map();
-    this.sessions = { connection: new Session(id), life: new Session(id) };
+    this.connections = { current: new Connection(id), life: new Connection(id) };
     this.#timeline = timeline;
     this.random = createRandom(timeline.schedule.seed, id);
   }
@@ -156,6 +158,7 @@ export class SimulatedProcess implements Machine {
   boot(): void {
     this.isUp = true;
     this.#zeroMs = this.#timeline.nowMs;
+    this.originMs = this.wallMs();
   }
 
   /** Takes no step for some time. Then the steps that have become due follow in their order. */

@@ -27,9 +27,9 @@ export const faultsAt = {
  * - A `crash` is final. A `restart` is a crash after which the process starts again.
  * - In a `replacement`, a new program starts with the same `id` and `kept`, and both get its messages. After the
  *   duration, the old one is stopped.
- * - A `lost connection` ends the session of a process, which goes on. It is only tried if the shared object uses
- *   `currentCaller`. A `store restart` ends all sessions, and refuses calls for its duration. A `store failover` ends all
- *   sessions, and loses the writes of its duration: see `recover`.
+ * - A `lost connection` ends the connection of a process, which goes on. It is only tried if the shared object uses
+ *   `currentCaller`. A `store restart` ends all connections, and refuses calls for its duration. A `store failover` ends all
+ *   connections, and loses the writes of its duration: see `recover`.
  * - The clocks of a process continue during a `pause`. During `sleep` only the time of day does.
  */
 export type Fault =

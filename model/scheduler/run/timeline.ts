@@ -1,10 +1,10 @@
 /** The simulated time of one run: what is due, which deviations strike, and what is recorded. */
 
-import type { Shapes } from "../boundary/shapes.ts";
 import { captureStack, findPlace } from "../runtime/places.ts";
 import { mixHash } from "../runtime/random.ts";
 import type { Setting } from "./election.ts";
 import type { Deviation, Point, Schedule } from "./schedule.ts";
+import type { Shapes } from "./shapes.ts";
 import type { TraceEntry } from "./trace.ts";
 
 /** A step that is due. */

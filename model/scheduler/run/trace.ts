@@ -25,7 +25,9 @@ export function showValue(value: unknown): string {
   if (value instanceof AbortSignal) return "signal";
   // Its time stamp is from a real clock.
   if (value instanceof Event) return `event ${value.type}${"data" in value ? ` ${showValue(value.data)}` : ""}`;
-  return inspect(value, { breakLength: Number.POSITIVE_INFINITY, compact: true, depth: 4, maxStringLength: 60 });
+  const text = inspect(value, { breakLength: Number.POSITIVE_INFINITY, compact: true, depth: 4, maxStringLength: 60 });
+  // Node numbers promises, and goes on counting in the next run.
+  return text.replace(/, \[?Symbol\((trigger_)?async_id_symbol\)\]?: \d+/g, "");
 }
 
 /** A text of the checked code in one line of limited length. */

@@ -174,6 +174,10 @@ export function replaceGlobals(): void {
     replaceProperty(each[0], each[1], { value: createDispatcher(each), writable: true });
   }
   replaceProperty(globalThis, "Date", { value: createDate(), writable: true });
+  const { timeOrigin } = performance;
+  replaceProperty(performance, "timeOrigin", {
+    get: () => (running.machine ? running.machine.originMs : timeOrigin),
+  });
   // Many locks take it for the name of their owner.
   const { pid } = process;
   replaceProperty(process, "pid", {

@@ -13,6 +13,8 @@ export interface Machine {
   wallMs(): number;
   /** Milliseconds since the process started, by a clock that cannot be set. */
   steadyMs(): number;
+  /** The time of day at which the steady clock showed 0. */
+  readonly originMs: number;
   /** A number from 0 to below 1. */
   random(): number;
   /** Calls `ring` after `ms` by the steady clock; with 0, as `setImmediate` does. Returns a function that cancels it. */

@@ -127,9 +127,15 @@ class Check {
         `table has a row "${unknown}", which the search has not\nThe rows are ${[...new Set(names)].join(", ")}.`,
       );
     }
+    const missed = Object.keys(table).find((row) => !rows.some(({ fault }) => fault === row));
     const worse = rows
       .flatMap(({ failures }) => failures)
       .find(({ claim, schedule }) => !this.#tolerate(schedule)(claim));
+    if (worse === undefined && missed !== undefined && this.#search.isCutShort)
+      throw new InputError(
+        "scheduler-option",
+        `no verdict: the search ended before the row "${missed}"\nRaise budgetMs.`,
+      );
     if (worse === undefined) return null;
     const [run, shown] = await this.#trace(worse.schedule, undefined, this.#tolerate(worse.schedule));
     if (shown !== null) return shown;

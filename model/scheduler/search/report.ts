@@ -116,7 +116,7 @@ function describeLeftOut(
       "Not tried, since faults does not name them",
       notTried.filter((fault) => !isAsked(fault)),
     ),
-    ...list("Not tried, since no run gave an occasion", [
+    ...list(search.isCutShort ? "Not tried until then" : "Not tried, since no run gave an occasion", [
       ...notTried.filter(isAsked),
       ...(search.tried.has("stop") ? [] : ["stop"]),
     ]),

@@ -1,12 +1,12 @@
 /** Runs schedules, and refuses a verdict if a run is not under control. */
 import { InputError } from "../../checker/util/errors.ts";
-import { Shapes } from "../boundary/shapes.ts";
 import type { Setting } from "../run/election.ts";
-import { Run } from "../run/run.ts";
 import { type Deviation, describeDeviation, type Point, type Schedule } from "../run/schedule.ts";
+import { Shapes } from "../run/shapes.ts";
 import { type Detail, Timeline } from "../run/timeline.ts";
 import { formatEntry, type TraceEntry } from "../run/trace.ts";
 import { findPlace } from "../runtime/places.ts";
+import { Run } from "./run.ts";
 
 const replayRemedy =
   "Something survives from one run to the next, or comes from outside: a variable of a module, a file, or a function " +

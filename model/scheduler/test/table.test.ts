@@ -42,6 +42,11 @@ describe("With a table", () => {
     await expect(checkElection({ ...buggy, table: { "late reply": "fenced" } })).rejects.toThrow(/epochs tell/);
   });
 
+  test("a budget that ends before a row gives no verdict", async () => {
+    const election = { ...buggy, budgetMs: 1, table: { together: "one" } };
+    await expect(checkElection({ ...election, faults: ["crash", "refusal"] })).rejects.toThrow(/no verdict.*budgetMs/s);
+  });
+
   test("a row that the search has not is refused", async () => {
     await expect(checkElection({ ...buggy, table: { "late replies": "two" } })).rejects.toThrow(/"late replies"/);
   });
@@ -127,6 +132,35 @@ describe("An advisory lock", () => {
     },
   });
 
+  test.each([
+    [300, "two"],
+    [0, "one"],
+  ])(
+    "that a pool has taken with an idleTimeoutMillis of %i has this many leaders: %s",
+    async (idleTimeoutMillis, safety) => {
+      const report = await exploreElection({
+        ...{ leaseMs: 500, faults: [], walks: 0, shared: fakePostgres },
+        process({ Pool }) {
+          const pool = new Pool({ idleTimeoutMillis });
+          let leads = false;
+          setInterval(async () => {
+            leads ||= (await pool.query("select pg_try_advisory_lock(1) as ok")).rows[0]!["ok"] === true;
+          }, 200);
+          return { leads: () => leads };
+        },
+      });
+      expect(report.safety).toBe(safety);
+    },
+  );
+
+  test("is not waited for beyond statement_timeout", async () => {
+    const { Client } = fakePostgres();
+    const clients = [new Client(), new Client({ statement_timeout: 5 })];
+    for (const client of clients) await client.connect();
+    await clients[0]!.query("select pg_advisory_lock(1)");
+    await expect(clients[1]!.query("select pg_advisory_lock(1)")).rejects.toMatchObject({ code: "57014" });
+  });
+
   test("is released by a crash", async () => {
     const { notTried } = await checkElection({ ...hold(false), faults: ["crash", "restart"], walks: 20 });
     expect(notTried).not.toContain("crash");
@@ -198,3 +232,21 @@ test.each<[string, string | undefined, (db: { ping(): Promise<void> }) => Conten
     why ? [{ claim: "a stopped process is quiet", why: expect.stringContaining(why) }] : [],
   );
 });
+
+test.each(["ioredis", "redis"] as const)(
+  "The client of %s gets ready, and is closed only for the process that quits",
+  async (name) => {
+    const answers: unknown[] = [];
+    await checkElection({
+      ...{ leaseMs: 100, processes: 2, replay: { seed: 1, deviations: [] }, shared: await loadFakeRedis(name) },
+      async process(given, { id }) {
+        const redis = given as FakeRedis & NodeJS.EventEmitter & { quit(): Promise<unknown> };
+        await new Promise((resolve) => redis.once("ready", resolve));
+        await (id === 1 ? redis.quit() : sleep(20));
+        answers[id - 1] = await redis.get("a").catch(String);
+        return { leads: () => id === 1 };
+      },
+    });
+    expect(answers).toEqual([expect.stringContaining("is closed"), null]);
+  },
+);

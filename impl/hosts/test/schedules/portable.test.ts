@@ -117,7 +117,7 @@ describe("A planted fault is found", { tags: ["long"] }, () => {
       "replacedPlain",
       ["replacement"],
       storageClaims.current,
-      [member, "      await this.#files.read();", ""],
+      ["portable/gate.ts", "      await files.read();", ""],
     ],
     [
       "a failed save is not reported",

@@ -14,7 +14,7 @@ export interface Caller {
 }
 
 /** A connection as the scheduler keeps it. */
-export class Session {
+export class Connection {
   /** Whether the shared object has asked for it. */
   isWatched = false;
   readonly #process: number;
@@ -40,28 +40,33 @@ export class Session {
 }
 
 /** The connection of the call that the shared object is serving, and one that lasts as long as the calling process. */
-export const serving: { sessions: { readonly connection: Session; readonly life: Session } | null } = {
-  sessions: null,
+export const serving: { connections: { readonly current: Connection; readonly life: Connection } | null } = {
+  connections: null,
 };
 
-const outside = new Session(0);
+const outside = new Connection(0);
 
 /**
- * The connection of the process whose call the shared object is serving. Use it for a lock that a session holds. Call it
+ * The connection of the process whose call the shared object is serving. Use it for a lock that a connection holds. Call it
  * before the method waits for a timer. Outside of a check, all calls have one connection, which never ends.
  */
 export function currentCaller(): Caller {
-  return findSessions().connection.watch();
+  return findConnections().current.watch();
 }
 
 /** The same for a lock that only a crash releases. */
 export function currentProcess(): Caller {
-  return findSessions().life.watch();
+  return findConnections().life.watch();
 }
 
-function findSessions(): NonNullable<typeof serving.sessions> {
-  if (running.machine === null) return { connection: outside, life: outside };
-  if (serving.sessions !== null) return serving.sessions;
+/** Stands for the calling program until it crashes. Claims and code outside of a check count as one program. */
+export function currentProgram(): object {
+  return serving.connections?.life ?? outside;
+}
+
+function findConnections(): NonNullable<typeof serving.connections> {
+  if (running.machine === null) return { current: outside, life: outside };
+  if (serving.connections !== null) return serving.connections;
   running.machine.refuse(
     "scheduler-boundary",
     "calls currentCaller() outside of a call",

@@ -7,6 +7,11 @@ export function isThenable(value: unknown): value is PromiseLike<unknown> {
   return typeof (value as PromiseLike<unknown> | null | undefined)?.then === "function";
 }
 
+/** Whether a promise is also a builder, as in `post().json()`. */
+export function hasOwnMethods(promise: Promise<unknown>): boolean {
+  return Object.values(promise).some((member) => typeof member === "function");
+}
+
 export function isObject(value: unknown): value is object {
   return typeof value === "function" || (typeof value === "object" && value !== null);
 }
@@ -24,7 +29,22 @@ const dataTags = /^(Date|RegExp|URL|URLSearchParams|Headers|Request|Response|Blo
 export function isOpaque(value: object): boolean {
   if (isPlain(value)) return false;
   if (value instanceof Error || types.isNativeError(value) || ArrayBuffer.isView(value)) return true;
-  return value instanceof Event || dataTags.test(Object.prototype.toString.call(value).slice(8, -1));
+  return (
+    value instanceof Event || isValueObject(value) || dataTags.test(Object.prototype.toString.call(value).slice(8, -1))
+  );
+}
+
+const valueClasses = new WeakMap<object, boolean>();
+
+/** Its class reads the private fields of other instances, as in `equals`, which no wrapper has; and nothing in it is async. */
+function isValueObject(value: object): boolean {
+  const prototype: object = Object.getPrototypeOf(value);
+  if (!valueClasses.has(prototype)) {
+    const source = String(Reflect.getOwnPropertyDescriptor(prototype, "constructor")?.value);
+    const compares = /(?<!\bthis\s*)\.#/.test(source) && !/\b(async|Promise|extends)\b/.test(source);
+    valueClasses.set(prototype, compares);
+  }
+  return valueClasses.get(prototype)!;
 }
 
 /** The functions of an object by their keys, also the inherited ones. */
@@ -63,12 +83,15 @@ export function copyWith(value: unknown, replace: Replace, seen?: Map<object, un
       made instanceof Map ? made.set(copy(key), copy(part)) : made.add(copy(part));
     return made;
   }
-  const made: Record<string, unknown> = Array.isArray(value)
+  const made: Record<string | symbol, unknown> = Array.isArray(value)
     ? Object.setPrototypeOf([], Object.getPrototypeOf(value))
     : Object.create(Object.getPrototypeOf(value));
   copies.set(value, made);
-  for (const key of Object.keys(value)) {
-    const part = copy((value as Record<string, unknown>)[key]);
+  const symbols = Object.getOwnPropertySymbols(value).filter((key) =>
+    Object.prototype.propertyIsEnumerable.call(value, key),
+  );
+  for (const key of [...Object.keys(value), ...symbols]) {
+    const part = copy(Reflect.get(value, key));
     if (key in made)
       Object.defineProperty(made, key, { value: part, writable: true, enumerable: true, configurable: true });
     else made[key] = part;

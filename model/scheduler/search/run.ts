@@ -1,20 +1,20 @@
 /** One run: the processes take their steps, one at a time, in the order of simulated time. */
 import { InputError } from "../../checker/util/errors.ts";
-import { serving } from "../boundary/caller.ts";
 import { guardMethods } from "../boundary/guard.ts";
 import { attach, type Local } from "../boundary/local.ts";
 import { Views } from "../boundary/views.ts";
+import { serving } from "../run/caller.ts";
+import { builtInClaims, type Contender, type Self } from "../run/election.ts";
+import { Leaders } from "../run/leaders.ts";
+import { Network } from "../run/network.ts";
+import { SimulatedProcess } from "../run/process.ts";
+import { type Deviation, faultsAt, racingStop } from "../run/schedule.ts";
+import type { Task, Timeline } from "../run/timeline.ts";
+import { showValue } from "../run/trace.ts";
 import { drainMicrotasks } from "../runtime/control.ts";
 import { replaced } from "../runtime/globals.ts";
 import { running } from "../runtime/machine.ts";
 import { readGlobals, withGlobals } from "../runtime/own-globals.ts";
-import { builtInClaims, type Contender, type Self } from "./election.ts";
-import { Leaders } from "./leaders.ts";
-import { Network } from "./network.ts";
-import { SimulatedProcess } from "./process.ts";
-import { type Deviation, faultsAt, racingStop } from "./schedule.ts";
-import type { Task, Timeline } from "./timeline.ts";
-import { showValue } from "./trace.ts";
 
 /** So many steps at one moment are taken for an endless loop. */
 const mostStepsAtOnce = 100_000;
@@ -108,7 +108,7 @@ export class Run {
     const isPossible = (kind: string): boolean =>
       kind === "replacement"
         ? process.replacement === "none"
-        : kind !== "lost connection" || process.sessions.connection.isWatched;
+        : kind !== "lost connection" || process.connections.current.isWatched;
     const possible = kinds.filter(isPossible);
     const deviation = this.#timeline.choose(process.id, task.point, possible);
     if (deviation === undefined) return true;
@@ -297,7 +297,7 @@ export class Run {
         drainMicrotasks();
       }
     });
-    [running.machine, serving.sessions] = [null, null];
+    [running.machine, serving.connections] = [null, null];
   }
 }
 
