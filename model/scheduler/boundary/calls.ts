@@ -6,6 +6,7 @@ import type { Shape } from "../run/shapes.ts";
 import type { Timeline } from "../run/timeline.ts";
 import { type AnyFunction, hasOwnMethods, isObject, isOpaque, isThenable, listMethods } from "../run/values.ts";
 import { runAs, running } from "../runtime/machine.ts";
+import { localMethods } from "./local.ts";
 import { type Call, findMeaning, type Incoming, type Outgoing, Probe, showing } from "./outgoing.ts";
 
 /** Where an object has come from. */
@@ -99,7 +100,8 @@ export class Calls {
     if (machine !== null && machine !== this.#process)
       this.#timeline.refuseStranger(this.#process.id, name, machine.id);
     if (unsubscribes.test(key) && !types.isAsyncFunction(method)) this.#outgoing.noteRemoval(given);
-    if (clientMethods.has(key)) return this.#runAtOnce(invocation, "listeners");
+    if (clientMethods.has(key) || localMethods.get(method) === "immediate")
+      return this.#runAtOnce(invocation, "listeners");
     if (setting.immediate.includes(key))
       return this.#runAtOnce(invocation, subscribes.test(key) ? "listeners" : "inline");
     // It is lazy, as the query of a builder is: waiting for it makes the request.
@@ -190,6 +192,7 @@ export class Calls {
       () => {
         call.isPending = false;
       },
+      localMethods.has(invocation.method),
     );
   }
 
@@ -310,10 +313,9 @@ export class Calls {
     const emitter = target as NodeJS.EventEmitter;
     runAs(this.#network.server, () => {
       for (const name of event === undefined ? emitter.eventNames() : [event as string]) {
-        const own = this.#outgoing.listeners.filter((listener) => emitter.listeners(name).includes(listener));
-        for (const listener of own) {
-          emitter.removeListener(name, listener);
-          this.#outgoing.noteRemoval([name, this.#outgoing.findOriginal(listener)]);
+        this.#outgoing.noteRemoval([name]);
+        for (const listener of this.#outgoing.listeners) {
+          while (emitter.listeners(name).includes(listener)) emitter.removeListener(name, listener);
         }
       }
     });

@@ -1,7 +1,7 @@
-/** A shared object that stands for the runtime of the processes, such as a browser, and not for a server. */
+/** The parts of a fake that stand for something in the process or its machine, and not for a server. */
 
 /**
- * Such an object has a function under this key. The scheduler calls it in each process with the view of the object, and
+ * An object that stands for the runtime, such as a browser, has a function under this key. The scheduler calls it in each process with the view of the object, and
  * gives its result to the process. Calls of the object can be late, but are never lost or refused.
  */
 export const attach: unique symbol = Symbol("attach");
@@ -9,3 +9,6 @@ export const attach: unique symbol = Symbol("attach");
 export interface Local<Client> {
   [attach](view: this): Client;
 }
+
+/** Methods that a real client runs at once, or that take their time but never fail. */
+export const localMethods: WeakMap<object, "immediate" | "reliable"> = new WeakMap();

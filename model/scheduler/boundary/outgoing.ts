@@ -75,7 +75,7 @@ export class Outgoing {
   readonly #sent = new Map<object, { readonly stand: object; place: Place }>();
   readonly #originals = new Map<object, object>();
   /** The events for which each listener is still wanted. A client does not call one that was removed. */
-  readonly #events = new Map<unknown, Set<unknown>>();
+  readonly #events = new Map<unknown, readonly unknown[]>();
   /** What the body of a transaction sees of `AsyncLocalStorage`. */
   readonly #contexts = new WeakMap<Call, AsyncResource>();
 
@@ -100,7 +100,7 @@ export class Outgoing {
   /** The functions among these arguments are in use. */
   noteUse(given: readonly unknown[], areListeners: boolean): void {
     for (const each of given.filter((arg) => typeof arg === "function")) {
-      if (areListeners) this.#events.set(each, (this.#events.get(each) ?? new Set()).add(findEvent(given)));
+      if (areListeners) this.#events.set(each, [...(this.#events.get(each) ?? []), findEvent(given)]);
       else this.#events.delete(each);
     }
   }
@@ -109,7 +109,15 @@ export class Outgoing {
   noteRemoval(given: readonly unknown[]): void {
     const [event, named] = [findEvent(given), given.filter((arg) => typeof arg === "function")];
     if (named.length === 0 && event === null) return;
-    for (const each of named.length > 0 ? named : this.#events.keys()) this.#events.get(each)?.delete(event);
+    for (const [each, events] of this.#events) {
+      if (named.length === 0)
+        this.#events.set(
+          each,
+          events.filter((other) => other !== event),
+        );
+      else if (named.includes(each as never) && events.includes(event))
+        this.#events.set(each, events.toSpliced(events.indexOf(event), 1));
+    }
   }
 
   cross(given: unknown, place: Place): unknown {
@@ -207,7 +215,7 @@ export class Outgoing {
     if (shape?.kind === "body") return network.runBody(process, life, args, run, (result) => this.cross(result, place));
     let isAwaited = false;
     network.callBack(process, life, args, () => {
-      if (this.#events.get(callback)?.size === 0) return;
+      if (this.#events.get(callback)?.length === 0) return;
       const result = run();
       if (shape?.kind !== "unknown") return;
       const isNeeded = isAtOnce && result !== undefined && !isThenable(result);

@@ -3,9 +3,10 @@ import { types } from "node:util";
 import type { Network } from "../run/network.ts";
 import type { SimulatedProcess } from "../run/process.ts";
 import type { Timeline } from "../run/timeline.ts";
-import { type AnyFunction, copyWith, hasOwnMethods, isObject, isOpaque } from "../run/values.ts";
+import { type AnyFunction, copyWith, hasOwnMethods, isObject, isOpaque, isRecord } from "../run/values.ts";
 import { runAs } from "../runtime/machine.ts";
 import { Calls, type Origin, type Seen } from "./calls.ts";
+import { Changes } from "./changes.ts";
 import { findUnguarded } from "./guard.ts";
 import { Outgoing } from "./outgoing.ts";
 
@@ -16,20 +17,13 @@ export class Views implements Seen {
   readonly #calls: Calls;
   readonly #views = new Map<object, unknown>();
   readonly #targets = new Map<object, object>();
-  /** The fields that the process has set in results since its last call. */
-  #writes: {
-    readonly target: object;
-    readonly members: object;
-    readonly name: string | symbol;
-    readonly value: unknown;
-  }[] = [];
-  /** The arrays in results, each with its elements at the last call. */
-  readonly #arrays: { readonly target: unknown[]; readonly view: unknown[]; last: readonly unknown[] }[] = [];
+  readonly #changes: Changes;
 
   constructor(timeline: Timeline, network: Network, process: SimulatedProcess) {
     this.#network = network;
     this.#process = process;
     this.#outgoing = new Outgoing(timeline, network, process, this);
+    this.#changes = new Changes((value) => this.#outgoing.cross(value, { call: null, at: "field" }));
     this.#calls = new Calls(timeline, network, process, this, this.#outgoing);
   }
 
@@ -49,20 +43,8 @@ export class Views implements Seen {
     return this.#targets.get(value) ?? this.#calls.noteUse(value);
   }
 
-  /** What the process has changed in results travels with its next call, as the fields of a document do with `save`. */
   takeWrites(): () => void {
-    const send = (value: unknown): unknown => this.#outgoing.cross(value, { call: null, at: "field" });
-    const fields = this.#writes.splice(0).map((write) => ({ ...write, sent: send(write.value) }));
-    const arrays = this.#arrays
-      .filter(({ view, last }) => view.length !== last.length || view.some((each, i) => each !== last[i]))
-      .map((array) => ({ target: array.target, sent: (array.last = [...array.view]).map(send) }));
-    return () => {
-      for (const { target, sent } of arrays) target.splice(0, target.length, ...sent);
-      for (const { target, members, name, value, sent } of fields) {
-        if (Reflect.set(target, name, sent) && Reflect.get(members, name) === value)
-          Reflect.deleteProperty(members, name);
-      }
-    };
+    return this.#changes.take();
   }
 
   /** A result, or an argument of a callback. Data is copied. */
@@ -88,11 +70,8 @@ export class Views implements Seen {
     if (types.isPromise(target) && !hasOwnMethods(target))
       view = this.#network.carryPromise(this.#process, "to process", target, (value) => this.cross(value));
     else if (target instanceof AbortSignal) view = this.#mirror(target);
-    else if (Array.isArray(target)) {
-      const copy = target.map((each, i) => inner(i, each));
-      if (origin.isResult) this.#arrays.push({ target, view: copy, last: [...copy] });
-      view = copy;
-    } else if (types.isMap(target) && target.size > 0)
+    else if (Array.isArray(target)) view = target.map((each, i) => inner(i, each));
+    else if (types.isMap(target) && target.size > 0)
       view = new Map([...target].map(([key, each]) => [key, inner(key, each)]));
     else view = this.#createView(target, origin);
     return this.#remember(target, view);
@@ -112,6 +91,20 @@ export class Views implements Seen {
     for (const [key, value] of Object.entries(error)) {
       const method = typeof value === "function" && this.#viewMethod(error, origin, key, value as AnyFunction);
       Reflect.set(copy, key, method || this.cross(value, origin));
+    }
+    // The copy has no private fields, so what its class adds runs in the original.
+    for (
+      let owner = Object.getPrototypeOf(error);
+      !Object.hasOwn(owner, "isPrototypeOf");
+      owner = Object.getPrototypeOf(owner)
+    ) {
+      for (const [key, { get, value }] of Object.entries(Object.getOwnPropertyDescriptors(owner))) {
+        if (Object.hasOwn(copy, key) || key === "constructor") continue;
+        if (get !== undefined)
+          Object.defineProperty(copy, key, { get: () => this.cross(Reflect.get(error, key), origin) });
+        else if (typeof value === "function")
+          Object.defineProperty(copy, key, { value: this.#viewMethod(error, origin, key, value) });
+      }
     }
     return copy;
   }
@@ -151,17 +144,30 @@ export class Views implements Seen {
         return this.#calls.construct(origin, key, target as AnyFunction, args);
       },
       has: (_, name) => name in members || name in target,
-      ownKeys: () => [...new Set([...Object.keys(target), ...Reflect.ownKeys(members)])],
+      ownKeys: () => [
+        ...new Set([...(Object.isExtensible(members) ? Object.keys(target) : []), ...Reflect.ownKeys(members)]),
+      ],
+      preventExtensions() {
+        if (Object.isExtensible(members)) Object.assign(members, { ...view });
+        return Reflect.preventExtensions(members);
+      },
+      deleteProperty: (_, name) => {
+        if (!origin.isResult) return Reflect.deleteProperty(members, name);
+        this.#changes.delete(target, members, name);
+        return Reflect.set(members, name, undefined);
+      },
       getOwnPropertyDescriptor: (_, name) =>
         Reflect.getOwnPropertyDescriptor(members, name) ??
-        (Object.hasOwn(target, name) ? { configurable: true, enumerable: true, writable: true } : undefined),
+        (Object.hasOwn(target, name) && Object.isExtensible(members)
+          ? { configurable: true, enumerable: true, writable: true }
+          : undefined),
       // A handler such as `onmessage` belongs to the other end. Everything else stays in the process.
       set: (_, name, value) => {
         if (typeof name === "string" && /^on[a-z]/i.test(name)) {
           const sent = this.#outgoing.cross(value, { call: null, at: name });
           return runAs(this.#network.server, () => Reflect.set(target, name, sent));
         }
-        if (origin.isResult && typeof value !== "function") this.#writes.push({ target, members, name, value });
+        if (origin.isResult && typeof value !== "function") this.#changes.set(target, members, name, value);
         return Reflect.defineProperty(members, name, { value, configurable: true, enumerable: true, writable: true });
       },
       get: (_, name) => {
@@ -172,6 +178,8 @@ export class Views implements Seen {
           return Reflect.get(Function.prototype, name);
         const value = findUnguarded(this.#network.serveAtOnce(this.#process, () => Reflect.get(target, name)));
         if (name === "constructor") return value;
+        if (origin.isResult && isRecord(value) && this.#outgoing.findOriginal(value) === undefined)
+          return this.#changes.lend(value, () => this.cross(value, origin) as object);
         if (typeof value !== "function") return this.view(value, { ...inner, path: `${inner.path}${String(name)}.` });
         const original = this.#outgoing.findOriginal(value);
         if (original !== undefined) return original;

@@ -152,6 +152,8 @@ export async function loadLua(): Promise<RunScript> {
     const output = interpret(script, input);
     if (thrown !== undefined) throw thrown.error;
     checkNumbers(output);
+    if (output.includes("has no integer representation"))
+      refuseUnknown("cannot use a fraction as a whole number", "Use math.floor().");
     const result = JSON.parse(output) as Reply | { readonly unknown: string };
     if (typeof result === "object" && result !== null && "unknown" in result)
       refuseUnknown(`does not know ${result.unknown} in a script`);

@@ -1,7 +1,8 @@
 /** The advisory locks of PostgreSQL in memory, behind the classes of the package `pg`. */
 import { createHash } from "node:crypto";
 import { EventEmitter } from "node:events";
-import { currentCaller } from "../run/caller.ts";
+import { localMethods } from "../boundary/local.ts";
+import { currentCaller, runInClient } from "../run/caller.ts";
 import { type Claim, LockQueue } from "./queue.ts";
 import { refuseUnknown } from "./unknown.ts";
 
@@ -92,10 +93,12 @@ class Client extends EventEmitter implements FakePgClient {
 
   /** How long a statement may wait for a lock, in milliseconds. */
   readonly #limitMs: number;
+  readonly #settings: Settings;
 
   constructor(locks: LockQueue<Lock>, settings: Settings) {
     super();
     this.#locks = locks;
+    this.#settings = settings;
     this.#limitMs = Math.min(settings["statement_timeout"] || Infinity, settings["lock_timeout"] || Infinity);
   }
 
@@ -124,7 +127,8 @@ class Client extends EventEmitter implements FakePgClient {
           text
             .trim()
             .replace(/\s*;$/, "")
-            .replace(/^select\s+/i, "select "),
+            .replace(/^select\s+(\*\s+from\s+)?/i, "select ")
+            .replace(/^(begin|start transaction)\s+isolation level[\s\w]+$/i, "$1"),
           values,
         ),
       );
@@ -141,7 +145,7 @@ class Client extends EventEmitter implements FakePgClient {
   async end(): Promise<void> {
     if (this.state === "ended") return;
     this.#close(new Error("Connection terminated"));
-    this.emit("end");
+    runInClient(() => this.emit("end"));
   }
 
   #close(error: Error): void {
@@ -198,7 +202,9 @@ class Client extends EventEmitter implements FakePgClient {
       const cancel = (): void => {
         if (this.#isInTransaction) refuseUnknown("does not know a transaction that has failed");
         locks.remove((each) => each === request);
-        reject(Object.assign(new Error("canceling statement due to statement timeout"), { code: "57014" }));
+        const [what, code] =
+          this.#limitMs === this.#settings["lock_timeout"] ? ["lock", "55P03"] : ["statement", "57014"];
+        reject(Object.assign(new Error(`canceling statement due to ${what} timeout`), { code }));
       };
       if (!locks.isFree(request) && Number.isFinite(this.#limitMs)) timer = setTimeout(cancel, this.#limitMs);
       this.#interrupt = reject;
@@ -258,13 +264,33 @@ class Pool extends EventEmitter implements FakePgPool {
   async #take(): Promise<Client> {
     const { signal } = currentCaller();
     if (this.#hasEnded) throw new Error("Cannot use a pool after calling end on the pool");
-    while (this.#idle.size === 0 && this.#all.size >= (this.#settings["max"] || 10))
-      await new Promise<void>((resolve) => this.#waiting.push(resolve));
+    while (this.#idle.size === 0 && this.#all.size >= (this.#settings["max"] || 10)) await this.#wait();
     const client = [...this.#idle.keys()].at(-1) ?? this.#add();
     this.#wake(client);
-    if (client.state === "new") await client.connect(undefined, signal);
+    if (client.state === "new") {
+      await client.connect(undefined, signal);
+      this.#tell("connect", client);
+    }
+    this.#tell("acquire", client);
     client.onRelease = (isBroken) => this.#takeBack(client, isBroken);
     return client;
+  }
+
+  #wait(): Promise<void> {
+    return new Promise((resolve, reject) => {
+      const ms = this.#settings["connectionTimeoutMillis"];
+      const giveUp = (): void => {
+        this.#waiting.splice(this.#waiting.indexOf(go), 1);
+        reject(new Error("timeout exceeded when trying to connect"));
+      };
+      const timer = ms ? setTimeout(giveUp, ms) : undefined;
+      const go = (): void => resolve(clearTimeout(timer));
+      this.#waiting.push(go);
+    });
+  }
+
+  #tell(event: string, ...values: readonly unknown[]): void {
+    runInClient(() => this.emit(event, ...values));
   }
 
   #add(): Client {
@@ -277,6 +303,7 @@ class Pool extends EventEmitter implements FakePgPool {
     client.on("end", () => {
       this.#wake(client);
       this.#all.delete(client);
+      this.#tell("remove", client);
       this.#waiting.shift()?.();
     });
     return client;
@@ -292,6 +319,7 @@ class Pool extends EventEmitter implements FakePgPool {
     client.onRelease = () => {
       throw new Error("Release called on client which has already been released to the pool.");
     };
+    this.#tell("release", isBroken ? true : undefined, client);
     if (isBroken || this.#hasEnded || client.state === "ended" || ++client.uses >= (maxUses || Infinity)) {
       void client.end();
       return;
@@ -301,6 +329,9 @@ class Pool extends EventEmitter implements FakePgPool {
     this.#waiting.shift()?.();
   }
 }
+
+localMethods.set(Client.prototype.release, "immediate");
+for (const { prototype } of [Client, Pool]) localMethods.set(prototype.end, "reliable");
 
 function readSettings(options: unknown): Settings {
   const settings = Object(options) as Settings;

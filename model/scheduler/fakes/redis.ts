@@ -1,7 +1,8 @@
 /** Clients of Redis in memory, with the methods of the packages `ioredis` and `redis`. */
 import { EventEmitter } from "node:events";
 import { InputError } from "../../checker/util/errors.ts";
-import { currentProgram } from "../run/caller.ts";
+import { localMethods } from "../boundary/local.ts";
+import { currentProgram, runInClient } from "../run/caller.ts";
 import { loadLua } from "./lua.ts";
 import { commands, type Reply, ReplyError } from "./redis-commands.ts";
 import { RedisServer } from "./redis-server.ts";
@@ -44,11 +45,19 @@ function toTexts(args: readonly unknown[]): string[] {
 
 type Method = (this: Client, ...args: unknown[]) => unknown;
 
+/** What one program has done with a client. */
+interface Use {
+  isOpen: boolean;
+  hasLooked: boolean;
+  /** Its listeners for the end of the connection. */
+  readonly atEnd: (readonly [event: string, listener: () => void])[];
+}
+
 abstract class Client extends EventEmitter {
   readonly options: object = {};
   readonly #server: RedisServer;
   /** All processes get one client. For each it is open or closed, and each may have seen that. */
-  readonly #uses = new WeakMap<object, { isOpen: boolean; hasLooked: boolean }>();
+  readonly #uses = new WeakMap<object, Use>();
   readonly #isOpenAtFirst: boolean;
   protected abstract readonly closedMessage: string;
 
@@ -59,15 +68,16 @@ abstract class Client extends EventEmitter {
     // It is connected already. A program that has not seen this waits for the event.
     this.on("newListener", (event: unknown, listener: () => void) => {
       const use = this.#use;
-      if (event === "ready" || event === "connect") setTimeout(() => use.hasLooked || listener(), 1);
+      if (event === "ready" || event === "connect") setTimeout(() => use.hasLooked || runInClient(listener), 1);
+      if (event === "end" || event === "close") use.atEnd.push([event, listener]);
     });
   }
 
-  get #use(): { isOpen: boolean; hasLooked: boolean } {
+  get #use(): Use {
     const program = currentProgram();
     return (
       this.#uses.get(program) ??
-      this.#uses.set(program, { isOpen: this.#isOpenAtFirst, hasLooked: false }).get(program)!
+      this.#uses.set(program, { isOpen: this.#isOpenAtFirst, hasLooked: false, atEnd: [] }).get(program)!
     );
   }
 
@@ -101,11 +111,14 @@ abstract class Client extends EventEmitter {
 
   disconnect(): void {
     this.#use.isOpen = false;
+    for (const [event, listener] of this.#use.atEnd.splice(0)) {
+      if (this.listeners(event).includes(listener)) runInClient(listener);
+    }
   }
 
   async quit(): Promise<string> {
     Client.run(this, ["ping"]);
-    this.#use.isOpen = false;
+    this.disconnect();
     return "OK";
   }
 
@@ -250,6 +263,8 @@ class NodeRedis extends Client {
     });
   }
 }
+
+for (const method of [Client.prototype.disconnect, NodeRedis.prototype.destroy]) localMethods.set(method, "reliable");
 
 const camelNames =
   "mGet setNX setEx pSetEx getSet pExpire expireAt pExpireAt pTTL incrBy decrBy hGet hmGet hGetAll hExists hLen hSet hDel hIncrBy zAdd zRem zRemRangeByScore zCard zScore zRank zRange evalSha scriptLoad flushAll flushDb sendCommand " +

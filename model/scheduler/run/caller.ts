@@ -40,7 +40,11 @@ export class Connection {
 }
 
 /** The connection of the call that the shared object is serving, and one that lasts as long as the calling process. */
-export const serving: { connections: { readonly current: Connection; readonly life: Connection } | null } = {
+export const serving: {
+  connections: { readonly current: Connection; readonly life: Connection } | null;
+  isInClient: boolean;
+} = {
+  isInClient: false,
   connections: null,
 };
 
@@ -73,4 +77,15 @@ function findConnections(): NonNullable<typeof serving.connections> {
     "Call it at the beginning of a method of the shared object.",
   );
   throw new InputError("scheduler-boundary", "currentCaller() is called outside of a call");
+}
+
+/** Runs code of a fake that stands for the client. The listeners that it calls get no faults. */
+export function runInClient(code: () => unknown): void {
+  const before = serving.isInClient;
+  serving.isInClient = true;
+  try {
+    code();
+  } finally {
+    serving.isInClient = before;
+  }
 }

@@ -124,7 +124,7 @@ export class Network {
     const text = this.#timeline.isTraced ? `callback: ${values.map(showValue).join(", ")}` : "";
     const carry = (lateMs: number): void =>
       this.#carry(this.server, to, { life, lateMs, point: "callback", text, act });
-    this.#transmit(to, "sending of a callback", to, carry, kinds);
+    this.#transmit(to, "sending of a callback", to, carry, serving.isInClient ? [] : kinds);
   }
 
   /**
@@ -273,6 +273,7 @@ export class Network {
    *
    * @param cross - makes the reply of the method's result
    * @param answered - is called when the method has its result
+   * @param isReliable - whether it can only be late
    */
   call(
     caller: SimulatedProcess,
@@ -281,14 +282,19 @@ export class Network {
     method: () => unknown,
     cross: Cross,
     answered?: () => void,
+    isReliable = false,
   ): Promise<unknown> {
     return new Promise((resolve, reject) => {
       if (!caller.isUp) return;
       const [timeline, { life, connections }] = [this.#timeline, caller];
       const text = this.#logCall(caller, name, args);
       const stack = timeline.stack();
-      const isCut = timeline.nowMs < Math.max(caller.outageEndsMs, this.#downUntilMs);
-      const deviation = timeline.choose(caller.id, `call of ${name}`, isCut ? [] : this.#listCallFaults(caller));
+      const isCut = !isReliable && timeline.nowMs < Math.max(caller.outageEndsMs, this.#downUntilMs);
+      const deviation = timeline.choose(
+        caller.id,
+        `call of ${name}`,
+        isCut ? [] : this.#listCallFaults(caller, isReliable),
+      );
       const kind = isCut ? "refusal" : deviation?.kind;
       if (kind === "outage") this.#beginOutage(caller, deviation);
       if (kind === "lost request" || kind === "lost reply") this.#timeOut(caller, name, reject, stack);
@@ -322,7 +328,7 @@ export class Network {
           reply(reject, cross(error), error);
         }
       };
-      const act = (): void => (timeline.nowMs < this.#downUntilMs ? lose() : serve());
+      const act = (): void => (timeline.nowMs < this.#downUntilMs && !isReliable ? lose() : serve());
       if (kind === "refusal" || kind === "outage") {
         reply(reject, createConnectionError("ECONNREFUSED", "the connection was refused", stack));
       } else if (kind !== "lost request") {
@@ -342,8 +348,8 @@ export class Network {
     });
   }
 
-  #listCallFaults({ memory }: SimulatedProcess): readonly string[] {
-    const faults = this.isLocal ? this.#callFaults.filter(isDelay) : this.#callFaults;
+  #listCallFaults({ memory }: SimulatedProcess, isReliable: boolean): readonly string[] {
+    const faults = this.isLocal || isReliable ? this.#callFaults.filter(isDelay) : this.#callFaults;
     return memory.kinds?.includes("stop") === true ? [...faults, racingStop] : faults;
   }
 

@@ -22,6 +22,12 @@ function isPlain(value: object): boolean {
   return prototype === null || Object.getPrototypeOf(prototype) === null;
 }
 
+/** Whether it is an array, or a plain object without methods. */
+export function isRecord(value: unknown): value is object {
+  if (typeof value !== "object" || value === null || types.isProxy(value)) return false;
+  return Array.isArray(value) || (isPlain(value) && listMethods(value).length === 0);
+}
+
 /** The tags of the runtime's classes whose instances are data, although they have methods. */
 const dataTags = /^(Date|RegExp|URL|URLSearchParams|Headers|Request|Response|Blob|File|FormData|\w*ArrayBuffer)$/;
 

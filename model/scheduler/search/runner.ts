@@ -73,7 +73,7 @@ export class Runner {
     if (refusal !== null) {
       const { code, process, what, remedy, stack } = refusal;
       const who = process === 0 ? "the shared object" : `process ${process}`;
-      throw refuseVerdict(code, `${who} ${what} at ${locate(stack)}\n${remedy}`, schedule);
+      throw refuseVerdict(code, `${who} ${what}${findPlace(stack) && ` at ${locate(stack)}`}\n${remedy}`, schedule);
     }
     const shape = this.shapes.findDoubt();
     if (shape === undefined) return;

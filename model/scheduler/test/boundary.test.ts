@@ -196,6 +196,48 @@ describe("As in plain Node,", () => {
       },
     ));
 
+  test("a listener that was added twice and removed once is called", () =>
+    compare(
+      () => new Source(),
+      async (source) => {
+        const values: unknown[] = [];
+        const listener = (value: unknown): unknown => values.push(value);
+        await source.on("data", listener).on("data", listener).off("data", listener).send();
+        return values;
+      },
+    ));
+
+  test("a result can be frozen, and its data cloned and deleted", () =>
+    compare(
+      () => ({
+        open: async () => ({
+          meta: { list: [1] } as object | undefined,
+          async show() {
+            return Object.keys(this);
+          },
+        }),
+      }),
+      async (db) => {
+        const [frozen, changed] = [Object.freeze(await db.open()), await db.open()];
+        Reflect.deleteProperty(changed, "meta");
+        return [structuredClone(frozen.meta), await frozen.show(), await changed.show()];
+      },
+    ));
+
+  test("an error with a function keeps its private fields", () => {
+    class Busy extends Error {
+      readonly #ms = 7;
+      readonly retry = async (): Promise<void> => {};
+      get ms(): number {
+        return this.#ms;
+      }
+    }
+    return compare(
+      () => ({ take: () => Promise.reject(new Busy("busy")) }),
+      (db) => db.take().catch((error: Busy) => [error instanceof Busy, error.ms, String(error)]),
+    );
+  });
+
   test("data keeps its symbols", () =>
     compare(
       () => ({ read: async () => ({ [Symbol.for("id")]: 7 }) }),

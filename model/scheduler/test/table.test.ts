@@ -161,6 +161,32 @@ describe("An advisory lock", () => {
     await expect(clients[1]!.query("select pg_advisory_lock(1)")).rejects.toMatchObject({ code: "57014" });
   });
 
+  test("has a pool whose events, release and end have no faults", async () => {
+    const { checked } = await checkElection({
+      ...{ leaseMs: 100, processes: 1, walks: 0, mostDelays: 1, shared: fakePostgres },
+      async process({ Pool }, { claim }) {
+        const pool = new Pool({ max: 1, connectionTimeoutMillis: 10 });
+        let connections = 0;
+        pool.on("connect", () => connections++);
+        const client = await pool.connect().catch(() => null);
+        if (client === null) return { leads: () => true };
+        claim("connect is emitted", connections === 1);
+        claim(
+          "a full pool gives up",
+          await pool.connect().then(
+            () => false,
+            () => true,
+          ),
+        );
+        client.release();
+        expect(() => client.release()).toThrow(/already been released/);
+        void pool.end();
+        return { leads: () => true };
+      },
+    });
+    expect(checked).toContain("a full pool gives up");
+  });
+
   test("is released by a crash", async () => {
     const { notTried } = await checkElection({ ...hold(false), faults: ["crash", "restart"], walks: 20 });
     expect(notTried).not.toContain("crash");
