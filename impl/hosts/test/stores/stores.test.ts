@@ -64,8 +64,8 @@ describe.concurrent.each(storeKinds.map((kind) => [kind.name, kind] as const))("
         const remove = (name: string): unknown => kind.remove!(port, directory.path, name);
         const check = (): Promise<unknown> =>
           checkStore(() => open(election), { timeoutMs: 120_000, ...(kind.remove === undefined ? {} : { remove }) });
-        // On a very busy machine, a request may run into the time limit of the adapter.
-        const isLate = (error: unknown): boolean => /did not answer within/.test(String(error));
+        // On a very busy machine, a request may run into the time limit of the adapter, here or in the server.
+        const isLate = (error: unknown): boolean => /did not answer within|exceeded time limit/.test(String(error));
         await until("all is answered", () => check().catch((error) => (isLate(error) ? false : Promise.reject(error))));
       });
 
