@@ -6,14 +6,16 @@ import { existsSync, readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { join } from "node:path";
 
+type Name = "bullmq" | "fast-check" | "ioredis" | "wasmoon" | "z3-solver";
+
 /** The lowest and the highest major version, and the lowest minor one of the first. */
-const suitable = {
+const suitable: Readonly<Record<Name, readonly [number, number, number]>> = {
   bullmq: [6, 6, 0],
   "fast-check": [3, Number.POSITIVE_INFINITY, 0],
   ioredis: [5, Number.POSITIVE_INFINITY, 0],
   wasmoon: [1, 1, 16],
   "z3-solver": [5, 5, 2],
-} as const;
+};
 
 /**
  * What is wrong with the version of a package, such as `bullmq 5.1.0 is installed, and 6 is needed`; `null` if
@@ -21,7 +23,7 @@ const suitable = {
  *
  * @param from - the path or URL of the file that would load it
  */
-export function describeWrongVersion(name: keyof typeof suitable, from: string): string | null {
+export function describeWrongVersion(name: Name, from: string): string | null {
   const folders = createRequire(from).resolve.paths(name) ?? [];
   const file = folders.map((folder) => join(folder, name, "package.json")).find((each) => existsSync(each));
   if (file === undefined) return null;

@@ -5,8 +5,15 @@
  * @module interregnum/testing
  */
 
-export { type FakeBrowser, fakeBrowser } from "../scheduler/fakes/browser.ts";
-export { type FakePg, type FakePgClient, type FakePgPool, fakePostgres } from "../scheduler/fakes/postgres.ts";
+export { type FakeBrowser, type FakeLock, type FakeLockOptions, fakeBrowser } from "../scheduler/fakes/browser.ts";
+export {
+  type FakePg,
+  type FakePgClient,
+  type FakePgPool,
+  type FakePgQuery,
+  type FakePgResult,
+  fakePostgres,
+} from "../scheduler/fakes/postgres.ts";
 export { type FakeRedis, loadFakeRedis } from "../scheduler/fakes/redis.ts";
 export { type Caller, currentCaller } from "../scheduler/run/caller.ts";
 export type { Contender, Election, Self } from "../scheduler/run/election.ts";

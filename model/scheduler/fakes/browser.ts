@@ -5,30 +5,48 @@ import { currentProcess } from "../run/caller.ts";
 import { running } from "../runtime/machine.ts";
 import { type Claim, LockQueue } from "./queue.ts";
 
-interface LockOptions {
+/** The options of `navigator.locks.request`. */
+export interface FakeLockOptions {
+  /** `exclusive` by default. */
   readonly mode?: "exclusive" | "shared";
+  /** Whether the callback gets `null` instead of waiting. */
   readonly ifAvailable?: boolean;
+  /** Whether the lock is taken from its holders. */
   readonly steal?: boolean;
+  /** Ends the wait. */
   readonly signal?: AbortSignal;
 }
 
-interface LockInfo {
+/** A Web Lock. */
+export interface FakeLock {
+  /** Its name. */
   readonly name: string;
+  /** How it is held. */
   readonly mode: "exclusive" | "shared";
+  /** In the answer to `query`: its tab. */
+  readonly clientId?: string;
 }
 
 /** The globals of one tab. In a check they are also its `navigator.locks` and its `BroadcastChannel`. */
 export interface FakeBrowser {
+  /** Its Web Locks. */
   readonly locks: {
-    request<T>(name: string, callback: (lock: LockInfo | null) => T): Promise<Awaited<T>>;
-    request<T>(name: string, options: LockOptions, callback: (lock: LockInfo | null) => T): Promise<Awaited<T>>;
-    query(): Promise<Record<"held" | "pending", readonly (LockInfo & { readonly clientId: string })[]>>;
+    /** Holds the lock until the result of the callback is settled. */
+    request<T>(name: string, callback: (lock: FakeLock | null) => T): Promise<Awaited<T>>;
+    /** The same, with options. */
+    request<T>(name: string, options: FakeLockOptions, callback: (lock: FakeLock | null) => T): Promise<Awaited<T>>;
+    /** The locks and requests of all tabs. */
+    query(): Promise<Record<"held" | "pending", readonly FakeLock[]>>;
   };
+  /** Its class of channels. */
   readonly BroadcastChannel: new (
     name: string,
   ) => EventTarget & {
-    onmessage: ((event: { readonly data: unknown }) => void) | null;
+    /** Gets each message of another channel with this name. */
+    onmessage: ((event: Readonly<Record<"data", unknown>>) => void) | null;
+    /** Sends a copy to the other channels. */
     postMessage(data: unknown): void;
+    /** Ends the messages. */
     close(): void;
   };
 }
@@ -52,7 +70,7 @@ class FakeBrowserHost implements Local<FakeBrowser> {
   /** The steps of the specification of Web Locks that run in the lock task queue. */
   async request(
     name: string,
-    { mode, ifAvailable, steal, signal }: LockOptions,
+    { mode, ifAvailable, steal, signal }: FakeLockOptions,
     hold: (isGranted: boolean) => unknown,
   ): Promise<unknown> {
     const [locks, { process: tab, signal: ended }] = [this.#locks, currentProcess()];
@@ -104,8 +122,8 @@ class FakeBrowserHost implements Local<FakeBrowser> {
 function createLocks(host: FakeBrowserHost): FakeBrowser["locks"] {
   const request = (name: string, ...rest: unknown[]): Promise<unknown> =>
     new Promise((resolve, reject) => {
-      const callback = rest.pop() as (lock: LockInfo | null) => unknown;
-      const options = (rest[0] ?? {}) as LockOptions;
+      const callback = rest.pop() as (lock: FakeLock | null) => unknown;
+      const options = (rest[0] ?? {}) as FakeLockOptions;
       const { mode = "exclusive", ifAvailable, steal, signal } = options;
       const isWrong =
         name.startsWith("-") || (steal && (ifAvailable || mode !== "exclusive")) || (signal && (steal || ifAvailable));

@@ -7,36 +7,59 @@ import { type Claim, LockQueue } from "./queue.ts";
 import { refuseUnknown } from "./unknown.ts";
 
 /** A statement: a text, or a text with its values. */
-type Query = string | { readonly text: string; readonly values?: readonly unknown[]; readonly rowMode?: "array" };
+export type FakePgQuery =
+  | string
+  | { readonly text: string; readonly values?: readonly unknown[]; readonly rowMode?: "array" };
 
 /** The options of `pg` that change what a lock does. */
 type Settings = Readonly<Record<string, number | undefined>>;
 
-interface Result {
+/** The answer to a statement. */
+export interface FakePgResult {
+  /** One row for a `select`. */
   readonly rows: readonly Readonly<Record<string, unknown>>[];
+  /** `null` unless it is a `select`. */
   readonly rowCount: number | null;
 }
 
-/** One connection. Its locks are released when its connection ends, and it then emits `error`. */
-export interface FakePgClient extends EventEmitter {
+/** One connection. Its locks are released when it ends, and it then emits `error`. */
+export interface FakePgClient {
+  /** Opens the connection. */
   connect(): Promise<void>;
-  query(query: Query, values?: readonly unknown[]): Promise<Result>;
+  /** Runs a statement, after all earlier ones. */
+  query(query: FakePgQuery, values?: readonly unknown[]): Promise<FakePgResult>;
   /** Gives a client back to its pool, with its locks. With an error or `true`, its connection ends. */
   release(error?: unknown): void;
+  /** Closes the connection. */
   end(): Promise<void>;
+  /** It is an `EventEmitter`. */
+  on(event: "error" | "end", listener: (error: Error) => void): this;
 }
 
 /** As in `pg`, a statement runs in the connection that was idle last, or in a new one. An idle one is closed after 10 seconds. */
-export interface FakePgPool extends EventEmitter {
+export interface FakePgPool {
+  /** Takes a client, which you must release. */
   connect(): Promise<FakePgClient>;
-  query(query: Query, values?: readonly unknown[]): Promise<Result>;
+  /** Runs a statement in any client. */
+  query(query: FakePgQuery, values?: readonly unknown[]): Promise<FakePgResult>;
+  /** Closes each client as soon as it is idle. */
   end(): Promise<void>;
+  /** It is an `EventEmitter`, with the events of `pg`. */
+  on(event: "connect" | "acquire" | "remove", listener: (client: FakePgClient) => void): this;
+  /** An idle client has lost its connection, or a client is given back. */
+  on(event: "error" | "release", listener: (error: Error, client: FakePgClient) => void): this;
 }
 
 /** The exports of `pg` that locks use. */
 export interface FakePg {
-  readonly Client: new (options?: unknown) => FakePgClient;
-  readonly Pool: new (options?: unknown) => FakePgPool;
+  /** Makes a connection. */
+  readonly Client: new (
+    options?: unknown,
+  ) => FakePgClient;
+  /** Makes a pool of connections. */
+  readonly Pool: new (
+    options?: unknown,
+  ) => FakePgPool;
 }
 
 interface Lock extends Claim {
@@ -45,7 +68,7 @@ interface Lock extends Claim {
 
 const lockFunction =
   /^select pg_(try_)?advisory_(xact_)?(lock|unlock)(_shared|_all)?\s*\((.*)\)(?:\s+(?:as\s+)?("[^"]+"|\w+))?$/is;
-const nothing: Result = { rows: [], rowCount: null };
+const nothing: FakePgResult = { rows: [], rowCount: null };
 
 /** The key of a lock. One of two numbers is never the same as one of a single number. */
 function readKey(text: string, values: readonly unknown[], statement: string): string {
@@ -118,7 +141,7 @@ class Client extends EventEmitter implements FakePgClient {
     });
   }
 
-  query(query: Query, ...rest: readonly unknown[]): Promise<Result> {
+  query(query: FakePgQuery, ...rest: readonly unknown[]): Promise<FakePgResult> {
     const { text, values = Array.isArray(rest[0]) ? rest[0] : [] } =
       typeof query === "string" ? { text: query } : query;
     return answer(rest.at(-1), () => {
@@ -154,7 +177,7 @@ class Client extends EventEmitter implements FakePgClient {
     this.#interrupt(error);
   }
 
-  async #run(statement: string, values: readonly unknown[]): Promise<Result> {
+  async #run(statement: string, values: readonly unknown[]): Promise<FakePgResult> {
     if (this.state === "ended") throw new Error("Client has encountered a connection error and is not queryable");
     if (this.state === "new")
       refuseUnknown("gets a query before connect()", "Call connect() first: pg would wait for it.");
@@ -168,12 +191,12 @@ class Client extends EventEmitter implements FakePgClient {
     return found;
   }
 
-  async #callFunction(statement: string, values: readonly unknown[]): Promise<Result> {
+  async #callFunction(statement: string, values: readonly unknown[]): Promise<FakePgResult> {
     const [, tries = "", xact = "", verb = "", suffix = "", args = "", alias] =
       lockFunction.exec(statement) ?? refuseStatement(statement);
     const name = `pg_${tries}advisory_${xact}${verb}${suffix}`.toLowerCase();
     const column = alias === undefined ? name : alias.startsWith('"') ? alias.slice(1, -1) : alias.toLowerCase();
-    const give = (value: unknown): Result => ({ rows: [{ [column]: value }], rowCount: 1 });
+    const give = (value: unknown): FakePgResult => ({ rows: [{ [column]: value }], rowCount: 1 });
     const locks = this.#locks;
     const isOwn = ({ owner, isOfTransaction }: Lock): boolean => owner === this && !isOfTransaction;
     if (name === "pg_advisory_unlock_all") return give(locks.remove(isOwn) ?? "");
@@ -249,7 +272,7 @@ class Pool extends EventEmitter implements FakePgPool {
     );
   }
 
-  query(query: Query, ...rest: readonly unknown[]): Promise<Result> {
+  query(query: FakePgQuery, ...rest: readonly unknown[]): Promise<FakePgResult> {
     return answer(rest.at(-1), async () => {
       const client = await this.#take();
       return client.query(query, rest.find(Array.isArray)).finally(() => client.release());
