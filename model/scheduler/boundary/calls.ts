@@ -61,7 +61,7 @@ export class Calls {
   readonly #views: Seen;
   readonly #outgoing: Outgoing;
   /** The answers of methods that may turn out to be immediate. */
-  readonly #undecided = new WeakMap<object, Shape>();
+  readonly #undecided = new Map<object, Shape>();
 
   constructor(timeline: Timeline, network: Network, process: SimulatedProcess, views: Seen, outgoing: Outgoing) {
     this.#timeline = timeline;

@@ -43,6 +43,7 @@ export class Changes {
 
   /** Sends all changes. Returns the function that lets them arrive. */
   take(): () => void {
+    if (this.#fields.length + this.#loans.size === 0) return doNothing;
     const arrivals = this.#fields.splice(0).map((send) => send());
     for (const [data, loan] of this.#loans) {
       if (!hasChanged(loan)) continue;
@@ -59,6 +60,8 @@ export class Changes {
     };
   }
 }
+
+function doNothing(): void {}
 
 function hasChanged({ copy, lastCopy }: Loan): boolean {
   return !isDeepStrictEqual(copy, lastCopy);

@@ -77,7 +77,7 @@ export class Outgoing {
   /** The events for which each listener is still wanted. A client does not call one that was removed. */
   readonly #events = new Map<unknown, readonly unknown[]>();
   /** What the body of a transaction sees of `AsyncLocalStorage`. */
-  readonly #contexts = new WeakMap<Call, AsyncResource>();
+  readonly #contexts = new Map<Call, AsyncResource>();
 
   constructor(timeline: Timeline, network: Network, process: SimulatedProcess, incoming: Incoming) {
     this.#timeline = timeline;

@@ -24,9 +24,6 @@ export interface Shape {
   doubt: { readonly why: string; readonly remedy: string } | null;
 }
 
-/** The source of a function only tells two methods with one name apart. */
-const sources = new WeakMap<object, string>();
-
 export class Shapes {
   /** The number of the current run. */
   run = 0;
@@ -34,19 +31,23 @@ export class Shapes {
   lesson: "none" | "this run" | "all runs" = "none";
   readonly #byName = new Map<string, Map<string, Shape>>();
   readonly #all: Shape[] = [];
+  /** Those of this run. In a weak map, each closure would keep its whole run from being collected early. */
+  #sources = new Map<object, string>();
   #firstOfSchedule = 0;
 
   /** Begins the next run. */
   begin(): void {
     this.run += 1;
+    this.#sources = new Map();
     this.lesson = "none";
   }
 
   /** @param place - which argument it is about; empty for the method itself */
   find(name: string, method: AnyFunction, place = ""): Shape {
     const key = place === "" ? name : `${name} ${place}`;
-    let source = sources.get(method);
-    if (source === undefined) sources.set(method, (source = Function.prototype.toString.call(method)));
+    // The source only tells two methods with one name apart.
+    let source = this.#sources.get(method);
+    if (source === undefined) this.#sources.set(method, (source = Function.prototype.toString.call(method)));
     const shapes = this.#byName.get(key) ?? this.#byName.set(key, new Map()).get(key)!;
     let shape = shapes.get(source);
     if (shape === undefined) {

@@ -13,8 +13,11 @@ function define(name: string, value: unknown): void {
 
 /** Runs a step with the globals of its process, and notes those that it sets. */
 export function withGlobals(own: OwnGlobals, common: Required<OwnGlobals>, step: () => void): void {
-  for (const name of ownNames) if (name in own) define(name, own[name]);
+  for (const name in own) define(name, own[name as keyof OwnGlobals]);
   step();
+  // This runs at every step, and a global is slow to read by a computed name.
+  const { fetch, navigator, BroadcastChannel } = globals;
+  if (fetch === common.fetch && navigator === common.navigator && BroadcastChannel === common.BroadcastChannel) return;
   for (const name of ownNames) {
     if (globals[name] === common[name]) continue;
     own[name] = globals[name];
