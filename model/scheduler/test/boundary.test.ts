@@ -1,3 +1,4 @@
+// @module-tag long
 /** What the boundary refuses, and what crosses it besides calls. */
 import { AsyncLocalStorage } from "node:async_hooks";
 import { EventEmitter } from "node:events";

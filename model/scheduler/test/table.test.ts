@@ -163,7 +163,7 @@ describe("An advisory lock", () => {
 
   test("has a pool whose events, release and end have no faults", async () => {
     const { checked } = await checkElection({
-      ...{ leaseMs: 100, processes: 1, walks: 0, mostDelays: 1, shared: fakePostgres },
+      ...{ leaseMs: 100, processes: 1, walks: 0, faults: ["refusal", "lost message"], shared: fakePostgres },
       async process({ Pool }, { claim }) {
         const pool = new Pool({ max: 1, connectionTimeoutMillis: 10 });
         let connections = 0;
