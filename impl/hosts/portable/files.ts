@@ -84,7 +84,7 @@ export class Files {
   }
 
   /**
-   * Reads the storage for `createElector`, which must not wait for ever.
+   * Reads the storage for `createElector`, which must not wait forever.
    *
    * @throws HostError
    */

@@ -167,7 +167,7 @@ export async function overTabElection(): Promise<Election<FakeBrowser>> {
   };
 }
 
-/** Without Web Locks, the package elects by messages. It is told to send them over the shared object. */
+/** Without Web Locks, the package elects by messages. A custom method sends them over the shared object. */
 export function overBroadcastChannel(name: string): Election<EventEmitter> {
   const { BroadcastChannel, createLeaderElection } = require(name);
   return {
