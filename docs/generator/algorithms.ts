@@ -99,7 +99,7 @@ export function claimsPart(algorithm: string): Shown {
       return [`[${words}](${page}#${anchor})`, fails, proof];
     });
   const isProved = rows.some(([, , proof]) => proof !== "");
-  const head = ["claim", "fails under", "proved"];
+  const head = ["claim", "violated under", "proved"];
   const shown = (cells: readonly string[]): readonly string[] => cells.slice(0, isProved ? 3 : 2);
   const claimed = writeTable(shown(head), rows.map(shown));
   const notes = [
@@ -116,9 +116,13 @@ function failuresInWords(findings: readonly (Finding & { readonly fault: string 
   const under = (name: Finding["verdict"]): readonly string[] =>
     findings.filter(({ verdict }) => verdict === name).map(({ fault }) => fault);
   const open = under("undecided").length === 0 ? "" : `; undecided: ${under("undecided").join(", ")}`;
-  if (under("violated").length > 0) return under("violated").join(", ") + open;
+  const luck = findings
+    .filter(({ verdict, claimed }) => verdict.startsWith("holds") && !claimed)
+    .map(({ fault }) => fault);
+  const outside = luck.length === 0 ? "" : `; not promised under ${luck.join(", ")}`;
+  if (under("violated").length > 0) return under("violated").join(", ") + open + outside;
   const untested = under("not tested").length;
   if (untested === findings.length) return `not tested: ${reasonInWords(findings[0]!.reason!)}`;
-  const bounded = under("holds within bounds").length > 0 ? " ≤" : "";
-  return `none${bounded}${untested === 0 ? "" : ` (not tested under ${untested} of ${findings.length})`}${open}`;
+  const bounded = findings.some(({ verdict, isProved }) => verdict === "holds within bounds" && !isProved) ? " ≤" : "";
+  return `none${bounded}${untested === 0 ? "" : `; not tested under ${untested} of ${findings.length}`}${open}${outside}`;
 }

@@ -1,19 +1,10 @@
 /** The tables of breaking points on the page of an algorithm, from the record of the catalogue. */
 
-import { type Row, rows } from "../../model/catalogue/index.ts";
-import {
-  describeOthers,
-  describePoints,
-  explainWords,
-  type Line,
-  leadersAnswers,
-  listLines,
-  writeCommand,
-} from "../../model/cli/report/breaking-points.ts";
-import { isInTicks } from "../../model/matrix/breaking/faults.ts";
+import { catalogue, type Row, rows } from "../../model/catalogue/index.ts";
+import { answerLeaders, type Line, listLines } from "../../model/cli/report/breaking-points.ts";
 import { chooseLimit, readPoints } from "../../model/matrix/breaking/recorded.ts";
 import { type BreakingPoints, usualMostStates } from "../../model/matrix/breaking/search.ts";
-import { writeFolded, writeTable } from "../../model/output/pages/markdown.ts";
+import { capitalize, writeFolded, writeList, writeTable } from "../../model/output/pages/markdown.ts";
 import { grouped } from "../../model/output/text/words.ts";
 import type { Shown } from "./algorithms.ts";
 
@@ -38,57 +29,42 @@ export const hosts: Readonly<Record<string, Host>> = {
 /** The breaking points of an algorithm. Those of its variants are folded. */
 export function writeBreakingPoints(algorithm: string): Shown {
   const recorded = readPoints();
-  const own = rows.filter((row) => row.algorithm === algorithm && row.id in recorded);
   const limit = chooseLimit(algorithm);
-  const commands: string[] = [];
-  const writeRow = (row: Row): string => {
-    const note = chooseLimit(row.id) === limit ? "" : `Searched with \`--max-states ${chooseLimit(row.id)}\`.\n\n`;
-    return note + writeTables(row, recorded[row.id]!, commands);
-  };
-  const tables = [
-    ...own.filter(({ id }) => id === algorithm).map(writeRow),
-    ...own.filter(({ id }) => id !== algorithm).map((row) => writeFolded(`The variant ${row.id}`, writeRow(row))),
-  ].join("\n\n");
-  const words = explainWords(tables, limit).map(([word, meaning]) => `- **${word}**: ${meaning}.`);
-  const numbered = commands.map((command, i) => `${i + 1}. \`${command}\``);
+  const host = hosts[algorithm];
+  const own = rows.filter((row) => row.algorithm === algorithm);
   const parts = [
-    `How many of three processes can lead at the same time, [by the amount of a fault](../start/matrix.md#breaking-points)? \`npx interregnum matrix ${algorithm} --breaking-points${limit === usualMostStates ? "" : ` --max-states ${limit}`}\` ${algorithm in recorded ? "repeats the search" : "searches for it. No result is recorded here"}.`,
-    tables,
-    words.join("\n"),
-    commands.length === 0 ? "" : writeFolded("The commands that show the runs, by their numbers", numbered.join("\n")),
+    `How many of three processes can lead at once, [by the amount of a fault](../start/matrix.md#breaking-points)? \`npx interregnum matrix ${algorithm} --breaking-points${limit === usualMostStates ? "" : ` --max-states ${limit}`}\` repeats the search, and gives a command for each run.`,
+    ...own.filter(({ id }) => id === algorithm).map((row) => writeRow(row, recorded[row.id]!)),
+    ...(host === undefined
+      ? []
+      : [
+          `In ${host.link}, a tick is ${grouped(host.tickMs)} ms by default. The model knows only whole ticks, and its processes do not look at the time after a pause.`,
+        ]),
+    ...own
+      .filter(({ id }) => id !== algorithm)
+      .map((row) => writeFolded(`The variant ${row.id}`, writeRow(row, recorded[row.id]!))),
   ];
-  return { markdown: parts.filter((part) => part !== "").join("\n\n") };
+  return { markdown: parts.join("\n\n") };
 }
 
-/** @param commands - gets the commands that the tables refer to */
-function writeTables(row: Row, points: BreakingPoints, commands: string[]): string {
-  const lines = listLines(points, leadersAnswers);
-  const writeCells = ({ name, answer, runs }: Line): readonly string[] => {
-    const numbers = runs
-      .map((run) => writeCommand(row, run))
-      .map((command) => commands.indexOf(command) + 1 || commands.push(command));
-    return [name, answer, numbers.join(", ")];
-  };
-  const writeLines = (head: string, all: readonly Line[]): string =>
-    all.length === 0 ? "" : writeTable([head, "leaders", "run"], all.map(writeCells));
-  const parts = [
-    writeLines("fault", lines.faults),
-    writeMilliseconds(hosts[row.id], points),
-    writeLines("worse together than alone", lines.pairs),
-    describeOthers(points.pairs, "pair"),
-    writeLines("worse with four processes", lines.oneMoreProcess),
-    `Four processes. ${describeOthers(points.oneMoreProcess, "fault")}`,
+function writeRow(row: Row, points: BreakingPoints): string {
+  const lines = listLines(points, answerLeaders(catalogue.filter((entry) => entry.row === row.id)));
+  const table = writeTable(
+    ["fault", "leaders"],
+    lines.faults.map(({ name, answer }) => [name, answer]),
+  );
+  const worse = [
+    ...groupLines(lines.pairs, "under"),
+    ...groupLines(lines.oneMoreProcess, "with four processes, under"),
   ];
-  return parts.filter((part) => part !== "").join("\n\n");
+  const open = points.pairs.unfinished.length + points.oneMoreProcess.unfinished.length;
+  const rest = open === 0 ? [] : [`Undecided in ${open} other cases with two faults or with four processes.`];
+  return [table, ...(worse.length + rest.length === 0 ? [] : [writeList([...worse, ...rest])])].join("\n\n");
 }
 
-function writeMilliseconds(host: Host | undefined, { faults }: BreakingPoints): string {
-  if (host === undefined) return "";
-  const { link, tickMs } = host;
-  const cells = faults
-    .filter(isInTicks)
-    .map((points) => [points.fault, describePoints(points, leadersAnswers, tickMs)]);
-  return `In ${link}, a tick is ${grouped(tickMs)} ms by default. The model knows only whole ticks, and its processes do not look at the time after a pause.
-
-${writeTable(["fault", "leaders"], cells)}`;
+function groupLines(lines: readonly Line[], where: string): readonly string[] {
+  return [...new Set(lines.map(({ answer }) => answer))].map((answer) => {
+    const names = lines.filter((line) => line.answer === answer).map(({ name }) => name);
+    return `*${capitalize(answer)}* ${where} ${names.join("; ")}.`;
+  });
 }

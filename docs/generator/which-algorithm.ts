@@ -1,8 +1,8 @@
-/** The table of the page *Which algorithm?*: what a reader has, the algorithm for it, and what that one survives. */
+/** The table of the page *Which algorithm?*: what a reader has, and the algorithm for it. */
 import { readFileSync } from "node:fs";
 import { type AlgorithmName, registry } from "../../model/catalogue/registry.ts";
 import { writeTable } from "../../model/output/pages/markdown.ts";
-import { explainCells, findCell, showCell } from "./cells.ts";
+import { findCell } from "./cells.ts";
 
 /** What readers have or need, each with the algorithm to choose. Where several apply, the first is usually right. */
 const choices: Readonly<Record<AlgorithmName, string>> = {
@@ -28,27 +28,19 @@ const choices: Readonly<Record<AlgorithmName, string>> = {
   lelann: "ring elections to understand, not to use",
 };
 
-/** The faults with a column of their own. */
-const faults = ["crash and return", "partition", "paused process", "late messages", "amnesia"];
-
-/** The table, from the results that are pinned, and its legend. */
+/** The table, from the results that are pinned. */
 export function choicesTable(): string {
   const rows = Object.entries(choices).map(([algorithm, need]) => {
     const page = readFileSync(new URL(`../algorithms/${algorithm}.md`, import.meta.url), "utf8");
     const title = /^title: (.*)$/m.exec(page)![1]!;
-    const cells = faults.map((fault) => ({ ...findCell(algorithm, fault), row: title }));
-    const head = [need, `[${title}](../algorithms/${algorithm}.md)`, describeSuccession(algorithm)];
-    return { cells, line: [...head, ...cells.map(showCell)] };
+    return [need, `[${title}](../algorithms/${algorithm}.md)`, describeSuccession(algorithm)];
   });
-  const head = ["you have", "choose", "new leader after a crash", ...faults];
-  return `${writeTable(
-    head,
-    rows.map(({ line }) => line),
-  )}\n\n${explainCells(rows.flatMap(({ cells }) => cells))}`;
+  return writeTable(["you have", "choose", "new leader after a crash"], rows);
 }
 
 function describeSuccession(algorithm: string): string {
   const { recovery } = findCell(algorithm, "leader crash");
-  if (recovery !== "stays") return recovery === "stuck" ? "**no**" : recovery;
+  if (recovery !== "recovers")
+    return recovery === "stuck" ? "**no**" : recovery === "refused" ? "yes, but its epoch may be lower" : recovery;
   return registry[algorithm]!.model.store === undefined ? "yes" : "yes, unless<br>the store stops";
 }

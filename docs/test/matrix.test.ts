@@ -1,12 +1,32 @@
-/** The page on the crisis matrix shows what the built command prints. */
+/** The page on the crisis matrix has the pinned answers, and the built command finds the same by its shortcuts. */
 import { execFile } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 import { expect, test } from "vitest";
-import { withMatrix, withProved } from "../generator/cells.ts";
+import { allCrises } from "../../model/catalogue/crises.ts";
+import { catalogue } from "../../model/catalogue/index.ts";
+import { plainName } from "../../model/output/text/words.ts";
+import { findCell, withMatrix } from "../generator/cells.ts";
 
-test("`interregnum --all` prints the matrix of the page, and commands for its failures", { tags: "long" }, async ({
+/** The two lines of each cell, by the plain name of its entry. */
+function readCells(printed: string): ReadonlyMap<string, readonly string[]> {
+  const cells = new Map<string, readonly string[]>();
+  // Between the first paragraph and the legend, in parts as wide as a page.
+  for (const part of /\n\n([\s\S]*?)\n\n {2}one {4}/.exec(printed)![1]!.split("\n\n\n")) {
+    // Every column starts where its first answer starts.
+    const begins = [.../^calm .*$/m.exec(part)![0].matchAll(/\S+(?: \S+)*/g)].map(({ index }) => index);
+    for (let i = 1; i < begins.length; i++) {
+      const [head, ...column] = part
+        .split("\n\n")
+        .map((block) => block.split("\n").map((line) => line.slice(begins[i], begins[i + 1]).trim()));
+      for (const [j, cell] of column.entries()) cells.set(plainName(`${head!.join(" ")} ${allCrises[j]?.name}`), cell);
+    }
+  }
+  return cells;
+}
+
+test("`interregnum --all` prints the pinned matrix, and commands for its failures", { tags: "long" }, async ({
   signal,
 }) => {
   const bin = fileURLToPath(new URL("../../model/cli/bin.js", import.meta.url));
@@ -14,12 +34,16 @@ test("`interregnum --all` prints the matrix of the page, and commands for its fa
   const { stdout } = await promisify(execFile)(process.execPath, [bin, "--all"], { env, signal });
   expect(stdout).toContain("npx interregnum check bully --crisis lost-message --claim epochs-tell-leaders-apart");
   expect(stdout).toContain("npx interregnum check bully --crisis missing-link --recovers");
+  expect(stdout).toContain("check stoller --crisis leader-crash --claim process-2-does-not-stay-a-refused-leader");
   expect(stdout).toContain("raft: “one leader per epoch”, everywhere but under amnesia and lost write.");
-  const page = readFileSync(new URL("../start/matrix.md", import.meta.url), "utf8");
-  await expect(withMatrix(page, stdout)).toMatchFileSnapshot("../start/matrix.md");
+  const cells = readCells(stdout);
+  const entries = catalogue.filter(({ row }) => row !== null);
+  expect(entries.map(({ id }) => [id, cells.get(plainName(id))])).toEqual(
+    entries.map(({ id, row, crisis }) => [id, findCell(row!, crisis!).marks]),
+  );
 });
 
-test("the page names what is proved", async () => {
+test("the page has the pinned matrix", async () => {
   const page = readFileSync(new URL("../start/matrix.md", import.meta.url), "utf8");
-  await expect(withProved(page)).toMatchFileSnapshot("../start/matrix.md");
+  await expect(withMatrix(page)).toMatchFileSnapshot("../start/matrix.md");
 });

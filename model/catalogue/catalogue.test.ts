@@ -6,7 +6,6 @@ import { describe, expect } from "vitest";
 import { finish } from "../checker/explore/explore.ts";
 import { type Exploration, exploring, type Verdict } from "../checker/index.ts";
 import { plainly } from "../cli/process/terminal.ts";
-import { recoveryMark } from "../cli/report/answers.ts";
 import { type CellResult, countStepsToTwo, leadersOf, shownOf } from "../matrix/cell-result.ts";
 import { gatherVerdicts, testAnswer } from "../matrix/trial.ts";
 import { plainName } from "../output/text/words.ts";
@@ -18,8 +17,7 @@ import { nonClaims } from "./non-claims.ts";
 import { pinnedFile, type RecoveryPin, recoveriesFile } from "./pins.ts";
 import { type RecoveryEvidence, recovering } from "./recoveries.ts";
 import { testEach } from "./test/each-entry.ts";
-import { printedCellOf } from "./test/printed-matrix.ts";
-import { expectRecorded, isRecording } from "./test/recording.ts";
+import { expectRecorded } from "./test/recording.ts";
 
 const pins = { file: pinnedFile, keys: catalogue.map(({ id }) => id) };
 const recoveries = { file: recoveriesFile, keys: catalogue.filter(({ row }) => row !== null).map(({ id }) => id) };
@@ -40,8 +38,6 @@ describe("the results are the recorded ones, and no claim is violated:", () => {
     const recovery = finish(recovering(entry));
     const trial = finish(testAnswer(found, {}));
     expectRecorded(recoveries, id, recoveryPinOf({ ...found, recovery, ...(trial && { trial }) }, recovery));
-    // The matrix is recorded afterwards. It takes the shortcuts of `brief.ts`; `map.test.ts` compares its upper lines.
-    if (!isRecording()) expect(recoveryMark(recovery, plainly), "in docs/start/matrix.md").toBe(printedCellOf(id)?.[1]);
   });
 });
 

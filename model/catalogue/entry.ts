@@ -90,6 +90,8 @@ export interface Row {
   readonly parameters?: unknown;
   /** The claim that decides whether this row is safe: the main promise of the algorithm. */
   readonly promise: string;
+  /** The crises in which it claims one leader after a single fault, and more faults are known to give two. */
+  readonly luckUnder?: readonly string[];
   readonly bounds: Scenario["bounds"];
   /** Other bounds for crises that have too many states with `bounds`, by the name of the crisis. */
   readonly boundsIn?: Readonly<Record<string, Scenario["bounds"]>>;

@@ -17,11 +17,11 @@ import { mostNodes } from "../checker/semantics/check-scenario.ts";
 import { findCrisis, isIncludedIn } from "./crises.ts";
 
 /**
- * The answer.
+ * The field `leaders` of `--json`. Tables show the two answers of `matrix/cell.ts` instead.
  *
  * - `one`: two processes never lead at the same time
  * - `fenced`: they can for a while, and a store that compares epochs refuses all but one of them
- * - `two`: they can, and epochs do not protect a store
+ * - `two`: they can, and epochs do not protect a store, or a leader that it refuses never steps down
  * - `undecided`: the bounds or limits left out what matters
  */
 export type Leaders = "one" | "fenced" | "two" | "undecided";

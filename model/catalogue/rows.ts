@@ -114,7 +114,7 @@ const settings: Readonly<Record<AlgorithmName, Partial<Row> & Pick<Row, "promise
     inAllEpochs: { "paused process": {}, "missing link": {} },
   },
   bully: { promise: oneLeads },
-  "garcia-molina": { promise: oneLeads, boundsIn: { "slow network": { inflight: 10 } } },
+  "garcia-molina": { promise: oneLeads, luckUnder: ["lost message"], boundsIn: { "slow network": { inflight: 10 } } },
   stoller: {
     promise: oneLeaderPerEpoch,
     bounds: { held: 4 },
@@ -262,6 +262,7 @@ function ring(mechanisms: string, parameters: TokenRingParameters): Row {
     model,
     parameters,
     promise: oneLeads,
+    luckUnder: ["crash and return", "amnesia", "lost message"],
     bounds: {},
   };
 }

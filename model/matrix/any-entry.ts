@@ -9,7 +9,6 @@ import { findSource } from "../checker/decide/decision.ts";
 import { raiseBounds } from "../checker/decide/failover.ts";
 import { type Decision, deciding, type Exploration, exploring, type Limits, type Progress } from "../checker/index.ts";
 import { type Answer, asExplored, without } from "./answer.ts";
-import { decidingRecovery } from "./brief.ts";
 import { addRuns, type Trial } from "./trial.ts";
 
 /** The time limit for each question, in seconds. Even a few states may be very large. */
@@ -92,6 +91,6 @@ export function* decideAnyEntry(asked: Entry, isRecoveryAsked: boolean, limits: 
     return { ...answer(), recovery: without(given) };
   }
   if (isFenced)
-    trial = addRuns(trial, (yield* decidingRecovery(entry, limits, { safety, isTimed: false })).exploration);
+    trial = addRuns(trial, (yield* recovering(entry, limits, { isShown: false, isTimed: false })).exploration);
   return answer();
 }

@@ -8,8 +8,8 @@
 import type { Claim } from "../../spec/claim.ts";
 import type { Entry, Evidence } from "../catalogue/entry.ts";
 import { exploringOnFifo, optionsOf } from "../catalogue/explore-entry.ts";
-import { leadersClaims, leadersIn, needsRuns, steppingDownClaims } from "../catalogue/leaders.ts";
-import { areEnoughForSafety, type RecoveryEvidence, recovering, recoveryClaimsFor } from "../catalogue/recoveries.ts";
+import { leadersClaims, leadersIn } from "../catalogue/leaders.ts";
+import { areEnoughForSafety, modelOf, type RecoveryEvidence, recovering } from "../catalogue/recoveries.ts";
 import { type ExploreOptions, exploring, type Progress } from "../checker/index.ts";
 import { asymmetryOf } from "../checker/reduction/symmetry/asymmetry.ts";
 
@@ -26,7 +26,7 @@ export function* decidingBoth(
   limits: Limits,
   isTimed: boolean,
 ): Generator<Progress, { readonly safety: Evidence; readonly recovery: RecoveryEvidence }> {
-  const claims = [...claimsOf(entry), ...recoveryClaimsFor(entry), ...steppingDownClaims(entry.scenario.nodes)];
+  const claims = [...claimsOf(entry), ...modelOf(entry).claims];
   const recovery = yield* recovering(entry, limits, { claims, isShown: false, isTimed });
   return { safety: { entry, exploration: recovery.exploration, onFifo: null }, recovery };
 }
@@ -48,31 +48,6 @@ export function* countingLeaders(entry: Entry, limits: Limits): Generator<Progre
   const shown = exploration.verdicts.filter(({ claim }) => leaders === "two" && claim === because);
   const easier = exploringOnFifo(model, { ...exploration, verdicts: shown }, options);
   return { entry, exploration, onFifo: easier === null ? null : yield* easier };
-}
-
-/**
- * Decides whether one process leads again. Yields progress.
- *
- * @param safety - the result of {@link countingLeaders}, if there is one: it may depend on whether old leaders step down
- */
-export function* decidingRecovery(
-  entry: Entry,
-  limits: Limits,
-  { safety, isTimed }: { readonly safety: Pick<Evidence, "exploration"> | undefined; readonly isTimed: boolean },
-): Generator<Progress, RecoveryEvidence> {
-  const areRunsAsked = safety !== undefined && mayBeFenced(safety.exploration);
-  const hasHistory = entry.lookForRecovery?.saturation === undefined;
-  const stepping = areRunsAsked ? steppingDownClaims(entry.scenario.nodes, hasHistory) : [];
-  return yield* recovering(entry, limits, {
-    claims: [...recoveryClaimsFor(entry), ...stepping],
-    isShown: false,
-    isTimed,
-  });
-}
-
-/** Within bounds the answer *one* may still be refuted. */
-function mayBeFenced({ verdicts }: Evidence["exploration"]): boolean {
-  return needsRuns(verdicts) || leadersIn(verdicts, [], false).isWithinBounds;
 }
 
 /** The claims of an entry that say how many can lead. */

@@ -1,13 +1,15 @@
 /** The results for a cell of the crisis matrix, with what the other cells of its row add. */
 import { findCrisis, isIncludedIn } from "../catalogue/crises.ts";
 import type { Entry, Evidence } from "../catalogue/entry.ts";
-import { type CellVerdicts, decideCell, isSteppingDown, type LeadersFinding } from "../catalogue/leaders.ts";
+import { type CellVerdicts, decideCell, type LeadersFinding } from "../catalogue/leaders.ts";
+import { isPromisedIn } from "../catalogue/promised.ts";
 import { findProvedClaim } from "../catalogue/proved.ts";
 import type { RecoveryEvidence } from "../catalogue/recoveries.ts";
 import type { Exploration, Verdict } from "../checker/index.ts";
 import { type Answer, asExplored, evidenceIn, recoveryEvidenceIn } from "./answer.ts";
+import { decideRecovery, decideSafety, type RecoveryAnswer, type SafetyAnswer, type SafetyVerdicts } from "./cell.ts";
 import { shareCounterexamples } from "./shared-runs.ts";
-import { gatherVerdicts } from "./trial.ts";
+import { gatherVerdicts, type Trial } from "./trial.ts";
 
 /** The results for an entry: its safety, its recovery if that was explored, and the claims of the user's protocol. */
 export interface CellResult extends Evidence, Pick<Answer, "own" | "trial"> {
@@ -41,13 +43,42 @@ export function foundIn(
   });
 }
 
-/** How many processes lead at the same time. */
+/** How many processes can lead at once. */
+export function safetyOf(found: CellResult): SafetyAnswer {
+  return decideSafety(verdictsOf(found), found.milder?.map(verdictsOf));
+}
+
+/** What is known about the recovery of an entry. The search for safety is missing with `--recovers`. */
+export interface RecoveryResult {
+  readonly recovery: RecoveryEvidence;
+  readonly exploration?: Exploration;
+  readonly trial?: Trial | undefined;
+}
+
+/** Whether an entry recovers. */
+export function recoveryOf({ recovery, exploration, trial }: RecoveryResult): RecoveryAnswer {
+  return decideRecovery({
+    recovery: recovery.exploration.verdicts,
+    others: [...(trial?.runs ?? []), ...(exploration ? [exploration] : [])].flatMap(({ verdicts }) => verdicts),
+    isUnearned: trial?.isUnearned === true,
+    hasEpochs: recovery.entry.model.epochs !== undefined,
+  });
+}
+
+/** Whether the recovery of a cell was explored. */
+export function hasRecovery(found: CellResult): found is CellResult & RecoveryResult {
+  return found.recovery !== undefined;
+}
+
+/** Both questions in one answer, as `--json` has always given it. */
 export function leadersOf(found: CellResult): LeadersFinding {
   return decideCell(verdictsOf(found), found.milder?.map(verdictsOf));
 }
 
-function verdictsOf(found: CellResult): CellVerdicts {
-  return { ...gatherVerdicts(found, found.recovery?.exploration, found.trial), proved: findProvedClaim(found.entry) };
+function verdictsOf(found: CellResult): CellVerdicts & SafetyVerdicts {
+  const { entry, recovery, trial } = found;
+  const verdicts = gatherVerdicts(found, recovery?.exploration, trial);
+  return { ...verdicts, proved: findProvedClaim(entry), isPromised: isPromisedIn(entry) };
 }
 
 interface Shown {
@@ -79,8 +110,8 @@ export function shownOf(found: CellResult, claim: string): Shown {
   return all.find(({ verdict }) => verdict.verdict === "violated") ?? all[0]!;
 }
 
-/** The length of the run to the answer *two*; `undefined` for other answers, and for an infinite run. */
+/** The length of the run to the answer *two*; `undefined` for other answers. */
 export function countStepsToTwo(found: CellResult): number | undefined {
-  const { leaders, because } = leadersOf(found);
-  return leaders !== "two" || isSteppingDown(because!) ? undefined : shownOf(found, because!).verdict.steps;
+  const { word, because } = safetyOf(found);
+  return word === "two" ? shownOf(found, because!).verdict.steps : undefined;
 }

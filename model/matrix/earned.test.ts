@@ -10,10 +10,11 @@ import { refuteBeyondBounds } from "../checker/decide/refute.ts";
 import { finish } from "../checker/explore/explore.ts";
 import { asymmetryOf } from "../checker/reduction/symmetry/asymmetry.ts";
 import { plainName } from "../output/text/words.ts";
-import { mapOf } from "./map.ts";
+import { type MapCell, mapOf } from "./map.ts";
 
 const map = mapOf(pinned, pinnedRecoveries);
-const wordOf = ({ row, crisis }: Entry): string => map[row!]![plainName(crisis!)]!.word;
+const cellOf = ({ row, crisis }: Entry): MapCell => map[row!]![plainName(crisis!)]!;
+const wordOf = (entry: Entry): string => cellOf(entry).safety;
 const favourable = catalogue.filter((entry) => entry.row !== null && ["one", "fenced"].includes(wordOf(entry)));
 
 /**
@@ -25,7 +26,7 @@ function limitOf(entry: Entry): number {
 }
 
 describe("the fault has its chance, and nothing worse is found beyond the bounds:", () => {
-  test.for(favourable.filter(({ id }) => pinned[id]!.cut > 0))("$id", (entry) => {
+  test.for(favourable.filter((entry) => cellOf(entry).marks[0].includes("≤")))("$id", (entry) => {
     const { id, model, scenario, parameters, relativeEpochs = false } = entry;
     const options = { parameters, relativeEpochs, symmetry: asymmetryOf(model, scenario) === null };
     expect(finish(findFailover(model, scenario, { ...options, maxStates: 3 * pinned[id]!.states }))).not.toBe(

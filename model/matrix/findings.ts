@@ -1,13 +1,14 @@
 /** The questions that the matrix asks about an entry. */
+import { ledEpochsAreKnown } from "../../spec/claims/fencing.ts";
 import type { Entry } from "../catalogue/entry.ts";
-import { exploreEntry } from "../catalogue/explore-entry.ts";
+import { exploreEntry, optionsOf } from "../catalogue/explore-entry.ts";
 import { needsRuns } from "../catalogue/leaders.ts";
 import { recovering } from "../catalogue/recoveries.ts";
-import type { ExploreOptions, Progress } from "../checker/index.ts";
+import { type ExploreOptions, exploring, type Progress } from "../checker/index.ts";
 import { sharingChecks } from "../checker/semantics/checked-calls.ts";
 import { type Answer, without } from "./answer.ts";
 import { decideAnyEntry } from "./any-entry.ts";
-import { countingLeaders, decidingBoth, decidingRecovery, isOnePass } from "./brief.ts";
+import { countingLeaders, decidingBoth, isOnePass } from "./brief.ts";
 import { countingAmongMore, enlargeEntry } from "./more-processes.ts";
 import { addRuns, listVerdicts, testAnswer } from "./trial.ts";
 
@@ -47,14 +48,20 @@ export function* decideEntry(
   const safe = safety ? yield* (isBrief ? countingLeaders : exploreEntry)(entry, limits) : undefined;
   const isGoingOn = !(safety && limits.signal.aborted);
   const tried = safe !== undefined && isGoingOn ? yield* testAnswer(safe, limits) : undefined;
-  // Whether old leaders step down is decided together with recovery.
-  const isNeeded = recovery || (safe !== undefined && needsRuns(listVerdicts(safe.exploration, tried)));
-  const deciding =
-    isBrief || !recovery
-      ? decidingRecovery(entry, most, { safety: safe, isTimed: isTimed && recovery })
-      : recovering(entry, most);
+  // The field `leaders` of `--json` also depends on whether old leaders step down.
+  const isNeeded = recovery || (!isBrief && safe !== undefined && needsRuns(listVerdicts(safe.exploration, tried)));
+  const deciding = recovering(entry, most, { isShown: recovery && !isBrief, isTimed: recovery && isTimed });
   const recovered = isGoingOn && isNeeded ? without(yield* deciding) : undefined;
-  const trial = recovery || recovered === undefined ? tried : addRuns(tried, recovered.exploration);
+  // With saturation, it takes a claim about states to know that a store accepts the lasting leader.
+  const known =
+    !safety && entry.lookForRecovery?.saturation !== undefined
+      ? yield* exploring(entry.model, entry.scenario, {
+          ...{ ...limits, ...optionsOf(entry) },
+          claims: [ledEpochsAreKnown().name],
+        })
+      : undefined;
+  const added = recovery ? known : recovered?.exploration;
+  const trial = added === undefined ? tried : addRuns(tried, added);
   return {
     ...(safe && { safety: without(safe) }),
     ...(trial && { trial }),

@@ -1,37 +1,46 @@
 import { expect, test } from "vitest";
 import { findCrisis, isIncludedIn } from "../catalogue/crises.ts";
 import { pinned, pinnedRecoveries } from "../catalogue/pins.ts";
-import { printedCellOf } from "../catalogue/test/printed-matrix.ts";
-import { mapOf } from "./map.ts";
-import type { LeadersWord } from "./words.ts";
+import { vocabulary } from "../output/text/vocabulary.ts";
+import { type MapCell, mapOf } from "./map.ts";
 
-const rows = Object.entries(mapOf(pinned, pinnedRecoveries)).map(([id, row]) => [id, Object.values(row)] as const);
+const map = mapOf(pinned, pinnedRecoveries);
+const rows = Object.entries(map).map(([id, row]) => [id, Object.values(row)] as const);
 
-test.each(rows)("The pinned answers are those that the command prints, in the same words: %s", (id, cells) => {
-  for (const { crisis, mark, recovery } of cells) {
-    const [upper, lower] = printedCellOf(`${id}, ${crisis}`) ?? [];
-    expect([upper, lower?.replace(/ ~?\d+$/, "")], crisis).toEqual([mark, recovery]);
-  }
+test.each([
+  ["raft", "amnesia", "two", "stuck"],
+  ["paxos", "amnesia", "(fenced)", "recovers"],
+  ["token-ring", "amnesia", "(one)", "recovers"],
+  ["garcia-molina", "lost-message", "(one)", "recovers"],
+  ["raft", "slow-network", "fenced proved", "loops"],
+  ["stoller", "leader-crash", "one", "refused"],
+  ["stoller", "missing-link", "fenced", "stuck"],
+  ["invitation", "partition", "fenced", "refused"],
+  ["lelann", "missing-link", "not tested", "stuck"],
+])("%s under %s is %s and %s", (row, crisis, ...marks) => {
+  expect(map[row]![crisis]!.marks).toEqual(marks);
 });
 
-/** The best and the worst that each answer leaves open: one, fenced, two. */
-const ranges: Readonly<Record<LeadersWord, readonly [best: number, worst: number]>> = {
-  nobody: [0, 0],
-  one: [0, 0],
-  "?": [0, 2],
-  fenced: [1, 1],
-  "fenced ?": [1, 2],
-  two: [2, 2],
-};
+test("Cells have only the twelve words and four signs of the vocabulary", () => {
+  const known = Object.keys(vocabulary);
+  expect([/\w/, /^\W+$/].map((kind) => known.filter((one) => kind.test(one)).length)).toEqual([12, 4]);
+  const text = rows.flatMap(([, cells]) => cells.flatMap(({ marks }) => marks)).join(" ");
+  const words = [...known, "(", ")", " or "].toSorted((a, b) => b.length - a.length);
+  expect(words.reduce((rest, word) => rest.replaceAll(word, " "), text).trim()).toBe("");
+});
+
+/** The best that each answer leaves open: one, fenced or two. */
+const best = ({ safety }: MapCell): number => (safety === "two" ? 2 : safety.startsWith("fenced") ? 1 : 0);
 
 test.each(rows)("A harsher crisis never has a better answer than one that it includes: %s", (_id, cells) => {
   for (const harsher of cells) {
     for (const milder of cells.filter(({ crisis }) => isIncludedIn(findCrisis(crisis), findCrisis(harsher.crisis)))) {
       const pair = `${harsher.crisis} and ${milder.crisis}`;
-      expect(ranges[harsher.word][0], pair).toBeGreaterThanOrEqual(ranges[milder.word][0]);
+      expect(best(harsher), pair).toBeGreaterThanOrEqual(best(milder));
       // The lower line of a slow network is decided without losses, so it includes less.
-      if (milder.recovery !== "stuck" || ["leader crash", "store crash"].includes(milder.crisis)) continue;
-      if (harsher.crisis !== "slow network") expect(harsher.recovery, pair).toBe("stuck");
+      if (harsher.crisis === "slow network" || ["leader crash", "store crash"].includes(milder.crisis)) continue;
+      if (milder.recovery === "stuck") expect(harsher.recovery, pair).toBe("stuck");
+      if (milder.recovery === "refused") expect(["stuck", "refused"], pair).toContain(harsher.recovery);
     }
   }
 });

@@ -1,25 +1,21 @@
 /** The crisis matrix from the pinned results, for the tables of the manual and the map of the page. */
-import { oneLeadsForGood } from "../../spec/claims/recovery.ts";
 import { findCrisis, scenarioOf } from "../catalogue/crises.ts";
 import type { Entry } from "../catalogue/entry.ts";
 import { catalogue, rows } from "../catalogue/index.ts";
-import { type CellVerdicts, decideCell, isSteppingDown, type Leaders } from "../catalogue/leaders.ts";
+import { isSteppingDown } from "../catalogue/leaders.ts";
 import type { RecoveryPin } from "../catalogue/pins.ts";
+import { isPromisedIn } from "../catalogue/promised.ts";
 import { findProvedClaim } from "../catalogue/proved.ts";
 import { plainName } from "../output/text/words.ts";
-import { type Amount, countTicks, type LeadersWord, markLeaders, nameLeaders, nameRecovery } from "./words.ts";
+import { decideRecovery, decideSafety, type RecoveryAnswer, type SafetyAnswer, type SafetyVerdicts } from "./cell.ts";
+import { type Amount, countTicks, markRecovery, markSafety } from "./words.ts";
 
 /** A cell of the map. */
 export interface MapCell extends Amount {
-  /** The answer of the matrix; `nobody` if no process ever leads. */
-  readonly leaders: Leaders | "nobody";
-  readonly word: LeadersWord;
-  /** The answer as tables show it, such as `two 11` or `one ≤`. */
-  readonly mark: string;
-  /** The claim whose counterexample shows why; `null` if at most one process leads. */
-  readonly because: string | null;
-  /** The lower line of the matrix, without its number. */
-  readonly recovery: string;
+  readonly safety: SafetyAnswer["word"];
+  readonly recovery: RecoveryAnswer["word"];
+  /** Both answers as tables show them, such as `(one ≤)` and `recovers`. */
+  readonly marks: readonly [safety: string, recovery: string];
   /** The verdicts on the claims about recovery, by their names. */
   readonly recovers: Readonly<Record<string, string>>;
   /** The fields in which its scenario differs from that of the crisis, except for bounds. */
@@ -44,17 +40,20 @@ export function mapOf(
     const row = entries.map((entry) => readCell(entry, safety[entry.id]!, recovery[entry.id]!));
     const cells = entries.map((entry, i): readonly [string, MapCell] => {
       const pin = recovery[entry.id]!;
-      const finding = decideCell(row[i]!, row);
-      const stays = pin.verdicts[oneLeadsForGood().name]!.startsWith("holds");
-      const cell = {
+      const leaders = decideSafety(row[i]!, row);
+      const after = decideRecovery({
+        ...row[i]!,
+        recovery: readVerdicts(pin.verdicts),
+        others: row[i]!.safety,
+        hasEpochs: entry.model.epochs !== undefined,
+      });
+      const cell: MapCell = {
         row: id,
         crisis: entry.crisis!,
         ticks: countTicks(entry.scenario),
-        leaders: finding.isVacuous ? ("nobody" as const) : finding.leaders,
-        word: nameLeaders(finding),
-        mark: markLeaders(finding, pin.stepsToTwo),
-        because: finding.because,
-        recovery: nameRecovery(pin.recovery, stays)[1],
+        safety: leaders.word,
+        recovery: after.word,
+        marks: [markSafety(leaders), markRecovery(after)],
         recovers: Object.fromEntries(
           readVerdicts(pin.verdicts).flatMap(({ claim, verdict }) => (isSteppingDown(claim) ? [] : [[claim, verdict]])),
         ),
@@ -67,19 +66,17 @@ export function mapOf(
   return Object.fromEntries(all);
 }
 
-function readCell(entry: Entry, safety: PinnedVerdicts, pin: RecoveryPin): CellVerdicts {
-  const all = [pin.trial ?? {}, safety.verdicts, pin.verdicts].flatMap(readVerdicts);
+function readCell(entry: Entry, safety: PinnedVerdicts, pin: RecoveryPin): SafetyVerdicts {
   return {
     crisis: entry.crisis!,
     proved: findProvedClaim(entry),
-    safety: all.filter(({ claim }) => !isSteppingDown(claim)),
-    runs: all.filter(({ claim }) => isSteppingDown(claim)),
-    isWhole: pin.isCutShort !== true,
+    isPromised: isPromisedIn(entry),
+    safety: [pin.trial ?? {}, safety.verdicts].flatMap(readVerdicts),
     isUnearned: pin.isUnearned === true,
   };
 }
 
-function readVerdicts(verdicts: PinnedVerdicts["verdicts"]): CellVerdicts["safety"] {
+function readVerdicts(verdicts: PinnedVerdicts["verdicts"]): SafetyVerdicts["safety"] {
   return Object.entries(verdicts).map(([claim, text]) => {
     return { claim, verdict: text.replace(/( almost surely)?(,.*)?$/, "") as "holds" };
   });

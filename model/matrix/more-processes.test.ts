@@ -1,19 +1,18 @@
 import { expect, test } from "vitest";
 import { catalogue } from "../catalogue/index.ts";
-import { decideCell } from "../catalogue/leaders.ts";
 import { pinned, pinnedRecoveries } from "../catalogue/pins.ts";
 import { finish } from "../checker/explore/explore.ts";
 import { plainName } from "../output/text/words.ts";
+import { safetyOf } from "./cell-result.ts";
 import { mapOf } from "./map.ts";
 import { countingAmongMore, enlargeEntry } from "./more-processes.ts";
-import { gatherVerdicts } from "./trial.ts";
-import { markLeaders, nameLeaders } from "./words.ts";
+import { markSafety } from "./words.ts";
 
 function decide(id: string, nodes: number, limits = {}): { word: string; mark: string; strategy: string } {
   const entry = enlargeEntry(catalogue.find((one) => one.id === id)!, nodes);
   const { safety, trial } = finish(countingAmongMore(entry, limits));
-  const finding = decideCell(gatherVerdicts({ entry, ...safety }, undefined, trial));
-  return { word: nameLeaders(finding), mark: markLeaders(finding, undefined), strategy: safety.exploration.strategy };
+  const finding = safetyOf({ entry, ...safety, trial });
+  return { word: finding.word, mark: markSafety(finding), strategy: safety.exploration.strategy };
 }
 
 const map = mapOf(pinned, pinnedRecoveries);
@@ -22,11 +21,11 @@ const small = catalogue.filter(
 );
 
 test.for(small)("with three processes, $id has the answer of the matrix", ({ id, row, crisis }) => {
-  expect(decide(id, 3).word).toBe(map[row!]![plainName(crisis!)]!.word);
+  expect(decide(id, 3).word).toBe(map[row!]![plainName(crisis!)]!.safety);
 });
 
-test("walks find two leaders in a large cell, which does not make it fenced", { tags: "long" }, () => {
-  expect(decide("raft, partition", 4).mark).toBe("fenced ?");
+test("walks find two leaders in a large cell, and a proof makes it fenced", { tags: "long" }, () => {
+  expect(decide("raft, partition", 4).mark).toBe("fenced proved");
 });
 
 test("diagrams decide a large cell in all terms, though no leader is ever replaced", { tags: "long" }, () => {
@@ -34,5 +33,5 @@ test("diagrams decide a large cell in all terms, though no leader is ever replac
 });
 
 test("an interrupted cell is undecided", () => {
-  expect(decide("raft, crash and return", 5, { signal: { aborted: true } }).mark).toBe("?");
+  expect(decide("raft, crash and return", 5, { signal: { aborted: true } }).mark).toBe("one or fenced");
 });

@@ -3,7 +3,8 @@ import { atMostOneLeads } from "../../spec/claims/election.ts";
 import { epochsTellLeadersApart } from "../../spec/claims/fencing.ts";
 import { findCrisis, fitCrisis, linksIn } from "../catalogue/crises.ts";
 import { changed, type Entry } from "../catalogue/entry.ts";
-import { leadersClaims, leadersIn, steppingDownClaims } from "../catalogue/leaders.ts";
+import { leadersClaims, leadersIn } from "../catalogue/leaders.ts";
+import { findProvedClaim } from "../catalogue/proved.ts";
 import { rows } from "../catalogue/rows.ts";
 import { countWalkSteps, raiseBoundsUntilFailover } from "../checker/decide/failover.ts";
 import { refuteBeyondBounds } from "../checker/decide/refute.ts";
@@ -45,7 +46,7 @@ export function enlargeEntry(entry: Entry, nodes: number): Entry {
  *
  * @remarks
  * A small cell is explored without bounds. Otherwise walks look for two leaders, and if they find none, diagrams see
- * all states. That epochs protect a store is a claim about infinite runs, so it is decided only in small cells.
+ * all states. If two can lead, a proof or a small search says whether epochs protect a store.
  */
 export function* countingAmongMore(entry: Entry, limits: Limits): Generator<Progress, Searches> {
   const { model, parameters, relativeEpochs = false } = entry;
@@ -54,7 +55,7 @@ export function* countingAmongMore(entry: Entry, limits: Limits): Generator<Prog
   const unbounded = { ...entry.scenario, bounds: isTimely ? {} : entry.scenario.bounds };
   const first = yield* exploring(model, unbounded, { ...options, relativeEpochs, maxStates: fewStates, traces: false });
   if (first.exhaustive || leadersIn(first.verdicts, [], false).leaders === "two") {
-    return gather(first, { runs: yield* steppingDown(entry, first, [], limits) });
+    return gather(first, {});
   }
 
   // With relative epochs nothing is cut off, so nothing has to be earned.
@@ -67,15 +68,15 @@ export function* countingAmongMore(entry: Entry, limits: Limits): Generator<Prog
   const refutations = [...refuted, keepViolations(first)];
   const isUnearned = (): boolean => chance === "missing" || limits.signal?.aborted === true;
   const areTwo = isViolated(alone, refutations);
-  if (!isTimely || (areTwo && (relativeEpochs || isViolated(apart, refutations)))) {
+  const isProved = findProvedClaim(entry) !== undefined;
+  if (!isTimely || (areTwo && (relativeEpochs || isProved || isViolated(apart, refutations)))) {
     return gather(first, { refutations, isUnearned: isUnearned() });
   }
 
   const last = areTwo
     ? yield* exploring(model, scenario, { ...options, claims: [apart], maxStates: fewStates, traces: false })
     : yield* exploringInRounds(entry, scenario, { ...options, relativeEpochs });
-  const runs = yield* steppingDown(entry, last, refutations, limits);
-  return gather(last, { refutations, isUnearned: isUnearned(), runs });
+  return gather(last, { refutations, isUnearned: isUnearned() });
 }
 
 /** Explores until two lead. Epochs are watched only where they often fail: if a disk forgets, or if there are none. */
@@ -89,20 +90,6 @@ function exploringInRounds(
   const symmetry = asymmetryOf(model, scenario) === null;
   const inRounds = { strategy: "diagrams", rounds: true, symmetry, endAtViolation: true, traces: false } as const;
   return exploring(changed(model, { claims }), scenario, { ...options, ...inRounds });
-}
-
-/** The search for an old leader that stays, if the answer depends on it and there are few states. */
-function* steppingDown(
-  { model, parameters }: Entry,
-  { scenario, verdicts, stopped, states, relativeEpochs }: Exploration,
-  earlier: readonly Exploration[],
-  limits: Limits,
-): Generator<Progress, readonly Exploration[]> {
-  const isOpen = isViolated(alone, [{ verdicts }, ...earlier]) && !isViolated(apart, [{ verdicts }, ...earlier]);
-  // Infinite runs say nothing on a duplicating network: see `recoveryScenarioOf`.
-  if (!isOpen || scenario.network === "duplicating" || stopped !== null || states > fewStates) return [];
-  const stepping = changed(model, { claims: steppingDownClaims(scenario.nodes) });
-  return [yield* exploring(stepping, scenario, { ...limits, parameters, relativeEpochs, traces: false })];
 }
 
 function isViolated(name: string, searches: readonly Pick<Exploration, "verdicts">[]): boolean {

@@ -6,8 +6,8 @@ import type { Model } from "../../spec/model.ts";
 import { anyModel } from "../catalogue/registry.ts";
 import { finish } from "../checker/explore/explore.ts";
 import type { Scenario } from "../checker/index.ts";
-import { plainly } from "../cli/process/terminal.ts";
-import { cellOf, commandOf } from "../cli/report/found.ts";
+import { marksOf } from "../cli/report/answers.ts";
+import { commandOf } from "../cli/report/found.ts";
 import { entriesFor } from "./any-protocol.ts";
 import { type CellResult, foundIn } from "./cell-result.ts";
 import { decideEntry } from "./findings.ts";
@@ -49,27 +49,27 @@ function decide(model: Model, crisis: string, bounds: Scenario["bounds"], nodes 
 
 test("bounds rise until a leader is replaced within them", () => {
   const found = decide(shifts(2, 4), "reordered messages", { beats: 2 });
-  expect([cellOf(found, plainly)[0], found.entry.scenario.bounds]).toEqual(["one ≤", { beats: 4 }]);
+  expect([marksOf(found)[0], found.entry.scenario.bounds]).toEqual(["one ≤", { beats: 4 }]);
 });
 
 test("the answer is undecided if no leader is replaced within bounds that cut off states", () => {
-  expect(cellOf(decide(shifts(900, 902), "reordered messages", { beats: 2 }), plainly)[0]).toBe("?");
+  expect(marksOf(decide(shifts(900, 902), "reordered messages", { beats: 2 }))[0]).toBe("undecided");
 });
 
 test("walks find two leaders far beyond the bounds, and the command has bounds that show them", () => {
   const found = decide(shifts(25, 20), "calm", { beats: 2 });
-  expect(cellOf(found, plainly)[0]).toMatch(/^two \d+$/);
+  expect(marksOf(found)[0]).toBe("two");
   expect(commandOf(found, "epochs tell leaders apart")).toContain("--bound beats=20 ");
 });
 
 test("a pause is made longer if the protocol counts its timeout in its state", () => {
   const found = decide(shifts(1, 8, 8), "paused process", {});
-  expect(cellOf(found, plainly)[0]).toMatch(/^two/);
+  expect(marksOf(found)[0]).toMatch(/^two/);
   expect(found.entry.scenario.missedTicks).toBeGreaterThan(3);
 });
 
 test("relative epochs replace a bound where they end; the store has a crash of its own", () => {
   const lease = anyModel({ ...leaseModel, claims: [] });
-  expect(cellOf(decide(lease, "leader crash", { epoch: 1 }, 3), plainly)).toEqual(["one", "stays 8"]);
-  expect(cellOf(decide(lease, "store crash", {}, 3), plainly)).toEqual(["one", "stuck"]);
+  expect(marksOf(decide(lease, "leader crash", { epoch: 1 }, 3))).toEqual(["one", "recovers"]);
+  expect(marksOf(decide(lease, "store crash", {}, 3))).toEqual(["one", "stuck"]);
 });

@@ -16,7 +16,7 @@ export interface Trial {
   readonly isUnearned: boolean;
   /** The searches that found counterexamples beyond the bounds. Each has only those, and a scenario that has them. */
   readonly refutations: readonly Exploration[];
-  /** The searches for an old leader that does not step down. */
+  /** The searches that look for a leader that stays, although a store refuses it. */
   readonly runs: readonly Exploration[];
 }
 

@@ -1,75 +1,24 @@
 /** The words of the crisis matrix. The terminal, the manual and the page all take them from here. */
 
-import type { LeadersFinding } from "../catalogue/leaders.ts";
-import type { Recovery } from "../catalogue/recoveries.ts";
 import type { Scenario } from "../checker/index.ts";
+import { bracket } from "../output/text/vocabulary.ts";
 import { listed } from "../output/text/words.ts";
+import type { RecoveryAnswer, SafetyAnswer } from "./cell.ts";
 
-/** What each answer to "how many can lead at the same time?" means. */
-export const leadersWords = {
-  one: "two processes never lead at the same time",
-  fenced: "two may lead for a while, but a store that compares epochs refuses one of them, and it steps down",
-  two: "two can lead, and epochs do not protect a store; the number is the steps of the counterexample",
-  nobody: "nobody ever leads",
-  "fenced ?": "two can lead; undecided whether epochs always protect a store",
-  "?": "undecided: there are too many states, or no leader is replaced within the bounds",
-} as const;
-
-/** An answer without its number and its sign for bounds. */
-export type LeadersWord = keyof typeof leadersWords;
-
-/** What the sign ≤ means. */
-export const withinBoundsWords =
-  "within bounds, such as on epochs or messages in flight; searches beyond them found nothing worse";
-
-/** What the word *proved* means. */
-export const provedWords =
-  "for any number of processes and epochs, without bounds; the link from the proof to the code is tested, not proved";
-
-/** The word for an answer. */
-export function nameLeaders({ leaders, isVacuous, because }: LeadersFinding): LeadersWord {
-  if (isVacuous) return "nobody";
-  if (leaders !== "undecided") return leaders;
-  return because === null ? "?" : "fenced ?";
+/** How many can lead, as every table shows it, such as `fenced proved` or `(one ≤)`. */
+export function markSafety({ word, isProved, isWithinBounds, isLuck }: SafetyAnswer): string {
+  return bracket(`${word}${isProved ? " proved" : isWithinBounds ? " ≤" : ""}`, !isLuck);
 }
 
-/**
- * An answer as every table shows it.
- *
- * @param steps - the length of the counterexample, if it is finite
- */
-export function markLeaders(finding: LeadersFinding, steps: number | undefined): string {
-  const word = nameLeaders(finding);
-  const scope = finding.isProved ? " proved" : finding.isWithinBounds ? " ≤" : "";
-  return `${word}${scope}${word === "two" && steps !== undefined ? ` ${steps}` : ""}`;
+/** Whether it recovers, as every table shows it. */
+export function markRecovery({ word, isWithinBounds }: RecoveryAnswer): string {
+  return isWithinBounds ? `${word} ≤` : word;
 }
 
-/** What each answer to "does one lead for good after the last fault?" means. */
-export const recoveryWords = {
-  stays: "one leads for good; the number is the most ticks after the last fault (~: the average)",
-  returns: "one leads again and again, but none for good",
-  loops: "elections can fail forever",
-  stuck: "the processes can reach a state after which there is never exactly one leader again",
-  "?": "undecided",
-} as const;
-
-/** An answer about recovery, without a number or sign. */
-export type RecoveryWord = keyof typeof recoveryWords;
-
-const recoveryMarks: Readonly<Record<Recovery, readonly [word: RecoveryWord, mark: string]>> = {
-  surely: ["returns", "returns"],
-  "almost surely": ["returns", "returns"],
-  perhaps: ["loops", "loops"],
-  "perhaps within bounds": ["loops", "loops ≤"],
-  "not always": ["loops", "loops ?"],
-  "never again": ["stuck", "stuck"],
-  "can within bounds": ["?", "?"],
-  undecided: ["?", "?"],
-};
-
-/** The word for a recovery, and the same with its sign. */
-export function nameRecovery(recovery: Recovery, stays: boolean): readonly [word: RecoveryWord, mark: string] {
-  return stays ? ["stays", "stays"] : recoveryMarks[recovery];
+/** How good an answer is. The terminal, the site and the map each have a colour for it. */
+export function rateMark(mark: string): "good" | "bad" | "open" {
+  if (/^(two|stuck|refused)$/.test(mark)) return "bad";
+  return /^(one|fenced|recovers)( proved| ≤)?$/.test(mark) ? "good" : "open";
 }
 
 /** How long the fault of a cell lasts. */

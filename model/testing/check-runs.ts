@@ -129,7 +129,7 @@ class Tally {
       tested: claims.map(({ name }) => name).filter((name) => this.#tested.has(name)),
       notTested: Object.fromEntries(untested),
       text: [
-        `Violations: none found in ${counted(this.#runs, "run")} (${size}, ${counted(this.#steps, "step")}).`,
+        `No claim is violated in ${counted(this.#runs, "run")} (${size}, ${counted(this.#steps, "step")}).`,
         ...untested.map(([name, why]) => printable(`Not tested: ${name} (${why}).`)),
       ].join("\n"),
     };

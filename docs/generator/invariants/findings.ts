@@ -22,9 +22,7 @@ export function findingsOf(entry: Entry): readonly Finding[] {
       ...(reason === undefined ? { verdict: verdictOf(name) } : { verdict: "not tested", reason }),
       claimed: isClaimedIn(claim, explored),
       steps: steps === undefined ? null : Number(steps),
-      ...(reason === undefined && verdictOf(name) === "holds within bounds" && isProvedIn(name, entry)
-        ? { isProved: true }
-        : {}),
+      ...(reason === undefined && verdictOf(name) !== "violated" && isProvedIn(name, entry) ? { isProved: true } : {}),
     };
   });
 }

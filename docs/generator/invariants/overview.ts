@@ -4,7 +4,7 @@ import { pinned } from "../../../model/catalogue/pins.ts";
 import { capitalize, escapeText, writeList, writeTable } from "../../../model/output/pages/markdown.ts";
 import { makeHeadings } from "../../../model/output/pages/page.ts";
 import { listResults, type Subject } from "../../../model/output/pages/subject.ts";
-import { grouped } from "../../../model/output/text/words.ts";
+import { grouped, listed } from "../../../model/output/text/words.ts";
 import { origin } from "./subjects.ts";
 
 /** The page of a row. */
@@ -30,7 +30,7 @@ Start with [why Raft is safe](raft.md). The [museum](museum.md) has real bugs th
 
 ${listMainClaims(algorithms)}
 
-The last column names the single faults under which the checker found a counterexample with three processes. Two faults together may break a claim that survives each alone; the premises on its page say what is claimed. A claim about two leaders says nothing about whether a leader is elected: the [crisis matrix](../start/matrix.md) shows that.
+The last column names single faults. The premises on its page say which may come together, and a proof may have further premises. A claim about two leaders says nothing about whether a leader is elected: the [crisis matrix](../start/matrix.md) shows that.
 
 Variants with other parameters: ${variants.map(({ subject }) => `[${subject.title}](${subject.file}.md)`).join(", ")}.
 
@@ -49,20 +49,17 @@ function listMainClaims(all: readonly Listed[]): string {
     const { claim, proof } = claims[0]!;
     const { place } = makeHeadings([claim]).get(claim.name)!;
     const results = listResults(explored, claim.name).filter((result) => result.explored.isFault);
-    const under = (verdict: string): readonly string[] =>
-      results.filter(({ finding }) => finding.verdict === verdict).map((result) => result.explored.name);
-    const open = under("undecided").length === 0 ? "" : `; undecided: ${under("undecided").join(", ")}`;
-    const unclaimed = results.filter(({ finding }) => !finding.claimed && finding.verdict !== "violated");
-    const rest =
-      unclaimed.length === 0 ? "" : `; not claimed under ${unclaimed.map(({ explored }) => explored.name).join(", ")}`;
-    const none = under("holds within bounds").length === 0 ? "none" : "none within bounds";
+    const name = (isClaimed: boolean): readonly string[] =>
+      results.filter(({ finding }) => finding.claimed === isClaimed).map((result) => result.explored.name);
+    const [within, outside] = [name(true), name(false)];
+    const all = outside.length === 0 ? "all faults" : `all faults but ${listed(outside)}`;
     return [
       `[**${capitalize(title)}**](${file}.md)`,
-      `[${claim.name}](${file}.md#${place})${proof === undefined ? "" : ` ([proved](${file}.md#proof))`}`,
-      `[${under("violated").join(", ") || none}](${file}.md#results)${open}${rest}`,
+      `[${claim.name}](${file}.md#${place})${proof === undefined ? "" : `, [proved](${file}.md#proof)`}`,
+      `[${outside.length < within.length ? all : listed(within)}](${file}.md#results)`,
     ];
   });
-  return writeTable(["algorithm", "main claim", "faults that break it"], rows);
+  return writeTable(["algorithm", "main claim", "promised under"], rows);
 }
 
 function listKnownAnswers(): string {
@@ -80,7 +77,7 @@ A page begins with the argument as a whole, and a table of all claims under all 
 
 - **Why it holds** is an argument in words. It helps you to understand, and nothing checks it.
 - **What is checked** is the predicate, copied from the source. It gets a \`world\` with a view of each process: its \`status\`, its \`state\` and its \`leadership\`. A *history variable* adds what happened earlier, such as who has led; no process can read it.
-- **Premises** are the faults under which the claim is made. Under other faults it is checked as well, and may hold or fail.
+- **Premises** are the faults under which the claim is promised. Under other faults it is checked as well, and may hold or fail.
 - **Evidence** comes in three kinds, described below.
 - **Where it breaks** draws a shortest counterexample, with the command that prints it. [The signs in the diagrams](../start/which-algorithm.md#signs-in-the-diagrams)
 - **Bugs that it catches** are changes of a few lines in the reducer that make the claim false.

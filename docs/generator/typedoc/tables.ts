@@ -2,10 +2,10 @@
 
 /** The colour of a cell, by its text. */
 const tones: readonly (readonly [string, RegExp])[] = [
-  ["holds", /^(✓≤?|proved|one( ≤)?)$/],
-  ["fenced", /^(fenced( [≤?])?|\(✗\s?\d*\))$/],
-  ["refuted", /^(✗.*defect|two( \d+)?)$/],
-  ["open", /^(\((✓≤?|proved|\?)\)|[?–]|nobody)$/],
+  ["holds", /^(✓(\s≤)?|proved|(one|recovers)( ≤| proved)?)$/],
+  ["fenced", /^(fenced( ≤| proved)?|loops|\(✗\))$/],
+  ["refuted", /^(✗|two|stuck|refused)$/],
+  ["open", /^(\((✓|one|fenced)(\s≤)?\)|undecided|not tested|\w+ or \w+)$/],
 ];
 
 /** A longer text in a cell may take several lines. */
@@ -16,9 +16,7 @@ export function decorateTables(html: string): string {
   return html.replaceAll(/<table>(.*?)<\/table>/gs, (_, table: string) => {
     const heads = [...table.matchAll(/<th\b[^>]*>(.*?)<\/th>/gs)].map(([, head]) => readText(head!));
     const texts = [...table.matchAll(/<td\b[^>]*>(.*?)<\/td>/gs)].map(([, cell]) => readText(cell!));
-    const colours = [...table.matchAll(/<td\b[^>]*>(.*?)(?:<br|<\/td>)/gs)].map(
-      ([, line]) => tones.find(([, pattern]) => pattern.test(readText(line!)))?.[0],
-    );
+    const colours = [...table.matchAll(/<td\b[^>]*>(.*?)(?:<br|<\/td>)/gs)].map(([, line]) => findTone(line!));
     const hasVerdicts = colours.filter((tone) => tone !== undefined && tone !== "open").length * 4 > texts.length;
     // On a phone, each row of such a table becomes a list of its cells.
     const isStacked = heads.length > 2 && texts.some(({ length }) => length > 2.5 * longText);
@@ -30,16 +28,17 @@ export function decorateTables(html: string): string {
       return `<td${name === "" ? "" : ` class="${name}"`}${label}`;
     });
     // The lower line of a cell of the crisis matrix answers another question, so it has a colour of its own.
-    const twoLined = decorated.replaceAll(
-      /<br ?\/?>\s*(stays|returns|loops(?: ≤)?|stuck|\?)<\/td>/g,
-      (_, word: string) => {
-        const tone = { stays: "holds", stuck: "refuted", "?": "open" }[word] ?? "fenced";
-        return `<br><span class="verdict ${tone}">${word}</span></td>`;
-      },
-    );
+    const twoLined = decorated.replaceAll(/<br ?\/?>\s*((?:(?!<br|<\/td>).)*)<\/td>/g, (whole, line: string) => {
+      const tone = findTone(line);
+      return tone === undefined ? whole : `<br><span class="verdict ${tone}">${line}</span></td>`;
+    });
     const names = [...(hasVerdicts ? ["verdicts"] : []), ...(isStacked ? ["stacked"] : [])];
     return `<table${names.length === 0 ? "" : ` class="${names.join(" ")}"`}>${twoLined}</table>`;
   });
+}
+
+function findTone(html: string): string | undefined {
+  return tones.find(([, pattern]) => pattern.test(readText(html)))?.[0];
 }
 
 function readText(html: string): string {

@@ -66,7 +66,7 @@ export function judged(
         return {
           ...about,
           isKept: null,
-          why: "it is not claimed under all the faults that real processes can have",
+          why: "it is not promised under all the faults that real processes can have",
         };
       }
       if (claim.needs?.isMet(configuration, circumstances, () => true) === false) {

@@ -4,6 +4,7 @@ import { resolve } from "node:path";
 import type { Model } from "../../../spec/model.ts";
 import { recoveryScenarioOf, scenarioOf } from "../../catalogue/crises.ts";
 import { exploringOnFifo } from "../../catalogue/explore-entry.ts";
+import { countKnownRuns } from "../../catalogue/known-runs.ts";
 import { tryWhatIsLeftOut } from "../../checker/decide/decide.ts";
 import { findSource } from "../../checker/decide/decision.ts";
 import { isFinished } from "../../checker/decide/judge.ts";
@@ -105,7 +106,8 @@ const modelOptions = {
 const outputOptions = {
   profile: {
     takes: "flag",
-    words: "Also print how often each event was handled in each role, which events never came, and what each bound cut",
+    words:
+      "Also print more counts: how often each event was handled in each role, which events never came, and what each bound cut",
   },
   watch: { takes: "flag", words: "Check again whenever you save your file or one that it imports, until Ctrl-C" },
   progress: { takes: "flag", words: "Print the progress every ten seconds if standard error is not a terminal" },
@@ -278,7 +280,8 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
       async (signal) => {
         const together = { ...chosen, signal, ...(crew === undefined ? {} : { crew }) };
         const exploration = resumeOrRestart(search, scenario, together, fallbacks);
-        const result = await watched(exploration, terminal, { ...watching, ...telling }).finally(() => crew?.dismiss());
+        const found = await watched(exploration, terminal, { ...watching, ...telling }).finally(() => crew?.dismiss());
+        const result = subject.isBuiltIn && hasDefaultBounds ? countKnownRuns(model, found) : found;
         const own = result.verdicts.filter(({ claim }) => findSource(claim, result.trial) === undefined);
         const options = { ...limits, parameters, symmetry: given.symmetry, signal };
         const easier = isEasier ? exploringOnFifo(model, { ...result, verdicts: own }, options) : null;
@@ -305,6 +308,7 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
             ...memory,
             shown: early.shown,
             isNamed: advice.isNamed,
+            skipsOwn: given.recovers && given.claim.length === 0 && asked.model.claims.length > 0,
             ...(onFifo && { onFifo }),
             hasLimit: isChosen || chosen.toTheEnd === true || given["max-states"] !== undefined,
             call: { subject: argument, options: typed },

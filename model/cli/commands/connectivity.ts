@@ -193,12 +193,12 @@ const legend = [
   ["livelock", "a leader can be elected, but in some fair run there is never exactly one for good"],
   ["standstill", "a leader can be elected, but some run stops without exactly one leader"],
   ["nobody", "nobody can be elected"],
-  ["?2", "2 more are undecided, because of a bound or the limit on states"],
+  ["undecided", "a bound or the limit on states was reached"],
 ] as const;
 
 function cellsOf({ placements, elects, unites, breaks }: Ability, paint: Terminal["paint"]): readonly string[] {
   const cell = ({ count, open }: Share, isGood: boolean): string =>
-    paint(isGood ? "green" : "yellow", `${count}/${placements}`) + (open > 0 ? ` ?${open}` : "");
+    paint(isGood ? "green" : "yellow", `${count}/${placements}`) + (open > 0 ? `, ${open} undecided` : "");
   return [
     cell(elects, elects.count === placements),
     cell(unites, unites.count === placements),
@@ -210,7 +210,7 @@ function cellsOf({ placements, elects, unites, breaks }: Ability, paint: Termina
 function endsOf({ ends }: Ability): string {
   return endings
     .filter((ending) => ends[ending] > 0)
-    .map((ending) => (ending === "open" ? `?${ends[ending]}` : `${ends[ending]} ${ending}`))
+    .map((ending) => `${ends[ending]} ${ending === "open" ? "undecided" : ending}`)
     .join(", ");
 }
 

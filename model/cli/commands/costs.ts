@@ -221,9 +221,9 @@ function asText(
 /** The signs in the table with their explanations. Only the signs that occur are explained. */
 const signs: readonly (readonly [sign: RegExp, example: string, meaning: string])[] = [
   [/ none\b/, "none", "no worst case: steps that cost something can be repeated before there is a leader"],
-  [/ ≥ [\d,]+ \?/, "≥ 24 ?", "not finished: the highest cost so far; the worst case may be higher"],
+  [/\d or more/, "24 or more", "not finished: the highest cost so far; the worst case may be higher"],
   [/^ {2}states .* r\b/, "9,510 r", "explored with --reduction, so the least number of messages is unknown"],
-  [/ –(?: |$)/, "–", "not tried, since fewer processes already had too many states"],
+  [/not tested/, "not tested", "fewer processes already had too many states"],
 ];
 
 /** A worst-case schedule, step by step. */

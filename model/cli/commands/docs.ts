@@ -91,7 +91,7 @@ function summarize({ claims, examples, explored }: Subject): readonly string[] {
   );
   const bare = refutable.filter(({ reason }) => reason === undefined);
   return [
-    ...(violated.length === 0 ? [] : [`Violated, although claimed: ${name(violated)}.`]),
+    ...(violated.length === 0 ? [] : [`Violated within the premises: ${name(violated)}.`]),
     ...(open.length === 0 ? [] : [`Undecided under some faults: ${name(open)}. Set a --bound, or raise --max-states.`]),
     ...(bare.length === 0 ? [] : [`To say why a claim holds, give it a “reason”. There is none for ${name(bare)}.`]),
   ];

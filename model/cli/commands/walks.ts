@@ -219,13 +219,14 @@ function linesOf(
       .toSorted((a, b) => Number(isViolated(a)) - Number(isViolated(b)))
       .flatMap(({ verdict: { claim, kind, claimed }, found, steps, seed }) => {
         const name = printable(claimInWords(claim, kind));
-        const aside = claimed || kind === "sometimes" ? "" : ", which is not claimed in this scenario";
+        const aside = claimed || kind === "sometimes" ? "" : ", outside its premises";
         if (seed === undefined) {
-          const none = kind === "sometimes" ? "never seen" : `no violation${aside}`;
-          return hanging(`${paint("dim", "?")} `, `${name}: ${none}`, width);
+          const none = kind === "sometimes" ? "it has not happened" : `no violation${aside}`;
+          return hanging("  ", `${name}: undecided; ${none}`, width);
         }
         const where = `${counted(found, "seed")}, in ${counted(steps!, "step")} with seed ${seed}`;
-        if (kind === "sometimes") return hanging(`${paint("green", "✓")} `, `${name}: seen with ${where}`, width);
+        if (kind === "sometimes")
+          return hanging(`${paint("green", "✓")} `, `${name}: holds; it happens with ${where}`, width);
         const line = `${name}: violated with ${where}${aside}`;
         return [...hanging(`${paint("red", "✗")} `, line, width), `    ${commandOf(seed, claim)}`];
       }),

@@ -121,13 +121,13 @@ export function remarkOn({ vacuous }: LivenessResult): string {
     case null:
       return "";
     case "always good":
-      return "vacuous here: it is true in every explored state";
+      return "it is true in every explored state";
     case "good from the beginning":
-      return "vacuous here: it is true from the beginning";
+      return "it is true from the beginning";
     case "never good":
       return "it is not true in any explored state";
     case "never called for":
-      return "vacuous here: its condition is not true in any explored state";
+      return "its condition is not true in any explored state";
   }
 }
 

@@ -16,14 +16,23 @@ export function amountsLegend(
   recovery: readonly Entry[],
   { width, paint }: Terminal,
 ): readonly string[] {
+  const timed = describeTicksOf(safety, recovery).flatMap(([crisis, text]) =>
+    hanging("  ", `${paint("bold", crisis)}: ${text}`, width),
+  );
+  return safety.length + recovery.length === 0 ? [] : [...hanging("  ", onceWords, width), ...timed];
+}
+
+/** How long each fault lasts that is measured in ticks. */
+export function describeTicksOf(
+  safety: readonly Entry[],
+  recovery: readonly Entry[],
+): readonly (readonly [crisis: string, text: string])[] {
   const shown = safety.length > 0 ? safety : recovery;
-  const timed = Object.entries(tickWords).flatMap(([crisis, words]) => {
+  return Object.entries(tickWords).flatMap(([crisis, words]) => {
     const [upper, lower] = [shown, recovery].map((entries) => listTicks(entries.map(amountOf), crisis));
-    if (upper === "") return [];
-    const rest = lower === upper || lower === "" ? "" : `. To decide whether one leads for good: ${lower}`;
-    return hanging("  ", `${paint("bold", crisis)}: ${words}: ${upper}${rest}`, width);
+    const rest = lower === upper || lower === "" ? "" : `. For recovery: ${lower}`;
+    return upper === "" ? [] : [[crisis, `${words}: ${upper}${rest}`] as const];
   });
-  return shown.length === 0 ? [] : [...hanging("  ", onceWords, width), ...timed];
 }
 
 function amountOf({ row, crisis, scenario }: Entry): Amount {

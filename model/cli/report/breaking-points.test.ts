@@ -1,7 +1,8 @@
 import { expect, test } from "vitest";
+import { catalogue } from "../../catalogue/index.ts";
 import type { Run } from "../../matrix/breaking/probe.ts";
 import type { FaultPoints } from "../../matrix/breaking/search.ts";
-import { describePoints, leadersAnswers } from "./breaking-points.ts";
+import { answerLeaders, answersForJson, describePoints } from "./breaking-points.ts";
 
 const run: Run = { claim: "c", scenario: {}, relativeEpochs: false, symmetry: false, states: 1 };
 
@@ -29,12 +30,25 @@ test.each([
   ["one up to 2 missed ticks, nothing found up to 4, two with 5", makePause([2, 4, 5], [null, null, 5])],
   ["nothing found up to 4 missed ticks, fenced with 5 to 6, two from 7", makePause([0, 4, 5], [6, 6, 7])],
   ["two at once from 1 missed tick, two with 2", makePause([0, 0, 1], [null, 1, 2])],
-])("%s", (words, points) => {
-  expect(describePoints(points, leadersAnswers)).toBe(words);
+])("the field `answer` of --json says: %s", (words, points) => {
+  expect(describePoints(points, answersForJson.leaders)).toBe(words);
 });
 
-test("ticks can be given in milliseconds", () => {
-  expect(describePoints(makePause([4, 4, 5], [12, 12]), leadersAnswers, 350)).toBe(
-    "one up to 1,400 ms, fenced from 1,750 to 4,200 ms",
-  );
+const refusedWith3: FaultPoints = {
+  ...makePause([1, 1, 2], [2, 2, 3]),
+  safeWrites: makePause([4, 4, 5]).thresholds[0]!,
+};
+
+test.each([
+  ["stoller", "one up to 2 missed ticks, undecided up to 4, two with 5", makePause([2, 4, 5], [null, null, 5])],
+  ["stoller", "fenced or two from 1 to 12 missed ticks", makePause([0, 0, 1], [null, 12])],
+  ["stoller", "fenced up to 2 missed ticks, fenced or two up to 12", makePause([null, null, 0], [2, 12])],
+  ["stoller", "one with 1 missed tick, fenced from 2 to 4, two from 5; refused with 3 missed ticks", refusedWith3],
+  ["bully", "(one) with 1 missed tick, (fenced) with 2, two from 3", makePause([1, 1, 2], [2, 2, 3])],
+  ["raft", "one up to 2 missed ticks, one or fenced up to 4, fenced proved with 5", makePause([2, 4, 5], [null, 12])],
+  ["chang-roberts", "one proved", makePause([2, 12])],
+  // A counterexample outweighs a proof.
+  ["raft", "two from 1 missed tick", makePause([0, 0, 1], [null, null, 1])],
+])("a table of %s says: %s", (id, words, points) => {
+  expect(describePoints(points, answerLeaders(catalogue.filter(({ row }) => row === id)))).toBe(words);
 });

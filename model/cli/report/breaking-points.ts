@@ -1,8 +1,11 @@
 /** Breaking points in words, and the commands that show their runs. The terminal and the pages share them. */
 
+import { atMostOneLeads, oneLeaderPerEpoch } from "../../../spec/claims/election.ts";
 import type { BudgetName } from "../../../spec/scenario.ts";
 import type { Entry } from "../../catalogue/index.ts";
 import { isSteppingDown } from "../../catalogue/leaders.ts";
+import { isPromisedIn } from "../../catalogue/promised.ts";
+import { findProvedClaim } from "../../catalogue/proved.ts";
 import { calmScenario } from "../../checker/index.ts";
 import { budgetIn, budgetNames } from "../../checker/semantics/scenario.ts";
 import { isInTicks } from "../../matrix/breaking/faults.ts";
@@ -10,6 +13,7 @@ import { lowerLimit, mostWalks, type Run } from "../../matrix/breaking/probe.ts"
 import type { BreakingPoints, Combination, Combinations, FaultPoints } from "../../matrix/breaking/search.ts";
 import type { Threshold } from "../../matrix/breaking/threshold.ts";
 import { linksAsTyped } from "../../output/text/links.ts";
+import { bracket } from "../../output/text/vocabulary.ts";
 import { counted, grouped, plainName } from "../../output/text/words.ts";
 import { flagsOf, quoted } from "./check-command.ts";
 
@@ -17,21 +21,34 @@ import { flagsOf, quoted } from "./check-command.ts";
 export interface Answers {
   /** By the number of broken guarantees, if the next one holds. */
   readonly decided: readonly string[];
-  /** If a guarantee is broken, and the next one is undecided. */
-  readonly partly: string;
+  /** The same if the next one is undecided. */
+  readonly open: readonly string[];
   /** If a witness was not reached. */
   readonly vacuous: string;
+  /** The entries of the row, if its proofs and premises count. */
+  readonly entries?: readonly Entry[];
+  /** Whether the words are those that the field `answer` of `--json` has always had. */
+  readonly isForJson?: boolean;
 }
 
-/** How many can lead at the same time. */
-export const leadersAnswers: Answers = {
-  decided: ["one", "fenced", "two"],
-  partly: "two at once",
-  vacuous: "nobody leads",
-};
+/** How many can lead at once in a row. */
+export function answerLeaders(entries: readonly Entry[]): Answers {
+  return { decided: ["one", "fenced", "two"], open: ["undecided", "fenced or two"], vacuous: "not tested", entries };
+}
 
 /** Whether a claim holds. */
-export const claimAnswers: Answers = { decided: ["holds", "violated"], partly: "violated", vacuous: "not tested" };
+export const claimAnswers: Answers = { decided: ["holds", "violated"], open: ["undecided"], vacuous: "not tested" };
+
+/** The words of the field `answer`, for how many can lead and for a claim. */
+export const answersForJson: Readonly<Record<"leaders" | "claim", Answers>> = {
+  leaders: {
+    decided: ["one", "fenced", "two"],
+    open: ["nothing found", "two at once"],
+    vacuous: "nobody leads",
+    isForJson: true,
+  },
+  claim: { ...claimAnswers, open: ["nothing found"], isForJson: true },
+};
 
 /** What the amount of a fault counts: the first of these budgets that it sets. */
 const units: readonly (readonly [BudgetName, one: string, many?: string])[] = [
@@ -65,22 +82,22 @@ interface Range {
   readonly isSmallest: boolean;
 }
 
-function findRanges(thresholds: readonly Threshold[], { decided, partly, vacuous }: Answers): readonly Range[] {
+function findRanges(
+  thresholds: readonly Threshold[],
+  { decided, open, vacuous, isForJson }: Answers,
+): readonly Range[] {
   const ranges: Range[] = [];
   let from: number | null = null;
   let isSmallest = true;
   for (const [level, { holdsUpTo, isVacuous, searchedUpTo, broken }] of thresholds.entries()) {
     const isOpen = searchedUpTo !== holdsUpTo;
+    const beginsOpen = holdsUpTo === null && isOpen && from !== null;
     if (holdsUpTo !== null) {
       ranges.push({ answer: isVacuous ? vacuous : decided[level]!, from, to: holdsUpTo, isSmallest });
-    } else if (isOpen && from !== null) ranges.push({ answer: partly, from, to: null, isSmallest });
-    if (isOpen && searchedUpTo !== from) {
-      ranges.push({
-        answer: level === 0 ? "nothing found" : "nothing worse found",
-        from: null,
-        to: searchedUpTo,
-        isSmallest,
-      });
+    } else if (beginsOpen) ranges.push({ answer: open[level]!, from, to: isForJson ? null : searchedUpTo, isSmallest });
+    if (isOpen && searchedUpTo !== from && (isForJson || !beginsOpen)) {
+      const answer = isForJson && level > 0 ? "nothing worse found" : open[level]!;
+      ranges.push({ answer, from: null, to: searchedUpTo, isSmallest });
     }
     if (broken === null) return ranges;
     isSmallest = isOpen ? false : holdsUpTo !== null || isSmallest;
@@ -89,29 +106,42 @@ function findRanges(thresholds: readonly Threshold[], { decided, partly, vacuous
   return [...ranges, { answer: decided.at(-1)!, from, to: null, isSmallest }];
 }
 
-/**
- * Where a fault breaks a protocol: `one up to 4 missed ticks, fenced from 5 to 12`.
- *
- * @param tickMs - the duration of a tick, if amounts are to be given in milliseconds
- */
-export function describePoints(points: FaultPoints, answers: Answers, tickMs?: number): string {
-  const all = findRanges(points.thresholds, answers);
-  if (points.budgets.length === 0) return all[0]!.answer;
+/** The ranges of a fault with what proofs and premises add. A leader that is refused is no worse for safety. */
+function findSafetyRanges({ fault, thresholds, safeWrites }: FaultPoints, answers: Answers): readonly Range[] {
+  const entry = answers.entries!.find(({ crisis }) => crisis === fault)!;
+  const [alone, rest] = thresholds;
+  const fenced =
+    safeWrites === undefined ? rest : { ...safeWrites, holdsUpTo: safeWrites.holdsUpTo ?? rest!.holdsUpTo };
+  const proved = findProvedClaim(entry);
+  if (proved === atMostOneLeads().name && alone!.broken === null && !alone!.isVacuous) {
+    return [{ answer: "one proved", from: null, to: null, isSmallest: true }];
+  }
+  const isProved = proved === oneLeaderPerEpoch().name && (fenced?.broken ?? null) === null;
+  const [one, safe] = ["one", "fenced"].map((word) => bracket(word, isPromisedIn(entry)));
+  return isProved
+    ? findRanges([alone!], { ...answers, decided: ["one", "fenced proved"], open: ["one or fenced"] })
+    : findRanges([alone!, ...(fenced ? [fenced] : [])], { ...answers, decided: [one!, safe!, "two"] });
+}
+
+/** Where a fault breaks a protocol: `one up to 4 missed ticks, fenced from 5 to 12`. */
+export function describePoints(points: FaultPoints, answers: Answers): string {
+  const all = answers.entries ? findSafetyRanges(points, answers) : findRanges(points.thresholds, answers);
+  const refused = answers.entries && points.safeWrites && points.thresholds.at(-1)!.broken!.amount;
+  if (points.budgets.length === 0 || (all[0]!.from === null && all[0]!.to === null)) {
+    return `${all[0]!.answer}${refused === undefined ? "" : "; refused"}`;
+  }
   const ranges = all.filter(({ from, to }) => from !== null || to !== 0);
   const phrases = ranges.map(({ answer, from, to, isSmallest }, i) => {
     const hasUnit = ranges.slice(0, i).every((before) => (before.to ?? before.from) === 0);
-    const bare = (amount: number): string => grouped(amount * (tickMs ?? 1));
-    const full = (amount: number): string => {
-      if (tickMs !== undefined) return `${bare(amount)} ms`;
-      return hasUnit ? describeAmount(points, amount) : bare(amount);
-    };
+    const full = (amount: number): string => (hasUnit ? describeAmount(points, amount) : grouped(amount));
     const begin = isSmallest ? "from" : "with";
     if (from === 0 && (to ?? 0) === 0) return `${answer} even without the fault`;
     if (to === null) return `${answer} ${begin} ${full(from!)}`;
     if (to === 1 || from === to) return `${answer} with ${full(to)}`;
-    return (from ?? 0) === 0 ? `${answer} up to ${full(to)}` : `${answer} ${begin} ${bare(from!)} to ${full(to)}`;
+    return (from ?? 0) === 0 ? `${answer} up to ${full(to)}` : `${answer} ${begin} ${grouped(from!)} to ${full(to)}`;
   });
-  return phrases.join(", ");
+  const end = refused === undefined ? "" : `; refused with ${describeAmount(points, refused)}`;
+  return phrases.join(", ") + end;
 }
 
 /** A line of a table of breaking points. */
@@ -132,13 +162,25 @@ export function listLines(
       const points = faults.find(({ fault }) => fault === name)!;
       return isInTicks(points) ? describeAmount(points, amount) : name;
     });
-    const answer = isRestKept || broken === answers.decided.length - 1 ? answers.decided[broken]! : answers.partly;
-    return { name: names.join(" + "), answer: isKeptAlone ? answer : `${answer} †`, runs: [run] };
+    const isLast = broken === answers.decided.length - 1;
+    const answer = isRestKept || isLast ? answers.decided[broken]! : answers.open[broken]!;
+    const name = names.join(" + ");
+    if (answers.isForJson) return { name, answer: isKeptAlone ? answer : `${answer} †`, runs: [run] };
+    if (isSteppingDown(run.claim)) return { name, answer: "refused", runs: [run] };
+    if (answers.entries === undefined || isLast) return { name, answer, runs: [run] };
+    const entry = { ...answers.entries[0]!, crisis: null, scenario: { ...calmScenario, ...run.scenario } };
+    const isProved = findProvedClaim(entry) === oneLeaderPerEpoch().name;
+    return {
+      name,
+      answer: isProved ? "fenced proved" : bracket(answer, !isRestKept || isPromisedIn(entry)),
+      runs: [run],
+    };
   };
   return {
     faults: faults.map((points) => {
       const found = points.thresholds.flatMap(({ broken }) => broken ?? []);
       const runs = found.filter(({ amount }, i) => amount !== found[i + 1]?.amount).map(({ run }) => run);
+      if (!answers.isForJson && points.safeWrites?.broken) runs.push(points.safeWrites.broken.run);
       return { name: points.fault, answer: describePoints(points, answers), runs };
     }),
     pairs: pairs.found.map(describeCombination),
@@ -151,31 +193,16 @@ export function describeOthers({ found, harmless, unfinished }: Combinations, wh
   const count = harmless.length + unfinished.length;
   if (count === 0) return `No ${found.length === 0 ? "" : "other "}${what} is left that could be worse.`;
   const parts = [
-    ...(harmless.length === 0 ? [] : [`no worse in ${harmless.length}, explored completely`]),
-    ...(unfinished.length === 0 ? [] : [`nothing worse found in ${unfinished.length}`]),
+    ...(harmless.length === 0 ? [] : [`${harmless.length} explored completely and as good`]),
+    ...(unfinished.length === 0 ? [] : [`${unfinished.length} undecided`]),
   ];
-  return `${counted(count, found.length === 0 ? what : `other ${what}`)}: ${parts.join("; ")}.`;
+  return `${counted(count, found.length === 0 ? what : `other ${what}`)}: ${parts.join(", ")}.`;
 }
 
-function describeLimits(maxStates: number): string {
+/** How far the searches go before an amount is undecided. */
+export function describeLimits(maxStates: number): string {
   const [most, lower] = [maxStates, lowerLimit(maxStates)].map(grouped);
-  return `A search ends at ${most} states; at ${lower} for a pair, for one more process, and beyond an undecided amount; or at a quarter as many states of single processes. A search with few messages in flight and ${mostWalks} aimed walks follow`;
-}
-
-/** The meaning of those words that occur in a text and are not answers of the matrix. */
-export function explainWords(text: string, maxStates: number): readonly (readonly [word: string, meaning: string])[] {
-  const all = [
-    [/ from \d/, "from", "the smallest amount that does this: all smaller ones were explored completely"],
-    [/nothing (worse )?found/, "nothing found", `undecided: a violation may exist. ${describeLimits(maxStates)}`],
-    [/two at once/, "two at once", "two can lead; it is undecided whether epochs protect a store"],
-    [
-      /not tested/,
-      "not tested",
-      "the claim says nothing here: what it needs is missing, or its witness was not reached",
-    ],
-    [/†/, "†", "nothing so bad was found for each fault alone, but not all of these searches were complete"],
-  ] as const;
-  return all.filter(([pattern]) => pattern.test(text)).map(([, word, meaning]) => [word, meaning]);
+  return `A search ends at ${most} states; at ${lower} for a pair, for one more process, and beyond an undecided amount; or at a quarter as many states of single processes. A search with few messages in flight and ${mostWalks} aimed walks follow.`;
 }
 
 /** The command that finds a violation again, and shows its run. */
@@ -192,6 +219,7 @@ export function writeCommand(entry: Pick<Entry, "algorithm" | "model" | "paramet
     ...(network === calmScenario.network ? [] : [`--network ${network}`]),
     ...(links === null ? [] : [`--links ${linksAsTyped(links)}`]),
     ...(run.walks === undefined ? [] : [`--strategy aimed --walks ${run.walks.walks} --steps ${run.walks.steps}`]),
+    ...(run.states === 0 ? ["--max-states 1000"] : []),
     // Infinite runs are decided after the search, and that may not end by itself.
     ...(isSteppingDown(run.claim) ? [`--max-states ${Math.ceil(run.states / 10_000) * 20_000}`] : []),
   ];

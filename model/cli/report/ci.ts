@@ -21,9 +21,9 @@ function describeTest(
   if (name.startsWith("holds")) return {};
   if (name === "undecided") return { skipped: "undecided" };
   if (judge({ verdicts: [verdict], stopped: null }, { countsUnclaimed: isNamed }).outcome === "passed") {
-    return { skipped: kind === "sometimes" ? "not claimed in this scenario" : "violated, not claimed here" };
+    return { skipped: kind === "sometimes" ? "not tested: outside its premises" : "violated outside its premises" };
   }
-  if (kind === "sometimes") return { failed: "never seen" };
+  if (kind === "sometimes") return { failed: "violated: it never happens" };
   return { failed: (steps === undefined ? "violated" : `violated in ${steps} steps`) + partsInWords(failed) };
 }
 

@@ -23,7 +23,7 @@ export function costTable(
       name,
       sizes.map((size) => {
         const found = at(size);
-        return found === undefined ? "–" : cell(found);
+        return found === undefined ? "not tested" : cell(found);
       }),
     );
   const formula = (given: Formula | undefined): readonly string[] =>
@@ -99,18 +99,18 @@ function mostOf(range: Range): string {
     case "unbounded":
       return "none";
     case "open":
-      return `≥ ${grouped(range.seen)} ?`;
+      return `${grouped(range.seen)} or more`;
     case "never":
       return "no crash";
   }
 }
 
 function leastOf(range: Range): string {
-  return "least" in range && range.least !== null ? numberOf(range.least) : "?";
+  return "least" in range && range.least !== null ? numberOf(range.least) : "undecided";
 }
 
 function meanOf(range: Range): string {
-  return range.kind === "exact" && range.mean !== null ? numberOf(range.mean) : "?";
+  return range.kind === "exact" && range.mean !== null ? numberOf(range.mean) : "undecided";
 }
 
 /** A number with at most two decimal places. */

@@ -48,7 +48,7 @@ export class EarlyTraces {
     return [
       ...hanging(
         "",
-        `${paint("red", `✗ ${printable(claimInWords(claim, kind))}`)}: violated in ${counted(steps, "step")}${partsInWords(first.violation.failed(first.trace))}`,
+        `${paint("red", `Counterexample to “${printable(claimInWords(claim, kind))}”`)}, ${counted(steps, "step")}${partsInWords(first.violation.failed(first.trace))}`,
         width,
       ),
       ...(words === undefined || words === claim ? [] : hanging("  ", printable(words), width)),

@@ -1,13 +1,9 @@
-/** The last lines of a report: the claims by name, their verdicts, and the command to run next. */
-import type { Exploration, Verdict } from "../../checker/index.ts";
-import { claimInWords } from "../../output/text/claims.ts";
-import { hanging } from "../../output/text/layout.ts";
-import { counted, listed, plainName, printable } from "../../output/text/words.ts";
-import type { Page } from "../../output/trace/lines.ts";
+/** The last lines of a report: the command to run next. */
+import type { Exploration } from "../../checker/index.ts";
+import { plainName, printable } from "../../output/text/words.ts";
 import { budgetOptions, settingOptions } from "../options/scenario.ts";
-import type { Format } from "../process/terminal.ts";
 import { quoted } from "./check-command.ts";
-import { isExpected } from "./summary.ts";
+import { isExpected } from "./verdicts.ts";
 
 /** A call of `check`, as it was typed. */
 export interface Call {
@@ -18,48 +14,13 @@ export interface Call {
 }
 
 /** The lines that end the report of a call. */
-export function endingLines(result: Exploration, call: Call, page: Page): readonly string[] {
+export function endingLines(result: Exploration, call: Call): readonly string[] {
   const [purpose, ...commands] = suggestNext(result, call);
   return [
     "",
-    ...verdictLines(result.verdicts, page),
     `Next, ${purpose}:`,
     ...commands.map((words) => `  npx interregnum ${printable(words.map(quoted).join(" "))}`),
   ];
-}
-
-/** Claims with the same verdict share a line. Violations come last, and claims that hold are left out beside them. */
-function verdictLines(verdicts: readonly Verdict[], { width, paint }: Page): readonly string[] {
-  const violated = findViolated(verdicts);
-  const claims = verdicts.filter(({ kind }) => kind !== "sometimes");
-  const shown = violated.length > 0 ? violated : claims.length > 0 ? claims : verdicts.filter(isExpected);
-  const groups = new Map<string, Verdict[]>();
-  for (const one of shown) groups.set(describeVerdict(one), [...(groups.get(describeVerdict(one)) ?? []), one]);
-  return [...groups].flatMap(([words, group]) => {
-    const [mark, format] = chooseMark(group[0]!);
-    const names = group.map(({ claim, kind }) => printable(claimInWords(claim, kind)));
-    const text = names.length === 1 ? names[0] : listed(names.map((name) => `“${name}”`));
-    const outcome = names.length === 1 ? words : words.replace(/^holds/, "hold");
-    return hanging(`${paint(format, mark)} `, `${text}: ${outcome}`, width);
-  });
-}
-
-function findViolated(verdicts: readonly Verdict[]): readonly Verdict[] {
-  return verdicts.filter((one) => isExpected(one) && one.verdict === "violated");
-}
-
-function describeVerdict({ verdict, kind, steps, liveness, notTested, claimed }: Verdict): string {
-  if (verdict !== "violated" && notTested !== undefined) return "not tested";
-  if (kind === "sometimes" && verdict !== "undecided") return verdict === "violated" ? "never seen" : "seen";
-  if (verdict !== "violated") return verdict === "holds" && liveness?.almostSurely ? "holds almost surely" : verdict;
-  const length = steps === 0 ? " in the initial state" : ` in ${counted(steps ?? 0, "step")}`;
-  return `violated${liveness === undefined ? length : ""}${claimed ? "" : "; not claimed here"}`;
-}
-
-function chooseMark({ verdict, notTested }: Verdict): readonly [string, Format] {
-  if (verdict === "violated") return ["✗", "red"];
-  if (notTested !== undefined) return ["–", "yellow"];
-  return verdict === "undecided" ? ["?", "yellow"] : ["✓", "green"];
 }
 
 /** The options that choose claims or write something. A suggested command has its own. */
@@ -73,7 +34,7 @@ function suggestNext(
   const typed = (isKept: (name: string) => boolean): readonly string[] =>
     options.filter(([name]) => isKept(name)).flatMap(([name, ...value]) => [`--${name}`, ...(value as string[])]);
   const again = ["check", subject, ...typed((name) => !notRepeated.split(" ").includes(name))];
-  const violated = findViolated(verdicts);
+  const violated = verdicts.filter((one) => isExpected(one) && one.verdict === "violated");
   const shown = violated.filter(({ trace }) => trace !== undefined);
   const first = shown.find(({ claimed }) => claimed) ?? shown[0];
   if (first !== undefined) {

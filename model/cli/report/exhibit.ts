@@ -93,7 +93,7 @@ function verdictLines(what: string, exploration: Exploration, exhibit: Exhibit, 
     verdict.verdict === "violated"
       ? ["✗", "red", `${outcome(verdict)} (${lengthInWords(exploration)})`]
       : verdict.verdict === "undecided"
-        ? ["?", "yellow", "undecided"]
+        ? [" ", "yellow", "undecided"]
         : ["✓", "green", verdict.verdict];
   const seen = counted(exploration.states, exploration.symmetry ? "orbit" : "state");
   return hanging(`  ${paint(format, mark)} ${padded(what, 12)}`, `${text}; ${seen} explored`, width);

@@ -7,7 +7,7 @@ import type { Terminal } from "../process/terminal.ts";
 
 /** The width of the row names and of a cell, in columns. */
 const labelWidth = 22;
-const cellWidth = 12;
+const cellWidth = 15;
 /** The width of the whole matrix, in columns. */
 const tableWidth = labelWidth + allCrises.length * cellWidth;
 
@@ -37,7 +37,7 @@ export function grid(cell: Cell, terminal: Terminal): readonly string[] {
 
 /** The width of the crisis names, and the least width of a cell, if the crises are rows. */
 const narrowLabel = 12;
-const leastRoom = 13;
+const leastRoom = 15;
 
 /** The rows by families, with at most `most` rows in each part. Small families share a part. */
 function families(most: number): readonly (readonly Row[])[] {

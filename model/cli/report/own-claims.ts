@@ -1,7 +1,9 @@
 /** The results for the claims of a user's own protocol, in a cell of its matrix. */
 import { atMostOneLeads } from "../../../spec/claims/election.ts";
 import { type Exploration, judge, type Verdict } from "../../checker/index.ts";
-import { counted, printable } from "../../output/text/words.ts";
+import { claimInWords } from "../../output/text/claims.ts";
+import { bracket } from "../../output/text/vocabulary.ts";
+import { printable } from "../../output/text/words.ts";
 import type { Paint } from "../process/terminal.ts";
 
 /** The violated claims that the model does not make in this crisis. */
@@ -16,27 +18,22 @@ export function howToClaim(verdicts: readonly Verdict[]): string {
   return `To claim ${names.length === 1 ? "it" : "them"} under every fault, set “under” to everythingBut()${example}.`;
 }
 
-/** What happened instead, for the kinds of claims that are not about every state. */
-const opposites: Partial<Readonly<Record<Verdict["kind"], string>>> = { sometimes: "never seen", never: "seen" };
-
-/** All claims together: `hold`, the first failed one with the steps to it, or why they cannot be said to hold. */
+/** All claims together: the first failed one, or else the worst verdict. */
 export function claimsMark(exploration: Exploration, paint: Paint): string {
   const { failed, open } = judge(exploration);
   const [first, ...others] = failed;
   if (first !== undefined) {
-    const { claim, kind, steps, liveness } = first;
-    const what = `✗ ${printable(claim)}${kind in opposites ? `: ${opposites[kind]}` : ""}`;
-    const length = steps === undefined || liveness !== undefined ? "" : ` (${counted(steps, "step")})`;
-    return paint("red", `${what}${length}${others.length === 0 ? "" : `, and ${others.length} more`}`);
+    const name = printable(claimInWords(first.claim, first.kind));
+    return paint("red", `✗ ${name}${others.length === 0 ? "" : `, and ${others.length} more`}`);
   }
-  if (unclaimedViolationsIn(exploration).length > 0) return paint("yellow", "violated, not claimed here");
-  const claimed = exploration.verdicts.filter(({ claimed }) => claimed);
-  if (claimed.length === 0) return paint("dim", "–");
-  if (open.length > 0) return paint("yellow", "?");
-  const isBounded = claimed.some(({ verdict }) => verdict === "holds within bounds");
-  const hold = `hold${isBounded ? " ≤" : ""}`;
-  const claims = claimed.filter(({ kind }) => kind !== "sometimes");
+  if (unclaimedViolationsIn(exploration).length > 0) return paint("yellow", "(violated)");
+  const isPromised = exploration.verdicts.some(({ claimed }) => claimed);
+  const shown = exploration.verdicts.filter(({ claimed, kind }) => (isPromised ? claimed : kind !== "sometimes"));
+  if (shown.length === 0) return "";
+  if (open.length > 0 || shown.some(({ verdict }) => verdict === "undecided")) return paint("yellow", "undecided");
+  const claims = shown.filter(({ kind }) => kind !== "sometimes");
   const untested = claims.filter(({ notTested }) => notTested !== undefined).length;
-  if (untested === 0) return paint("green", hold);
-  return paint("yellow", untested === claims.length ? "not tested" : `${untested} not tested`);
+  if (untested > 0) return paint("yellow", untested === claims.length ? "not tested" : `${untested} not tested`);
+  const holds = shown.some(({ verdict }) => verdict === "holds within bounds") ? "holds ≤" : "holds";
+  return paint(isPromised ? "green" : "yellow", bracket(holds, isPromised));
 }

@@ -1,16 +1,8 @@
 /** What the crisis matrix says about proofs. */
 import type { Entry } from "../../catalogue/index.ts";
 import { findProvedClaim } from "../../catalogue/proved.ts";
-import { provedWords } from "../../matrix/words.ts";
 import { hanging, wrapped } from "../../output/text/layout.ts";
 import { listed } from "../../output/text/words.ts";
-
-/** The legend of the word *proved*; empty if nothing is proved for these entries. */
-export function explainProved(entries: readonly Entry[], width: number): readonly string[] {
-  return entries.some((entry) => findProvedClaim(entry) !== undefined)
-    ? hanging("  proved    ", provedWords, width)
-    : [];
-}
 
 /** A sentence for each row and claim that is proved, with the crises. */
 export function describeProved(entries: readonly Entry[]): readonly string[] {
@@ -34,5 +26,5 @@ export function describeProved(entries: readonly Entry[]): readonly string[] {
 /** The same under a heading, for the whole matrix. */
 export function listProved(entries: readonly Entry[], width: number): readonly string[] {
   const lines = describeProved(entries).flatMap((sentence) => hanging("  ", sentence, width));
-  return lines.length === 0 ? [] : [...wrapped(`Proved ${provedWords}:`, width), ...lines, ""];
+  return lines.length === 0 ? [] : [...wrapped("What is proved:", width), ...lines, ""];
 }

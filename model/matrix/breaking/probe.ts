@@ -5,6 +5,7 @@ import { atMostOneLeads, somebodyLeads } from "../../../spec/claims/election.ts"
 import { epochsTellLeadersApart } from "../../../spec/claims/fencing.ts";
 import type { Model } from "../../../spec/model.ts";
 import { changed } from "../../catalogue/entry.ts";
+import { countKnownRuns } from "../../catalogue/known-runs.ts";
 import { steppingDownClaims } from "../../catalogue/leaders.ts";
 import { isRefusal } from "../../checker/decide/attempt.ts";
 import { refuteBeyondBounds } from "../../checker/decide/refute.ts";
@@ -25,10 +26,13 @@ import { includesRuns, tickBudgets } from "./faults.ts";
 /** What a protocol may keep: groups of claims. A group is searched only if those before it hold. */
 export type Guarantee = (nodes: number) => readonly (readonly Claim[])[];
 
-/** The guarantees of the answers `one` and `fenced`. */
+/** That epochs protect a store. */
+export const safeWrites: Guarantee = () => [[epochsTellLeadersApart()]];
+
+/** That one leads at most; and that epochs protect a store, and a leader that it refuses steps down. */
 export const leadersGuarantees: readonly Guarantee[] = [
   () => [[{ ...atMostOneLeads([]), witness: somebodyLeads }]],
-  (nodes) => [[epochsTellLeadersApart()], steppingDownClaims(nodes)],
+  (nodes) => [...safeWrites(nodes), steppingDownClaims(nodes)],
 ];
 
 /** A violation, with all that is needed to find it again. */
@@ -40,7 +44,7 @@ export interface Run {
   readonly symmetry: boolean;
   /** Only if aimed walks found it: their number and their length. */
   readonly walks?: { readonly walks: number; readonly steps: number };
-  /** The number of states that the search stored. */
+  /** The number of states that the search stored; 0 for a run that was known. */
   readonly states: number;
 }
 
@@ -60,6 +64,8 @@ export interface Setting extends Pick<ExploreOptions, "parameters" | "signal" | 
   readonly maxStates: number;
   /** The scenarios of the cells of the matrix. Their bounds were chosen to reach a violation, if one is known. */
   readonly cells?: readonly Scenario[];
+  /** Whether the model is a built-in one, for which counterexamples may be known. */
+  readonly isBuiltIn?: boolean;
 }
 
 /** The number of aimed walks that follow an unfinished search. */
@@ -83,15 +89,24 @@ export function* probe(
 ): Generator<Progress, Outcome> {
   const brief = { ...setting, maxStates: lowerLimit(setting.maxStates) };
   for (const claims of guarantee(scenario.nodes)) {
-    const outcome = readOutcome(yield* exploreClaims(isBrief ? brief : setting, scenario, claims));
+    const exploration = yield* exploreClaims(isBrief ? brief : setting, scenario, claims);
+    const outcome = readOutcome(exploration);
     if (outcome === "nothing found") {
       const deeper = yield* searchDeeper(brief, scenario, claims);
       const walked = deeper === "nothing found" ? yield* takeWalks(brief, scenario, claims) : deeper;
-      return walked === "nothing found" ? yield* searchCell(setting, scenario, claims) : walked;
+      const last = walked === "nothing found" ? yield* searchCell(setting, scenario, claims) : walked;
+      return last === "nothing found" && setting.isBuiltIn ? replayKnown(setting, exploration, claims) : last;
     }
     if (outcome !== "holds") return outcome;
   }
   return "holds";
+}
+
+/** Looks for a violation among the known runs. `check` counts them, too, so its search needs no states. */
+function replayKnown({ model }: Setting, exploration: Exploration, claims: readonly Claim[]): Outcome {
+  const [found] = countKnownRuns(changed(model, { claims }), exploration).trial?.refutations ?? [];
+  if (found === undefined) return "nothing found";
+  return describeRun({ ...found, relativeEpochs: false, symmetry: false, states: 0 }, found.verdicts[0]!.claim);
 }
 
 /** Looks for a violation among the states with few messages in flight. There, the same number of states reaches deeper. */
@@ -120,7 +135,7 @@ function* searchCell(setting: Setting, scenario: Scenario, claims: readonly Clai
 
 /** Looks for a violation by aimed walks, which are long enough for two elections and all ticks of the faults. */
 function* takeWalks(
-  { model, cells: _, ...options }: Setting,
+  { model, cells: _, isBuiltIn: __, ...options }: Setting,
   scenario: Scenario,
   claims: readonly Claim[],
 ): Generator<Progress, Outcome> {
@@ -134,7 +149,7 @@ function* takeWalks(
 
 /** Explores with the reductions that the model declares, or without them if they are refused in this scenario. */
 function* exploreClaims(
-  { model, cells: _, ...limits }: Setting,
+  { model, cells: _, isBuiltIn: __, ...limits }: Setting,
   scenario: Scenario,
   claims: readonly Claim[],
 ): Generator<Progress, Exploration> {

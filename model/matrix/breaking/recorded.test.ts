@@ -1,9 +1,10 @@
 /**
- * Checks the record of breaking points. Small rows are searched again. For the others, a sample is, and all are
- * compared with the matrix. `matrix-breaking.test.ts` runs the commands of violations.
+ * Checks the record of breaking points. The rows take turns in being searched again, and all are compared with the
+ * matrix. `runs.test.ts` replays their counterexamples.
  *
  * `npm run record` searches all rows, which takes about a quarter of an hour of processor time.
  */
+import { spawnSync } from "node:child_process";
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { changed } from "../../catalogue/entry.ts";
@@ -19,7 +20,10 @@ import { findBreakingPoints, planSearch, type Search } from "./search.ts";
 
 const keys = rows.map(({ id }) => id);
 const recordedKeys = keys.filter((id) => id in readPoints());
-const smallRows = ["chang-roberts", "token-ring (skip)"];
+
+/** Each commit has its row. Without the history, it is the first. */
+const commits = Number(spawnSync("git", ["rev-list", "--count", "HEAD"], { encoding: "utf8" }).stdout ?? 0);
+const inTurn = keys[commits % keys.length];
 
 function planRow(id: string): Search {
   const entries = catalogue.filter(({ row }) => row === id);
@@ -28,7 +32,7 @@ function planRow(id: string): Search {
 }
 
 test.for(keys)("the row %s has the recorded breaking points", { tags: "long", timeout: 3_600_000 }, (id, { skip }) => {
-  skip(!isRecording() && !smallRows.includes(id), "only searched when it is recorded");
+  skip(!isRecording() && id !== inTurn, "it is not its turn");
   const search = findBreakingPoints(planRow(id));
   let next = search.next();
   while (next.done !== true) next = search.next();
@@ -78,6 +82,8 @@ const knownViolations: readonly (readonly [row: string, amounts: Readonly<Record
     ["lease", { "fast clock": 5 }, 1],
     ["record-lease", { "paused process": 5 }, 1],
     ["record-lease", { "fast clock": 5 }, 1],
+    ["record-lease", { "late messages": 11 }, 1],
+    ["omni-paxos", { "late messages": 4 }, 1],
     ["raft", { "lost message": 2 }, 1],
     ["raft", { "crash and return": 2 }, 1],
     ["raft-production", { amnesia: 1 }, 2],

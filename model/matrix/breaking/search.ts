@@ -3,6 +3,8 @@
 import { calm as noFault } from "../../../spec/crisis.ts";
 import type { BudgetName } from "../../../spec/scenario.ts";
 import type { Entry } from "../../catalogue/entry.ts";
+import { isSteppingDown } from "../../catalogue/leaders.ts";
+import { registry } from "../../catalogue/registry.ts";
 import { configurationsOf, InputError, type Progress, type Scenario } from "../../checker/index.ts";
 import {
   addFaults,
@@ -14,7 +16,7 @@ import {
   includesRuns,
   isInTicks,
 } from "./faults.ts";
-import { type Guarantee, leadersGuarantees, type Outcome, probe, type Run, type Setting } from "./probe.ts";
+import { type Guarantee, leadersGuarantees, type Outcome, probe, type Run, type Setting, safeWrites } from "./probe.ts";
 import { findThreshold, type Threshold } from "./threshold.ts";
 
 /** Where one fault breaks the guarantees. */
@@ -24,6 +26,8 @@ export interface FaultPoints {
   readonly budgets: readonly BudgetName[];
   /** For each guarantee up to the first that was not broken. Each begins at the amount that broke the one before. */
   readonly thresholds: readonly Threshold[];
+  /** If the last threshold ends with a refused leader: from which amount on epochs do not protect a store. */
+  readonly safeWrites?: Threshold;
 }
 
 /** Faults that break a guarantee together, or with one more process, and were not found to break it otherwise. */
@@ -81,7 +85,8 @@ export function planSearch(
   const calm = { ...scenario, bounds };
   // Bounds that the user has set apply to every search.
   const cells = Object.keys(bounds).length > 0 ? [] : entries.map((entry) => entry.scenario);
-  const setting = { ...limits, model, parameters, cells };
+  const isBuiltIn = cells.length > 0 && Object.values(registry).some((one) => one.model.protocol === model.protocol);
+  const setting = { ...limits, model, parameters, cells, isBuiltIn };
   return { setting, calm, faults: findFaults(calm, entries), guarantees: leadersGuarantees };
 }
 
@@ -146,16 +151,22 @@ function* findFaultPoints(
   const thresholds: Threshold[] = [];
   // A missing link is missing all the time, so it does not include the runs without it.
   let least = fault.budgets.length === 0 ? 1 : 0;
-  for (const guarantee of guarantees) {
-    const threshold = yield* findThreshold(least, fault.most, (amount) => {
+  const search = (guarantee: Guarantee, from: number): Generator<Progress, Threshold> =>
+    findThreshold(from, fault.most, (amount) => {
       onSearch?.(`${fault.name} ${amount}`);
       return probeOnce(setting, { guarantee, scenario: addFaults(calm, [[fault, amount]]) }, known);
     });
+  for (const guarantee of guarantees) {
+    const threshold = yield* search(guarantee, least);
     thresholds.push(threshold);
     if (threshold.broken === null) break;
     least = threshold.broken.amount;
   }
-  return { fault: fault.name, budgets: fault.budgets, thresholds };
+  const points = { fault: fault.name, budgets: fault.budgets, thresholds };
+  const { amount = 0, run } = thresholds.at(-1)!.broken ?? {};
+  return run === undefined || !isSteppingDown(run.claim)
+    ? points
+    : { ...points, safeWrites: yield* search(safeWrites, amount) };
 }
 
 /** A fault as a part of a combination. */

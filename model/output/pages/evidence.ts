@@ -71,8 +71,8 @@ export function writeFailures(explained: Explained, all: readonly Explored[], pi
   const expected = inOrder.filter(({ finding }) => !finding.claimed);
   const where = [
     "**Where it breaks.**",
-    ...(defects.length === 0 ? [] : [`**A defect:** it is claimed, and false, ${nameScenarios(defects)}.`]),
-    ...(expected.length === 0 ? [] : [`Outside its premises, it is false ${nameScenarios(expected)}.`]),
+    ...(defects.length === 0 ? [] : [`**Within its premises, it is violated** ${nameScenarios(defects)}.`]),
+    ...(expected.length === 0 ? [] : [`Outside its premises, it is violated ${nameScenarios(expected)}.`]),
   ].join(" ");
   const shown = counterexample?.explored ?? failures[0]!.explored;
   const command = shown.writeCommand(claim.name);

@@ -1,38 +1,27 @@
 /** The signs in the tables and formulas of a page. A page explains those that it uses, and no others. */
+import { bracket, explainWords } from "../text/vocabulary.ts";
 import { escapeText, writeCode, writeList } from "./markdown.ts";
 import type { Finding } from "./subject.ts";
 
 const marks: Readonly<Record<Finding["verdict"], string>> = {
   holds: "✓",
-  "holds within bounds": "✓≤",
+  "holds within bounds": "✓\u00a0≤",
   violated: "✗",
-  undecided: "?",
-  "not tested": "–",
+  undecided: "undecided",
+  "not tested": "not tested",
 };
 
-/** Markdown: a verdict in a table. It is in brackets where the claim is not made. */
-export function markFinding({ verdict, steps, claimed, isProved }: Finding): string {
-  const length = verdict === "violated" && steps !== null ? `\u00a0${steps}` : "";
-  const mark = isProved === true ? "proved" : marks[verdict] + length;
-  if (verdict === "not tested") return mark;
-  if (!claimed) return `(${mark})`;
-  return verdict === "violated" ? `**${mark}\u00a0defect**` : mark;
+/** Markdown: a verdict in a table. It is in brackets outside the premises of the claim, and bold if it fails within them. */
+export function markFinding({ verdict, claimed, isProved }: Finding): string {
+  const mark = isProved === true ? "proved" : marks[verdict];
+  if (verdict === "not tested" || verdict === "undecided") return mark;
+  return verdict === "violated" && claimed ? `**${mark}**` : bracket(mark, claimed || isProved === true);
 }
 
 /** Markdown: what the marks of these findings mean. */
 export function explainMarks(findings: readonly Finding[]): string {
-  const is = (wanted: Finding["verdict"]) => (finding: Finding) => finding.verdict === wanted && !finding.isProved;
-  const meanings: readonly (readonly [string, string, (finding: Finding) => boolean])[] = [
-    ["✓", "true in every reachable state", is("holds")],
-    ["✓≤", "true in every state within the bounds; nothing is known beyond them", is("holds within bounds")],
-    ["proved", "true within the bounds, and a proof covers the rest", ({ isProved }) => isProved === true],
-    ["✗ and a number", "false; the counterexample has this many steps", is("violated")],
-    ["defect", "false, although it is claimed", ({ verdict, claimed }) => verdict === "violated" && claimed],
-    ["?", "undecided: too little was explored to say", is("undecided")],
-    ["–", "not tested: it would be trivially true here", is("not tested")],
-    ["( )", "not claimed under this fault, and checked all the same", ({ claimed }) => !claimed],
-  ];
-  return writeList(meanings.flatMap(([mark, words, isIt]) => (findings.some(isIt) ? `**${mark}**: ${words}.` : [])));
+  const meanings = explainWords(findings.map(markFinding));
+  return writeList(meanings.map(([word, meaning]) => `**${word}**: ${meaning}.`));
 }
 
 const signs: readonly (readonly [sign: string, meaning: string, found?: RegExp])[] = [

@@ -41,7 +41,7 @@ export function writePage(subject: Subject): ReadonlyMap<string, string> {
     return pictures.get(svg);
   };
   const list = claims.map(({ name, kind, words, under }) => {
-    const note = under.length === 0 ? " (checked, and not claimed)" : "";
+    const note = under.length === 0 ? " (checked, and never promised)" : "";
     return `${linkTo(name, capitalize(claimInWords(name, kind)))}${note}${words === name ? "" : `: ${escapeText(words)}`}`;
   });
   const formulas = [...claims, ...subject.examples].filter(hasFormula).map(({ formula }) => formula);
@@ -122,13 +122,13 @@ function writeClaim(explained: Explained, subject: Subject, linkTo: LinkTo, pict
   );
   const origin = predicate.file === null ? ", shown as it was compiled," : ` from ${writeCode(predicate.file)}`;
   const isFalse = listFailures(subject.explored, name).some(({ finding }) => finding.claimed);
-  const why = claim.under.length === 0 ? "Why it is not claimed" : isFalse ? "Why it should hold" : "Why it holds";
+  const why = claim.under.length === 0 ? "Why it is not promised" : isFalse ? "Why it should hold" : "Why it holds";
   const remembered =
     history === undefined ? "" : ` Its \`history\` records ${escapeText(history.words ?? history.name)}.`;
   return [
     ...(words === name || words.trim() === ""
       ? []
-      : [`${claim.under.length === 0 ? "Not claimed: " : ""}**${escapeText(words.trim())}**`]),
+      : [`${claim.under.length === 0 ? "Not promised: " : ""}**${escapeText(words.trim())}**`]),
     ...(hasFormula(claim) ? [writeCode(claim.formula)] : []),
     ...(reason === undefined ? [] : [`**${why}.** ${writeReason(reason, names, linkTo)}`]),
     ...(users.length === 0
@@ -189,7 +189,7 @@ function writeExamples({ examples, explored }: Subject): readonly string[] {
       steps.length === 0
         ? "It was not seen."
         : `It happens after ${counted(Math.min(...steps), "step")} at the earliest.`,
-      ...(defects.length === 0 ? [] : [`**A defect:** it is claimed, and never happens, under ${name(defects)}.`]),
+      ...(defects.length === 0 ? [] : [`**Violated within its premises:** it never happens under ${name(defects)}.`]),
       ...(others.length === 0 || steps.length === 0 ? [] : [`It does not happen under ${name(others)}.`]),
       ...(claim.source === undefined ? [] : [`Source: ${escapeText(claim.source)}.`]),
     ].join(" ");
@@ -216,13 +216,14 @@ function writeScenarios({ explored, claims }: Subject, linkTo: LinkTo): readonly
           verdicts.includes(finding.verdict) ? linkTo(name, claimInWords(name, kind)) : [],
         ),
       );
-    const [failing, untested] = [having("violated"), having("not tested", "undecided")];
+    const [failing, untested, open] = [having("violated"), having("not tested"), having("undecided")];
     const holding = having("holds", "holds within bounds").length;
     return [
       `**${escapeText(capitalize(one.name))}**${one.words === "" ? "" : `: ${escapeText(one.words)}`}.`,
       `${escapeText(describeConditions(one))}; ${counted(one.states, "state")}.`,
       ...(holding === 0 ? [] : [`${counted(holding, "claim holds", "claims hold")}.`]),
-      ...(failing.length === 0 ? [] : [`False: ${failing.join(", ")}.`]),
+      ...(failing.length === 0 ? [] : [`Violated: ${failing.join(", ")}.`]),
+      ...(open.length === 0 ? [] : [`Undecided: ${open.join(", ")}.`]),
       ...(untested.length === 0 ? [] : [`Not tested: ${untested.join(", ")}.`]),
     ].join(" ");
   };

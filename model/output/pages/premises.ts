@@ -14,7 +14,7 @@ export function isEverythingBut({ name }: Crisis): boolean {
 /** Markdown: when a claim is made. Faults have the names that they have in the matrix. */
 export function writePremises(claim: Claim): string {
   const { under, needs } = claim;
-  if (under.length === 0) return "It is not claimed under any conditions. It is checked to show where it holds.";
+  if (under.length === 0) return "It is never promised. It is checked to show where it holds.";
   const known = crises.filter(({ name, words }) => under.some((one) => one.name === name && one.words === words));
   const broad = under.filter(isEverythingBut);
   const own = under.filter((one) => !broad.includes(one) && !known.some(({ name }) => name === one.name));
@@ -29,7 +29,7 @@ export function writePremises(claim: Claim): string {
     ...own.map(({ name, words }) => `under “${escapeText(name)}”${words === name ? "" : ` (${escapeText(words)})`}`),
   ];
   return [
-    `It is claimed ${cases.length > 1 ? `${cases.slice(0, -1).join("; ")}; and ` : ""}${cases.at(-1)}.`,
+    `It is promised ${cases.length > 1 ? `${cases.slice(0, -1).join("; ")}; and ` : ""}${cases.at(-1)}.`,
     ...(needs === undefined ? [] : [`To say anything, it needs ${escapeText(needs.words)}.`]),
     ...(isLiveness(claim) && claim.kind !== "recoverable" ? [describeFairness(claim.fairness)] : []),
   ].join(" ");

@@ -13,7 +13,7 @@ export interface Finding {
   readonly claimed: boolean;
   /** The length of the shortest counterexample, or for a `sometimes` of the shortest example. */
   readonly steps: number | null;
-  /** Present if it holds within bounds, and a proof covers the claim under the faults of the scenario. */
+  /** Present if it is not violated, and a proof covers the claim under the faults of the scenario. */
   readonly isProved?: true;
 }
 

@@ -66,7 +66,7 @@ export function createReport(options: Options, findings: Findings): ElectionRepo
   const scope = `${tried} (${describeScope(options, search)})`;
   const leftOut = options.replay === undefined ? describeLeftOut(options, findings, notTried) : [];
   const failure = counterexample === null ? [] : describeCounterexample(counterexample, tried, options, safety);
-  const passed = [`Violations: none found in ${scope}. Leaders at a time: ${safety}.`, ...leftOut];
+  const passed = [`No claim is violated in ${scope}. Leaders at a time: ${safety}.`, ...leftOut];
   const lines =
     rows === undefined
       ? counterexample === null

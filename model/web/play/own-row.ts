@@ -3,8 +3,8 @@ import type { Entry } from "../../catalogue/entry.ts";
 import { type Answer, asExplored } from "../../matrix/answer.ts";
 import { decideAnyEntry } from "../../matrix/any-entry.ts";
 import { entriesFor } from "../../matrix/any-protocol.ts";
-import { type CellResult, countStepsToTwo, foundIn, leadersOf, shownOf } from "../../matrix/cell-result.ts";
-import { markLeaders, nameRecovery } from "../../matrix/words.ts";
+import { type CellResult, foundIn, recoveryOf, safetyOf, shownOf } from "../../matrix/cell-result.ts";
+import { markRecovery, markSafety } from "../../matrix/words.ts";
 import { grouped, plainName } from "../../output/text/words.ts";
 import { addressOf, placesOf } from "./address.ts";
 import { wayAlong } from "./along.ts";
@@ -17,14 +17,15 @@ import { beginAtStart } from "./run.ts";
 export function* decideRow({ id, setting, maxStates }: Question): Generator<Report> {
   const { model, bounds } = algorithms[setting.algorithm]!;
   const parameters = model.parameters ?? null;
-  // The map shows no claims of the protocol.
-  const entries = entriesFor({ name: setting.algorithm, model, nodes: setting.nodes, bounds, parameters })
-    .filter(({ crisis }) => setting.faults.length === 0 || setting.faults.includes(plainName(crisis!)))
-    .map(({ own: _, ...entry }) => entry);
+  const entries = entriesFor({ name: setting.algorithm, model, nodes: setting.nodes, bounds, parameters }).filter(
+    ({ crisis }) => setting.faults.length === 0 || setting.faults.includes(plainName(crisis!)),
+  );
   const done: { entry: Entry; answer: Answer }[] = [];
   let report: Report = { id, states: 0, depth: 0, found: [], end: null, bounds: {}, cells: [] };
   for (const entry of entries) {
-    const search = decideAnyEntry(entry, true, { maxStates });
+    // The map shows no claims of the protocol.
+    const { own: _, ...asked } = entry;
+    const search = decideAnyEntry(asked, true, { maxStates });
     let next = search.next();
     for (; next.done !== true; next = search.next()) yield report;
     done.push({ entry, answer: next.value });
@@ -37,13 +38,13 @@ export function* decideRow({ id, setting, maxStates }: Question): Generator<Repo
 }
 
 function describeCell(cell: CellResult): OwnCell {
-  const leaders = leadersOf(cell);
-  const { recovery, stays, exploration: runs, entry } = cell.recovery!;
-  const lost = runs.verdicts.findLast(({ trace }) => trace !== undefined && stays === "not always");
+  const leaders = safetyOf(cell);
+  const after = recoveryOf({ ...cell, recovery: cell.recovery! });
+  const because = leaders.because ?? after.because;
   const shown =
-    leaders.because === null
-      ? { verdict: lost, exploration: lost ? runs : cell.exploration, entry }
-      : shownOf(cell, leaders.because);
+    because === null
+      ? { verdict: undefined, exploration: cell.exploration, entry: cell.entry }
+      : shownOf(cell, because);
   const { algorithm, crisis, scenario, parameters } = asExplored(shown.entry, shown.exploration);
   const start = beginAtStart(
     settingFor(algorithm, crisis, scenario, parameters === algorithms[algorithm]!.model.parameters ? null : parameters),
@@ -52,8 +53,8 @@ function describeCell(cell: CellResult): OwnCell {
   const places = trace === undefined ? start.places : placesOf(start.game, wayAlong(start.game, null, trace).codes);
   return {
     fault: plainName(cell.entry.crisis!),
-    mark: markLeaders(leaders, countStepsToTwo(cell)),
-    recovery: nameRecovery(recovery, stays === "surely" || stays === "almost surely")[1],
+    mark: markSafety(leaders),
+    recovery: markRecovery(after),
     address: addressOf({ ...start, places, at: places.length - 1 }),
     explored: `${grouped(cell.exploration.states)} states were explored here. npx interregnum matrix ./FILE explores more.`,
   };

@@ -1,5 +1,6 @@
 /** The recorded runs that the map and the museum open, and the answers with which they end. */
 import { atMostOneLeads } from "../../../spec/claims/election.ts";
+import { oneLeadsAgainAndAgain } from "../../../spec/claims/recovery.ts";
 import { canonical, type Snapshot } from "../../checker/index.ts";
 import type { Place } from "../../checker/simulate/simulation.ts";
 import type { MapCell } from "../../matrix/map.ts";
@@ -27,12 +28,13 @@ export interface Recorded {
 export type Showing = "two" | "refused" | "fenced" | "nobody" | "stuck" | "loops" | "returns" | "example";
 
 /** What a cell has runs for. It opens the first. */
-export function listShowings({ word, mark, recovery }: MapCell): readonly Showing[] {
-  if (word === "nobody") return ["nobody"];
-  const lower = (["stuck", "loops", "returns"] as const).filter((one) => recovery.startsWith(one));
-  if (word === "two") return [/\d/.test(mark) ? "two" : "refused", ...lower];
-  if (word.startsWith("fenced")) return ["fenced", ...lower];
-  return lower.length === 0 ? ["example"] : lower;
+export function listShowings({ safety, recovery, recovers }: MapCell): readonly Showing[] {
+  if (safety === "not tested") return ["nobody"];
+  const upper = (["two", "fenced"] as const).filter((word) => safety.startsWith(word));
+  const loop = recovers[oneLeadsAgainAndAgain().name] === "violated" ? "loops" : "returns";
+  const lower =
+    recovery === "recovers" || recovery === "undecided" ? [] : ([recovery === "loops" ? loop : recovery] as const);
+  return upper.length + lower.length === 0 ? ["example"] : [...upper, ...lower];
 }
 
 /** Opens a run of the map at its start. */
@@ -66,7 +68,7 @@ function endCell({ game, places }: Run, showing: Showing): NonNullable<Tour["end
       return bad(
         "A refused leader never steps down.",
         `${capital(names.whole(old.process))} stays the leader in ${word} ${old.leadership.epoch}, although a process has led in ${word} ${highest}.`,
-        `A store refuses every ${word} below the highest one that it has seen. That helps only if the refused leader gives way. Here it never does, so the map says two, not fenced.`,
+        `A store refuses every ${word} below the highest one that it has seen. So this leader cannot write, and it never gives way.`,
       );
     }
     case "fenced":

@@ -113,7 +113,7 @@ function expectCell(cell: MapCell, showing: Showing, given: Recorded): void {
   const checks: Readonly<Record<Showing, () => void>> = {
     two: () => {
       expect(isViolated(run, epochsTellLeadersApart().name)).toBe(true);
-      expect(`two ${states.length - 1}`).toBe(cell.mark);
+      expect(states.length - 1).toBe(pinnedRecoveries[`${cell.row}, ${cell.crisis}`]!.stepsToTwo);
     },
     refused: () => {
       const loop = expectLoop(run, tour!.loopFrom);

@@ -13,10 +13,10 @@ interface GuideProps {
 
 const marks: Readonly<Record<Survival, readonly [sign: string, mood: string]>> = {
   "one leads": ["✓", "good"],
-  electing: ["…", "warn"],
+  electing: ["\u00a0", "warn"],
   "no majority": ["✗", "bad"],
   "no leader": ["✗", "bad"],
-  "two lead": ["!", "bad"],
+  "two lead": ["✗", "bad"],
 };
 
 export function Guide({ frame: { moment, survivals }, onAct }: GuideProps): JSX.Element {
@@ -31,7 +31,7 @@ export function Guide({ frame: { moment, survivals }, onAct }: GuideProps): JSX.
       <ol class="survivals">
         {counts.map((count) => {
           const survival = survivals[count];
-          const [sign, mood] = survival === undefined ? ["?", ""] : marks[survival];
+          const [sign, mood] = survival === undefined ? ["\u00a0", ""] : marks[survival];
           return (
             <li key={count} class={mood} aria-current={count === stopped ? "step" : undefined}>
               <span>{counted(count, "crash", "crashes")}</span>

@@ -57,7 +57,7 @@ export function LongRun({ run, isPaused, onShow, isOpenAtFirst = false }: LongRu
                 {!isOpenAtFirst && (
                   <p class="faint">
                     {claim.words}
-                    {sign === "?" && inMatrix(game, claim)}
+                    {text.startsWith("undecided") && inMatrix(game, claim)}
                   </p>
                 )}
               </div>
@@ -93,25 +93,25 @@ interface Outcome {
   readonly text: string;
 }
 
-const looking: Outcome = { sign: "…", mood: "warn", text: "not known yet" };
+const looking: Outcome = { sign: "", mood: "warn", text: "not known yet" };
 
 function outcomeOf(finding: EndlessFinding | undefined): Outcome {
   const { verdict = "undecided", isAlmostSure = false, run } = finding ?? {};
   if (verdict === "holds") {
-    const text = isAlmostSure ? "yes, with probability 1: timers are random" : "yes, whatever happens next";
+    const text = isAlmostSure ? "holds with probability 1: timers are random" : "holds, whatever happens next";
     return { sign: "✓", mood: "good", text };
   }
-  if (verdict === "holds within bounds") return { sign: "✓", mood: "good", text: "yes, within the bounds" };
-  if (verdict === "undecided") return { sign: "?", mood: "warn", text: "not decided from here" };
+  if (verdict === "holds within bounds") return { sign: "✓", mood: "good", text: "holds within bounds" };
+  if (verdict === "undecided") return { sign: "", mood: "warn", text: "undecided from here" };
   const steps = run?.codes.length ?? 0;
   const from = run?.repeatsFrom ?? null;
   const after = (count: number): string => (count === 0 ? "from here on" : `after ${counted(count, "step")}`);
   const text =
     from === null
-      ? `no, it ${steps === 0 ? "is" : "can be"} impossible ${after(steps)}`
+      ? `violated: it ${steps === 0 ? "is" : "can be"} impossible ${after(steps)}`
       : from === steps
-        ? `no, everything can stand still ${after(steps)}`
-        : `no, a loop of ${counted(steps - from, "step")} can go on forever ${after(from)}`;
+        ? `violated: everything can stand still ${after(steps)}`
+        : `violated: a loop of ${counted(steps - from, "step")} can go on forever ${after(from)}`;
   return { sign: "✗", mood: "bad", text };
 }
 

@@ -1,17 +1,11 @@
 /** The crisis matrix as a map. Each cell opens a run that shows its result. */
 import type { JSX } from "preact";
 import type { MapCell } from "../../matrix/map.ts";
-import {
-  describeAmounts,
-  leadersWords,
-  provedWords,
-  type RecoveryWord,
-  recoveryWords,
-  withinBoundsWords,
-} from "../../matrix/words.ts";
+import { describeAmounts } from "../../matrix/words.ts";
+import { explainWords } from "../../output/text/vocabulary.ts";
 import { algorithms, faults } from "../play/game.ts";
 import { listShowings, type Showing } from "../play/tour.ts";
-import { capital, shortTitleOf } from "../play/words.ts";
+import { shortTitleOf } from "../play/words.ts";
 import { OwnRow } from "./own-row.tsx";
 import { families } from "./setting.tsx";
 import { type About, crisisMap } from "./views.ts";
@@ -22,23 +16,19 @@ export function CrisisMap(): JSX.Element {
     return Object.keys(crisisMap).filter((id) => algorithms[id]?.family === family);
   });
   const cells = rows.flatMap((id) => Object.values(crisisMap[id]!).map((cell) => ({ ...cell, row: shortTitleOf(id) })));
-  const listWords = (words: Readonly<Record<string, string>>): readonly JSX.Element[] =>
-    Object.entries(words).map(([word, meaning]) => (
-      <li key={word}>
-        <Word text={word} />
-        {word === "stays" ? meaning.split(";")[0] : meaning}
-      </li>
-    ));
   return (
     <main>
       <div class="intro">
         <h1>Which election survives what?</h1>
         <p class="rule">
-          Three processes, and one fault. Upper line: how many can lead at once? Lower line: does one lead for good
-          afterwards? Click a cell to see a run.
+          Three processes, and one fault. Upper line: how many can lead at once? Lower line: does it recover? Click a
+          cell to see a run.
         </p>
       </div>
       <div class="card">
+        <div class="legend">
+          <Legend marks={cells.flatMap(({ marks }) => marks)} />
+        </div>
         <div class="map">
           <table>
             <thead>
@@ -63,8 +53,8 @@ export function CrisisMap(): JSX.Element {
                     return (
                       <td key={fault} data-fault={cell && name}>
                         {cell !== undefined && (
-                          <a class="tile" href={`#map/${algorithm}/${fault}`} title={describeCell(cell).join("\n")}>
-                            <Word text={cell.mark} /> <Word text={cell.recovery} />
+                          <a class="tile" href={`#map/${algorithm}/${fault}`} title={describeCell(cell)}>
+                            <Word text={cell.marks[0]} /> <Word text={cell.marks[1]} />
                           </a>
                         )}
                       </td>
@@ -75,27 +65,34 @@ export function CrisisMap(): JSX.Element {
             </tbody>
           </table>
         </div>
-        <div class="legend">
-          <ul aria-label="Upper line">{listWords({ ...leadersWords, "one proved": provedWords })}</ul>
-          <ul aria-label="Lower line">{listWords({ ...recoveryWords, "≤": withinBoundsWords })}</ul>
-        </div>
         <p class="faint">{describeAmounts(cells).join(" ")}</p>
       </div>
     </main>
   );
 }
 
-/** The meaning of both lines of a cell. */
-function describeCell({ word, mark, recovery }: MapCell): readonly [string, string] {
-  const [upper, lower] = [leadersWords[word], recoveryWords[recovery.split(" ")[0] as RecoveryWord]];
-  const say = (words: string, text: string): string =>
-    `${capital(words.replace(/; the number.*/, ""))}${text.includes("≤") ? " (within bounds)" : ""}.`;
-  return [say(upper, mark), say(lower, recovery)];
+/** What the words and signs of some cells mean. */
+function Legend({ marks }: { readonly marks: readonly string[] }): JSX.Element {
+  return (
+    <ul aria-label="Legend">
+      {explainWords(marks).map(([word, meaning]) => (
+        <li key={word}>
+          <Word text={word} /> {meaning}
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+function describeCell({ marks }: MapCell): string {
+  return explainWords(marks)
+    .map(([word, meaning]) => `${word}: ${meaning}`)
+    .join("\n");
 }
 
 const offers: Readonly<Record<Showing, string>> = {
   two: "See two leaders",
-  refused: "See two leaders",
+  refused: "See a refused leader",
   fenced: "See two leaders",
   nobody: "See the election",
   example: "See an example",
@@ -106,18 +103,10 @@ const offers: Readonly<Record<Showing, string>> = {
 
 /** What the map says about the run that is shown. */
 export function CellCard({ cell, path, showing }: Extract<About, { view: "map" }>): JSX.Element {
-  const [upper, lower] = describeCell(cell);
   return (
     <section class="card legend" aria-labelledby="cell">
-      <h2 id="cell">The map says</h2>
-      <ul>
-        <li>
-          <Word text={cell.mark} /> {upper}
-        </li>
-        <li>
-          <Word text={cell.recovery} /> {lower}
-        </li>
-      </ul>
+      <h2 id="cell">The map says: {cell.marks.join(", ")}</h2>
+      <Legend marks={cell.marks} />
       {listShowings(cell)
         .filter((other) => other !== showing)
         .map((other) => (

@@ -29,8 +29,8 @@ export function OwnRow(): JSX.Element {
             )}
             {position >= 0 && (problem !== undefined || position === cells.length) && (
               <a class="tile" href={`#own/${fault}/3`} title={problem}>
-                <Word text={problem === undefined ? "checking" : "?"} />{" "}
-                <Word text={problem === undefined ? "…" : "?"} />
+                <Word text={problem === undefined ? "checking" : "undecided"} />{" "}
+                <Word text={problem === undefined ? "…" : "undecided"} />
               </a>
             )}
           </td>

@@ -153,7 +153,7 @@ function ClaimLine({
         : isSafe
           ? `holds, whatever happens next${Object.keys(report.bounds).length > 0 ? " within the bounds" : ""}`
           : "holds now";
-  const sign = isNow ? "✗" : found !== undefined ? "!" : needs === undefined ? "✓" : "–";
+  const sign = isNow ? "✗" : found === undefined && needs === undefined ? "✓" : "";
   return (
     <li>
       <span

@@ -1,18 +1,8 @@
 import type { JSX } from "preact";
-
-/** The colour of each word. */
-const moods: Readonly<Record<string, string>> = {
-  one: "good",
-  stays: "good",
-  fenced: "warn",
-  returns: "warn",
-  loops: "warn",
-  two: "bad",
-  nobody: "bad",
-  stuck: "bad",
-};
+import { rateMark } from "../../matrix/words.ts";
 
 /** A line of a cell, in the colour of its answer. */
 export function Word({ text }: { readonly text: string }): JSX.Element {
-  return <span class={`word ${moods[text.split(" ")[0]!] ?? "open"}`}>{text}</span>;
+  const mood = text === "loops" || /^fenced( proved| ≤)?$/.test(text) ? "warn" : rateMark(text);
+  return <span class={`word ${mood}`}>{text}</span>;
 }

@@ -3,11 +3,11 @@ import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { rows } from "../../../catalogue/index.ts";
 import { registry } from "../../../catalogue/registry.ts";
-import { readPoints } from "../../../matrix/breaking/recorded.ts";
+import { listRuns, readPoints } from "../../../matrix/breaking/recorded.ts";
 import { plainName } from "../../../output/text/words.ts";
 import { recorded } from "../../fixtures/recorder.ts";
 import type { Terminal } from "../../process/terminal.ts";
-import { leadersAnswers, listLines, writeCommand } from "../../report/breaking-points.ts";
+import { writeCommand } from "../../report/breaking-points.ts";
 
 const surroundings = { algorithms: registry, directory: join(import.meta.dirname, "../../fixtures") };
 
@@ -32,7 +32,7 @@ describe("matrix --breaking-points", () => {
     expect(status).toBe(0);
     expect(out).toMatch(/^lost message +one up to 4 lost messages$/m);
     expect(out).toMatch(/^amnesia +two from 1 wiped disk \[2\]$/m);
-    expect(out).toMatch(/^missing link +nobody leads$/m);
+    expect(out).toMatch(/^missing link +not tested$/m);
     expect(out).toMatch(/^duplicated message \+ reordered messages +two \[3\]$/m);
     expect(out).toMatch(/4 processes\nreordered messages +two \[4\]$/m);
     expect(lines[0]).toMatch(/^leader crash \d: \d+ states/);
@@ -59,7 +59,7 @@ describe("matrix --breaking-points", () => {
     async (flag) => {
       const { out, status } = await search(`./endless.ts --nodes 1 ${flag}`);
       expect(status).toBe(0);
-      expect(out).toMatch(/^lost message +nothing found up to 4 lost messages$/m);
+      expect(out).toMatch(/^lost message +undecided up to 4 lost messages$/m);
       expect(out).not.toContain("holds");
     },
   );
@@ -71,7 +71,7 @@ describe("matrix --breaking-points", () => {
     const { out, status } = await search("lelann", { interruptible: (work) => work(signal) });
     expect(status).toBe(3);
     expect(out).toMatch(/^leader crash +one up to 3 crashes$/m);
-    expect(out).not.toMatch(/late messages|nothing found|pair/i);
+    expect(out).not.toMatch(/late messages|undecided|pair/i);
     expect(out).toContain("Interrupted");
   });
 
@@ -90,20 +90,17 @@ describe("matrix --breaking-points", () => {
   });
 });
 
-/** `INTERREGNUM_COMMANDS=all` runs every command, which takes several minutes. */
-const isAll = process.env["INTERREGNUM_COMMANDS"] === "all";
+/** `runs.test.ts` replays every recorded counterexample. Their commands search for them again, which takes longer. */
+test.each(rows)("a recorded command of $id shows its violation", { tags: "long" }, async (row) => {
+  const quick = listRuns(readPoints()[row.id]!).filter(({ states }) => states < 100_000);
+  for (const run of quick.length === 0 ? [] : fc.sample(fc.constantFrom(...quick), 1)) {
+    await expectViolation(writeCommand(row, run));
+  }
+});
 
-test.each(rows.filter(({ id }) => id in readPoints()))(
-  "the recorded commands of $id show their violations",
-  { tags: "long" },
-  async (row) => {
-    const runs = Object.values(listLines(readPoints()[row.id]!, leadersAnswers)).flatMap((lines) =>
-      lines.flatMap((line) => line.runs),
-    );
-    const quick = runs.filter(({ states }) => isAll || states < 100_000);
-    const commands = [...new Set(quick.map((run) => writeCommand(row, run)))];
-    const size = isAll ? commands.length : Math.min(commands.length, 5);
-    const [sample] = fc.sample(fc.subarray(commands, { minLength: size, maxLength: size }), 1);
-    for (const command of sample!) await expectViolation(command);
-  },
+test.each([
+  "record-lease --late-ticks 11 --max-states 1000 --claim at-most-one-leads",
+  "omni-paxos --late-ticks 5 --losses 1 --max-states 1000 --claim at-most-one-leads",
+])("check %s counts a known run that its search does not reach", (args) =>
+  expectViolation(`npx interregnum check ${args}`),
 );

@@ -23,12 +23,14 @@ import { compileFaster, memoryTaken } from "../../process/memory.ts";
 import { watched } from "../../process/progress.ts";
 import type { ExitStatus } from "../../process/stage.ts";
 import type { Terminal } from "../../process/terminal.ts";
+import { legendOf } from "../../report/answers.ts";
 import {
+  answerLeaders,
+  answersForJson,
   claimAnswers,
+  describeLimits,
   describeOthers,
-  explainWords,
   type Line,
-  leadersAnswers,
   listLines,
   writeCommand,
 } from "../../report/breaking-points.ts";
@@ -44,8 +46,8 @@ type Given = Parameters<typeof protocolFrom>[1] & Readonly<Record<(typeof refuse
 
 /** The breaking points of a row for one question. */
 interface Table {
-  /** Any entry of the row. */
-  readonly entry: Entry;
+  /** The entries of the row. */
+  readonly entries: readonly Entry[];
   /** The claim of a user's protocol; `null` for the question how many can lead. */
   readonly claim: string | null;
   readonly points: BreakingPoints;
@@ -94,7 +96,7 @@ export async function showBreakingPoints(
         if (signal.aborted) return false;
         const guarantees = claim === null ? plan.guarantees : [() => [[claim]]];
         const points = await searchWithProgress({ ...plan, setting: { ...plan.setting, model }, guarantees }, terminal);
-        tables.push({ entry: ofRow[0]!, claim: claim?.name ?? null, points });
+        tables.push({ entries: ofRow, claim: claim?.name ?? null, points });
       }
     }
     return !signal.aborted;
@@ -131,20 +133,27 @@ function searchWithProgress(search: Search, terminal: Terminal): Promise<Breakin
   return watched(findBreakingPoints({ ...search, onSearch }), { ...terminal, progress: named }, { patience: 0 });
 }
 
-function toJson({ entry, claim, points }: Table): unknown {
-  const lines = listLines(points, claim === null ? leadersAnswers : claimAnswers);
-  const addWords = (all: readonly object[], words: readonly Line[]): unknown =>
+function linesOf({ entries, claim, points }: Table): ReturnType<typeof listLines> {
+  return listLines(points, claim === null ? answerLeaders(entries) : claimAnswers);
+}
+
+function toJson(table: Table): unknown {
+  const { entries, claim, points } = table;
+  const entry = entries[0]!;
+  const [lines, shown] = [listLines(points, answersForJson[claim === null ? "leaders" : "claim"]), linesOf(table)];
+  const addWords = (all: readonly object[], key: keyof BreakingPoints): unknown =>
     all.map((one, i) => ({
       ...one,
-      answer: words[i]!.answer,
-      commands: words[i]!.runs.map((run) => writeCommand(entry, run)),
+      answer: lines[key][i]!.answer,
+      text: shown[key][i]!.answer,
+      commands: lines[key][i]!.runs.map((run) => writeCommand(entry, run)),
     }));
   const { faults, pairs, oneMoreProcess } = points;
   return {
     ...{ row: entry.row, nodes: entry.scenario.nodes, parameters: entry.parameters ?? null, claim },
-    faults: addWords(faults, lines.faults),
-    pairs: { ...pairs, found: addWords(pairs.found, lines.pairs) },
-    oneMoreProcess: { ...oneMoreProcess, found: addWords(oneMoreProcess.found, lines.oneMoreProcess) },
+    faults: addWords(faults, "faults"),
+    pairs: { ...pairs, found: addWords(pairs.found, "pairs") },
+    oneMoreProcess: { ...oneMoreProcess, found: addWords(oneMoreProcess.found, "oneMoreProcess") },
   };
 }
 
@@ -160,16 +169,18 @@ function writeText(
     return commands.indexOf(command) + 1 || commands.push(command);
   };
   const body = tables.flatMap((table) => [
-    ...writeTable(table, (run) => cite(table.entry, run), isFinished, terminal),
+    ...writeTable(table, (run) => cite(table.entries[0]!, run), isFinished, terminal),
     "",
   ]);
-  const words = explainWords(body.join(" ").replaceAll(/\s+/g, " "), maxStates);
-  const isLimited = words.some(([word]) => word === "nothing found");
+  const answers = tables.flatMap((table) =>
+    Object.values(linesOf(table)).flatMap((all) => all.map((one) => one.answer)),
+  );
+  const isLimited = /undecided| or /.test(body.join(" "));
   return [
     ...body,
-    ...words.flatMap(([word, meaning]) => hanging(`  ${padded(word, 15)}`, meaning, width)),
+    ...legendOf(answers, terminal),
     ...wrapped(
-      `An amount is the most that a run may have, for all processes together.${isLimited ? " To explore more, raise --max-states." : ""}`,
+      `An amount is the most that a run may have, for all processes together. Below “from”, all amounts were explored completely.${isLimited ? ` ${describeLimits(maxStates)} To explore more, raise --max-states.` : ""}`,
       width,
     ),
     ...(commands.length === 0 ? [] : ["", ...commands.map((command, i) => `[${i + 1}] ${command}`)]),
@@ -179,12 +190,13 @@ function writeText(
 
 /** @param cite - returns the number of the command that shows a run */
 function writeTable(
-  { entry, claim, points }: Table,
+  table: Table,
   cite: (run: Run) => number,
   isFinished: boolean,
   { width, paint }: Terminal,
 ): readonly string[] {
-  const lines = listLines(points, claim === null ? leadersAnswers : claimAnswers);
+  const { entries, claim, points } = table;
+  const [entry, lines] = [entries[0]!, linesOf(table)];
   const { nodes } = entry.scenario;
   const writePart = (title: string, all: readonly Line[], rest: string): readonly string[] => {
     const indent = Math.max(0, ...all.map(({ name }) => columns(name))) + 2;
@@ -203,10 +215,10 @@ function writeTable(
     if (!isFinished && lines[key].length === 0) return [];
     return ["", ...writePart(title, lines[key], describeOthers(points[key], what))];
   };
-  const question = claim === null ? "how many can lead at the same time?" : `does “${claim}” hold?`;
+  const question = claim === null ? "how many can lead at once?" : `does “${claim}” hold?`;
   return [
     ...writePart(`${entry.row}, ${counted(nodes, "process", "processes")}: ${question}`, lines.faults, ""),
-    ...writeCombinations("pairs", "Pairs of faults that are worse than each alone", "pair"),
+    ...writeCombinations("pairs", "Pairs of faults that are worse than what was found for each alone", "pair"),
     ...writeCombinations("oneMoreProcess", `Faults that are worse with ${nodes + 1} processes`, "fault"),
   ];
 }

@@ -9,7 +9,7 @@ import { hasRequests } from "../../../checker/decide/inputs.ts";
 import { judge } from "../../../checker/index.ts";
 import { asExplored } from "../../../matrix/answer.ts";
 import { electsSomebody, entriesFor } from "../../../matrix/any-protocol.ts";
-import { type CellResult, leadersOf, shownOf } from "../../../matrix/cell-result.ts";
+import { type CellResult, hasRecovery, recoveryOf, safetyOf, shownOf } from "../../../matrix/cell-result.ts";
 import type { Question } from "../../../matrix/findings.ts";
 import { hanging, layOutTable, wrapped } from "../../../output/text/layout.ts";
 import { counted, grouped, listed, plainName, printable } from "../../../output/text/words.ts";
@@ -18,14 +18,14 @@ import { type everyCrisisOptions, findGiven, readAs, readProtocol } from "../../
 import type { Given } from "../../options/options.ts";
 import { type Subject, subjectOf } from "../../options/subject.ts";
 import type { Terminal } from "../../process/terminal.ts";
+import { plainly } from "../../process/terminal.ts";
 import { amountsLegend } from "../../report/amounts.ts";
-import { leadersLegend, recoveryLegend } from "../../report/answers.ts";
-import { checkCommand, recoveryCommand } from "../../report/check-command.ts";
-import { cellOf, commandOf } from "../../report/found.ts";
+import { describeTicks, legendOf, marksOf, paintMark } from "../../report/answers.ts";
+import { checkCommand } from "../../report/check-command.ts";
+import { breachCommandOf, commandOf } from "../../report/found.ts";
 import { growthInWords } from "../../report/growth.ts";
 import { describeRowLeftOut } from "../../report/left-out.ts";
 import { claimsMark, howToClaim, unclaimedViolationsIn } from "../../report/own-claims.ts";
-import { explainProved } from "../../report/proved.ts";
 import { entriesOfTheMatrix } from "./matrix-runs.ts";
 
 /** The options that say how the protocol is explored. */
@@ -82,8 +82,12 @@ interface Column {
 
 /** The columns for leaders, recovery and the protocol's own claims. Columns without content are left out. */
 function columnsFor(all: readonly CellResult[], paint: Terminal["paint"]): readonly Column[] {
-  const leaders: Column = { title: "leaders", cell: (found) => cellOf(found, paint)[0] };
-  const recovery: Column = { title: "after the last fault", cell: (found) => cellOf(found, paint)[1] };
+  const leaders: Column = { title: "leaders", cell: (found) => paintMark(marksOf(found)[0], paint) };
+  const recovery: Column = { title: "recovery", cell: (found) => paintMark(marksOf(found)[1], paint) };
+  const ticks: Column = {
+    title: "in ticks",
+    cell: (found) => (marksOf(found)[1].startsWith("recovers") ? describeTicks(found.recovery!) : ""),
+  };
   const claims: Column = {
     title: "its claims",
     cell: ({ own }) => (own === undefined ? "" : claimsMark(own, paint)),
@@ -91,9 +95,7 @@ function columnsFor(all: readonly CellResult[], paint: Terminal["paint"]): reado
   const proved: Column = { title: "proved", cell: ({ entry }) => findProvedClaim(entry) ?? "" };
   return [
     ...(isLeaderless(all) ? [] : [leaders]),
-    ...(all.some((found) => found.recovery !== undefined) ? [recovery] : []),
-    ...(all.some((found) => proved.cell(found) !== "") ? [proved] : []),
-    ...(all.some(({ own }) => own !== undefined) ? [claims] : []),
+    ...[recovery, ticks, proved, claims].filter(({ cell }) => all.some((found) => cell(found) !== "")),
   ];
 }
 
@@ -150,7 +152,12 @@ function describeLeftOut(all: readonly CellResult[]): readonly string[] {
 
 function legendLines(all: readonly CellResult[], terminal: Terminal): readonly string[] {
   const recoveries = all.flatMap(({ recovery }) => recovery ?? []);
-  const leaders = isLeaderless(all) ? [] : all.map(leadersOf);
+  const marks = all.flatMap((found) => [
+    ...(isLeaderless(all) ? [] : marksOf(found)),
+    findProvedClaim(found.entry) === undefined ? "" : "proved",
+    // The names of claims are no verdicts.
+    found.own === undefined ? "" : claimsMark(found.own, plainly).replace(/^(✗|holds).*?( ≤)?$/, "$2"),
+  ]);
   const parts = all.flatMap(({ exploration, recovery, own }) => [exploration, recovery?.exploration, own]);
   const explorations = parts.filter((one) => one !== undefined);
   const limited = explorations.find(({ stopped }) => stopped === "states");
@@ -159,22 +166,15 @@ function legendLines(all: readonly CellResult[], terminal: Terminal): readonly s
   const unclaimed = all.flatMap(({ own }) => (own === undefined ? [] : unclaimedViolationsIn(own)));
   const names = listed([...new Set(unclaimed.map(({ claim }) => `“${printable(claim)}”`))]);
   const legend = [
-    ...new Set([
-      ...leadersLegend(leaders, terminal),
-      ...recoveryLegend(recoveries, terminal),
-      ...explainProved(
-        all.map(({ entry }) => entry),
-        width,
-      ),
-      ...amountsLegend(
-        all.map(({ entry }) => entry),
-        recoveries.map(({ entry }) => entry),
-        terminal,
-      ),
-    ]),
+    ...legendOf(marks, terminal),
+    ...amountsLegend(
+      all.map(({ entry }) => entry),
+      recoveries.map(({ entry }) => entry),
+      terminal,
+    ),
     ...(unclaimed.length === 0
       ? []
-      : hanging("  ", `Violated, not claimed here: ${names}. ${howToClaim(unclaimed)}`, width)),
+      : hanging("  ", `Violated outside the premises: ${names}. ${howToClaim(unclaimed)}`, width)),
     ...(limited === undefined || growth !== undefined
       ? []
       : hanging(
@@ -191,13 +191,17 @@ function legendLines(all: readonly CellResult[], terminal: Terminal): readonly s
 
 /** Commands that show the shortest traces to two leaders and to violated claims, and a run without a lasting leader. */
 function commandLines(all: readonly CellResult[]): readonly string[] {
-  const twos = all.filter((found) => leadersOf(found).leaders === "two");
-  const stepsOf = (found: CellResult): number => shownOf(found, leadersOf(found).because!).verdict.steps ?? 0;
+  const twos = all.filter((found) => safetyOf(found).word === "two");
+  const stepsOf = (found: CellResult): number => shownOf(found, safetyOf(found).because!).verdict.steps ?? 0;
   const [two] = twos.toSorted((a, b) => stepsOf(a) - stepsOf(b));
-  const lost = all.find(({ recovery }) => recovery?.stays === "not always")?.recovery;
+  const explored = all.filter(hasRecovery);
+  const breaches = [true, false].flatMap((isRefused) => {
+    const some = explored.filter((found) => (recoveryOf(found).word === "refused") === isRefused);
+    return some.flatMap((found) => breachCommandOf(found) ?? []).slice(0, 1);
+  });
   const commands = [
-    ...(two === undefined ? [] : [commandOf(two, leadersOf(two).because!)]),
-    ...(lost === undefined ? [] : [recoveryCommand(lost.entry)]),
+    ...(two === undefined ? [] : [commandOf(two, safetyOf(two).because!)]),
+    ...breaches,
     ...ownCommands(all),
   ];
   return commands.length === 0 ? [] : ["", "Next, see a counterexample:", ...new Set(commands)];

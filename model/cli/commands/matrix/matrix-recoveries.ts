@@ -3,14 +3,16 @@
 import { type Entry, rows } from "../../../catalogue/index.ts";
 import type { RecoveryEvidence } from "../../../catalogue/recoveries.ts";
 import { type Answer, recoveryEvidenceIn } from "../../../matrix/answer.ts";
+import { type RecoveryResult, recoveryOf } from "../../../matrix/cell-result.ts";
+import { markRecovery } from "../../../matrix/words.ts";
 import { hanging, wrapped } from "../../../output/text/layout.ts";
-import { grouped, short } from "../../../output/text/words.ts";
+import { grouped } from "../../../output/text/words.ts";
 import { traceLines } from "../../../output/trace/lines.ts";
 import { breachInWords, fairnessInWords } from "../../options/fairness.ts";
 import type { Terminal } from "../../process/terminal.ts";
 import { amountsLegend } from "../../report/amounts.ts";
-import { recoveryLegend, recoveryMark } from "../../report/answers.ts";
-import { recoveryCommand } from "../../report/check-command.ts";
+import { describeTicks, legendOf, paintMark } from "../../report/answers.ts";
+import { breachCommandOf } from "../../report/found.ts";
 import { grid } from "../../report/grid.ts";
 import type { Sweep } from "../../sweep/sweep.ts";
 import { entriesOfTheMatrix, sweepOf } from "./matrix-runs.ts";
@@ -27,20 +29,24 @@ export function recoveries(
   isMerged: boolean,
 ): Sweep<Answer> {
   return sweepOf({ safety: false, recovery: true }, (gathered, seconds) => {
-    const all = gathered.flatMap(({ entry, answer }) => recoveryEvidenceIn(answer, entry) ?? []);
+    const all = gathered.flatMap(({ entry, answer }) => {
+      const recovery = recoveryEvidenceIn(answer, entry);
+      return recovery === undefined ? [] : { recovery, trial: answer.trial };
+    });
     terminal.out(json ? JSON.stringify(asJson(all, seconds), null, 2) : asText(all, { seconds, trace }, terminal));
-    const isInterrupted = all.some(({ exploration }) => exploration.stopped === "interrupted");
+    const isInterrupted = all.some(({ recovery }) => recovery.exploration.stopped === "interrupted");
     return isInterrupted || (!isMerged && all.length < entriesOfTheMatrix.length) ? 3 : 0;
   });
 }
 
-function asJson(all: readonly RecoveryEvidence[], seconds: number): unknown {
-  const cell = (evidence: RecoveryEvidence): unknown => ({
-    crisis: evidence.entry.crisis,
-    ...recoveryAsJson(evidence),
+function asJson(all: readonly RecoveryResult[], seconds: number): unknown {
+  const cell = (found: RecoveryResult): unknown => ({
+    crisis: found.recovery.entry.crisis,
+    answers: { recovery: recoveryOf(found) },
+    ...recoveryAsJson(found.recovery),
   });
   const found = rows.map(({ id, algorithm, title }) => {
-    return { id, algorithm, title, cells: all.filter(({ entry }) => entry.row === id).map(cell) };
+    return { id, algorithm, title, cells: all.filter(({ recovery }) => recovery.entry.row === id).map(cell) };
   });
   return { rows: found, seconds };
 }
@@ -52,23 +58,25 @@ export function recoveryAsJson({ recovery, stays, exploration }: RecoveryEvidenc
 }
 
 function asText(
-  all: readonly RecoveryEvidence[],
+  results: readonly RecoveryResult[],
   { seconds, trace }: { readonly seconds: number; readonly trace: boolean },
   terminal: Terminal,
 ): string {
   const { width, paint } = terminal;
+  const all = results.map(({ recovery }) => recovery);
+  const marks = results.map((found) => markRecovery(recoveryOf(found)));
   const states = all.reduce((sum, { exploration }) => sum + exploration.states, 0);
   const cell = (row: string, crisis: string): readonly [string, string] => {
-    const evidence = all.find(({ entry }) => entry.row === row && entry.crisis === crisis);
-    if (evidence === undefined) return [paint("yellow", "–"), ""];
-    return [recoveryMark(evidence, paint), short(evidence.exploration.states)];
+    const i = all.findIndex(({ entry }) => entry.row === row && entry.crisis === crisis);
+    const mark = marks[i] ?? "undecided";
+    return [paintMark(mark, paint), mark.startsWith("recovers") ? describeTicks(all[i]!) : ""];
   };
   return [
-    ...wrapped("3 processes under every fault. Does one lead for good after the last fault?", width),
+    ...wrapped("3 processes under every fault. Does it recover? Below: in how many ticks after the last fault?", width),
     "",
     ...grid(cell, terminal),
     "",
-    ...recoveryLegend(all, terminal),
+    ...legendOf(marks, terminal),
     ...amountsLegend(
       [],
       all.map(({ entry }) => entry),
@@ -77,19 +85,19 @@ function asText(
     "",
     ...premises(all, width),
     "",
-    ...recoveryBreaches(all, terminal),
+    ...recoveryBreaches(results, terminal),
     ...(trace ? [...all.flatMap((evidence) => breachLines(evidence, terminal)), ""] : []),
     ...wrapped(`${grouped(states)} states in ${seconds.toFixed(1)} s of processor time.`, width),
   ].join("\n");
 }
 
 /** The commands that show runs without recovery, one for each that was found. */
-export function recoveryBreaches(all: readonly RecoveryEvidence[], { width, paint }: Terminal): readonly string[] {
-  const breaches = all.filter(({ stays }) => stays === "not always");
-  if (breaches.length === 0) return [];
+export function recoveryBreaches(all: readonly RecoveryResult[], { width, paint }: Terminal): readonly string[] {
+  const commands = all.flatMap((found) => breachCommandOf(found) ?? []);
+  if (commands.length === 0) return [];
   return [
-    ...wrapped(paint("bold", "No leader stays, and the commands that show how"), width),
-    ...breaches.map(({ entry }) => `    ${recoveryCommand(entry)}`),
+    ...wrapped(paint("bold", "No recovery, and the commands that show how"), width),
+    ...commands.map((command) => `    ${command}`),
     "",
   ];
 }

@@ -2,23 +2,35 @@
 
 import { crises, slowNetwork } from "../../../../spec/crisis.ts";
 import type { Entry } from "../../../catalogue/index.ts";
-import { type CellResult, foundIn } from "../../../matrix/cell-result.ts";
-import { enlargeEntry } from "../../../matrix/more-processes.ts";
-import { countTicks, tickWords } from "../../../matrix/words.ts";
+import { findProvedClaim } from "../../../catalogue/proved.ts";
+import { type CellResult, foundIn, safetyOf } from "../../../matrix/cell-result.ts";
+import { rateMark } from "../../../matrix/words.ts";
 import { padded, wrapped } from "../../../output/text/layout.ts";
-import type { Terminal } from "../../process/terminal.ts";
-import { cellOf } from "../../report/found.ts";
+import { listed } from "../../../output/text/words.ts";
+import type { Paint, Terminal } from "../../process/terminal.ts";
+import { marksOf, paintMark } from "../../report/answers.ts";
 import { entriesOfTheMatrix, type Gathered, gathered } from "./matrix-runs.ts";
 
-/** The rows of the matrix that are shown as columns, each with its name and its width. */
+/** The rows of the matrix that are shown as columns, with their widths in the left and in the right half. */
 const shown = [
-  { row: "token-ring", name: "token ring", width: 16 },
-  { row: "bully", name: "Bully", width: 14 },
-  { row: "raft", name: "Raft", width: 16 },
-  { row: "paxos", name: "Paxos", width: 14 },
+  { row: "token-ring", name: "ring", widths: [8, 6] },
+  { row: "bully", name: "Bully", widths: [7, 6] },
+  { row: "raft", name: "Raft", widths: [7, 6] },
+  { row: "paxos", name: "Paxos", widths: [10, 6] },
 ] as const;
 
-const labelWidth = 20;
+const labelWidth = 21;
+
+/** Without the right half, there is room for every answer. */
+const wideCell = 15;
+
+/** The faults whose names alone say too little. */
+const labels: Readonly<Record<string, string>> = {
+  calm: "calm: no fault",
+  amnesia: "amnesia: disk wiped",
+  "torn step": "torn step: half sent",
+  "lost write": "lost write to disk",
+};
 
 /** The entries of each line. A slow network comes last, since its answers depend on the crises that it includes. */
 const lines: readonly (readonly Entry[])[] = [...crises.filter((crisis) => crisis !== slowNetwork), slowNetwork].map(
@@ -26,11 +38,11 @@ const lines: readonly (readonly Entry[])[] = [...crises.filter((crisis) => crisi
 );
 
 /** Short, so that everything fits on one screen with the prompt. */
-const legend =
-  "fenced: two for a while, but a store that compares epochs refuses one. two N: epochs do not help (N steps). returns: no leader stays. loops: elections can fail forever. stuck: never one again. ≤ within bounds, ? undecided.";
-
-const legendForMore =
-  "fenced: two for a while, but a store that compares epochs refuses one. fenced ?: two can lead; undecided whether epochs always help. two N: epochs do not help (N steps; there may be fewer). ≤ within bounds, ? undecided.";
+const legend = [
+  "fenced: two may lead, but writes are safe if the store refuses older epochs.",
+  "two: writes are not safe. ( ): luck; the algorithm is not made for this fault.",
+  "loops: elections can go on forever. stuck: never exactly one leader again.",
+];
 
 const next = "More: npx interregnum --all | matrix ./my-protocol.ts | check bully | --help";
 
@@ -51,16 +63,15 @@ export async function shortMatrix(
     terminal.progress?.(null);
     terminal.out(text.join("\n"));
   };
-  const head = joinCells(
-    "",
-    shown.map(({ name }) => name),
-  );
+  const isWide = nodes !== undefined;
+  const names = shown.map(({ name }) => name);
+  const half = labelWidth + shown.reduce((sum, { widths }) => sum + widths[0], 0);
+  const questions =
+    padded(`${" ".repeat(labelWidth)}How many can lead at once?`, half) + (isWide ? "" : "Does it recover?");
   tell([
-    ...wrapped(
-      `${nodes ?? 3} processes, one fault: how many can lead at once?${nodes ? "" : " After /: no sure recovery."}`,
-      width,
-    ),
-    paint("bold", head),
+    ...wrapped(`A token ring, Bully, Raft and Paxos, with ${nodes ?? 3} processes and one fault at a time:`, width),
+    paint("bold", questions.trimEnd()),
+    paint("bold", joinCells("", isWide ? [names] : [names, names])),
   ]);
   const onFound = (one: Gathered): void => {
     sofar.push(one);
@@ -75,12 +86,8 @@ export async function shortMatrix(
   const question = { safety: true, recovery: true, isBrief: true, isTimed: false, ...(nodes && { nodes }) };
   const all = foundIn(await gathered({ ...question, entries, onFound }, terminal));
   const end = printed < lines.length ? [`Interrupted after ${printed} of ${lines.length} faults.`] : [];
-  tell([
-    ...end,
-    ...[describeTicks(nodes), ...(nodes ? [legendForMore, suggestCheck(nodes)] : [legend, next])].flatMap((text) =>
-      wrapped(text, width),
-    ),
-  ]);
+  const notes = [...legend.slice(0, isWide ? 2 : 3), `≤: within bounds.${describeProved(all)}`];
+  tell([...end, ...[...notes, isWide ? suggestCheck(nodes) : next].flatMap((text) => wrapped(text, width))]);
   return { all, count: entries.length };
 }
 
@@ -88,28 +95,31 @@ function suggestCheck(nodes: number): string {
   return `To see a run: npx interregnum check raft --nodes ${nodes} --crisis partition --claim at-most-one-leads`;
 }
 
-/** How long the faults last that are measured in ticks, for each column. */
-function describeTicks(nodes: number | undefined): string {
-  const timed = lines
-    .filter(([first]) => first!.crisis! in tickWords)
-    .map((line) => line.map((entry) => (nodes === undefined ? entry : enlargeEntry(entry, nodes))));
-  const parts = timed.map((line) => {
-    return `${line[0]!.crisis!.split(" ")[0]} ${line.map(({ scenario }) => countTicks(scenario)).join("/")}`;
+/** The columns whose safe writes are proved in every cell that is not luck, as a sentence. */
+function describeProved(all: readonly CellResult[]): string {
+  const proved = shown.filter(({ row }) => {
+    const cells = all.filter((found) => found.entry.row === row && safetyOf(found).word !== "two");
+    return cells.length > 0 && cells.every((one) => safetyOf(one).isLuck || findProvedClaim(one.entry) !== undefined);
   });
-  return `Most ticks, by column: ${parts.join(", ")}.`;
+  return proved.length === 0
+    ? ""
+    : ` Safe writes without ( ) are proved for ${listed(proved.map(({ name }) => name))}.`;
 }
 
-/** A line of the matrix. It shows the recovery only if a leader does not always stay, or if this is undecided. */
-function lineOf(line: readonly CellResult[], paint: Terminal["paint"]): string {
-  const cells = line.map((one) => {
-    const [leaders, recovery] = cellOf(one, paint);
-    return one.recovery === undefined || recovery.includes("stays")
-      ? leaders
-      : `${leaders}/${recovery.replace(" ≤", "")}`;
-  });
-  return joinCells(line[0]!.entry.crisis!, cells);
+/** A line of the matrix. The legend says what is proved, and a sign stands for *recovers*: there is no room for more. */
+function lineOf(line: readonly CellResult[], paint: Paint): string {
+  const marks = line.map(marksOf);
+  const left = marks.map(([mark]) => paintMark(mark.replace(" proved", ""), paint));
+  const right = marks.map(([, mark]) =>
+    rateMark(mark) === "good" ? paint("green", mark.replace("recovers", "✓")) : paintMark(mark, paint),
+  );
+  const crisis = line[0]!.entry.crisis!;
+  return joinCells(labels[crisis] ?? crisis, line[0]!.recovery === undefined ? [left] : [left, right]);
 }
 
-function joinCells(label: string, cells: readonly string[]): string {
-  return (padded(label, labelWidth) + cells.map((cell, i) => padded(`${cell}  `, shown[i]!.width)).join("")).trimEnd();
+function joinCells(label: string, halves: readonly (readonly string[])[]): string {
+  const cells = halves.flatMap((half, side) =>
+    half.map((cell, i) => padded(`${cell} `, halves.length === 1 ? wideCell : shown[i]!.widths[side]!)),
+  );
+  return (padded(label, labelWidth) + cells.join("")).trimEnd();
 }

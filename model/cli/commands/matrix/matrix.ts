@@ -6,9 +6,16 @@ import { isFinished } from "../../../checker/decide/judge.ts";
 import { type Decision, InputError, judge, type Verdict } from "../../../checker/index.ts";
 import { usualMostStates } from "../../../matrix/breaking/search.ts";
 import { isOnePass } from "../../../matrix/brief.ts";
-import { type CellResult, foundIn, leadersOf, shownOf } from "../../../matrix/cell-result.ts";
+import {
+  type CellResult,
+  foundIn,
+  hasRecovery,
+  leadersOf,
+  recoveryOf,
+  safetyOf,
+  shownOf,
+} from "../../../matrix/cell-result.ts";
 import { mostProcesses } from "../../../matrix/more-processes.ts";
-import { nameLeaders } from "../../../matrix/words.ts";
 import { hanging, wrapped } from "../../../output/text/layout.ts";
 import { counted, grouped } from "../../../output/text/words.ts";
 import { traceLines } from "../../../output/trace/lines.ts";
@@ -19,8 +26,8 @@ import type { Subject } from "../../options/subject.ts";
 import type { ExitStatus } from "../../process/stage.ts";
 import type { Terminal } from "../../process/terminal.ts";
 import { amountsLegend } from "../../report/amounts.ts";
-import { leadersLegend, recoveryLegend } from "../../report/answers.ts";
-import { cellOf, commandOf } from "../../report/found.ts";
+import { legendOf, marksOf, paintMark } from "../../report/answers.ts";
+import { commandOf } from "../../report/found.ts";
 import { grid, gridWidth } from "../../report/grid.ts";
 import { listProved } from "../../report/proved.ts";
 import { sweepOptions, swept } from "../../sweep/sweep.ts";
@@ -78,7 +85,7 @@ export const matrix: Command = {
   summary: "Show which faults each algorithm survives (the default command)",
   usage: "[matrix] [algorithm | ./file.ts] [options]",
   description: [
-    "Explores algorithms under every crisis, a named set of faults, and answers two questions. How many processes can lead at the same time? Does one process lead for good after the last fault?",
+    "Explores algorithms under every crisis, a named set of faults, and answers two questions. How many processes can lead at once? Does it recover: does one process lead for good after the last fault, in an epoch that a store accepts?",
     "Without an argument, it explores the four best-known algorithms; with --all, every algorithm. Below the matrix there are commands that show the counterexamples.",
     "A result within bounds counts only if a leader can be replaced after the fault within them, and if searches beyond them find nothing worse. For your own protocol the bounds rise until that is so, or the answer is undecided.",
     "As text, it decides only these two questions. With --json or --trace it decides every claim of every algorithm, which takes about twice as long.",
@@ -151,11 +158,11 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
     const { all, count } = await shortMatrix(terminal, hasMore ? nodes : undefined);
     if (!hasMore) return statusOf(all, count);
     const isOpen = (found: CellResult): boolean =>
-      nameLeaders(leadersOf(found)) === "?" || found.exploration.stopped === "interrupted";
+      ["undecided", "one or fenced"].includes(safetyOf(found).word) || found.exploration.stopped === "interrupted";
     return all.length < count || all.some(isOpen) ? 3 : 0;
   }
   const isBrief = !(given.json || given.trace);
-  const question = { safety: true, recovery: !given.safe, isBrief };
+  const question = { safety: true, recovery: !given.safe, isBrief, isTimed: given.json };
   const sweep = sweepOf(question, (gathered, seconds) => {
     const all = foundIn(gathered);
     terminal.out(
@@ -231,6 +238,7 @@ function asJson(all: readonly CellResult[], seconds: number, shown: readonly Jso
       verdict: verdict.verdict === "holds within bounds" && evidence.trial?.isUnearned ? "undecided" : verdict.verdict,
       ...leadersOf(evidence),
       proved: findProvedClaim(entry),
+      answers: { safety: safetyOf(evidence), ...(hasRecovery(evidence) && { recovery: recoveryOf(evidence) }) },
       ...{ states, transitions, depth, cut, exhaustive, stopped, scenario },
       ...(verdict.trace === undefined
         ? {}
@@ -265,22 +273,18 @@ function asText(
     return isOnce ? exploration : [exploration, recovery.exploration];
   });
   const states = explored.reduce((sum, exploration) => sum + exploration.states, 0);
+  const marks = new Map(all.map((found) => [found.entry.id, marksOf(found)]));
   const asWide: Terminal = { ...terminal, width };
-  const how = recoveries.length > 0 ? "Below: does one lead for good after the last fault?" : "";
+  const how = recoveries.length > 0 ? "Below: does it recover?" : "";
   return [
-    ...wrapped(`3 processes under every fault. How many can lead at the same time? ${how}`.trimEnd(), width),
+    ...wrapped(`3 processes under every fault. How many can lead at once? ${how}`.trimEnd(), width),
     "",
-    ...grid(
-      (row, crisis) =>
-        cellOf(
-          all.find(({ entry }) => entry.row === row && entry.crisis === crisis),
-          terminal.paint,
-        ),
-      terminal,
-    ),
+    ...grid((row, crisis) => {
+      const [upper, lower] = marks.get(`${row}, ${crisis}`) ?? ["undecided", ""];
+      return [paintMark(upper, terminal.paint), paintMark(lower, terminal.paint)];
+    }, terminal),
     "",
-    ...leadersLegend(all.map(leadersOf), asWide),
-    ...(recoveries.length > 0 ? ["", ...recoveryLegend(recoveries, asWide)] : []),
+    ...legendOf([...marks.values()].flat(), asWide),
     "",
     ...amountsLegend(
       all.map(({ entry }) => entry),
@@ -294,7 +298,7 @@ function asText(
       width,
     ),
     ...violationLines(all, traces, width, terminal),
-    ...recoveryBreaches(recoveries, asWide),
+    ...recoveryBreaches(all.filter(hasRecovery), asWide),
     ...(traces ? [...recoveries.flatMap((evidence) => breachLines(evidence, asWide)), ""] : []),
     ...wrapped(`${grouped(states)} states in ${seconds.toFixed(1)} s of processor time.`, width),
   ].join("\n");
@@ -308,8 +312,8 @@ function violationLines(
   { paint }: Terminal,
 ): readonly string[] {
   const lines = all.flatMap((found) => {
-    const { leaders, because } = leadersOf(found);
-    if (leaders !== "two") return [];
+    const { word, because } = safetyOf(found);
+    if (word !== "two") return [];
     const { verdict } = shownOf(found, because!);
     const length = verdict.steps === undefined ? "" : ` in ${counted(verdict.steps, "step")}`;
     const where = `${found.entry.row}, ${found.entry.crisis}: “${verdict.claim}” is violated${length}`;

@@ -1,0 +1,42 @@
+/** Counterexamples to built-in algorithms that the usual searches miss. No result may be better than one of them. */
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import type { Model } from "../../spec/model.ts";
+import { countRuns } from "../checker/decide/decide.ts";
+import { calmScenario, canonical, type Decision, retake, type Scenario, type Schedule } from "../checker/index.ts";
+import { checkModel } from "../checker/semantics/check-model.ts";
+import { packageRoot } from "../package-root.ts";
+import { changed } from "./entry.ts";
+
+/** A counterexample as it is stored. */
+export interface StoredRun {
+  /** The name of the protocol. */
+  readonly algorithm: string;
+  readonly claim: string;
+  /** What differs from the calm scenario. */
+  readonly scenario: Partial<Scenario>;
+  readonly schedule: Schedule;
+  /** For an infinite run: the steps before its loop, and whether epochs rise in it. */
+  readonly loop?: { readonly repeatsFrom: number; readonly epochsRise: boolean };
+}
+
+/** Reads a file of this package that has a run on each line. */
+export function readRuns(file = "model/catalogue/known-runs.jsonl"): readonly StoredRun[] {
+  const lines = readFileSync(join(packageRoot(), file), "utf8").split("\n");
+  return lines.filter((line) => line !== "").map((line) => JSON.parse(line) as StoredRun);
+}
+
+/** A decision about a built-in algorithm, in which each known run counts as far as the scenario allows its steps. */
+export function countKnownRuns(given: Model, decision: Decision): Decision {
+  const model = checkModel(given, "check");
+  const { scenario, parameters, algorithm, verdicts } = decision;
+  const searches = readRuns().flatMap(({ schedule, ...run }) => {
+    if (run.algorithm !== algorithm || canonical(schedule.parameters) !== canonical(parameters ?? null)) return [];
+    if (schedule.processes.length !== scenario.nodes || verdicts.length === 0) return [];
+    const { trace } = retake(changed(model, { claims: [] }), { ...calmScenario, ...run.scenario }, schedule, {
+      parameters,
+    });
+    return { ...decision, verdicts: [{ ...verdicts[0]!, verdict: "violated" as const, trace }] };
+  });
+  return countRuns(model, decision, searches, decision);
+}

@@ -1,0 +1,27 @@
+/** Whether a protocol promises safe writes under some faults, or at best has luck there. */
+import { isClaimed } from "../../spec/claim.ts";
+import { atMostOneLeads, oneLeaderPerEpoch } from "../../spec/claims/election.ts";
+import { epochsTellLeadersApart } from "../../spec/claims/fencing.ts";
+import { circumstances } from "../checker/index.ts";
+import type { Entry } from "./entry.ts";
+import { rows } from "./rows.ts";
+
+const aboutEpochs = [oneLeaderPerEpoch().name, epochsTellLeadersApart().name];
+
+/**
+ * Whether the faults of an entry lie within the premises of its claims about leaders.
+ *
+ * @remarks
+ * An algorithm with epochs rests on them. That it also claims one leader after a single wiped disk is no promise. If a
+ * model has no claim about leaders, any of its claims counts; one without claims has no premises to leave.
+ */
+export function isPromisedIn({ row, crisis, scenario, model, own = model }: Entry): boolean {
+  const claims = own.claims.filter(({ kind, under }) => kind !== "sometimes" && under.length > 0);
+  const fencing = claims.filter(({ name }) => aboutEpochs.includes(name));
+  const alone = claims.filter(({ name }) => name === atMostOneLeads().name);
+  const faults = circumstances(scenario);
+  if (alone.some((claim) => isClaimed(claim, { ...faults, times: Number.POSITIVE_INFINITY }))) return true;
+  if (rows.find(({ id }) => id === row)?.luckUnder?.includes(crisis!) === true) return false;
+  const deciding = [fencing, alone, claims].find((some) => some.length > 0);
+  return deciding?.some((claim) => isClaimed(claim, faults)) ?? true;
+}

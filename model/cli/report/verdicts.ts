@@ -1,0 +1,153 @@
+/** The verdicts of a report: one line for each claim. */
+import { type Circumstances, type Crisis, hasHazard } from "../../../spec/crisis.ts";
+import { isCounted } from "../../checker/decide/judge.ts";
+import { circumstances, type Decision, type Scenario, type Verdict } from "../../checker/index.ts";
+import { claimInWords } from "../../output/text/claims.ts";
+import { columns, padded, wrapped } from "../../output/text/layout.ts";
+import { reasonInWords } from "../../output/text/not-tested.ts";
+import { bracket } from "../../output/text/vocabulary.ts";
+import { counted, listed, plainName, printable } from "../../output/text/words.ts";
+import type { Page } from "../../output/trace/lines.ts";
+import { breachInWords, remarkOn, soonInWords } from "../options/fairness.ts";
+import type { Format } from "../process/terminal.ts";
+import { partsInWords } from "./failed-parts.ts";
+import { qualifyRequests } from "./left-out.ts";
+import { howToClaim } from "./own-claims.ts";
+import type { Advice } from "./summary.ts";
+
+/** Whether the verdict on a claim affects the outcome. A `sometimes` need not happen outside its premises. */
+export function isExpected(verdict: Pick<Verdict, "claim" | "kind" | "claimed">): boolean {
+  return isCounted(verdict, { countsUnclaimed: true });
+}
+
+/** Whether a claim stands in brackets: the scenario is outside its premises, and it was not selected by name. */
+export function isApart({ kind, claimed }: Verdict, { isNamed = false }: Pick<Advice, "isNamed">): boolean {
+  return kind !== "sometimes" && !claimed && !isNamed;
+}
+
+/** The name of a claim, as a report shows it. */
+export function nameOf({ claim, kind }: Pick<Verdict, "claim" | "kind">): string {
+  return printable(claimInWords(claim, kind));
+}
+
+/** A line for each claim, and what the brackets mean. Witnesses that were reached share a line. */
+export function verdictLines(result: Decision, advice: Advice, page: Page): readonly string[] {
+  const { width, paint } = page;
+  const reached = result.verdicts.filter(({ witnessOf = [], verdict }) => witnessOf.length > 0 && verdict === "holds");
+  const place = (verdict: Verdict): number => (verdict.kind === "sometimes" ? 1 : isApart(verdict, advice) ? 2 : 0);
+  const shown = result.verdicts.filter((one) => !reached.includes(one)).sort((a, b) => place(a) - place(b));
+  if (shown.length === 0) return wrapped(advice.noClaims, width);
+  const rows = shown.map((verdict): Row => {
+    const [mark, format] = chooseMark(verdict);
+    const isOutside = isApart(verdict, advice);
+    return {
+      mark: mark === "" ? "" : bracket(mark, !isOutside),
+      format: isOutside ? "yellow" : format,
+      name: `${nameOf(verdict)}:`,
+      text: verdict.kind === "sometimes" ? describeExample(verdict, result) : describeClaim(verdict, result, advice),
+    };
+  });
+  const notes = [
+    ...(reached.length === 0 ? [] : [`Witnesses reached: ${listed(reached.map((one) => `“${nameOf(one)}”`))}.`]),
+    ...explainBrackets(shown, advice),
+    ...(advice.skipsOwn === true
+      ? ["The protocol's own claims were not checked. For them, leave out --recovers."]
+      : []),
+  ];
+  return [...layOut(rows, page), ...notes.flatMap((note) => wrapped(note, width)).map((line) => paint("dim", line))];
+}
+
+interface Row {
+  readonly mark: string;
+  readonly format: Format;
+  readonly name: string;
+  readonly text: string;
+}
+
+function chooseMark(one: Verdict): readonly [mark: string, format: Format] {
+  if (one.notTested !== undefined || one.verdict === "undecided") return ["", "yellow"];
+  return one.verdict !== "violated" ? ["✓", "green"] : isExpected(one) ? ["✗", "red"] : ["", "dim"];
+}
+
+function layOut(rows: readonly Row[], { width, paint }: Page): readonly string[] {
+  const markWidth = Math.max(1, ...rows.map(({ mark }) => mark.length));
+  const nameWidth = Math.min(Math.max(...rows.map(({ name }) => columns(name))), Math.floor(width / 2) + 4);
+  return rows.flatMap(({ mark, format, name, text }) => {
+    const names = wrapped(name, nameWidth);
+    const texts = wrapped(text, width - markWidth - nameWidth - 2);
+    const centred = padded(mark.length < markWidth ? ` ${mark}` : mark, markWidth);
+    return Array.from({ length: Math.max(names.length, texts.length) }, (_, i) => {
+      const head = i === 0 ? paint(format, centred) : " ".repeat(markWidth);
+      return `${head} ${padded(names[i] ?? "", nameWidth)} ${texts[i] === undefined ? "" : paint(format, texts[i])}`.trimEnd();
+    });
+  });
+}
+
+function explainBrackets(shown: readonly Verdict[], advice: Advice): readonly string[] {
+  const outside = shown.filter((one) => isApart(one, advice) && chooseMark(one)[0] !== "");
+  const violated = outside.filter(({ verdict }) => verdict === "violated");
+  if (outside.length === 0) return [];
+  return [
+    "( ): outside the claim's premises. --claimed leaves such claims out.",
+    ...(violated.length === 0 ? [] : [`To see a counterexample: --claim ${plainName(violated[0]!.claim)}`]),
+    ...(violated.length > 0 && advice.isOwn === true ? [howToClaim(violated)] : []),
+  ];
+}
+
+function describeClaim(result: Verdict, decision: Decision, { isNamed = false }: Advice): string {
+  const { scenario } = decision;
+  const { claimed, under, liveness, notTested } = result;
+  if (notTested !== undefined) return `not tested: ${reasonInWords(notTested)}`;
+  const remark = liveness === undefined ? "" : remarkOn(liveness);
+  const soon = remark === "" && liveness?.staysAfter ? soonInWords(liveness.staysAfter) : "";
+  const requests = result.verdict.startsWith("holds") ? qualifyRequests(decision) : "";
+  // A claim without premises is only a question.
+  const premises = claimed || (isNamed && under.length === 0) ? "" : describeGap(under, circumstances(scenario));
+  return [outcomeOf(result) + conditionOf(result, scenario) + requests, remark, soon, premises]
+    .filter((part) => part !== "")
+    .join("; ");
+}
+
+/** The condition of a claim that holds with late messages: it may fail if messages take longer than was explored. */
+function conditionOf({ verdict }: Verdict, { lateTicks = 0 }: Scenario): string {
+  if (lateTicks === 0 || verdict === "violated" || verdict === "undecided") return "";
+  return ` if at most ${counted(lateTicks, "tick passes", "ticks pass")} while messages are in flight`;
+}
+
+function outcomeOf(result: Verdict): string {
+  const { verdict, steps = 0, liveness, failed } = result;
+  if (verdict !== "violated")
+    return verdict === "holds" && liveness?.almostSurely ? "holds with probability 1" : verdict;
+  if (liveness !== undefined) return breachInWords(result);
+  return `violated in ${steps === 0 ? "the initial state" : counted(steps, "step")}${partsInWords(failed)}`;
+}
+
+/** Why a scenario is outside some premises: no crisis has one of its faults, or they occur too often or together. */
+function describeGap(under: readonly Crisis[], { hazards, times }: Circumstances): string {
+  if (under.length === 0) return "never promised";
+  const never = hazards.filter((hazard) => !under.some((crisis) => hasHazard(crisis.hazards, hazard)));
+  if (never.length > 0) return `not promised under ${listed(never, "or")}`;
+  const isCovered = under.some((crisis) => hazards.every((hazard) => hasHazard(crisis.hazards, hazard)));
+  return isCovered ? `promised for one fault, not for ${times}` : `not promised under ${listed(hazards)} together`;
+}
+
+function describeExample(example: Verdict, { saturation, stopped, verdicts }: Decision): string {
+  const { verdict, steps = 0, witnessOf = [], claimed, under, notTested } = example;
+  if (verdict === "holds") return `holds: it happens after ${counted(steps, "step")}`;
+  if (notTested !== undefined) return `not tested: ${reasonInWords(notTested)}`;
+  const claims = verdicts.filter(({ claim }) => witnessOf.includes(claim)).map((one) => `“${nameOf(one)}”`);
+  const crises = under.map(({ name }) => printable(name));
+  const isMerged = saturation !== undefined && stopped === null;
+  const open = isMerged
+    ? `it happens only with gaps of ${saturation} or more treated as equal`
+    : "it has not happened so far";
+  return [
+    verdict === "undecided"
+      ? `undecided: ${open}`
+      : claimed
+        ? "violated: it never happens"
+        : "not tested: it never happens here",
+    ...(claims.length === 0 ? [] : [`witness of ${listed(claims)}`]),
+    ...(claimed || crises.length === 0 ? [] : [`promised under ${listed(crises, "or")}`]),
+  ].join("; ");
+}

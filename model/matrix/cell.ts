@@ -1,0 +1,119 @@
+/** The two answers of a cell of the matrix, from verdicts: how many can lead at once, and whether it recovers. */
+import { atMostOneLeads, oneLeaderPerEpoch, somebodyLeads } from "../../spec/claims/election.ts";
+import { epochsTellLeadersApart, ledEpochsAreKnown, noRefusedLeaderStays } from "../../spec/claims/fencing.ts";
+import { oneCanLeadAgain, oneLeadsAgainAndAgain, oneLeadsForGood } from "../../spec/claims/recovery.ts";
+import { findCrisis, isIncludedIn } from "../catalogue/crises.ts";
+import { type CellVerdicts, isSteppingDown } from "../catalogue/leaders.ts";
+import type { Verdict, VerdictName } from "../checker/index.ts";
+
+type Found = Pick<Verdict, "claim" | "verdict">;
+
+/** How many can lead at once. `words.ts` says what each word means. */
+export interface SafetyAnswer {
+  readonly word: "one" | "fenced" | "two" | "one or fenced" | "fenced or two" | "undecided" | "not tested";
+  /** Whether a proof says that it is no worse, for any number of processes and any amount of the fault. */
+  readonly isProved: boolean;
+  /** Whether it may be worse beyond the bounds. */
+  readonly isWithinBounds: boolean;
+  /** Whether it is favourable, although the protocol does not promise safe writes under this fault. */
+  readonly isLuck: boolean;
+  /** The claim whose counterexample shows why it is not better; `null` if there is none. */
+  readonly because: string | null;
+}
+
+/** Whether one process leads for good after the last fault, in an epoch that a store accepts. */
+export interface RecoveryAnswer {
+  readonly word: "recovers" | "loops" | "stuck" | "refused" | "undecided";
+  /** Whether it may be worse beyond the bounds. */
+  readonly isWithinBounds: boolean;
+  /** The claim whose counterexample shows why it does not recover; `null` if there is none. */
+  readonly because: string | null;
+}
+
+/** The verdicts that decide how many can lead. */
+export interface SafetyVerdicts extends Pick<CellVerdicts, "crisis" | "safety" | "isUnearned" | "proved"> {
+  /** Whether the protocol promises safe writes here: see `promised.ts`. */
+  readonly isPromised: boolean;
+}
+
+const [alone, apart] = [atMostOneLeads().name, epochsTellLeadersApart().name];
+
+/**
+ * How many can lead at once. A counterexample under a milder crisis counts, too, and outweighs a proof.
+ *
+ * @param row - the cells of the same protocol
+ */
+export function decideSafety(cell: SafetyVerdicts, row: readonly SafetyVerdicts[] = []): SafetyAnswer {
+  const milder = row.filter(({ crisis }) => isIncludedIn(findCrisis(crisis), findCrisis(cell.crisis)));
+  const verdictOn = (claim: string): VerdictName =>
+    milder.some(({ safety }) => findViolated(safety, claim)) ? "violated" : readVerdict(cell, cell.safety, claim);
+  const answer = (word: SafetyAnswer["word"], because: string | null): SafetyAnswer => {
+    return { word, isProved: false, isWithinBounds: false, isLuck: false, because };
+  };
+  const favour = (word: SafetyAnswer["word"], verdict: VerdictName, isProved: boolean): SafetyAnswer => ({
+    ...answer(word, word === "fenced" ? alone : null),
+    isProved,
+    isWithinBounds: !isProved && verdict === "holds within bounds",
+    isLuck: !isProved && !cell.isPromised,
+  });
+  const [one, fenced] = [verdictOn(alone), verdictOn(apart)];
+  const isFencedProved = cell.proved === oneLeaderPerEpoch().name && fenced !== "violated";
+  if (one === "violated") {
+    if (fenced === "violated") return answer("two", apart);
+    return fenced === "undecided" && !isFencedProved
+      ? answer("fenced or two", alone)
+      : favour("fenced", fenced, isFencedProved);
+  }
+  if (findViolated(cell.safety, somebodyLeads.name)) return answer("not tested", null);
+  if (one !== "undecided" || cell.proved === alone) return favour("one", one, cell.proved === alone);
+  return answer(isFencedProved ? "one or fenced" : "undecided", null);
+}
+
+/** The verdicts that decide whether a cell recovers. */
+export interface RecoveryVerdicts extends Pick<CellVerdicts, "isUnearned"> {
+  /** Those of the search for recovery. */
+  readonly recovery: readonly Found[];
+  /** Those of the other searches of the cell. */
+  readonly others: readonly Found[];
+  /** Whether the model declares epochs. If it does not, a search need not look for a refused leader. */
+  readonly hasEpochs: boolean;
+}
+
+/** Whether a cell recovers. */
+export function decideRecovery(cell: RecoveryVerdicts): RecoveryAnswer {
+  const { recovery, others, hasEpochs } = cell;
+  const refused = [...recovery, ...others].find(
+    ({ claim, verdict }) => isSteppingDown(claim) && verdict === "violated",
+  );
+  const failures = [
+    ["stuck", findViolated(recovery, oneCanLeadAgain().name)],
+    ["refused", refused],
+    ["loops", findViolated(recovery, oneLeadsAgainAndAgain().name) ?? findViolated(recovery, oneLeadsForGood().name)],
+  ] as const;
+  const [word, failed] = failures.find(([, found]) => found !== undefined) ?? [];
+  if (word !== undefined) return { word, isWithinBounds: false, because: failed!.claim };
+
+  const stepping = recovery.filter(({ claim }) => isSteppingDown(claim));
+  // Without a history, a leader is compared with the epochs that are known. They must include all that had a leader.
+  const hasHistory = stepping.some(({ claim }) => claim === noRefusedLeaderStays(0).name);
+  const known = hasHistory || stepping.length === 0 ? "holds" : readVerdict(cell, others, ledEpochsAreKnown().name);
+  const isAccepted = stepping.length === 0 ? !hasEpochs : stepping.every(({ verdict }) => verdict === "holds");
+  const stays = readVerdict(cell, recovery, oneLeadsForGood().name) === "holds";
+  return stays && isAccepted && known.startsWith("holds")
+    ? { word: "recovers", isWithinBounds: known !== "holds", because: null }
+    : { word: "undecided", isWithinBounds: false, because: null };
+}
+
+function findViolated(all: readonly Found[], name: string): Found | undefined {
+  return all.find(({ claim, verdict }) => claim === name && verdict === "violated");
+}
+
+/** The verdict on a claim. What holds within bounds that were not earned is undecided. */
+function readVerdict(
+  { isUnearned }: Pick<CellVerdicts, "isUnearned">,
+  all: readonly Found[],
+  name: string,
+): VerdictName {
+  const { verdict = "undecided" } = findViolated(all, name) ?? all.find(({ claim }) => claim === name) ?? {};
+  return isUnearned && verdict === "holds within bounds" ? "undecided" : verdict;
+}

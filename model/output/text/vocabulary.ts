@@ -1,0 +1,32 @@
+/** The words and signs of all verdicts: in the terminal, the manual, the generated pages and the explorer. */
+
+/** Twelve words and four signs, each with its one meaning. */
+export const vocabulary = {
+  holds: "true in every state or run that the checker can reach",
+  violated: "false: the checker has a counterexample",
+  one: "two processes never lead at once",
+  fenced: "two may lead, but writes are safe if the store refuses older epochs",
+  two: "two can lead, and epochs do not protect a store",
+  recovers: "after the last fault one process leads for good, and a store accepts its epoch",
+  loops: "elections can go on forever without a lasting leader",
+  stuck: "it can reach a state after which there is never exactly one leader again",
+  refused: "a leader can stay whose epoch is below that of an earlier one, so a store refuses it for good",
+  proved: "for any number of processes and epochs; the link from the proof to the code is tested",
+  undecided: "too little was explored to say",
+  "not tested": "it says nothing here, for example because nobody ever leads",
+  "✓": "holds",
+  "✗": "violated",
+  "≤": "within bounds, such as on epochs or messages in flight; beyond them it may be worse",
+  "( )": "outside the premises, so not promised: a good result is luck, and more faults may break it",
+} as const;
+
+/** A verdict in brackets, unless it is promised. */
+export function bracket(verdict: string, isPromised: boolean): string {
+  return isPromised ? verdict : `(${verdict})`;
+}
+
+/** The words and signs that occur in these verdicts, with their meanings. */
+export function explainWords(verdicts: readonly string[]): readonly (readonly [word: string, meaning: string])[] {
+  const text = verdicts.join(" ");
+  return Object.entries(vocabulary).filter(([word]) => text.includes(word === "( )" ? "(" : word));
+}
