@@ -30,7 +30,7 @@ function recorded(
   algorithm: string,
   from: CountedFrom,
   cell: Cell,
-  { ofNone = "none", currency }: { ofNone?: "none" | "–"; currency?: "messages" | "ticks" } = {},
+  { ofNone = "none", currency }: { ofNone?: "none" | "undecided"; currency?: "messages" | "ticks" } = {},
 ): Cells {
   return () =>
     sizes.map((nodes) => {
@@ -38,7 +38,7 @@ function recorded(
       const cost = record.exact[key];
       if (cost === undefined) {
         const run = dear[`${key} / ${currency}`];
-        return run === undefined ? "–" : `≥ ${run.cost}`;
+        return run === undefined ? "undecided" : `${run.cost} or more`;
       }
       const value = cell(cost);
       return value === null ? ofNone : numberOf(value);
@@ -50,7 +50,7 @@ const most = (algorithm: string, from: CountedFrom): Cells =>
 const ticks = (algorithm: string, from: CountedFrom): Cells =>
   recorded(algorithm, from, (cost) => cost.ticks.most, { currency: "ticks" });
 const least = (algorithm: string, from: CountedFrom): Cells =>
-  recorded(algorithm, from, ({ messages }) => messages.least, { ofNone: "–" });
+  recorded(algorithm, from, ({ messages }) => messages.least, { ofNone: "undecided" });
 const formula = (algorithm: string, which: "most" | "least" | "mean", from: CountedFrom = "beginning"): Cells => {
   const { of } = subjectOf(algorithm, from)[which]!;
   return () => sizes.map((size) => numberOf(of(size)));
@@ -77,7 +77,7 @@ const reduced = (algorithm: string): Cells => {
 function atEachSize(algorithm: string, cell: (found: Simulated) => string): readonly string[] {
   return simulatedSizes.map((size) => {
     const found = record.means[algorithm]!.find(({ nodes }) => nodes === size);
-    return found === undefined ? "–" : cell(found);
+    return found === undefined ? "undecided" : cell(found);
   });
 }
 

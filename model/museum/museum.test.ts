@@ -74,7 +74,7 @@ describe("the naive explorer can follow the trace, and finds the bug after as ma
     // An infinite run has no length up to which to search.
     if (finding.states > mostStates || finding.liveness !== undefined) return;
     const upToHere = { ...scenario, bounds: { ...scenario.bounds, depth: steps! } };
-    const [verdict] = exploreNaively(model, upToHere, { claims: [claim] }).verdicts;
+    const [verdict] = exploreNaively(model, upToHere, { claims: [claim], endsEarly: true }).verdicts;
     expect(verdict).toEqual({ claim, verdict: "violated", steps });
   });
 });

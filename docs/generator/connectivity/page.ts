@@ -1,3 +1,4 @@
+import { raftPrioritiesRow } from "../../../model/catalogue/algorithms/raft-production.ts";
 import { type Ending, endings } from "../../../model/catalogue/connectivity/elect.ts";
 import { rowsOnGraphs as rows } from "../../../model/catalogue/index.ts";
 import { grouped } from "../../../model/output/text/words.ts";
@@ -26,7 +27,7 @@ npx interregnum connectivity bully --nodes 4
 
 - **Omni-Paxos keeps a leader** on every graph of three and four, wherever the processes are. It was made for missing links.
 - **Raft elects a leader if a majority is connected, but does not always keep it.** On a chain of three, on a square, and on a square with one
-  diagonal, leaders come and go forever; on a star of four, one stays. With pre-votes, check-quorum and priorities (the row *raft-production*) one leader stays on every graph
+  diagonal, leaders come and go forever; on a star of four, one stays. With pre-votes, check-quorum and priorities (the row *${nameRow("raft-production")}*) one leader stays on every graph
   of three and four, wherever the processes are. This agrees with the literature on partial network failures (Howard and Abraham 2020; Jensen,
   Howard and Mortier 2021).
 - **The lease always elects a leader**, since one process grants the lead. All processes follow the same leader if and only if all reach the
@@ -105,7 +106,7 @@ function totalsOf(id: string, cells: readonly FoundCell[]): string {
   const stillElecting = sum(own, undecidedButElecting);
   const electing = stillElecting === 0 ? "" : ` (${grouped(stillElecting)})`;
   return `| ${[
-    id,
+    nameRow(id),
     grouped(sum(own, ({ placements }) => placements)),
     ...endings.map((ending) => shown(total(ending)) + (ending === "open" ? electing : "")),
     doubtful === 0 ? shown(broken) : `${grouped(broken)}; ${grouped(doubtful)} undecided`,
@@ -117,7 +118,7 @@ function graphLine(number: number, links: string, cells: readonly FoundCell[]): 
   const names = (is: (cell: FoundCell) => boolean): string =>
     own
       .filter(is)
-      .map(({ algorithm }) => algorithm)
+      .map(({ algorithm }) => nameRow(algorithm))
       .join(", ");
   return `| ${[
     number,
@@ -125,6 +126,11 @@ function graphLine(number: number, links: string, cells: readonly FoundCell[]): 
     names(({ ends, placements }) => ends["for good"] === placements) || "none",
     names(({ ends }) => ends.livelock > 0) || "none",
   ].join(" | ")} |`;
+}
+
+/** The name that a row has in the crisis matrix. */
+function nameRow(id: string): string {
+  return id === "raft-production" ? raftPrioritiesRow.id : id;
 }
 
 function sum<T>(all: readonly T[], of: (one: T) => number): number {

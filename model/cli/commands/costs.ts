@@ -223,7 +223,7 @@ const signs: readonly (readonly [sign: RegExp, example: string, meaning: string]
   [/ none\b/, "none", "no worst case: steps that cost something can be repeated before there is a leader"],
   [/\d or more/, "24 or more", "not finished: the highest cost so far; the worst case may be higher"],
   [/^ {2}states .* r\b/, "9,510 r", "explored with --reduction, so the least number of messages is unknown"],
-  [/not tested/, "not tested", "fewer processes already had too many states"],
+  [/undecided/, "undecided", "there are too many states, here or already with fewer processes"],
 ];
 
 /** A worst-case schedule, step by step. */

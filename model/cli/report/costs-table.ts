@@ -23,7 +23,7 @@ export function costTable(
       name,
       sizes.map((size) => {
         const found = at(size);
-        return found === undefined ? "not tested" : cell(found);
+        return found === undefined ? "undecided" : cell(found);
       }),
     );
   const formula = (given: Formula | undefined): readonly string[] =>

@@ -3,23 +3,24 @@ import type { Exploration, Verdict } from "../../checker/index.ts";
 import { plainly } from "../process/terminal.ts";
 import { claimsMark } from "./own-claims.ts";
 
-test("Claims do not read “hold” if one of them is violated or was not tested", () => {
+test("Claims do not read “holds” if one of them is violated or was not tested", () => {
   const mark = (...others: readonly Partial<Verdict>[]): string => {
     const verdicts = others.map((other) => ({ claim: "a", kind: "always", verdict: "holds", claimed: true, ...other }));
     return claimsMark({ verdicts } as unknown as Exploration, plainly);
   };
-  expect(mark({}, { claimed: false })).toBe("hold");
-  expect(mark({}, { claimed: false, verdict: "violated" })).toBe("violated, not claimed here");
+  expect(mark({}, { claimed: false })).toBe("holds");
+  expect(mark({ claimed: false })).toBe("(holds)");
+  expect(mark({}, { claimed: false, verdict: "violated" })).toBe("(violated)");
   expect(mark({}, { notTested: { witness: "b" } })).toBe("1 not tested");
   expect(mark({ notTested: { witness: "b" } }, { kind: "sometimes" })).toBe("not tested");
 });
 
-test("A failed claim is shown with what happened instead", () => {
+test("A failed claim is shown by its name", () => {
   const mark = (kind: Verdict["kind"]): string => {
     const verdict = { claim: "two hold the lock", kind, verdict: "violated", claimed: true, steps: 5 } as Verdict;
     return claimsMark({ verdicts: [verdict] } as unknown as Exploration, plainly);
   };
-  expect(mark("always")).toBe("✗ two hold the lock (5 steps)");
-  expect(mark("never")).toBe("✗ two hold the lock: seen (5 steps)");
-  expect(mark("sometimes")).toBe("✗ two hold the lock: never seen (5 steps)");
+  expect(mark("always")).toBe("✗ two hold the lock");
+  expect(mark("never")).toBe("✗ never: two hold the lock");
+  expect(mark("sometimes")).toBe("✗ sometimes: two hold the lock");
 });

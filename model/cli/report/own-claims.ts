@@ -23,7 +23,7 @@ export function claimsMark(exploration: Exploration, paint: Paint): string {
   const { failed, open } = judge(exploration);
   const [first, ...others] = failed;
   if (first !== undefined) {
-    const name = printable(claimInWords(first.claim, first.kind));
+    const name = `${first.kind === "sometimes" ? "sometimes: " : ""}${printable(claimInWords(first.claim, first.kind))}`;
     return paint("red", `✗ ${name}${others.length === 0 ? "" : `, and ${others.length} more`}`);
   }
   if (unclaimedViolationsIn(exploration).length > 0) return paint("yellow", "(violated)");

@@ -64,12 +64,10 @@ toy  A toy
   3 processes, fifo network, timely timers, started together
   no faults
 
-  explored  2,255,243 states, 16,946,124 transitions, depth 24
-  distinct  4 local states, 3 messages, 12 reducer calls
-  ends      1 terminal state, 0 successors cut by bounds
-  time      1.25 s of processor time
-
 There are no claims. The states were only counted.
+
+  explored  2,255,243 states, 16,946,124 transitions, depth 24
+  time      1.25 s of processor time
 Every reachable state was explored.`.slice(1),
   );
 });
@@ -88,64 +86,46 @@ test("every verdict has its mark and its text", () => {
     ],
   });
   expect(text).toContain(`
-Claims
-  ✓ a  holds
-  ✓ b  holds within bounds
-  ✗ c  violated in 1 step
-  ✗ d  violated in the initial state
-  ? e  undecided
-
-Seen at least once
-  ✓ f  after 3 steps; witness of “a” and “b”
-  ✗ g  never seen; witness of “c”
-  ? h  undecided: not seen so far
+✓ a: holds
+✓ b: holds within bounds
+✗ c: violated in 1 step
+✗ d: violated in the initial state
+  e: undecided
+✗ g: violated: it never happens; witness of “c”
+  h: undecided: it has not happened so far
+Witnesses reached: “f”.
 `);
-  expect(text).toContain(
-    "2 of 5 claims are violated, 1 is undecided. 2 of 3 states that should be seen at\nleast once were not seen so far.",
-  );
 });
 
-test("claims that are not made in the scenario are listed separately, unless they were selected by name", () => {
+test("a verdict stands once, and before its counterexample", () => {
+  const verdicts = [verdict({ verdict: "violated", steps: 2, trace: trace(2) }), verdict({ claim: "other" })];
+  const text = reportOf({ ...base, verdicts }, { ...told, call: { subject: "toy", options: [] } }, page);
+  expect(text.match(/violated|holds?|the beginning/g)).toEqual(["violated", "holds", "the beginning"]);
+});
+
+test("a claim stands in brackets outside its premises, unless it was selected by name", () => {
   const verdicts = [
-    verdict({}),
     verdict({ claim: "one leads", verdict: "violated", steps: 9, claimed: false, under: [leaderCrash] }),
+    verdict({}),
   ];
   const scenario = { ...calmScenario, partitions: 1 };
-  const text = report({ scenario, verdicts });
-  expect(text).toContain(`
-Claims
-  ✓ safe  holds
-
-Not claimed here
-  – one leads  violated in 9 steps; not claimed under partition
-    To see how: --claim one-leads
+  expect(report({ scenario, verdicts })).toContain(`
+ ✓  safe:      holds
+(✗) one leads: violated in 9 steps; not promised under partition
+( ): outside the claim's premises. --claimed leaves such claims out.
+To see a counterexample: --claim one-leads
 `);
-  expect(text).toContain(
-    "Violated, not claimed here: “one leads”. --claimed leaves it out. The claim made\nhere holds.",
-  );
   const named = reportOf({ ...base, scenario, verdicts }, { ...told, isNamed: true }, page);
-  expect(named).toContain("  ✗ one leads  violated in 9 steps; not claimed under partition\n");
-  expect(named).toContain("1 of 2 claims is violated.");
+  expect(named).toContain("\n✗ one leads: violated in 9 steps; not promised under partition\n");
 });
 
-test("a summary says if claims hold only within bounds", () => {
-  const bounded = (claim: string): Verdict => verdict({ claim, verdict: "holds within bounds" });
-  expect(report({ verdicts: [bounded("a")] })).toContain("\nThe claim holds within the bounds.\n");
-  expect(report({ verdicts: [bounded("a"), bounded("b")] })).toContain("\nAll 2 claims hold within the bounds.\n");
-  expect(report({ verdicts: [bounded("a"), bounded("b"), verdict({})] })).toContain(
-    "\n1 of 3 claims holds, and 2 hold within the bounds.\n",
-  );
-});
-
-test("a `sometimes` claim that was never seen does not count as a violated claim", () => {
-  const unseen = verdict({ claim: "two agree", kind: "sometimes", verdict: "violated", witnessOf: ["safe"] });
-  expect(report({ verdicts: [verdict({}), unseen] })).toContain(
-    "\nThe claim holds. 1 of 1 state that should be seen at least once was never seen.\n",
-  );
-  expect(report({ verdicts: [verdict({}), { ...unseen, verdict: "holds", steps: 3 }] })).toContain(
-    "\nThe claim holds.\n",
-  );
-  expect(report({ verdicts: [unseen] })).toContain("\nThe claim is violated.\n");
+test("if a search in all epochs has decided everything, the one within bounds is not reported", () => {
+  const bounded = { scenario: { ...calmScenario, bounds: { term: 2 } }, exhaustive: false, cut: 7 };
+  const trial = { inAllEpochs: { ...base, states: 55, relativeEpochs: true }, refutations: [] };
+  const show = (verdicts: readonly Verdict[]): string => reportOf({ ...base, ...bounded, verdicts, trial }, told, page);
+  expect(show([verdict({})])).toContain("explored  55 states");
+  expect(show([verdict({})])).not.toMatch(/bounds|≤/);
+  expect(show([verdict({}), verdict({ claim: "b", verdict: "holds within bounds" })])).toContain("term ≤ 2");
 });
 
 test("if a bound leaves an infinite run undecided, the summary says why, and which option needs no bound", () => {
@@ -166,7 +146,7 @@ test("if a bound leaves an infinite run undecided, the summary says why, and whi
 
 test("a `never` claim is marked as such, and control characters in names are escaped", () => {
   const text = report({ algorithm: "a\u001b[31m\nb", verdicts: [verdict({ claim: "inconsistent", kind: "never" })] });
-  expect(text).toContain("  ✓ never: inconsistent  holds");
+  expect(text).toContain("✓ never: inconsistent: holds");
   expect(text).toContain("a\\u001b[31m\\u000ab  A toy");
 });
 
@@ -174,8 +154,8 @@ test("if there is a trace on a FIFO network, it is shown instead of the original
   const violated = verdict({ verdict: "violated", steps: 1, trace: trace(1) });
   const onFifo = { ...base, verdicts: [{ ...violated, steps: 2, trace: trace(2) }] };
   const text = reportOf({ ...base, verdicts: [violated] }, { ...told, onFifo }, page);
-  expect(text).toContain("✗ safe  violated in 1 step\n");
-  expect(text).toContain("✗ safe: violated in 2 steps (shortest)\n");
+  expect(text).toContain("✗ safe: violated in 1 step\n");
+  expect(text).toContain("Counterexample to “safe”, 2 steps (shortest)\n");
   expect(text).toContain("shown on a FIFO network");
 });
 
@@ -183,13 +163,13 @@ test("a claim that is not made here is shown with the faults under which it is n
   const line = (under: Verdict["under"], faults: Partial<Scenario> = { crashes: 1, losses: 1 }): string | undefined =>
     report({ scenario: { ...calmScenario, ...faults }, verdicts: [verdict({ claimed: false, under })] })
       .split("\n")
-      .find((text) => text.includes("✓ safe"));
-  expect(line([calm, leaderCrash])).toBe("  ✓ safe  holds; not claimed under loss");
-  expect(line([leaderCrash, lostMessage])).toBe("  ✓ safe  holds; not claimed under crash and loss together");
+      .find((text) => text.includes("(✓) safe"));
+  expect(line([calm, leaderCrash])).toBe("(✓) safe: holds; not promised under loss");
+  expect(line([leaderCrash, lostMessage])).toBe("(✓) safe: holds; not promised under crash and loss together");
   expect(line([calm, leaderCrash], { crashes: 2, losses: 0 })).toBe(
-    "  ✓ safe  holds; claimed where it happens once, not 2 times",
+    "(✓) safe: holds; promised for one fault, not for 2",
   );
-  expect(line([])).toBe("  ✓ safe  holds; not claimed under any crisis");
+  expect(line([])).toBe("(✓) safe: holds; never promised");
 });
 
 test("a `sometimes` claim that is not made in the scenario may be unseen", () => {
@@ -201,8 +181,9 @@ test("a `sometimes` claim that is not made in the scenario may be unseen", () =>
     under: [leaderCrash],
   });
   const text = report({ verdicts: [verdict({}), unseen] });
-  expect(text).toContain("  – a leader after a crash  never seen; expected under leader crash");
-  expect(text).toContain("The claim holds.");
+  expect(onOneLine(text)).toContain(
+    "a leader after a crash: not tested: it never happens here; promised under leader crash",
+  );
   expect(statusOf({ ...base, verdicts: [verdict({}), unseen] })).toBe(0);
   expect(statusOf({ ...base, verdicts: [verdict({}), { ...unseen, claimed: true }] })).toBe(1);
 });
@@ -259,7 +240,7 @@ test("a trace that was already printed is not printed again", () => {
       verdict({ claim: "longer", verdict: "violated", steps: 3, trace: trace(3) }),
     ],
   });
-  expect(text).toContain("✗ safe: violated in 2 steps (shortest)\n  Nothing bad happens.\n\n   0  the beginning");
+  expect(text).toContain("Counterexample to “safe”, 2 steps (shortest)\n  Nothing bad happens.\n\n   0  the beginning");
   expect(text).toContain("See the trace of “safe” above.");
   expect(text).toContain("See the first step of the trace of “safe” above.");
   expect(text.split("the beginning")).toHaveLength(3);

@@ -55,7 +55,7 @@ test.each(calls)("%s", async (call) => {
 
 test("the matrix of all algorithms fits", () => {
   const terminal = { isTerminal: true, width: 80, paint: plainly } as Terminal;
-  const text = grid(() => ["fenced ≤", "stays ≤ ~12"], terminal).join("\n");
+  const text = grid(() => ["fenced proved", "recovers ≤"], terminal).join("\n");
   expect(findWide(text)).toEqual([]);
   const words = listWords(text.replaceAll("-", " "));
   for (const { id } of rows)
@@ -85,10 +85,11 @@ test.each([
   ["bully --crisis lost-message --claim at-most-one-leads", "✗ at most one leads: violated in 11 steps", "check", 1],
   ["lelann --crisis leader-crash --recovers", "✗ ", "check", 1],
   ["lelann --nodes 2 --claim at-most-one-leads", "✓ at most one leads: holds", "matrix", 0],
-  ["lelann --max-states 3 --claim at-most-one-leads", "? at most one leads: undecided", "walks", 0],
-])("the report of %s ends with “%s”, and a command that works", async (call, verdict, next, status) => {
-  const ending = (await show(["check", ...call.split(" ")])).out.split("\n\n").at(-1)!;
-  expect(ending.startsWith(verdict), ending).toBe(true);
+  ["lelann --max-states 3 --claim at-most-one-leads", "  at most one leads: undecided", "walks", 0],
+])("the report of %s begins with “%s”, and ends with a command that works", async (call, verdict, next, status) => {
+  const [, verdicts = "", ...rest] = (await show(["check", ...call.split(" ")])).out.split("\n\n");
+  const ending = rest.at(-1)!;
+  expect(verdicts.startsWith(verdict), verdicts).toBe(true);
   const args = /^ {2}npx interregnum (.*)$/m.exec(ending)![1]!.split(" ");
   expect(args[0]).toBe(next);
   writeFileSync(join(directory, "trace.json"), "");
@@ -96,7 +97,7 @@ test.each([
   expect(followed.status === 3 ? 0 : followed.status).toBe(status);
   if (next !== "check") return;
   expect(followed.out.split("\n").at(-1)).toBe("  npx interregnum explore trace.json");
-  expect(ending).toContain(JSON.parse(readFileSync(join(directory, "trace.json"), "utf8")).claim);
+  expect(verdicts).toContain(JSON.parse(readFileSync(join(directory, "trace.json"), "utf8")).claim);
 });
 
 test("--trace short has one line for each step", async () => {

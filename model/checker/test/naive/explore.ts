@@ -40,6 +40,8 @@ export interface NaiveOptions {
   readonly limit?: number;
   /** Whether to merge states that differ only by a shift of all epochs; `false` by default. */
   readonly relativeEpochs?: boolean;
+  /** Whether it ends as soon as the first claim is decided. */
+  readonly endsEarly?: boolean;
   /** Called for each stored state after its transitions were taken. Initial states come first. */
   readonly onState?: (visit: NaiveVisit) => void;
 }
@@ -57,7 +59,7 @@ export interface NaiveVisit {
  *
  * @remarks
  * This was written from docs/reference/semantics.md, without reading the engine, and the tests compare both. It should
- * be obviously correct, not fast. It always explores to the end, and does not check its input.
+ * be obviously correct, not fast. It explores to the end by default, and does not check its input.
  *
  * @returns the result, or `null` if there are more than `limit` states
  */
@@ -74,7 +76,13 @@ export function exploreNaively<V extends Vocabulary>(
 export function exploreNaively<V extends Vocabulary>(
   model: Model<V>,
   scenario: NaiveScenario,
-  { claims, limit = Number.POSITIVE_INFINITY, relativeEpochs = false, onState = () => {} }: NaiveOptions = {},
+  {
+    claims,
+    limit = Number.POSITIVE_INFINITY,
+    relativeEpochs = false,
+    endsEarly = false,
+    onState = () => {},
+  }: NaiveOptions = {},
 ): NaiveResult | null {
   const setting = settingOf(model as unknown as Model, scenario, claims);
   const seen = new Set<string>();
@@ -106,6 +114,7 @@ export function exploreNaively<V extends Vocabulary>(
   // Iterating over the queue also visits what is added meanwhile. This makes the search breadth-first.
   for (const { state, depth } of queue) {
     if (queue.length > limit) return null;
+    if (endsEarly && decided.has(setting.claims[0]!)) break;
     const [transitionsBefore, cutBefore] = [transitions, cut];
     if (depth === scenario.bounds["depth"]) {
       cut += 1;

@@ -11,15 +11,15 @@ describe("the matrix of one protocol", () => {
   test("has a line for each crisis, and commands that show the violations", async () => {
     const { out, err, status } = await recorded(["matrix", "bully"], surroundings);
     expect({ err, status }).toEqual({ err: "", status: 0 });
-    for (const { name } of crises) expect(out).toMatch(new RegExp(`^${name} +(one|fenced|two)`, "m"));
-    expect(out).toMatch(/^lost message +two 11 +stays 1$/m);
+    for (const { name } of crises) expect(out).toMatch(new RegExp(`^${name} +\\(?(one|fenced|two)`, "m"));
+    expect(out).toMatch(/^lost message +two +recovers +at most 1$/m);
     const commands = out.split("\n").filter((line) => line.startsWith("npx interregnum "));
     expect(commands).toHaveLength(2);
     for (const command of commands) {
       const [, , ...args] = command.split(" ");
       const shown = await recorded(args, surroundings);
       expect(shown.status).toBe(1);
-      expect(shown.out).toMatch(/✗ (epochs tell leaders apart|one leads for good) +violated/);
+      expect(shown.out).toMatch(/✗ (epochs tell leaders apart|one leads for good): +violated/);
     }
   });
 
@@ -27,15 +27,15 @@ describe("the matrix of one protocol", () => {
     const { out, status } = await recorded(["matrix", "./hasty.ts", "--nodes", "2"], surroundings);
     expect(status).toBe(1);
     expect(out).toContain("2 processes");
-    expect(out).toMatch(/^calm +two \d+ +stuck +✗ at most one leads \(\d+ steps\)/m);
+    expect(out).toMatch(/^calm +two +stuck +✗ at most one leads/m);
   });
 
   test("of a protocol without leaders shows only the results of its claims, with a command for each violation", async () => {
     const { out, status } = await recorded(["matrix", "./lock.ts", "--nodes", "2"], surroundings);
     expect(status).toBe(1);
     expect(out).toMatch(/^crisis +its claims$/m);
-    expect(out).toMatch(/^calm +hold$/m);
-    expect(out).toMatch(/^leader crash +✗ the lock is safe \(5 steps\)$/m);
+    expect(out).toMatch(/^calm +holds$/m);
+    expect(out).toMatch(/^leader crash +✗ the lock is safe$/m);
     expect(out).not.toContain("nobody");
     const [command = ""] = out.split("\n").filter((line) => line.startsWith("npx interregnum "));
     const shown = await recorded(command.split(" ").slice(2), surroundings);
@@ -55,6 +55,20 @@ describe("the matrix of one protocol", () => {
     expect(rows.map(({ id }) => id)).toEqual(["lelann"]);
     expect(rows[0]!.cells.map(({ crisis }) => plainName(crisis))).toEqual(crises.map(({ name }) => plainName(name)));
     expect(rows[0]!.cells[0]!.leaders).toBe("one");
+  });
+
+  test("as JSON has both answers beside the field that joins them", { tags: "long" }, async () => {
+    const { out } = await recorded(["matrix", "stoller", "--crisis", "missing-link", "--json"], surroundings);
+    expect(JSON.parse(out).rows[0].cells).toMatchObject([
+      { leaders: "two", answers: { safety: { word: "fenced", isLuck: false }, recovery: { word: "stuck" } } },
+    ]);
+  });
+
+  test("shows a successor that a store refuses, and a command for its run", async () => {
+    const { out } = await recorded(["matrix", "stoller", "--crisis", "leader-crash"], surroundings);
+    expect(out).toMatch(/^leader crash +one +refused/m);
+    const shown = await recorded(/^npx interregnum (.*)$/m.exec(out)![1]!.split(" "), surroundings);
+    expect(shown).toMatchObject({ status: 1, out: expect.stringMatching(/refused leader: +violated/) });
   });
 
   test.each([

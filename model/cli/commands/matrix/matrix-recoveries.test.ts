@@ -11,8 +11,8 @@ const interrupted = {
 test("--recovers shows the results so far after an interruption, and ends with status 3", async () => {
   const { out, status } = await recorded(["--recovers"], interrupted);
   expect(status).toBe(3);
-  expect(out).toContain("Does one lead for good");
-  expect(out).toContain("–");
+  expect(out).toContain("Does it recover?");
+  expect(out).toContain("undecided");
 });
 
 test("--recovers as JSON has every row of the matrix", async () => {

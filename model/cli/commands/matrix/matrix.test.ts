@@ -51,6 +51,6 @@ describe("the crisis matrix", () => {
     const { out } = await recorded(["--all"], { algorithms: registry, ...narrow });
     for (const line of out.split("\n").filter((text) => !text.includes("npx")))
       expect(line.length).toBeLessThanOrEqual(80);
-    expect(out).toMatch(/\nslow +–/);
+    expect(out).toMatch(/\nslow +undecided/);
   });
 });
