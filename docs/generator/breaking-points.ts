@@ -4,7 +4,7 @@ import { catalogue, type Row, rows } from "../../model/catalogue/index.ts";
 import { answerLeaders, type Line, listLines } from "../../model/cli/report/breaking-points.ts";
 import { chooseLimit, readPoints } from "../../model/matrix/breaking/recorded.ts";
 import { type BreakingPoints, usualMostStates } from "../../model/matrix/breaking/search.ts";
-import { capitalize, writeFolded, writeList, writeTable } from "../../model/output/pages/markdown.ts";
+import { writeFolded, writeList, writeTable } from "../../model/output/pages/markdown.ts";
 import { grouped } from "../../model/output/text/words.ts";
 import type { Shown } from "./algorithms.ts";
 
@@ -65,6 +65,6 @@ function writeRow(row: Row, points: BreakingPoints): string {
 function groupLines(lines: readonly Line[], where: string): readonly string[] {
   return [...new Set(lines.map(({ answer }) => answer))].map((answer) => {
     const names = lines.filter((line) => line.answer === answer).map(({ name }) => name);
-    return `*${capitalize(answer)}* ${where} ${names.join("; ")}.`;
+    return `**${answer}** ${where} ${names.join("; ")}.`;
   });
 }

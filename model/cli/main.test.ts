@@ -4,7 +4,7 @@ import { interregnum, withFile } from "./fixtures/program.ts";
 test("a violated claim ends with status 1, the report on standard output, without colours in a pipe", async () => {
   const { status, out, err } = await interregnum(["check", "model/cli/fixtures/hasty.ts"]);
   expect({ status, err }).toEqual({ status: 1, err: "" });
-  expect(out).toContain("✗ at most one leads: violated in 3 steps (shortest)");
+  expect(out).toContain("Counterexample to “at most one leads”, 3 steps (shortest)");
   expect(out).not.toContain("\u001b");
 });
 

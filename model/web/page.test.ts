@@ -183,7 +183,7 @@ describe.skipIf(isPassedOver)(`The page, opened from disk${why}`, () => {
   test("The map opens a counterexample; the museum plays a bug and the corrected version", async () => {
     const page = await opened("#map");
     const row = page.getByRole("row", { name: /^Bully one/ });
-    await row.getByRole("link", { name: "two 9" }).click();
+    await row.locator("[data-fault=partition]").getByRole("link", { name: "two recovers" }).click();
     await says(page, "Two lead at once");
     await page.getByRole("link", { name: "Museum" }).click();
     await page.getByRole("searchbox").fill("xraft");

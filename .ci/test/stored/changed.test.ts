@@ -56,7 +56,7 @@ test("Logs are checked against the earlier version, and so are the claims", asyn
   const { status, out, err } = await run("validate", join(released, "lease-logs"));
   expect({ status, err }).toEqual({ status: 0, err: "" });
   expect(out).toContain(note);
-  expect(out).toContain("✓ one leader per epoch: holds in these logs");
+  expect(out).toContain("✓ one leader per epoch: holds at every step of the logs");
 });
 
 test("A wrong step in such a log is still found, at its line", async () => {

@@ -106,7 +106,7 @@ test("a tab finds the register as it was: its numbers, who leads, and until when
 test("a later part of a log is validated without the earlier ones, and the output says so", async () => {
   const { status, out } = await recorded(["validate", join(released, "rotated")], { algorithms: registry });
   expect(out).toMatch(
-    /every step is a step of the algorithm.*earlier steps are missing.*one leader per epoch: holds in these logs/s,
+    /every step is a step of the algorithm.*earlier steps are missing.*one leader per epoch: holds at every step of the logs/s,
   );
   expect(status).toBe(0);
 });
@@ -194,17 +194,22 @@ test.each([
   const program = [join(import.meta.dirname, "../../../model/cli/bin.js"), "merge", ...files];
   const env = { PATH: process.env["PATH"] };
   const merged = spawnSync(process.execPath, program, { cwd: parts, env, encoding: "utf8" });
-  // The legend of the matrix has since learnt to say how much of each fault was explored. Lines have moved, and columns are narrower.
-  const results = (text: string): readonly string[] =>
-    text
-      .replace(
-        /^( {2}(Each crash|paused process:|fast clock:)|Each fault has one amount|--breaking-points|Next, ).*\n/gm,
-        "",
-      )
-      .replace(/, the slowest of (\d+ ms)/, " (the slowest took $1)")
-      .replaceAll(/ +/g, " ")
-      .split("\n")
-      .sort();
+  // Words, legends and the layout have changed since. Compare the answers, the numbers and the commands.
+  const results = (text: string): readonly string[] => {
+    const plain = text.replace(/, the slowest of (\d+ ms)/, " (the slowest took $1)").replaceAll(/ +/g, " ");
+    const found = {
+      walks: () =>
+        plain.replaceAll("\n ", " ").match(/[✓✗] [^:]+|\d+ (seeds?|steps?|random walks)|seed \d+|--claim \S+/g),
+      matrix: () => [
+        ...[...plain.matchAll(/^([a-z ]+) \(?(one|two)\b[ \d()]*(hold|violated)/gm)].map((cell) =>
+          cell.slice(1).join(),
+        ),
+        ...plain.match(/^npx .*/gm)!,
+      ],
+    }[name as "walks"]?.();
+    expect(found?.length ?? 17).toBeGreaterThan(16);
+    return (found ?? plain.replace(/^(\?2|undecided) .*\n/m, "").split("\n")).sort();
+  };
   expect({ ...merged, stdout: results(merged.stdout) }).toMatchObject({
     status,
     stdout: results(readFileSync(join(parts, `${name}.txt`), "utf8")),

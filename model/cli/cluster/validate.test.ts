@@ -198,7 +198,7 @@ describe("interregnum validate", () => {
   test("prints the results, and ends with 0", async () => {
     const { out, err, status } = await run(logs, "--crashed");
     expect({ err, status }).toEqual({ err: "", status: 0 });
-    expect(out).toContain("✓ one leader per epoch: holds in these logs");
+    expect(out).toContain("✓ one leader per epoch: holds at every step of the logs");
     expect(out).toMatch(/led {2}\d \(epoch 1\)/);
   });
 
@@ -207,7 +207,7 @@ describe("interregnum validate", () => {
     renameSync(written(logs), join(kept, "logs"));
     const { out, status } = await recorded(["validate", kept, "--crashed"], { algorithms: registry });
     expect(status).toBe(0);
-    expect(out).toContain("✓ one leader per epoch: holds in these logs");
+    expect(out).toContain("✓ one leader per epoch: holds at every step of the logs");
   });
 
   test("shows a step that the reducer does not take, with its file and line, and ends with 1", async () => {

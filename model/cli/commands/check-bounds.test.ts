@@ -39,14 +39,14 @@ test("a violation beyond the bounds is shown, with bounds that have it", { tags:
 test("bounds rise if no leader can be replaced within them", { tags: "long" }, async () => {
   const line = "raft --nodes 2 --crisis slow-network --claim one-leader-per-epoch";
   const { text, status } = await checking(line, { term: 1 });
-  expect(text).toContain("✓ one leader per epoch holds within bounds");
+  expect(text).toContain("✓ one leader per epoch: holds within bounds");
   expect(text).toContain("so the verdicts are for --bound term=2:");
   expect(status).toBe(0);
 });
 
 test("a claim is undecided if higher bounds do not help", { tags: "long" }, async () => {
   const { text, status } = await checking("synod --nodes 2 --crisis slow-network --claim agreement", { ballot: 2 });
-  expect(text).toContain("? agreement undecided");
+  expect(text).toContain("agreement: undecided");
   expect(text).toContain("No new leader was seen after the faults");
   expect(status).toBe(3);
 });

@@ -19,19 +19,18 @@ const lease = "raft-production --nodes 2 --bound term=1 --claim a-lease-read-is-
 describe("a claim is not tested", () => {
   test("if its option is off, and holds if it is on", async () => {
     const off = await checking(lease);
-    expect(off.out).toContain("– a lease read is never stale not tested: it needs leaderLease=true");
-    expect(off.out).toContain("The claim is not tested.");
+    expect(off.out).toContain(" a lease read is never stale: not tested: it needs leaderLease=true");
     expect(off.out).not.toContain("✓");
     expect(off.status).toBe(3);
     const on = await checking(`${lease} --set leaderLease=true`);
     expect(on.out).toContain("✓ a lease read is never stale");
-    expect(on.out).toContain("✓ somebody holds a lease");
+    expect(on.out).toContain("Witnesses reached: “somebody holds a lease”");
     expect(on.status).toBe(0);
   });
 
   test("if nobody is elected within the bounds", async () => {
     const { out, status } = await checking("raft --bound term=0 --claim at-most-one-leads");
-    expect(out).toContain("– at most one leads not tested: its witness “somebody leads” was not reached");
+    expect(out).toContain(" at most one leads: not tested: its witness “somebody leads” was not reached");
     expect(out).not.toContain("✓");
     expect(status).toBe(3);
   });
@@ -46,8 +45,8 @@ describe("a claim is not tested", () => {
 
   test("without a change of the exit status, if it was not asked for by name", async () => {
     const { out, status } = await checking("bully");
-    expect(out).toContain("nobody returns as the leader not tested: it needs a process that restarts");
-    expect(out).toContain("4 of 5 claims hold, and 1 is not tested.");
+    expect(out).toContain("nobody returns as the leader: not tested: it needs a process that restarts");
+    expect(out.match(/✓/g)).toHaveLength(4);
     expect(status).toBe(0);
   });
 
@@ -63,8 +62,8 @@ describe("a claim is not tested", () => {
 
 test("with saturation, a witness counts if a real run reaches it", async () => {
   const { out, status } = await checking("raft --nodes 2 --saturation 2 --claim followers-agree");
-  expect(out).toContain("✓ followers agree holds");
-  expect(out).toContain("✓ two agree after");
+  expect(out).toContain("✓ followers agree: holds");
+  expect(out).toContain("Witnesses reached: “two agree”");
   expect(status).toBe(0);
 });
 
@@ -72,9 +71,9 @@ test("a violated claim that is not made says so, and how to make it", { tags: "l
   const source = { ...hasty, claims: [atMostOneLeads()] };
   const algorithms = { mine: { ...registry["bully"]!, model: source } } as never;
   const { out } = await recorded(["matrix", "mine", "--safe", "--nodes", "2"], { algorithms });
-  expect(out).toMatch(/partition +two \d+ +violated, not claimed here\n/);
-  expect(out).not.toMatch(/two \d+ .*hold/);
+  expect(out).toMatch(/partition +two +\(violated\)\n/);
+  expect(out).not.toMatch(/ {2}two .*hold/);
   expect(out.replace(/\s+/g, " ")).toContain("as in atMostOneLeads(everythingBut())");
   const checked = await checking("./hasty.ts --crisis partition");
-  expect(checked.out).toContain("Violated, not claimed here: “at most one leads”. To claim it under every fault");
+  expect(checked.out).toMatch(/\(✗\) at most one leads: violated.* To claim it under every fault/);
 });

@@ -9,7 +9,7 @@ test("a violated claim is shown with its shortest trace", async () => {
   const { status, out, err } = await recorded(["check", "./hasty.ts"]);
   expect(status).toBe(1);
   expect(err).toBe("");
-  expect(out).toContain("✗ at most one leads  violated in 3 steps");
+  expect(out).toContain("✗ at most one leads: violated in 3 steps");
   expect(out).toContain("   2  ●  │  │  process 1 times out: patience                            leads: 1");
   expect(out).toContain("      ║  │  │  sends   Proclamation {not urgent} to 2 and 3");
 });
@@ -64,7 +64,7 @@ test("a claim about what must never happen is shown as such, and can be selected
     "never: a learner votes or leads, or a witness leads",
   ])
     expect((await recorded([...args, name], { algorithms: registry })).out).toContain(
-      "? never: a learner votes or leads",
+      "  never: a learner votes or leads",
     );
 });
 
@@ -72,7 +72,7 @@ test("--trace text also prints the trace to a state that must be seen at least o
   const args = ["check", "./hasty.ts", "--claim", "somebody-leads"];
   expect((await recorded(args)).out).not.toContain("the beginning");
   expect((await recorded([...args, "--trace", "text"])).out).toContain(
-    "✓ somebody leads: seen after 2 steps (shortest)",
+    "Example of “somebody leads”, 2 steps (shortest)",
   );
 });
 
@@ -87,7 +87,7 @@ test("--claimed ignores claims that are not made in the scenario, also in the ex
 test("--max-states ends an endless exploration with status 3", async () => {
   const { status, out } = await recorded(["check", "./endless.ts", "--timing", "asynchronous", "--max-states", "5000"]);
   expect(status).toBe(3);
-  expect(out).toContain("? counts are not negative  undecided");
+  expect(out).toContain("counts are not negative: undecided");
   expect(out).toContain("Not finished: --max-states was reached after");
 });
 

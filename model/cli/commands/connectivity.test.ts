@@ -9,7 +9,7 @@ test("has a line for every algorithm on every graph, and a command for each viol
   const { out, err, status } = await recorded(["connectivity"], { algorithms });
   const [table] = out.split("\nelects ");
   // If bounds on rounds, logs or ballots cut states off, the end of some elections is undecided.
-  expect({ err, status }).toEqual({ err: "", status: / \?\d/.test(table!) ? 3 : 0 });
+  expect({ err, status }).toEqual({ err: "", status: /\d undecided/.test(table!) ? 3 : 0 });
   expect(out).toContain("links 1–2, 1–3 only\n");
   for (const { id } of rows)
     expect(out.replaceAll(/[\s,]+/g, " ").split(` ${id.replace(",", "")} `).length, id).toBeGreaterThan(2);
@@ -25,7 +25,7 @@ test("has a line for every algorithm on every graph, and a command for each viol
   expect(livelock).toContain(" --bound held=4 --recovers");
   const run = await recorded(livelock!.split(" "), { algorithms });
   expect(run.out.replaceAll(/\s+/g, " ")).toMatch(
-    /✗ one leads again and again violated: a loop of \d+ steps after \d+ steps/,
+    /✗ one leads again and again: violated: a loop of \d+ steps after \d+ steps/,
   );
 });
 
@@ -52,7 +52,7 @@ test("explores one algorithm with its variants, or a single variant", async () =
 test("ends with status 3 if the limit left a result undecided, or after an interruption", async () => {
   const limited = await recorded(["connectivity", "synod", "--nodes", "2", "--max-states", "2"], { algorithms });
   expect(limited.status).toBe(3);
-  expect(limited.out).toContain("0/1 ?1");
+  expect(limited.out).toContain("0/1, 1 undecided");
   const signal = { aborted: true };
   const stopped = await recorded(["connectivity"], { algorithms, interruptible: (work) => work(signal) });
   expect(stopped.status).toBe(3);

@@ -84,7 +84,7 @@ test("uses a reduction if there are too many states without it, and then shows n
   const args = ["costs", "bully", "--from", "beginning", "--nodes", "4", "--max-states", "1000"];
   const { out, status } = await recorded(args, { algorithms });
   expect(status).toBe(0);
-  expect(out).toMatch(/messages, worst case +25\n {2}messages, best case +\?\n/);
+  expect(out).toMatch(/messages, worst case +25\n {2}messages, best case +undecided\n/);
   expect(out).toMatch(/a leader is elected +always\n {2}states +348 r\n/);
 });
 
@@ -92,11 +92,11 @@ test("says what is not finished, tries no larger clusters, and ends with status 
   const args = ["costs", "bully", "--from", "beginning", "--max-states", "300"];
   const { out, status } = await recorded(args, { algorithms });
   expect(status).toBe(3);
-  expect(out).toMatch(/messages, worst case +10 +25 +≥ \d+ \? +–\n/);
-  expect(out).toMatch(/a leader is elected +always +always +undecided +–\n/);
+  expect(out).toMatch(/messages, worst case +10 +25 +\d+ or more +undecided\n/);
+  expect(out).toMatch(/a leader is elected +always +always +undecided +undecided\n/);
   // Below the table, only the signs that occur in it are explained.
   expect(out).not.toContain("no worst case");
-  expect(out).toMatch(/\n\n≥ 24 \? {6}not finished: [\s\S]*\n– {11}not tried, [^\n]*$/);
+  expect(out).toMatch(/\n\n24 or more {2}not finished: [\s\S]*\nundecided {3}there are too many [^\n]*$/);
 });
 
 test("says if there is no worst case, and counts this as an answer", async () => {

@@ -43,9 +43,9 @@ test("The page of the guide's protocol explains each claim, and its command find
   expect(read("invariants/appointment.md")).toBe(page);
 });
 
-test("A claim that is made and false is called a defect, and one beyond the limit of states is undecided", async () => {
+test("A claim that is made and false is bold, and one beyond the limit of states is undecided", async () => {
   const page = await document("bold", guide.replace('everythingBut("amnesia", "lost write")', "everythingBut()"));
-  expect(page).toMatch(/\| amnesia \| \*\*✗\s\d+\sdefect\*\*/);
+  expect(page).toMatch(/\| amnesia \| \*\*✗\*\*/);
   expect(page).toContain("**Why it should hold.**");
   const limited = await document("limited", guide, "--max-states", "2");
   expect(limited).toContain("| leader crash | ? | ? |");

@@ -16,7 +16,7 @@ describe("a new protocol", () => {
       expect(out).toContain(`npx interregnum check ./${file}`);
       const checked = await recorded(["check", `./${file}`], { directory });
       expect({ err: checked.err, status: checked.status }).toEqual({ err: "", status: 1 });
-      expect(checked.out).toMatch(/✗ at most one leads +violated in \d steps/);
+      expect(checked.out).toMatch(/✗ at most one leads: +violated in \d steps/);
       expect(checked.out).toMatch(/✓ all follow one/);
     },
   );

@@ -58,7 +58,7 @@ test.each(["breadth", "depth", "walk", "diagrams"])(
     const { status, out } = await recorded([...endless, "--strategy", strategy, "--memory", "64m"]);
     expect(status).toBe(3);
     expect(out).toMatch(/Not finished: the memory was used up after [\d,]+ states?, depth [\d,]+\.\s+Raise\s+--memory/);
-    expect(out).toContain("? counts are not negative  undecided");
+    expect(out).toContain("counts are not negative: undecided");
   },
 );
 

@@ -9,8 +9,8 @@ describe("check --recovers", () => {
   test("shows an infinite run without a lasting leader, and ends with status 1", async () => {
     const { out, status } = await checking("bully", "--crisis", "missing-link", "--recovers");
     expect(status).toBe(1);
-    expect(out).toMatch(/✗ one leads again and again +violated: a loop of 5 steps after 7 steps/);
-    expect(out).toMatch(/✗ one can lead again +violated/);
+    expect(out).toMatch(/✗ one leads again and again: +violated: a loop of 5 steps after 7 steps/);
+    expect(out).toMatch(/✗ one can lead again: +violated/);
     expect(out).not.toContain("leaders outrank followers");
   });
 
@@ -18,7 +18,7 @@ describe("check --recovers", () => {
     const { out, status } = await checking("bully", "--recovers", "--claim", "leaders-outrank-followers");
     expect(status).toBe(0);
     for (const name of ["one leads again and again", "one can lead again", "leaders outrank followers"]) {
-      expect(out).toMatch(new RegExp(`✓ ${name} +holds`));
+      expect(out).toMatch(new RegExp(`✓ ${name}: +holds`));
     }
   });
 

@@ -30,7 +30,7 @@ describe("depth first", () => {
   test("ends with status 3 if there are states deeper than --max-depth", async () => {
     const { status, out } = await recorded([...endless, "--strategy", "depth", "--max-depth", "20"]);
     expect(status).toBe(3);
-    expect(out).toContain("? counts are not negative  undecided");
+    expect(out).toContain("counts are not negative: undecided");
     expect(out).toMatch(/Not finished: 1,771 states, and no path was followed for more than 20 steps\./);
   });
 });
@@ -40,14 +40,14 @@ describe("walks", () => {
     const { status, out } = await recorded(["check", "./hasty.ts", "--strategy", "walk", "--seed", "7"]);
     expect(status).toBe(1);
     expect(out).toContain("seed 7; not all states");
-    expect(out).toContain("✗ at most one leads: violated in 3 steps (shortest of these walks)");
+    expect(out).toContain("Counterexample to “at most one leads”, 3 steps (shortest of these walks)");
   });
 
   test("leave a claim undecided if they find no violation, and end with status 3", async () => {
     const { status, out } = await recorded([...endless, "--strategy", "walk", "--walks", "5", "--steps", "40"]);
     expect(status).toBe(3);
     expect(out).toContain("5 random walks of at most 40 steps, seed 1; not all states");
-    expect(out).toContain("? counts are not negative  undecided");
+    expect(out).toContain("counts are not negative: undecided");
     expect(out).toContain("Random walks explored only a part of the states");
     expect(out).not.toContain("holds");
   });
@@ -86,13 +86,13 @@ describe("diagrams", () => {
     const { status, out } = await recorded(["check", "./hasty.ts", "--strategy", "diagrams"]);
     expect(status).toBe(1);
     expect(out).toContain("decision diagrams, all states");
-    expect(out).toContain("✗ at most one leads: violated in 3 steps (shortest)");
+    expect(out).toContain("Counterexample to “at most one leads”, 3 steps (shortest)");
   });
 
   test("end with the results so far at --max-states, with status 3", async () => {
     const { status, out } = await recorded([...endless, "--strategy", "diagrams", "--max-states", "500"]);
     expect(status).toBe(3);
-    expect(out).toContain("? counts are not negative  undecided");
+    expect(out).toContain("counts are not negative: undecided");
     expect(out).toContain("Not finished");
   });
 

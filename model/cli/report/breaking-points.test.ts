@@ -1,8 +1,9 @@
 import { expect, test } from "vitest";
 import { catalogue } from "../../catalogue/index.ts";
 import type { Run } from "../../matrix/breaking/probe.ts";
+import { readPoints } from "../../matrix/breaking/recorded.ts";
 import type { FaultPoints } from "../../matrix/breaking/search.ts";
-import { answerLeaders, answersForJson, describePoints } from "./breaking-points.ts";
+import { answerLeaders, answersForJson, describePoints, listLines } from "./breaking-points.ts";
 
 const run: Run = { claim: "c", scenario: {}, relativeEpochs: false, symmetry: false, states: 1 };
 
@@ -51,4 +52,13 @@ test.each([
   ["raft", "two from 1 missed tick", makePause([0, 0, 1], [null, null, 1])],
 ])("a table of %s says: %s", (id, words, points) => {
   expect(describePoints(points, answerLeaders(catalogue.filter(({ row }) => row === id)))).toBe(words);
+});
+
+test("no recorded table has a gap in its words, or calls a pair with a lost disk proved", () => {
+  const lines = Object.entries(readPoints()).flatMap(([id, points]) =>
+    Object.values(listLines(points, answerLeaders(catalogue.filter(({ row }) => row === id)))).flat(),
+  );
+  const texts = lines.map(({ name, answer }) => `${name}: ${answer}`);
+  expect(texts).toContain("crash and return + lost write: (fenced)");
+  expect(texts.filter((text) => /null|undefined|(amnesia|lost write).*proved/.test(text))).toEqual([]);
 });

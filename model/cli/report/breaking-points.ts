@@ -8,9 +8,15 @@ import { isPromisedIn } from "../../catalogue/promised.ts";
 import { findProvedClaim } from "../../catalogue/proved.ts";
 import { calmScenario } from "../../checker/index.ts";
 import { budgetIn, budgetNames } from "../../checker/semantics/scenario.ts";
-import { isInTicks } from "../../matrix/breaking/faults.ts";
+import { addFaults, type Dose, isInTicks } from "../../matrix/breaking/faults.ts";
 import { lowerLimit, mostWalks, type Run } from "../../matrix/breaking/probe.ts";
-import type { BreakingPoints, Combination, Combinations, FaultPoints } from "../../matrix/breaking/search.ts";
+import {
+  type BreakingPoints,
+  type Combination,
+  type Combinations,
+  type FaultPoints,
+  planSearch,
+} from "../../matrix/breaking/search.ts";
 import type { Threshold } from "../../matrix/breaking/threshold.ts";
 import { linksAsTyped } from "../../output/text/links.ts";
 import { bracket } from "../../output/text/vocabulary.ts";
@@ -110,17 +116,22 @@ function findRanges(
 function findSafetyRanges({ fault, thresholds, safeWrites }: FaultPoints, answers: Answers): readonly Range[] {
   const entry = answers.entries!.find(({ crisis }) => crisis === fault)!;
   const [alone, rest] = thresholds;
-  const fenced =
-    safeWrites === undefined ? rest : { ...safeWrites, holdsUpTo: safeWrites.holdsUpTo ?? rest!.holdsUpTo };
+  // Its search begins where the one before has ended.
+  const fenced = safeWrites && {
+    ...safeWrites,
+    holdsUpTo: safeWrites.holdsUpTo ?? rest!.holdsUpTo,
+    searchedUpTo: safeWrites.searchedUpTo ?? rest!.searchedUpTo,
+  };
+  const next = fenced ?? rest;
   const proved = findProvedClaim(entry);
   if (proved === atMostOneLeads().name && alone!.broken === null && !alone!.isVacuous) {
     return [{ answer: "one proved", from: null, to: null, isSmallest: true }];
   }
-  const isProved = proved === oneLeaderPerEpoch().name && (fenced?.broken ?? null) === null;
+  const isProved = proved === oneLeaderPerEpoch().name && (next?.broken ?? null) === null;
   const [one, safe] = ["one", "fenced"].map((word) => bracket(word, isPromisedIn(entry)));
   return isProved
     ? findRanges([alone!], { ...answers, decided: ["one", "fenced proved"], open: ["one or fenced"] })
-    : findRanges([alone!, ...(fenced ? [fenced] : [])], { ...answers, decided: [one!, safe!, "two"] });
+    : findRanges([alone!, ...(next ? [next] : [])], { ...answers, decided: [one!, safe!, "two"] });
 }
 
 /** Where a fault breaks a protocol: `one up to 4 missed ticks, fenced from 5 to 12`. */
@@ -168,7 +179,12 @@ export function listLines(
     if (answers.isForJson) return { name, answer: isKeptAlone ? answer : `${answer} †`, runs: [run] };
     if (isSteppingDown(run.claim)) return { name, answer: "refused", runs: [run] };
     if (answers.entries === undefined || isLast) return { name, answer, runs: [run] };
-    const entry = { ...answers.entries[0]!, crisis: null, scenario: { ...calmScenario, ...run.scenario } };
+    // The run may be one of a milder scenario, so the faults of the combination say what is proved and promised.
+    const plan = planSearch(answers.entries, { maxStates: 0 });
+    const doses = plan.faults.flatMap((fault): readonly Dose[] =>
+      fault.name in amounts ? [[fault, amounts[fault.name]!]] : [],
+    );
+    const entry = { ...answers.entries[0]!, crisis: null, scenario: addFaults(plan.calm, doses) };
     const isProved = findProvedClaim(entry) === oneLeaderPerEpoch().name;
     return {
       name,

@@ -24,7 +24,7 @@ test("a counterexample is shown once, a second after it was found", () => {
   const found = progress(violation("safe"));
   expect([0, 999].map((now) => traces.note(found, now))).toEqual([null, null]);
   const text = traces.note(found, 1000)!;
-  expect(text).toMatch(/^✗ safe: violated in 11 steps\n {2}Nothing bad happens\.\n\n {3}0 /);
+  expect(text).toMatch(/^Counterexample to “safe”, 11 steps\n {2}Nothing bad happens\.\n\n {3}0 /);
   expect(text).toContain("The exploration continues.");
   expect(traces.note(found, 5000)).toBeNull();
   expect([...traces.shown]).toEqual(["safe"]);

@@ -25,7 +25,7 @@ describe("a trace in another format than text", () => {
   test("goes to a file if one is named, and the report is still printed", async () => {
     const path = join(directory, "hasty.json");
     const { out, err } = await recorded([...check, "--trace", "json", "--trace-out", path]);
-    expect(out).toContain("✗ at most one leads  violated in 3 steps");
+    expect(out).toContain("✗ at most one leads: violated in 3 steps");
     expect(err).toBe(`${path} contains the trace of “at most one leads”.`);
     const { protocol, claim, trace } = readTrace(readFileSync(path, "utf8"), path);
     expect([protocol, claim, trace.steps.length]).toEqual(["hasty", "at most one leads", 3]);

@@ -3,7 +3,7 @@ import { type Circumstances, type Crisis, hasHazard } from "../../../spec/crisis
 import { isCounted } from "../../checker/decide/judge.ts";
 import { circumstances, type Decision, type Scenario, type Verdict } from "../../checker/index.ts";
 import { claimInWords } from "../../output/text/claims.ts";
-import { columns, padded, wrapped } from "../../output/text/layout.ts";
+import { columns, hanging, padded, wrapped } from "../../output/text/layout.ts";
 import { reasonInWords } from "../../output/text/not-tested.ts";
 import { bracket } from "../../output/text/vocabulary.ts";
 import { counted, listed, plainName, printable } from "../../output/text/words.ts";
@@ -71,15 +71,13 @@ function chooseMark(one: Verdict): readonly [mark: string, format: Format] {
 
 function layOut(rows: readonly Row[], { width, paint }: Page): readonly string[] {
   const markWidth = Math.max(1, ...rows.map(({ mark }) => mark.length));
-  const nameWidth = Math.min(Math.max(...rows.map(({ name }) => columns(name))), Math.floor(width / 2) + 4);
-  return rows.flatMap(({ mark, format, name, text }) => {
-    const names = wrapped(name, nameWidth);
-    const texts = wrapped(text, width - markWidth - nameWidth - 2);
-    const centred = padded(mark.length < markWidth ? ` ${mark}` : mark, markWidth);
-    return Array.from({ length: Math.max(names.length, texts.length) }, (_, i) => {
-      const head = i === 0 ? paint(format, centred) : " ".repeat(markWidth);
-      return `${head} ${padded(names[i] ?? "", nameWidth)} ${texts[i] === undefined ? "" : paint(format, texts[i])}`.trimEnd();
-    });
+  const lengths = rows.map(({ name }) => columns(name));
+  const nameWidth = Math.max(0, ...lengths.filter((length) => length <= width / 2));
+  return rows.flatMap(({ mark, format, name, text }, i) => {
+    const head = `${paint(format, padded(mark.length < markWidth ? ` ${mark}` : mark, markWidth))} `;
+    // A long name has no column of its own.
+    if (lengths[i]! > nameWidth) return hanging(head, `${name} ${text}`, width);
+    return hanging(`${head}${padded(name, nameWidth)} `, text, width);
   });
 }
 

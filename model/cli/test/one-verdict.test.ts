@@ -86,8 +86,8 @@ test.for(Object.keys(smallModels).filter(isEndless))("%s", { tags: "long" }, ask
 describe("what was left out is named:", () => {
   test("the requests that were tried, beside the verdict", async () => {
     const file = save("a harmless request");
-    expect((await run(`check ./${file}.mjs`)).out).toMatch(/✓ at most one leads +holds; up to 3 requests tried/);
-    expect((await run(`check ./${file}.mjs --requests 0`)).out).toMatch(/✓ at most one leads +holds without requests/);
+    expect((await run(`check ./${file}.mjs`)).out).toMatch(/✓ at most one leads: +holds; up to 3 requests tried/);
+    expect((await run(`check ./${file}.mjs --requests 0`)).out).toMatch(/✓ at most one leads: +holds without requests/);
     expect((await run(`matrix ./${file}.mjs --crisis calm`)).out).toContain("The model declares requests.");
   });
 
@@ -177,13 +177,13 @@ export default {
   const { status, out } = await run(
     `matrix ./${save("counting", counting)}.mjs --nodes 2 --safe --crisis paused-process`,
   );
-  expect([status, out]).toEqual([1, expect.stringMatching(/paused process +two \d+ +✗ at most one leads/)]);
+  expect([status, out]).toEqual([1, expect.stringMatching(/paused process +two +✗ at most one leads/)]);
 });
 
 test("the matrix says stuck if only a request leads out, although it takes requests to show two leaders", async () => {
   const { source } = smallModels["two requests that promote"]!;
   const file = save("way out", source.replace('() => ["promote"]', '(process) => (process === 2 ? ["promote"] : [])'));
   const line = `matrix ./${file}.mjs --nodes 2 --crisis leader-crash`;
-  expect((await run(line)).out).toMatch(/leader crash +two[ \d]+stuck/);
-  expect((await run(`${line} --requests 2`)).out).toMatch(/leader crash +two[ \d]+loops/);
+  expect((await run(line)).out).toMatch(/leader crash +fenced +stuck/);
+  expect((await run(`${line} --requests 2`)).out).toMatch(/leader crash +fenced +refused/);
 });

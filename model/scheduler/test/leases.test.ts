@@ -45,7 +45,7 @@ test("A late release of another's lock is found if all processes poll at the sam
 test("The corrected lease passes, and the report says what was tried", async () => {
   const report = await checkElection(createLease());
   expect(report).toMatchObject({ safety: "one", leaderReturns: true, isThinned: false, counterexample: null });
-  expect(report.text).toMatch(/^Violations: none found in [\d,]+ schedules \([\d,]+ with at most 1 deviation, /);
+  expect(report.text).toMatch(/^No claim is violated in [\d,]+ schedules \([\d,]+ with at most 1 deviation, /);
   expect(report.checked).toEqual(expect.arrayContaining(["a leader returns", "at most one leads", "stop returns"]));
 });
 
@@ -55,7 +55,7 @@ test("A failure has a trace with the lines of the code, and can be replayed", as
   const replay: Schedule = JSON.parse(/replay: (.*)/.exec(error.message)![1]!);
   const again = await exploreElection({ ...createLease("counts from the reply"), replay });
   expect(again.text).toBe(error.message.replace(/after \d+ schedules/, "after 1 schedule"));
-  expect((await checkElection({ ...createLease(), replay })).text).toContain("none found in 1 schedule (a replay)");
+  expect((await checkElection({ ...createLease(), replay })).text).toContain("violated in 1 schedule (a replay)");
 });
 
 test("The trace is drawn with an arrow for each request and reply, and a band for each leader", async () => {

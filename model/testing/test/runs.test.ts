@@ -27,7 +27,7 @@ test("A pass says what was tried, and which claims were not tested", () => {
   const { text, tested } = checkRuns({ ...votes, claims: [...votes.claims, ...more] }, { runs: 30 });
   expect(tested).toEqual(["at most one leads", "somebody leads"]);
   expect(text.split("\n")).toEqual([
-    expect.stringMatching(/^Violations: none found in 30 runs \(3 to 7 processes, \d+ steps\)\.$/),
+    expect.stringMatching(/^No claim is violated in 30 runs \(3 to 7 processes, \d+ steps\)\.$/),
     "Not tested: ends (it is about infinite runs; use checkAllStates).",
     "Not tested: impossible (it became true in no run).",
   ]);

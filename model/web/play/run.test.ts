@@ -43,11 +43,11 @@ test("The worker finds the recorded shortest counterexamples", () => {
   const map = mapOf(pinned, pinnedRecoveries);
   const found = ["bully", "lelann"].flatMap((algorithm) =>
     Object.entries(map[algorithm]!)
-      .filter(([, { mark }]) => /^two \d/.test(mark))
-      .map(([fault, { because, mark, changes }]) => {
-        const steps = Number(mark.slice(4));
+      .filter(([, { safety }]) => safety === "two")
+      .map(([fault, { crisis, changes }]) => {
+        const steps = pinnedRecoveries[`${algorithm}, ${crisis}`]!.stepsToTwo;
         const way = answer({ algorithm, faults: [fault], nodes: 3, changes }).found.find(
-          ({ claim }) => claim === because,
+          ({ claim }) => claim === "epochs tell leaders apart",
         );
         return [algorithm, fault, way && way.codes.length - 1, steps] as const;
       }),
