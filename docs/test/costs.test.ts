@@ -154,7 +154,7 @@ test("No row of numbers is left unchecked", () => {
 test("The figures of Raft in the text are those that were recorded", () => {
   const { arrives, messages, ticks: time } = record.exact["raft / beginning / 3"]!;
   const text = page.replaceAll(/\s+/g, " ");
-  expect(text).toContain(`a leader is elected ${arrives}`);
+  expect([arrives, text]).toEqual(["almost surely", expect.stringContaining("a leader is elected with probability 1")]);
   expect(text).toContain(`three processes need at least ${messages.least} messages and ${time.least} ticks`);
   expect(record.exact["raft / beginning / 4"]?.messages.most).toBeNull();
 });
