@@ -1,22 +1,57 @@
-/** Which claims an inductive proof covers for an entry of the catalogue. */
-import { isProvedUnder } from "../../proofs/inductive/index.ts";
+/** Which claims an inductive proof covers for an entry of the catalogue, and whether its premises hold there. */
+import { isProvedUnder, type Proof } from "../../proofs/inductive/index.ts";
 import { atMostOneLeads, oneLeaderPerEpoch } from "../../spec/claims/election.ts";
-import { canonical, circumstances } from "../checker/index.ts";
-import type { Entry } from "./entry.ts";
+import { algorithmOf } from "../../spec/proof/specification.ts";
+import { canonical, circumstances, explore } from "../checker/index.ts";
+import type { Outcome } from "../prover/prove.ts";
+import { changed, type Entry } from "./entry.ts";
+import { optionsOf } from "./explore-entry.ts";
 import { registry } from "./registry.ts";
 
 /** Whether a proof covers a claim for the reducer, the parameters and the faults of an entry. */
 export function isProvedIn(claim: string, { algorithm, scenario, model, parameters }: Entry): boolean {
   const usual = Object.hasOwn(registry, algorithm) ? registry[algorithm]!.model : undefined;
-  // Requests may compact a log or report a process as gone, which some proofs leave out.
-  if (usual === undefined || usual.protocol !== model.protocol || scenario.requests > 0) return false;
-  const isUsual = canonical(parameters ?? model.parameters ?? null) === canonical(usual.parameters ?? null);
-  return (
-    (isUsual || algorithm === "raft-production") && isProvedUnder(algorithm, claim, circumstances(scenario).hazards)
-  );
+  if (usual === undefined || usual.protocol !== model.protocol) return false;
+  const hasOwnParameters = canonical(parameters ?? model.parameters ?? null) !== canonical(usual.parameters ?? null);
+  return isProvedUnder(algorithm, claim, circumstances(scenario).hazards, { scenario, hasOwnParameters });
 }
 
 /** The strongest claim about the number of leaders that is proved for a cell of the matrix, if there is one. */
 export function findProvedClaim(entry: Entry): string | undefined {
   return [atMostOneLeads().name, oneLeaderPerEpoch().name].find((claim) => isProvedIn(claim, entry));
+}
+
+/** What the checker found for a premise or a proved claim in one entry. */
+export interface CheckedPremise {
+  readonly words: string;
+  /** The crisis of the entry, or its id. */
+  readonly where: string;
+  readonly outcome: Outcome;
+  /** The length of the counterexample. */
+  readonly steps?: number | undefined;
+}
+
+/**
+ * Explores the entries that a proof about time covers, with its premises and its claims. Other proofs have no
+ * premise that a reducer could break.
+ */
+export function checkPremises({ link, premises }: Proof, entries: readonly Entry[]): readonly CheckedPremise[] {
+  if (link.network === undefined) return [];
+  const { specification } = link;
+  const proved = specification.invariants.flatMap(({ proves }) => proves ?? []);
+  const claims = [
+    ...premises.flatMap((premise) => ("claim" in premise ? premise : [])),
+    ...link.model.claims.filter(({ name }) => proved.includes(name)).map((claim) => ({ claim, words: claim.words })),
+  ];
+  return entries
+    .filter((entry) => entry.algorithm === algorithmOf(specification) && isProvedIn(proved[0]!, entry))
+    .flatMap((entry) => {
+      const model = changed(entry.model, { protocol: link.model.protocol, claims: claims.map(({ claim }) => claim) });
+      const { verdicts } = explore(model, entry.scenario, optionsOf(entry));
+      return claims.map(({ claim, words }): CheckedPremise => {
+        const { verdict, steps } = verdicts.find((one) => one.claim === claim.name)!;
+        const outcome = verdict.startsWith("holds") ? "holds" : verdict === "violated" ? "violated" : "undecided";
+        return { words, where: entry.crisis ?? entry.id, outcome, steps };
+      });
+    });
 }

@@ -6,21 +6,25 @@ import { algorithmOf } from "../../spec/proof/specification.ts";
 import type { Vocabulary } from "../../spec/vocabulary.ts";
 import { changRobertsLink } from "./chang-roberts/link.ts";
 import { garciaMolinaLink } from "./garcia-molina/link.ts";
+import { garciaMolinaPremises } from "./garcia-molina/premises.ts";
 import { leaseLink } from "./lease/link.ts";
 import { leaseInTimeLink } from "./lease-time/link.ts";
 import { paxosLink } from "./paxos/link.ts";
+import { basics, notLateAndDoubled, type Premise, type Setting, timed, usual } from "./premises.ts";
 import { raftLink } from "./raft/link.ts";
 import { raftLogLink } from "./raft-log/link.ts";
 import { mostEntries } from "./raft-log/proof.ts";
 import { raftProductionLink } from "./raft-production/link.ts";
 import { recordLeaseLink } from "./record-lease/link.ts";
 import { recordLeaseInTimeLink } from "./record-lease-time/link.ts";
+import { recordLeaseInTimePremises } from "./record-lease-time/premises.ts";
 import { synodLink } from "./synod/link.ts";
 import { tokenRingLink } from "./token-ring/link.ts";
 
 /** A proof, and the clusters on which the reducer is compared with it. */
 export interface Proof {
   readonly link: Link<Vocabulary>;
+  readonly premises: readonly Premise[];
   /** How many things of each sort an election of three processes needs, such as terms, or their numbers. */
   readonly success: Readonly<Record<string, number | readonly number[]>>;
   /** Clusters that are explored completely. */
@@ -31,6 +35,7 @@ export interface Proof {
 export const proofs: Readonly<Record<string, Proof>> = {
   "chang-roberts": {
     link: anyLink(changRobertsLink),
+    premises: usual,
     success: {},
     explored: [
       { nodes: 3, bounds: {}, crashes: 1, restarts: 1 },
@@ -39,6 +44,7 @@ export const proofs: Readonly<Record<string, Proof>> = {
   },
   "token-ring": {
     link: anyLink(tokenRingLink),
+    premises: usual,
     success: { generation: 1 },
     explored: [
       { nodes: 3, bounds: { generation: 7 } },
@@ -48,6 +54,7 @@ export const proofs: Readonly<Record<string, Proof>> = {
   },
   "garcia-molina": {
     link: anyLink(garciaMolinaLink),
+    premises: garciaMolinaPremises,
     success: {},
     explored: [
       { nodes: 3, bounds: {}, crashes: 1, restarts: 1 },
@@ -56,6 +63,7 @@ export const proofs: Readonly<Record<string, Proof>> = {
   },
   raft: {
     link: anyLink(raftLink),
+    premises: usual,
     success: { term: 2 },
     explored: [
       { nodes: 3, bounds: { term: 2 } },
@@ -65,26 +73,31 @@ export const proofs: Readonly<Record<string, Proof>> = {
   },
   "raft-production": {
     link: anyLink(raftProductionLink),
+    premises: basics,
     success: { term: 2 },
     explored: [{ nodes: 2, bounds: { term: 1 }, crashes: 1, restarts: 1 }],
   },
   "raft-log": {
     link: anyLink(raftLogLink),
+    premises: usual,
     success: { term: 2, entry: [mostEntries + 1] },
     explored: [{ nodes: 3, bounds: { term: 1, log: 1 } }],
   },
   synod: {
     link: anyLink(synodLink),
+    premises: usual,
     success: { ballot: 1, value: 1 },
     explored: [{ nodes: 3, bounds: { ballot: 2 }, crashes: 1, restarts: 1 }],
   },
   paxos: {
     link: anyLink(paxosLink),
+    premises: usual,
     success: { epoch: 1, ballot: 1, value: 1 },
     explored: [{ nodes: 2, bounds: { epoch: 2, ballot: 2 }, crashes: 1, restarts: 1 }],
   },
   lease: {
     link: anyLink(leaseLink),
+    premises: usual,
     success: { epoch: 1 },
     explored: [
       { nodes: 3, bounds: { epoch: 2 } },
@@ -93,6 +106,7 @@ export const proofs: Readonly<Record<string, Proof>> = {
   },
   "lease-time": {
     link: anyLink(leaseInTimeLink),
+    premises: [...timed, notLateAndDoubled],
     success: { tick: 1 },
     explored: [
       { nodes: 3, bounds: { epoch: 3 }, crashes: 1, restarts: 1, losses: 1, lateTicks: 1 },
@@ -101,11 +115,13 @@ export const proofs: Readonly<Record<string, Proof>> = {
   },
   "record-lease": {
     link: anyLink(recordLeaseLink),
+    premises: usual,
     success: { epoch: 2 },
     explored: [{ nodes: 3, bounds: { epoch: 1 } }],
   },
   "record-lease-time": {
     link: anyLink(recordLeaseInTimeLink),
+    premises: recordLeaseInTimePremises,
     success: { record: 1, tick: 1 },
     explored: [{ nodes: 3, bounds: { epoch: 2 } }],
   },
@@ -123,18 +139,15 @@ export function proofOfClaim(algorithm: string, claim: string): Proof | undefine
   );
 }
 
-/** Whether a claim is proved under these hazards, for the parameters that its proof is about. */
-export function isProvedUnder(algorithm: string, claim: string, hazards: readonly Hazard[]): boolean {
-  const proof = proofOfClaim(algorithm, claim);
-  if (proof === undefined || hazards.includes("amnesia") || hazards.includes("lost write")) return false;
-  if (proof.link.network === undefined) return true;
-  // In the model of record-lease, a late message can outlast a restart or a whole round of versions.
-  if (algorithm === "record-lease" && hazards.includes("delay")) return false;
-  // A proof that depends on clocks. Only the leases survive faults of the network.
-  const network: readonly Hazard[] = ["loss", "partition", "missing link", "torn step"];
-  const either: Hazard = hazards.includes("delay") ? "delay" : "duplication";
-  const covered = ["crash", "restart", ...(algorithm === "garcia-molina" ? [] : [...network, either])];
-  return hazards.every((hazard) => covered.includes(hazard));
+/** Whether a claim has a proof whose conditions are met. `prove` checks the premises that are claims. */
+export function isProvedUnder(
+  algorithm: string,
+  claim: string,
+  hazards: readonly Hazard[],
+  setting: Setting = {},
+): boolean {
+  const premises = proofOfClaim(algorithm, claim)?.premises;
+  return premises?.every((premise) => "claim" in premise || premise.isMet(hazards, setting)) ?? false;
 }
 
 /** A link without the types of its vocabulary. It only reads states of its own model. */

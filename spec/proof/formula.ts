@@ -6,6 +6,8 @@ export interface Sort<Name extends string = string> {
   readonly letters: readonly string[];
   /** The number of the first thing of this sort: 0 or 1. */
   readonly first: number;
+  /** Set if messages print the numbers that the link gives, whatever `first` is. */
+  readonly isAsLinked?: true;
 }
 
 /** One of the things of a sort. Two variables are the same if they are the same object. */
@@ -49,10 +51,12 @@ export type Formula =
  * Declares a sort.
  *
  * @param letters - what its variables are called, separated by spaces
- * @param first - the number of the first thing of this sort, as the algorithm counts
+ * @param first - the number by which the algorithm calls the thing 0 of the link. Without it, messages print the
+ * numbers of the link, but processes from 1.
  */
-export function sort<const Name extends string>(name: Name, letters: string, first: 0 | 1 = 1): Sort<Name> {
-  return { name, letters: letters.split(" "), first };
+export function sort<const Name extends string>(name: Name, letters: string, first?: 0 | 1): Sort<Name> {
+  const isAsLinked = first === undefined && name !== "process";
+  return { name, letters: letters.split(" "), first: first ?? 1, ...(isAsLinked && { isAsLinked }) };
 }
 
 /** One new variable of each sort. */

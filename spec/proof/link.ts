@@ -62,6 +62,8 @@ export interface Generated<V extends Vocabulary> {
   readonly parameters?: V["Parameters"];
   /** What each process finds on its disk when it starts. The facts about this state must satisfy the invariants. */
   readonly disks?: readonly V["Durable"][];
+  /** Facts of `lasting` relations about what happened before, if the disks need them to satisfy the invariants. */
+  readonly past?: readonly Fact[];
   /** By default that of the link. */
   readonly timing?: Scenario["timing"];
   /**
@@ -82,6 +84,11 @@ export interface Reading<V extends Vocabulary> {
   readonly lasting?: readonly string[];
   /** Varies a cluster of these processes for the comparison from generated states. */
   generate?(processes: readonly ProcessId[], dice: Dice): Generated<V>;
+  /**
+   * Another state for a running process of a generated cluster, with values that a short run does not reach. The
+   * change is compared like a step of the reducer, so it must be an action, or change no fact.
+   */
+  vary?(seen: Seen<V>, dice: Dice): V["State"];
   /** The network and the timing, if they must not be unrestricted. */
   readonly network?: Pick<Scenario, "network" | "timing">;
   /** For the exhaustive comparison: for each sort but processes and quorums, how many things it has, or their numbers. */

@@ -4,10 +4,14 @@ import { dirname, join, resolve } from "node:path";
 import { type Proof, proofs, proofsAbout } from "../../../proofs/inductive/index.ts";
 import type { Specification } from "../../../spec/proof/specification.ts";
 import type { Vocabulary } from "../../../spec/vocabulary.ts";
+import { catalogue } from "../../catalogue/index.ts";
+import { checkPremises } from "../../catalogue/proved.ts";
 import { InputError } from "../../checker/index.ts";
 import { said } from "../../checker/util/errors.ts";
+import { wrapped } from "../../output/text/layout.ts";
 import { counted, insteadOf, plainName } from "../../output/text/words.ts";
 import { compareAll } from "../../prover/comparison/check.ts";
+import { findGaps } from "../../prover/comparison/gaps.ts";
 import { efforts, type GeneratedRun, generateRuns } from "../../prover/comparison/generate.ts";
 import { compareGenerated } from "../../prover/comparison/local.ts";
 import { clusterOf, successfulRun } from "../../prover/finite/cluster.ts";
@@ -24,8 +28,8 @@ import { loadProof } from "../options/own-proof.ts";
 import { type BranchCounter, openBranchCounter } from "../process/branches.ts";
 import { type ExitStatus, enter } from "../process/stage.ts";
 import type { Terminal } from "../process/terminal.ts";
-import { hasDifference, type Linked } from "../report/link.ts";
-import { type Proved, proofAsJson, proofText, wholeProofText } from "../report/proof.ts";
+import { hasFailed, type Linked } from "../report/link.ts";
+import { judgeProof, type Proved, proofAsJson, proofLine, proofText, wholeProofText } from "../report/proof.ts";
 
 const options = {
   without: {
@@ -50,17 +54,20 @@ const options = {
 /** The time limit for one call of a user's reducer. */
 const secondsOfACall = 10;
 
+const footer =
+  "A proof covers any number of processes, under its premises. The reducer is tested against it. For details: interregnum prove NAME";
+
 /** The command `prove`. */
 export const prove: Command = {
   name: "prove",
   summary: "Prove invariants for any number of processes",
   usage: "prove [proof | file] [options]",
   description: [
-    "Proves invariants by induction: each is true in the initial state, and each action preserves it, for any number of processes. A solver checks these conditions. Without the name of a proof, all proofs are checked. Each reducer is then compared with its proof, on generated clusters of 1 to 9 processes.",
+    "Proves invariants by induction: each is true in the initial state, and each action preserves it, for any number of processes. A solver checks these conditions. Without the name of a proof, all proofs are checked. Each reducer is then compared with its proof, on generated clusters of 1 to 9 processes. The checker checks the premises of the proofs that depend on time.",
     "With a name, the command also prints the actions, the invariants and an election that succeeds. It compares more generated clusters, continues their runs from rare steps, compares every transition of small ones, and names the branches of the reducer that were not taken.",
     `A file must export a protocol, as for check, and \`proof\`: see interregnum/proof. A condition that the solver has not decided after ${usualSeconds} seconds ends the proof.`,
     "If a condition fails, you see the smallest state in which an action breaks the invariant. If the algorithm cannot reach this state, the proof needs another invariant that excludes it.",
-    "Exit status: 0 everything is proved, 1 a condition or the comparison fails, 2 bad input, 3 not finished.",
+    "Exit status: 0 everything is proved, 1 a condition, a premise or the comparison fails, 2 bad input, 3 not finished.",
   ],
   options: [["Options", options]],
   examples: [
@@ -130,13 +137,15 @@ async function proveAll(
         for (const [i, proof] of chosen.entries()) {
           const decided = await proving(parts[i]!, proof, solver, terminal, signal);
           if (decided === null) return 3;
-          const proved = { ...decided, linked: given.without === undefined ? compareReducer(proof, counter) : null };
+          const linked = given.without === undefined ? compareReducer(proof, counter) : null;
+          const checked = linked === null || hasFailed(linked) ? [] : checkPremises(proof, catalogue);
+          const proved = { ...decided, linked, premises: proof.premises, checked };
           all.push(proved);
-          if (!given.json) {
-            const text = counter !== null ? wholeProofText(proved, terminal) : proofText(proved, terminal);
-            terminal.out(i === 0 ? text : `\n${text}`);
-          }
+          if (given.json) continue;
+          if (name === undefined) terminal.out(proofLine(proved, terminal));
+          else terminal.out((i === 0 ? "" : "\n") + (counter === null ? proofText : wholeProofText)(proved, terminal));
         }
+        if (name === undefined && !given.json) terminal.out(["", ...wrapped(footer, terminal.width)].join("\n"));
         if (given.json) terminal.out(JSON.stringify({ solver: solver.name, proofs: all.map(proofAsJson) }, null, 2));
         return statusOf(all);
       },
@@ -154,7 +163,7 @@ async function proving(
   solver: Solver,
   { progress }: Terminal,
   signal: { readonly aborted: boolean },
-): Promise<Omit<Proved, "linked"> | null> {
+): Promise<Omit<Proved, "linked" | "premises" | "checked"> | null> {
   const decided: Decided[] = [];
   const counterexamples = new Map<Decided, Counterexample | null>();
   const all = conditionsFor(specification).length;
@@ -180,21 +189,25 @@ async function proving(
 
 /** Compares a reducer with its proof: briefly without a counter of branches, and else in full. */
 function compareReducer({ link, explored }: Proof, counter: BranchCounter | null): Linked {
+  const withGaps = (linked: Omit<Linked, "gaps">): Linked => {
+    const results = linked.explored.map(({ result }) => result);
+    return { ...linked, gaps: findGaps(link.specification, linked.generated, results) };
+  };
   // The short comparison comes first in any case, so that a plain mistake is shown at once and in a short run.
   const short = compareGenerated(link, generateRuns(link, efforts.short));
-  if (counter === null || short.difference !== undefined) return { generated: short, explored: [] };
+  if (counter === null || short.difference !== undefined) return withGaps({ generated: short, explored: [] });
   // The runs are generated before they are compared, so that only the reducer is counted and not the link.
   let runs: readonly GeneratedRun<Vocabulary>[] = [];
   const untaken = counter.listUntaken(() => {
     runs = [...generateRuns(link, efforts.whole)];
   });
   const generated = compareGenerated(link, runs);
-  if (generated.difference !== undefined) return { generated, explored: [] };
-  return {
+  if (generated.difference !== undefined) return withGaps({ generated, explored: [] });
+  return withGaps({
     generated,
     untaken,
     explored: explored.map((conditions) => ({ conditions, result: compareAll(link, conditions) })),
-  };
+  });
 }
 
 /** The proof with this name and, unless `isOne`, all other proofs about the algorithm with this name. */
@@ -249,10 +262,6 @@ function fileNameOf({ action, invariant }: Condition): string {
 }
 
 function statusOf(all: readonly Proved[]): ExitStatus {
-  const outcomes = all.flatMap(({ decided }) => decided.map(({ outcome }) => outcome));
-  const isDifferent = all.some(
-    ({ linked, success }) => success.run === null || (linked !== null && hasDifference(linked)),
-  );
-  if (outcomes.includes("violated") || isDifferent) return 1;
-  return outcomes.includes("undecided") ? 3 : 0;
+  const outcomes = all.map(judgeProof);
+  return outcomes.includes("violated") ? 1 : outcomes.includes("undecided") ? 3 : 0;
 }

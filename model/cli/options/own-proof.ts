@@ -33,5 +33,10 @@ export async function loadProof(path: string, directory: string): Promise<Proof>
       `prove: ${path} has \`explored\`, but no \`sizes\`\nSay there how many things these sorts have: ${others.join(", ")}.`,
     );
   }
-  return { link: { ...own, model }, success: Object.fromEntries(others.map((name) => [name, 2])), explored };
+  return {
+    link: { ...own, model },
+    premises: [],
+    success: Object.fromEntries(others.map((name) => [name, 2])),
+    explored,
+  };
 }

@@ -1,10 +1,11 @@
 /** Prints how a reducer was compared with its proof. */
 import type { Conditions } from "../../../spec/proof/link.ts";
 import { hanging } from "../../output/text/layout.ts";
-import { counted, grouped, listed } from "../../output/text/words.ts";
+import { counted, grouped } from "../../output/text/words.ts";
 import type { Page } from "../../output/trace/lines.ts";
 import { type Compared, conditionsInWords } from "../../prover/comparison/check.ts";
 import type { Difference } from "../../prover/comparison/comparison.ts";
+import type { Gaps } from "../../prover/comparison/gaps.ts";
 import type { ComparedLocally, LocalDifference } from "../../prover/comparison/local.ts";
 import { changesBetween, factInWords } from "../../prover/finite/words.ts";
 import type { Branch } from "../process/branches.ts";
@@ -15,28 +16,43 @@ export interface Linked {
   readonly explored: readonly { readonly conditions: Conditions; readonly result: Compared }[];
   /** The branches that no generated step took: `null` if they cannot be counted, absent if they were not looked for. */
   readonly untaken?: readonly Branch[] | null;
+  /** The parts of the proof that the comparisons say nothing about. */
+  readonly gaps: Gaps;
 }
 
 /** The most changed facts that are printed for a step. */
 const mostChanges = 12;
 
-export function hasDifference({ generated, explored }: Linked): boolean {
+/** Whether the comparisons fail to show that the reducer is the algorithm of the proof. */
+export function hasFailed(linked: Linked): boolean {
+  return hasDifference(linked) || linked.gaps.actions.length + linked.gaps.relations.length > 0;
+}
+
+function hasDifference({ generated, explored }: Linked): boolean {
   return generated.difference !== undefined || explored.some(({ result }) => result.difference !== undefined);
 }
 
 export function describeLink(linked: Linked, { width }: Page): readonly string[] {
   const { generated, explored, untaken } = linked;
-  const unused = Object.keys(generated.taken).filter((name) => generated.taken[name] === 0);
   const isWhole = untaken !== undefined && !hasDifference(linked);
   const paragraphs = [
     ...describeGenerated(generated),
     ...explored.flatMap(({ conditions, result }) => describeExplored(conditions, result)),
-    ...(isWhole && unused.length > 0
-      ? [`No generated step was the action ${listed(unused.map((one) => `“${one}”`))}.`]
-      : []),
+    ...(hasDifference(linked) ? [] : describeGaps(linked.gaps)),
     ...(isWhole ? describeBranches(untaken) : []),
   ];
   return paragraphs.flatMap((text) => hanging(text.startsWith(" ") ? "      " : "  ", text.trim(), width));
+}
+
+function describeGaps({ actions, relations }: Gaps): readonly string[] {
+  return [
+    ...relations.map(
+      (name) => `✗ An invariant is about “${name}”, but the link never gave such a fact. Yield it in \`facts\`.`,
+    ),
+    ...actions.map(
+      (name) => `✗ No step of the reducer was the action “${name}”. Yield the facts that it changes, or remove it.`,
+    ),
+  ];
 }
 
 function describeGenerated({ clusters, steps, difference }: ComparedLocally): readonly string[] {
@@ -69,6 +85,7 @@ function describeEvent({ happening }: LocalDifference): string {
   }
   if ("timer" in happening) return `the timer ${happening.timer} of ${who} runs out`;
   if ("request" in happening) return `${who} gets the request ${JSON.stringify(happening.request)}`;
+  if ("state" in happening) return `the link varies the state of ${who}`;
   return { start: `${who} starts`, crash: `${who} crashes, and keeps its disk`, tick: "a tick passes" }[happening.type];
 }
 
@@ -123,5 +140,6 @@ export function convertLinkToJson(linked: Linked | null): object {
       isExplained: result.difference === undefined,
     })),
     generated: { clusters, steps, actions: taken, isExplained: difference === undefined, difference: found, untaken },
+    ...(!hasDifference(linked) && { gaps: linked.gaps }),
   };
 }

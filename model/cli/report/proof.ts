@@ -1,7 +1,9 @@
 /** Prints a proof: which action preserves which invariant, and a counterexample if one does not. */
 
+import type { Premise } from "../../../proofs/inductive/premises.ts";
 import type { Specification } from "../../../spec/proof/specification.ts";
 import { actionText, formulaText } from "../../../spec/proof/text.ts";
+import type { CheckedPremise } from "../../catalogue/proved.ts";
 import { columns, hanging, padded } from "../../output/text/layout.ts";
 import { counted, listed } from "../../output/text/words.ts";
 import type { Page } from "../../output/trace/lines.ts";
@@ -11,7 +13,8 @@ import type { Universe } from "../../prover/finite/universe.ts";
 import { stepInWords } from "../../prover/finite/words.ts";
 import type { Decided, Outcome } from "../../prover/prove.ts";
 import { counterexampleAsJson, counterexampleLines } from "./induction.ts";
-import { convertLinkToJson, describeLink, type Linked } from "./link.ts";
+import { convertLinkToJson, describeLink, hasFailed, type Linked } from "./link.ts";
+import { describeChecked, describePremises } from "./premises.ts";
 
 /** All results for a proof. */
 export interface Proved {
@@ -23,9 +26,41 @@ export interface Proved {
   readonly success: { readonly universe: Universe; readonly run: Run | null };
   /** The comparisons with the reducer; `null` if only a part of the proof was checked. */
   readonly linked: Linked | null;
+  readonly premises: readonly Premise[];
+  readonly checked: readonly CheckedPremise[];
 }
 
 const marks = { holds: ["green", "✓"], violated: ["red", "✗"], undecided: ["yellow", "?"] } as const;
+
+const columnWords =
+  "Each row is an invariant. ✓ under “begin” says that it is true at the start. The other columns are the actions, which are the steps of the algorithm: ✓ says that the action keeps it true.";
+
+/** The worst outcome of the conditions, the comparison and the premises. */
+export function judgeProof({ decided, checked, linked, success }: Proved): Outcome {
+  const outcomes = [...decided, ...checked].map(({ outcome }) => outcome);
+  if (outcomes.includes("violated") || success.run === null || (linked !== null && hasFailed(linked)))
+    return "violated";
+  return outcomes.includes("undecided") ? "undecided" : "holds";
+}
+
+/** One line with the verdict and the main claim. Whatever has failed follows. */
+export function proofLine(proved: Proved, page: Page): string {
+  const { specification, decided, success, linked, checked } = proved;
+  const outcome = judgeProof(proved);
+  const [main, ...others] = specification.invariants.flatMap(({ proves }) => proves ?? []);
+  const head = `${page.paint(marks[outcome][0], marks[outcome][1])} ${padded(specification.name, 19)}`;
+  const more = others.length === 0 ? "" : ` and ${others.length} more`;
+  const isInductive = success.run !== null && decided.every((one) => one.outcome === "holds");
+  return [
+    ...hanging(head, `${outcome === "holds" ? "proved" : outcome}: “${main}”${more}`, page.width),
+    ...(isInductive ? [] : [...failures(proved, page), ...summary(proved, page)]),
+    ...(linked !== null && hasFailed(linked) ? describeLink(linked, page) : []),
+    ...describeChecked(
+      checked.filter((one) => one.outcome !== "holds"),
+      page,
+    ),
+  ].join("\n");
+}
 
 /** The table of a proof, its counterexamples, and the comparison with the reducer. */
 export function proofText(proved: Proved, page: Page): string {
@@ -50,6 +85,9 @@ export function wholeProofText(proved: Proved, page: Page): string {
   const run = success.run;
   return [
     proofText({ ...proved, linked: null }, page),
+    ...(proved.premises.length === 0
+      ? []
+      : [...title("Where the tables say proved"), ...describePremises(proved.premises, proved.checked, page)]),
     ...title("Actions"),
     ...specification.actions.flatMap((action) => hanging(`  ${padded(action.name, 10)}`, actionText(action), width)),
     ...title("Invariants"),
@@ -89,6 +127,8 @@ function table({ specification, decided }: Proved, { width, paint }: Page): read
     });
   }
   return [
+    ...hanging("  ", columnWords, width),
+    "",
     paint("dim", (padded("", label) + heads.join("  ")).trimEnd()),
     ...invariants.map(({ name }) => {
       const cells = outcomesOf(name).map((outcome, i) => padded(mark(outcome), heads[i]!.length));
@@ -120,7 +160,8 @@ function summary({ decided, success }: Proved, { width }: Page): readonly string
 }
 
 /** The same as JSON. */
-export function proofAsJson({ specification, decided, counterexamples, success, linked }: Proved): unknown {
+export function proofAsJson(proved: Proved): unknown {
+  const { specification, decided, counterexamples, success, linked, checked } = proved;
   return {
     algorithm: specification.name,
     title: specification.title,
@@ -143,5 +184,7 @@ export function proofAsJson({ specification, decided, counterexamples, success, 
     }),
     election: success.run?.steps.map((step) => stepInWords(success.universe, step, success.run!.facts)) ?? null,
     ...convertLinkToJson(linked),
+    checked,
+    outcome: judgeProof(proved),
   };
 }

@@ -20,6 +20,8 @@ export interface Compared {
   readonly transitions: number;
   /** How many different steps each action of the proof explained, by its name. */
   readonly taken: Readonly<Record<string, number>>;
+  /** The relations of which the link gave a fact. */
+  readonly linked: ReadonlySet<string>;
   /** The first step that is not a step of the proof; absent if there is none. */
   readonly difference?: DifferentStep;
 }
@@ -115,5 +117,11 @@ export function compareAll<V extends Vocabulary>(link: Link<V>, conditions: Cond
     space.expand(state.subarray(0, size), state[size]!, visitor);
   }
   symmetry?.check();
-  return { states: queue.length, transitions, taken, ...(different === undefined ? {} : { difference: different }) };
+  return {
+    states: queue.length,
+    transitions,
+    taken,
+    linked: reader.linked,
+    ...(different === undefined ? {} : { difference: different }),
+  };
 }

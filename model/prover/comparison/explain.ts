@@ -81,7 +81,12 @@ export class Explainer {
     const harmOf = ({ changes }: Move): number => changes.filter((at) => facts[at] === this.#target[at]).length;
     const others: { readonly move: Move; readonly distance: number }[] = [];
     for (const action of this.#finders.keys()) {
-      for (const move of this.#findMoves(action, process, detours > 0)) {
+      if (detours === 0 && !this.#mayChange(action, wrong)) continue;
+      // One large move saves the search for many small ones.
+      const moves = this.#findMoves(action, process, detours > 0).toSorted(
+        (a, b) => b.changes.length - a.changes.length,
+      );
+      for (const move of moves) {
         const harm = harmOf(move);
         const found = harm === 0 ? take(move, detours) : null;
         if (found !== null) return found;
@@ -93,6 +98,13 @@ export class Explainer {
       if (found !== null) return found;
     }
     return null;
+  }
+
+  #mayChange({ effect }: Action, places: readonly number[]): boolean {
+    return effect.some(({ relation }) => {
+      const [from, end] = this.#universe.placesOf(relation);
+      return places.some((place) => place >= from && place < end);
+    });
   }
 
   #findMoves(action: Action, process: number, mayDetour: boolean): readonly Move[] {

@@ -5,7 +5,7 @@
  * These satisfy the invariants, too, since each step is compared with the proof. Then the runs are continued from
  * their rarest steps, again and again: what hides a bug is usually several rare steps in a row.
  */
-import type { Dice, Generated, Link } from "../../../spec/proof/link.ts";
+import type { Dice, Fact, Generated, Link, Seen } from "../../../spec/proof/link.ts";
 import type { TimingName } from "../../../spec/scenario.ts";
 import type { Configuration, Vocabulary } from "../../../spec/vocabulary.ts";
 import { type Choose, choosingBy } from "../../checker/index.ts";
@@ -55,6 +55,8 @@ export interface GeneratedRun<V extends Vocabulary> {
   readonly timing: TimingName;
   readonly sizes: Readonly<Record<string, number>>;
   readonly first: Processes<V>;
+  /** What happened before the first state. */
+  readonly past: readonly Fact[];
   /** The steps from the first state to where the run is continued. They only make its first state. */
   readonly earlier: readonly Transition<V>[];
   readonly transitions: readonly Transition<V>[];
@@ -66,6 +68,7 @@ interface Start<V extends Vocabulary> extends Omit<GeneratedRun<V>, "transitions
   readonly faults: Generated<V>["messages"] | null;
   readonly memory: Memory<V>;
   readonly choose: Choose;
+  vary(seen: Seen<V>): V["State"];
 }
 
 /** A kind of step: how often it has occurred, and where a run goes on after one of them. */
@@ -97,17 +100,22 @@ function generateCluster<V extends Vocabulary>(link: Link<V>, number: number, ch
   const { model } = link;
   const size = clusterSizes[number % clusterSizes.length]!;
   const all = Array.from({ length: size }, (_, i) => i + 1);
-  const own = link.generate?.(all, makeDice(choose)) ?? {};
+  const dice = makeDice(choose);
+  const own = link.generate?.(all, dice) ?? {};
   const parameters = own.parameters ?? model.parameters ?? null;
   const usual = own.processes === undefined ? model.configurations?.(size, parameters) : undefined;
   const configuration = usual === undefined ? { processes: own.processes ?? all, parameters } : pick(usual, choose);
   const timing = own.timing ?? link.network?.timing ?? "asynchronous";
   const simulation = new Simulation(model, configuration, timing === "timely", choose);
   // Every fifth cluster is new, so that `init` is also called without a disk.
-  const first = simulation.begin(number % 5 === 0 ? [] : own.disks);
+  const { disks = [], past = [] } = number % 5 === 0 ? {} : own;
+  const first = simulation.begin(disks);
   const faults = timing === "timely" ? (own.messages ?? []) : null;
   const memory = { served: first.map(() => new Set<never>()), slow: 0 };
-  return { configuration, timing, sizes: own.sizes ?? {}, first, earlier: [], simulation, faults, memory, choose };
+  const vary = (seen: Seen<V>): V["State"] =>
+    link.vary !== undefined && seen.status === "up" && choose(4) === 0 ? link.vary(seen, dice) : seen.state;
+  const sizes = own.sizes ?? {};
+  return { configuration, timing, sizes, first, past, earlier: [], simulation, faults, memory, choose, vary };
 }
 
 /**
@@ -147,7 +155,10 @@ function takeSteps<V extends Vocabulary>(start: Start<V>, steps: number, kinds: 
       happening = scheduler.chooseNext(state);
       const [before, { process }] = [state, happening];
       state = take(true);
-      if (process < 0 || isCommon || state[process]!.state === before[process]!.state) continue;
+      if (process < 0 || state[process]!.state === before[process]!.state) continue;
+      happening = { type: "vary", process, state: start.vary(state[process]!) };
+      if (happening.state !== state[process]!.state) state = take(true);
+      if (isCommon) continue;
       for (happening of scheduler.listOthers(state[process]!)) take(false);
     }
   } catch (error) {

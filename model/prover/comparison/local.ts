@@ -15,6 +15,8 @@ export interface ComparedLocally {
   /** How many steps changed a state, a timer or an inbox, by the kind of their event. */
   readonly steps: Readonly<Record<string, number>>;
   readonly taken: Readonly<Taken>;
+  /** The relations of which the link gave a fact. */
+  readonly linked: ReadonlySet<string>;
   readonly difference?: LocalDifference;
 }
 
@@ -35,15 +37,21 @@ export function compareGenerated<V extends Vocabulary>(
   const [steps, taken]: [Record<string, number>, Taken] = [{}, {}];
   // Continuations share the states of their runs.
   const said = new WeakMap<Seen<V>, readonly (Fact | Denial)[]>();
-  const readFacts = (one: Seen<V>): readonly (Fact | Denial)[] =>
-    said.get(one) ?? said.set(one, [...link.facts(one)]).get(one)!;
+  const linked = new Set<string>();
+  const readFacts = (one: Seen<V>): readonly (Fact | Denial)[] => {
+    if (said.has(one)) return said.get(one)!;
+    const facts = [...link.facts(one)];
+    for (const fact of facts) if (!("not" in fact)) linked.add(fact[0]);
+    said.set(one, facts);
+    return facts;
+  };
   let clusters = 0;
   for (const run of runs) {
     if (run.earlier.length === 0) clusters++;
     const difference = compareRun(link, run, readFacts, steps, taken);
-    if (difference !== null) return { clusters, steps, taken, difference };
+    if (difference !== null) return { clusters, steps, taken, linked, difference };
   }
-  return { clusters, steps, taken };
+  return { clusters, steps, taken, linked };
 }
 
 function compareRun<V extends Vocabulary>(
@@ -53,22 +61,22 @@ function compareRun<V extends Vocabulary>(
   steps: Record<string, number>,
   taken: Taken,
 ): LocalDifference | null {
-  const { configuration, timing, first, earlier, transitions } = run;
+  const { configuration, timing, first, past, earlier, transitions } = run;
   const seen = new Set([first, ...[...earlier, ...transitions].map(({ after }) => after)].flat());
   const said = new Map([...seen].map((one) => [one, readFacts(one)]));
-  const universe = makeUniverse(link, run, said.values());
+  const universe = makeUniverse(link, run, [past, ...said.values()]);
   const placed = new Map<Seen<V>, Saying>([...said].map(([one, facts]) => [one, placeFacts(universe, facts)]));
   const read = (all: Processes<V>): readonly Saying[] => all.map((one) => placed.get(one)!);
   const comparison = new Comparison(link, universe, taken);
   const given = readGiven(link, universe, configuration, timing);
-  let [state, before] = [first, comparison.join(given, read(first))];
+  let [state, before] = [first, comparison.join(given, [placeFacts(universe, past), ...read(first)])];
   const wrong = comparison.begin(before, read(first));
   if (wrong !== null) return { ...wrong, configuration };
   for (const { after } of earlier) [state, before] = [after, comparison.join(given, read(after), before)];
   for (const { happening, after, isKept, thrown } of transitions) {
     const { process, type } = happening;
     const kind = type === "start" && state[process]!.status === "down" ? "restart" : type;
-    steps[kind] = (steps[kind] ?? 0) + 1;
+    if (type !== "vary") steps[kind] = (steps[kind] ?? 0) + 1;
     const sayings = read(after);
     const facts = comparison.join(given, sayings, before);
     const difference =

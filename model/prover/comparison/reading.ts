@@ -31,6 +31,8 @@ export class Reader<V extends Vocabulary> {
   readonly #given: Facts[] = [];
   /** The states, by their numbers. */
   readonly states: Said[] = [];
+  /** The relations of which the link gave a fact. */
+  readonly linked: Set<string> = new Set();
 
   constructor(link: Link<V>, space: StateSpace<V>, universe: Universe) {
     this.#universe = universe;
@@ -88,6 +90,8 @@ export class Reader<V extends Vocabulary> {
       timers,
       inbox: inbox.map(({ from, message }) => ({ from: from - 1, message })),
     });
-    return placeFacts(this.#universe, facts);
+    const said = [...facts];
+    for (const fact of said) if (!("not" in fact)) this.linked.add(fact[0]);
+    return placeFacts(this.#universe, said);
   }
 }

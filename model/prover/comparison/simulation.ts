@@ -17,6 +17,7 @@ export type Happening<V extends Vocabulary> = { readonly process: number } & (
   | { readonly type: "start" }
   | { readonly type: "crash" }
   | { readonly type: "tick" }
+  | { readonly type: "vary"; readonly state: V["State"] }
   | { readonly type: "receive" | "lose"; readonly letter: Letter<V>; readonly stays: boolean }
   | { readonly type: "timeout"; readonly timer: string }
   | { readonly type: "request"; readonly request: V["Request"] }
@@ -79,6 +80,8 @@ export class Simulation<V extends Vocabulary> {
         const state = protocol.init(this.#clusters[process]!, protocol.durable(own.state));
         return all.with(process, { ...own, ...this.#readState(process, state), status: "down", timers: {} });
       }
+      case "vary":
+        return all.with(process, { ...own, ...this.#readState(process, happening.state) });
       case "start":
         return this.#step(all, { ...own, status: "up" }, { type: "start" });
       case "request":

@@ -7,7 +7,8 @@ import type { Arguments, Facts, Step, Universe } from "./universe.ts";
 /** What a thing is called: `process 1`, `term 2`, or a quorum by its members. */
 export function nameOf(universe: Universe, sort: Sort, thing: number, facts: Facts): string {
   const members = universe.relations.find(({ name, sorts }) => name === "member" && sorts[1] === sort);
-  if (members === undefined) return `${sort.name} ${universe.numbersOf(sort)[thing]! + sort.first}`;
+  const first = sort.isAsLinked === true ? 0 : sort.first;
+  if (members === undefined) return `${sort.name} ${universe.numbersOf(sort)[thing]! + first}`;
   const numbers = [...universe.factsOf(members, facts)].flatMap(([member, of]) => (of === thing ? [member! + 1] : []));
   return `${numbers.length === 1 ? "process" : "processes"} ${listed(numbers)}`;
 }

@@ -8,6 +8,7 @@ export const leaseLink: Link<Lease> = {
   specification: lease,
   model: leaseModelWithNotices,
   sizes: ({ bounds }) => ({ epoch: bounds["epoch"]! }),
+  lasting: ["granted"],
   generate: generateDisks,
   *facts({ process, status, state, leadership: { leader, epoch }, inbox }) {
     if (state.role === "grantor") yield ["used", below(state.epoch)];
@@ -18,8 +19,14 @@ export const leaseLink: Link<Lease> = {
   },
 };
 
-/** The grantor has the latest epoch on its disk. Each candidate knows it, or an earlier one. */
-export function generateDisks(processes: readonly number[], { epoch }: Dice): Generated<Lease> {
-  const latest = epoch();
-  return { disks: processes.map((_, i) => ({ epoch: i === 0 ? latest : Math.min(latest, epoch()), holder: null })) };
+/** The grantor has the latest epoch on its disk, perhaps with a holder. Each candidate knows it, or an earlier one. */
+export function generateDisks(processes: readonly number[], dice: Dice): Generated<Lease> {
+  const latest = dice.epoch();
+  const candidates = processes.slice(1).map(() => ({ epoch: Math.min(latest, dice.epoch()), holder: null }));
+  return { disks: [{ epoch: latest, holder: generateHolder(processes, latest, dice) }, ...candidates] };
+}
+
+/** Any process but the first, or none. Epoch 0 has no holder. */
+export function generateHolder(processes: readonly number[], epoch: number, { choose }: Dice): number | null {
+  return epoch === 0 || processes.length === 1 || choose(2) === 0 ? null : 2 + choose(processes.length - 1);
 }

@@ -11,7 +11,7 @@ import { action, type Specification } from "../../../spec/proof/specification.ts
 import { totalOrder } from "../../../spec/proof/theories.ts";
 
 const process = sort("process", "p q r s");
-const epoch = sort("epoch", "e f");
+const epoch = sort("epoch", "e f", 1);
 
 const epochs = totalOrder(epoch);
 const isEarlier = epochs.relation;

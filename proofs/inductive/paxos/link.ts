@@ -1,6 +1,7 @@
 import { paxosModel } from "../../../impl/algorithms/paxos/model.ts";
 import type { Paxos } from "../../../spec/algorithms/paxos/vocabulary.ts";
 import { below, type Denial, type Fact, type Link } from "../../../spec/proof/link.ts";
+import { generateBallots } from "../synod/ballots.ts";
 import { readLeader, readMessage, readState } from "../synod/link.ts";
 import { paxos } from "./proof.ts";
 
@@ -10,13 +11,21 @@ export const paxosLink: Link<Paxos> = {
   model: paxosModel,
   sizes: ({ bounds, nodes }) => ({ epoch: bounds["epoch"]!, ballot: bounds["ballot"]!, value: nodes }),
   lasting: ["promised", "proposed", "accepted", "chosen"],
-  generate: (processes, { epoch, choose }) => ({
-    parameters: { ...paxosModel.parameters!, backOff: choose(4) > 0 },
-    disks: processes.map(() => ({
-      epoch: 1 + epoch(),
-      synod: { promised: choose(4) === 0 ? epoch() : 0, accepted: null },
-    })),
-  }),
+  generate(processes, dice) {
+    const { disks, past } = generateBallots(processes, dice);
+    const epoch = 1 + dice.epoch();
+    // Only a process that has promised nothing in this epoch may still be in an earlier one.
+    const isIn = (own: number, process: number): boolean =>
+      own === epoch || (own < epoch && past.some(([name, who]) => name === "promised" && who === process));
+    return {
+      parameters: { ...paxosModel.parameters!, backOff: dice.choose(4) > 0 },
+      disks: disks.map((synod, process) => {
+        const own = 1 + dice.epoch();
+        return isIn(own, process) ? { epoch, synod } : { epoch: own, synod: { promised: 0, accepted: null } };
+      }),
+      past: past.map((fact): Fact => [...fact, epoch - 1]),
+    };
+  },
   *facts(seen) {
     const { process, state, leadership, inbox } = seen;
     yield ["left", process, below(), below(state.epoch - 1)];

@@ -21,7 +21,7 @@ import { type Action, action, type Invariant, type Specification } from "../../.
 import { totalOrder } from "../../../spec/proof/theories.ts";
 import { ballot, left, process, synod } from "../synod/proof.ts";
 
-const epoch = sort("epoch", "e f");
+const epoch = sort("epoch", "e f", 1);
 const epochs = totalOrder(epoch);
 
 type Epoch = Variable<"epoch">;

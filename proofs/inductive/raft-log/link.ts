@@ -1,8 +1,9 @@
 import { raftLogModel, raftLogModelWith } from "../../../impl/algorithms/raft-log/model.ts";
-import type { Entry, RaftLog } from "../../../spec/algorithms/raft-log/vocabulary.ts";
+import type { RaftLog } from "../../../spec/algorithms/raft-log/vocabulary.ts";
 import { above, below, type Fact, type Link, type Seen } from "../../../spec/proof/link.ts";
 import { readElection } from "../raft/link.ts";
-import { mostEntries, raftLog } from "./proof.ts";
+import { generateLogs, numberEntries, numberOf, varyLeader } from "./logs.ts";
+import { raftLog } from "./proof.ts";
 
 const parameters = raftLogModel.parameters!;
 
@@ -17,32 +18,17 @@ export const raftLogLink: Link<RaftLog> = {
     ),
   }),
   lasting: ["granted", "leads", "held", "offered", "confirmed", "committed"],
-  generate(processes, { epoch, choose }) {
-    const snapshot = {
-      lastIncludedIndex: 0,
-      lastIncludedTerm: 0,
-      voters: { current: processes, next: null },
-      data: "",
-    };
-    return {
-      parameters: { ...parameters, emptyEntry: choose(2) === 0 },
-      disks: processes.map(() => ({ term: epoch(), votedFor: null, log: { snapshot, entries: [] } })),
-    };
-  },
+  generate: (processes, dice) => ({
+    parameters: { ...parameters, emptyEntry: dice.choose(2) === 0 },
+    ...generateLogs(processes, dice),
+  }),
+  vary: varyLeader,
   *facts(seen) {
     yield* readElection(seen);
     yield* readLog(seen);
     yield* readMessages(seen);
   },
 };
-
-function numberOf(term: number, index: number): number {
-  return term * mostEntries + index;
-}
-
-function numberEntries(entries: readonly Entry[], before: number): readonly number[] {
-  return entries.map(({ term }, i) => numberOf(term, before + 1 + i));
-}
 
 function* readLog({ process, state, leadership }: Seen<RaftLog>): Generator<Fact> {
   const { term, commitIndex } = state;
@@ -62,6 +48,7 @@ function* readMessages({ inbox }: Seen<RaftLog>): Generator<Fact> {
     if (type === "RequestVote") yield* offer(from, term, numberOf(message.lastLogTerm, message.lastLogIndex));
     if (type === "AppendEntriesResponse" && message.success) yield* confirm(from, term, message.matchIndex);
     if (type !== "AppendEntries") continue;
+    if (message.prevLogIndex > 0) yield ["held", term, numberOf(message.prevLogTerm, message.prevLogIndex)];
     for (const entry of numberEntries(message.entries, message.prevLogIndex)) yield ["held", term, entry];
   }
 }

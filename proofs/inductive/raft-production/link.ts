@@ -26,7 +26,7 @@ export const raftProductionLink: Link<RaftProduction> = {
   lasting: ["granted", "leads"],
   generate: (processes, dice) => ({
     parameters: dice.choose(4) === 0 ? hostParameters : generateOptions(processes, dice),
-    disks: processes.map(() => generateDisk(dice)),
+    disks: processes.map(() => generateDisk(processes, dice)),
   }),
   *given({ processes, parameters }) {
     const voters = processes.filter((process) => !parameters.learners.includes(process));

@@ -11,7 +11,7 @@ export const raftLink: Link<Raft> = {
   model: raftModel,
   sizes: ({ bounds }) => ({ term: bounds["term"]! + 1 }),
   lasting: ["granted", "leads"],
-  generate: (processes, dice) => ({ disks: processes.map(() => generateDisk(dice)) }),
+  generate: (processes, dice) => ({ disks: processes.map(() => generateDisk(processes, dice)) }),
   facts: readElection,
 };
 
@@ -37,10 +37,10 @@ export function* readElection({
   }
 }
 
-/** A process in any term, which has not voted in it. Most logs are empty, so that most candidates can win. */
-export function generateDisk({ epoch, choose }: Dice): RaftDurable {
+/** A process in any term. Most have not voted in it, and most logs are empty, so that most candidates can win. */
+export function generateDisk(processes: readonly number[], { epoch, choose }: Dice): RaftDurable {
   const term = epoch();
   const log: LogPosition =
-    choose(4) === 0 ? { term: Math.min(term, choose(3)), index: choose(3) } : { term: 0, index: 0 };
-  return { term, votedFor: null, log };
+    choose(4) === 0 ? { term: Math.min(term, epoch()), index: epoch() + choose(3) } : { term: 0, index: 0 };
+  return { term, votedFor: choose(4) === 0 ? 1 + choose(processes.length) : null, log };
 }

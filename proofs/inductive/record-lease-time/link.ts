@@ -3,7 +3,7 @@ import { isSame } from "../../../impl/algorithms/record-lease/store.ts";
 import type { RecordLease, RecordStamp } from "../../../spec/algorithms/record-lease/vocabulary.ts";
 import { below, type Fact, type Link, type Seen } from "../../../spec/proof/link.ts";
 import { forEver, until } from "../lease-time/link.ts";
-import { listRecords } from "../record-lease/link.ts";
+import { generateRecord, listRecords } from "../record-lease/link.ts";
 import { recordLeaseInTime } from "./proof.ts";
 
 /** More than the writes of a generated run, so that its versions never repeat. */
@@ -21,11 +21,12 @@ export const recordLeaseInTimeLink: Link<RecordLease> = {
     ),
   }),
   lasting: ["used", "names", "free"],
-  generate: (_, { epoch, choose }) => ({
+  generate: (processes, dice) => ({
     parameters: { versions },
-    disks: [{ epoch: epoch(), version: 0, holder: null }],
+    disks: [generateRecord(processes, versions, dice)],
     sizes: { tick: forEver + 1 },
-    messages: ["lost", "lost in a crash", choose(3) === 0 ? "doubled" : "late"],
+    // An answer that is not late may outlast a restart.
+    messages: dice.choose(3) === 0 ? ["lost", "doubled"] : ["lost", "lost in a crash", "late"],
   }),
   *facts(seen) {
     yield* readRecords(seen);

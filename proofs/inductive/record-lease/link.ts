@@ -1,6 +1,7 @@
 import { recordLeaseModel } from "../../../impl/algorithms/record-lease/model.ts";
 import type { LeaseRecord, RecordLease } from "../../../spec/algorithms/record-lease/vocabulary.ts";
-import { below, type Link, type Seen } from "../../../spec/proof/link.ts";
+import { below, type Dice, type Link, type Seen } from "../../../spec/proof/link.ts";
+import { generateHolder } from "../lease/link.ts";
 import { recordLease } from "./proof.ts";
 
 /** The lease over a record, as the proof sees it. Two versions keep the exhaustive comparison small. */
@@ -9,10 +10,10 @@ export const recordLeaseLink: Link<RecordLease> = {
   model: { ...recordLeaseModel, parameters: { versions: 2 } },
   sizes: ({ bounds }) => ({ epoch: bounds["epoch"]! + 1 }),
   lasting: ["asked", "written"],
-  generate: (_, { epoch, choose }) => ({
-    parameters: { versions: [2, 12, 1000][choose(3)]! },
-    disks: [{ epoch: epoch(), version: 0, holder: null }],
-  }),
+  generate(processes, dice) {
+    const versions = [2, 12, 1000][dice.choose(3)]!;
+    return { parameters: { versions }, disks: [generateRecord(processes, versions, dice)] };
+  },
   *facts(seen) {
     const { process, state, leadership, inbox } = seen;
     if (state.role === "store") yield ["past", below(state.epoch)];
@@ -33,4 +34,11 @@ export function listRecords({ state, inbox }: Seen<RecordLease>): readonly Lease
     ...(state.role === "store" ? [state] : "seen" in state ? [state.seen] : []),
     ...inbox.flatMap(({ message }) => ("record" in message ? [message.record] : [])),
   ];
+}
+
+/** Any record. Its version is often one of the last before the versions repeat. */
+export function generateRecord(processes: readonly number[], versions: number, dice: Dice): LeaseRecord {
+  const epoch = dice.epoch();
+  const version = [0, dice.choose(versions), Math.max(0, versions - 1 - dice.choose(4))][dice.choose(3)]!;
+  return { epoch, version, holder: generateHolder(processes, epoch, dice) };
 }

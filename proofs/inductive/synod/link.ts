@@ -1,6 +1,7 @@
 import { synodModel } from "../../../impl/algorithms/synod/model.ts";
 import type { Proposal, Synod, SynodMessage, SynodState } from "../../../spec/algorithms/synod/vocabulary.ts";
 import { above, below, type Denial, type Fact, type Link, type Seen } from "../../../spec/proof/link.ts";
+import { generateBallots } from "./ballots.ts";
 import { synod } from "./proof.ts";
 
 /** The synod, as the proof sees it. The values are the processes, and ballot 1 is the first. */
@@ -9,9 +10,9 @@ export const synodLink: Link<Synod> = {
   model: synodModel,
   sizes: ({ bounds, nodes }) => ({ ballot: bounds["ballot"]!, value: nodes }),
   lasting: ["promised", "proposed", "accepted", "chosen"],
-  generate: (processes, { epoch, choose }) => ({
-    parameters: { ...synodModel.parameters!, backOff: choose(4) > 0 },
-    disks: processes.map(() => ({ promised: epoch(), accepted: null })),
+  generate: (processes, dice) => ({
+    parameters: { ...synodModel.parameters!, backOff: dice.choose(4) > 0 },
+    ...generateBallots(processes, dice),
   }),
   *facts(seen) {
     const { state, leadership, inbox } = seen;

@@ -25,8 +25,8 @@ import { action, harmless, type Specification } from "../../../spec/proof/specif
 import { owners, quorums, totalOrder } from "../../../spec/proof/theories.ts";
 
 export const process: Sort<"process"> = sort("process", "p q r s");
-export const ballot: Sort<"ballot"> = sort("ballot", "b c d");
-const value = sort("value", "v w");
+export const ballot: Sort<"ballot"> = sort("ballot", "b c d", 1);
+const value = sort("value", "v w", 1);
 const quorum = sort("quorum", "A B");
 
 const ballots = totalOrder(ballot);

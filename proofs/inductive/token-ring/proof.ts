@@ -13,7 +13,7 @@ import { action, harmless, type Specification } from "../../../spec/proof/specif
 import { owners, totalOrder } from "../../../spec/proof/theories.ts";
 
 const process = sort("process", "p q r s");
-const generation = sort("generation", "g h i");
+const generation = sort("generation", "g h i", 1);
 
 const generations = totalOrder(generation);
 const makers = owners(process, generation);
