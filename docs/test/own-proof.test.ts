@@ -35,6 +35,15 @@ test("a vote that is not on the disk leaves the proof", () => {
   expectOutput(forgetful, 1, "✗ The reducer leaves the proof\ncrashes, and keeps its disk");
 });
 
+test("a link that leaves out the leaders fails", () => {
+  const blind = patched(
+    whole,
+    [['if (leadership.leader !== null) yield ["leads", leadership.leader];', ""]],
+    "the guide",
+  );
+  expectOutput(blind, 1, "✗ An invariant is about “leads”\n✗ No step of the reducer was the action “win”");
+});
+
 test("a branch that no step takes is named", () => {
   const start = 'if (event.type === "start")';
   const asked = patched(

@@ -34,7 +34,11 @@ describe("a first epoch", () => {
     });
     cluster.advance(50);
     expect(cluster.leaders).toHaveLength(1);
-    const isIgnored = (cluster.leaders[0]!.reign!.epoch ?? 1_000_001) < 1_000_001;
+    const epoch = cluster.leaders[0]!.reign!.epoch ?? null;
+    expect(epoch !== null).toBe(
+      [...algorithms, "invitation", "record-lease", "omni-paxos", "viewstamped"].includes(name),
+    );
+    const isIgnored = epoch !== null && epoch < 1_000_001;
     expect(isIgnored).toBe(["omni-paxos", "viewstamped"].includes(name));
     const about = warnings.filter((warning) =>
       warning.includes(`ignores firstEpoch, because ${name} cannot begin at 1000001`),

@@ -21,6 +21,9 @@ export function findProvedClaim(entry: Entry): string | undefined {
   return [atMostOneLeads().name, oneLeaderPerEpoch().name].find((claim) => isProvedIn(claim, entry));
 }
 
+/** Several times the states of the largest cell. A changed reducer may have far more, and is then undecided. */
+const maxStates = 1_500_000;
+
 /** What the checker found for a premise or a proved claim in one entry. */
 export interface CheckedPremise {
   readonly words: string;
@@ -47,7 +50,7 @@ export function checkPremises({ link, premises }: Proof, entries: readonly Entry
     .filter((entry) => entry.algorithm === algorithmOf(specification) && isProvedIn(proved[0]!, entry))
     .flatMap((entry) => {
       const model = changed(entry.model, { protocol: link.model.protocol, claims: claims.map(({ claim }) => claim) });
-      const { verdicts } = explore(model, entry.scenario, optionsOf(entry));
+      const { verdicts } = explore(model, entry.scenario, { ...optionsOf(entry), maxStates, endAtViolation: true });
       return claims.map(({ claim, words }): CheckedPremise => {
         const { verdict, steps } = verdicts.find((one) => one.claim === claim.name)!;
         const outcome = verdict.startsWith("holds") ? "holds" : verdict === "violated" ? "violated" : "undecided";

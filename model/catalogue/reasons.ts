@@ -60,8 +60,10 @@ export function findReasons(row: string): Reasons | undefined {
   return ofRows.get(row);
 }
 
-/** A claim of an algorithm or a variant, with its reason. */
-export function addReason(row: string, claim: Claim): Claim {
-  const reason = findReasons(row)?.claims[claim.name];
-  return reason === undefined ? claim : { ...claim, reason };
+/** A claim of an algorithm or a variant, with its reason and the parts of it that are checked. */
+export function addReason(row: string, claim: Claim): Claim & { readonly steps?: readonly string[] } {
+  const reasons = findReasons(row);
+  const reason = reasons?.claims[claim.name];
+  if (reason === undefined) return claim;
+  return { ...claim, reason, steps: Object.keys(reasons!.steps).filter((words) => reason.includes(words)) };
 }

@@ -19,7 +19,8 @@ import { describeConditions, writePremises } from "./premises.ts";
 import { type Explained, type Explored, listFailures, listResults, type Subject } from "./subject.ts";
 
 /** The places of the sections that are not about a claim. */
-const ownPlaces = "claims results roles what-must-happen what-was-explored further-scenarios notation proof";
+const ownPlaces =
+  "claims results roles what-must-happen what-was-explored further-scenarios notation proof checked-steps";
 
 /** The headings of the claims of a page, by their names. */
 export function makeHeadings(claims: readonly Claim[]): ReadonlyMap<string, Heading> {
@@ -57,6 +58,7 @@ export function writePage(subject: Subject): ReadonlyMap<string, string> {
       headings.get(one.claim.name)!.markdown,
       ...writeClaim(one, subject, linkTo, addPicture(one)),
     ]),
+    ...(claims.some(({ steps = [] }) => steps.length > 0) ? ["## Checked steps", stepWords] : []),
     ...writeExamples(subject),
     ...writeScenarios(subject, linkTo),
     ...(subject.appendix ?? []),
@@ -130,7 +132,9 @@ function writeClaim(explained: Explained, subject: Subject, linkTo: LinkTo, pict
       ? []
       : [`${claim.under.length === 0 ? "Not claimed: " : ""}**${escapeText(words.trim())}**`]),
     ...(hasFormula(claim) ? [writeCode(claim.formula)] : []),
-    ...(reason === undefined ? [] : [`**${why}.** ${writeReason(reason, names, linkTo)}`]),
+    ...(reason === undefined
+      ? []
+      : [`**${why}.** ${linkSteps(reason, claim.steps ?? [], (text) => writeReason(text, names, linkTo))}`]),
     ...(users.length === 0
       ? []
       : [
@@ -153,6 +157,17 @@ function writeClaim(explained: Explained, subject: Subject, linkTo: LinkTo, pict
 /** Whether a claim has a formula of its own. The default one only repeats the name. */
 function hasFormula({ name, formula }: Claim): boolean {
   return formula !== name && !formula.endsWith(` (${name})`) && formula.trim() !== "";
+}
+
+const stepWords =
+  "Each part of a reason that links here is a claim of its own, in the algorithm's `steps.ts`. A test has the checker check it in the first states of every scenario in which the reason's claim is made, and in random runs. The rest of a reason is an argument that no program checks.";
+
+/** Markdown: a reason in which each checked step is a link. */
+function linkSteps(reason: string, steps: readonly string[], write: (text: string) => string): string {
+  const step = steps.find((words) => reason.includes(words));
+  if (step === undefined) return write(reason);
+  const parts = reason.split(step).map((part) => linkSteps(part, steps, write));
+  return parts.join(`[${write(step)}](#checked-steps)`);
 }
 
 /** The parts of a reason: text, code in backticks, and names in quotation marks. */

@@ -52,7 +52,8 @@ export interface Counterexample {
 
 /** A claim, with all that its section says beyond the findings. */
 export interface Explained {
-  readonly claim: Claim;
+  /** `steps` are the parts of its reason that are checked as claims of their own. */
+  readonly claim: Claim & { readonly steps?: readonly string[] };
   readonly predicate: Predicate;
   readonly counterexample?: Counterexample | undefined;
   /** Markdown: how it is proved. */

@@ -28,7 +28,7 @@ export interface Effort {
 
 /** The short comparison has each size of cluster at least once. */
 export const efforts: Readonly<Record<"short" | "whole", Effort>> = {
-  short: { clusters: clusterSizes.length, continuations: 0 },
+  short: { clusters: clusterSizes.length, continuations: 200 },
   whole: { clusters: 4 * clusterSizes.length, continuations: 1_000 },
 };
 

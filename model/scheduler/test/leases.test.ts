@@ -81,8 +81,12 @@ test.each([1, 2])("A counterexample of random walks has no needless deviation (s
   const { schedule } = (await exploreElection({ ...lease, deviations: 0, seed })).counterexample!;
   for (const needless of schedule.deviations) {
     const replay = { ...schedule, deviations: schedule.deviations.filter((each) => each !== needless) };
-    const result = await exploreElection({ ...lease, replay }).catch(() => null);
-    expect(result?.counterexample ?? null).toBeNull();
+    const result = await exploreElection({ ...lease, replay }).then(
+      ({ counterexample }) => counterexample,
+      // Without one deviation, the call that another one names may not happen.
+      (error: Error) => (error.message.includes("does not reach this") ? null : error),
+    );
+    expect(result).toBeNull();
   }
 });
 

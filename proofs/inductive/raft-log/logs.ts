@@ -29,9 +29,9 @@ export function generateLogs(processes: readonly number[], { epoch, choose }: Di
   // The cost of a comparison grows with the processes and with the entries.
   let left = processes.length > 3 ? 10 : [6, 20, 40, 80][choose(4)]!;
   let term = epoch();
-  for (let count = choose(5); count > 0 && left > 0; count--) {
+  for (let count = choose(8) === 0 ? 0 : 2 + choose(3); count > 0 && left > 0; count--) {
     term += 1 + choose(2);
-    const added = count === 1 ? left : 1 + choose(left);
+    const added = count === 1 ? left : 1 + choose(Math.ceil(left / 2));
     left -= added;
     const [leader, log] = [choose(processes.length), extend(pickPart(), term, added)];
     logs.push(log);

@@ -1,16 +1,20 @@
-import { isSame } from "../../../impl/algorithms/record-lease/store.ts";
+import { isSame, write } from "../../../impl/algorithms/record-lease/store.ts";
 import type { RecordLease, RecordStamp } from "../../../spec/algorithms/record-lease/vocabulary.ts";
-import { type Claim, everyStep } from "../../../spec/claim.ts";
+import { always, type Claim } from "../../../spec/claim.ts";
 import { somebodyLeads } from "../../../spec/claims/election.ts";
 import type { View } from "../../../spec/world.ts";
 import { asInTheMatrix, type Premise, timed, without } from "../premises.ts";
 
-const versionsAreFresh = everyStep<RecordLease>(
-  "no version returns too early",
-  ({ state: before }, { status, state: after }, { processes }) => {
-    if (status !== "up" || before?.role !== "store" || after?.role !== "store" || isSame(before, after)) return true;
-    // One copy is in the answer to this write.
-    return processes.flatMap(listStamps).filter((stamp) => isSame(stamp, after)).length <= 1;
+const versionsAreFresh = always<RecordLease>(
+  "the next version is fresh",
+  ({ processes }) => {
+    const { state, cluster, inbox } = processes[0]!;
+    if (state?.role !== "store") return true;
+    return inbox.every(({ from, message }) => {
+      if (message.type !== "write" || !isSame(message.over, state)) return true;
+      const [next] = write(cluster, state, from, message);
+      return next.role === "store" && !processes.flatMap(listStamps).some((stamp) => isSame(stamp, next));
+    });
   },
   { witness: somebodyLeads, relativeEpochs: true },
 );
@@ -19,7 +23,10 @@ const versionsAreFresh = everyStep<RecordLease>(
 export const recordLeaseInTimePremises: readonly Premise[] = [
   ...timed,
   without("No message is late.", "delay"),
-  { words: "The store writes no version that a process or a message still has.", claim: versionsAreFresh as Claim },
+  {
+    words: "No process and no message still has the version that the store writes next.",
+    claim: versionsAreFresh as Claim,
+  },
   asInTheMatrix,
 ];
 

@@ -7,6 +7,7 @@ import { patched, type Replacement } from "../../../model/museum/patch.ts";
 import { modelFrom, moduleOf, sourcesOf } from "../../../model/museum/sources.ts";
 import { packageRoot } from "../../../model/package-root.ts";
 import { compareAll } from "../../../model/prover/comparison/check.ts";
+import { findGaps } from "../../../model/prover/comparison/gaps.ts";
 import { efforts, generateRuns } from "../../../model/prover/comparison/generate.ts";
 import { compareGenerated } from "../../../model/prover/comparison/local.ts";
 import type { Raft } from "../../../spec/algorithms/raft/vocabulary.ts";
@@ -19,6 +20,7 @@ import { proofOfClaim, proofs } from "../index.ts";
 import { leaseLink } from "../lease/link.ts";
 import { leaseInTimeLink } from "../lease-time/link.ts";
 import { raftLink } from "../raft/link.ts";
+import { raftLogLink } from "../raft-log/link.ts";
 import { raftProductionLink } from "../raft-production/link.ts";
 import { synodLink } from "../synod/link.ts";
 import { tokenRingLink } from "../token-ring/link.ts";
@@ -36,10 +38,11 @@ describe.each(Object.entries(proofs))("%s", (_, { link, explored }) => {
   });
 
   test("every step from generated states is a step of the proof, and every action is taken", { tags: "long" }, () => {
-    const { difference, steps, taken } = compareWholly(link);
+    const compared = compareWholly(link);
+    const { difference, steps } = compared;
     expect(difference?.reason).toBeUndefined();
     expect(Object.keys(steps)).toEqual(expect.arrayContaining(["start", "receive", "crash", "restart"]));
-    expect(Object.keys(taken).filter((name) => taken[name] === 0)).toEqual([]);
+    expect(findGaps(link.specification, compared, [])).toEqual({ actions: [], relations: [] });
   });
 });
 
@@ -205,6 +208,22 @@ describe("a mistake that small clusters hide is found from generated states", ()
       [`tally(cluster.processes, votes) !== "won"`, `votes.length < 4 && tally(cluster.processes, votes) !== "won"`],
     );
     expect(find(wrong)?.configuration.processes.length).toBeGreaterThanOrEqual(8);
+  });
+
+  test.each([
+    ["sends only the last eight entries of a batch", "entriesFrom(log, prevLogIndex + 1)", "$&.slice(-8)"],
+    [
+      "cuts a log too early if it diverges deep in a batch",
+      "prevLogIndex + first)",
+      "prevLogIndex + Math.min(first, 3))",
+    ],
+  ])("raft-log: a process %s", { tags: "long" }, async (_, right, mistake) => {
+    const source = [
+      "impl/algorithms/raft-log/replication.ts",
+      "raftLog",
+      "impl/algorithms/raft-log/raft-log.ts",
+    ] as const;
+    expect(find(await changed(raftLogLink, source, [right, mistake.replace("$&", right)]))).toBeDefined();
   });
 
   test("`durable` keeps 32 bits of the term", () => {

@@ -1,8 +1,64 @@
 /** Nothing is called proved outside the premises of a proof. */
 import { expect, test } from "vitest";
 import { recordLeaseModel } from "../../../impl/algorithms/record-lease/model.ts";
+import { catalogue } from "../../../model/catalogue/index.ts";
+import { checkPremises, isProvedIn } from "../../../model/catalogue/proved.ts";
+import { anyModel } from "../../../model/catalogue/registry.ts";
+import { addFaults, findFaults } from "../../../model/matrix/breaking/faults.ts";
 import { Simulation } from "../../../model/prover/comparison/simulation.ts";
-import { isProvedUnder } from "../index.ts";
+import { checkRuns } from "../../../model/testing/index.ts";
+import { isProvedUnder, proofs } from "../index.ts";
+
+const claim = "at most one leads";
+const listCells = (algorithm: string) => catalogue.filter(({ row }) => row === algorithm);
+
+test.each([
+  ["garcia-molina", 3],
+  ["lease-time", 10],
+  ["record-lease-time", 9],
+])("the premises of %s hold in all %i entries in which it is proved", { tags: "long" }, (name, count) => {
+  const checked = checkPremises(proofs[name]!, catalogue);
+  expect(checked.filter(({ outcome }) => outcome !== "holds")).toEqual([]);
+  expect(new Set(checked.map(({ where }) => where)).size).toBe(count);
+});
+
+test("every premise that is a claim belongs to a proof that the checker checks", () => {
+  const unchecked = Object.values(proofs).filter(({ link }) => link.network === undefined);
+  expect(unchecked.flatMap(({ premises }) => premises).filter((premise) => "claim" in premise)).toEqual([]);
+});
+
+/** The scenarios of the breaking points that have a fault more than once, and in which the claim is proved. */
+function listProvedPoints(algorithm: string) {
+  const cells = listCells(algorithm);
+  const calm = cells.find(({ crisis }) => crisis === "calm")!;
+  return findFaults(calm.scenario, cells)
+    .flatMap((fault) => Array.from({ length: fault.most - 1 }, (_, i) => addFaults(calm.scenario, [[fault, i + 2]])))
+    .filter((scenario) => isProvedIn(claim, { ...calm, scenario }));
+}
+
+test("record-lease is not proved for more faults than those for which its premise is checked", () => {
+  expect(listProvedPoints("record-lease")).toEqual([]);
+});
+
+test("the premise of garcia-molina holds in random runs of each breaking point at which it is proved", () => {
+  const { link, premises } = proofs["garcia-molina"]!;
+  const claims = premises.flatMap((premise) => ("claim" in premise ? premise.claim : []));
+  const points = listProvedPoints("garcia-molina");
+  expect(points.length).toBeGreaterThan(0);
+  for (const { crashes, restarts } of points) {
+    const { tested } = checkRuns({ ...link.model, claims }, { nodes: [3, 5], faults: { crashes, restarts }, runs: 20 });
+    expect(tested).toContain(claims[0]!.name);
+  }
+});
+
+test("a longer memory breaks the premise of record-lease under a partition", { tags: "long" }, () => {
+  const { protocol } = recordLeaseModel;
+  const timers: typeof protocol.timers = (cluster) => ({ ...protocol.timers(cluster), memory: 6 });
+  const proof = proofs["record-lease-time"]!;
+  const link = { ...proof.link, model: anyModel({ ...recordLeaseModel, protocol: { ...protocol, timers } }) };
+  const cells = listCells("record-lease").filter(({ crisis }) => crisis === "partition");
+  expect(checkPremises({ ...proof, link }, cells)[0]).toMatchObject({ outcome: "violated" });
+});
 
 const [store, first, second] = [0, 1, 2];
 

@@ -53,9 +53,10 @@ describe.each(whole)("%s", (proof, { link }) => {
 
   test("without an effect an invariant is violated, or the reducer takes a step that is not in the proof", async () => {
     const wrong: string[] = [];
+    const runs = [...generateRuns(link, { ...efforts.short, continuations: 0 })];
     for (const part of parts.filter(({ kind }) => kind === "effect")) {
       const weakened = { ...link, specification: part.rest };
-      const isDifferent = compareGenerated(weakened, generateRuns(weakened, efforts.short)).difference !== undefined;
+      const isDifferent = compareGenerated(weakened, runs).difference !== undefined;
       if (!isDifferent && !(await breaksTheProof(part))) wrong.push(part.name);
     }
     // A holder can also get rid of its question by being answered, leading and stopping.

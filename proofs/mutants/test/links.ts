@@ -1,7 +1,7 @@
 /**
  * Measures the links of the proofs: if the checker finds that a mutant of a reducer violates a proved claim, the
  * comparison from generated states must fail. `npm run mutants:proofs -- 5 raft synod` tries every fifth of
- * Stryker's mutants of two algorithms.
+ * Stryker's mutants of two algorithms. The algorithms take turns, and the counts so far are printed as it goes.
  */
 import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
@@ -21,8 +21,8 @@ import { subjects } from "../subjects.ts";
 type Position = { readonly line: number; readonly column: number };
 type Mutant = { readonly location: Readonly<Record<"start" | "end", Position>>; readonly replacement: string };
 
-/** The limits of the search, and of the walks on each network. */
-const [maxStates, walks] = [5_000, 30];
+/** The limits of each search, and of the walks on each network. */
+const [maxStates, walks] = [30_000, 30];
 const bounds: Readonly<Record<string, number>> = { term: 2, epoch: 2, ballot: 4, generation: 5, log: 2 };
 
 /** It is in the packages of the folder above, which `npm run mutants:proofs` installs. */
@@ -72,8 +72,8 @@ async function compileProtocol(algorithm: string, file: string, contents: string
 }
 
 /**
- * Looks for a violation among three processes under the premises of the proof: by a search without faults, and by
- * aimed walks without bounds.
+ * Looks for a violation among three processes under the premises of the proof: by a search without faults, by one
+ * with a crash and a request, and by aimed walks without bounds.
  */
 function violatesClaim({ link }: Proof, algorithm: string, protocol: Protocol): boolean {
   const { symmetry: _, epochs: __, ...rest } = link.model;
@@ -85,10 +85,14 @@ function violatesClaim({ link }: Proof, algorithm: string, protocol: Protocol): 
     ...(link.network ?? { network: "duplicating", timing: "asynchronous" }),
     bounds: Object.fromEntries(Object.keys(model.bounds ?? {}).map((name) => [name, bounds[name]!])),
   };
-  const { verdicts } = explore(model, usual, { claims, maxStates });
-  if (verdicts.some(({ claim, verdict }) => claims.includes(claim) && verdict === "violated")) return true;
-  const losses = link.network !== undefined && isProvedUnder(algorithm, claims[0]!, ["loss"]) ? 6 : 0;
-  const faults = { crashes: 2, restarts: 2, requests: model.requests === undefined ? 0 : 2, losses };
+  const losses = link.network !== undefined && isProvedUnder(algorithm, claims[0]!, ["loss"]) ? 1 : 0;
+  const requests = model.requests === undefined ? 0 : 1;
+  const isViolated = (scenario: Scenario): boolean =>
+    explore(model, scenario, { claims, maxStates }).verdicts.some(
+      ({ claim, verdict }) => claims.includes(claim) && verdict === "violated",
+    );
+  if ([usual, { ...usual, crashes: 1, restarts: 1, requests, losses }].some(isViolated)) return true;
+  const faults = { crashes: 2, restarts: 2, requests: 2 * requests, losses: 6 * losses };
   return (
     finish(refuteBeyondBounds(model, { ...usual, ...faults }, { claims, walks, steps: 100, raisesBounds: false }))
       .length > 0
@@ -108,24 +112,33 @@ function judge(algorithm: string, protocol: Protocol): "harmless" | "caught" | "
 
 const [every = "1", ...wanted] = process.argv.slice(2);
 const algorithms = wanted.length > 0 ? wanted : Object.keys(subjects).filter((name) => name in proofs);
-for (const algorithm of algorithms) {
-  if (judge(algorithm, proofs[algorithm]!.link.model.protocol) !== "harmless")
-    throw new Error(`${algorithm} itself violates a claim in these searches. Keep them within the premises.`);
-  const lease = ["lease", "grantor", "candidate", "leader"].map((name) => `impl/algorithms/lease/${name}.ts`);
-  const files = algorithm === "lease" ? lease : subjects[algorithm as keyof typeof subjects];
-  const mutants = (await Promise.all(files.map(listMutants))).flat().filter((_, i) => i % Number(every) === 0);
-  const counts = { harmless: 0, caught: 0, missed: 0, broken: 0 };
-  for (const { file, text, label } of mutants) {
-    // A mutant that throws in the checker, or never returns, violates no claim there.
-    const outcome: keyof typeof counts = await compileProtocol(algorithm, file, text)
-      .then((protocol) => runInNewContext("run()", { run: () => judge(algorithm, protocol) }, { timeout: 240_000 }))
-      .catch(() => "broken");
-    counts[outcome]++;
-    if (outcome === "missed") console.log(`missed: ${label}`);
+const all = await Promise.all(
+  algorithms.map(async (algorithm) => {
+    if (judge(algorithm, proofs[algorithm]!.link.model.protocol) !== "harmless")
+      throw new Error(`${algorithm} itself violates a claim in these searches. Keep them within the premises.`);
+    const lease = ["lease", "grantor", "candidate", "leader"].map((name) => `impl/algorithms/lease/${name}.ts`);
+    const files = algorithm === "lease" ? lease : subjects[algorithm as keyof typeof subjects];
+    const mutants = (await Promise.all(files.map(listMutants))).flat().filter((_, i) => i % Number(every) === 0);
+    return { algorithm, mutants, counts: { harmless: 0, caught: 0, missed: 0, broken: 0 } };
+  }),
+);
+// Each round is an even sample, so a measure that is stopped still says something.
+const rounds = 16;
+for (let round = 0; round < rounds; round++) {
+  console.log(`Round ${round + 1} of ${rounds}`);
+  for (const { algorithm, mutants, counts } of all) {
+    for (const { file, text, label } of mutants.filter((_, i) => i % rounds === round)) {
+      // A mutant that throws in the checker, or never returns, violates no claim there.
+      const outcome: keyof typeof counts = await compileProtocol(algorithm, file, text)
+        .then((protocol) => runInNewContext("run()", { run: () => judge(algorithm, protocol) }, { timeout: 240_000 }))
+        .catch(() => "broken");
+      counts[outcome]++;
+      if (outcome === "missed") console.log(`missed: ${label}`);
+    }
+    const { harmless, caught, missed, broken } = counts;
+    console.log(
+      `${algorithm}: ${harmless + caught + missed + broken} of ${mutants.length} mutants were tried. ${caught + missed} violate a proved claim, and ${caught} of them leave the proof. ${broken} throw or hang.`,
+    );
+    if (missed > 0) process.exitCode = 1;
   }
-  const { caught, missed, broken } = counts;
-  console.log(
-    `${algorithm}: ${caught + missed} of ${mutants.length} mutants violate a proved claim, and ${caught} of them leave the proof. ${broken} throw or hang.`,
-  );
-  if (missed > 0) process.exitCode = 1;
 }

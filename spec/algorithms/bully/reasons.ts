@@ -1,4 +1,5 @@
 import type { Reasons } from "../../claims/reasons.ts";
+import { bullySteps } from "./steps.ts";
 
 /** Why the claims about the Bully algorithm hold. */
 export const bullyReasons: Reasons = {
@@ -17,6 +18,7 @@ export const bullyReasons: Reasons = {
     "nobody returns as the leader":
       "Nothing is kept on the disk, so a process always starts as a candidate. `holdElection` lets it lead at once only if the cluster has no higher process; otherwise it asks and waits.",
   },
+  steps: bullySteps,
   terms: {
     "down(p)": "p has crashed",
     "max(P)": "the highest process of the cluster",

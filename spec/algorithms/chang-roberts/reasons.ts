@@ -1,4 +1,5 @@
 import type { Reasons } from "../../claims/reasons.ts";
+import { changRobertsSteps } from "./steps.ts";
 
 /** Why the claims about Chang and Roberts' algorithm hold. */
 export const changRobertsReasons: Reasons = {
@@ -14,6 +15,7 @@ export const changRobertsReasons: Reasons = {
     "followers agree":
       "Only an elected process starts an announcement, and the others forward it unchanged. Since only “the highest is elected”, all announcements name the same process.",
   },
+  steps: changRobertsSteps,
   terms: {
     "candidate(p)": "p takes part, and has not seen a higher id",
     "state(p)": "candidate, lost, elected or following",

@@ -1,4 +1,5 @@
 import type { Reasons } from "../../claims/reasons.ts";
+import { dolevKlaweRodehSteps } from "./steps.ts";
 
 /** Why the claims about the algorithm of Dolev, Klawe and Rodeh hold. */
 export const dolevKlaweRodehReasons: Reasons = {
@@ -8,7 +9,7 @@ export const dolevKlaweRodehReasons: Reasons = {
   claims: {
     "at most one leads": "Only “the highest is elected”, and ids are distinct.",
     "the highest is elected":
-      "A process is elected only by an announcement, which starts when an active process receives its own value. On links that keep their order, this value has passed only passive processes, so it is the last one in play. Since “the highest stays in play” unless a fault stops the election, it is the highest id.",
+      "A process is elected only by an announcement, which starts when an active process receives its own value. Without faults, this value has passed only passive processes, so it is the last one in play. Since “the highest stays in play”, it is the highest id. After a lost message, two active processes can have the same value. This argument does not cover that case; only the checker does.",
     "the highest stays in play":
       "An active process sends its value to the next active one. That one takes it over if it is higher than both its own value and the one before, which the highest id always is. So in each phase the highest id moves on to an active process, unless a message is lost or overtaken.",
     "higher and higher":
@@ -16,6 +17,7 @@ export const dolevKlaweRodehReasons: Reasons = {
     "followers agree":
       "A process learns the leader only from an announcement, or by starting one. As “the highest is elected” explains, every announcement names the highest id.",
   },
+  steps: dolevKlaweRodehSteps,
   terms: {
     "active(p)": "p still stands for a value",
     "maximum(p)": "the value for which p stands",

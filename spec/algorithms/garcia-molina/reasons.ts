@@ -1,4 +1,5 @@
 import type { Reasons } from "../../claims/reasons.ts";
+import { garciaMolinaSteps } from "./steps.ts";
 
 /** Why the claims about Garcia-Molina's Bully algorithm hold. */
 export const garciaMolinaReasons: Reasons = {
@@ -19,6 +20,7 @@ export const garciaMolinaReasons: Reasons = {
     "nobody returns as the leader":
       "Nothing is kept on the disk, so a process always starts as a candidate. Its first step asks the higher processes or halts the next lower one, and then waits for the answer. Only a process that is alone in its cluster has nobody to wait for.",
   },
+  steps: garciaMolinaSteps,
   terms: {
     "s(p)":
       "the status of p in the paper's words: Reorganization once it knows its coordinator, Normal once that one is ready",

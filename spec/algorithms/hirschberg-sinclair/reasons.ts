@@ -1,4 +1,5 @@
 import type { Reasons } from "../../claims/reasons.ts";
+import { hirschbergSinclairSteps } from "./steps.ts";
 
 /** Why the claims about Hirschberg and Sinclair's algorithm hold. */
 export const hirschbergSinclairReasons: Reasons = {
@@ -14,6 +15,7 @@ export const hirschbergSinclairReasons: Reasons = {
     "followers agree":
       "Only an elected process starts an announcement, and the others forward it unchanged. Since only “the highest is elected”, all announcements name the same process.",
   },
+  steps: hirschbergSinclairSteps,
   terms: {
     "reach(p)": "the distance within which candidate p has beaten all others",
     "distance(p, q)": "the number of links between p and q, the shorter way round",

@@ -1,4 +1,5 @@
 import type { Reasons } from "../../claims/reasons.ts";
+import { invitationSteps } from "./steps.ts";
 
 /** Why the claims about the Invitation algorithm hold. */
 export const invitationReasons: Reasons = {
@@ -13,10 +14,11 @@ export const invitationReasons: Reasons = {
     "epochs never go back":
       "The measure is `counter`, the count of the groups that a process has formed, not the group that it belongs to. Forming a group adds one, and nothing else changes it. It is on the disk.",
     "members are known":
-      "A process becomes a member only on a `Ready` with the number of the group. The coordinator sends it to exactly the processes on its list, and does not change the list while it keeps this number. Since “epochs never go back”, it never uses the number for another list.",
+      "A process becomes a member only on a `Ready` with the number of the group. The coordinator sends it to exactly the processes on its list, and from then on does not change the list while it keeps this number. Since “epochs never go back”, it never uses the number for another list.",
     "at most one leads":
       "Each process starts as a group of its own, and is its coordinator. Several leaders are the normal case until the groups have merged.",
   },
+  steps: invitationSteps,
   terms: {
     "member(p, q, g)": "p belongs to group g, whose coordinator is q",
     "coordinates(q, g)": "q is the coordinator of group g",

@@ -1,4 +1,5 @@
 import type { Reasons } from "../../claims/reasons.ts";
+import { itaiRodehSteps, itaiRodehWithoutRoundsSteps } from "./steps.ts";
 
 /** Why the claims about Itai and Rodeh's algorithm hold. */
 export const itaiRodehReasons: Reasons = {
@@ -15,6 +16,7 @@ export const itaiRodehReasons: Reasons = {
     "followers agree":
       "Only an elected process starts an announcement, and “at most one leads”. The announcement counts its hops, so each process finds the same leader at its own distance.",
   },
+  steps: itaiRodehSteps,
   terms: {
     "drawing(p)": "p has not yet drawn its identity for this round",
     "active(p)": "p has drawn, and has met no higher identity",
@@ -33,5 +35,6 @@ export const itaiRodehWithoutRoundsReasons: Reasons = {
     "somebody stays in the running":
       "A process becomes passive only on a higher identity. On links that keep their order and repeat nothing, it compares only with identities of its own round. So the processes with the highest identity of a round stay: one is elected, or all of them draw again.",
   },
+  steps: itaiRodehWithoutRoundsSteps,
   terms: itaiRodehReasons.terms,
 };

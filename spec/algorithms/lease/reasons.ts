@@ -1,4 +1,5 @@
 import type { Reasons } from "../../claims/reasons.ts";
+import { leaseSteps } from "./steps.ts";
 
 /** Why the claims about the lease hold. */
 export const leaseReasons: Reasons = {
@@ -17,5 +18,6 @@ export const leaseReasons: Reasons = {
     "grants are numbered upwards":
       "Only `decide` changes the grantor's epoch, and it adds one. A lease that ends clears the holder and keeps the epoch. Both are on the disk.",
   },
+  steps: leaseSteps,
   terms: {},
 };

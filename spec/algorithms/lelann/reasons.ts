@@ -1,4 +1,5 @@
 import type { Reasons } from "../../claims/reasons.ts";
+import { leLannSteps } from "./steps.ts";
 
 /** Why the claims about Le Lann's algorithm hold. */
 export const leLannReasons: Reasons = {
@@ -15,6 +16,7 @@ export const leLannReasons: Reasons = {
     "followers agree":
       "Each process decides for the highest id that it has seen. Since “whoever decides knows all”, that is the same id everywhere.",
   },
+  steps: leLannSteps,
   terms: {
     "max(ring)": "the highest id of the ring",
   },

@@ -1,9 +1,10 @@
 import type { Reasons } from "../../claims/reasons.ts";
+import { omniPaxosSteps } from "./steps.ts";
 
 /** Why the claims about Omni-Paxos' ballot leader election hold. */
 export const omniPaxosReasons: Reasons = {
   argument: [
-    "Every ballot belongs to one process, so “one leader per epoch” needs no votes at all. The work of the algorithm is to keep a good leader when links fail. A process stands only if it hears a majority in which nobody knows a leader (“candidates are connected”), and nobody passes on a ballot that it only heard of. So “followed leaders stay”.",
+    "Every ballot belongs to one process, so “one leader per epoch” needs no votes at all. The work of the algorithm is to keep a good leader when links fail. A process stands only if it hears a majority in which nobody knows a leader (“candidates are connected”), and it adopts a ballot only from that ballot's candidate. So “followed leaders stay”.",
   ],
   claims: {
     "one leader per epoch":
@@ -21,8 +22,9 @@ export const omniPaxosReasons: Reasons = {
     "nobody is deposed":
       "If the links never change, a majority that follows the leader keeps hearing it, and “followed leaders stay”. A process that cannot hear the leader either hears a happy follower or no majority, so it does not stand. Processes adopt a ballot only from its own candidate, so a later ballot does not travel to the leader through others.",
     "at most one leads":
-      "A leader that has not heard from a majority for two rounds stops leading. The others need longer than that to notice its silence, to stand, and to be followed by a majority. This compares the clocks of different processes, so a pause breaks it.",
+      "A leader that has not heard from a majority for two rounds stops leading. The others need longer than that to notice its silence, to stand, and to be followed by a majority. This compares the clocks of different processes, so a pause or late messages break it.",
   },
+  steps: omniPaxosSteps,
   terms: {
     "ballot(p)": "the ballot that p follows or stands in, which is its epoch",
     "role(p)": "follower, candidate or leader",

@@ -1,5 +1,6 @@
 import type { Reasons } from "../../claims/reasons.ts";
 import { synodReasons } from "../synod/reasons.ts";
+import { paxosSteps } from "./steps.ts";
 
 /** Why the claims about the election by Paxos hold. */
 export const paxosReasons: Reasons = {
@@ -20,5 +21,6 @@ export const paxosReasons: Reasons = {
     "what is learned stays learned":
       "A learner changes what it has learned only by entering a later epoch. The chosen proposal is on its disk, together with its epoch.",
   },
+  steps: paxosSteps,
   terms: synodReasons.terms,
 };

@@ -1,4 +1,5 @@
 import type { Reasons } from "../../claims/reasons.ts";
+import { raftLogSteps } from "./steps.ts";
 
 /** Why the claims about Raft with its log hold. */
 export const raftLogReasons: Reasons = {
@@ -30,6 +31,7 @@ export const raftLogReasons: Reasons = {
     "a leader commits before it changes who votes":
       "With `membership` set to `single`, `reconfigure` refuses until the last committed entry is of the leader's own term. From then on, an uncommitted change by an earlier leader can no longer win an election.",
   },
+  steps: raftLogSteps,
   terms: {
     "term(p)": "the term of a process, which is its epoch, or the term in which an entry was written",
     "log(p)": "the log of p; log(p)[i] is its entry at position i",

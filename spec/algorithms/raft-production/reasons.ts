@@ -1,4 +1,5 @@
 import type { Reasons } from "../../claims/reasons.ts";
+import { raftProductionSteps } from "./steps.ts";
 
 /** Why the claims about Raft's election with options hold. */
 export const raftProductionReasons: Reasons = {
@@ -18,11 +19,11 @@ export const raftProductionReasons: Reasons = {
     "leaders were elected by voters":
       "`countVote` makes a leader only with a majority of the voters, each counted once and in the candidate's own term. A voter refuses a log that is behind its own. Learners are not asked, and refuse if they are.",
     "a pre-vote changes no term":
-      "A request for pre-votes carries the term that the sender is already in, not the next one, and granting it changes no state. So only `standForElection` makes a new term, and there the process votes for itself.",
+      "A request for pre-votes carries the term that the sender is already in, not the next one. A receiver that is behind may enter that term, and none goes beyond it. So only `standForElection` makes a new term, and there the process votes for itself.",
     "no term without pre-votes":
       "With `preVote`, the election timer starts a request for pre-votes instead of an election. `countPreVote` begins the next term only with a majority of the voters. The only other way into an election is a leader's `TimeoutNow`, which needs `transfer`.",
     "who heard from a leader votes for nobody else":
-      "A heartbeat sets `heard` until the timer `silence` runs out. While it is set, `staysWithLeader` refuses any request for a vote that is not from this leader, before the term of the request is even looked at. Only a candidate that a transfer has named is exempt.",
+      "With `checkQuorum`, a heartbeat sets `heard` in a voter until the timer `silence` runs out. While it is set, `staysWithLeader` refuses any request for a vote that is not from this leader, before the term of the request is even looked at. Only a candidate that a transfer has named is exempt.",
     "a learner votes or leads, or a witness leads":
       "Every step that leaves the role of follower first asks `mayLead`, which is false for learners and witnesses. `couldWinVote` refuses every request for a vote at a learner.",
     "a lease read is never stale":
@@ -56,6 +57,7 @@ export const raftProductionReasons: Reasons = {
     "at most one leads":
       "A leader that is paused or cut off does not learn at once that a later term has a leader. The options shorten this time, and cannot remove it.",
   },
+  steps: raftProductionSteps,
   terms: {
     "term(p)": "the term of p, which is its epoch",
     "role(p)": "follower, preCandidate, candidate or leader",

@@ -1,4 +1,5 @@
 import type { Reasons } from "../../claims/reasons.ts";
+import { raftSteps } from "./steps.ts";
 
 /** Why the claims about Raft's election hold. */
 export const raftReasons: Reasons = {
@@ -28,6 +29,7 @@ export const raftReasons: Reasons = {
     "one can lead again":
       "This is a question about recovery, which the crisis matrix reports and no algorithm claims. Even with timers that run out at any moment, a candidate whose requests and votes happen to arrive in time still wins.",
   },
+  steps: raftSteps,
   terms: {
     "term(p)": "the term of p, which is its epoch",
     "voted(p, t, c)": "p has voted for c in term t, now or earlier",

@@ -1,4 +1,5 @@
 import type { Reasons } from "../../claims/reasons.ts";
+import { recordLeaseSteps } from "./steps.ts";
 
 /** Why the claims about the lease over a record hold. */
 export const recordLeaseReasons: Reasons = {
@@ -7,9 +8,9 @@ export const recordLeaseReasons: Reasons = {
   ],
   claims: {
     "one leader per epoch":
-      "A candidate writes itself with a higher epoch than that of the record it has read, on the condition that the record is unchanged. The first such write changes the record, so all others over the same record are refused, and “recorded epochs grow”. A candidate leads only when the store has confirmed its own write.",
+      "A candidate replaces a record that is not its own only with a higher epoch, and on the condition that the record is unchanged. The first such write changes the record, so all others over the same record are refused, and “recorded epochs grow”. A candidate leads only when the store has confirmed its own write.",
     "at most one leads":
-      "A leader counts its tenure from when it sent its last successful write. Another candidate takes the record only after it has seen that write unchanged for a lease, which starts no earlier and is longer than the tenure. So with equal clocks the leader has stopped by then, however late the answers were.",
+      "A leader counts its tenure from when it sent its last successful write. Another candidate takes the record only after it has seen that write unchanged for a lease, which starts no earlier and is longer than the tenure. So with equal clocks the leader has stopped by then. This assumes that no answer outlasts a restart, and that no version returns while a process or a message still has it. Messages that are late enough break both.",
     "leaders were written":
       "A process leads only after the store has answered that it wrote the record with this epoch. Since “recorded epochs grow”, the record's epoch is still at least as high.",
     "followers agree":
@@ -17,5 +18,6 @@ export const recordLeaseReasons: Reasons = {
     "recorded epochs grow":
       "A write succeeds only over the record that its writer has seen. A renewal or a release keeps the epoch of that record, and a takeover has a higher one. The store keeps the record on its disk.",
   },
+  steps: recordLeaseSteps,
   terms: {},
 };

@@ -1,4 +1,5 @@
 import type { Reasons } from "../../claims/reasons.ts";
+import { stollerSteps } from "./steps.ts";
 
 /** Why the claims about Stoller's Bully hold. */
 export const stollerReasons: Reasons = {
@@ -21,6 +22,7 @@ export const stollerReasons: Reasons = {
     "followers follow winners":
       "A process follows only on a `Leader` message for the election in which it was halted. The winner sends this message in the step that ends the election. Since “epochs never go back”, it never holds an election with that number again.",
   },
+  steps: stollerSteps,
   terms: {
     "follows(p, q, e)": "p follows q as the winner of election e",
     "last(q)": "the number of the last election that q has held",

@@ -1,4 +1,5 @@
 import type { Reasons } from "../../claims/reasons.ts";
+import { synodSteps } from "./steps.ts";
 
 /** Why the claims about the synod hold. */
 export const synodReasons: Reasons = {
@@ -30,6 +31,7 @@ export const synodReasons: Reasons = {
     "followers agree":
       "A process names as the leader the value that it has learned. Since “only what is chosen is learned”, this follows from “agreement”.",
   },
+  steps: synodSteps,
   terms: {
     "issued(e, b, v)": "the value v was proposed in ballot b of epoch e",
     "accepted(p, e, b, v)":

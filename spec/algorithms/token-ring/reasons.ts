@@ -1,4 +1,5 @@
 import type { Reasons } from "../../claims/reasons.ts";
+import { bareTokenRingSteps, tokenRingSteps } from "./steps.ts";
 
 /** Why the claims about the token ring hold. */
 export const tokenRingReasons: Reasons = {
@@ -17,8 +18,9 @@ export const tokenRingReasons: Reasons = {
     "followers agree":
       "A process follows the sender of a heartbeat, in the generation of that heartbeat. Only a leader sends heartbeats, and there is “one leader per epoch”.",
     "at most one leads":
-      "The leader sends a heartbeat every tick, and its successor makes a new token only after three ticks of silence. Each process farther along waits two ticks more, which is the time to skip one process, so one acts at a time. If messages arrive in time and at most one is lost, a working leader is never replaced.",
+      "The leader sends a heartbeat every tick, and its successor makes a new token only after three ticks of silence. Each process farther along waits two ticks more, which is the time to skip one process. If messages arrive in time and at most one is lost, a working leader is never replaced.",
   },
+  steps: tokenRingSteps,
   terms: {
     "given(g, p)": "the token of generation g was sent to p, now or earlier",
     "token(p, g)": "p leads with the token of generation g, or this token is on its way to p",
@@ -40,6 +42,7 @@ export const tokenRingWithoutGenerationsReasons: Reasons = {
     "followers agree":
       "A process follows the sender of the last heartbeat, and “at most one leads”. Without epochs, this claim also forbids following a crashed leader while its successor leads. That happens with four processes, so it is not claimed under crashes, although it holds there with three.",
   },
+  steps: bareTokenRingSteps,
   terms: {
     "leads(p)": "p leads",
     "down(p)": "p has crashed",

@@ -1,4 +1,5 @@
 import type { Reasons } from "../../claims/reasons.ts";
+import { viewstampedSteps } from "./steps.ts";
 
 /** Why the claims about Viewstamped Replication hold. */
 export const viewstampedReasons: Reasons = {
@@ -27,6 +28,7 @@ export const viewstampedReasons: Reasons = {
     "at most one leads":
       "Since “nobody is deposed”, a later view begins only after the primary has crashed. A primary that restarts is recovering, and does not lead. Within a view there is “one leader per epoch”.",
   },
+  steps: viewstampedSteps,
   terms: {
     "view(p)": "the view of p, which is its epoch",
     "status(p)": "normal, view-change or recovering",

@@ -1,4 +1,5 @@
 import type { Reasons } from "../../claims/reasons.ts";
+import { zookeeperSteps } from "./steps.ts";
 
 /** Why the claims about ZooKeeper's fast leader election hold. */
 export const zookeeperReasons: Reasons = {
@@ -13,7 +14,7 @@ export const zookeeperReasons: Reasons = {
     "epochs never go back":
       "The measure is `acceptedEpoch`. A follower replaces it only by a later one, and a leader proposes one that is later than its own. It is on the disk.",
     "at most one leads":
-      "A leader sends a heartbeat every tick, and a follower looks for another leader only after three ticks without one. So if messages arrive in time and at most one is lost, no quorum accepts a later epoch while the leader is up. Within an epoch there is “one leader per epoch”.",
+      "A leader sends a heartbeat every tick, and a follower looks for another leader only after three ticks without one. So if messages arrive in time, at most one is lost and no process restarts, no quorum accepts a later epoch while the leader is up. One restart is enough for two leaders. Within an epoch there is “one leader per epoch”.",
     "current epochs were accepted":
       "Leader and follower both set `currentEpoch` only to the epoch that they have already accepted. Both numbers are in one durable value, so no crash can leave one written without the other.",
     "leaders are most recent":
@@ -25,6 +26,7 @@ export const zookeeperReasons: Reasons = {
     "everybody finds the leader":
       "A process without a leader repeats its vote, and every process that follows or leads answers with its leader. The process joins a leader that a quorum names with the same epoch, whatever their rounds are, if that leader confirms it. If there is no such leader, the others time out too, and a new round spreads the best vote.",
   },
+  steps: zookeeperSteps,
   terms: {
     "acceptedEpoch(p)": "the latest epoch that p has accepted from an elected process",
     "currentEpoch(p)": "the latest epoch whose leader's log p has taken over",

@@ -1,0 +1,72 @@
+/** @module-tag long */
+/** The checker checks the steps of the reasons, wherever their claims are made. */
+import { expect, test } from "vitest";
+import type { RaftProduction } from "../../spec/algorithms/raft-production/vocabulary.ts";
+import { type Claim, isClaimed } from "../../spec/claim.ts";
+import { anySteps, type Call, isEqual, makeClaim, when } from "../../spec/claims/steps.ts";
+import type { Model } from "../../spec/model.ts";
+import { circumstances, explore } from "../checker/index.ts";
+import { checkRuns } from "../testing/index.ts";
+import { changed } from "./entry.ts";
+import { catalogue, type Row, rows } from "./index.ts";
+import { addReason, findReasons } from "./reasons.ts";
+
+const effort = Number(process.env["INTERREGNUM_STEPS"] ?? 1);
+
+/** Options whose steps lie too deep for the first states of their scenarios. */
+const withOptions: Readonly<Record<string, readonly Pick<Row, "model" | "parameters">[]>> = {
+  "raft-production": catalogue
+    .filter(({ id }) => id === "raft-production (transfer)")
+    .map(({ model, parameters = model.parameters }) => ({
+      model,
+      parameters: {
+        ...(parameters as object),
+        checkQuorum: true,
+        leaderLease: true,
+        log: { 1: { term: 0, index: 1 } },
+      },
+    })),
+};
+
+/** A model with the steps of these claims instead of its claims. Each step is made where one of its claims is. */
+function withSteps(row: string, model: Model, claims: readonly Claim[], seen: Set<string>): Model {
+  const steps = Object.entries(findReasons(row)!.steps).flatMap(([words, step]) => {
+    const under = claims
+      .filter((claim) => addReason(row, claim).steps?.includes(words))
+      .flatMap((claim) => claim.under);
+    return under.length === 0 ? [] : { ...makeClaim(words, step, model.protocol, () => seen.add(words)), under };
+  });
+  return changed(model, { claims: steps });
+}
+
+test.each(rows)("Every step of the reasons of $id holds, and is about something that happens", (row) => {
+  const [seen, violated] = [new Set<string>(), new Set<string>()];
+  const { claims, steps } = findReasons(row.id)!;
+  const entries = catalogue.filter((entry) => (entry.row ?? entry.algorithm) === row.id);
+  for (const { id, model, scenario, parameters = model.parameters } of entries) {
+    const made = model.claims.filter((claim) => isClaimed(claim, circumstances(scenario)));
+    const own = withSteps(row.id, model, made, seen);
+    if (own.claims.length === 0) continue;
+    for (const { claim, verdict } of explore(own, scenario, { parameters, maxStates: 300 * effort }).verdicts) {
+      if (verdict === "violated") violated.add(`${id}: ${claim}`);
+    }
+  }
+  expect([...violated]).toEqual([]);
+  // These runs go deeper, and combine faults.
+  for (const { model, parameters = model.parameters } of [row, ...(withOptions[row.id] ?? [])]) {
+    const own = withSteps(row.id, model, [...row.model.claims, ...model.claims], seen);
+    checkRuns(own, { parameters, nodes: [3, 5], runs: 30 * effort, steps: 150 });
+  }
+
+  const texts = Object.values(claims).join("\n");
+  expect(Object.keys(steps).filter((words) => !texts.includes(words))).toEqual([]);
+  if (row.id === row.algorithm) expect(Object.keys(steps).filter((words) => !seen.has(words))).toEqual([]);
+});
+
+test("The checker refutes a step that is wrong: granting a pre-vote changes no state", () => {
+  const { model, scenario } = catalogue.find(({ id }) => id === "raft-production, slow network")!;
+  const step = ({ was, is, got }: Call<RaftProduction>) => when(got?.type === "RequestPreVote", isEqual(was, is));
+  const claim = makeClaim("wrong", anySteps({ step })["step"]!, model.protocol, () => {});
+  const { verdicts } = explore(changed(model, { claims: [claim] }), scenario, { maxStates: 50_000 });
+  expect(verdicts[0]!.verdict).toBe("violated");
+});
