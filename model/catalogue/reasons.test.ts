@@ -1,6 +1,7 @@
 /** @module-tag long */
 /** The checker checks the steps of the reasons, wherever their claims are made. */
 import { expect, test } from "vitest";
+import { hostParameters, raftProductionLink } from "../../proofs/inductive/raft-production/link.ts";
 import type { RaftProduction } from "../../spec/algorithms/raft-production/vocabulary.ts";
 import { type Claim, isClaimed } from "../../spec/claim.ts";
 import { anySteps, type Call, isEqual, makeClaim, when } from "../../spec/claims/steps.ts";
@@ -8,24 +9,14 @@ import type { Model } from "../../spec/model.ts";
 import { circumstances, explore } from "../checker/index.ts";
 import { checkRuns } from "../testing/index.ts";
 import { changed } from "./entry.ts";
-import { catalogue, type Row, rows } from "./index.ts";
+import { catalogue, rows } from "./index.ts";
 import { addReason, findReasons } from "./reasons.ts";
+import { anyModel } from "./registry.ts";
 
-const effort = Number(process.env["INTERREGNUM_STEPS"] ?? 1);
-
-/** Options whose steps lie too deep for the first states of their scenarios. */
-const withOptions: Readonly<Record<string, readonly Pick<Row, "model" | "parameters">[]>> = {
-  "raft-production": catalogue
-    .filter(({ id }) => id === "raft-production (transfer)")
-    .map(({ model, parameters = model.parameters }) => ({
-      model,
-      parameters: {
-        ...(parameters as object),
-        checkQuorum: true,
-        leaderLease: true,
-        log: { 1: { term: 0, index: 1 } },
-      },
-    })),
+/** A transfer that fails under a lease lies too deep for the first states of any scenario. */
+const failedTransfers = {
+  parameters: { ...hostParameters, leaderLease: true, log: { 1: { term: 0, index: 1 } } },
+  faults: { requests: 20, losses: 20, timing: "asynchronous" as const },
 };
 
 /** A model with the steps of these claims instead of its claims. Each step is made where one of its claims is. */
@@ -47,15 +38,21 @@ test.each(rows)("Every step of the reasons of $id holds, and is about something 
     const made = model.claims.filter((claim) => isClaimed(claim, circumstances(scenario)));
     const own = withSteps(row.id, model, made, seen);
     if (own.claims.length === 0) continue;
-    for (const { claim, verdict } of explore(own, scenario, { parameters, maxStates: 300 * effort }).verdicts) {
+    for (const { claim, verdict } of explore(own, scenario, { parameters, maxStates: 300 }).verdicts) {
       if (verdict === "violated") violated.add(`${id}: ${claim}`);
     }
   }
   expect([...violated]).toEqual([]);
   // These runs go deeper, and combine faults.
-  for (const { model, parameters = model.parameters } of [row, ...(withOptions[row.id] ?? [])]) {
-    const own = withSteps(row.id, model, [...row.model.claims, ...model.claims], seen);
-    checkRuns(own, { parameters, nodes: [3, 5], runs: 30 * effort, steps: 150 });
+  const { model, parameters = model.parameters } = row;
+  const options = { nodes: [3, 5], runs: 30, steps: 150 } as const;
+  checkRuns(withSteps(row.id, model, model.claims, seen), { ...options, parameters });
+  if (row.id === "raft-production") {
+    const all = new Set(entries.flatMap((entry) => entry.model.claims));
+    checkRuns(withSteps(row.id, anyModel(raftProductionLink.model), [...all], seen), {
+      ...options,
+      ...failedTransfers,
+    });
   }
 
   const texts = Object.values(claims).join("\n");
