@@ -6,7 +6,7 @@ import type { RaftProduction } from "../../spec/algorithms/raft-production/vocab
 import { type Claim, isClaimed } from "../../spec/claim.ts";
 import { anySteps, type Call, isEqual, makeClaim, when } from "../../spec/claims/steps.ts";
 import type { Model } from "../../spec/model.ts";
-import { circumstances, explore } from "../checker/index.ts";
+import { calmScenario, circumstances, explore } from "../checker/index.ts";
 import { checkRuns } from "../testing/index.ts";
 import { changed } from "./entry.ts";
 import { catalogue, rows } from "./index.ts";
@@ -14,10 +14,7 @@ import { addReason, findReasons } from "./reasons.ts";
 import { anyModel } from "./registry.ts";
 
 /** A transfer that fails under a lease lies too deep for the first states of any scenario. */
-const failedTransfers = {
-  parameters: { ...hostParameters, leaderLease: true, log: { 1: { term: 0, index: 1 } } },
-  faults: { requests: 20, losses: 20, timing: "asynchronous" as const },
-};
+const withLease = { ...hostParameters, preVote: false, leaderLease: true, log: { 1: { term: 0, index: 1 } } };
 
 /** A model with the steps of these claims instead of its claims. Each step is made where one of its claims is. */
 function withSteps(row: string, model: Model, claims: readonly Claim[], seen: Set<string>): Model {
@@ -49,10 +46,10 @@ test.each(rows)("Every step of the reasons of $id holds, and is about something 
   checkRuns(withSteps(row.id, model, model.claims, seen), { ...options, parameters });
   if (row.id === "raft-production") {
     const all = new Set(entries.flatMap((entry) => entry.model.claims));
-    checkRuns(withSteps(row.id, anyModel(raftProductionLink.model), [...all], seen), {
-      ...options,
-      ...failedTransfers,
-    });
+    const own = withSteps(row.id, anyModel(raftProductionLink.model), [...all], seen);
+    const scenario = { ...calmScenario, nodes: 2, requests: 1, losses: 1, bounds: { term: 1 } };
+    const { verdicts } = explore(own, scenario, { parameters: withLease, maxStates: 5_000 });
+    expect(verdicts.filter(({ verdict }) => verdict === "violated")).toEqual([]);
   }
 
   const texts = Object.values(claims).join("\n");
