@@ -28,7 +28,7 @@ test.each([
   expect((await solver.solve(condition!.counterexample)).answer).toBe("sat");
 });
 
-describe.each(whole)("%s", (proof, { link }) => {
+describe.each(whole)("%s", (_, { link }) => {
   const { specification } = link;
   const proved = new Set(conditionsFor(specification).map(scriptOf));
 
@@ -59,8 +59,7 @@ describe.each(whole)("%s", (proof, { link }) => {
       const isDifferent = compareGenerated(weakened, runs).difference !== undefined;
       if (!isDifferent && !(await breaksTheProof(part))) wrong.push(part.name);
     }
-    // A holder can also get rid of its question by being answered, leading and stopping.
-    expect(wrong).toEqual(proof === "lease-time" ? ["stop: effect on asks"] : []);
+    expect(wrong).toEqual([]);
   });
 
   test("without an invariant the others are no longer proved, unless it is a result in itself", async () => {
