@@ -11,7 +11,7 @@ type Found = Pick<Verdict, "claim" | "verdict">;
 /** How many can lead at once. `words.ts` says what each word means. */
 export interface SafetyAnswer {
   readonly word: "one" | "fenced" | "two" | "one or fenced" | "fenced or two" | "undecided" | "not tested";
-  /** Whether a proof says that it is no worse, for any number of processes and any amount of the fault. */
+  /** Whether a proof says that it is no worse, for any number of processes. */
   readonly isProved: boolean;
   /** Whether it may be worse beyond the bounds. */
   readonly isWithinBounds: boolean;

@@ -75,7 +75,7 @@ const reading = `## How to read a page
 
 A page begins with the argument as a whole, and a table of all claims under all faults. Then each claim has a section:
 
-- **Why it holds** is an argument in words. It helps you to understand, and nothing checks it.
+- **Why it holds** is an argument in words. Its linked steps are checked as claims of their own; the rest is not.
 - **What is checked** is the predicate, copied from the source. It gets a \`world\` with a view of each process: its \`status\`, its \`state\` and its \`leadership\`. A *history variable* adds what happened earlier, such as who has led; no process can read it.
 - **Premises** are the faults under which the claim is promised. Under other faults it is checked as well, and may hold or fail.
 - **Evidence** comes in three kinds, described below.

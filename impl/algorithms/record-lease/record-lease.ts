@@ -10,8 +10,8 @@
  *
  * *Time.* No process reads the clock of another. A candidate measures by its own timer how long the
  * record has not changed. A leader's tenure counts from when it sent its write. The tenure is
- * shorter than the lease, so it ends before another process can take the record, however late the
- * answer was.
+ * shorter than the lease, so it ends before another process can take the record. This needs a store
+ * that never uses a version twice, and no answers to what a process asked before its restart.
  *
  * *Lost answers.* A write may succeed although its answer is lost. If the process repeats it, the
  * store refuses it and returns the record. If the process finds its own write there, it renews it,

@@ -112,6 +112,13 @@ function findRanges(
   return [...ranges, { answer: decided.at(-1)!, from, to: null, isSmallest }];
 }
 
+/** An entry of a row with these amounts of faults, or with the greatest that are searched. */
+function withFaults(entries: readonly Entry[], amounts: Combination["amounts"]): Entry {
+  const { calm, faults } = planSearch(entries, { maxStates: 0 });
+  const doses = faults.map((fault): Dose => [fault, Math.min(amounts[fault.name] ?? 0, fault.most)]);
+  return { ...entries[0]!, crisis: null, scenario: addFaults(calm, doses) };
+}
+
 /** The ranges of a fault with what proofs and premises add. A leader that is refused is no worse for safety. */
 function findSafetyRanges({ fault, thresholds, safeWrites }: FaultPoints, answers: Answers): readonly Range[] {
   const entry = answers.entries!.find(({ crisis }) => crisis === fault)!;
@@ -123,7 +130,7 @@ function findSafetyRanges({ fault, thresholds, safeWrites }: FaultPoints, answer
     searchedUpTo: safeWrites.searchedUpTo ?? rest!.searchedUpTo,
   };
   const next = fenced ?? rest;
-  const proved = findProvedClaim(entry);
+  const proved = findProvedClaim(withFaults(answers.entries!, { [fault]: Number.POSITIVE_INFINITY }));
   if (proved === atMostOneLeads().name && alone!.broken === null && !alone!.isVacuous) {
     return [{ answer: "one proved", from: null, to: null, isSmallest: true }];
   }
@@ -180,11 +187,7 @@ export function listLines(
     if (isSteppingDown(run.claim)) return { name, answer: "refused", runs: [run] };
     if (answers.entries === undefined || isLast) return { name, answer, runs: [run] };
     // The run may be one of a milder scenario, so the faults of the combination say what is proved and promised.
-    const plan = planSearch(answers.entries, { maxStates: 0 });
-    const doses = plan.faults.flatMap((fault): readonly Dose[] =>
-      fault.name in amounts ? [[fault, amounts[fault.name]!]] : [],
-    );
-    const entry = { ...answers.entries[0]!, crisis: null, scenario: addFaults(plan.calm, doses) };
+    const entry = withFaults(answers.entries, amounts);
     const isProved = findProvedClaim(entry) === oneLeaderPerEpoch().name;
     return {
       name,

@@ -19,7 +19,7 @@ export function describePremises(
 
 /** A paragraph for each claim and outcome. */
 export function describeChecked(checked: readonly CheckedPremise[], { width }: Page): readonly string[] {
-  const signs = { holds: "✓", violated: "✗", undecided: "?" } as const;
+  const signs = { holds: "✓", violated: "✗", undecided: " " } as const;
   const isFirst = (one: CheckedPremise): boolean => listAlike(one)[0] === one;
   const listAlike = ({ words, outcome }: CheckedPremise): readonly CheckedPremise[] =>
     checked.filter((one) => one.words === words && one.outcome === outcome);

@@ -30,10 +30,10 @@ export interface Proved {
   readonly checked: readonly CheckedPremise[];
 }
 
-const marks = { holds: ["green", "✓"], violated: ["red", "✗"], undecided: ["yellow", "?"] } as const;
+const marks = { holds: ["green", "✓"], violated: ["red", "✗"], undecided: ["yellow", " "] } as const;
 
 const columnWords =
-  "Each row is an invariant. ✓ under “begin” says that it is true at the start. The other columns are the actions, which are the steps of the algorithm: ✓ says that the action keeps it true.";
+  "Each row is an invariant. ✓ under “begin” says that it is true at the start. The other columns are the actions, which are the steps of the algorithm: ✓ says that the action keeps it true. An empty place is undecided.";
 
 /** The worst outcome of the conditions, the comparison and the premises. */
 export function judgeProof({ decided, checked, linked, success }: Proved): Outcome {
