@@ -58,7 +58,7 @@ const files = projectReferences
   // Tests run from their sources.
   .filter((file) => !file.endsWith("tsconfig.test.json"))
   .flatMap((file) => projectOf(file).fileNames);
-const isCommand = (file) => !/^(spec|impl|model.(checker|scheduler|testing))\b/.test(relative(root, file));
+const isCommand = (file) => !/^(spec|impl|model.(checker|foreign|scheduler|testing))\b/.test(relative(root, file));
 const programs = [
   programOf(
     files.filter((file) => !isCommand(file)),

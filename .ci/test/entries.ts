@@ -49,6 +49,7 @@ export function entryNamed(name: string): Entry {
 /** The entries for Node, which may import its modules. */
 const forNode = [
   "interregnum/testing",
+  "interregnum/foreign",
   "interregnum/model/threads",
   "interregnum/hosts/node",
   "interregnum/hosts/store",

@@ -45,6 +45,7 @@ const parts: readonly string[] = [
     "catalogue/",
     "prover/",
     "testing/",
+    "foreign/",
     "scheduler/",
     "output/",
     "checker/",

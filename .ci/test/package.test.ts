@@ -21,6 +21,7 @@ test("The package has an entry for the contract, two for each algorithm, one for
     "interregnum",
     ...algorithms.flatMap((name) => [`interregnum/${name}`, `interregnum/${name}/model`]),
     ...hosts.map((name) => `interregnum/hosts/${name}`),
+    "interregnum/foreign",
     "interregnum/model",
     "interregnum/model/threads",
     "interregnum/proof",
@@ -96,6 +97,7 @@ const explored = /^(spec|impl)\/(?!hosts\/)|^node_modules\/ts-pattern\//;
 const allowed: Readonly<Record<string, RegExp>> = {
   interregnum: /^spec\//,
   "interregnum/proof": /^spec\//,
+  "interregnum/foreign": /^(spec|model\/(checker|foreign))\//,
   "interregnum/model": /^(spec|model\/checker)\//,
   "interregnum/model/threads": /^(spec|model\/checker)\//,
   "interregnum/testing": /^(spec|model\/(checker|output|scheduler|testing))\/|^node_modules\/(.*ansi.*|.*-width)\//,

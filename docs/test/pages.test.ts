@@ -11,6 +11,7 @@ const guides = [
   "docs/check/large-models.md",
   "docs/check/reducers.md",
   "docs/check/ports.md",
+  "docs/check/other-languages.md",
   "docs/elect/hosts.md",
   "docs/elect/processes.md",
   "docs/elect/transports.md",

@@ -94,15 +94,20 @@ function decideOrExplain(model: Model, scenario: Scenario, options: DecideOption
   try {
     return decide(model, scenario, options);
   } catch (error) {
-    if (!(error instanceof StepError)) throw error;
-    const { scenario: where, verdicts } = error.exploration;
-    error.message += `\n\nThe run that leads there:\n${printTrace(where, verdicts[0]!.trace!)}`;
-    error.stack = `${error.name}: ${error.message}`;
-    throw error;
+    throw error instanceof StepError ? explainException(error) : error;
   }
 }
 
-function measureHeap(): number {
+/** Adds its run to the message of an error. */
+export function explainException(error: StepError): StepError {
+  const { scenario, verdicts } = error.exploration;
+  error.message += `\n\nThe run that leads there:\n${printTrace(scenario, verdicts[0]!.trace!)}`;
+  error.stack = `${error.name}: ${error.message}`;
+  return error;
+}
+
+/** The share of the heap that is in use. */
+export function measureHeap(): number {
   const { used_heap_size: used, heap_size_limit: limit } = getHeapStatistics();
   return used / limit;
 }

@@ -33,6 +33,7 @@ export type { Counterexample, ElectionReport } from "../scheduler/search/report.
 export type { ExpectedTable, Failure, Row } from "../scheduler/search/table.ts";
 export type { Draw, Walk } from "../scheduler/search/walks.ts";
 export { arbitraryRuns, type RunArbitrary } from "./arbitrary.ts";
+export { type CheckPortOptions, checkPort } from "./check-port.ts";
 export { type CheckRunsOptions, checkRuns, type RunsReport } from "./check-runs.ts";
 export { type CheckAllStatesOptions, checkAllStates } from "./check-states.ts";
 export type { Faults, ModelOptions } from "./options.ts";

@@ -28,6 +28,7 @@ export const groups: readonly Group[] = [
       "testing-async",
       "large-models",
       "machines",
+      "other-languages",
       "ports",
       "files",
       "proofs",

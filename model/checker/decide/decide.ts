@@ -5,6 +5,7 @@ import { finish } from "../explore/explore.ts";
 import type { ExploreOptions } from "../explore/options.ts";
 import type { Exploration } from "../explore/result.ts";
 import { checkModel } from "../semantics/check-model.ts";
+import { confirmForeign } from "../semantics/foreign.ts";
 import type { Scenario } from "../semantics/scenario.ts";
 import { withWitnesses } from "../state-space/claims.ts";
 import type { Progress } from "../state-space/limits.ts";
@@ -95,6 +96,7 @@ export function* tryWhatIsLeftOut(
   for (const search of [decision, ...(decision.trial?.refutations ?? [])])
     decision = countRuns(model, decision, [search], search);
   const stopped = options.signal?.aborted === true && decision.requests?.tried ? "interrupted" : decision.stopped;
+  if (confirmForeign(model.protocol)) decision = { ...decision, foreign: true };
   return { ...decision, stopped, ...(unused.length > 0 && { unused }) };
 }
 

@@ -29,6 +29,8 @@ export interface Decision extends Exploration {
   readonly unmarked?: readonly string[];
   /** Declarations of the model that have no effect, each as a sentence. */
   readonly unused?: readonly string[];
+  /** Set if another program runs the protocol. That its dumps leave nothing out is tested, not proved. */
+  readonly foreign?: true;
 }
 
 /** The search in another scenario that decided a claim, if any. */

@@ -6,6 +6,7 @@ import type { Configuration, Vocabulary } from "../../../spec/vocabulary.ts";
 import { canonical, NotPlain, writeJson } from "../util/canonical-json.ts";
 import { InputError, said, shown } from "../util/errors.ts";
 import { completeFairness } from "./check-fairness.ts";
+import { checkForeignParts } from "./foreign.ts";
 import { encodeModel } from "./plain-model.ts";
 
 const functions = ["init", "step", "durable", "leadership", "timers"] as const;
@@ -59,6 +60,7 @@ export function checkModel<V extends Vocabulary>(value: unknown, where: string):
     throw wrong(`store must be the number of a process, and is ${shown(value["store"])}`);
   checkSymmetry(symmetry, wrong);
   checkEpochs(epochs, wrong);
+  checkForeignParts(value, where);
   const complete = (claims as readonly Claim<V>[]).map(completed);
   const { plainState } = value;
   if (plainState !== undefined) {

@@ -6,6 +6,7 @@ import { canonical, isEqual, NotPlain, parseCanonical, writeOwn } from "../util/
 import { ProtocolError, placeOf, said, shown } from "../util/errors.ts";
 import { Interner } from "../util/interner.ts";
 import { AbsentFields, listCombinations, listUndefined, type Path } from "./absent-fields.ts";
+import { asProgramError, describeForeignStep } from "./foreign.ts";
 import { advisePlainState } from "./plain-advice.ts";
 
 /** The input of a call to a function of a protocol, for error messages. */
@@ -286,6 +287,9 @@ export class ContractChecker<V extends Vocabulary> {
       return Reflect.apply(this.#protocol[name], this.#protocol, input) as unknown;
     } catch (error) {
       if (error instanceof ProtocolError && error.code === "model-plain-state") throw error;
+      const [failure, ofStep] = [asProgramError(error), describeForeignStep(error)];
+      if (failure !== null) throw failure;
+      if (ofStep !== null) throw this.#error("protocol-throws", name, context, ofStep);
       if (
         error instanceof TypeError &&
         /read.?only|extensible|Cannot (delete|define|redefine|add)/.test(error.message)

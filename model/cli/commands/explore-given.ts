@@ -6,6 +6,7 @@ import { scenarioOf } from "../../catalogue/crises.ts";
 import { describeChange, findEarlier, nameEarlier } from "../../catalogue/earlier/index.ts";
 import { noStepThrows } from "../../checker/explore/exception.ts";
 import { calmScenario, checkScenario, InputError } from "../../checker/index.ts";
+import { findForeign } from "../../checker/semantics/foreign.ts";
 import { checkHeap, formatSize, mostBytes } from "../../output/input/limits.ts";
 import { asRun } from "../cluster/as-run.ts";
 import { markEarlierLogs } from "../cluster/earlier-logs.ts";
@@ -98,6 +99,12 @@ function writeSetting(given: Given<typeof settingOptions>, subject: Subject): st
 /** The script for a user's own protocol. */
 function ownScript(loaded: Loaded, terminal: Terminal): Pick<GivenToPage, "scripts" | "watch"> {
   const title = basename(loaded.file);
+  if (findForeign(loaded.model.protocol) !== undefined) {
+    throw new InputError(
+      "program-unsupported",
+      `explore: ${title} starts a program, and the page runs in a browser, which cannot do that\nDraw a run with check --trace svg, or step through it with check --trace json and replay.`,
+    );
+  }
   let script = "";
   return {
     scripts: new Map([["/own.js", scriptOf(() => script)]]),

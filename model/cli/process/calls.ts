@@ -4,6 +4,7 @@ import type { Claim } from "../../../spec/claim.ts";
 import type { Model } from "../../../spec/model.ts";
 import type { Cluster } from "../../../spec/vocabulary.ts";
 import type { View, World } from "../../../spec/world.ts";
+import { findForeign } from "../../checker/semantics/foreign.ts";
 import { shown } from "../../checker/util/errors.ts";
 import { positionIn } from "./position.ts";
 import { currentStage } from "./stage.ts";
@@ -19,6 +20,14 @@ interface Call {
 
 /** The call that is running in this thread. */
 let underWay: Call | null = null;
+
+/** Whether calls may wait for another program, which takes no processor time of this one. */
+let mayWait = false;
+
+/** Whether another program runs the model that was loaded last. */
+export function isForeignLoaded(): boolean {
+  return mayWait;
+}
 
 /** The functions of a part of a model, with the names of their arguments. */
 type Functions = Readonly<Record<string, readonly string[]>>;
@@ -56,6 +65,7 @@ const ofValues: Functions = {
  */
 export function noted(model: Model): Model {
   const { protocol, claims, bounds, symmetry, epochs } = model;
+  mayWait = findForeign(protocol) !== undefined;
   const copies = new Map<object, object>();
   const wrapped = new Map<string, readonly [original: unknown, wrapped: unknown]>();
   const noting = (of: string, names: readonly string[], owner: object, original: AnyFunction): unknown => {
@@ -140,12 +150,13 @@ const mostAtOnce = 500;
  * not make a call look long.
  *
  * @param least - milliseconds
+ * @param isInterrupted - whether a Ctrl-C came. Then the wait for another program counts, too
  * @returns the function on the first line, then its arguments and its place; null if no call has run for that long
  */
-export function callOf(least: number): string | null {
+export function callOf(least: number, isInterrupted = false): string | null {
   const { user, system } = process.cpuUsage();
   const [at, used] = [performance.now(), (user + system) / 1000];
-  const passed = Math.min(at - seen.at, used - seen.used, mostAtOnce);
+  const passed = Math.min(at - seen.at, isInterrupted && mayWait ? mostAtOnce : used - seen.used, mostAtOnce);
   seen = { call: underWay, for: underWay === seen.call ? seen.for + passed : 0, at, used };
   return underWay === null || seen.for < least ? null : inWords(underWay);
 }

@@ -1,5 +1,6 @@
 /** Explains unexpected errors, so that the user does not see a bare stack trace. */
 
+import { asProgramError } from "../../checker/semantics/foreign.ts";
 import { InputError, said } from "../../checker/util/errors.ts";
 import { type Position, positionIn } from "./position.ts";
 import type { Stage } from "./stage.ts";
@@ -11,6 +12,8 @@ import type { Stage } from "./stage.ts";
  */
 export function unexpected(error: unknown, stage: Stage): InputError {
   if (error instanceof InputError) return error;
+  const ofProgram = asProgramError(error);
+  if (ofProgram !== null) return ofProgram;
   // An error's message may have several lines. Here, a new line starts the next part of the explanation.
   const what = said(error).replaceAll(/\s*\n\s*/g, " ");
   const at = placeOf(error, stage);

@@ -47,7 +47,7 @@ export async function watchedOver<T>(
   const most = (): number => (isInterrupted() ? mostInterrupted : seconds * 1000);
   const endIn = (call: string): void => end(...endOf(call, seconds, isInterrupted()));
   const look = (): void => {
-    const call = callOf(most());
+    const call = callOf(most(), isInterrupted());
     Atomics.add(memory, signs.looked, 1);
     if (call !== null) endIn(call);
   };
@@ -57,7 +57,7 @@ export async function watchedOver<T>(
   const askOthers = async (): Promise<void> => {
     if (performance.now() - found.at < patience) return;
     others ??= import("./inspector.ts").then(({ inOtherThreads }) => inOtherThreads(endIn));
-    (await others)(`globalThis[Symbol.for("${looking}")]?.(${most()})`);
+    (await others)(`globalThis[Symbol.for("${looking}")]?.(${most()}, ${isInterrupted()})`);
   };
   const thread = beginThread("watchdog-thread", import.meta.url, { workerData: memory });
   await once(thread, "message");

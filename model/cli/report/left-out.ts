@@ -62,6 +62,11 @@ function describeDeclarations(all: readonly Decision[]): readonly string[] {
       : [
           `${listed(unmarked)} ${reads} epochs, so not all epochs were explored. If ${it} depends only on differences between epochs, mark it with { relativeEpochs: true }.`,
         ]),
+    ...(all.some(({ foreign }) => foreign)
+      ? [
+          "The verdicts need a dump that leaves nothing out. That is tested, not proved: other runs to the same dumps gave the same answers.",
+        ]
+      : []),
     ...new Set(all.flatMap(({ unused = [] }) => unused.map((sentence) => `Not used: ${printable(sentence)}`))),
   ];
 }

@@ -2,6 +2,7 @@
 import { InputError } from "../../checker/index.ts";
 import type { Context } from "../options/command.ts";
 import type { Given } from "../options/options.ts";
+import { isForeignLoaded } from "../process/calls.ts";
 import { importedFiles } from "../process/imported-files.ts";
 import type { ExitStatus } from "../process/stage.ts";
 import type { Terminal } from "../process/terminal.ts";
@@ -63,6 +64,12 @@ export async function swept<F>(
     throw new InputError(
       "option-conflict",
       `${name}: --shard and --queue do not work together\nGive one of them. A queue divides the runs by itself.`,
+    );
+  }
+  if (isForeignLoaded() && (shard !== undefined || given.queue !== undefined)) {
+    throw new InputError(
+      "program-unsupported",
+      `${name}: nothing shows that all parts would ask the same program\nLeave out --${shard === undefined ? "queue" : "shard"}.`,
     );
   }
   const sweep = {

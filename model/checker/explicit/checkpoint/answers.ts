@@ -4,6 +4,7 @@
  */
 import type { Event } from "../../../../spec/event.ts";
 import type { Vocabulary } from "../../../../spec/vocabulary.ts";
+import { ProgramError } from "../../semantics/foreign.ts";
 import type { NumberedEvent, ProtocolCache, StepResult } from "../../semantics/protocol-cache.ts";
 import { canonical, frozen } from "../../util/canonical-json.ts";
 import { InputError, said, shown } from "../../util/errors.ts";
@@ -59,9 +60,11 @@ export function checkAnswers<V extends Vocabulary>(from: Decoder, protocol: Prot
       call: () => protocol.locals.value(protocol.boot(configuration!, position!, durable! - 1)),
     });
   });
+  // These come after the steps: another program knows a state only when a step has led there.
+  const ofStates: RecordedCall[] = [];
   each(from, () => {
     const [configuration, position, local, durable] = known(from.numbers(), protocol);
-    compare(name, {
+    ofStates.push({
       what: "durable",
       process: protocol.process(configuration!, position!),
       circumstances: inState(local!),
@@ -71,7 +74,7 @@ export function checkAnswers<V extends Vocabulary>(from: Decoder, protocol: Prot
   });
   each(from, () => {
     const [configuration, position, local] = known(from.numbers(), protocol);
-    compare(name, {
+    ofStates.push({
       what: "leadership",
       process: protocol.process(configuration!, position!),
       circumstances: inState(local!),
@@ -92,6 +95,7 @@ export function checkAnswers<V extends Vocabulary>(from: Decoder, protocol: Prot
       call: () => stepAnswer(protocol, protocol.step(configuration!, position!, local!, numbered)),
     });
   });
+  for (const call of ofStates) compare(name, call);
 }
 
 function stepAnswer<V extends Vocabulary>(
@@ -118,6 +122,7 @@ function compare(name: string, { what, process, circumstances, recorded, call }:
     if (canonical(answer) === canonical(recorded)) return;
     now = `returns ${shown(answer)}`;
   } catch (error) {
+    if (error instanceof ProgramError) throw error;
     now = `throws ${said(error)}`;
   }
   throw new InputError(

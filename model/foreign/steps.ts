@@ -1,0 +1,135 @@
+/** The functions of a protocol, from the answers of a program. Each new step is tested before it is used. */
+import { ProgramError } from "../checker/semantics/foreign.ts";
+import { type Answer, listDifferences, type Result } from "./answer.ts";
+import { describeGap, describeImpurity, type Exchange } from "./conflict.ts";
+import { Detours } from "./detours.ts";
+import { type Dump, type Move, type Step, toQuestion } from "./graph.ts";
+import { type Program, type Question, shorten } from "./program.ts";
+
+/** A question with a result. */
+type Sighting = readonly [question: Question, result: Result];
+
+/** All arguments and results are canonical texts. Call one method at a time; each may throw a `ProgramError`. */
+export class Steps {
+  readonly #program: Pick<Program, "ask">;
+  readonly #setsState: boolean;
+  readonly #detours = new Detours();
+  readonly #boots = new Map<string, Step>();
+  readonly #dumps = new Map<string, Dump>();
+  /** Where a state was first seen: by cluster and state, and by state alone, since `durable` gets no cluster. */
+  readonly #seen = new Map<string, Sighting>();
+  #lastCluster = "";
+
+  constructor(program: Pick<Program, "ask">, setsState: boolean) {
+    this.#program = program;
+    this.#setsState = setsState;
+  }
+
+  /** @param durable - empty for an empty disk */
+  async boot(cluster: string, durable: string): Promise<Answer> {
+    const key = `${cluster}\n${durable}`;
+    if (!this.#boots.has(key)) this.#boots.set(key, await this.#add({ cluster, from: null, input: durable }));
+    return this.#boots.get(key)!.answer;
+  }
+
+  async step(cluster: string, state: string, event: string): Promise<Answer> {
+    const from = this.#findDump(cluster, state, event !== '{"type":"start"}');
+    if (from.into.length === 0) await this.#setState(cluster, state);
+    return (from.out.get(event) ?? (await this.#add({ cluster, from, input: event }))).answer;
+  }
+
+  /**
+   * An answer that has this state.
+   *
+   * @param cluster - empty if any will do
+   */
+  async look(cluster: string, state: string): Promise<Answer> {
+    return this.#seen.get(`${cluster}\n${state}`)?.[1] ?? this.#setState(cluster || this.#lastCluster, state);
+  }
+
+  /** Makes sure that the program takes a state to which no known run leads. */
+  async #setState(cluster: string, state: string): Promise<Answer> {
+    const refuse = (what: string, remedy: string): never => {
+      throw new ProgramError("program-state", `${what}\n${remedy}\nstate     ${shorten(state)}`);
+    };
+    if (!this.#setsState)
+      refuse("has not reached this state in any run", "Use only its own states, or give foreign the option setsState.");
+    const known = this.#seen.get(`${cluster}\n${state}`);
+    if (known !== undefined) return known[1];
+    const question = { cluster, state, events: [] };
+    const answer = await this.#program.ask(question);
+    if ("panic" in answer) return answer;
+    if (answer.next !== state)
+      refuse(`answered with ${shorten(answer.next)} when it was given a state`, "Restore every part of the state.");
+    this.#note([question, answer]);
+    return answer;
+  }
+
+  #findDump(cluster: string, state: string, isStarted: boolean): Dump {
+    const key = `${isStarted}${cluster}\n${state}`;
+    if (!this.#dumps.has(key)) this.#dumps.set(key, { cluster, state, into: [], out: new Map() });
+    return this.#dumps.get(key)!;
+  }
+
+  async #add(move: Move): Promise<Step> {
+    const { cluster, from, input } = move;
+    this.#lastCluster = cluster;
+    const question = toQuestion([move], this.#setsState);
+    const answer = await this.#program.ask(question);
+    await this.#repeat([question, answer], 1);
+    const to = "panic" in answer ? null : this.#findDump(cluster, answer.next, from !== null);
+    const step = { ...move, answer, to };
+    from?.out.set(input, step);
+    to?.into.push(step);
+    for (const path of this.#detours.list(step)) {
+      // That is the question which the last step began with.
+      if (!this.#setsState && path.length === 2 && path[0] === path[1]!.from!.into[0]) continue;
+      const deviation = await this.#findDeviation(path);
+      if (deviation !== null) throw await this.#explain(path, deviation);
+    }
+    if (!("panic" in answer)) this.#note([question, answer]);
+    return step;
+  }
+
+  /** The durable value and the leadership must follow from the dump. */
+  #note(sighting: Sighting): void {
+    const [{ cluster }, result] = sighting;
+    for (const [key, part] of [
+      [`${cluster}\n${result.next}`, "leadership"],
+      [`\n${result.next}`, "durable"],
+    ] as const) {
+      const [question, first] = this.#seen.get(key) ?? sighting;
+      if (first[part] !== result[part])
+        throw describeGap(result.next, "at their ends", [question, { ...result, [part]: first[part] }], sighting);
+      if (first === result) this.#seen.set(key, sighting);
+    }
+  }
+
+  async #repeat(exchange: Exchange, times: number): Promise<void> {
+    for (let left = times; left > 0; left--) {
+      const again = await this.#program.ask(exchange[0]);
+      if (listDifferences(exchange[1], again).length > 0) throw describeImpurity(exchange, again);
+    }
+  }
+
+  /** The question for a path with its answer, if that is not the known answer of its last step. */
+  async #findDeviation(path: readonly Step[]): Promise<Exchange | null> {
+    const question = toQuestion(path, this.#setsState);
+    const answer = await this.#program.ask(question);
+    return listDifferences(path.at(-1)!.answer, answer).length === 0 ? null : [question, answer];
+  }
+
+  /** Finds the first step in which a path deviates, and whether chance or the dump is the cause. */
+  async #explain(path: readonly Step[], deviation: Exchange): Promise<ProgramError> {
+    for (const [i, step] of path.entries()) {
+      const other = await this.#findDeviation(path.slice(0, i + 1));
+      if (other === null) continue;
+      const own: Exchange = [toQuestion([step], this.#setsState), step.answer];
+      if (i === 0) return describeImpurity(own, other[1]);
+      await this.#repeat(own, 5);
+      await this.#repeat(other, 5);
+      return describeGap(step.from!.state, "before their last event", own, other);
+    }
+    return describeImpurity(deviation, path.at(-1)!.answer);
+  }
+}
