@@ -68,16 +68,19 @@ export class Child {
     });
   }
 
+  write(lines: readonly string[]): void {
+    this.#process.stdin.write(`${lines.join("\n")}\n`);
+  }
+
   /**
-   * Writes a line, and passes lines of the output to `read` until it returns something.
+   * Passes lines of the output to `read` until it returns something.
    *
    * @returns `null` if the program has ended before
    * @throws ProgramError
    */
-  async exchange<T>(line: string, read: (line: Uint8Array) => T | null): Promise<T | null> {
+  async read<T>(read: (line: Uint8Array) => T | null): Promise<T | null> {
     const { timeoutSeconds, directory } = this.#launch;
     this.#ticks = 0;
-    this.#process.stdin.write(`${line}\n`);
     for (;;) {
       if (this.#startError !== null) {
         throw new ProgramError(

@@ -56,6 +56,7 @@ export class Connection {
   readonly #name = randomUUID();
   readonly #replies = new BroadcastChannel(this.#name);
   readonly #known = new Map<string, Answer>();
+  #isWaiting = false;
 
   constructor(settings: Settings) {
     this.#settings = settings;
@@ -101,7 +102,8 @@ export class Connection {
   close(): void {
     if (owners.delete(this)) {
       if (owners.size === 0) process.off("exit", closeAll);
-      this.#send(["close"]);
+      // The command line exits within a call after a Ctrl-C. The guard of the program then ends it.
+      if (!this.#isWaiting) this.#send(["close"]);
       void this.#server!.terminate();
       if (getEnvironmentData(this.#key) === this.#address) setEnvironmentData(this.#key, undefined as never);
     }
@@ -123,6 +125,7 @@ export class Connection {
     for (let silent = 0; silent < patience; ) {
       const sign = Atomics.load(memory, signals.alive);
       const found = find();
+      this.#isWaiting = found === undefined;
       if (found !== undefined) return found;
       silent = Atomics.wait(memory, signals.alive, sign, 1000) === "timed-out" ? silent + 1 : 0;
     }

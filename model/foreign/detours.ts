@@ -5,8 +5,8 @@ import type { Step } from "./graph.ts";
 /** How many runs are tried before the choice becomes sparing, and how many each new step adds to that. */
 const [firstCredit, creditPerStep] = [10_000, 1];
 
-/** A panic may cost two starts of the program. */
-const costOfPanic = 200;
+/** A panic may cost a start of the program. */
+const costOfPanic = 1_000;
 
 /** How often in a row an event is tried that seems to change nothing. A hidden counter of ticks may be long. */
 const repetitions = [2, 3, 4, 5, 6, 7, 8, 9, 10, 500];

@@ -1,4 +1,4 @@
-/** Asks a program one question at a time, and starts it again after a panic. */
+/** Asks a program, and starts it again after a panic. */
 import { ProgramError } from "../checker/semantics/foreign.ts";
 import { type Answer, readAnswer } from "./answer.ts";
 import { Child, type Launch } from "./child.ts";
@@ -18,39 +18,59 @@ const version = 1;
 export class Program {
   readonly #launch: Launch;
   #child: Child | null = null;
+  /** That of the last question whose answer was awaited. */
   #id = 0;
   #hasAnswered = false;
+  #hasPanicked = false;
 
   constructor(launch: Launch) {
     this.#launch = launch;
   }
 
+  /** @throws ProgramError */
+  async ask(question: Question): Promise<Answer> {
+    return (await this.askAll([question]))[0]!;
+  }
+
   /**
-   * A program that fails twice at one question has panicked there, unless it has never answered at all.
+   * Writes all questions at once: a wait for each answer takes longer than the answer.
    *
    * @throws ProgramError
    */
-  async ask(question: Question): Promise<Answer> {
+  async askAll(questions: readonly Question[]): Promise<readonly Answer[]> {
+    const answers: Answer[] = [];
     try {
-      const answer = await this.#exchange(question);
-      if (answer !== null) return answer;
-      const first = this.#child!;
-      const { words, isFailure } = first.end!;
-      if (isFailure && this.#hasAnswered) {
-        await this.stop();
-        const isAgain = (await this.#exchange(question)) === null && this.#child!.end!.isFailure;
-        const lines = (await this.stop()).map((line) => `\n${line}`).join("");
-        if (isAgain) return { panic: `it ended with ${words}${lines}` };
-        this.#child = first;
+      for (const [i, question] of questions.entries()) {
+        if (i === 0 || this.#child === null) this.#write(questions.slice(i));
+        answers.push((await this.#read(question)) ?? (await this.#explainEnd(question)));
       }
-      throw new ProgramError(
-        "program-ended",
-        `ended with ${words} before it answered\nIt must answer one line after another until its input ends.`,
-      );
+      return answers;
     } catch (error) {
-      if (error instanceof ProgramError) error.message += `\nquestion  ${shorten(this.#format(question))}`;
+      const question = shorten(format(questions[answers.length]!, this.#id));
+      if (error instanceof ProgramError) error.message += `\nquestion  ${question}`;
       throw error;
     }
+  }
+
+  /** A program that fails twice at one question has panicked there, unless it has never answered at all. */
+  async #explainEnd(question: Question): Promise<Answer> {
+    const first = this.#child!;
+    const { words, isFailure } = first.end!;
+    if (isFailure && this.#hasAnswered) {
+      const lines = await this.stop();
+      // Starts are slow. From the first panic on, it is enough that each new question is asked twice anyway.
+      if (!this.#hasPanicked) {
+        this.#write([question]);
+        this.#hasPanicked = (await this.#read(question)) === null;
+        await this.stop();
+      }
+      if (this.#hasPanicked) return { panic: [`it ended with ${words}`, ...lines].join("\n") };
+      this.#child = first;
+    }
+    throw new ProgramError(
+      "program-ended",
+      `ended with ${words} before it answered\nIt must answer one line after another until its input ends.`,
+    );
   }
 
   /** Ends the program. Returns its last lines of standard error, with a heading. */
@@ -67,25 +87,29 @@ export class Program {
       : ["standard error", ...last.map((line) => `  ${shorten(line.replaceAll("\t", "  "))}`)];
   }
 
-  async #exchange(question: Question): Promise<Answer | null> {
-    const id = ++this.#id;
-    const isBoot = question.state === undefined && question.events.length === 0;
+  #write(questions: readonly Question[]): void {
     try {
       this.#child ??= new Child(this.#launch);
     } catch (error) {
       throw new ProgramError("program-start", `cannot be started: ${(error as Error).message}\nCheck its path.`);
     }
-    const answer = await this.#child.exchange(this.#format(question), (line) => readAnswer(line, id, isBoot));
+    this.#child.write(questions.map((question, i) => format(question, this.#id + 1 + i)));
+  }
+
+  /** `null` if the program has ended. */
+  async #read({ state, events }: Question): Promise<Answer | null> {
+    const id = ++this.#id;
+    const answer = await this.#child!.read((line) => readAnswer(line, id, state === undefined && events.length === 0));
     this.#hasAnswered ||= answer !== null;
     return answer;
   }
+}
 
-  /** Only ASCII, so that the program's locale does not matter. */
-  #format({ cluster, durable, state, events }: Question): string {
-    const from = state !== undefined ? `"state":${state},` : durable !== undefined ? `"durable":${durable},` : "";
-    const line = `{"version":${version},"id":${this.#id},"cluster":${cluster},${from}"events":[${events.join(",")}]}`;
-    return line.replaceAll(/[\u007f-\uffff]/g, (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, "0")}`);
-  }
+/** Only ASCII, so that the program's locale does not matter. */
+function format({ cluster, durable, state, events }: Question, id: number): string {
+  const from = state !== undefined ? `"state":${state},` : durable !== undefined ? `"durable":${durable},` : "";
+  const line = `{"version":${version},"id":${id},"cluster":${cluster},${from}"events":[${events.join(",")}]}`;
+  return line.replaceAll(/[\u007f-\uffff]/g, (unit) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, "0")}`);
 }
 
 /** A text for one line of a message. */

@@ -37,8 +37,6 @@ function signal(): void {
 let queue = Promise.resolve();
 new BroadcastChannel(address.name).onmessage = (event): void => {
   const [caller, call] = (event as { readonly data: readonly [string, Call] }).data;
-  // After a Ctrl-C, the last call may still wait for its answer.
-  if (call[0] === "close") queue = Promise.resolve();
   queue = queue.then(async () => {
     if (!callers.has(caller)) callers.set(caller, new BroadcastChannel(caller));
     callers.get(caller)!.postMessage(await serve(call));

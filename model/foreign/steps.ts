@@ -11,7 +11,7 @@ type Sighting = readonly [question: Question, result: Result];
 
 /** All arguments and results are canonical texts. Call one method at a time; each may throw a `ProgramError`. */
 export class Steps {
-  readonly #program: Pick<Program, "ask">;
+  readonly #program: Program;
   readonly #setsState: boolean;
   readonly #detours = new Detours();
   readonly #boots = new Map<string, Step>();
@@ -20,7 +20,7 @@ export class Steps {
   readonly #seen = new Map<string, Sighting>();
   #lastCluster = "";
 
-  constructor(program: Pick<Program, "ask">, setsState: boolean) {
+  constructor(program: Program, setsState: boolean) {
     this.#program = program;
     this.#setsState = setsState;
   }
@@ -76,16 +76,18 @@ export class Steps {
     this.#lastCluster = cluster;
     const question = toQuestion([move], this.#setsState);
     const answer = await this.#program.ask(question);
-    await this.#repeat([question, answer], 1);
     const to = "panic" in answer ? null : this.#findDump(cluster, answer.next, from !== null);
     const step = { ...move, answer, to };
     from?.out.set(input, step);
     to?.into.push(step);
-    for (const path of this.#detours.list(step)) {
-      // That is the question which the last step began with.
-      if (!this.#setsState && path.length === 2 && path[0] === path[1]!.from!.into[0]) continue;
-      const deviation = await this.#findDeviation(path);
-      if (deviation !== null) throw await this.#explain(path, deviation);
+    // The step alone is its own question again. So is a pair that begins with the usual way to a dump.
+    const isUsual = ([first, second, third]: readonly Step[]): boolean =>
+      !this.#setsState && third === undefined && first === second!.from!.into[0];
+    const paths = [[step], ...[...this.#detours.list(step)].filter((path) => !isUsual(path))];
+    const questions = paths.map((path) => toQuestion(path, this.#setsState));
+    for (const [i, found] of (await this.#program.askAll(questions)).entries()) {
+      if (listDifferences(paths[i]!.at(-1)!.answer, found).length > 0)
+        throw await this.#explain(paths[i]!, [questions[i]!, found]);
     }
     if (!("panic" in answer)) this.#note([question, answer]);
     return step;
@@ -105,31 +107,25 @@ export class Steps {
     }
   }
 
-  async #repeat(exchange: Exchange, times: number): Promise<void> {
-    for (let left = times; left > 0; left--) {
-      const again = await this.#program.ask(exchange[0]);
+  /** Makes sure that an answer is not chance. */
+  async #repeat(exchange: Exchange): Promise<void> {
+    for (const again of await this.#program.askAll(Array<Question>(5).fill(exchange[0])))
       if (listDifferences(exchange[1], again).length > 0) throw describeImpurity(exchange, again);
-    }
-  }
-
-  /** The question for a path with its answer, if that is not the known answer of its last step. */
-  async #findDeviation(path: readonly Step[]): Promise<Exchange | null> {
-    const question = toQuestion(path, this.#setsState);
-    const answer = await this.#program.ask(question);
-    return listDifferences(path.at(-1)!.answer, answer).length === 0 ? null : [question, answer];
   }
 
   /** Finds the first step in which a path deviates, and whether chance or the dump is the cause. */
   async #explain(path: readonly Step[], deviation: Exchange): Promise<ProgramError> {
-    for (const [i, step] of path.entries()) {
-      const other = await this.#findDeviation(path.slice(0, i + 1));
-      if (other === null) continue;
-      const own: Exchange = [toQuestion([step], this.#setsState), step.answer];
-      if (i === 0) return describeImpurity(own, other[1]);
-      await this.#repeat(own, 5);
-      await this.#repeat(other, 5);
-      return describeGap(step.from!.state, "before their last event", own, other);
+    let [last, other] = [path.length - 1, deviation];
+    for (let i = 0; i < last; i++) {
+      const question = toQuestion(path.slice(0, i + 1), this.#setsState);
+      const answer = await this.#program.ask(question);
+      if (listDifferences(path[i]!.answer, answer).length > 0) [last, other] = [i, [question, answer]];
     }
-    return describeImpurity(deviation, path.at(-1)!.answer);
+    const step = path[last]!;
+    const own: Exchange = [toQuestion([step], this.#setsState), step.answer];
+    if (last === 0) return describeImpurity(own, other[1]);
+    await this.#repeat(own);
+    await this.#repeat(other);
+    return describeGap(step.from!.state, "before their last event", own, other);
   }
 }

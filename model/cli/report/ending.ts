@@ -67,7 +67,7 @@ const notRepeated = "claim claimed trace trace-out junit github graph vectors pr
 
 /** What to do next, and the arguments of the commands that do it. */
 function suggestNext(
-  { verdicts, stopped }: Exploration,
+  { verdicts, stopped, foreign }: Exploration & { readonly foreign?: true },
   { subject, options }: Call,
 ): readonly [purpose: string, ...commands: (readonly string[])[]] {
   const typed = (isKept: (name: string) => boolean): readonly string[] =>
@@ -77,11 +77,12 @@ function suggestNext(
   const shown = violated.filter(({ trace }) => trace !== undefined);
   const first = shown.find(({ claimed }) => claimed) ?? shown[0];
   if (first !== undefined) {
-    const purpose = "play the counterexample in your browser";
+    const purpose = foreign ? "step through the counterexample" : "play the counterexample in your browser";
+    const player = foreign ? "replay" : "explore";
     const { trace, "trace-out": file } = Object.fromEntries(options as Iterable<readonly [string, string]>);
-    if (trace === "json" && file !== undefined) return [purpose, ["explore", file]];
+    if (trace === "json" && file !== undefined) return [purpose, [player, file]];
     const write = ["--claim", plainName(first.claim) || first.claim, "--trace", "json", "--trace-out", "trace.json"];
-    return [purpose, [...again, ...write], ["explore", "trace.json"]];
+    return [purpose, [...again, ...write], [player, "trace.json"]];
   }
   if (violated.length > 0) return ["see which events never come", [...again, "--profile"]];
   if (stopped !== null && stopped !== "decided") {

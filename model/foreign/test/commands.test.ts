@@ -1,0 +1,105 @@
+/** The command line with a program. */
+import { once } from "node:events";
+import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { describe, expect, test } from "vitest";
+import { raftModel } from "../../../impl/algorithms/raft/model.ts";
+import { oneLeaderPerEpoch } from "../../../spec/index.ts";
+import { calmScenario, explore } from "../../checker/index.ts";
+import { commandWith, listRunning, makeDirectory, readNotes, root, run, start } from "./harness.ts";
+
+/** Writes `model.mjs`, and returns the file with the notes of its program. */
+function writeModel(directory: string, fault: string, timeoutSeconds = 300): string {
+  const notes = join(directory, "notes");
+  writeFileSync(
+    join(directory, "model.mjs"),
+    `import { oneLeaderPerEpoch } from "interregnum";
+import { foreign } from "interregnum/foreign";
+export default {
+  protocol: foreign(${JSON.stringify(commandWith(fault, notes))}, { name: "raft", timeoutSeconds: ${timeoutSeconds} }),
+  parameters: { log: {} },
+  bounds: { term: ({ term }) => term },
+  claims: [oneLeaderPerEpoch()],
+};`,
+  );
+  return notes;
+}
+
+const check = "check ./model.mjs --crashes 1 --restarts 1";
+
+function countStates(term: number): number {
+  const model = { ...raftModel, claims: [oneLeaderPerEpoch()] } as typeof raftModel;
+  return explore(model, { ...calmScenario, crashes: 1, restarts: 1, bounds: { term } }).states;
+}
+
+describe("With a program", { tags: "long" }, () => {
+  test("two threads ask one program, and count the states of the reducer", () => {
+    const directory = makeDirectory();
+    const notes = writeModel(directory, "none");
+    const { status, stdout } = run(directory, `${check} --bound term=3 --workers 2 --json`);
+    expect([status, JSON.parse(stdout)]).toMatchObject([0, { states: countStates(3), workers: 2, foreign: true }]);
+    expect(readNotes(notes)).toHaveLength(1);
+    expect(listRunning(notes)).toEqual([]);
+  });
+
+  test("a checkpoint is resumed, unless the program has changed", () => {
+    const directory = makeDirectory();
+    writeModel(directory, "none");
+    const resume = `${check} --bound term=1 --json --resume saved`;
+    expect(run(directory, `${check} --bound term=1 --max-states 2000 --checkpoint saved`).status).toBe(3);
+    const same = run(directory, resume);
+    expect([same.status, same.stderr, JSON.parse(same.stdout).states]).toEqual([0, "", countStates(1)]);
+    writeModel(directory, "forgets-vote");
+    const changed = run(directory, resume);
+    expect([changed.status, changed.stderr]).toEqual([1, expect.stringContaining("has changed")]);
+  });
+
+  test("a trace is replayed, and the explorer and shards say why they refuse", () => {
+    const directory = makeDirectory();
+    writeModel(directory, "forgets-vote");
+    expect(run(directory, `${check} --bound term=1 --trace json --trace-out trace.json`).status).toBe(1);
+    expect(run(directory, "replay trace.json")).toMatchObject({ status: 0, stderr: "" });
+    for (const line of ["explore trace.json", "matrix ./model.mjs --bound term=1 --shard 1/2"])
+      expect(run(directory, line)).toMatchObject({
+        status: 2,
+        stderr: expect.stringContaining("[program-unsupported]"),
+      });
+  });
+
+  test("matrix and docs decide the claim", () => {
+    const directory = makeDirectory();
+    writeModel(directory, "none");
+    const options = "./model.mjs --bound term=1 --crisis calm";
+    const matrix = run(directory, `matrix ${options} --json`);
+    expect([matrix.status, matrix.stdout]).toEqual([0, expect.stringContaining("one leader per epoch")]);
+    expect(run(directory, `docs ${options} --out pages`).status).toBe(0);
+    const page = readdirSync(join(directory, "pages")).find((name) => name.endsWith(".md"))!;
+    expect(readFileSync(join(directory, "pages", page), "utf8")).toContain("tested, not proved");
+  });
+
+  test("validate accepts a log of the reducer, and finds a program that differs", () => {
+    const directory = makeDirectory();
+    const page = readFileSync(join(root, "docs/check/ports.md"), "utf8");
+    mkdirSync(join(directory, "logs"));
+    writeFileSync(join(directory, "logs/1.ndjson"), /```json\n(\{"type":"boot".*?)```/s.exec(page)![1]!);
+    writeModel(directory, "none");
+    expect(run(directory, "validate logs --model ./model.mjs").status).toBe(0);
+    writeModel(directory, "wrong-disk");
+    expect(run(directory, "validate logs --model ./model.mjs").status).toBe(1);
+  });
+
+  test.skipIf(process.platform === "win32").each([
+    ["SIGINT", 3],
+    ["SIGKILL", null],
+  ] as const)("%s ends a program that hangs, and what it has started", async (signal, status) => {
+    const directory = makeDirectory();
+    const notes = writeModel(directory, "hangs");
+    const checker = start(directory, `${check} --bound term=1`);
+    const ended = once(checker, "exit");
+    await expect.poll(() => readNotes(notes), { timeout: 200_000 }).toContain("hangs");
+    expect(listRunning(notes)).toHaveLength(2);
+    checker.kill(signal);
+    expect((await ended)[0]).toBe(status);
+    await expect.poll(() => listRunning(notes), { timeout: 60_000 }).toEqual([]);
+  });
+});

@@ -1,0 +1,157 @@
+/** A program is explored like the reducer that it runs, and each way to break the rules has its error. */
+import { join } from "node:path";
+import { describe, expect, test } from "vitest";
+import { raftModel } from "../../../impl/algorithms/raft/model.ts";
+import { oneLeaderPerEpoch } from "../../../spec/index.ts";
+import type { Model } from "../../../spec/model.ts";
+import { calmScenario, decide, explore, type Scenario, StepError } from "../../checker/index.ts";
+import { exploreNaively } from "../../checker/test/naive/explore.ts";
+import { checkAllStates, checkPort, checkRuns } from "../../testing/index.ts";
+import type { ForeignOptions } from "../index.ts";
+import { commandWith, listRunning, makeDirectory, open, readNotes } from "./harness.ts";
+
+const { parameters, bounds, symmetry, epochs } = raftModel as unknown as Required<Model>;
+const reducer: Model = { protocol: raftModel.protocol, parameters, bounds, claims: [oneLeaderPerEpoch()] };
+const faults = { crashes: 1, restarts: 1 };
+const small: Scenario = { ...calmScenario, ...faults, bounds: { term: 1 } };
+const tiny: Scenario = { ...small, nodes: 2 };
+
+function modelWith(args: string | readonly string[], options?: ForeignOptions): Model {
+  return { ...reducer, protocol: open(commandWith(...[args].flat()), options) };
+}
+
+function catchError(work: () => unknown): Error & { readonly code: string } {
+  try {
+    work();
+  } catch (error) {
+    return error as never;
+  }
+  throw new Error("nothing was thrown");
+}
+
+describe("A program that keeps the rules", () => {
+  test.each([
+    ["needs-start", false],
+    ["none", true],
+  ])("has the states that the naive checker finds for its reducer: %s, setsState %s", (fault, setsState) => {
+    const { states, transitions } = exploreNaively(reducer, tiny);
+    expect(states).toBeGreaterThan(300);
+    expect(decide(modelWith(fault, { setsState }), tiny)).toMatchObject({ states, transitions, foreign: true });
+    expect(decide(reducer, tiny).foreign).toBeUndefined();
+  });
+
+  test("passes the tests of reducers, and fails them with a planted bug", () => {
+    const options = { faults, bounds: { term: 1 } };
+    const good = modelWith("none");
+    expect(checkAllStates(good, options).stopped).toBeNull();
+    checkRuns(good, { runs: 3, steps: 60, seed: 1 });
+    expect(() => checkAllStates(modelWith("forgets-vote"), options)).toThrow(/Violated: .*one leader per epoch/);
+  });
+
+  test("may have symmetry and relative epochs only if it sets its state", () => {
+    const reduced = { symmetry: true, relativeEpochs: true };
+    const scenario = { ...calmScenario, nodes: 2, bounds: { spread: 1 } };
+    const { states } = explore({ ...reducer, symmetry, epochs }, scenario, reduced);
+    expect(explore({ ...modelWith("none", { setsState: true }), symmetry, epochs }, scenario, reduced).states).toBe(
+      states,
+    );
+    for (const part of [{ symmetry }, { epochs }, { initialStates: () => [] }])
+      expect(catchError(() => decide({ ...modelWith("none"), ...part }, small)).code).toBe("program-state");
+  });
+
+  test("refuses a state that it has not reached, and no verdict follows", () => {
+    const model = modelWith("none");
+    expect(decide(model, tiny).stopped).toBeNull();
+    expect(catchError(() => model.protocol.durable({ term: 9 })).code).toBe("program-state");
+    expect(catchError(() => decide(model, tiny)).code).toBe("program-state");
+  });
+});
+
+describe("An incomplete dump is refused with two runs", () => {
+  test.each([
+    ["omits-votedFor", {}, /at their ends.*durable .*"votedFor":/s],
+    ["omits-votes", { nodes: 5, crashes: 0, restarts: 0 }, /before their last event.*RequestVoteResponse/s],
+    ["counts-ticks", {}, /"timer":"heartbeat","type":"timeout"\}, 300 times/],
+    ["remembers", { bounds: { term: 2 } }, /"from":3,"message":\{"term":1,"type":"AppendEntries"/],
+  ])("%s", (fault, scenario, shown) => {
+    const { code, message } = catchError(() => decide(modelWith(fault), { ...small, ...scenario }));
+    expect(code).toBe("program-dump");
+    expect(message).toMatch(shown);
+    expect(message.match(/^ {2}boot with /gm)).toHaveLength(2);
+  });
+
+  test("and so is a dump that is not restored", () => {
+    const model = modelWith("restores-less", { setsState: true });
+    expect(catchError(() => decide(model, { ...calmScenario, nodes: 5, bounds: { term: 1 } })).code).toBe(
+      "program-dump",
+    );
+  });
+});
+
+test.each(["panics", "panics-and-ends"])("A program that %s gives a shortest run to the panic", (fault) => {
+  const error = catchError(() => decide(modelWith(fault), small));
+  const somebodyLeads = explore(reducer, small).verdicts.find(({ kind }) => kind === "sometimes")!;
+  expect(error).toBeInstanceOf(StepError);
+  expect(error.message).toContain("I cannot lead");
+  expect((error as StepError).exploration.verdicts[0]!.steps).toBe(somebodyLeads.steps);
+});
+
+test.each([
+  ["ends-at-once", "program-ended", "no such library"],
+  ["ends", "program-ended", "about to lead"],
+  ["fails-once", "program-ended", "about to lead"],
+  ["logs", "program-answer", "INFO elected"],
+  ["logs-json", "program-answer", "about to lead"],
+  ["repeats", "program-answer", "without the id 10"],
+  ["floods", "program-limit", "about to lead"],
+  ["random", "program-impure", "about to lead"],
+])("A program that %s is ended with %s", (fault, code, shown) => {
+  const file = join(makeDirectory(), "notes");
+  const error = catchError(() => decide(modelWith([fault, file]), small));
+  expect([error.code, error.message]).toEqual([code, expect.stringContaining(shown)]);
+  expect(readNotes(file)).not.toEqual([]);
+  expect(listRunning(file)).toEqual([]);
+});
+
+test("A program that never answers is ended with program-silent", () => {
+  const protocol = open([process.execPath, "-e", "setInterval(() => {}, 1000)"], { timeoutSeconds: 0.3 });
+  expect(catchError(() => decide({ protocol, claims: [] }, calmScenario)).code).toBe("program-silent");
+});
+
+test.each([
+  [["no such program; echo"], {}, "program-start"],
+  [commandWith("none"), { directory: "no such directory" }, "program-start"],
+  ["python3 election.py", {}, "program-option"],
+  [[], {}, "program-option"],
+  [["a"], { timeout: 3 }, "program-option"],
+  [["a"], { timeoutSeconds: Number.NaN }, "program-option"],
+])("The command %j with %j is refused", (command, options, code) => {
+  const work = (): unknown => decide({ protocol: open(command as never, options as never), claims: [] }, calmScenario);
+  expect(catchError(work).code).toBe(code);
+});
+
+describe("checkPort", () => {
+  const options = { faults, bounds: { term: 1 } };
+  const compare = (fault: string, more = {}): unknown =>
+    checkPort(raftModel, open(commandWith(fault)), { ...options, ...more });
+
+  test("passes a port that is right, but not if states are left", () => {
+    expect(compare("none")).toMatchObject({
+      stopped: null,
+      states: explore({ ...reducer, claims: [] }, small).states,
+    });
+    expect(catchError(() => compare("none", { maxStates: 100 })).code).toBe("testing-undecided");
+  });
+
+  test.each([
+    ["wrong-effects", "the effects", 6],
+    ["forgets-vote", "the durable value", 4],
+    ["wrong-leadership", "the leadership", 6],
+    ["wrong-timers", "the durations", undefined],
+    ["omits-log", "the state", undefined],
+  ])("finds %s", (fault, part, steps) => {
+    const error = catchError(() => compare(fault));
+    expect(error.message).toContain(`differs from the port in ${part}`);
+    expect((error as Partial<StepError>).exploration?.verdicts[0]?.steps).toBe(steps);
+  });
+});
