@@ -81,8 +81,8 @@ export class Steps {
     from?.out.set(input, step);
     to?.into.push(step);
     // The step alone is its own question again. So is a pair that begins with the usual way to a dump.
-    const isUsual = ([first, second, third]: readonly Step[]): boolean =>
-      !this.#setsState && third === undefined && first === second!.from!.into[0];
+    const isUsual = (path: readonly Step[]): boolean =>
+      !this.#setsState && path.length === 2 && path[0] === path[1]!.from!.into[0];
     const paths = [[step], ...[...this.#detours.list(step)].filter((path) => !isUsual(path))];
     const questions = paths.map((path) => toQuestion(path, this.#setsState));
     for (const [i, found] of (await this.#program.askAll(questions)).entries()) {

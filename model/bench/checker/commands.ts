@@ -50,11 +50,17 @@ export const questions: readonly (MeasuredCommand & { readonly hasCounterexample
   hasCounterexample: words === "violated",
 }));
 
+/** The example with etcd's raft package, and its program, which the script `build` beside it makes. */
+export const etcdCheck =
+  "npx interregnum check model/foreign/examples/etcd/model.ts --crisis crash-and-return --bound term=2";
+export const etcdAdapter = "model/foreign/examples/etcd/adapter";
+
 /** The commands that `npm run bench` measures after the models. */
 export const commands: readonly MeasuredCommand[] = [
   { name: "npx interregnum --version", words: "the start of the program" },
   { name: "npx interregnum check bully --crisis calm", words: "a small check" },
   { name: "npx interregnum check raft --crisis partition --bound term=2", words: "half a million states" },
+  { name: etcdCheck, words: "etcd's raft package in Go, with its adapter" },
   ...questions,
   { name: "npx interregnum walks raft --nodes 7 --seeds 1 --walks 100", words: "100 walks of up to 1,000 steps" },
   { name: "npx interregnum", words: "the short matrix: 60 cells" },

@@ -1,5 +1,5 @@
 /** The goals for speed and memory, each with its figure from a run of the benchmark. */
-import { firstCells, firstMatrix, questions } from "./commands.ts";
+import { etcdCheck, firstCells, firstMatrix, questions } from "./commands.ts";
 import type { BenchRecord } from "./record.ts";
 import { twins } from "./spin.ts";
 import { raftWithPartition, reference } from "./subjects.ts";
@@ -55,6 +55,7 @@ function goalsIn({ rows, spin, commands, choices }: BenchRecord): readonly Goal[
     ],
     [`${firstCells} cells of the matrix: processor s`, seconds(firstMatrix), "at most", 45],
     ["`npx interregnum`: elapsed s", named(commands, "npx interregnum")?.wallSeconds, "at most", 10],
+    ["etcd's raft package under a crash and return: processor s", seconds(etcdCheck), "at most", 10],
     [`\`${version}\`: processor s`, seconds(`npx interregnum ${version}`), "at most", 0.15],
     [`\`${check}\`: processor s`, seconds(`npx interregnum ${check}`), "at most", 0.35],
   ];

@@ -10,14 +10,14 @@
  * three times, or `--runs N` times. Compare ratios within one run.
  */
 import { execFileSync } from "node:child_process";
-import { writeFileSync } from "node:fs";
+import { existsSync, writeFileSync } from "node:fs";
 import { cpus } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
 import { packageRoot } from "../../package-root.ts";
 import { compareWithOptions, rivalries } from "./choices.ts";
-import { commands, timed } from "./commands.ts";
+import { commands, etcdAdapter, etcdCheck, timed } from "./commands.ts";
 import { goalsTable } from "./goals.ts";
 import { bytesPerState, speedPage } from "./page.ts";
 import { type BenchRecord, keep, type Measured } from "./record.ts";
@@ -57,7 +57,11 @@ for (const { name, alone, speedUp } of teams)
   console.log(`\n${name}: ${speedUp.toFixed(2)} times as fast as ${alone}, by the clock`);
 const spin = hasSpin() ? select(twins).map((twin) => compareWithSpin(twin, repetitions)) : [];
 if (!hasSpin()) console.log("\nSpin is not installed (package spin, and gcc): no comparison");
-const commandTimes = select(commands).map((command) => timed(command, repetitions));
+const hasAdapter = existsSync(join(packageRoot(), etcdAdapter));
+if (!hasAdapter) console.log(`\n${etcdAdapter} is not built (npm run test:foreign): it is not measured`);
+const commandTimes = select(commands)
+  .filter(({ name }) => hasAdapter || name !== etcdCheck)
+  .map((command) => timed(command, repetitions));
 const choices = select(rivalries).map((rivalry) => compareWithOptions(rivalry, repetitions));
 for (const table of [spin, commandTimes, choices]) if (table.length > 0) console.table(table);
 const told = rows.map(({ name, words, measured }) => ({ name, words, ...measured }));

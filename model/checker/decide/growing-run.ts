@@ -6,6 +6,7 @@ import type { Vocabulary } from "../../../spec/vocabulary.ts";
 import { type Aim, type GlobalChoice, type LocalChoices, RandomWalker } from "../explicit/random-walk.ts";
 import type { ExploreOptions } from "../explore/options.ts";
 import { RelativeEpochs } from "../reduction/epochs/relative.ts";
+import { findForeign } from "../semantics/foreign.ts";
 import type { Scenario } from "../semantics/scenario.ts";
 import type { StepAction, Trace } from "../semantics/trace-types.ts";
 import { globalTransitions, transitionKinds } from "../semantics/transition-kinds.ts";
@@ -101,7 +102,10 @@ function walk(
   const draw: Choose = habit.hasEqualTimers ? () => 0 : choose;
   const [states, actions]: [Int32Array[], TakenAction[]] = [[walker.begin(draw)], []];
   const trace = (): Trace => traceOfActions(space, states, actions);
-  const [ofStates, loose] = [new Maxima(), { state: new Maxima(), message: new Maxima(), history: new Maxima() }];
+  // A program that cannot set its state repeats the whole run for each step.
+  const rises = findForeign(model.protocol)?.setsState === false ? risesOfAField / 10 : risesOfAField;
+  const ofStates = new Maxima(rises);
+  const loose = { state: new Maxima(rises), message: new Maxima(rises), history: new Maxima(rises) };
   const histories = space.evaluator.historyValues.values;
   let [messagesSeen, historiesSeen] = [0, 0];
   const seen = new Set<number>();
@@ -129,7 +133,7 @@ function walk(
     if (ofStates.add(values)) inVain = 0;
     if (ofStates.grown !== null) {
       const hasRisen = ([, measure]: [string, (state: unknown) => number]): boolean =>
-        measure(values[0]) - measure(first) > risesOfAField / 10;
+        measure(values[0]) - measure(first) > rises / 10;
       const bound = Object.entries(model.bounds ?? {}).find(hasRisen)?.[0] ?? null;
       return { growth: { ...ofStates.grown, step: action(), bound }, ...shown };
     }
@@ -152,11 +156,16 @@ class Maxima {
   /** The plainest field that has risen often enough. */
   grown: { readonly field: string; readonly most: number } | null = null;
   readonly #tops = new Map<string, { most: number; rises: number }>();
+  readonly #rises: number;
+
+  constructor(rises: number) {
+    this.#rises = rises;
+  }
 
   /** @returns whether there is a new maximum */
   add(values: readonly unknown[], isLoose = false): boolean {
     // A field of the state is named before one that copies it, since it can be bounded.
-    const enough = isLoose ? 2 * risesOfAField : risesOfAField;
+    const enough = isLoose ? 2 * this.#rises : this.#rises;
     let hasRisen = false;
     for (const [field, most] of values.flatMap((value) => [...measuresOf(value, isLoose)])) {
       const top = this.#tops.get(field) ?? { most: Number.NEGATIVE_INFINITY, rises: 0 };
