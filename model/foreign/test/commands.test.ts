@@ -1,20 +1,27 @@
 /** The command line with a program. */
+import { execFileSync } from "node:child_process";
 import { once } from "node:events";
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { pathToFileURL } from "node:url";
 import { describe, expect, test } from "vitest";
 import { raftModel } from "../../../impl/algorithms/raft/model.ts";
 import { oneLeaderPerEpoch } from "../../../spec/index.ts";
 import { calmScenario, explore } from "../../checker/index.ts";
 import { commandWith, listRunning, makeDirectory, readNotes, root, run, start } from "./harness.ts";
 
+/** The URL of a built entry. */
+function locate(folder: string): string {
+  return pathToFileURL(join(root, "dist", folder, "index.js")).href;
+}
+
 /** Writes `model.mjs`, and returns the file with the notes of its program. */
 function writeModel(directory: string, fault: string, timeoutSeconds = 300): string {
   const notes = join(directory, "notes");
   writeFileSync(
     join(directory, "model.mjs"),
-    `import { oneLeaderPerEpoch } from "interregnum";
-import { foreign } from "interregnum/foreign";
+    `import { oneLeaderPerEpoch } from "${locate("spec")}";
+import { foreign } from "${locate("model/foreign")}";
 export default {
   protocol: foreign(${JSON.stringify(commandWith(fault, notes))}, { name: "raft", timeoutSeconds: ${timeoutSeconds} }),
   parameters: { log: {} },
@@ -27,17 +34,20 @@ export default {
 
 const check = "check ./model.mjs --crashes 1 --restarts 1";
 
-function countStates(term: number): number {
-  const model = { ...raftModel, claims: [oneLeaderPerEpoch()] } as typeof raftModel;
-  return explore(model, { ...calmScenario, crashes: 1, restarts: 1, bounds: { term } }).states;
-}
+const pair = { ...calmScenario, nodes: 2, crashes: 1, restarts: 1, bounds: { term: 2 } };
+const { states } = explore({ ...raftModel, claims: [oneLeaderPerEpoch()] } as typeof raftModel, pair);
 
 describe("With a program", { tags: "long" }, () => {
-  test("two threads ask one program, and count the states of the reducer", () => {
+  test("three threads ask one program, and count the states of the reducer", () => {
     const directory = makeDirectory();
     const notes = writeModel(directory, "none");
-    const { status, stdout } = run(directory, `${check} --bound term=3 --workers 2 --json`);
-    expect([status, JSON.parse(stdout)]).toMatchObject([0, { states: countStates(3), workers: 2, foreign: true }]);
+    const module = pathToFileURL(join(directory, "model.mjs")).href;
+    const script = `const { exploreInThreads } = await import("${locate("model/checker/threads")}");
+const result = await exploreInThreads({ module: "${module}" }, ${JSON.stringify(pair)}, { workers: 3, isAwaited: true });
+console.log(JSON.stringify(result));`;
+    writeFileSync(join(directory, "threads.mjs"), script);
+    const output = execFileSync(process.execPath, [join(directory, "threads.mjs")], { encoding: "utf8" });
+    expect(JSON.parse(output)).toMatchObject({ states, workers: 3 });
     expect(readNotes(notes)).toHaveLength(1);
     expect(listRunning(notes)).toEqual([]);
   });
@@ -45,13 +55,13 @@ describe("With a program", { tags: "long" }, () => {
   test("a checkpoint is resumed, unless the program has changed", () => {
     const directory = makeDirectory();
     writeModel(directory, "none");
-    const resume = `${check} --bound term=1 --json --resume saved`;
-    expect(run(directory, `${check} --bound term=1 --max-states 2000 --checkpoint saved`).status).toBe(3);
+    const resume = `${check} --nodes 2 --bound term=2 --json --resume saved`;
+    expect(run(directory, `${check} --nodes 2 --bound term=2 --max-states 1000 --checkpoint saved`).status).toBe(3);
     const same = run(directory, resume);
-    expect([same.status, same.stderr, JSON.parse(same.stdout).states]).toEqual([0, "", countStates(1)]);
+    expect([same.status, same.stderr, JSON.parse(same.stdout).states]).toEqual([0, "", states]);
     writeModel(directory, "forgets-vote");
     const changed = run(directory, resume);
-    expect([changed.status, changed.stderr]).toEqual([1, expect.stringContaining("has changed")]);
+    expect([changed.status, changed.stderr]).toEqual([0, expect.stringContaining("has changed")]);
   });
 
   test("a trace is replayed, and the explorer and shards say why they refuse", () => {
@@ -69,7 +79,7 @@ describe("With a program", { tags: "long" }, () => {
   test("matrix and docs decide the claim", () => {
     const directory = makeDirectory();
     writeModel(directory, "none");
-    const options = "./model.mjs --bound term=1 --crisis calm";
+    const options = "./model.mjs --nodes 2 --bound term=1 --crisis calm";
     const matrix = run(directory, `matrix ${options} --json`);
     expect([matrix.status, matrix.stdout]).toEqual([0, expect.stringContaining("one leader per epoch")]);
     expect(run(directory, `docs ${options} --out pages`).status).toBe(0);

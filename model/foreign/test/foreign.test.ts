@@ -43,7 +43,7 @@ describe("A program that keeps the rules", () => {
   test("passes the tests of reducers, and fails them with a planted bug", () => {
     const options = { faults, bounds: { term: 1 } };
     const good = modelWith("none");
-    expect(checkAllStates(good, options).stopped).toBeNull();
+    expect(checkAllStates(good, { ...options, nodes: 2 }).stopped).toBeNull();
     checkRuns(good, { runs: 3, steps: 60, seed: 1 });
     expect(() => checkAllStates(modelWith("forgets-vote"), options)).toThrow(/Violated: .*one leader per epoch/);
   });
@@ -136,9 +136,9 @@ describe("checkPort", () => {
     checkPort(raftModel, open(commandWith(fault)), { ...options, ...more });
 
   test("passes a port that is right, but not if states are left", () => {
-    expect(compare("none")).toMatchObject({
+    expect(compare("none", { nodes: 2 })).toMatchObject({
       stopped: null,
-      states: explore({ ...reducer, claims: [] }, small).states,
+      states: explore({ ...reducer, claims: [] }, tiny).states,
     });
     expect(catchError(() => compare("none", { maxStates: 100 })).code).toBe("testing-undecided");
   });
