@@ -91,7 +91,9 @@ async function commandNamed(name: string, { algorithms }: Context): Promise<Comm
 
 /** The text of an error: what is wrong, and on lines of their own where and what to do. */
 export function problemText({ code, message }: InputError, { paintError }: Pick<Terminal, "paintError">): string {
-  const [what, ...rest] = shorten(withoutPasswords(message)).map(printable);
+  const text = withoutPasswords(message);
+  // These messages limit themselves, and have whole runs.
+  const [what, ...rest] = (code.startsWith("program-") ? text.split("\n") : shorten(text)).map(printable);
   const lines = rest.map((line) => `  ${line}`);
   return [`${paintError("red", "interregnum:")} ${what} ${paintError("dim", `[${code}]`)}`, ...lines].join("\n");
 }

@@ -44,7 +44,7 @@ export function readAnswer(line: Uint8Array, id: number, isBoot: boolean): Answe
   if (data["id"] !== id)
     return refuse(`answered without the id ${id} of the question`, "Answer each question once, and copy its id.");
   const { error = null } = data;
-  if (error !== null && error !== "")
+  if (error !== null && error !== "" && error !== false)
     return { panic: typeof error === "string" ? error.slice(0, 2000).trimEnd() : shown(error) };
   const read = (name: string, isValid?: (value: unknown) => boolean, expected?: string): string => {
     // Go writes an empty list as null.

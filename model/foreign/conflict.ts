@@ -49,6 +49,7 @@ function listRun({ state, durable, events }: Question): readonly string[] {
   }
   const from = state !== undefined ? `from the state ${state}` : `boot with ${durable ?? "an empty disk"}`;
   const lines = [from, ...rows.map(([event, times]) => (times === 1 ? event : `${event}, ${times} times`))];
+  if (lines.length > 200) lines.splice(100, lines.length - 200, `… ${lines.length - 200} more`);
   return lines.map((line) => `  ${shorten(line)}`);
 }
 

@@ -20,12 +20,13 @@ export class Detours {
   #credit = firstCredit;
 
   /** Paths through a step that was just added. */
-  *list(step: Step): Generator<readonly Step[], void> {
+  *list(step: Step, setsState: boolean): Generator<readonly Step[], void> {
     this.#credit += creditPerStep;
     const pairs = [
       ...(step.from?.into ?? []).map((before) => [before, step] as const),
       ...[...(step.to?.out.values() ?? [])].map((after) => [step, after] as const),
-    ];
+      // The usual way to a dump is no detour.
+    ].filter(([first, second]) => setsState || first !== second.from!.into[0]);
     const offset = this.#choose(Math.max(1, pairs.length));
     for (const pair of [...pairs.slice(offset), ...pairs.slice(0, offset)]) {
       if (!this.#isNew(...pair) && this.#credit <= 0) continue;

@@ -80,10 +80,8 @@ export class Steps {
     const step = { ...move, answer, to };
     from?.out.set(input, step);
     to?.into.push(step);
-    // The step alone is its own question again. So is a pair that begins with the usual way to a dump.
-    const isUsual = (path: readonly Step[]): boolean =>
-      !this.#setsState && path.length === 2 && path[0] === path[1]!.from!.into[0];
-    const paths = [[step], ...[...this.#detours.list(step)].filter((path) => !isUsual(path))];
+    // The step alone is the same question again.
+    const paths = [[step], ...this.#detours.list(step, this.#setsState)];
     const questions = paths.map((path) => toQuestion(path, this.#setsState));
     for (const [i, found] of (await this.#program.askAll(questions)).entries()) {
       if (listDifferences(paths[i]!.at(-1)!.answer, found).length > 0)
