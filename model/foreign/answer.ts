@@ -30,7 +30,8 @@ export function readAnswer(line: Uint8Array, id: number, isBoot: boolean): Answe
     const text = Buffer.from(line.subarray(0, 400)).toString().trimEnd();
     throw new ProgramError("program-answer", `${what}\n${remedy}\nline      ${text}${line.length > 400 ? " …" : ""}`);
   };
-  const logs = "Write each answer as JSON on one line, in UTF-8. Write logs to standard error.";
+  const logs =
+    "Write each answer as JSON on one line, in UTF-8, without NaN or Infinity. Write logs to standard error.";
   let data: unknown;
   try {
     const text = decoder.decode(line);
