@@ -25,7 +25,7 @@ const config = {
   projectDocuments: ["*.md", "{start,elect,check,algorithms,invariants,reference,generated}/**/*.md"],
   customCss: "generator/style.css",
   customJs: "generator/script.js",
-  highlightLanguages: [...OptionDefaults.highlightLanguages, "diff"],
+  highlightLanguages: [...OptionDefaults.highlightLanguages, "diff", "python"],
   blockTags: [...OptionDefaults.blockTags, "@invariant", "@premise", "@evidence"],
   useFirstParagraphOfCommentAsSummary: true,
   excludeInternal: true,
