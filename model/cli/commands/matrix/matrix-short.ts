@@ -30,6 +30,7 @@ const labels: Readonly<Record<string, string>> = {
   amnesia: "amnesia: disk wiped",
   "torn step": "torn step: half sent",
   "lost write": "lost write to disk",
+  "missing link": "missing link: 2 to 3",
 };
 
 /** The entries of each line. A slow network comes last, since its answers depend on the crises that it includes. */
@@ -39,9 +40,9 @@ const lines: readonly (readonly Entry[])[] = [...crises.filter((crisis) => crisi
 
 /** Short, so that everything fits on one screen with the prompt. */
 const legend = [
-  "fenced: two may lead, but writes are safe if the store refuses older epochs.",
+  "fenced: two may lead; writes are safe if your database refuses the older epoch.",
   "two: writes are not safe. ( ): luck; the algorithm is not made for this fault.",
-  "loops: elections can go on forever. stuck: never exactly one leader again.",
+  "loops: may elect forever. stuck: never one leader again. undecided: not known.",
 ];
 
 const next = "More: npx interregnum --all | matrix ./my-protocol.ts | check bully | --help";
@@ -86,7 +87,7 @@ export async function shortMatrix(
   const question = { safety: true, recovery: true, isBrief: true, isTimed: false, ...(nodes && { nodes }) };
   const all = foundIn(await gathered({ ...question, entries, onFound }, terminal));
   const end = printed < lines.length ? [`Interrupted after ${printed} of ${lines.length} faults.`] : [];
-  const notes = [...legend.slice(0, isWide ? 2 : 3), `≤: within bounds.${describeProved(all)}`];
+  const notes = [...legend.slice(0, isWide ? 2 : 3), `≤: limited search.${describeProved(all)}`];
   tell([...end, ...[...notes, isWide ? suggestCheck(nodes) : next].flatMap((text) => wrapped(text, width))]);
   return { all, count: entries.length };
 }
@@ -103,7 +104,7 @@ function describeProved(all: readonly CellResult[]): string {
   });
   return proved.length === 0
     ? ""
-    : ` Safe writes without ( ) are proved for ${listed(proved.map(({ name }) => name))}.`;
+    : ` For ${listed(proved.map(({ name }) => name))}, safe writes without ( ) are proved.`;
 }
 
 /** A line of the matrix. The legend says what is proved, and a sign stands for *recovers*: there is no room for more. */
