@@ -16,11 +16,14 @@ import {
   newLife,
   stepLife,
 } from "./lifecycle.ts";
+import type { Family, Meter } from "./metrics.ts";
 import type { Reign, Work } from "./participant.ts";
 
 /** What the lifecycle needs from a host. */
 export interface Office<Signal> {
   readonly self: ProcessId;
+  /** Is told of each leader. The host counts renewals and errors. */
+  readonly meter: Meter;
   /** How long work may take to stop after its signal has aborted, in milliseconds. */
   readonly graceMs: number;
   /** The time without a leader that is reported, in milliseconds. */
@@ -68,6 +71,7 @@ export class Lifecycle<Signal> {
   #life: Life = newLife;
   #duties: Duty<Signal>[] = [];
   #leadership: Leadership = { leader: null };
+  #isAbsent = false;
   /** Is fulfilled when the process has left; `null` until `close`. */
   #closed: Promise<void> | null = null;
   #hasLeft: () => void = () => {};
@@ -92,12 +96,24 @@ export class Lifecycle<Signal> {
     return this.#life.lead === "draining" || this.#life.stage === "closing";
   }
 
+  /** Whether the process takes part, has no stuck work, and has not reported a vacancy that still lasts. */
+  get isHealthy(): boolean {
+    return this.#life.stage === "open" && !this.#isAbsent && !isStuck(this.#life) && this.#life.vacancy !== "reported";
+  }
+
+  /** The metrics that all hosts have. */
+  listMetrics(): readonly Family[] {
+    if (this.#life.stage === "closed") this.#office.meter.noteLeader({ leader: null });
+    return this.#office.meter.listFamilies(this.announcer.reign !== null, this.isHealthy);
+  }
+
   /** The leader as the algorithm knows it has changed, or its epoch. Call it at the start, too. */
   tell(leadership: Leadership): void {
     const [{ leader, epoch }, before] = [leadership, this.#leadership];
     const leads = leader === this.#office.self;
     if (leads && before.leader === leader && before.epoch === epoch) return;
-    this.#leadership = leadership;
+    [this.#leadership, this.#isAbsent] = [leadership, false];
+    this.#office.meter.noteLeader(leadership);
     this.announcer.forgetLeader();
     this.#feed({ type: leads ? "elected" : leader === null ? "vacant" : "following" });
     // Where processes can abstain, one that cannot work never gets the lead.
@@ -113,7 +129,8 @@ export class Lifecycle<Signal> {
 
   /** The process takes no part until the next `tell`: it has crashed, or is frozen. */
   suspend(): void {
-    this.#leadership = { leader: null };
+    [this.#leadership, this.#isAbsent] = [{ leader: null }, true];
+    this.#office.meter.noteLeader(this.#leadership);
     this.announcer.forgetLeader();
     this.#feed({ type: "absent" });
   }

@@ -6,6 +6,7 @@ import type { Announcer } from "../announcer.ts";
 import { HostError, markPassing } from "../error.ts";
 import { type Kind, readOptions } from "../known-options.ts";
 import { defaultGraceMs, findGraceMistake, Lifecycle } from "../lifecycle-runner.ts";
+import { formatMetrics, Meter } from "../metrics.ts";
 import type { ElectionEvents, Participant, Reign, Work } from "../participant.ts";
 import { restTicks } from "../runner.ts";
 import { type WarningOptions, warn } from "../warnings.ts";
@@ -63,6 +64,7 @@ export class TabElector implements Participant<AbortSignal> {
   readonly #options: Required<TabElectorOptions>;
   readonly #announcer: Announcer<AbortSignal>;
   readonly #lifecycle: Lifecycle<AbortSignal>;
+  readonly #meter = new Meter(browserTime.steadyMs);
   readonly #listeners = new AbortController();
   #tab: Tab | null = null;
   /** Aborts when the tab has to leave; `null` if it is not taking part. */
@@ -80,11 +82,12 @@ export class TabElector implements Participant<AbortSignal> {
 
   /** @internal */
   constructor(options: Required<TabElectorOptions>, complain: (error: unknown) => void) {
-    this.#options = options;
-    this.#complain = complain;
-    const { algorithm, tickMs, graceMs, onError, onWarning } = options;
+    this.#options = { ...options, onError: this.#meter.count(options.onError) };
+    this.#complain = this.#meter.count(complain);
+    const { algorithm, tickMs, graceMs, onError, onWarning } = this.#options;
     this.#lifecycle = new Lifecycle({
       self: me,
+      meter: this.#meter,
       graceMs,
       vacancyMs: restTicks(algorithm, { self: me, processes: [grantorId, me], parameters: null }) * tickMs,
       makeController: () => new AbortController(),
@@ -101,7 +104,7 @@ export class TabElector implements Participant<AbortSignal> {
       explainVacancy: () => explainVacancy(this.#failure),
       fail: onError,
       report: onError,
-      complain,
+      complain: this.#complain,
       warn: onWarning,
     });
     this.#announcer = this.#lifecycle.announcer;
@@ -139,6 +142,18 @@ export class TabElector implements Participant<AbortSignal> {
   get reign(): Reign<AbortSignal> | null {
     this.#tab?.catchUp();
     return this.#announcer.reign;
+  }
+
+  /** The state of this process in the text format of Prometheus. `joinMetrics` makes one text of several. */
+  get metrics(): string {
+    this.#tab?.catchUp();
+    return formatMetrics(this.#options.name, String(this.id ?? ""), this.#lifecycle.listMetrics());
+  }
+
+  /** For a probe: `false` if this process takes no part, has stuck work, or has known no leader for too long. */
+  get isHealthy(): boolean {
+    this.#tab?.catchUp();
+    return this.#lifecycle.isHealthy;
   }
 
   /**
@@ -238,12 +253,14 @@ export class TabElector implements Participant<AbortSignal> {
     };
     const abstains = (): boolean => this.#abstains;
     const hasFailed = (): boolean => this.#lifecycle.hasFailed;
-    Tab.join(name, { protocol, tickMs, locks, tell, fail, lost, broke, abstains, hasFailed }, stay.signal).then(
-      (tab) => {
-        if (!stay.signal.aborted) [this.#tab, this.#attempts] = [tab, 0];
-      },
-      broke,
-    );
+    const confirmed = (): void => this.#meter.noteRenewal();
+    Tab.join(
+      name,
+      { protocol, tickMs, locks, tell, confirmed, fail, lost, broke, abstains, hasFailed },
+      stay.signal,
+    ).then((tab) => {
+      if (!stay.signal.aborted) [this.#tab, this.#attempts] = [tab, 0];
+    }, broke);
   }
 
   #leave(): void {

@@ -33,6 +33,7 @@
  */
 
 export { HostError } from "../error.ts";
+export { joinMetrics } from "../metrics.ts";
 export type { ElectionEvents, LossReason, Participant, Reign, Work } from "../participant.ts";
 export type { WarningOptions } from "../warnings.ts";
 export { createTabElector, type TabElector, type TabElectorOptions } from "./elector.ts";

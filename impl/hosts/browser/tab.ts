@@ -21,6 +21,8 @@ export interface Surroundings {
   readonly locks: LockManager | null;
   /** The leader as this tab knows it has changed. `self` is the tab's own number. */
   tell(leadership: Leadership, self: ProcessId): void;
+  /** The grantor has answered, and a tab holds the lease. */
+  confirmed(): void;
   /** Gets errors, for example if the database is full. The tab continues: for its algorithm, a message is lost. */
   fail(error: unknown): void;
   /** The database was deleted: the tab has to leave, and may join again. */
@@ -260,6 +262,7 @@ export class Tab {
     for (const answer of answers) {
       this.#feed({ type: "arrival", from: grantorId, incarnation: 1, to: null, message: answer });
     }
+    if (answers.length > 0 && typeof this.#runner.hosted?.told.leader === "number") this.#surroundings.confirmed();
     if (this.#isInDoubt && answers.length > 0 && !this.#life.signal.aborted) {
       this.#isInDoubt = false;
       this.#surroundings.tell(this.#runner.hosted!.told, this.id);

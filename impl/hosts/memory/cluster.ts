@@ -9,7 +9,8 @@ import { describeLacks, findBargain } from "../needs.ts";
 import { latest, Observer } from "../observer.ts";
 import { type WarningOptions, warn } from "../warnings.ts";
 import { Agenda, chances } from "./agenda.ts";
-import { type Mail, MemoryProcess } from "./process.ts";
+import type { Mail } from "./mail.ts";
+import { MemoryProcess } from "./process.ts";
 
 /** The options of a cluster in memory. */
 export interface MemoryOptions<V extends Vocabulary> extends WarningOptions {

@@ -6,6 +6,7 @@
  */
 
 export { HostError } from "../error.ts";
+export { joinMetrics } from "../metrics.ts";
 export type { Observer } from "../observer.ts";
 export type { ElectionEvents, LossReason, Participant, Reign, Work } from "../participant.ts";
 export type { WarningOptions } from "../warnings.ts";

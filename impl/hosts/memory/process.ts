@@ -6,11 +6,14 @@ import { type HostError, markFatal } from "../error.ts";
 import { raised, startsFromDisk } from "../first-epoch.ts";
 import { Lifecycle } from "../lifecycle-runner.ts";
 import { type BootEntry, bootEntry, type EndEntry, LogWriter, type StepEntry, type WrittenEntry } from "../log.ts";
+import { formatMetrics, Meter } from "../metrics.ts";
 import { type Bargain, explainLack, findBargain } from "../needs.ts";
 import type { ElectionEvents, Participant, Reign, Work } from "../participant.ts";
 import { Premises } from "../premises.ts";
 import { drawnTicks, Runner, restTicks, type Surroundings } from "../runner.ts";
 import type { Agenda } from "./agenda.ts";
+import { guardProtocol } from "./guard.ts";
+import type { Mail } from "./mail.ts";
 import { watchForTurn } from "./turn.ts";
 
 /** The length of a tick for the delays after failures, in milliseconds. */
@@ -18,15 +21,6 @@ const tickMs = 250;
 
 /** How long `close` waits for the work by the real clock, in milliseconds. A test that awaits it advances no time. */
 const realGraceMs = 1_000;
-
-/** A message in flight, with the incarnations of its sender and receiver. */
-export interface Mail {
-  readonly from: ProcessId;
-  readonly incarnation: number;
-  readonly to: ProcessId;
-  readonly toIncarnation: number | null;
-  readonly message: unknown;
-}
 
 /** The parts of a cluster that all processes share. */
 export interface Shared {
@@ -65,6 +59,7 @@ export class MemoryProcess implements Participant<AbortSignal> {
   readonly #lifecycle: Lifecycle<AbortSignal>;
   readonly #bargain: Bargain;
   readonly #premises: Premises;
+  readonly #meter: Meter;
   /** Whether the lifecycle was told that the known leader is down. */
   #isLeaderGone = false;
   /** Cancels the boot that follows a resignation. */
@@ -102,8 +97,10 @@ export class MemoryProcess implements Participant<AbortSignal> {
       remember: () => {},
     });
     const vacancyTicks = 2 * restTicks(this.#protocol, cluster);
+    this.#meter = new Meter(() => shared.agenda.now * tickMs);
     this.#lifecycle = new Lifecycle({
       self: this.id,
+      meter: this.#meter,
       graceMs: shared.graceTicks * tickMs,
       vacancyMs: vacancyTicks * tickMs,
       words: { grace: `${shared.graceTicks} ticks`, vacancy: `${vacancyTicks} ticks`, option: "graceTicks" },
@@ -114,9 +111,9 @@ export class MemoryProcess implements Participant<AbortSignal> {
       explainVacancy: () =>
         explainLack(this.#protocol.name, this.#bargain) ??
         "too many processes are down, paused or cut off, or too many messages are lost\nRestart or resume processes, or heal the cluster.",
-      fail: shared.fail,
-      report: shared.fail,
-      complain: shared.complain,
+      fail: this.#meter.count(shared.fail),
+      report: this.#meter.count(shared.fail),
+      complain: this.#meter.count(shared.complain),
       warn: shared.warn,
     });
     this.#announcer = this.#lifecycle.announcer;
@@ -140,6 +137,16 @@ export class MemoryProcess implements Participant<AbortSignal> {
    */
   get reign(): Reign<AbortSignal> | null {
     return this.#announcer.reign;
+  }
+
+  /** The state of this process in the text format of Prometheus. A tick counts as 250 ms. */
+  get metrics(): string {
+    return formatMetrics(this.#shared.name, String(this.id), this.#lifecycle.listMetrics());
+  }
+
+  /** For a probe: `false` if this process takes no part, has stuck work, or has known no leader for too long. */
+  get isHealthy(): boolean {
+    return this.#lifecycle.isHealthy;
   }
 
   /** Whether the process runs: it has not crashed, and it is not closed. */
@@ -246,6 +253,7 @@ export class MemoryProcess implements Participant<AbortSignal> {
     this.#happens(() => {
       const sender = this.#shared.find(from);
       if (this.isUp && sender !== undefined) this.#premises.hear(sender.#premises.highestEpoch);
+      if (from !== this.id) this.#meter.noteMessage(from, this.id);
       this.#runner?.feed({ type: "arrival", from, incarnation, to, message });
     });
   }
@@ -332,33 +340,14 @@ export class MemoryProcess implements Participant<AbortSignal> {
     this.#logs = [...this.#logs, ""];
     const names = { protocol: this.#protocol.name, cluster: this.#shared.name };
     this.#note(bootEntry(names, this.#cluster, incarnation, { durable, held }));
-    this.#runner = new Runner(this.#guardProtocol(), this.#cluster, this.#surroundings(incarnation));
+    const guarded = guardProtocol(this.#protocol, (error) => {
+      this.crash();
+      this.#meter.count(this.#shared.fail)(markFatal(error));
+    });
+    this.#runner = new Runner(guarded, this.#cluster, this.#surroundings(incarnation));
     if (durable === undefined) this.#runner.boot(incarnation);
     else this.#runner.boot(incarnation, durable);
     this.#shared.changed();
-  }
-
-  /** If a protocol throws, it is broken: the process crashes. A wrong request is the error of its caller. */
-  #guardProtocol(): Protocol {
-    const protocol = this.#protocol;
-    const step: Protocol["step"] = (cluster, state, event) => {
-      try {
-        return protocol.step(cluster, state, event);
-      } catch (error) {
-        if (event.type === "request") throw error;
-        this.crash();
-        this.#shared.fail(markFatal(error));
-        return [state];
-      }
-    };
-    return {
-      name: protocol.name,
-      step,
-      init: protocol.init.bind(protocol),
-      durable: protocol.durable.bind(protocol),
-      leadership: protocol.leadership.bind(protocol),
-      timers: protocol.timers.bind(protocol),
-    };
   }
 
   #surroundings(incarnation: number): Surroundings<Vocabulary> {

@@ -1,14 +1,16 @@
 import type { Leadership } from "../../../spec/protocol.ts";
 import type { ProcessId } from "../../../spec/vocabulary.ts";
 import type { Announcer } from "../announcer.ts";
+import { formatMetrics, Meter } from "../metrics.ts";
 import type { ElectionEvents, Participant, Reign, Work } from "../participant.ts";
 import type { Counters } from "./counters.ts";
 import { errorsOf } from "./error.ts";
 import { Member } from "./member.ts";
-import { metricsOf } from "./metrics.ts";
+import { listTraffic } from "./metrics.ts";
 import type { Names } from "./names.ts";
 import type { Checked } from "./options.ts";
 import type { Services } from "./services.ts";
+import { hostTime } from "./time.ts";
 
 /** One process of an election. */
 export class Elector implements Participant<AbortSignal> {
@@ -23,7 +25,8 @@ export class Elector implements Participant<AbortSignal> {
     this.id = checked.id;
     this.#names = checked.names;
     this.#cluster = checked.cluster;
-    this.#member = new Member(checked, services, errorsOf(checked.options));
+    const [meter, { report, fail, warn }] = [new Meter(hostTime.steadyMs), errorsOf(checked.options)];
+    this.#member = new Member(checked, services, { report: meter.count(report), fail: meter.count(fail), warn, meter });
     this.#announcer = this.#member.lifecycle.announcer;
   }
 
@@ -69,10 +72,15 @@ export class Elector implements Participant<AbortSignal> {
    * response of your `/metrics`.
    */
   get metrics(): string {
-    const { leadership, counters, connected, reign } = this;
-    const process = this.nameOf(this.id);
-    const leads = reign !== null;
-    return metricsOf({ cluster: this.#cluster, process, leads, leadership, connected: connected.length, counters });
+    this.#catchUp();
+    const families = [...this.#member.lifecycle.listMetrics(), ...listTraffic(this.connected.length, this.counters)];
+    return formatMetrics(this.#cluster, this.nameOf(this.id), families);
+  }
+
+  /** For a probe: `false` if this process takes no part, has stuck work, or has known no leader for too long. */
+  get isHealthy(): boolean {
+    this.#catchUp();
+    return this.#member.lifecycle.isHealthy;
   }
 
   /**

@@ -1,5 +1,6 @@
 import { HostError, markPassing } from "../error.ts";
 import type { Caller } from "../known-options.ts";
+import type { Meter } from "../metrics.ts";
 import { type WarningOptions, warn } from "../warnings.ts";
 import { runSoon } from "./time.ts";
 
@@ -23,6 +24,11 @@ export interface Errors {
   /** Gets an error that was not handled anywhere else. */
   fail(error: unknown): void;
   warn(warning: HostError): void;
+}
+
+/** The same, with the meter that counts them. */
+export interface CountedErrors extends Errors {
+  readonly meter: Meter;
 }
 
 /**

@@ -4,6 +4,7 @@
  * @module interregnum/hosts/portable
  */
 
+export { joinMetrics } from "../metrics.ts";
 export type { ElectionEvents, LossReason, Participant, Reign, Work } from "../participant.ts";
 export type { WarningOptions } from "../warnings.ts";
 export type { Counters } from "./counters.ts";

@@ -11,7 +11,7 @@ import { drawnTicks, Runner, restTicks, type Surroundings } from "../runner.ts";
 import { Admission } from "./admission.ts";
 import type { ConnectionRefusal, Other } from "./connection.ts";
 import type { Counters } from "./counters.ts";
-import { type Errors, HostError } from "./error.ts";
+import { type CountedErrors, HostError } from "./error.ts";
 import { Files } from "./files.ts";
 import type { Frame } from "./frames.ts";
 import { Gate, mostWaiting } from "./gate.ts";
@@ -46,13 +46,13 @@ export class Member {
   readonly #bargain: Bargain;
   readonly #premises: Premises;
   readonly #herald: Herald;
-  readonly #errors: Errors;
+  readonly #errors: CountedErrors;
   readonly #reporter: Reporter;
 
   constructor(
     { options, id, cluster, ids, names, tickMs, queueMost }: Checked,
     { transport, storage, mayLoadAgain, createLog }: Services,
-    errors: Errors,
+    errors: CountedErrors,
   ) {
     const { algorithm } = options;
     const parameters = options.parameters ?? algorithm.parameters ?? null;
@@ -361,6 +361,7 @@ export class Member {
     else if (runner.backlog >= mostWaiting) this.#reporter.refuse("too busy");
     else {
       this.#reporter.count.received += 1;
+      this.#errors.meter.noteMessage(from, this.id);
       runner.feed({ type: "arrival", from, incarnation, to, message: content });
     }
   }

@@ -104,3 +104,37 @@ export function shareStore(
     write: async (election, record, over, signal) => store.write(locate(election), record, over, signal),
   };
 }
+
+/**
+ * A store with a connection of its own, which ends with the user's client. Otherwise a process that can no longer
+ * work would keep the lead. A lease can still be given back, so a program may close the two in any order.
+ *
+ * @param disconnect - closes that connection
+ */
+export function endWithClient(store: Store, name: string, hasEnded: () => boolean, disconnect: () => void): Store {
+  /** The elections whose lease is being given back. If that is refused, they need a read. */
+  const leaving = new Set<string>();
+  const refuse = (): Promise<never> => {
+    if (leaving.size === 0) disconnect();
+    const message = `${name} fails: the client has ended, so this process cannot lead\nClose the elector before the client.`;
+    return Promise.reject(new HostError("store", message));
+  };
+  return {
+    ...store,
+    read(election, signal) {
+      if (leaving.has(election)) return store.read(election, signal).finally(() => leaving.delete(election));
+      return hasEnded() ? refuse() : store.read(election, signal);
+    },
+    async write(election, record, over, signal) {
+      if (record.holder !== null) return hasEnded() ? refuse() : store.write(election, record, over, signal);
+      leaving.add(election);
+      let version: string | null | undefined;
+      try {
+        version = await store.write(election, record, over, signal);
+        return version;
+      } finally {
+        if (version !== null) leaving.delete(election);
+      }
+    },
+  };
+}

@@ -2,8 +2,16 @@ import type { HostError } from "../portable/error.ts";
 import { checkClient, describeFailure, readAdapterOptions } from "./adapter.ts";
 import { LastSeen } from "./last-seen.ts";
 import { checkLabel } from "./limits.ts";
-import { checkPrefix, describeVersions, locateObject, objectTickMs } from "./objects.ts";
-import { checkedRecord, describeForeignRecord, type ElectionRecord, type Store, type StoredRecord } from "./store.ts";
+import {
+  checkPrefix,
+  describeVersions,
+  formatMetadata,
+  locateObject,
+  type Metadata,
+  objectTickMs,
+  parseMetadata,
+} from "./objects.ts";
+import type { Store } from "./store.ts";
 
 /** The fields of an answer of Azure Blob Storage that are used. */
 export interface AzureAnswer {
@@ -33,8 +41,6 @@ export interface AzureBlobOptions {
   /** The beginning of the names of all blobs: `interregnum/` by default. */
   readonly prefix?: string;
 }
-
-type Metadata = Readonly<Record<string, string>>;
 
 /**
  * A blob in Azure Blob Storage as the store of an election, by conditional writes. The default tick is 3 seconds.
@@ -89,21 +95,6 @@ export function azureBlob(container: AzureContainer, options: AzureBlobOptions =
   };
 
   return { defaultTickMs: objectTickMs, warnings, read, write };
-}
-
-/** Metadata are headers: their names have no case, and their values are ASCII and not empty. */
-function formatMetadata({ epoch, holder, leaseMs }: ElectionRecord): Metadata {
-  return { epoch: `${epoch}`, holder: encodeURIComponent(JSON.stringify(holder)), lease_ms: `${leaseMs}` };
-}
-
-function parseMetadata(election: string, metadata: Metadata, version: string): StoredRecord | null {
-  try {
-    const holder = JSON.parse(decodeURIComponent(metadata["holder"] ?? "")) as string | null;
-    const [epoch, leaseMs] = [Number(metadata["epoch"]), Number(metadata["lease_ms"])];
-    return checkedRecord(election, { epoch, holder, leaseMs, version });
-  } catch {
-    throw describeForeignRecord(election);
-  }
 }
 
 /** The answer to `HEAD` has its code only in a header. */

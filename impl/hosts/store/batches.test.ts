@@ -1,6 +1,7 @@
 /** Batches and connections when the server is slow or silent, on a clock that the test advances. */
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
-import { gatherRequests } from "./index.ts";
+import { Memory } from "../test/stores/servers/memory.ts";
+import { createStoreElector, gatherRequests } from "./index.ts";
 import { OwnConnection } from "./own-connection.ts";
 
 const { signal } = new AbortController();
@@ -77,4 +78,73 @@ test("A refused login is tried again, even if its error is a normal answer", asy
   const own = new OwnConnection({ open, end: () => {}, isAnswer: () => true });
   const ask = (): Promise<unknown> => own.ask(async (client) => client, signal).catch(String);
   expect([await ask(), await ask()]).toEqual(["Error: refused", "connection"]);
+});
+
+/** What a test can do to one connection. */
+interface Line {
+  isSilent: boolean;
+  refusesWrites: boolean;
+}
+
+/** A leader with the default tick. A login takes three round trips. */
+async function leadOverLines(): Promise<{
+  readonly network: { roundTripMs: number };
+  readonly lines: readonly Line[];
+  readonly errors: readonly unknown[];
+  readonly reign: AbortSignal;
+}> {
+  const [memory, network, lines, errors] = [new Memory(), { roundTripMs: 20 }, [] as Line[], [] as unknown[]];
+  const own = new OwnConnection<Line>({
+    async open(ending) {
+      await later(3 * network.roundTripMs);
+      ending.throwIfAborted();
+      return lines[lines.push({ isSilent: false, refusesWrites: false }) - 1]!;
+    },
+    end: () => {},
+    isAnswer: () => true,
+  });
+  const ask = <T>(act: (line: Line) => Promise<T>, ending: AbortSignal): Promise<T[]> =>
+    own.ask(
+      (line) => (line.isSilent ? never() : later(network.roundTripMs).then(async () => [await act(line)])),
+      ending,
+    );
+  const refuse = (): Promise<never> => Promise.reject(new Error("an error that no list has"));
+  const store = gatherRequests({
+    connect: () => own.connect(),
+    reconnect: (ending) => own.reconnect(ending),
+    readMany: (_, ending) => ask(() => memory.read(), ending),
+    writeMany: ([write], ending) =>
+      ask((line) => (line.refusesWrites ? refuse() : memory.write("", write!.record, write!.over)), ending),
+  });
+  const joining = createStoreElector({ store, name: "cron", onError: (error) => errors.push(error) });
+  await vi.advanceTimersByTimeAsync(2_000);
+  return { network, lines, errors, reign: (await joining).reign!.signal };
+}
+
+test("A silent connection costs no reign, whenever in a tick it falls silent", async () => {
+  const { lines, errors, reign } = await leadOverLines();
+  for (let round = 0; round < 7; round++) {
+    lines.at(-1)!.isSilent = true;
+    await vi.advanceTimersByTimeAsync(1_450);
+  }
+  expect([reign.aborted, lines.length, errors]).toEqual([false, 8, []]);
+});
+
+test("If the whole network becomes slower than a tick, the connection and the reign stay", async () => {
+  const { network, lines, errors, reign } = await leadOverLines();
+  network.roundTripMs = 420;
+  await vi.advanceTimersByTimeAsync(10_000);
+  expect([reign.aborted, lines.length, errors]).toEqual([false, 1, []]);
+});
+
+test("Any failure that repeats gets another connection: soon at first, and then rarely", async () => {
+  const { lines, reign } = await leadOverLines();
+  lines[0]!.refusesWrites = true;
+  await vi.advanceTimersByTimeAsync(3_000);
+  expect([reign.aborted, lines.length]).toEqual([false, 2]);
+  for (let step = 0; step < 1_000; step++) {
+    lines.at(-1)!.refusesWrites = true;
+    await vi.advanceTimersByTimeAsync(35);
+  }
+  expect(lines.length).toBeLessThan(15);
 });

@@ -11,10 +11,11 @@ import type { Announcer } from "../announcer.ts";
 import { Clock, mostWaitMs } from "../clock.ts";
 import { epochAt } from "../first-epoch.ts";
 import { Lifecycle } from "../lifecycle-runner.ts";
+import { formatMetrics, Meter } from "../metrics.ts";
 import type { ElectionEvents, Participant, Reign, Work } from "../participant.ts";
 import { hostTime } from "../portable/time.ts";
 import { mostTicks, Runner } from "../runner.ts";
-import { identityOf, labelOf, numberOf, storeId } from "./identity.ts";
+import { identityOf, labelOf, numberOf, resignMark, storeId } from "./identity.ts";
 import { checkedOptions, type StoreElectorOptions } from "./options.ts";
 import { measureToBeat, Questions } from "./questions.ts";
 import type { StoredRecord } from "./store.ts";
@@ -34,6 +35,7 @@ export class StoreElector implements Participant<AbortSignal> {
   readonly #runner: Runner<RecordLease>;
   readonly #protocol = rememberLeadership();
   readonly #clock = new Clock(hostTime);
+  readonly #meter = new Meter(hostTime.steadyMs);
   readonly #cluster: Cluster<RecordLease>;
   /** How long the holder of the record asks the others to wait, in milliseconds. */
   #leaseMs = 0;
@@ -43,6 +45,8 @@ export class StoreElector implements Participant<AbortSignal> {
   /** The holder in the record. */
   #holder: string | null = null;
   #holderId: ProcessId | null = null;
+  /** The version in the last answer. */
+  #version: string | undefined;
   /** Whether this process leaves a free record to the others. */
   #abstains = false;
   /** Whether it has done so with the last record that it read. */
@@ -55,13 +59,19 @@ export class StoreElector implements Participant<AbortSignal> {
   /** @internal */
   constructor(options: StoreElectorOptions) {
     this.#options = checkedOptions(options, "createStoreElector");
-    const { store, name, label, graceMs, onError, onWarning } = this.#options;
+    const { store, name, label, graceMs, tickMs, onWarning } = this.#options;
+    const onError = this.#meter.count(this.#options.onError);
     this.identity = identityOf(label);
     this.#id = numberOf(this.identity);
     this.#cluster = { self: this.#id, processes: [storeId, this.#id], parameters: { versions: 2 ** 31 } };
-    this.#questions = new Questions(store, name, this.#ms("lease"), this.#options);
+    this.#questions = new Questions(store, name, tickMs, {
+      onError,
+      onWarning,
+      onRepeat: () => this.#meter.noteError(),
+    });
     this.#lifecycle = new Lifecycle({
       self: this.#id,
+      meter: this.#meter,
       graceMs,
       vacancyMs: 3 * this.#ms("lease"),
       makeController: () => new AbortController(),
@@ -122,6 +132,18 @@ export class StoreElector implements Participant<AbortSignal> {
   get reign(): Reign<AbortSignal> | null {
     this.#clock.catchUp();
     return this.#announcer.reign;
+  }
+
+  /** The state of this process in the text format of Prometheus. `joinMetrics` makes one text of several. */
+  get metrics(): string {
+    this.#clock.catchUp();
+    return formatMetrics(this.#options.name, this.#options.label, this.#lifecycle.listMetrics());
+  }
+
+  /** For a probe: `false` if this process takes no part, has stuck work, or has known no leader for too long. */
+  get isHealthy(): boolean {
+    this.#clock.catchUp();
+    return this.#lifecycle.isHealthy;
   }
 
   /**
@@ -233,7 +255,7 @@ export class StoreElector implements Participant<AbortSignal> {
     if (timer === "tenure" || timer === "extension") {
       return this.#clock.arm(ms, () => {
         ring();
-        this.#questions.reportSlowness(this.#options.tickMs);
+        this.#questions.reportSlowness();
       });
     }
     if (timer !== "lease") return this.#clock.arm(ms, ring);
@@ -253,6 +275,9 @@ export class StoreElector implements Participant<AbortSignal> {
   async #read(): Promise<void> {
     const record = await this.#questions.read();
     if (record === undefined) return;
+    if (record?.holder === this.identity + resignMark) this.resign();
+    if (record?.holder && record.version !== this.#version) this.#meter.noteRenewal();
+    this.#version = record?.version;
     const seen = this.#recordOf(record);
     const hadPassed = this.#hasPassed;
     // After a failure of its work, a process lets one tick pass, in which all others read the record.
@@ -279,7 +304,8 @@ export class StoreElector implements Participant<AbortSignal> {
       const { state } = this.#runner.hosted!;
       return "seen" in state && state.seen.version === over.version ? this.#read() : undefined;
     }
-    this.#leaseMs = leaseMs;
+    [this.#leaseMs, this.#version] = [leaseMs, version];
+    if (holder !== null) this.#meter.noteRenewal();
     this.#deliver({ type: "written", over, record: { epoch, version, holder } });
   }
 

@@ -77,6 +77,16 @@ export class EtcdGateway {
     }
   }
 
+  /**
+   * `fetch` chooses its connections itself. This request closes the idle one on which requests have failed. If that
+   * one is busy, the answer shows that another one works.
+   */
+  async reconnect(signal: AbortSignal): Promise<void> {
+    const { fetch: send = fetch, headers = {} } = this.#settings;
+    const request = { method: "GET", headers: { ...headers, connection: "close" }, signal };
+    await (await send(`${this.#url}/version`, request)).text();
+  }
+
   /** The page `/metrics`, which needs no login; empty if there is none. */
   async readMetrics(signal: AbortSignal): Promise<string> {
     const { fetch: send = fetch, headers = {} } = this.#settings;

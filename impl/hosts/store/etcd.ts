@@ -1,6 +1,7 @@
 import { HostError } from "../portable/error.ts";
 import { readAdapterOptions, shareStore } from "./adapter.ts";
-import { type BatchStore, gatherRequests, isolateErrors, type StoreWrite } from "./batches.ts";
+import type { BatchStore, StoreWrite } from "./batch-store.ts";
+import { gatherRequests, isolateErrors } from "./batches.ts";
 import { EtcdGateway, findItemError } from "./etcd-gateway.ts";
 import { EtcdSpace } from "./etcd-space.ts";
 import { describeForeignRecord, parseRecord, type Store, type StoredRecord } from "./store.ts";
@@ -118,6 +119,7 @@ function makeBatches(gateway: EtcdGateway, space: EtcdSpace): BatchStore {
       space.admit(writes.length, Math.min(writes.length, perTransaction));
       return askInParts(writes, (some) => write(some, signal));
     },
+    reconnect: (signal) => gateway.reconnect(signal),
     close: () => space.close(),
   };
 }

@@ -11,9 +11,17 @@ export function identityOf(label: string): string {
   return `${label}_${randomUUID()}`;
 }
 
+/** Appended to the holder, it asks that process to resign. For an earlier release, the holder is then another one. */
+export const resignMark = " resign";
+
+/** The holder without that request. */
+export function withoutMark(holder: string): string {
+  return holder.endsWith(resignMark) ? holder.slice(0, -resignMark.length) : holder;
+}
+
 /** The label in the name of a process. */
 export function labelOf(identity: string): string {
-  return identity.replace(/_[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/, "");
+  return withoutMark(identity).replace(/_[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/, "");
 }
 
 /**
@@ -21,5 +29,5 @@ export function labelOf(identity: string): string {
  * number of the store.
  */
 export function numberOf(identity: string): ProcessId {
-  return storeId + 1 + Number.parseInt(checksum(identity).slice(0, 13), 16);
+  return storeId + 1 + Number.parseInt(checksum(withoutMark(identity)).slice(0, 13), 16);
 }

@@ -4,11 +4,14 @@
  *
  * @module interregnum/hosts/store
  */
+
+export { joinMetrics } from "../metrics.ts";
 export type { Address } from "../node/addresses.ts";
 export type { Observer } from "../observer.ts";
 export type { ElectionEvents, LossReason, Participant, Reign, Work } from "../participant.ts";
 export { HostError } from "../portable/error.ts";
 export type { WarningOptions } from "../warnings.ts";
+export { askToResign } from "./ask-to-resign.ts";
 export {
   type AzureAnswer,
   type AzureBlob,
@@ -16,7 +19,8 @@ export {
   type AzureContainer,
   azureBlob,
 } from "./azure-blob.ts";
-export { type BatchOptions, type BatchStore, gatherRequests, type StoreWrite } from "./batches.ts";
+export type { BatchOptions, BatchStore, StoreWrite } from "./batch-store.ts";
+export { gatherRequests } from "./batches.ts";
 export { checkStore, type StoreCheckOptions } from "./check-store.ts";
 export { createStoreElector, type StoreElector } from "./elector.ts";
 export { type EtcdOptions, etcd } from "./etcd.ts";

@@ -1,8 +1,11 @@
 import { randomUUID } from "node:crypto";
 import { HostError } from "../portable/error.ts";
-import { checkClient, codeOf, describeFailure, readAdapterOptions, shareStore } from "./adapter.ts";
-import { type BatchStore, gatherRequests, type StoreWrite } from "./batches.ts";
+import { checkClient, codeOf, describeFailure, endWithClient, readAdapterOptions, shareStore } from "./adapter.ts";
+import type { BatchStore, StoreWrite } from "./batch-store.ts";
+import { gatherParts } from "./batches.ts";
 import { checkLabel, checkName } from "./limits.ts";
+import { createConnector, hasEnded, type MongoClient } from "./mongodb-client.ts";
+import { SpareClient } from "./spare-client.ts";
 import { describeForeignRecord, type Store, type StoredRecord } from "./store.ts";
 
 /** The methods of a `Db` of the package `mongodb` that are used. */
@@ -16,8 +19,8 @@ export interface MongoOptions {
   /** The collection: `interregnum_elections` by default. */
   readonly collection?: string;
   /**
-   * After how many milliseconds without an answer a command is ended. By default a second, or longer while
-   * the database is slow.
+   * After how many milliseconds without an answer a command is ended. By default this follows from the
+   * tick.
    */
   readonly timeoutMs?: number;
 }
@@ -44,7 +47,19 @@ export function mongodb(database: MongoDatabase, options: MongoOptions = {}): St
   }
   // Each call of `client.db()` returns another object.
   const { client = database, databaseName } = database as Partial<Database>;
-  const make = (): Store => gatherRequests(new Collection(database, collection), { timeoutMs });
+  const make = (): Store => {
+    const batches = new Collection(database, collection);
+    const store = gatherParts(
+      (election, write) => (write === null ? "" : (batches.parts.get(election) ?? "")),
+      () => [batches, { timeoutMs }],
+    );
+    return endWithClient(
+      store,
+      "MongoDB",
+      () => hasEnded(client as MongoClient),
+      () => batches.close(),
+    );
+  };
   const store = shareStore(client, ["mongodb", databaseName, collection, timeoutMs], make, (election) =>
     checkName("MongoDB", election, mostNameBytes),
   );
@@ -54,11 +69,14 @@ export function mongodb(database: MongoDatabase, options: MongoOptions = {}): St
   };
 }
 
-/** Further parts of a `Db`. A client has no `topology` before its first use, and after the program has closed it. */
+/** Further parts of a `Db`. */
 interface Database {
   readonly databaseName: string;
-  readonly client: { readonly topology?: unknown; connect(): Promise<unknown> };
+  readonly client: MongoClient;
 }
+
+/** Into how many parts a batch of writes is split if it has waited in vain. */
+const splits = 16;
 
 interface Failure {
   readonly code: number;
@@ -89,12 +107,28 @@ const remedies: readonly (readonly [readonly number[], string])[] = [
 ];
 
 class Collection implements BatchStore {
+  /** A command waits for each document that a transaction holds. These elections may be such, and are kept apart. */
+  readonly parts = new Map<string, string>();
   readonly #database: MongoDatabase;
   readonly #name: string;
+  /** It takes over once the user's client was too busy or has failed. */
+  readonly #spare: SpareClient<MongoClient> | null;
   #hasGivenUp = false;
 
   constructor(database: MongoDatabase, name: string) {
     [this.#database, this.#name] = [database, name];
+    const { client } = database as Partial<Database>;
+    this.#spare = client?.s?.url === undefined ? null : new SpareClient(createConnector(client));
+  }
+
+  async reconnect(): Promise<void> {
+    // Without a copy, the pool of the user's client may still have another connection.
+    await this.#spare?.reconnect().catch(() => {});
+  }
+
+  close(): void {
+    this.#spare?.close();
+    this.parts.clear();
   }
 
   /** A client whose first connection has failed refuses all commands until it is told to connect again. */
@@ -127,6 +161,24 @@ class Collection implements BatchStore {
   }
 
   async writeMany(writes: readonly StoreWrite[], signal: AbortSignal, limitMs: number): Promise<Written[]> {
+    const split = (): void => {
+      // A part has the name of one of its elections.
+      for (const [index, { election }] of writes.entries()) {
+        this.parts.set(election, `${writes.length} ${writes[index % splits]!.election}`);
+      }
+    };
+    signal.addEventListener("abort", split);
+    const answers = await this.#write(writes, signal, limitMs).catch((error: Error) => {
+      // 50: `maxTimeMS` has run out.
+      if (codeOf(error.cause) === "50") split();
+      throw error;
+    });
+    if (answers.some((answer) => answer instanceof Error && codeOf(answer.cause) === "50")) split();
+    else if (!signal.aborted) for (const { election } of writes) this.parts.delete(election);
+    return answers;
+  }
+
+  async #write(writes: readonly StoreWrite[], signal: AbortSignal, limitMs: number): Promise<Written[]> {
     const versions = writes.map(() => randomUUID());
     // `$set` keeps the fields that others have added.
     const updates = writes.map(({ election: _id, record: { epoch, holder, leaseMs }, over }, index) => {
@@ -156,7 +208,8 @@ class Collection implements BatchStore {
   async #run<Answer>(command: object, signal: AbortSignal, limitMs: number): Promise<Answer> {
     try {
       const options = { readPreference: "primary", signal };
-      return (await this.#database.command({ ...command, maxTimeMS: limitMs }, options)) as Answer;
+      const database = this.#spare?.client?.db((this.#database as Partial<Database>).databaseName!) ?? this.#database;
+      return (await database.command({ ...command, maxTimeMS: limitMs }, options)) as Answer;
     } catch (error) {
       this.#hasGivenUp ||= Object(error).name === "MongoTopologyClosedError";
       throw describe(error);

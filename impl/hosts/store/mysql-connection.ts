@@ -18,6 +18,7 @@ export interface Connection {
 /** The parts of a pool with callbacks that are used. A pool with promises has one in `pool`. */
 export interface CorePool {
   readonly config: { readonly connectionConfig: { readonly password?: unknown } };
+  readonly _closed?: boolean;
   readonly _allConnections?: { get(index: number): Connection | undefined };
   getConnection(done: (error: unknown, connection: Connection) => void): void;
   emit(event: string, connection: Connection): unknown;
@@ -66,7 +67,7 @@ export function createConnector(pool: CorePool, marker: string, lockSeconds: num
   ];
   return {
     isAnswer: (error) => !lostErrors.includes(numberOfError(error)),
-    async open(signal, lost) {
+    async open(signal, lost, overdue) {
       const single = copyPool(pool);
       const opening = new Promise<Connection>((resolve, reject) => {
         single.getConnection((error, connection) => (error ? reject(error) : resolve(connection)));
@@ -79,7 +80,7 @@ export function createConnector(pool: CorePool, marker: string, lockSeconds: num
         signal.throwIfAborted();
         connection.on("error", lost);
         connection.on("end", lost);
-        if (hasLeftover) await killLeftovers(connection, marker, signal);
+        if (hasLeftover || overdue !== null) await killLeftovers(connection, marker, signal);
         hasLeftover = false;
         // Programs choose their database and role in these hooks. Their statements run before the next one.
         for (const event of ["connection", "acquire"]) pool.emit(event, connection);

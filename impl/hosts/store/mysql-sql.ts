@@ -1,6 +1,6 @@
 /** The statements for MySQL and MariaDB. */
 import { randomUUID } from "node:crypto";
-import type { StoreWrite } from "./batches.ts";
+import type { StoreWrite } from "./batch-store.ts";
 import type { Row } from "./mysql-connection.ts";
 import type { StoredRecord } from "./store.ts";
 
@@ -92,7 +92,7 @@ function updateRecords(table: string, writes: readonly Write[]): string {
   // One locked row must not hold up the other elections. Its write counts as refused, and is repeated. Each of the two
   // comments is code for the servers that know it. The limit keeps the subquery from being merged.
   const free = `(select w.* from ${given} ${join("f")} limit ${rows.length} for update /*!80001 skip locked */ /*M!100600 skip locked */) as w`;
-  return `update ${rows.length === 1 ? given : free} ${join("t")} set t.epoch = w.epoch, t.holder = w.holder, t.lease_ms = w.lease_ms, t.version = w.version`;
+  return `update ${free} ${join("t")} set t.epoch = w.epoch, t.holder = w.holder, t.lease_ms = w.lease_ms, t.version = w.version`;
 }
 
 function hex(value: string): string {

@@ -1,7 +1,8 @@
 import { randomUUID } from "node:crypto";
 import { HostError } from "../portable/error.ts";
-import { codeOf, describeFailure, readAdapterOptions, shareStore } from "./adapter.ts";
-import { type BatchStore, gatherRequests, type StoreWrite } from "./batches.ts";
+import { codeOf, describeFailure, endWithClient, readAdapterOptions, shareStore } from "./adapter.ts";
+import type { BatchStore, StoreWrite } from "./batch-store.ts";
+import { gatherParts } from "./batches.ts";
 import { checkLabel, checkName } from "./limits.ts";
 import {
   type Connection,
@@ -30,7 +31,7 @@ export interface MysqlOptions {
   readonly create?: boolean;
   /**
    * After how many milliseconds without an answer a statement is ended, and its connection replaced. By
-   * default a second, or longer while the database is slow.
+   * default this follows from the tick.
    */
   readonly timeoutMs?: number;
 }
@@ -53,8 +54,23 @@ export function mysql(pool: MysqlPool, options: MysqlOptions = {}): Store {
     throw new HostError("option", `mysql: table is ${JSON.stringify(table)}\n${remedy}`);
   }
   const make = (): Store => {
-    const batches = new Table(core, table, create, timeoutMs);
-    return { ...gatherRequests(batches, { timeoutMs, size: 1_000 }), warnings: batches.warnings };
+    // An insert cannot skip a lock. If it has waited, it is repeated in smaller batches, over a second connection.
+    const blocked = new Set<string>();
+    const [usual, aside] = [1, 2].map(() => new Table(core, table, create, timeoutMs, blocked)) as [Table, Table];
+    const few = {
+      timeoutMs,
+      get size(): number {
+        return Math.ceil((blocked.size + 1) / 16);
+      },
+    };
+    const store = gatherParts(
+      (election, write) => (write?.over === null && blocked.has(election) ? "aside" : ""),
+      (part) => (part === "" ? [usual, { timeoutMs, size: 1_000 }] : [aside, few]),
+    );
+    const disconnect = (): void => {
+      for (const each of [usual, aside]) each.close();
+    };
+    return { ...endWithClient(store, "MySQL", () => core._closed === true, disconnect), warnings: usual.warnings };
   };
   const store = shareStore(core, ["mysql", table, create, timeoutMs], make, (election) =>
     checkName("MySQL", election, mostNameBytes),
@@ -93,9 +109,11 @@ class Table implements BatchStore {
   readonly #own: OwnConnection<Connection>;
   /** The connections whose server and table were checked. */
   readonly #checked = new WeakSet<Connection>();
+  /** The elections whose insert has waited in vain, and that have no record yet. */
+  readonly #blocked: Set<string>;
 
-  constructor(pool: CorePool, table: string, create: boolean, timeoutMs: number | undefined) {
-    [this.#pool, this.#table, this.#create] = [pool, table, create];
+  constructor(pool: CorePool, table: string, create: boolean, timeoutMs: number | undefined, blocked: Set<string>) {
+    [this.#pool, this.#table, this.#create, this.#blocked] = [pool, table, create, blocked];
     const lockSeconds = Math.min(3_600, Math.ceil((timeoutMs || 1_000) / 1_000));
     // The server blocks a host after `max_connect_errors` logins that were broken off, so they are repeated slowly.
     this.#own = new OwnConnection(createConnector(pool, this.#marker, lockSeconds), timeoutMs ?? 3_000);
@@ -105,6 +123,10 @@ class Table implements BatchStore {
     await this.#own.connect().catch((error: unknown) => Promise.reject(this.#describe(error)));
   }
 
+  reconnect(signal: AbortSignal): Promise<void> {
+    return this.#own.reconnect(signal);
+  }
+
   readMany(elections: readonly string[], signal: AbortSignal): Promise<readonly (StoredRecord | null)[]> {
     return this.#ask(signal, (connection) => this.#read(connection, elections));
   }
@@ -112,7 +134,17 @@ class Table implements BatchStore {
   writeMany(writes: readonly StoreWrite[], signal: AbortSignal): Promise<readonly (string | null)[]> {
     return this.#ask(signal, async (connection) => {
       const { statements, versions } = planWrites(this.#table, writes);
-      for (const statement of statements) await this.#write(connection, statement);
+      const block = (): void => {
+        for (const { election, over } of writes) if (over === null) this.#blocked.add(election);
+      };
+      signal.addEventListener("abort", block);
+      try {
+        for (const statement of statements) await this.#write(connection, statement);
+      } catch (error) {
+        // The wait has run out, or the next connection has ended it.
+        if ([0, 1205, 1317, 1927].includes(numberOfError(error))) block();
+        throw error;
+      }
       // MySQL has no `returning`.
       const elections = writes.map(({ election }) => election);
       const records = await this.#read(connection, elections);
@@ -168,6 +200,7 @@ class Table implements BatchStore {
       elections,
     );
     checkWritable(readOnly);
+    for (const [index, election] of elections.entries()) if (records[index] !== null) this.#blocked.delete(election);
     return records;
   }
 

@@ -1,11 +1,12 @@
-/** What the stores of objects have in common: S3 and Azure Blob Storage. */
+/** What the stores of objects have in common: S3, Azure Blob Storage and Google Cloud Storage. */
 import { HostError } from "../portable/error.ts";
 import { checkName } from "./limits.ts";
+import { checkedRecord, describeForeignRecord, type ElectionRecord, type StoredRecord } from "./store.ts";
 
 /** Each request is charged for, and clients wait some hundred milliseconds before they repeat one. */
 export const objectTickMs = 3_000;
 
-/** The longest key in both services. */
+/** The longest key in all three. */
 const mostKeyBytes = 1_024;
 
 /**
@@ -35,4 +36,21 @@ export function describeVersions(place: string, prefix: string): HostError {
     "store",
     `${place} keeps a version of each renewal\nLet a lifecycle rule delete old versions under ${JSON.stringify(prefix)}, or use a place without versioning. The election goes on.`,
   );
+}
+
+export type Metadata = Readonly<Record<string, string>>;
+
+/** Metadata are headers: their names have no case, and their values are ASCII and not empty. */
+export function formatMetadata({ epoch, holder, leaseMs }: ElectionRecord): Metadata {
+  return { epoch: `${epoch}`, holder: encodeURIComponent(JSON.stringify(holder)), lease_ms: `${leaseMs}` };
+}
+
+export function parseMetadata(election: string, metadata: Metadata, version: string): StoredRecord | null {
+  try {
+    const holder = JSON.parse(decodeURIComponent(metadata["holder"] ?? "")) as string | null;
+    const [epoch, leaseMs] = [Number(metadata["epoch"]), Number(metadata["lease_ms"])];
+    return checkedRecord(election, { epoch, holder, leaseMs, version });
+  } catch {
+    throw describeForeignRecord(election);
+  }
 }

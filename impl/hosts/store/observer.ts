@@ -5,9 +5,6 @@ import { checkedOptions, type StoreObserverOptions } from "./options.ts";
 import { measureToBeat, Questions } from "./questions.ts";
 import type { StoredRecord } from "./store.ts";
 
-/** The number of ticks after which an answer is too late. */
-const patienceTicks = 6;
-
 /**
  * Follows an election over a store without taking part. It only reads, once a tick.
  *
@@ -20,7 +17,7 @@ const patienceTicks = 6;
  */
 export async function createStoreObserver(options: StoreObserverOptions): Promise<Observer<AbortSignal>> {
   const { store, name, tickMs, onError, onWarning } = checkedOptions(options, "createStoreObserver");
-  const questions = new Questions(store, name, patienceTicks * tickMs, { onError, onWarning });
+  const questions = new Questions(store, name, tickMs, { onError, onWarning });
   let timeout: NodeJS.Timeout | undefined;
   let isClosed = false;
   const announcer = new Announcer<AbortSignal>(storeId, () => new AbortController(), onError);

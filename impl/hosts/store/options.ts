@@ -71,7 +71,7 @@ const kinds: Readonly<Record<keyof StoreElectorOptions, Kind>> = {
  */
 export function checkedOptions(
   given: StoreElectorOptions,
-  of: "createStoreElector" | "createStoreObserver",
+  of: "createStoreElector" | "createStoreObserver" | "runOnce" | "askToResign",
 ): Required<Omit<StoreElectorOptions, "firstEpoch">> & Pick<StoreElectorOptions, "firstEpoch"> {
   const fail = (what: string): HostError => new HostError("option", `${of}: ${what}`);
   const options = readOptions(given, of === "createStoreElector" ? kinds : observerKinds, describeCaller(of));

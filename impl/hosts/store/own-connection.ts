@@ -7,8 +7,10 @@ export interface Connector<Client> {
   /**
    * Opens a connection. It must leave nothing open if it fails, or if `signal` aborts before it has
    * returned. It calls `lost` if the connection breaks later.
+   *
+   * @param overdue - the connection that it replaces, if a request still waits there
    */
-  open(signal: AbortSignal, lost: () => void): Promise<Client>;
+  open(signal: AbortSignal, lost: () => void, overdue: Client | null): Promise<Client>;
   /** Ends a connection. If `isBusy`, the server may still work on a request, which must be ended too. */
   end(client: Client, isBusy: boolean): unknown;
   /** Whether an error is a normal answer of the right server, so that the connection is kept. */
@@ -22,6 +24,9 @@ export class OwnConnection<Client> {
   readonly #connector: Connector<Client>;
   readonly #retryMs: number;
   #client: Client | null = null;
+  /** The connection that takes over before the next request. */
+  #next: Client | null = null;
+  #waiting = 0;
   #opening: { readonly client: Promise<Client>; readonly controller: AbortController } | null = null;
 
   /** @param retryMs - after how many milliseconds a second login is tried beside a slow one */
@@ -32,7 +37,25 @@ export class OwnConnection<Client> {
 
   /** Returns the connection, and opens it if there is none. */
   async connect(): Promise<Client> {
-    if (this.#client !== null) return this.#client;
+    if (this.#client === null && this.#next === null) {
+      const opened = await this.#logIn();
+      // If it has broken already, the request says so.
+      if (this.#client === null && this.#next === null) return opened;
+    }
+    if (this.#next !== null) {
+      if (this.#client !== null) this.#drop(this.#client, this.#waiting > 0);
+      [this.#client, this.#next] = [this.#next, null];
+    }
+    return this.#client!;
+  }
+
+  /** Opens the connection for the next request. The present one stays if this fails, or if `signal` aborts. */
+  async reconnect(signal: AbortSignal): Promise<void> {
+    signal.addEventListener("abort", () => this.#client !== null && this.#opening?.controller.abort());
+    if (this.#next === null) await this.#logIn();
+  }
+
+  #logIn(): Promise<Client> {
     if (this.#opening === null) {
       const controller = new AbortController();
       const client = this.#open(controller).finally(() => {
@@ -49,6 +72,7 @@ export class OwnConnection<Client> {
     signal.throwIfAborted();
     const abort = (): void => this.#drop(client, true);
     signal.addEventListener("abort", abort);
+    this.#waiting += 1;
     try {
       // Some clients never settle a request whose connection was ended.
       return await untilAborted(question(client), signal);
@@ -56,6 +80,7 @@ export class OwnConnection<Client> {
       if (this.#connector.isAnswer?.(error) !== true) abort();
       throw error;
     } finally {
+      this.#waiting -= 1;
       signal.removeEventListener("abort", abort);
     }
   }
@@ -64,7 +89,7 @@ export class OwnConnection<Client> {
   close(): void {
     this.#opening?.controller.abort(new HostError("store", "the store was closed during a login\nAsk again."));
     this.#opening = null;
-    if (this.#client !== null) this.#drop(this.#client, false);
+    for (const client of [this.#client, this.#next]) if (client !== null) this.#drop(client, false);
   }
 
   /**
@@ -94,11 +119,15 @@ export class OwnConnection<Client> {
           }
           attempts.delete(attempt);
           finish();
-          [this.#client, opened] = [client, client];
+          [this.#next, opened] = [client, client];
           resolve(client);
         };
         this.#connector
-          .open(attempt.signal, () => opened !== null && this.#drop(opened, true))
+          .open(
+            attempt.signal,
+            () => opened !== null && this.#drop(opened, true),
+            this.#waiting > 0 ? this.#client : null,
+          )
           .then(succeed, failed)
           .finally(() => attempts.delete(attempt));
         return attempt;
@@ -119,8 +148,9 @@ export class OwnConnection<Client> {
   }
 
   #drop(client: Client, isBusy: boolean): void {
-    if (this.#client !== client) return;
-    this.#client = null;
+    if (this.#client === client) this.#client = null;
+    else if (this.#next === client) this.#next = null;
+    else return;
     this.#end(client, isBusy);
   }
 

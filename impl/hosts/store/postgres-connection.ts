@@ -50,6 +50,11 @@ export function listSecrets(pool: object): readonly unknown[] {
   return [(pool as Pool).options?.password, (pool as Client).password];
 }
 
+/** Whether the program has called `end` of a pool or client, or a client has lost its connection for good. */
+export function hasEnded(pool: object): boolean {
+  return ["ending", "_ending", "_ended"].some((name) => Reflect.get(pool, name) === true);
+}
+
 /** Whether a pool has hooks, in which a program can choose its schema. */
 export function hasHooks(pool: object): boolean {
   const { Client, options } = pool as Pool;
@@ -70,14 +75,15 @@ export function findConnector(pool: object, marker: string, runsHooks: boolean):
   let leftover: number | null = null;
   return {
     isAnswer: isPostgresAnswer,
-    async open(signal, lost) {
+    async open(signal, lost, overdue) {
       const client = recipe.create();
       client.on("error", lost);
       client.on("end", lost);
       const logIn = async (): Promise<void> => {
         await client.connect();
         // This comes before the hooks, which may change to a role that cannot see the backend.
-        if (leftover !== null) await terminate(client, leftover, marker);
+        const backend = overdue === null ? leftover : (overdue.processID ?? 0);
+        if (backend !== null) await terminate(client, backend, marker);
         signal.throwIfAborted();
         leftover = null;
         if (runsHooks) await recipe.prepare(client);
@@ -127,10 +133,9 @@ function copyClient(original: Client): Recipe | null {
   const { connectionParameters } = original;
   if (connectionParameters === undefined) return null;
   const Client = original.constructor as ClientClass;
-  const password = original.password ?? connectionParameters.password;
   let asking: ReturnType<Client["query"]> | null = null;
   return {
-    create: () => new Client({ ...connectionParameters, password }),
+    create: () => new Client({ ...connectionParameters, password: original.password ?? connectionParameters.password }),
     async prepare(client) {
       asking ??= original.query({ text: "select current_setting('search_path') as path, current_user::text as role" });
       const { rows } = await asking.catch((error: unknown) => {

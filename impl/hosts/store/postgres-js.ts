@@ -46,7 +46,21 @@ export function postgresJs(
   }
   const known = readAdapterOptions("postgresJs", options, kinds);
   const connector = createConnector(create as (options: object) => PostgresJsClient, sql.options as Settings);
-  return createPostgresStore(sql, () => link(connector, sql.options as Settings, known.timeoutMs), known);
+  return createPostgresStore(sql, () => link(connector, sql, known.timeoutMs), known);
+}
+
+/** A client tells that it has ended only by refusing a statement, which would need one of its connections. */
+function watchEnd(sql: PostgresJsClient): () => boolean {
+  let hasEnded = false;
+  for (const name of ["end", Symbol.asyncDispose]) {
+    const original: unknown = Reflect.get(sql, name);
+    if (typeof original !== "function") continue;
+    Reflect.set(sql, name, (...values: unknown[]): unknown => {
+      hasEnded = true;
+      return original.apply(sql, values);
+    });
+  }
+  return () => hasEnded;
 }
 
 /** A client with one connection, and a function that ends it whatever the server does. */
@@ -55,7 +69,7 @@ interface Single {
   end(patienceMs: number): void;
 }
 
-function link(connector: Connector<Single>, settings: Settings, timeoutMs: number | undefined): PostgresLink {
+function link(connector: Connector<Single>, client: PostgresJsClient, timeoutMs: number | undefined): PostgresLink {
   const own = new OwnConnection(connector, timeoutMs);
   let [running, closing] = [0, undefined as NodeJS.Timeout | undefined];
   const close = (): void => {
@@ -64,7 +78,9 @@ function link(connector: Connector<Single>, settings: Settings, timeoutMs: numbe
     own.close();
   };
   return {
-    secrets: [settings.pass],
+    secrets: [(client.options as Settings).pass],
+    hasEnded: watchEnd(client),
+    reconnect: (signal) => own.reconnect(signal),
     connect() {
       clearTimeout(closing);
       closing = undefined;
@@ -87,10 +103,15 @@ function link(connector: Connector<Single>, settings: Settings, timeoutMs: numbe
   };
 }
 
-function createConnector(create: (options: object) => PostgresJsClient, settings: Settings): Connector<Single> {
+function createConnector(create: (options: object) => PostgresJsClient, given: Settings): Connector<Single> {
+  // A new client begins with its first host, which may be the one that has failed. So each login begins with the next.
+  let logins = 0;
   return {
     isAnswer: isPostgresAnswer,
     async open(signal, lost) {
+      const first = logins++ % given.host.length;
+      const rotate = <T>(list: readonly T[]): T[] => [...list.slice(first), ...list.slice(0, first)];
+      const settings = { ...given, host: rotate(given.host), port: rotate(given.port) };
       const sockets = new Sockets(settings);
       // The client takes settings that it has parsed itself as they are. Its own `listen` relies on that.
       const sql = create({
@@ -114,7 +135,11 @@ function createConnector(create: (options: object) => PostgresJsClient, settings
         throw error;
       }
     },
-    end: ({ end }, isBusy) => end(isBusy ? 0 : 2_000),
+    end({ end }, isBusy) {
+      // Nothing is wrong with its host, so the next login begins there again.
+      if (!isBusy) logins += given.host.length - 1;
+      end(isBusy ? 0 : 2_000);
+    },
   };
 }
 

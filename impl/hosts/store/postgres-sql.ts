@@ -1,12 +1,13 @@
 /** The statements for PostgreSQL, whichever client sends them. */
 import { randomUUID } from "node:crypto";
 import { HostError } from "../portable/error.ts";
-import { codeOf, describeFailure, shareStore } from "./adapter.ts";
-import { type BatchStore, gatherRequests, isolateErrors, type StoreWrite } from "./batches.ts";
+import { codeOf, describeFailure, endWithClient, shareStore } from "./adapter.ts";
+import type { BatchStore, StoreWrite } from "./batch-store.ts";
+import { gatherRequests, isolateErrors } from "./batches.ts";
 import type { Store, StoredRecord } from "./store.ts";
 
 /** The way to a database, through some client. */
-export interface PostgresLink extends Pick<BatchStore, "connect" | "close"> {
+export interface PostgresLink extends Pick<BatchStore, "connect" | "reconnect" | "close"> {
   /**
    * Runs a statement outside any transaction, and returns its rows. It has at most one parameter, `$1`.
    * All values are texts. An error of the server has its SQLSTATE in `code`.
@@ -14,6 +15,8 @@ export interface PostgresLink extends Pick<BatchStore, "connect" | "close"> {
   run(text: string, values: string[], signal: AbortSignal, limitMs: number): Promise<readonly unknown[]>;
   /** Whether it ends a statement in the server when `signal` aborts. Otherwise a second statement does that. */
   endsStatements?(): boolean;
+  /** Whether the program has ended the client, if this link would outlast it. */
+  hasEnded?(): boolean;
   /** Texts that errors must not show. */
   readonly secrets?: readonly unknown[];
 }
@@ -26,7 +29,7 @@ export interface PostgresTableOptions {
   readonly create?: boolean;
   /**
    * After how many milliseconds without an answer a statement is ended, and its connection replaced. By
-   * default a second, or longer while the database is slow.
+   * default this follows from the tick.
    */
   readonly timeoutMs?: number;
 }
@@ -52,7 +55,9 @@ export function createPostgresStore(
   }
   const make = (): Store => {
     const marker = `/* interregnum ${randomUUID()} */`;
-    return gatherRequests(new Tables(makeLink(marker), marker), { timeoutMs });
+    const link = makeLink(marker);
+    const store = gatherRequests(new Tables(link, marker), { timeoutMs });
+    return link.hasEnded === undefined ? store : endWithClient(store, "PostgreSQL", link.hasEnded, link.close!);
   };
   return shareStore(client, ["postgres", variant, timeoutMs], make, (election) => {
     if (!election.includes("\0")) return `${create ? "+" : "-"}${table}\0${election}`;
@@ -88,6 +93,8 @@ class Tables implements BatchStore {
   readonly #marker: string;
   /** Whether the server may still work on a statement that was given up. */
   #hasLeftover = false;
+  /** The tables whose last statement got no answer, or that were found locked. */
+  readonly #doubtful = new Set<string>();
 
   constructor(link: PostgresLink, marker: string) {
     [this.#link, this.#marker] = [link, marker];
@@ -95,6 +102,10 @@ class Tables implements BatchStore {
 
   async connect(): Promise<void> {
     await this.#link.connect?.().catch((error: unknown) => Promise.reject(this.#describe(error)));
+  }
+
+  async reconnect(signal: AbortSignal): Promise<void> {
+    await this.#link.reconnect?.(signal);
   }
 
   readMany(keys: readonly string[], signal: AbortSignal, limitMs: number): ReturnType<BatchStore["readMany"]> {
@@ -132,8 +143,14 @@ class Tables implements BatchStore {
     const answers: (Answer | Error)[] = [];
     for (const [key, group] of groups) {
       const table = key.slice(1, key.indexOf("\0"));
-      const askAll = (): Promise<readonly (Answer | Error)[]> =>
-        isolateErrors(group, (some) => ask(run, quoted(table), some), blame);
+      const askAll = async (): Promise<readonly (Answer | Error)[]> => {
+        signal.throwIfAborted();
+        if (this.#doubtful.has(table)) await checkUnlocked(run, table);
+        this.#doubtful.add(table);
+        const all = await isolateErrors(group, (some) => ask(run, quoted(table), some), blame);
+        this.#doubtful.delete(table);
+        return all;
+      };
       const found = await withTable(run, table, key[0] === "+", askAll).catch((error: unknown) => {
         const failure = this.#describe(error);
         return group.map(() => failure);
@@ -181,6 +198,16 @@ class Tables implements BatchStore {
   }
 }
 
+/** No statement can skip a lock on a whole table, and the elections in other tables would wait with it. */
+async function checkUnlocked(run: Run, table: string): Promise<void> {
+  const text = `select pid::text from pg_locks where relation = to_regclass($1::text::json #>> '{}') and database = (select oid from pg_database where datname = current_database()) and mode in ('ShareLock', 'ShareRowExclusiveLock', 'ExclusiveLock', 'AccessExclusiveLock')`;
+  const [lock] = await run<{ pid: string | null }>(text, quoted(table)).catch((error: unknown) =>
+    isPostgresAnswer(error) ? [] : Promise.reject(error),
+  );
+  if (lock === undefined) return;
+  throw new HostError("store", `the table ${table} is locked by the backend ${lock.pid}\nEnd its transaction.`);
+}
+
 /** Asks, and creates the table if it is missing. */
 async function withTable<T>(run: Run, table: string, create: boolean, ask: () => Promise<T>): Promise<T> {
   try {
@@ -223,21 +250,32 @@ async function writeRecords(run: Run, table: string, writes: readonly StoreWrite
     return { election, epoch, holder, lease: leaseMs, version: randomUUID(), old: over };
   });
   // One locked row must not hold up the other elections. Its write counts as refused, and is repeated.
-  const locked = `select w.* from ${given} join ${table} as t on t.election = w.election and t.version = w.old for no key update of t${rows.length > 1 ? " skip locked" : ""}`;
+  const locked = `select w.* from ${given} join ${table} as t on t.election = w.election and t.version = w.old for no key update of t skip locked`;
+  // An insert cannot skip a row that an open transaction has inserted, so it waits only for a moment.
+  const briefly = "set_config('lock_timeout', '20', true) is not null";
   const text =
     writes[0]!.over === null
-      ? `insert into ${table} (election, epoch, holder, lease_ms, version) select election, epoch, holder, lease, version from ${given} order by election on conflict do nothing returning version, ${durably}`
+      ? `insert into ${table} (election, epoch, holder, lease_ms, version) select election, epoch, holder, lease, version from ${given} where ${briefly} order by election on conflict do nothing returning version, ${durably}`
       : `with w as (${locked}) update ${table} as t set epoch = w.epoch, holder = w.holder, lease_ms = w.lease, version = w.version from w where t.election = w.election and t.version = w.old returning t.version, ${durably}`;
   for (let attempt = 0; attempt < 3; attempt++) {
     try {
       const written = new Set((await run<{ version: string }>(text, rows)).map(({ version }) => version));
       return rows.map(({ version }) => (written.has(version) ? version : null));
     } catch (error) {
+      if (codeOf(error) === "55P03" && writes[0]!.over === null) return writeHalves(run, table, writes);
       // If transactions are serializable by default, the slower of two writes ends like this.
       if (codeOf(error) !== "40001") throw error;
     }
   }
   return rows.map(() => null);
+}
+
+/** Finds the writes that wait for a lock. They count as refused. */
+async function writeHalves(run: Run, table: string, writes: readonly StoreWrite[]): Promise<(string | null)[]> {
+  if (writes.length === 1) return [null];
+  const half = Math.ceil(writes.length / 2);
+  const first = await writeRecords(run, table, writes.slice(0, half));
+  return [...first, ...(await writeRecords(run, table, writes.slice(half)))];
 }
 
 function quoted(table: string): string {

@@ -2,7 +2,7 @@ import { HostError } from "../portable/error.ts";
 import { checkClient, codeOf, readAdapterOptions } from "./adapter.ts";
 import { respectEarlierPlace } from "./earlier-place.ts";
 import { OwnConnection } from "./own-connection.ts";
-import { findConnector, hasHooks, listSecrets } from "./postgres-connection.ts";
+import { findConnector, hasEnded, hasHooks, listSecrets } from "./postgres-connection.ts";
 import { createPostgresStore, type PostgresLink, type PostgresTableOptions } from "./postgres-sql.ts";
 import type { Store } from "./store.ts";
 
@@ -104,6 +104,8 @@ function linkBeside(
         (error: unknown) => codeOf(error) === "53300" || Promise.reject(error),
       );
     },
+    reconnect: async (signal) => isFull || own.reconnect(signal),
+    hasEnded: () => hasEnded(pool),
     endsStatements: () => !isFull,
     run: async (text, values, signal, limitMs) =>
       isFull

@@ -4,13 +4,16 @@
  */
 import { HostError } from "../portable/error.ts";
 import { hostTime } from "../portable/time.ts";
-import { checkedRecord, type ElectionRecord, type Store, type StoredRecord } from "./store.ts";
+import { checkedRecord, type ElectionRecord, type Store, type StoredRecord, ticksOfRequests } from "./store.ts";
 
 /** The maximum number of requests that wait at a time. A second one may get a better connection. */
 const mostWaiting = 2;
 
 /** How often a controller is used again. Node warns of ten listeners, if an adapter leaves its own behind. */
 const mostUses = 7;
+
+/** The number of ticks after which an answer is too late: a lease. */
+const patienceTicks = 6;
 
 /** The most different errors that are reported in one outage. */
 const mostReported = 10;
@@ -24,14 +27,17 @@ export function measureToBeat(tickMs: number): number {
 }
 
 interface Listeners {
-  /** Gets errors of the store. Each kind is reported once, until all has worked for ten times `patienceMs`. */
+  /** Gets errors of the store. Each kind is reported once, until all has worked for ten leases. */
   onError(error: unknown): void;
   onWarning(warning: HostError): void;
+  /** Is called for each error that is not reported again. */
+  onRepeat?(): void;
 }
 
 export class Questions {
   readonly #store: Store;
   readonly #election: string;
+  readonly #tickMs: number;
   readonly #patienceMs: number;
   readonly #listeners: Listeners;
   /** The functions that cancel waiting requests. */
@@ -50,11 +56,11 @@ export class Questions {
   #lostEpoch: number | null = null;
   #isClosed = false;
 
-  /** @param patienceMs - the time after which an answer is too late */
-  constructor(store: Store, election: string, patienceMs: number, listeners: Listeners) {
+  constructor(store: Store, election: string, tickMs: number, listeners: Listeners) {
     this.#store = store;
     this.#election = election;
-    this.#patienceMs = patienceMs;
+    this.#tickMs = tickMs;
+    this.#patienceMs = patienceTicks * tickMs;
     this.#listeners = listeners;
     store.retain?.();
   }
@@ -108,7 +114,8 @@ export class Questions {
   }
 
   /** A tenure has run out. Reports this if slow answers are the reason, since nothing else would. */
-  reportSlowness(tickMs: number): void {
+  reportSlowness(): void {
+    const tickMs = this.#tickMs;
     const ms = this.#answersMs.length < 3 ? 0 : Math.min(...this.#answersMs);
     if (ms < tickMs || this.#isClosed) return;
     const remedy = `Raise tickMs to ${Math.ceil(ms / 100) * 300} or more, or use a store that is nearer.`;
@@ -128,6 +135,7 @@ export class Questions {
     const { controller, uses } = this.#spare ?? { controller: new AbortController(), uses: 0 };
     const [{ signal }, begunMs] = [controller, hostTime.steadyMs()];
     this.#spare = null;
+    if (uses === 0) ticksOfRequests.set(signal, this.#tickMs);
     let end: (reason?: unknown) => void = () => {};
     const timeout = setTimeout(() => {
       const remedy = "Check that it runs, and that this process can reach it; or raise tickMs.";
@@ -190,7 +198,10 @@ export class Questions {
     const [line] = String(error).slice(0, 400).split("\n");
     const kind = line!.replace(/\b[\da-f]{8}(-[\da-f]+)+|\w*\d\w*/gi, "#");
     this.#failedAtMs = hostTime.steadyMs();
-    if (this.#reported.has(kind) || this.#reported.size >= mostReported) return;
+    if (this.#reported.has(kind) || this.#reported.size >= mostReported) {
+      this.#listeners.onRepeat?.();
+      return;
+    }
     this.#reported.add(kind);
     this.#listeners.onError(error);
   }

@@ -1,17 +1,22 @@
 /** Connections of the packages `ioredis` and `redis` that are like the user's client. */
 import { hostTime } from "../portable/time.ts";
 import { OwnConnection, untilAborted } from "./own-connection.ts";
+import { SpareClient } from "./spare-client.ts";
 
 /** The way to a server. */
 export interface RedisLink<Connection> {
   ask<T>(use: (connection: Connection) => Promise<T>, signal: AbortSignal): Promise<T>;
   connect?(): Promise<unknown>;
+  reconnect?(signal: AbortSignal): Promise<unknown>;
   close?(): void;
 }
 
 /** The parts of both packages that are used to copy a client. */
 interface Client {
   readonly isCluster?: boolean;
+  readonly status?: string;
+  readonly isOpen?: boolean;
+  readonly socketEpoch?: number;
   readonly options?: {
     readonly socket?: object;
     readonly password?: unknown;
@@ -25,7 +30,7 @@ interface Client {
   };
   /** The state of a connection of `ioredis`. */
   readonly condition?: { readonly select?: number } | null;
-  duplicate(overrides: object): Client;
+  duplicate(...overrides: readonly object[]): Client;
   on(event: "error" | "end", listener: (error: unknown) => void): unknown;
   connect(): Promise<unknown>;
   call(...command: readonly string[]): Promise<unknown>;
@@ -50,6 +55,21 @@ export function findFirstDatabase(client: object): number {
   return Number((client as Client).options?.db ?? 0);
 }
 
+/** Whether a client is that of a cluster. */
+export function isCluster(client: object): boolean {
+  return (client as Client).isCluster === true || "masters" in client;
+}
+
+/** Returns a function that tells whether a client is closed. One that was never opened is not. */
+export function watchEnd(original: object): () => boolean {
+  const client = original as Client;
+  let wasOpen = client.isOpen === true;
+  return () => {
+    wasOpen ||= client.isOpen === true || (client.socketEpoch ?? 0) > 0;
+    return client.status === "end" || (wasOpen && client.isOpen === false);
+  };
+}
+
 /** Whether an error is a reply that another connection would get, too. A server that has become a replica is left. */
 export function isReply(error: unknown): boolean {
   return /^(NOPERM|OOM|MISCONF|NOREPLICAS|BUSY|WRONGTYPE)\b/.test(String((error as Error | null)?.message));
@@ -62,7 +82,8 @@ export function linkBeside<Connection extends object>(
   timeoutMs: number | undefined,
 ): RedisLink<Connection> | null {
   const client = original as unknown as Client;
-  if (client.isCluster === true || typeof client.duplicate !== "function" || "masters" in client) return null;
+  if (typeof client.duplicate !== "function") return null;
+  if (isCluster(client)) return linkBesideCluster(original);
   const sentinels = Array.isArray(client.options?.sentinels) ? new Sentinels(client) : null;
   const isIoRedis = "defineCommand" in client;
   const selected = database === undefined ? {} : { db: database };
@@ -93,11 +114,34 @@ export function linkBeside<Connection extends object>(
       await own.connect();
       void sentinels?.check();
     },
+    reconnect: (signal) => own.reconnect(signal),
     ask: (use, signal) => own.ask((connection) => use(connection as unknown as Connection), signal),
     close() {
       own.close();
       sentinels?.close();
     },
+  };
+}
+
+/** A copy of the client of a cluster. It connects to a node only when it needs it, since another one may hang. */
+function linkBesideCluster<Connection extends object>(original: Connection): RedisLink<Connection> {
+  const client = original as unknown as Client;
+  const copy = (): Client =>
+    client.isCluster === true
+      ? client.duplicate([], { lazyConnect: true, enableReadyCheck: false, clusterRetryStrategy: () => 100 })
+      : client.duplicate({ minimizeConnections: true, useReplicas: false });
+  const spare = new SpareClient<Client>({ open: (signal) => logIn(copy(), signal, () => {}), end });
+  return {
+    async connect() {
+      if (spare.client === null) spare.reconnect().catch(() => {});
+    },
+    reconnect: () => spare.reconnect(),
+    ask: (use, signal) => {
+      const own = spare.client as Connection | null;
+      // What waits in a copy ends with it. What waits in the user's client is counted, and limited.
+      return own === null ? use(original) : untilAborted(use(own), signal);
+    },
+    close: () => spare.close(),
   };
 }
 

@@ -1,14 +1,17 @@
 import { randomUUID } from "node:crypto";
-import { checkClient, describeFailure, readAdapterOptions, shareStore } from "./adapter.ts";
-import { type BatchStore, gatherRequests } from "./batches.ts";
+import { checkClient, describeFailure, endWithClient, readAdapterOptions, shareStore } from "./adapter.ts";
+import type { BatchStore } from "./batch-store.ts";
+import { gatherParts } from "./batches.ts";
 import { respectEarlierPlace } from "./earlier-place.ts";
 import {
   findDatabase,
   findFirstDatabase,
+  isCluster,
   isReply,
   linkBeside,
   listSecrets,
   type RedisLink,
+  watchEnd,
 } from "./redis-connection.ts";
 import { describeForeignRecord, type Store } from "./store.ts";
 
@@ -31,7 +34,7 @@ export interface RedisOptions {
   readonly prefix?: string;
   /**
    * Whether elections have a connection of their own, with the settings of the client: `true` by
-   * default. The client of a cluster is used as it is.
+   * default.
    *
    * @remarks
    * All elections with the same client share it. Without it, a command that takes long would cost
@@ -39,8 +42,8 @@ export interface RedisOptions {
    */
   readonly ownConnection?: boolean;
   /**
-   * After how many milliseconds without an answer that connection is replaced. By default a second, or
-   * longer while the server is slow.
+   * After how many milliseconds without an answer that connection is replaced. By default this follows
+   * from the tick.
    */
   readonly timeoutMs?: number;
 }
@@ -99,9 +102,14 @@ export function redis(client: IoRedisClient | NodeRedisClient, options: RedisOpt
   const { prefix = "interregnum:", ownConnection = true, timeoutMs } = readAdapterOptions("redis", options, kinds);
   const open = (database: number | undefined): Store => {
     const make = (): Store => {
-      const link = (ownConnection ? linkBeside(client, database, timeoutMs) : null) ?? { ask: (use) => use(client) };
-      // A script holds up the server, by some milliseconds at this size.
-      return gatherRequests(makeBatches(client, link), { timeoutMs, size: 1_000 });
+      const own = ownConnection ? linkBeside(client, database, timeoutMs) : null;
+      const batches = makeBatches(client, own ?? { ask: (use) => use(client) });
+      // In a cluster, no key waits for the node of another. A script holds up the server, by some milliseconds at this size.
+      const store = gatherParts(isCluster(client) ? (key) => key : () => "", () => [
+        batches,
+        { timeoutMs, size: 1_000 },
+      ]);
+      return own === null ? store : endWithClient(store, "Redis", watchEnd(client), own.close!);
     };
     return shareStore(client, ["redis", ownConnection, database, timeoutMs], make, (election) => prefix + election);
   };
@@ -120,8 +128,8 @@ function makeBatches(client: object, link: RedisLink<IoRedisClient | NodeRedisCl
     const remedy = remedies.find(([pattern]) => pattern.test(String((error as Error | null)?.message)))?.[1];
     return describeFailure("Redis", error, remedy, listSecrets(client));
   };
-  /** Whether a script may have only one key, as in a cluster. The scripts of a batch are then pipelined. */
-  let isSharded = (client as { readonly isCluster?: boolean }).isCluster === true || "masters" in client;
+  /** Whether a script may have only one key, as behind the proxy of a cluster. The scripts of a batch are then pipelined. */
+  let isSharded = false;
   /** Runs a script. Each item is a key and its arguments. */
   const run = (script: string, items: readonly (readonly string[])[], signal: AbortSignal): Promise<unknown[]> =>
     link
@@ -144,6 +152,7 @@ function makeBatches(client: object, link: RedisLink<IoRedisClient | NodeRedisCl
       .catch((error: unknown) => Promise.reject(describe(error)));
   return {
     connect: async () => link.connect?.().catch((error: unknown) => Promise.reject(describe(error))),
+    reconnect: async (signal) => link.reconnect?.(signal),
     close: () => link.close?.(),
     async readMany(keys, signal) {
       const items = keys.map((key) => [key]);

@@ -3,6 +3,7 @@ import { HostError } from "../portable/error.ts";
 import { checkClient, describeFailure, readAdapterOptions } from "./adapter.ts";
 import { checkLabel } from "./limits.ts";
 import { checkPrefix, describeVersions, locateObject, objectTickMs } from "./objects.ts";
+import { S3Sockets } from "./s3-sockets.ts";
 import { describeForeignRecord, type ElectionRecord, parseRecord, type Store, type StoredRecord } from "./store.ts";
 
 /** The place of an object in S3. */
@@ -45,6 +46,8 @@ export interface S3Options {
 
 const kinds = { bucket: "string", prefix: "string" } as const;
 
+const socketsOfClients = new WeakMap<S3Objects, S3Sockets<S3Objects>>();
+
 /** No record is larger. */
 const mostRecordBytes = 16_384;
 
@@ -65,7 +68,11 @@ export function s3(client: S3Objects, options: S3Options): Store {
     Bucket: bucket,
     Key: locateObject("S3", prefix, election, ".json"),
   });
+  const sockets = socketsOfClients.get(client) ?? new S3Sockets(client);
+  socketsOfClients.set(client, sockets);
   const fail = (error: unknown): never => {
+    // The next connection may reach a better server.
+    if (nameOf(error) !== "AbortError" && !(error instanceof HostError)) sockets.close();
     throw describe(error, bucket);
   };
   const warnings: Error[] = [];
@@ -76,7 +83,7 @@ export function s3(client: S3Objects, options: S3Options): Store {
     // The ETag is a hash of the content, so each write needs content of its own.
     const Body = JSON.stringify({ ...record, nonce: randomUUID() });
     const input = { ...request, Body, ContentType: "application/json" };
-    const answer = await client.putObject(input, { abortSignal }).catch((error: unknown) => {
+    const answer = await (await sockets.open()).putObject(input, { abortSignal }).catch((error: unknown) => {
       // 409: another write is under way.
       return [409, 412].includes(statusOf(error)) || nameOf(error) === "NoSuchKey" ? null : fail(error);
     });
@@ -89,8 +96,9 @@ export function s3(client: S3Objects, options: S3Options): Store {
   return {
     defaultTickMs: objectTickMs,
     warnings,
+    close: () => sockets.close(),
     async read(election, abortSignal) {
-      const answer = await client
+      const answer = await (await sockets.open())
         .getObject(locate(election), { abortSignal })
         .catch((error: unknown) => (nameOf(error) === "NoSuchKey" ? null : fail(error)));
       return answer === null ? null : readBody(election, answer).catch(fail);
@@ -100,7 +108,7 @@ export function s3(client: S3Objects, options: S3Options): Store {
       let request: S3Place & Record<string, unknown> = { ...place, IfNoneMatch: "*" };
       if (over !== null) {
         // MinIO accepts `If-Match` for a key that was deleted.
-        const head = await client
+        const head = await (await sockets.open())
           .headObject(place, { abortSignal })
           .catch((error: unknown) => (statusOf(error) === 404 ? null : fail(error)));
         if (head?.ETag !== over) return null;

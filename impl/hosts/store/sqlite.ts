@@ -1,6 +1,8 @@
 import { randomUUID } from "node:crypto";
+import { hostTime } from "../portable/time.ts";
 import { checkClient, describeFailure, readAdapterOptions, shareStore } from "./adapter.ts";
-import { type BatchStore, gatherRequests, type StoreWrite } from "./batches.ts";
+import type { BatchStore, StoreWrite } from "./batch-store.ts";
+import { gatherRequests } from "./batches.ts";
 import type { Store, StoredRecord } from "./store.ts";
 
 /** The methods of a statement of SQLite that are used. */
@@ -66,7 +68,6 @@ function makeBatches(database: SqliteDatabase, table: string): BatchStore {
       return { epoch: Number(row.epoch), holder: row.holder, leaseMs: Number(row.lease_ms), version: row.version };
     };
   };
-  /** `begin` fails inside a transaction of the program, whose rollback would undo the election. */
   const writeAll = (writes: readonly StoreWrite[]): (string | null)[] => {
     const insert = database.prepare(
       `insert into ${table} (epoch, holder, lease_ms, version, election) values (?, ?, ?, ?, ?) on conflict do nothing`,
@@ -90,9 +91,9 @@ function makeBatches(database: SqliteDatabase, table: string): BatchStore {
     }
   };
   return {
-    readMany: (elections) => explainErrors(() => elections.map(prepareRead())),
-    writeMany: (writes) =>
-      explainErrors(() => {
+    readMany: (elections, signal, limitMs) => runOutside(database, signal, limitMs, () => elections.map(prepareRead())),
+    writeMany: (writes, signal, limitMs) =>
+      runOutside(database, signal, limitMs, () => {
         const read = prepareRead();
         // A loss of power ends all processes, so only a new epoch must outlast it.
         const isNew = writes.some(({ election, record }) => read(election)?.epoch !== record.epoch);
@@ -121,11 +122,29 @@ function rollBack(database: SqliteDatabase): void {
   }
 }
 
-async function explainErrors<T>(run: () => T): Promise<T> {
-  try {
-    return run();
-  } catch (error) {
-    const remedy = remedies.find(([pattern]) => pattern.test(String(error)))?.[1];
-    throw describeFailure("SQLite", error, remedy ?? "Check the file of the database, and the free space on its disk.");
+/**
+ * Waits until the program is in no transaction. Its rollback would undo a write. A read would fix its snapshot, and
+ * its own write would then fail.
+ */
+async function runOutside<T>(database: SqliteDatabase, signal: AbortSignal, limitMs: number, run: () => T): Promise<T> {
+  const endMs = hostTime.steadyMs() + 0.9 * limitMs;
+  for (;;) {
+    try {
+      // This fails inside a transaction, and touches no file.
+      database.exec("begin");
+      database.exec("commit");
+      return run();
+    } catch (error) {
+      if (!/within a transaction/.test(String(error)) || hostTime.steadyMs() > endMs) {
+        const remedy = remedies.find(([pattern]) => pattern.test(String(error)))?.[1];
+        throw describeFailure(
+          "SQLite",
+          error,
+          remedy ?? "Check the file of the database, and the free space on its disk.",
+        );
+      }
+    }
+    await new Promise<void>((resolve) => hostTime.wait(10, resolve));
+    signal.throwIfAborted();
   }
 }

@@ -68,6 +68,12 @@ export interface Store {
 }
 
 /**
+ * The tick of the election that has made a request, in milliseconds, by the signal of the request. So it reaches an
+ * adapter through any wrapper of a store.
+ */
+export const ticksOfRequests: WeakMap<AbortSignal, number> = new WeakMap();
+
+/**
  * Returns the record from a store if it is valid.
  *
  * @throws HostError `record` otherwise

@@ -2,7 +2,8 @@ import { connect as dial, type Socket } from "node:net";
 import { type Address, addressOf } from "../node/addresses.ts";
 import { HostError } from "../portable/error.ts";
 import { readAdapterOptions, shareStore } from "./adapter.ts";
-import { type BatchStore, gatherRequests, type StoreWrite } from "./batches.ts";
+import type { BatchStore, StoreWrite } from "./batch-store.ts";
+import { gatherRequests } from "./batches.ts";
 import { OwnConnection } from "./own-connection.ts";
 import { parseRecord, type Store, type StoredRecord } from "./store.ts";
 import { expectedErrors, field, int, requestTypes, text, ZooKeeperConnection } from "./zookeeper-connection.ts";
@@ -21,8 +22,8 @@ export interface ZooKeeperOptions {
   /** Opens a connection: `net.connect` by default. Use a function that calls `tls.connect` for certificates. */
   readonly connect?: (address: Address) => Socket;
   /**
-   * After how many milliseconds without an answer a connection is replaced. By default a second, or
-   * longer while the server is slow.
+   * After how many milliseconds without an answer a connection is replaced. By default this follows
+   * from the tick.
    */
   readonly timeoutMs?: number;
 }
@@ -107,6 +108,7 @@ function makeBatches(own: OwnConnection<ZooKeeperConnection>, hasUser: boolean):
     }, signal);
   return {
     connect: () => own.connect(),
+    reconnect: (signal) => own.reconnect(signal),
     readMany: (nodes, signal) => askAll(nodes, read, signal),
     writeMany: (writes, signal) => askAll(writes, write, signal),
     close: () => own.close(),

@@ -7,6 +7,9 @@ const sleep = (ms: number): Promise<void> => new Promise((resolve) => setTimeout
 const aborted = (signal: AbortSignal): Promise<unknown> =>
   new Promise((resolve) => (signal.aborted ? resolve(null) : signal.addEventListener("abort", resolve)));
 
+const measure = ({ metrics }: Member, name: string): number =>
+  Number(new RegExp(`^interregnum_${name}\\{.*\\} (.*)$`, "m").exec(metrics)?.[1]);
+
 describe.each(hosts)("an election $name", (host) => {
   let election: Election;
   let errors: unknown[];
@@ -278,12 +281,39 @@ describe.each(hosts)("an election $name", (host) => {
       await until(() => withCode("no-leader").length >= 3);
       await pass(host.name === "among tabs" ? 80_000 : 15_000);
       expect(withCode("no-leader"), `round ${round}`).toHaveLength(3);
+      for (const member of election.members) {
+        expect([member.isHealthy, measure(member, "healthy"), measure(member, "has_leader")]).toEqual([false, 0, 0]);
+        expect(measure(member, "errors_total")).toBeGreaterThanOrEqual(round);
+        expect(measure(member, "renewal_age_seconds")).toBeGreaterThan(10);
+      }
       for (const { message } of withCode("no-leader")) expect(message).toMatch(host.cause);
       election.setBroken(false);
       await until(findLeader);
       await pass(5_000);
     }
     expect(first.leaderName).not.toBeNull();
+  });
+
+  test("has the same metrics, and is healthy until it is closed", async () => {
+    const first = await start();
+    await pass(3_000);
+    const names = ["leads", "has_leader", "epoch", "errors_total", "healthy"];
+    const changes = election.members.map((member) => measure(member, "leader_changes_total"));
+    for (const member of election.members) {
+      expect(names.map((name) => measure(member, name))).toEqual([
+        Number(member === first),
+        1,
+        first.reign!.epoch,
+        0,
+        1,
+      ]);
+    }
+    expect(measure(first, "renewal_age_seconds")).toBeLessThan(2);
+    await settle(first.close());
+    await until(findLeader);
+    const next = findLeader()!;
+    expect(measure(next, "leader_changes_total")).toBeGreaterThan(changes[election.members.indexOf(next)]!);
+    expect([first.isHealthy, measure(first, "leads"), next.isHealthy]).toEqual([false, 0, true]);
   });
 
   test("ends no program that has no onError with its reports", async () => {
