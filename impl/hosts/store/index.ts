@@ -29,6 +29,7 @@ export { type MongoDatabase, type MongoOptions, mongodb } from "./mongodb.ts";
 export { type MysqlOptions, type MysqlPool, mysql } from "./mysql.ts";
 export { mysqlTable } from "./mysql-sql.ts";
 export { createStoreObserver } from "./observer.ts";
+export type { RunOnceOptions } from "./once-options.ts";
 export type { StoreElectorOptions, StoreObserverOptions } from "./options.ts";
 export {
   type PostgresAnswer,
@@ -40,6 +41,7 @@ export {
 export { type PostgresJsClient, postgresJs } from "./postgres-js.ts";
 export { type PostgresTableOptions, postgresTable } from "./postgres-sql.ts";
 export { type IoRedisClient, type NodeRedisClient, type RedisOptions, redis } from "./redis.ts";
+export { type JobRun, type RunOnceResult, runOnce } from "./run-once.ts";
 export { type S3Answer, type S3Objects, type S3Options, type S3Place, s3 } from "./s3.ts";
 export { type SqliteDatabase, type SqliteOptions, type SqliteStatement, sqlite } from "./sqlite.ts";
 export type { ElectionRecord, Store, StoredRecord } from "./store.ts";
