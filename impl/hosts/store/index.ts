@@ -24,6 +24,7 @@ export { gatherRequests } from "./batches.ts";
 export { checkStore, type StoreCheckOptions } from "./check-store.ts";
 export { createStoreElector, type StoreElector } from "./elector.ts";
 export { type EtcdOptions, etcd } from "./etcd.ts";
+export { type GcsBucket, type GcsOptions, gcs } from "./gcs.ts";
 export { type KubernetesLease, type KubernetesLeases, type KubernetesOptions, kubernetes } from "./kubernetes.ts";
 export { type MongoDatabase, type MongoOptions, mongodb } from "./mongodb.ts";
 export { type MysqlOptions, type MysqlPool, mysql } from "./mysql.ts";

@@ -2,6 +2,7 @@
 import { missingProgram, type StoreKind } from "./kind.ts";
 import { azureBlobKinds } from "./kinds/azure-blob.ts";
 import { etcdKinds } from "./kinds/etcd.ts";
+import { gcsKinds } from "./kinds/gcs.ts";
 import { kubernetesKinds } from "./kinds/kubernetes.ts";
 import { mongodbKinds } from "./kinds/mongodb.ts";
 import { mysqlKinds } from "./kinds/mysql.ts";
@@ -29,4 +30,5 @@ export const storeKinds: readonly StoreKind[] = [
   ...postgresJsKinds,
   ...s3Kinds,
   ...azureBlobKinds,
+  ...gcsKinds,
 ];
