@@ -18,7 +18,13 @@ export function complaintsAbout(
 ): readonly string[] {
   const { config } = ts.readConfigFile(`${root}/docs/tsconfig.json`, ts.sys.readFile);
   const { options } = ts.parseJsonConfigFileContent({ ...config, include: [], files: [] }, ts.sys, `${root}/docs`);
-  const relaxed = { ...options, noUnusedLocals: false, noUnusedParameters: false, skipLibCheck: true };
+  const relaxed = {
+    ...options,
+    noUnusedLocals: false,
+    noUnusedParameters: false,
+    skipLibCheck: true,
+    experimentalDecorators: true,
+  };
   const host = ts.createCompilerHost(relaxed);
   const readFile = host.readFile.bind(host);
   host.readFile = (file) => unwritten.get(file) ?? readFile(file);

@@ -84,6 +84,27 @@ export class Election {
     return leader!;
   }
 
+  /**
+   * Shows that a fault need not cost these processes their reigns, nor cause an error. A busy machine can do both, so
+   * the fault is repeated until they outlast it once.
+   *
+   * @param mayFail - whether errors are allowed
+   */
+  async outlast(members: readonly Member[], fault: () => Promise<unknown>, mayFail = false): Promise<void> {
+    const countErrors = (): string =>
+      members.map(({ elector }) => /^interregnum_errors_total.*/m.exec(elector.metrics)![0]).join();
+    await until(
+      () => `the reigns outlast the fault: ${members.flatMap(({ errors }) => errors).join("; ")}`,
+      async () => {
+        const [reigns, errors] = [members.map(({ elector }) => elector.reign), countErrors()];
+        if (reigns.includes(null)) return false;
+        await fault();
+        const areKept = members.every(({ elector }, index) => elector.reign === reigns[index]);
+        return areKept && (mayFail || countErrors() === errors);
+      },
+    );
+  }
+
   /** Waits until a process has reported such an error, and returns it. */
   async findError({ errors }: Member, pattern: RegExp): Promise<Error> {
     const find = (): Error | undefined => errors.find(({ message }) => pattern.test(message));

@@ -2,6 +2,7 @@
 /** What is special about MongoDB, in a replica set of two. The rules for all stores are tested elsewhere. */
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import { type MongoOptions, mongodb, type Store } from "../../store/index.ts";
+import { Election, later, until } from "./election.ts";
 import { askMongodb, type MongoClient, mongodbKinds, openMongoClient } from "./servers/kinds/mongodb.ts";
 import { startMongodb } from "./servers/mongodb.ts";
 import { startProxy } from "./servers/proxy.ts";
@@ -81,6 +82,29 @@ describe.skipIf(isPassedOver(mongodbKinds[0]!))("MongoDB", () => {
     expect([...first, ...second]).not.toContain(null);
     expect(commands).toEqual(["update"]);
   });
+
+  test("lets a document that a transaction holds cost no other election its reign", () =>
+    Election.run(async (election) => {
+      const store = mongodb((await connect()).db());
+      const names = Array.from({ length: 12 }, (_, index) => `held-${index}`);
+      const [held, ...free] = await Promise.all(names.map((name) => election.join(store, { name })));
+      await election.outlast(free, async () => {
+        await election.findLeader([held!]);
+        const client = await connect();
+        const update = {
+          update: "interregnum_elections",
+          updates: [{ q: { _id: names[0] }, u: { $inc: { note: 1 } } }],
+        };
+        // It stays open until its client is closed. A renewal may come between.
+        let txnNumber = 0n;
+        await eventually(() =>
+          client.db().command({ ...update, txnNumber: ++txnNumber, startTransaction: true, autocommit: false }),
+        );
+        await until("it has lost its leader", () => held!.elector.reign === null);
+        await later(2_000);
+        await client.db("admin").command({ killAllSessions: [] });
+      });
+    }, 1_000));
 
   test("recovers if the server was down at first, and does not open a client that the program has closed", async () => {
     const port = await freePort();

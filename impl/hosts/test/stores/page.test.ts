@@ -10,6 +10,7 @@ import { afterAll, beforeAll, describe, expect, test, vi } from "vitest";
 import { complaintsAbout } from "../../../../.ci/test/compiled.ts";
 import { snippetsOfPage, written } from "../../../../docs/test/snippets.ts";
 import { azuriteAccount } from "./servers/azurite.ts";
+import { describeGcsClient } from "./servers/gcs.ts";
 import { clientsFolder, storeKinds, testDirectory } from "./servers/kinds.ts";
 import { describeCluster } from "./servers/kubernetes.ts";
 import { minioCredentials } from "./servers/minio.ts";
@@ -19,8 +20,15 @@ const isPassedOver =
   process.env["INTERREGNUM_RUNTIMES"] !== "all" &&
   storeKinds.some(({ name, missing }) => missing !== null && !name.includes("node:sqlite"));
 const pages = readdirSync(new URL("../../../../docs/elect/store", import.meta.url)).map((file) => `store/${file}`);
-const snippets = ["store.md", "locks.md", ...pages].map((page) => `docs/elect/${page}`).flatMap(snippetsOfPage);
+const snippets = ["store.md", "locks.md", "once.md", ...pages]
+  .map((page) => `docs/elect/${page}`)
+  .flatMap(snippetsOfPage);
 const programs = written(snippets, "generated", clientsFolder);
+// NestJS needs these decorators.
+writeFileSync(
+  join(clientsFolder, "generated/tsconfig.json"),
+  '{ "compilerOptions": { "experimentalDecorators": true } }',
+);
 
 describe.skipIf(isPassedOver)("the programs of the pages on stores and locks", () => {
   const directory = testDirectory();
@@ -31,8 +39,8 @@ describe.skipIf(isPassedOver)("the programs of the pages on stores and locks", (
     return server.port;
   };
   beforeAll(async () => {
-    const [pg, redis, etcd, zooKeeper, kubernetes, mysql, mongodb, minio, azurite] = await Promise.all(
-      ["with pg", "ioredis", "etcd", "ZooKeeper", "Kubernetes", "MySQL", "MongoDB", "S3", "Azure"].map(serve),
+    const [pg, redis, etcd, zooKeeper, kubernetes, mysql, mongodb, minio, azurite, gcs] = await Promise.all(
+      ["with pg", "ioredis", "etcd", "ZooKeeper", "Kubernetes", "MySQL", "MongoDB", "S3", "Azure", "Google"].map(serve),
     );
     const [kubeconfig, none] = [join(directory.path, "config"), join(directory.path, "none")];
     writeFileSync(kubeconfig, describeCluster(kubernetes!));
@@ -48,6 +56,7 @@ describe.skipIf(isPassedOver)("the programs of the pages on stores and locks", (
       MONGODB_URL: `mongodb://127.0.0.1:${mongodb}/test`,
       AZURE_STORAGE_CONNECTION_STRING: `DefaultEndpointsProtocol=http;AccountName=${name};AccountKey=${key};BlobEndpoint=http://127.0.0.1:${azurite}/${name}`,
       BUCKET: "test",
+      STORAGE_OPTIONS: JSON.stringify(describeGcsClient(gcs!)),
       // With these, the client of S3 uses no profile of this machine, and asks nobody else.
       AWS_ENDPOINT_URL_S3: `http://127.0.0.1:${minio}`,
       AWS_REGION: "us-east-1",

@@ -6,6 +6,7 @@ import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vit
 import { postgresJs } from "../../store/index.ts";
 import { client } from "./servers/kind.ts";
 import { openPostgresJs, postgresJsKinds } from "./servers/kinds/postgres-js.ts";
+import { startProxy } from "./servers/proxy.ts";
 import { type Server, startPostgres } from "./servers/servers.ts";
 import { eventually, isPassedOver, never, record } from "./servers/tools.ts";
 
@@ -53,6 +54,19 @@ describe.skipIf(postgresJsKinds.some(isPassedOver))("postgres.js", () => {
       const { store } = await open({}, (proxy.address() as { port: number }).port);
       await expect(store.read("cron", never())).rejects.toThrow(/PostgreSQL fails/);
       expect(connections).toBeLessThan(30);
+    });
+
+    test("tries its second host if the first is silent", async () => {
+      const [first, second] = [await startProxy(server.port), await startProxy(server.port)];
+      onTestFinished(async () => void (await Promise.all([first.close(), second.close()])));
+      const { store } = await open({
+        host: ["127.0.0.1", "127.0.0.1"],
+        port: [first.port, second.port],
+        connect_timeout: 600,
+      });
+      first.isHanging = true;
+      await eventually(() => store.read("hosts", never()));
+      expect(first.roundTrips).toBeGreaterThan(0);
     });
 
     test("refuses its arguments in another order", async () => {

@@ -3,7 +3,7 @@
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { createStoreElector, type PostgresPool, postgres, postgresTable } from "../../store/index.ts";
 import { upgradeTo } from "./earlier-place.ts";
-import { Election, later, until } from "./election.ts";
+import { Election, later, type Member, until } from "./election.ts";
 import { askPostgres, openPool } from "./servers/kinds/postgres.ts";
 import { client, missingPostgres } from "./servers/kinds.ts";
 import { startProxy } from "./servers/proxy.ts";
@@ -175,6 +175,35 @@ describe.skipIf(why !== null)(`PostgreSQL${why === null ? "" : `: passed over, s
         proxy.strand();
         await until("it is gone", async () => !String(await sql(backends)).includes(before));
       }));
+
+    test("a locked table holds up no election in another one", () =>
+      Election.run(async (election) => {
+        const shared = await open(election);
+        const join = (table: string): Promise<Member> => election.join(postgres(shared, { table }), { name: table });
+        const [locked, free] = [await join("held"), await join("free")];
+        await election.findLeader([locked]);
+        const locking = await connect(election);
+        await locking.query({ text: "begin; lock table held" });
+        await election.findError(locked, /is locked by the backend \d+\nEnd its transaction/);
+        await election.outlast([free], () => later(3_000));
+        await locking.query({ text: "rollback" });
+        await election.findLeader([locked]);
+      }, 600));
+
+    test("the lease is given back after the pool has ended, and a new connection has the present settings", () =>
+      Election.run(async (election) => {
+        await sql("create role earlier login superuser");
+        const rotating = await openPool(server.port, { user: "earlier" });
+        const member = await election.join(postgres(rotating, { table: "rotated", ...patient }));
+        await election.findLeader();
+        Object.assign(Object(rotating).options, { user: "postgres" });
+        await sql("alter role earlier nologin");
+        await sql("select pg_terminate_backend(pid) from pg_stat_activity where usename = 'earlier'");
+        const version = await sql("select version from rotated");
+        await until("it renews", async () => (await sql("select version from rotated")) !== version);
+        await Promise.all([rotating.end(), member.elector.close()]);
+        expect(await sql("select holder from rotated")).toBeNull();
+      }, 2_000));
 
     test("a bad name or a locked row holds up no other election", () =>
       Election.run(async (election) => {

@@ -49,6 +49,19 @@ test.skipIf(isPassedOver("better-sqlite3"))("SQLite stays outside transactions, 
   database.close();
 });
 
+test.skipIf(isPassedOver("better-sqlite3"))("SQLite reads only when the program's transaction has ended", async () => {
+  const database = await openSqlite(":memory:");
+  const statements: string[] = [];
+  const prepare: SqliteDatabase["prepare"] = (sql) => database.prepare(statements[statements.push(sql) - 1]!);
+  database.exec("begin");
+  const reading = sqlite({ exec: (sql) => database.exec(sql), prepare }).read("cron", signal);
+  await new Promise((resolve) => setImmediate(() => setImmediate(resolve)));
+  expect([statements, database.prepare("select name from sqlite_master").get()]).toEqual([[], undefined]);
+  database.exec("commit");
+  expect(await reading).toBeNull();
+  database.close();
+});
+
 describe.skipIf(isPassedOver("etcd"))("etcd", { concurrent: true }, () => {
   const start = async (election: Election, flags: readonly string[]): ReturnType<typeof startEtcd> => {
     const server = await startEtcd(["--unsafe-no-fsync", ...flags]);
@@ -195,7 +208,7 @@ describe.skipIf(isPassedOver("Redis"))("Redis Cluster", { concurrent: true }, ()
   }
   type Node = { call(...command: readonly string[]): Promise<string>; disconnect(): void };
 
-  test("keeps the record of each election in one of its nodes, with both clients", async () => {
+  test("keeps the record of each election in one of its nodes, and waits for no other, with both clients", async () => {
     const servers = [await startRedisNode(), await startRedisNode()] as const;
     const { Redis, Cluster } = await client<{
       Redis: new (options: object) => Node;
@@ -224,6 +237,20 @@ describe.skipIf(isPassedOver("Redis"))("Redis Cluster", { concurrent: true }, ()
     }
     const sizes = await Promise.all(nodes.map((node) => node.call("dbsize")));
     expect(sizes.map(Number).every((size) => size > 0)).toBe(true);
+    await Election.run(async (election) => {
+      const there = (await nodes[1]!.call("keys", "*")) as unknown as readonly string[];
+      const names = [..."abcdef"].flatMap((name) => [name, `other-${name}`]);
+      const members = await Promise.all(
+        names.map((name) => election.join(redis(name.length === 1 ? one : other), { name })),
+      );
+      const healthy = members.filter((_, index) => there.includes(`interregnum:${names[index]}`));
+      await until("all lead", () => members.every(({ elector }) => elector.reign !== null));
+      await nodes[0]!.call("client", "pause", "600000", "write");
+      await election.outlast(healthy, () => later(3_000));
+      expect(members.filter(({ elector }) => elector.reign !== null)).toEqual(healthy);
+      await nodes[0]!.call("client", "unpause");
+      await until("all lead again", () => members.every(({ elector }) => elector.reign !== null));
+    }, 600);
     one.disconnect?.();
     other.destroy?.();
     for (const node of nodes) node.disconnect();

@@ -5,8 +5,9 @@
  */
 import { inspect } from "node:util";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { checkStore, type Store } from "../../store/index.ts";
+import { askToResign, checkStore, runOnce, type Store } from "../../store/index.ts";
 import { Election, later, type Member, until } from "./election.ts";
+import type { OpenStore } from "./servers/kind.ts";
 import { type StoreKind, storeKinds, testDirectory } from "./servers/kinds.ts";
 import { startProxy, type TestProxy } from "./servers/proxy.ts";
 import type { Server } from "./servers/servers.ts";
@@ -44,11 +45,14 @@ describe.concurrent.each(storeKinds.map((kind) => [kind.name, kind] as const))("
 
     const rule = (name: string, applies: unknown, check: (election: Election) => Promise<unknown>): void =>
       test.skipIf(!applies)(name, () => Election.run(check, tickMs));
-    const open = async (election: Election, at = port): Promise<Store> => {
-      const { store, close } = await kind.open(at, directory.path);
-      election.defer(close);
-      return store;
+    const openClient = async (election: Election, at = port): Promise<OpenStore> => {
+      const opened = await kind.open(at, directory.path);
+      election.defer(opened.close);
+      return opened;
     };
+    const open = async (election: Election, at = port): Promise<Store> => (await openClient(election, at)).store;
+    // With this tick, a busy machine rarely costs a reign.
+    const calm = { tickMs: 1_200 };
     const makeProxy = async (election: Election): Promise<TestProxy> => {
       const proxy = await startProxy(port);
       election.defer(proxy.close);
@@ -73,6 +77,69 @@ describe.concurrent.each(storeKinds.map((kind) => [kind.name, kind] as const))("
         const first = await gather(election, 5);
         await first.elector.close();
         expect(await election.findLeader()).not.toBe(first);
+      });
+
+      rule("has a leader that resigns when it is asked to", true, async (election) => {
+        const [store, reasons] = [await open(election), [] as string[]];
+        await election.join(await open(election), calm);
+        for (const { elector } of election.members) elector.on("lost", ({ reason }) => reasons.push(reason));
+        await until("a leader resigns", async () => {
+          await askToResign({ store, name: election.name }).catch(() => {});
+          return later(calm.tickMs).then(() => reasons.includes("resigned"));
+        });
+      });
+
+      rule("runs each slot of a job once, and repeats a run that has thrown", true, async (election) => {
+        const stores = [await open(election), await open(election)];
+        const runs: { readonly at: number; readonly epoch: number }[] = [];
+        const options = { name: election.name, tickMs: 2_500, onError: () => {} };
+        const call = (store: Store, at: number, takeOver: boolean): Promise<unknown> =>
+          runOnce({ ...options, store, at, takeOver }, ({ epoch }) => {
+            if (runs.push({ at, epoch }) === 2) throw new Error("down");
+          }).catch(String);
+        await Promise.all(stores.map((store) => call(store, 0, false)));
+        expect(await call(stores[0]!, 60_000, true)).toBe("Error: down");
+        for (const at of [60_000, 60_000, 0]) await call(stores[1]!, at, true);
+        expect(runs).toEqual([0, 60_000, 60_000].map((at, index) => ({ at, epoch: runs[0]!.epoch + index })));
+      });
+
+      rule("keeps its reign if one connection falls silent", hasServer, async (election) => {
+        const proxy = await makeProxy(election);
+        const store = await open(election, proxy.port);
+        const fault = async (): Promise<void> => {
+          await later(2 * calm.tickMs);
+          proxy.silence();
+          await later(4.5 * calm.tickMs);
+        };
+        // Without batches, the request on that connection runs into its time limit.
+        await election.outlast([await election.join(store, calm)], fault, store.gathersRequests !== true);
+      });
+
+      rule("leads while the program keeps its client busy, and stops when that ends", true, async (election) => {
+        const { store, occupy, end } = await openClient(election);
+        const member = await election.join(store, calm);
+        const repair = await occupy?.();
+        await election.outlast([member], () => later(4.5 * calm.tickMs)).finally(repair);
+        if (end === undefined) return;
+        await end();
+        await election.findError(member, /\nClose the elector before the client/);
+        await until("it no longer leads", () => member.elector.reign === null);
+      });
+
+      rule("is not held up by locked records of other elections, old or new", kind.lock, async (election) => {
+        const store = await open(election);
+        const join = (name: string): Promise<Member> =>
+          election.join(store, { name: `${election.name}-${name}`, ...calm });
+        const [locked, free] = [await join("a"), await join("b")];
+        await election.findLeader([locked]);
+        const repairs = await Promise.all(["a", "c"].map((name) => kind.lock!(port, `${election.name}-${name}`)));
+        try {
+          const blocked = await join("c");
+          await election.outlast([free, await join("d")], () => later(5 * calm.tickMs));
+          expect([locked.elector.reign, blocked.elector.reign]).toEqual([null, null]);
+        } finally {
+          for (const repair of repairs) await repair();
+        }
       });
 
       rule("replaces a leader without answers, and keeps the new one when it returns", true, async (election) => {

@@ -17,6 +17,10 @@ export const clientsFolder: string = fileURLToPath(new URL("../../stores", impor
 export interface OpenStore {
   readonly store: Store;
   close(): Promise<unknown>;
+  /** Ends the client, as a shutdown hook does. Absent if the client has no end. */
+  end?(): Promise<unknown>;
+  /** Lets the program keep all connections of its client busy. */
+  occupy?(): Promise<Repair>;
 }
 
 /** Undoes a fault. */
@@ -39,6 +43,8 @@ export interface StoreKind {
   addOtherData?(port: number, directory: string, election: string): Promise<() => Promise<boolean>>;
   /** Makes writes of the election wait in the server, as a lock does. No other test runs meanwhile. */
   block?(port: number, directory: string, election: string): Promise<Repair>;
+  /** Makes a transaction hold the record of an election, whether that exists or not. */
+  lock?(port: number, election: string): Promise<Repair>;
   /** The number of connections or waiting requests that the server has. No other test runs meanwhile. */
   countConnections?(port: number): Promise<number>;
   /** Opens a store whose login or permission is refused until the repair. No other test runs meanwhile. */

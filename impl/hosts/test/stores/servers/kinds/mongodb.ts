@@ -1,6 +1,6 @@
 import { type MongoDatabase, mongodb } from "../../../../store/index.ts";
 import { findMissing } from "../installed.ts";
-import { client, type StoreKind } from "../kind.ts";
+import { client, type Repair, type StoreKind } from "../kind.ts";
 import { startMongodb } from "../mongodb.ts";
 
 /** The parts of a `MongoClient` that tests use. */
@@ -29,8 +29,16 @@ export const mongodbKinds: readonly StoreKind[] = [
     missing: findMissing("mongodb", "mongod"),
     serve: () => startMongodb(),
     async open(port, _directory, host) {
-      const own = await openMongoClient(port, {}, host);
-      return { store: mongodb(own.db()), close: () => own.close() };
+      const own = await openMongoClient(port, { maxPoolSize: 2 }, host);
+      const occupy = async (): Promise<Repair> => {
+        for (const _ of [1, 2])
+          own
+            .db("admin")
+            .command({ sleep: 1, secs: 600, lock: "none" })
+            .catch(() => {});
+        return async () => {};
+      };
+      return { store: mongodb(own.db()), close: () => own.close(), end: () => own.close(), occupy };
     },
     remove: (port, _directory, _id) => askMongodb(port, { delete: collection, deletes: [{ q: { _id }, limit: 1 }] }),
     async addOtherData(port, _directory, _id) {

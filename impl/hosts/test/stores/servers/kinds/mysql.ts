@@ -41,7 +41,9 @@ export async function askMysql<Row = Record<string, unknown>>(
 const common: Omit<StoreKind, "name" | "missing"> = {
   async open(port, _directory, host = "127.0.0.1") {
     const pool = await openMysqlPool(port, { host });
-    return { store: mysql(pool), close: () => pool.end() };
+    let ending: Promise<void> | undefined;
+    const end = (): Promise<void> => (ending ??= pool.end());
+    return { store: mysql(pool), close: end, end };
   },
   remove: (port, _directory, election) =>
     askMysql(port, "delete from interregnum_elections where election = ?", election),
@@ -51,10 +53,18 @@ const common: Omit<StoreKind, "name" | "missing"> = {
     const note = "select 1 from interregnum_elections where election = ? and note = 'kept'";
     return async () => (await askMysql(port, note, election)).length === 1;
   },
-  async block(port, _directory, election) {
+  async lock(port, election) {
     const connection = await connectMysql(port);
     await connection.query("begin");
-    await connection.query("select 1 from interregnum_elections where election = ? for update", [election]);
+    await connection.query(
+      "insert into interregnum_elections (election, epoch, lease_ms, version) values (?, 0, 0, '-') on duplicate key update lease_ms = 0",
+      [election],
+    );
+    return () => connection.end();
+  },
+  async block(port) {
+    const connection = await connectMysql(port);
+    await connection.query("lock tables interregnum_elections read");
     return () => connection.end();
   },
   countConnections: async (port) => (await askMysql(port, "show processlist")).length,

@@ -13,7 +13,8 @@ export async function openPostgresJs(
 ): Promise<OpenStore & { readonly sql: PostgresJsClient }> {
   const { default: create } = await client<{ default: Create }>(name);
   const sql = create({ host: "127.0.0.1", port, user: "postgres", database: "postgres", pass: "none", ...options });
-  return { sql, store: postgresJs(create, sql), close: () => sql.end({ timeout: 0 }) };
+  const end = (): Promise<void> => sql.end({ timeout: 0 });
+  return { sql, store: postgresJs(create, sql), close: end, end };
 }
 
 /** The server and its faults are the same as with `pg`. */

@@ -1,9 +1,9 @@
 import { type PostgresPool, postgres } from "../../../../store/index.ts";
-import { client, type Emitter, missingProgram, type StoreKind } from "../kind.ts";
+import { client, type Emitter, missingProgram, type Repair, type StoreKind } from "../kind.ts";
 import { startPostgres } from "../servers.ts";
 
 /** The parts of a `Pool` of the package `pg` that tests use. */
-export type Pool = PostgresPool & Emitter & { end(): Promise<void> };
+export type Pool = PostgresPool & Emitter & { end(): Promise<void>; connect(): Promise<{ release(): void }> };
 
 /** A pool for the superuser of the server at a port, unless `settings` say otherwise. */
 export async function openPool(port: number, settings: object = {}): Promise<Pool> {
@@ -26,8 +26,14 @@ export const postgresKinds: readonly StoreKind[] = [
     missing: missingProgram("postgres"),
     serve: startPostgres,
     async open(port, _directory, host = "127.0.0.1") {
-      const pool = await openPool(port, { host });
-      return { store: postgres(pool), close: () => pool.end() };
+      const pool = await openPool(port, { host, max: 2 });
+      let ending: Promise<void> | undefined;
+      const end = (): Promise<void> => (ending ??= pool.end());
+      const occupy = async (): Promise<Repair> => {
+        const taken = await Promise.all(Array.from({ length: 2 }, () => pool.connect()));
+        return async () => taken.map((each) => each.release());
+      };
+      return { store: postgres(pool), close: end, end, occupy };
     },
     remove: (port, _directory, election) =>
       askPostgres(port, `delete from interregnum_elections where election = '${election}'`),
@@ -36,6 +42,13 @@ export const postgresKinds: readonly StoreKind[] = [
       await askPostgres(port, "alter table interregnum_elections add column if not exists note text");
       await askPostgres(port, `update interregnum_elections set note = 'kept' ${where}`);
       return async () => (await askPostgres(port, `select note from interregnum_elections ${where}`)) === "kept";
+    },
+    async lock(port, election) {
+      const pool = await openPool(port, { max: 1, idleTimeoutMillis: 0 });
+      await pool.query({
+        text: `begin; insert into interregnum_elections values ('${election}', 0, null, 0, '-') on conflict (election) do update set lease_ms = 0`,
+      });
+      return () => pool.end();
     },
     async block(port) {
       const change = async (setting: string): Promise<void> => {

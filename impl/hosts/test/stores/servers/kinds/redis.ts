@@ -1,5 +1,5 @@
 import { type IoRedisClient, type NodeRedisClient, redis } from "../../../../store/index.ts";
-import { client, type Emitter, missingProgram, type OpenStore, type StoreKind } from "../kind.ts";
+import { client, type Emitter, missingProgram, type OpenStore, type Repair, type StoreKind } from "../kind.ts";
 import { startRedis } from "../servers.ts";
 
 type IoRedis = IoRedisClient & Emitter & { call(...command: readonly string[]): Promise<string>; disconnect(): void };
@@ -20,15 +20,25 @@ export async function askRedis(port: number, ...command: readonly string[]): Pro
 
 async function openWithIoRedis(host: string, port: number, login: object): Promise<OpenStore> {
   const connection = await openIoRedis({ host, port, ...login });
-  return { store: redis(connection), close: async () => connection.disconnect() };
+  const end = async (): Promise<void> => connection.disconnect();
+  const occupy = async (): Promise<Repair> => {
+    connection.call("blpop", "nothing", "0").catch(() => {});
+    return async () => {};
+  };
+  return { store: redis(connection), close: end, end, occupy };
 }
 
 async function openWithRedis(host: string, port: number, login: object): Promise<OpenStore> {
   type Client = NodeRedisClient & Emitter & { connect(): Promise<unknown>; destroy(): void };
   const { createClient } = await client<{ createClient(options: object): Client }>("redis");
-  // Elections use their own connection, so this one is never opened.
+  // Elections use their own connection, so this one is opened only to end it.
   const connection = createClient({ socket: { host, port, socketTimeout: 300 }, ...login });
-  return { store: redis(connection), close: async () => {} };
+  const end = async (): Promise<void> => {
+    connection.on("error", () => {});
+    await connection.connect();
+    connection.destroy();
+  };
+  return { store: redis(connection), close: async () => {}, end };
 }
 
 const describeKind = (name: string, open: typeof openWithRedis): StoreKind => ({

@@ -1,6 +1,6 @@
 import { type S3Answer, type S3Objects, s3 } from "../../../../store/index.ts";
 import { findMissing } from "../installed.ts";
-import { client, type StoreKind } from "../kind.ts";
+import { client, type Repair, type StoreKind } from "../kind.ts";
 import { minioCredentials, startMinio } from "../minio.ts";
 
 /** The parts of the class `S3` that tests use. */
@@ -48,8 +48,13 @@ export const s3Kinds: readonly StoreKind[] = [
     serve: startMinio,
     tickMs: 300,
     async open(port, _directory, host) {
-      const own = await openS3Client(port, {}, host);
-      return { store: s3(own, { bucket: "test" }), close: async () => own.destroy() };
+      const own = await openS3Client(port, { requestHandler: { httpAgent: { maxSockets: 1 } } }, host);
+      const occupy = async (): Promise<Repair> => {
+        await own.putObject({ Bucket: "test", Key: "large", Body: Buffer.alloc(1_000_000) });
+        const { Body } = await own.getObject({ Bucket: "test", Key: "large" });
+        return () => Body!.transformToString();
+      };
+      return { store: s3(own, { bucket: "test" }), close: async () => own.destroy(), occupy };
     },
     remove: (port, _directory, election) => ask(port, (own) => removeForGood(own, locate(election))),
     async addOtherData(port, _directory, election) {
