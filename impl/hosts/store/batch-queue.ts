@@ -114,6 +114,11 @@ export class BatchQueue {
       if (write !== null && typeof answer === "string") replaced.set(election, write.over);
     }
     this.#sent = null;
+    // The failure may have moved an election to another part. Its next request must not hold up this one again.
+    for (const request of answers.some(isError) ? [...lane.queue] : []) {
+      lane.queue.delete(request);
+      request.repeat();
+    }
     for (const { election, write, settle } of lane.queue) {
       if (write !== null && replaced.get(election) === write.over) settle(null);
     }

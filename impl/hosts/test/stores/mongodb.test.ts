@@ -88,7 +88,7 @@ describe.skipIf(isPassedOver(mongodbKinds[0]!))("MongoDB", () => {
       const store = mongodb((await connect()).db());
       const names = Array.from({ length: 12 }, (_, index) => `held-${index}`);
       const [held, ...free] = await Promise.all(names.map((name) => election.join(store, { name })));
-      await election.outlast(free, async () => {
+      const hold = async (): Promise<void> => {
         await election.findLeader([held!]);
         const client = await connect();
         const update = {
@@ -103,7 +103,9 @@ describe.skipIf(isPassedOver(mongodbKinds[0]!))("MongoDB", () => {
         await until("it has lost its leader", () => held!.elector.reign === null);
         await later(2_000);
         await client.db("admin").command({ killAllSessions: [] });
-      });
+      };
+      // The end of the transaction also interrupts other commands.
+      await election.outlast(free, hold, true);
     }, 1_000));
 
   test("recovers if the server was down at first, and does not open a client that the program has closed", async () => {
