@@ -160,7 +160,9 @@ export class BatchQueue {
         () => {},
       );
     };
-    const cancelOverdue = adapts && overdueMs < limitMs ? hostTime.wait(overdueMs, replace) : null;
+    // A repeated write is refused if the first has succeeded. Only an election can cope with that.
+    const mayRepeat = adapts && [...batch.waiting].every((request) => Number.isFinite(request.tickMs));
+    const cancelOverdue = mayRepeat && overdueMs < limitMs ? hostTime.wait(overdueMs, replace) : null;
     const cancelLimit = hostTime.wait(limitMs, () => {
       adapt(2 * limitMs);
       batch.isOverdue = false;

@@ -4,7 +4,7 @@
  * skipped with the reason, or fail with INTERREGNUM_RUNTIMES=all.
  */
 import { inspect } from "node:util";
-import { afterAll, beforeAll, describe, expect, test, vi } from "vitest";
+import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { askToResign, checkStore, runOnce, type Store } from "../../store/index.ts";
 import { Election, later, type Member, until } from "./election.ts";
 import type { OpenStore } from "./servers/kind.ts";
@@ -25,7 +25,6 @@ function expectClearErrors({ errors }: Member): void {
 }
 
 // Most tests only wait, so all stores are tested at the same time.
-vi.setConfig({ maxConcurrency: 8 });
 describe.concurrent.each(storeKinds.map((kind) => [kind.name, kind] as const))("%s", (_name, kind: StoreKind) => {
   const why = kind.missing === null || (mustBeThere && !kind.name.includes("node:sqlite")) ? null : kind.missing;
   describe.skipIf(why !== null)(why === null ? "in an election" : `passed over, since ${why}`, () => {
