@@ -122,8 +122,8 @@ class Collection implements BatchStore {
   }
 
   async reconnect(): Promise<void> {
-    // Without a copy, the pool of the user's client may still have another connection.
-    await this.#spare?.reconnect().catch(() => {});
+    // The batch may wait for a document, so its split must not wait for a login. Until then, the user's client serves.
+    this.#spare?.reconnect().catch(() => {});
   }
 
   close(): void {
