@@ -4,11 +4,14 @@
  *
  * @module interregnum/hosts/store
  */
+
+export { joinMetrics } from "../metrics.ts";
 export type { Address } from "../node/addresses.ts";
 export type { Observer } from "../observer.ts";
 export type { ElectionEvents, LossReason, Participant, Reign, Work } from "../participant.ts";
 export { HostError } from "../portable/error.ts";
 export type { WarningOptions } from "../warnings.ts";
+export { askToResign } from "./ask-to-resign.ts";
 export {
   type AzureAnswer,
   type AzureBlob,
@@ -16,15 +19,18 @@ export {
   type AzureContainer,
   azureBlob,
 } from "./azure-blob.ts";
-export { type BatchOptions, type BatchStore, gatherRequests, type StoreWrite } from "./batches.ts";
+export type { BatchOptions, BatchStore, StoreWrite } from "./batch-store.ts";
+export { gatherRequests } from "./batches.ts";
 export { checkStore, type StoreCheckOptions } from "./check-store.ts";
 export { createStoreElector, type StoreElector } from "./elector.ts";
 export { type EtcdOptions, etcd } from "./etcd.ts";
+export { type GcsBucket, type GcsOptions, gcs } from "./gcs.ts";
 export { type KubernetesLease, type KubernetesLeases, type KubernetesOptions, kubernetes } from "./kubernetes.ts";
 export { type MongoDatabase, type MongoOptions, mongodb } from "./mongodb.ts";
 export { type MysqlOptions, type MysqlPool, mysql } from "./mysql.ts";
 export { mysqlTable } from "./mysql-sql.ts";
 export { createStoreObserver } from "./observer.ts";
+export type { RunOnceOptions } from "./once-options.ts";
 export type { StoreElectorOptions, StoreObserverOptions } from "./options.ts";
 export {
   type PostgresAnswer,
@@ -36,6 +42,7 @@ export {
 export { type PostgresJsClient, postgresJs } from "./postgres-js.ts";
 export { type PostgresTableOptions, postgresTable } from "./postgres-sql.ts";
 export { type IoRedisClient, type NodeRedisClient, type RedisOptions, redis } from "./redis.ts";
+export { type JobRun, type RunOnceResult, runOnce } from "./run-once.ts";
 export { type S3Answer, type S3Objects, type S3Options, type S3Place, s3 } from "./s3.ts";
 export { type SqliteDatabase, type SqliteOptions, type SqliteStatement, sqlite } from "./sqlite.ts";
 export type { ElectionRecord, Store, StoredRecord } from "./store.ts";
