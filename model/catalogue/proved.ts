@@ -1,8 +1,9 @@
 /** Which claims an inductive proof covers for an entry of the catalogue, and whether its premises hold there. */
 import { isProvedUnder, type Proof } from "../../proofs/inductive/index.ts";
+import type { Claim } from "../../spec/claim.ts";
 import { atMostOneLeads, oneLeaderPerEpoch } from "../../spec/claims/election.ts";
 import { algorithmOf } from "../../spec/proof/specification.ts";
-import { canonical, circumstances, explore } from "../checker/index.ts";
+import { calmScenario, canonical, circumstances, type ExploreOptions, explore } from "../checker/index.ts";
 import type { Outcome } from "../prover/prove.ts";
 import { changed, type Entry } from "./entry.ts";
 import { optionsOf } from "./explore-entry.ts";
@@ -41,13 +42,10 @@ export interface CheckedPremise {
 export function checkPremises({ link, premises }: Proof, entries: readonly Entry[]): readonly CheckedPremise[] {
   if (link.network === undefined) return [];
   const { specification } = link;
-  const proved = specification.invariants.flatMap(({ proves }) => proves ?? []);
-  const claims = [
-    ...premises.flatMap((premise) => ("claim" in premise ? premise : [])),
-    ...link.model.claims.filter(({ name }) => proved.includes(name)).map((claim) => ({ claim, words: claim.words })),
-  ];
+  const [main] = specification.invariants.flatMap(({ proves }) => proves ?? []);
+  const claims = listClaims({ link, premises });
   return entries
-    .filter((entry) => entry.algorithm === algorithmOf(specification) && isProvedIn(proved[0]!, entry))
+    .filter((entry) => entry.algorithm === algorithmOf(specification) && isProvedIn(main!, entry))
     .flatMap((entry) => {
       const model = changed(entry.model, { protocol: link.model.protocol, claims: claims.map(({ claim }) => claim) });
       const { verdicts } = explore(model, entry.scenario, { ...optionsOf(entry), maxStates, endAtViolation: true });
@@ -57,4 +55,39 @@ export function checkPremises({ link, premises }: Proof, entries: readonly Entry
         return { words, where: entry.crisis ?? entry.id, outcome, steps };
       });
     });
+}
+
+/**
+ * Looks for a violation of the proved claims and the premises: in the first states of two processes, and by walks of
+ * five. The claims read the reducer itself, so this also finds a link that does not say what the reducer does.
+ */
+export function sampleClaims({ link, premises }: Proof): readonly CheckedPremise[] {
+  const claims = listClaims({ link, premises });
+  if (claims.length === 0) return [];
+  const { symmetry: _, epochs: __, ...rest } = link.model;
+  const model = { ...rest, claims: claims.map(({ claim: { witness: _, ...claim } }) => claim) };
+  const usual = { ...calmScenario, ...(link.network ?? { network: "unordered", timing: "asynchronous" }) } as const;
+  const searches: readonly (readonly [nodes: number, ExploreOptions])[] = [
+    [2, { maxStates: 1_000 }],
+    [5, { strategy: "walk", aimed: true, walks: 30, steps: 100 }],
+  ];
+  return searches.flatMap(([nodes, options]) => {
+    const scenario = { ...usual, nodes, crashes: nodes - 1, restarts: 1 };
+    const { verdicts } = explore(model, scenario, { ...options, findsGrowth: false, traces: false });
+    return claims.flatMap(({ claim, words }): readonly CheckedPremise[] => {
+      const { verdict, steps } = verdicts.find((one) => one.claim === claim.name)!;
+      return verdict === "violated"
+        ? [{ words, where: `crashes among ${nodes} processes`, outcome: verdict, steps }]
+        : [];
+    });
+  });
+}
+
+/** The premises that are claims, and the proved claims of the model. */
+function listClaims({ link, premises }: Pick<Proof, "link" | "premises">): readonly { claim: Claim; words: string }[] {
+  const proved = link.specification.invariants.flatMap(({ proves }) => proves ?? []);
+  return [
+    ...premises.flatMap((premise) => ("claim" in premise ? premise : [])),
+    ...link.model.claims.filter(({ name }) => proved.includes(name)).map((claim) => ({ claim, words: claim.words })),
+  ];
 }

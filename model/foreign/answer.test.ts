@@ -8,9 +8,8 @@ const good = '{"id":1,"next":{"b":"é","a":1.0},"effects":null,"durable":null,"l
 const result = { next: '{"a":1,"b":"é"}', effects: "[]", durable: "null", leadership: '{"leader":null}', timers: "{}" };
 const read = (text: string | Uint8Array): unknown => readAnswer(Buffer.from(text), 1, true);
 
-test.each([good, `${good}\r`, `\uFEFF${good}`, good.replace("{", '{"error":"",'), good.replace("{", '{"error":null,')])(
-  "%j is read",
-  (line) => expect(read(line)).toEqual(result),
+test.each([good, `${good}\r`, `\uFEFF${good}`, good.replace("{", '{"error":null,')])("%j is read", (line) =>
+  expect(read(line)).toEqual(result),
 );
 
 test("An empty line is no answer, and an error is a panic", () => {
@@ -29,6 +28,10 @@ test.each([
   [good.replace('"effects":null', '"effects":{}'), "as effects"],
   [good.replace('"id":1', '"id":2'), "without the id 1"],
   ["[]", "no answer"],
+  ['{"level":"warn","error":"timeout"}', "logs to standard error"],
+  [good.replace("{", '{"error":"",'), "an empty error"],
+  [good.replace('"leader":null', '"leader":null,"term":1'), "as leadership"],
+  [good.replace('"effects":null', '"effects":[{"type":"setTimer","timer":"a","ticks":9}]'), "as effects"],
 ])("Line %# is refused", (line, why) => {
   expect(() => read(line)).toThrow(why);
 });

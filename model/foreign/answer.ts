@@ -10,7 +10,7 @@ export interface Result {
   readonly effects: string;
   readonly durable: string;
   readonly leadership: string;
-  /** Empty unless the question was a boot. */
+  /** Only a boot needs them; empty if they were left out. */
   readonly timers: string;
 }
 
@@ -40,12 +40,14 @@ export function readAnswer(line: Uint8Array, id: number, isBoot: boolean): Answe
   } catch {
     return refuse("printed a line that is not JSON", logs);
   }
-  if (!isPlainObject(data) || !("id" in data || "next" in data || "error" in data))
+  if (!isPlainObject(data) || !("id" in data || "next" in data))
     return refuse("printed a line that is no answer", logs);
   if (data["id"] !== id)
     return refuse(`answered without the id ${id} of the question`, "Answer each question once, and copy its id.");
   const { error = null } = data;
-  if (error !== null && error !== "" && error !== false)
+  // Python's text for a failed assertion is empty, and so is Go's for no error.
+  if (error === "") refuse("answered with an empty error", "Give a text after a panic. Otherwise leave error out.");
+  if (error !== null && error !== false)
     return { panic: typeof error === "string" ? error.slice(0, 2000).trimEnd() : shown(error) };
   const read = (name: string, isValid?: (value: unknown) => boolean, expected?: string): string => {
     // Go writes an empty list as null.
@@ -59,11 +61,25 @@ export function readAnswer(line: Uint8Array, id: number, isBoot: boolean): Answe
   };
   return {
     next: read("next"),
-    effects: read("effects", Array.isArray, "a list"),
+    effects: read("effects", areEffects, 'a list, in which an effect for a timer has only "type" and "timer"'),
     durable: read("durable"),
-    leadership: read("leadership", isPlainObject, '{"leader":…,"epoch":…}'),
-    timers: isBoot ? read("timers", isPlainObject, "an object with the ticks of each timer") : "",
+    leadership: read("leadership", (value) => hasOnly(value, "leader", "epoch"), '{"leader":…,"epoch":…}'),
+    timers:
+      isBoot || (data["timers"] ?? null) !== null
+        ? read("timers", isPlainObject, "an object with the ticks of each timer")
+        : "",
   };
+}
+
+/** A field that is passed over, such as a duration, would make the checker explore another protocol. */
+function hasOnly(value: unknown, ...names: readonly string[]): boolean {
+  return isPlainObject(value) && Object.keys(value).every((name) => names.includes(name));
+}
+
+function areEffects(value: unknown): boolean {
+  return (
+    Array.isArray(value) && value.every((effect) => effect?.type !== "setTimer" || hasOnly(effect, "type", "timer"))
+  );
 }
 
 const deepest = 400;

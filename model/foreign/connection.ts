@@ -31,7 +31,7 @@ export interface Address {
 export const signals = { alive: 0, failed: 1 } as const;
 
 /** A method of `Steps` with its arguments. */
-export type Call = readonly [name: "boot" | "step" | "look" | "close", ...texts: readonly string[]];
+export type Call = readonly [name: "boot" | "step" | "look" | "follow" | "close", ...texts: readonly string[]];
 
 /** An answer, or the error that has ended the program. */
 export type Reply = Answer | { readonly code: string; readonly message: string };

@@ -8,8 +8,14 @@ const [firstCredit, creditPerStep] = [10_000, 1];
 /** A panic may cost a start of the program. */
 const costOfPanic = 1_000;
 
-/** How often in a row an event is tried that seems to change nothing. A hidden counter of ticks may be long. */
-const repetitions = [2, 3, 4, 5, 6, 7, 8, 9, 10, 500];
+/**
+ * How many timeouts in a row are tried where they seem to lead round in a circle. A hidden counter of ticks may send
+ * something at one of them, or change the dump after many.
+ */
+const repetitions = [...Array.from({ length: 63 }, (_, i) => i + 2), 500];
+
+/** How many such circles are tried, besides the first of each kind of dump. */
+const firstCircles = 30;
 
 /** The same steps in the same order get the same runs. */
 export class Detours {
@@ -18,6 +24,7 @@ export class Detours {
   readonly #tried = new Map<string, Set<string>>();
   readonly #repeated = new Set<string>();
   #credit = firstCredit;
+  #circles = 0;
 
   /** Paths through a step that was just added. */
   *list(step: Step, setsState: boolean): Generator<readonly Step[], void> {
@@ -34,15 +41,22 @@ export class Detours {
       yield pair;
     }
     if (step.to === null) return;
-    if (step.to === step.from) {
-      // A follower and a leader count different things.
-      const key = `${step.cluster}${step.input}${"leadership" in step.answer && step.answer.leadership}`;
-      const isFirst = step.input.endsWith('"type":"timeout"}') && !this.#repeated.has(key);
-      if (isFirst) this.#repeated.add(key);
-      for (const times of isFirst ? repetitions : [2 + this.#choose(9)]) yield Array<Step>(times).fill(step);
+    const circle = findCircle(step);
+    if (circle !== null) {
+      const isTried = step.input.endsWith('"type":"timeout"}') && this.#isNewCircle(step);
+      for (const length of isTried ? repetitions : [2 + this.#choose(9)]) {
+        yield Array.from({ length }, (_, i) => circle[i % circle.length]!);
+      }
     }
     for (let walks = this.#credit > creditPerStep ? 4 : 1; walks > 0; walks--, this.#credit--) yield this.#walk(step);
     this.#credit = Math.max(0, this.#credit);
+  }
+
+  /** Each role counts other things. Dumps that differ only in numbers are taken for one kind. */
+  #isNewCircle({ cluster, input, answer, from }: Step): boolean {
+    const { leader } = JSON.parse("leadership" in answer ? answer.leadership : "{}");
+    const key = `${cluster}${input}${leader}${from!.state.replaceAll(/[\d,]+/g, "")}`;
+    return this.#repeated.size < this.#repeated.add(key).size || this.#circles++ < firstCircles;
   }
 
   #isNew(first: Step, second: Step): boolean {
@@ -72,4 +86,17 @@ export class Detours {
     const step = steps[this.#choose(steps.length)]!;
     return step.from === step.to ? steps[this.#choose(steps.length)] : step;
   }
+}
+
+/** The steps by which one event, again and again, leads back to where a step began; `null` if it is not known to. */
+function findCircle(step: Step): readonly Step[] | null {
+  const circle = [step];
+  while (circle.length <= 64) {
+    const { to } = circle.at(-1)!;
+    if (to === step.from) return circle;
+    const next = to?.out.get(step.input);
+    if (next === undefined) break;
+    circle.push(next);
+  }
+  return null;
 }

@@ -79,7 +79,17 @@ export function foreign<V extends Vocabulary = Vocabulary>(
       connection?.close();
       connection = undefined;
     },
-    foreign: { setsState, confirm: () => connection?.confirm() },
+    foreign: {
+      setsState,
+      confirm: () => connection?.confirm(),
+      follow: (cluster, state, events) =>
+        void connection?.call(
+          "follow",
+          canonical(cluster),
+          canonical(state),
+          events.map((one) => canonical(one)).join("\n"),
+        ),
+    },
   };
   return protocol;
 }

@@ -9,6 +9,12 @@ import { type Program, type Question, shorten } from "./program.ts";
 /** A question with a result. */
 type Sighting = readonly [question: Question, result: Result];
 
+/** The numbers of steps after which the program is started again. */
+const restarts = [4, 8, 16, 32, 128, 1024];
+
+/** Of a longer trace, only so many last steps are compared. */
+const mostFollowed = 300;
+
 /** All arguments and results are canonical texts. Call one method at a time; each may throw a `ProgramError`. */
 export class Steps {
   readonly #program: Program;
@@ -18,6 +24,10 @@ export class Steps {
   readonly #dumps = new Map<string, Dump>();
   /** Where a state was first seen: by cluster and state, and by state alone, since `durable` gets no cluster. */
   readonly #seen = new Map<string, Sighting>();
+  /** By cluster. */
+  readonly #timers = new Map<string, string>();
+  /** The steps that are asked again of each new start of the program. */
+  readonly #early: Step[] = [];
   #lastCluster = "";
 
   constructor(program: Program, setsState: boolean) {
@@ -33,9 +43,29 @@ export class Steps {
   }
 
   async step(cluster: string, state: string, event: string): Promise<Answer> {
+    return (await this.#findStep(cluster, state, event)).answer;
+  }
+
+  /**
+   * Tests the run of a trace.
+   *
+   * @param events - one on each line
+   */
+  async follow(cluster: string, state: string, events: string): Promise<Answer> {
+    const path: Step[] = [];
+    for (const event of events.split("\n")) {
+      path.push(await this.#findStep(cluster, path.at(-1)?.to?.state ?? state, event));
+      if (path.at(-1)!.to === null) break;
+    }
+    // An answer has only the effects of its last event.
+    await this.#test(path.map((_, i) => path.slice(0, i + 1)).slice(-mostFollowed));
+    return path.at(-1)!.answer;
+  }
+
+  async #findStep(cluster: string, state: string, event: string): Promise<Step> {
     const from = this.#findDump(cluster, state, event !== '{"type":"start"}');
     if (from.into.length === 0) await this.#setState(cluster, state);
-    return (from.out.get(event) ?? (await this.#add({ cluster, from, input: event }))).answer;
+    return from.out.get(event) ?? this.#add({ cluster, from, input: event });
   }
 
   /**
@@ -81,19 +111,38 @@ export class Steps {
     from?.out.set(input, step);
     to?.into.push(step);
     // The step alone is the same question again.
-    const paths = [[step], ...this.#detours.list(step, this.#setsState)];
+    await this.#test([[step], ...this.#detours.list(step, this.#setsState)]);
+    if (this.#early.length < restarts.at(-1)! && restarts.includes(this.#early.push(step))) await this.#startAgain();
+    if (!("panic" in answer)) this.#note([question, answer]);
+    return step;
+  }
+
+  /** Each path must end with the known answer of its last step. */
+  async #test(paths: readonly (readonly Step[])[]): Promise<void> {
     const questions = paths.map((path) => toQuestion(path, this.#setsState));
     for (const [i, found] of (await this.#program.askAll(questions)).entries()) {
       if (listDifferences(paths[i]!.at(-1)!.answer, found).length > 0)
         throw await this.#explain(paths[i]!, [questions[i]!, found]);
     }
-    if (!("panic" in answer)) this.#note([question, answer]);
-    return step;
+  }
+
+  /** Some languages draw the order of their hash tables once, at the start. */
+  async #startAgain(): Promise<void> {
+    await this.#program.stop();
+    await this.#test(this.#early.filter(({ to }) => to !== null).map((step) => [step]));
   }
 
   /** The durable value and the leadership must follow from the dump. */
   #note(sighting: Sighting): void {
     const [{ cluster }, result] = sighting;
+    const timers = this.#timers.get(cluster) || result.timers;
+    this.#timers.set(cluster, timers);
+    if (result.timers !== "" && result.timers !== timers) {
+      throw new ProgramError(
+        "program-answer",
+        `changed its timers from ${shorten(timers)} to ${shorten(result.timers)}\nGive the same in every answer. Use another timer for another duration.`,
+      );
+    }
     for (const [key, part] of [
       [`${cluster}\n${result.next}`, "leadership"],
       [`\n${result.next}`, "durable"],

@@ -4,11 +4,13 @@ import type { Model } from "../../spec/model.ts";
 import { changed, type Entry } from "../catalogue/entry.ts";
 import { exploringOnFifo } from "../catalogue/explore-entry.ts";
 import { needsRuns, steppingDownClaims } from "../catalogue/leaders.ts";
-import { recovering, recoveryClaimsFor } from "../catalogue/recoveries.ts";
+import { type RecoveryEvidence, recovering, recoveryClaimsFor } from "../catalogue/recoveries.ts";
 import { findSource } from "../checker/decide/decision.ts";
 import { raiseBounds } from "../checker/decide/failover.ts";
+import { hasRequests } from "../checker/decide/inputs.ts";
 import { type Decision, deciding, type Exploration, exploring, type Limits, type Progress } from "../checker/index.ts";
 import { type Answer, asExplored, without } from "./answer.ts";
+import { recoveryOf } from "./cell-result.ts";
 import { addRuns, type Trial } from "./trial.ts";
 
 /** The time limit for each question, in seconds. Even a few states may be very large. */
@@ -80,7 +82,7 @@ export function* decideAnyEntry(asked: Entry, isRecoveryAsked: boolean, limits: 
     if (beyond.verdicts.some(({ verdict }) => verdict === "violated")) trial = addRuns(trial, beyond);
   }
   if (isRecoveryAsked) {
-    const found = yield* recovering(entry, limits);
+    const found = yield* recoveringWithRequests(entry, limits);
     if (widened === asked || found.recovery === "never again") return { ...answer(), recovery: without(found) };
     // A request or a longer pause may be the only way out of a state in which the given scenario is stuck.
     const faults = { requests: asked.scenario.requests, missedTicks: asked.scenario.missedTicks };
@@ -93,4 +95,22 @@ export function* decideAnyEntry(asked: Entry, isRecoveryAsked: boolean, limits: 
   if (isFenced)
     trial = addRuns(trial, (yield* recovering(entry, limits, { isShown: false, isTimed: false })).exploration);
   return answer();
+}
+
+/** The most requests that are tried, as in `check`. */
+const mostRequests = 3;
+
+/** Decides whether an entry recovers. If the model declares requests and the user has set no number, a few are tried. */
+function* recoveringWithRequests(entry: Entry, limits: Limits): Generator<Progress, RecoveryEvidence> {
+  let worst = yield* recovering(entry, limits);
+  if (entry.given?.includes("requests") || !hasRequests(entry.model, worst.exploration)) return worst;
+  const rank = (recovery: RecoveryEvidence): number =>
+    ["loops", "refused", "stuck"].indexOf(recoveryOf({ recovery }).word);
+  let last = worst;
+  for (let requests = entry.scenario.requests + 1; requests <= mostRequests; requests++) {
+    if (last.exploration.stopped !== null || worst.recovery === "never again") break;
+    last = yield* recovering({ ...entry, scenario: { ...entry.scenario, requests } }, limits);
+    if (rank(last) > rank(worst)) worst = last;
+  }
+  return worst;
 }

@@ -15,7 +15,19 @@ export const groups: readonly Group[] = [
   {
     title: "Elect a leader",
     folder: "elect",
-    first: ["hosts", "store", "stores/README", "locks", "processes", "transports", "tabs", "memory", "hosting"],
+    first: [
+      "hosts",
+      "store",
+      "stores/README",
+      "once",
+      "once-claims",
+      "locks",
+      "processes",
+      "transports",
+      "tabs",
+      "memory",
+      "hosting",
+    ],
   },
   {
     title: "Check a protocol",

@@ -10,6 +10,8 @@ export interface Foreign {
   readonly setsState: boolean;
   /** Throws the error that has ended the program, if any. A search may have taken that error for a refusal. */
   confirm(): void;
+  /** Throws unless the program, given these events in a row from this state on, answers as its dumps say. */
+  follow(cluster: unknown, state: unknown, events: readonly unknown[]): void;
 }
 
 /** A program has broken the rules for its answers, and was ended. */

@@ -10,6 +10,7 @@ import { Interner } from "../util/interner.ts";
 import { type CallLog, checkEarlierCalls, type NumberedEvent, type StepResult } from "./call-log.ts";
 import { type CheckedCalls, checkedCallsOf } from "./checked-calls.ts";
 import { type CheckedStep, ContractChecker } from "./contract.ts";
+import { type Foreign, findForeign } from "./foreign.ts";
 import { initialStates } from "./initial-states.ts";
 import { processNames } from "./process-names.ts";
 
@@ -42,6 +43,8 @@ export class ProtocolCache<V extends Vocabulary> {
   readonly timerNames: Interner<string> = new Interner((name) => name);
   readonly callLog: CallLog = { steps: [], boots: [], durables: [], leaderships: [] };
 
+  /** Set if a program runs the protocol. */
+  readonly foreign: Foreign | undefined;
   readonly #model: Model<V>;
   readonly #checker: ContractChecker<V>;
   readonly #clusters: readonly (readonly Cluster<V>[])[];
@@ -60,6 +63,7 @@ export class ProtocolCache<V extends Vocabulary> {
 
   constructor(model: Model<V>, configurations: readonly Configuration<V>[]) {
     this.#model = model;
+    this.foreign = findForeign(model.protocol);
     this.#checker = new ContractChecker(model.protocol);
     this.configurations = configurations;
     this.#clusters = configurations.map((configuration) =>

@@ -10,6 +10,7 @@ import type { ProcessSnapshot, Snapshot, StepAction, Trace, TraceStep } from "..
 import { actionOf, snapshotOf, type TakenAction } from "../state-space/snapshots.ts";
 import type { StateSpace } from "../state-space/state-space.ts";
 import { canonical } from "../util/canonical-json.ts";
+import { followTrace } from "./follow.ts";
 import type { Path } from "./path.ts";
 
 /**
@@ -123,7 +124,7 @@ export function traceOfActions<V extends Vocabulary>(
   const first = states[0]!;
   const { configuration } = space.environments.faultState(first[space.size]!);
   const names = space.protocol.processNames(configuration);
-  return {
+  const trace: Trace = {
     ...(names === null ? {} : { names }),
     ...(space.protocol.beginnings(configuration).length > 1 ? { isOneOfSeveral: true } : {}),
     initial: snapshotOf(space, first),
@@ -136,4 +137,7 @@ export function traceOfActions<V extends Vocabulary>(
       }),
     ),
   };
+  const { foreign } = space.protocol;
+  if (foreign !== undefined) followTrace(foreign, trace);
+  return trace;
 }

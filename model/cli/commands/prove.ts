@@ -5,7 +5,7 @@ import { type Proof, proofs, proofsAbout } from "../../../proofs/inductive/index
 import type { Specification } from "../../../spec/proof/specification.ts";
 import type { Vocabulary } from "../../../spec/vocabulary.ts";
 import { catalogue } from "../../catalogue/index.ts";
-import { checkPremises } from "../../catalogue/proved.ts";
+import { checkPremises, sampleClaims } from "../../catalogue/proved.ts";
 import { InputError } from "../../checker/index.ts";
 import { said } from "../../checker/util/errors.ts";
 import { wrapped } from "../../output/text/layout.ts";
@@ -138,7 +138,8 @@ async function proveAll(
           const decided = await proving(parts[i]!, proof, solver, terminal, signal);
           if (decided === null) return 3;
           const linked = given.without === undefined ? compareReducer(proof, counter) : null;
-          const checked = linked === null || hasFailed(linked) ? [] : checkPremises(proof, catalogue);
+          const checked =
+            linked === null || hasFailed(linked) ? [] : [...checkPremises(proof, catalogue), ...sampleClaims(proof)];
           const proved = { ...decided, linked, premises: proof.premises, checked };
           all.push(proved);
           if (given.json) continue;

@@ -47,7 +47,8 @@ export function describeLink(linked: Linked, { width }: Page): readonly string[]
 function describeGaps({ actions, relations }: Gaps): readonly string[] {
   return [
     ...relations.map(
-      (name) => `✗ An invariant is about “${name}”, but the link never gave such a fact. Yield it in \`facts\`.`,
+      (name) =>
+        `✗ An invariant is about “${name}”, but the link ${name === "leads" ? "did not give it for every process that leads" : "never gave such a fact"}. Yield it in \`facts\`.`,
     ),
     ...actions.map(
       (name) => `✗ No step of the reducer was the action “${name}”. Yield the facts that it changes, or remove it.`,

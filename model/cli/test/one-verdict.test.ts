@@ -187,3 +187,26 @@ test("the matrix says stuck if only a request leads out, although it takes reque
   expect((await run(line)).out).toMatch(/leader crash +fenced +stuck/);
   expect((await run(`${line} --requests 2`)).out).toMatch(/leader crash +fenced +refused/);
 });
+
+test.each([
+  ["refused", 1],
+  ["stuck", null],
+])("the matrix says %s if a request leads there", async (word, epoch) => {
+  // Process 1 leads in epoch 5 until it is asked to resign. Then process 2 leads in another epoch, or nobody does.
+  const source = `export default {
+  protocol: {
+    name: "handover",
+    init: ({ self }) => (self === 1 ? 5 : null),
+    durable: () => null,
+    timers: () => ({}),
+    leadership: ({ self }, epoch) => (epoch === null ? { leader: null } : { leader: self, epoch }),
+    step: (_, state, { type }) =>
+      type === "request" ? [null, { type: "send", to: 2, message: "go" }] : [type === "receive" ? ${epoch} : state],
+  },
+  requests: (process) => (process === 1 ? ["resign"] : []),
+  claims: [],
+};`;
+  const line = `matrix ./${save(`handover ${word}`, source)}.mjs --nodes 2 --crisis calm`;
+  expect((await run(line)).out).toMatch(new RegExp(`^calm +one +${word}$.*--requests 1`, "ms"));
+  expect((await run(`${line} --requests 0`)).out).toMatch(/^calm +one +recovers/m);
+});

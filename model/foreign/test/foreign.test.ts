@@ -2,7 +2,7 @@
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { raftModel } from "../../../impl/algorithms/raft/model.ts";
-import { oneLeaderPerEpoch } from "../../../spec/index.ts";
+import { atMostOneLeads, oneLeaderPerEpoch } from "../../../spec/index.ts";
 import type { Model } from "../../../spec/model.ts";
 import { calmScenario, decide, explore, type Scenario, StepError } from "../../checker/index.ts";
 import { exploreNaively } from "../../checker/test/naive/explore.ts";
@@ -72,12 +72,27 @@ describe("An incomplete dump is refused with two runs", () => {
     ["omits-votedFor", {}, /at their ends.*durable .*"votedFor":/s],
     ["omits-votes", { nodes: 5, crashes: 0, restarts: 0 }, /before their last event.*RequestVoteResponse/s],
     ["counts-ticks", {}, /"timer":"heartbeat","type":"timeout"\}, 300 times/],
+    ["skips-a-beat", {}, /"timer":"heartbeat","type":"timeout"\}, 23 times/],
     ["remembers", { bounds: { term: 2 } }, /"from":3,"message":\{"term":1,"type":"AppendEntries"/],
   ])("%s", (fault, scenario, shown) => {
     const { code, message } = catchError(() => decide(modelWith(fault), { ...small, ...scenario }));
     expect(code).toBe("program-dump");
     expect(message).toMatch(shown);
     expect(message.match(/^ {2}boot with /gm)).toHaveLength(2);
+  });
+
+  test("and so is one that only the events of a counterexample show", () => {
+    // Process 1 leads until it has counted 100 rounds of two timers, which its dump leaves out. Process 2 waits longer.
+    const source = `require("node:readline").createInterface({ input: process.stdin }).on("line", (line) => {
+      const { id, cluster: { self }, events } = JSON.parse(line);
+      const rounds = events.filter((event, i) => event.timer === "b" && events[i - 1].timer === "a").length;
+      const leads = self === 1 ? rounds < 100 : events.some(({ timer }) => timer === "long");
+      const effects = [{ type: "setTimer", timer: self === 2 ? "long" : events.at(-1)?.timer === "a" ? "b" : "a" }];
+      const answer = { id, next: leads, durable: null, timers: { a: 1, b: 1, long: 250 } };
+      console.log(JSON.stringify({ ...answer, effects: events.length ? effects : [], leadership: { leader: leads ? self : null } }));
+    });`;
+    const model = { protocol: open([process.execPath, "-e", source]), claims: [atMostOneLeads()] };
+    expect(catchError(() => decide(model, { ...calmScenario, nodes: 2 })).code).toBe("program-dump");
   });
 
   test("and so is a dump that is not restored", () => {
@@ -105,6 +120,8 @@ test.each([
   ["repeats", "program-answer", "without the id 10"],
   ["floods", "program-limit", "about to lead"],
   ["random", "program-impure", "about to lead"],
+  ["orders-by-start", "program-impure", "second answer"],
+  ["backs-off", "program-answer", "changed its timers"],
 ])("A program that %s is ended with %s", (fault, code, shown) => {
   const file = join(makeDirectory(), "notes");
   const error = catchError(() => decide(modelWith([fault, file]), small));

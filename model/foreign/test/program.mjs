@@ -15,6 +15,7 @@ function step(cluster, state, event, hidden) {
   const isSame = JSON.stringify(next) === JSON.stringify(state);
   if (fault === "counts-ticks" && event.timer === "heartbeat" && ++hidden.ticks === 300)
     return [raft.init(cluster, raft.durable(next))];
+  if (fault === "skips-a-beat" && event.timer === "heartbeat" && ++hidden.ticks === 23) return [next];
   if (fault === "needs-start" && (event.type === "start") === hidden.isStarted) throw new Error("one start, please");
   hidden.isStarted = true;
   // It shows only some steps after the run that has set it.
@@ -50,6 +51,7 @@ function answer({ id, cluster, durable, state: given, events }) {
   for (const event of events) [state, ...effects] = step(cluster, state, event, hidden);
   const next = { ...state };
   if (fault.startsWith("omits-")) delete next[fault.slice("omits-".length)];
+  if (fault === "orders-by-start") next.order = process.pid;
   if (fault === "random" && state.role === "leader") next.since = id;
   return {
     ...{ id, next, effects },
@@ -59,7 +61,11 @@ function answer({ id, cluster, durable, state: given, events }) {
       ...(fault === "forgets-vote" && { votedFor: null }),
     },
     leadership: fault === "wrong-leadership" ? { leader: null, epoch: state.term } : raft.leadership(cluster, state),
-    timers: { ...raft.timers(cluster), ...(fault === "wrong-timers" && { heartbeat: 9 }) },
+    timers: {
+      ...raft.timers(cluster),
+      ...(fault === "wrong-timers" && { heartbeat: 9 }),
+      ...(fault === "backs-off" && { election: 3 + state.term }),
+    },
   };
 }
 

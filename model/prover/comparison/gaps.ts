@@ -8,7 +8,7 @@ import type { ComparedLocally } from "./local.ts";
 export interface Gaps {
   /** The actions that no step took. */
   readonly actions: readonly string[];
-  /** The relations of invariants of which the link gave no fact. */
+  /** The relations of invariants of which the link gave no fact; `leads` also if it left out one leader. */
   readonly relations: readonly string[];
 }
 
@@ -19,7 +19,8 @@ export function findGaps(
 ): Gaps {
   const all = [generated, ...explored];
   const read = new Set(invariants.flatMap(({ formula }) => relationsIn(formula)));
-  const isLinked = (name: string): boolean => all.some(({ linked }) => linked.has(name));
+  const isLinked = (name: string): boolean =>
+    all.some(({ linked }) => linked.has(name)) && !(name === "leads" && generated.hidesLeader === true);
   return {
     actions: actions.map(({ name }) => name).filter((name) => all.every(({ taken }) => !taken[name])),
     relations: [...read].filter(({ name, kind }) => kind === "state" && !isLinked(name)).map(({ name }) => name),

@@ -17,6 +17,8 @@ export interface ComparedLocally {
   readonly taken: Readonly<Taken>;
   /** The relations of which the link gave a fact. */
   readonly linked: ReadonlySet<string>;
+  /** Whether `leadership` said that a process leads, and the link gave no fact `leads` about it. */
+  readonly hidesLeader?: boolean;
   readonly difference?: LocalDifference;
 }
 
@@ -38,10 +40,12 @@ export function compareGenerated<V extends Vocabulary>(
   // Continuations share the states of their runs.
   const said = new WeakMap<Seen<V>, readonly (Fact | Denial)[]>();
   const linked = new Set<string>();
+  let hidesLeader = false;
   const readFacts = (one: Seen<V>): readonly (Fact | Denial)[] => {
     if (said.has(one)) return said.get(one)!;
     const facts = [...link.facts(one)];
     for (const fact of facts) if (!("not" in fact)) linked.add(fact[0]);
+    hidesLeader ||= one.leadership.leader === one.process && !facts.some((fact) => isLeading(fact, one.process));
     said.set(one, facts);
     return facts;
   };
@@ -51,7 +55,11 @@ export function compareGenerated<V extends Vocabulary>(
     const difference = compareRun(link, run, readFacts, steps, taken);
     if (difference !== null) return { clusters, steps, taken, linked, difference };
   }
-  return { clusters, steps, taken, linked };
+  return { clusters, steps, taken, linked, hidesLeader };
+}
+
+function isLeading(fact: Fact | Denial, process: number): boolean {
+  return !("not" in fact) && fact[0] === "leads" && fact.slice(1).includes(process);
 }
 
 function compareRun<V extends Vocabulary>(

@@ -2,7 +2,7 @@ import type { GarciaMolina } from "../../../spec/algorithms/garcia-molina/vocabu
 import { type Claim, never } from "../../../spec/claim.ts";
 import { somebodyLeads } from "../../../spec/claims/election.ts";
 import type { View } from "../../../spec/world.ts";
-import { type Premise, timed, without } from "../premises.ts";
+import { asInTheMatrix, type Premise, timed, without } from "../premises.ts";
 
 const wrongSuspicion = never<GarciaMolina>(
   "a process has found down one that has halted it",
@@ -11,11 +11,12 @@ const wrongSuspicion = never<GarciaMolina>(
   { witness: somebodyLeads },
 );
 
-/** The premises of Garcia-Molina's algorithm. The comparison with the reducer tests the claim in larger clusters. */
+/** The premises of Garcia-Molina's algorithm. */
 export const garciaMolinaPremises: readonly Premise[] = [
   ...timed,
   without("Each message arrives once, and in time.", "loss", "duplication", "delay"),
   without("Each process reaches all others.", "partition", "missing link", "torn step"),
+  asInTheMatrix,
   { words: "No process finds down another one that has halted it.", claim: wrongSuspicion as Claim },
 ];
 

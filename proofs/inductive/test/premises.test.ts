@@ -2,11 +2,10 @@
 import { expect, test } from "vitest";
 import { recordLeaseModel } from "../../../impl/algorithms/record-lease/model.ts";
 import { catalogue } from "../../../model/catalogue/index.ts";
-import { checkPremises, isProvedIn } from "../../../model/catalogue/proved.ts";
+import { checkPremises, isProvedIn, sampleClaims } from "../../../model/catalogue/proved.ts";
 import { anyModel } from "../../../model/catalogue/registry.ts";
 import { addFaults, findFaults } from "../../../model/matrix/breaking/faults.ts";
 import { Simulation } from "../../../model/prover/comparison/simulation.ts";
-import { checkRuns } from "../../../model/testing/index.ts";
 import { isProvedUnder, proofs } from "../index.ts";
 
 const claim = "at most one leads";
@@ -36,19 +35,20 @@ function listProvedPoints(algorithm: string) {
     .filter((scenario) => isProvedIn(claim, { ...calm, scenario }));
 }
 
-test("record-lease is not proved for more faults than those for which its premise is checked", () => {
-  expect(listProvedPoints("record-lease")).toEqual([]);
+test.each(["record-lease", "garcia-molina"])("%s is proved only where its premise is checked", (algorithm) => {
+  expect(listProvedPoints(algorithm)).toEqual([]);
 });
 
-test("the premise of garcia-molina holds in random runs of each breaking point at which it is proved", () => {
-  const { link, premises } = proofs["garcia-molina"]!;
-  const claims = premises.flatMap((premise) => ("claim" in premise ? premise.claim : []));
-  const points = listProvedPoints("garcia-molina");
-  expect(points.length).toBeGreaterThan(0);
-  for (const { crashes, restarts } of points) {
-    const { tested } = checkRuns({ ...link.model, claims }, { nodes: [3, 5], faults: { crashes, restarts }, runs: 20 });
-    expect(tested).toContain(claims[0]!.name);
-  }
+test("walks in a larger cluster find a reducer of garcia-molina that asks only two of the higher processes", () => {
+  const proof = proofs["garcia-molina"]!;
+  const { model } = proof.link;
+  const step: typeof model.protocol.step = (cluster, state, event) => {
+    const [next, ...effects] = model.protocol.step(cluster, state, event);
+    return [next, ...effects.filter((effect) => effect.type !== "send" || effect.to <= cluster.self + 2)];
+  };
+  const link = { ...proof.link, model: { ...model, protocol: { ...model.protocol, step } } };
+  expect(sampleClaims(proof)).toEqual([]);
+  expect(sampleClaims({ ...proof, link })).toContainEqual(expect.objectContaining({ outcome: "violated" }));
 });
 
 test("a longer memory breaks the premise of record-lease under a partition", { tags: "long" }, () => {

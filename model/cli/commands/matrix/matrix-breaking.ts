@@ -180,7 +180,7 @@ function writeText(
     ...body,
     ...legendOf(answers, terminal),
     ...wrapped(
-      `An amount is the most that a run may have, for all processes together. Below “from”, all amounts were explored completely.${isLimited ? ` ${describeLimits(maxStates)} To explore more, raise --max-states.` : ""}`,
+      `An amount is the most that a run may have, for all processes together. Below “from”, all amounts were explored completely. A refused leader is looked for only where two can lead; the matrix shows the others.${isLimited ? ` ${describeLimits(maxStates)} To explore more, raise --max-states.` : ""}`,
       width,
     ),
     ...(commands.length === 0 ? [] : ["", ...commands.map((command, i) => `[${i + 1}] ${command}`)]),
@@ -218,7 +218,7 @@ function writeTable(
   const question = claim === null ? "how many can lead at once?" : `does “${claim}” hold?`;
   return [
     ...writePart(`${entry.row}, ${counted(nodes, "process", "processes")}: ${question}`, lines.faults, ""),
-    ...writeCombinations("pairs", "Pairs of faults that are worse than what was found for each alone", "pair"),
-    ...writeCombinations("oneMoreProcess", `Faults that are worse with ${nodes + 1} processes`, "fault"),
+    ...writeCombinations("pairs", "Further breaking points with two faults", "pair"),
+    ...writeCombinations("oneMoreProcess", `Further breaking points with ${nodes + 1} processes`, "fault"),
   ];
 }

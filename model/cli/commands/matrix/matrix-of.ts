@@ -92,11 +92,18 @@ function columnsFor(all: readonly CellResult[], paint: Terminal["paint"]): reado
     title: "its claims",
     cell: ({ own }) => (own === undefined ? "" : claimsMark(own, paint)),
   };
-  const proved: Column = { title: "proved", cell: ({ entry }) => findProvedClaim(entry) ?? "" };
+  const proved: Column = { title: "proved", cell: nameProved };
   return [
     ...(isLeaderless(all) ? [] : [leaders]),
     ...[recovery, ticks, proved, claims].filter(({ cell }) => all.some((found) => cell(found) !== "")),
   ];
+}
+
+/** The claim that is proved for a cell, unless its searches have violated that very claim. */
+function nameProved(found: CellResult): string {
+  const claim = findProvedClaim(found.entry) ?? "";
+  const { word, because } = safetyOf(found);
+  return word === "two" || because === claim ? "" : claim;
 }
 
 /** Whether no process ever leads, and the protocol has claims of its own. */
@@ -154,7 +161,7 @@ function legendLines(all: readonly CellResult[], terminal: Terminal): readonly s
   const recoveries = all.flatMap(({ recovery }) => recovery ?? []);
   const marks = all.flatMap((found) => [
     ...(isLeaderless(all) ? [] : marksOf(found)),
-    findProvedClaim(found.entry) === undefined ? "" : "proved",
+    nameProved(found) === "" ? "" : "proved",
     // The names of claims are no verdicts.
     found.own === undefined ? "" : claimsMark(found.own, plainly).replace(/^(✗|holds).*?( ≤)?$/, "$2"),
   ]);
