@@ -89,7 +89,12 @@ export function formatMetrics(cluster: string, process: string, families: readon
 }
 
 function escaped(text: string): string {
-  return text.replaceAll("\\", "\\\\").replaceAll('"', '\\"').replaceAll("\n", "\\n");
+  // Half a character would be replaced in UTF-8 anyway, and then two names could become one.
+  return text
+    .replaceAll(/\p{Surrogate}/gu, "\uFFFD")
+    .replaceAll("\\", "\\\\")
+    .replaceAll('"', '\\"')
+    .replaceAll("\n", "\\n");
 }
 
 /**

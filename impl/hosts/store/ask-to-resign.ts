@@ -34,9 +34,9 @@ export async function askToResign(options: Pick<StoreObserverOptions, "store" | 
       if (record === null || record.holder === null) return first?.label ?? null;
       const { epoch, holder, leaseMs, version } = record;
       first ??= { epoch, label: labelOf(holder) };
-      // The next leader was not meant.
-      if (epoch !== first.epoch) return first.label;
-      const written = await questions.write({ epoch, holder: withoutMark(holder) + resignMark, leaseMs }, version);
+      // The next leader was not meant. And each further write would renew the lease of a leader that is dead.
+      if (epoch !== first.epoch || holder !== withoutMark(holder)) return first.label;
+      const written = await questions.write({ epoch, holder: holder + resignMark, leaseMs }, version);
       if (written === undefined) break;
       if (written !== null) return first.label;
       await new Promise<void>((resolve) => hostTime.wait(7 * attempt, resolve));

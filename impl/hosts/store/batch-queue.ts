@@ -48,6 +48,8 @@ export class BatchQueue {
   #sent: Batch | null = null;
   readonly #abandoned = new Set<{ readonly atMs: number }>();
   #isRunning = false;
+  /** The shortest tick of late. Its election waits behind every batch, also one of elections with longer ticks. */
+  #fastest = { tickMs: Number.POSITIVE_INFINITY, untilMs: 0 };
 
   /** @param isFirst - whether nothing is known about the speed of the store yet */
   constructor(store: BatchStore, options: BatchOptions, isFirst: boolean) {
@@ -59,6 +61,10 @@ export class BatchQueue {
   }
 
   add(request: Request): void {
+    const [{ tickMs }, nowMs] = [request, hostTime.steadyMs()];
+    if (tickMs <= this.#fastest.tickMs || nowMs > this.#fastest.untilMs) {
+      this.#fastest = { tickMs, untilMs: nowMs + 8 * tickMs };
+    }
     (request.write === null ? this.#reads : this.#writes).queue.add(request);
     if (!this.#isRunning) void this.#run();
   }
@@ -140,7 +146,7 @@ export class BatchQueue {
     const [{ controller }, begunMs] = [batch, hostTime.steadyMs()];
     const { signal } = controller;
     const adapts = this.#options.timeoutMs === undefined;
-    const tickMs = requests.reduce((least, request) => Math.min(least, request.tickMs), Number.POSITIVE_INFINITY);
+    const tickMs = requests.reduce((least, request) => Math.min(least, request.tickMs), this.#fastest.tickMs);
     const limitMs = adapts && Number.isFinite(tickMs) ? Math.max(lane.limitMs, 2 * tickMs) : lane.limitMs;
     const overdueMs = Math.max(tickMs, lane.slowMs, leastSlowMs);
     const adapt = (ms: number): void => {

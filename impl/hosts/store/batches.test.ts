@@ -1,7 +1,7 @@
 /** Batches and connections when the server is slow or silent, on a clock that the test advances. */
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { Memory } from "../test/stores/servers/memory.ts";
-import { createStoreElector, gatherRequests } from "./index.ts";
+import { askToResign, createStoreElector, gatherRequests, type Store } from "./index.ts";
 import { OwnConnection } from "./own-connection.ts";
 
 const { signal } = new AbortController();
@@ -88,6 +88,7 @@ interface Line {
 
 /** A leader with the default tick. A login takes three round trips. */
 async function leadOverLines(): Promise<{
+  readonly store: Store;
   readonly network: { roundTripMs: number };
   readonly lines: readonly Line[];
   readonly errors: readonly unknown[];
@@ -118,7 +119,7 @@ async function leadOverLines(): Promise<{
   });
   const joining = createStoreElector({ store, name: "cron", onError: (error) => errors.push(error) });
   await vi.advanceTimersByTimeAsync(2_000);
-  return { network, lines, errors, reign: (await joining).reign!.signal };
+  return { store, network, lines, errors, reign: (await joining).reign!.signal };
 }
 
 test("A silent connection costs no reign, whenever in a tick it falls silent", async () => {
@@ -147,4 +148,15 @@ test("Any failure that repeats gets another connection: soon at first, and then 
     await vi.advanceTimersByTimeAsync(35);
   }
   expect(lines.length).toBeLessThan(15);
+});
+
+test("A request with a longer tick on a silent connection costs no reign either", async () => {
+  const { store, lines, reign } = await leadOverLines();
+  // The store of this test has one record for all names, so the request must not get to its write.
+  const slow = { ...store, write: never };
+  await vi.advanceTimersByTimeAsync(150);
+  lines[0]!.isSilent = true;
+  askToResign({ store: slow, name: "other" }).catch(() => {});
+  await vi.advanceTimersByTimeAsync(3_000);
+  expect(reign.aborted).toBe(false);
 });

@@ -20,7 +20,7 @@ export interface StoredJob extends JobRecord {
   readonly version: string;
 }
 
-/** What does not change during a call. */
+/** What a call is given. */
 export interface Call {
   /** No other call has this name. */
   readonly runner: string;
@@ -39,6 +39,8 @@ export interface Once {
   /** What it writes; `null` while it waits. */
   readonly own: JobRecord | null;
   readonly isAborted: boolean;
+  /** Set if it has seen the record go back or vanish: the epoch that the record had before. */
+  readonly lostEpoch?: number;
 }
 
 /** `over` is the version that was known when the request was sent; `null` if there was no record. */
@@ -79,7 +81,7 @@ export function stepOnce(call: Call, state: Once, event: OnceEvent): OnceStep {
     case "written":
       return event.isLate ? see(call, state, event.record) : confirm(call, state, event.record);
     case "lease":
-      return phase === "waiting" ? take(call, state.seen) : [state];
+      return phase === "waiting" ? take(call, state.seen, state.lostEpoch) : [state];
     case "tenure":
       return abort(state);
     case "cancel":
@@ -95,7 +97,8 @@ export function stepOnce(call: Call, state: Once, event: OnceEvent): OnceStep {
 function see(call: Call, state: Once, record: StoredJob | null): OnceStep {
   const { phase } = state;
   const isUnchanged = versionOf(record) === versionOf(state.seen);
-  if (phase === "ousted" || (isUnchanged && (record !== null || phase === "taking"))) return [state];
+  if (phase === "ousted" || (isUnchanged && (record !== null || phase === "taking" || state.lostEpoch !== undefined)))
+    return [state];
   if (record?.runner === call.runner && record.status === "running" && phase !== "waiting") {
     return write({ ...state, seen: record });
   }
@@ -103,7 +106,12 @@ function see(call: Call, state: Once, record: StoredJob | null): OnceStep {
     const [aborted, ...effects] = abort(state);
     return [{ ...aborted, phase: "ousted" }, ...effects];
   }
-  return phase === "ending" ? finish("ran") : consider(call, record);
+  if (phase === "ending") return finish("ran");
+  const before = Math.max(state.seen?.epoch ?? 0, state.lostEpoch ?? 0);
+  const step = consider(call, record);
+  if ((record?.epoch ?? 0) >= before || step[0].phase === "over") return step;
+  // The run that it has seen may go on, although the store has lost its record.
+  return [{ ...newOnce, seen: record, lostEpoch: before }, { type: "watch" }];
 }
 
 /** Skips a slot that is settled, waits for a run that may be alive, and otherwise takes the record. */
@@ -116,10 +124,11 @@ function consider(call: Call, record: StoredJob | null): OnceStep {
 }
 
 /** Writes itself into the record, in the next epoch. A slot keeps its first time, so that it cannot drift. */
-function take(call: Call, seen: StoredJob | null): OnceStep {
+function take(call: Call, seen: StoredJob | null, lostEpoch?: number): OnceStep {
   const slot = seen !== null && isSameSlot(call, seen) ? seen.slot : call.slot;
-  const epoch = seen === null ? call.firstEpoch : seen.epoch + 1;
-  return write({ ...newOnce, phase: "taking", seen, own: { slot, status: "running", runner: call.runner, epoch } });
+  const epoch = Math.max(seen === null ? call.firstEpoch : seen.epoch + 1, (lostEpoch ?? 0) + 1);
+  const own = { slot, status: "running", runner: call.runner, epoch } as const;
+  return write({ ...newOnce, phase: "taking", seen, own, ...(lostEpoch !== undefined && { lostEpoch }) });
 }
 
 /** A write was answered in time. The first one starts the work. */

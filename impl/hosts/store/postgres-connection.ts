@@ -1,4 +1,5 @@
 /** Connections of the package `pg` that are like those of the user's pool or client. */
+import { HostError } from "../portable/error.ts";
 import { type Connector, untilAborted } from "./own-connection.ts";
 import { isPostgresAnswer } from "./postgres-sql.ts";
 
@@ -15,7 +16,10 @@ interface Client {
     connect(portOrPath: number | string, host?: string): void;
     cancel(processID: number, secretKey: number): void;
     on(event: "connect" | "error" | "end", listener: () => void): unknown;
+    on(event: "readyForQuery", listener: (message: object) => void): unknown;
+    off(event: "readyForQuery", listener: (message: object) => void): unknown;
   };
+  getTransactionStatus?(): string | null;
   connect(): Promise<unknown>;
   query(query: { readonly text: string; readonly values?: unknown[] }): Promise<{ readonly rows: readonly unknown[] }>;
   end(): Promise<void>;
@@ -133,22 +137,53 @@ function copyClient(original: Client): Recipe | null {
   const { connectionParameters } = original;
   if (connectionParameters === undefined) return null;
   const Client = original.constructor as ClientClass;
-  let asking: ReturnType<Client["query"]> | null = null;
+  let asking: Promise<Place> | null = null;
+  const ask = async (client: Client): Promise<Place> => {
+    const [place, usual] = [await readPlace(original), await readPlace(client)];
+    if (!place.isInTransaction || (place.path === usual.path && place.role === usual.role)) return place;
+    throw new HostError(
+      "store",
+      "the client of PostgreSQL is in a transaction, and its search_path or role may end with that\nEnd the transaction first, or give a Pool.",
+    );
+  };
   return {
     create: () => new Client({ ...connectionParameters, password: original.password ?? connectionParameters.password }),
     async prepare(client) {
-      asking ??= original.query({ text: "select current_setting('search_path') as path, current_user::text as role" });
-      const { rows } = await asking.catch((error: unknown) => {
+      asking ??= ask(client);
+      const { path, role } = await asking.catch((error: unknown) => {
         asking = null;
         throw error;
       });
-      const { path, role } = rows[0] as { readonly path: string; readonly role: string };
       await client.query({
         text: "select set_config(name, value, false) from (values ('search_path', $1, current_setting('search_path')), ('role', $2, current_user::text)) as wanted (name, value, now) where value <> now",
         values: [path, role],
       });
     },
   };
+}
+
+/** What decides which table a client finds. */
+interface Place {
+  readonly path: string;
+  readonly role: string;
+  readonly isInTransaction: boolean;
+}
+
+/** Unlike a `select`, a `show` takes no snapshot, so a transaction can still set its isolation level afterwards. */
+async function readPlace(client: Client): Promise<Place> {
+  let status: string | undefined;
+  const note = (message: { readonly status?: string }): void => {
+    status = message.status;
+  };
+  client.connection?.on("readyForQuery", note);
+  try {
+    const all: unknown = await client.query({ text: "show search_path; show role; show session_authorization" });
+    const [path, role, user] = (all as { rows: object[] }[]).map(({ rows }) => String(Object.values(rows[0]!)[0]));
+    const isInTransaction = (status ?? client.getTransactionStatus?.()) === "T";
+    return { path: path!, role: role === "none" ? user! : role!, isInTransaction };
+  } finally {
+    client.connection?.off("readyForQuery", note);
+  }
 }
 
 /**

@@ -164,3 +164,26 @@ test("A leader that is asked to resign ends its work before another one leads", 
   memory.deliver = () => Promise.reject(new Error("down"));
   await expect(askToResign({ store: memory, name: "cron" })).rejects.toThrow("down");
 });
+
+test("A call that has seen a record which then vanishes waits for a lease, and has a higher epoch", async () => {
+  // Far ahead of the clock, from which a first epoch is taken.
+  const record = { epoch: 2 ** 40, holder: `running ${new Date(at).toISOString()} gone`, leaseMs: 6_000 };
+  await memory.write("", record, null);
+  const b = call("b", { takeOver: true });
+  await pass(3);
+  memory = new Memory();
+  await pass(5);
+  expect(log).toEqual([]);
+  await pass(20);
+  expect([b.result, b.epoch]).toEqual(["b", 2 ** 40 + 1]);
+});
+
+test("Asking a dead leader to resign again does not renew its lease", async () => {
+  const store: Store = { read: () => memory.read(), write: (key, record, over) => memory.write(key, record, over) };
+  await memory.write("", { epoch: 1, holder: "web-1_0", leaseMs: 2_100 }, null);
+  const ask = async (): Promise<unknown> => {
+    await Promise.all([askToResign({ store, name: "dead" }), pass(1)]);
+    return (await memory.read())!.version;
+  };
+  expect(await ask()).toBe(await ask());
+});

@@ -34,7 +34,8 @@ export type RunOnceResult<Value> =
 /** In ticks. The first two are those of an election. */
 const [tenureTicks, leaseTicks, patienceTicks] = [4, 6, 18];
 
-const dayMs = 86_400_000;
+/** Clocks differ by less. */
+const mostAheadMs = 300_000;
 
 /**
  * Runs `work` in one of all processes that call this with the same name and slot. Runs of one name do not overlap:
@@ -64,7 +65,7 @@ class OnceRunner<Value> {
   readonly #work: (run: JobRun) => Value | PromiseLike<Value>;
   readonly #resolve: (result: RunOnceResult<Value>) => void;
   readonly #reject: (error: unknown) => void;
-  readonly #call: Call;
+  readonly #call: Omit<Call, "firstEpoch">;
   readonly #key: string;
   readonly #questions: Questions;
   readonly #clock = new Clock(hostTime);
@@ -89,7 +90,7 @@ class OnceRunner<Value> {
   ) {
     [this.#settings, this.#work, this.#resolve, this.#reject] = [settings, work, resolve, reject];
     const { store, name, label, atMs: slot, toleranceMs: tolerance, takeOver: takesOver, tickMs } = settings;
-    this.#call = { runner: identityOf(label), slot, tolerance, takesOver, firstEpoch: epochAt(Date.now()) + 1 };
+    this.#call = { runner: identityOf(label), slot, tolerance, takesOver };
     this.#key = `${name}.once`;
     this.#questions = new Questions(store, this.#key, tickMs, settings);
   }
@@ -109,7 +110,7 @@ class OnceRunner<Value> {
 
   /** @param tenure - that of the write whose answer this is */
   #feed(event: OnceEvent, tenure: Tenure | null = null): void {
-    const [state, ...effects] = stepOnce(this.#call, this.#state, event);
+    const [state, ...effects] = stepOnce({ ...this.#call, firstEpoch: epochAt(Date.now()) + 1 }, this.#state, event);
     if (state.phase !== this.#state.phase || (state.phase === "waiting" && event.type === "record")) {
       this.#idleTicks = 0;
     }
@@ -159,7 +160,7 @@ class OnceRunner<Value> {
       this.#failure = describeForeignRecord(this.#key);
       return this.#cancel();
     }
-    if (record !== null && record.slot > Math.max(Date.now(), this.#call.slot) + dayMs) {
+    if (record !== null && record.slot > Math.max(Date.now(), this.#call.slot) + mostAheadMs) {
       const cause = `the job ${JSON.stringify(this.#settings.name)} has run for ${new Date(record.slot).toISOString()}, so no slot before that runs`;
       this.#settings.onWarning(new HostError("record", `${cause}\nIf that was a mistake, delete its record.`));
     }

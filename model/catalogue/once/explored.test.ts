@@ -63,7 +63,7 @@ const mistakes: readonly (readonly [name: string, setting: Name, claim: string, 
     '"gave up") : abort(state)',
     '"gave up") : finish("ran")',
   ],
-  ["a dead run is awaited", "two slots", "a call waits", ', { type: "watch" }]', "]"],
+  ["a dead run is awaited", "two slots", "a call waits", 'record }, { type: "watch" }]', "record }]"],
   ["a success is repeated", "one slot, with takeOver", "with takeOver", 'record.status === "done" || !', "!"],
   [
     "a success is recorded as a failure",

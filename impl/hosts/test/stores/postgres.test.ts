@@ -135,6 +135,18 @@ describe.skipIf(why !== null)(`PostgreSQL${why === null ? "" : `: passed over, s
         await election.findLeader([inside]);
       }));
 
+    test("a schema that a transaction has set does not choose the table, and the transaction notices nothing", () =>
+      Election.run(async (election) => {
+        const single = await connect(election);
+        await sql("create schema passing");
+        await single.query({ text: "begin; set local search_path to passing" });
+        const elector = await election.join(postgres(single, { table: "settled" }));
+        await election.findError(elector, /may end with that/);
+        await single.query({ text: "set transaction isolation level serializable; commit" });
+        await election.findLeader([elector]);
+        expect(await sql("select schemaname from pg_tables where tablename = 'settled'")).toBe("public");
+      }));
+
     test("a write is synchronous even if the default is not, and the default stays", () =>
       Election.run(async (election) => {
         await sql(`${postgresTable("durable")}; create table commits (setting text);
