@@ -73,6 +73,12 @@ describe("the naive explorer can follow the trace, and finds the bug after as ma
     expectWalk(model, scenario, trace!);
     // An infinite run has no length up to which to search.
     if (finding.states > mostStates || finding.liveness !== undefined) return;
+    // The naive explorer has no symmetry, so it has more states than that search.
+    if (
+      exhibit.symmetry &&
+      explore(model, scenario, { claims: [claim], maxStates: 10 * mostStates }).stopped === "states"
+    )
+      return;
     const upToHere = { ...scenario, bounds: { ...scenario.bounds, depth: steps! } };
     const [verdict] = exploreNaively(model, upToHere, { claims: [claim], endsEarly: true }).verdicts;
     expect(verdict).toEqual({ claim, verdict: "violated", steps });
