@@ -34,7 +34,9 @@ test("`interregnum --all` prints the pinned matrix, and commands for its failure
   const { stdout } = await promisify(execFile)(process.execPath, [bin, "--all"], { env, signal });
   expect(stdout).toContain("npx interregnum check bully --crisis lost-message --claim epochs-tell-leaders-apart");
   expect(stdout).toContain("npx interregnum check bully --crisis missing-link --recovers");
-  expect(stdout).toContain("check stoller --crisis leader-crash --claim process-2-does-not-stay-a-refused-leader");
+  expect(stdout).toContain(
+    "check stoller --crisis leader-crash --bound held=4 --claim process-2-does-not-stay-a-refused-leader",
+  );
   expect(stdout).toContain("raft: “one leader per epoch”, everywhere but under amnesia and lost write.");
   const cells = readCells(stdout);
   const entries = catalogue.filter(({ row }) => row !== null);

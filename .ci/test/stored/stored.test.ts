@@ -144,7 +144,7 @@ test.each(["partition", "endless"])("the trace file “%s” is replayed to the 
 
 test.each([
   ["restart", "--crashes 1 --restarts 1 --bound term=2", 200],
-  ["orbits", "--losses 1 --symmetry --relative-epochs --bound spread=1", 100],
+  ["orbits", "--losses 1 --symmetry --relative-epochs --bound spread=1 --requests 0", 100],
 ])("the checkpoint “%s” is resumed, and ends as an exploration without a break", async (name, options, states) => {
   const check = ["check", "raft", "--nodes", "2", ...options.split(" ")];
   const resume = ["--resume", join(released, `${name}.checkpoint`)];
