@@ -198,7 +198,7 @@ describe.skipIf(isPassedOver)(`The page, opened from disk${why}`, () => {
   test("Infinite runs are shown, and so is the violation of a claim that a link names", async () => {
     const page = await opened("#lelann/leader-crash");
     await page.getByText("Does one always lead again?").click();
-    await says(page, /no, everything can stand still after 1 step/);
+    await says(page, /violated: everything can stand still after 1 step/);
     await page.getByRole("listitem").filter({ hasText: "One leads for good" }).getByRole("button").click();
     await says(page, "It can stay like this forever");
     const linked = await opened("#raft/amnesia/3/?one-vote-per-term");

@@ -34,7 +34,8 @@ test("The page of the guide's protocol explains each claim, and its command find
   expect(page).toContain("| partition | ✓ | ✓ |");
   expect(read("invariants/appointment/roles.svg")).toContain(">judge<");
 
-  const [, steps] = /\| lost write \| \(✗\s(\d+)\)/.exec(page)!;
+  expect(page).toContain("| lost write | (✗) |");
+  const [, steps] = /counterexample has (\d+) steps/.exec(page)!;
   const [, command] = /^npx interregnum (.*leaders-are-chosen)$/m.exec(page)!;
   const { verdicts } = JSON.parse((await run(...command!.split(" "), "--json")).out);
   expect(verdicts[0]).toMatchObject({ verdict: "violated", steps: Number(steps) });
@@ -48,8 +49,8 @@ test("A claim that is made and false is bold, and one beyond the limit of states
   expect(page).toMatch(/\| amnesia \| \*\*✗\*\*/);
   expect(page).toContain("**Why it should hold.**");
   const limited = await document("limited", guide, "--max-states", "2");
-  expect(limited).toContain("| leader crash | ? | ? |");
-  expect(limited).toContain("| partition | ? | ? |");
+  expect(limited).toContain("| leader crash | undecided | undecided |");
+  expect(limited).toContain("| partition | undecided | undecided |");
   // A search in rounds sees all of a few states before it looks at the limit.
   expect(limited).toMatch(/\*\*Explored completely\*\* \(\d+ states\): it holds without faults/);
 });
