@@ -1,7 +1,7 @@
 // Bundles the compiled command line into dist/cli: hundreds of small files take Node
 // four times as long to load. A command loads the files that it shares with no other
 // command only when it runs.
-import { readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { copyFileSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { build } from "esbuild";
@@ -43,3 +43,4 @@ const { metafile } = await build({
 const written = new Set(Object.keys(metafile.outputs).map((file) => basename(file)));
 for (const file of readdirSync(target)) if (!written.has(file)) rmSync(join(target, file), { recursive: true });
 writeFileSync(join(target, "licences.txt"), collectLicences(root, metafile));
+copyFileSync(join(root, "model/catalogue/known-runs.jsonl"), join(target, "known-runs.jsonl"));

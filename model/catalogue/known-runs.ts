@@ -1,11 +1,9 @@
 /** Counterexamples to built-in algorithms that the usual searches miss. No result may be better than one of them. */
 import { readFileSync } from "node:fs";
-import { join } from "node:path";
 import type { Model } from "../../spec/model.ts";
 import { countRuns } from "../checker/decide/decide.ts";
 import { calmScenario, canonical, type Decision, retake, type Scenario, type Schedule } from "../checker/index.ts";
 import { checkModel } from "../checker/semantics/check-model.ts";
-import { packageRoot } from "../package-root.ts";
 import { changed } from "./entry.ts";
 
 /** A counterexample as it is stored. */
@@ -20,9 +18,9 @@ export interface StoredRun {
   readonly loop?: { readonly repeatsFrom: number; readonly epochsRise: boolean };
 }
 
-/** Reads a file of this package that has a run on each line. */
-export function readRuns(file = "model/catalogue/known-runs.jsonl"): readonly StoredRun[] {
-  const lines = readFileSync(join(packageRoot(), file), "utf8").split("\n");
+/** Reads a file that has a run on each line. The build copies the usual one beside the bundle of the command line. */
+export function readRuns(file: URL = new URL("known-runs.jsonl", import.meta.url)): readonly StoredRun[] {
+  const lines = readFileSync(file, "utf8").split("\n");
   return lines.filter((line) => line !== "").map((line) => JSON.parse(line) as StoredRun);
 }
 

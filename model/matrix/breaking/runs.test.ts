@@ -1,6 +1,5 @@
 /** Replays every known and every recorded counterexample, and compares the tables with them. */
 import { writeFileSync } from "node:fs";
-import { join } from "node:path";
 import { afterAll, describe, expect, test } from "vitest";
 import { changed } from "../../catalogue/entry.ts";
 import { catalogue, type Row, rows } from "../../catalogue/index.ts";
@@ -14,14 +13,13 @@ import { budgetIn, budgetNames } from "../../checker/semantics/scenario.ts";
 import { recorded } from "../../cli/fixtures/recorder.ts";
 import { writeCommand } from "../../cli/report/breaking-points.ts";
 import { plainName } from "../../output/text/words.ts";
-import { packageRoot } from "../../package-root.ts";
 import { mapOf } from "../map.ts";
 import { addFaults } from "./faults.ts";
 import type { Run } from "./probe.ts";
 import { listRuns, readPoints } from "./recorded.ts";
 import { planSearch } from "./search.ts";
 
-const file = "model/matrix/breaking/runs.jsonl";
+const file = new URL("runs.jsonl", import.meta.url);
 const [known, stored, points, map] = [readRuns(), readRuns(file), readPoints(), mapOf(pinned, pinnedRecoveries)];
 const [alone, apart] = leadersClaims().map(({ name }) => name) as [string, string];
 const parametersOf = ({ parameters, model }: Row): unknown => parameters ?? model.parameters ?? null;
@@ -55,7 +53,7 @@ describe("every recorded counterexample is replayed:", () => {
   const kept = new Map(rows.map((row) => [row.id, stored.filter((run) => belongsTo(row, run))]));
   afterAll(() => {
     const lines = [...kept.values()].flat().map((run) => `${JSON.stringify(run)}\n`);
-    if (isRecording()) writeFileSync(join(packageRoot(), file), lines.join(""));
+    if (isRecording()) writeFileSync(file, lines.join(""));
   });
 
   test.for(rows)("$id", async (row) => {
