@@ -36,7 +36,10 @@ test.for(keys)("the row %s has the recorded breaking points", { tags: "long", ti
   const search = findBreakingPoints(planRow(id));
   let next = search.next();
   while (next.done !== true) next = search.next();
-  expectRecorded({ file: pointsFile, keys }, id, next.value);
+  // The number of states at which a search has ended is no result.
+  const write = (points: unknown): string => JSON.stringify(points, (key, value) => (key === "states" ? 0 : value), 1);
+  if (isRecording()) expectRecorded({ file: pointsFile, keys }, id, next.value);
+  else expect(write(next.value)).toBe(write(readPoints()[id]));
 });
 
 test.each(recordedKeys)("%s agrees with its cells of the matrix", (id) => {
