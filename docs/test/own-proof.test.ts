@@ -44,6 +44,21 @@ test("a link that leaves out the leaders fails", () => {
   expectOutput(blind, 1, "✗ An invariant is about “leads”\n✗ No step of the reducer was the action “win”");
 });
 
+test("a link that leaves out only some leaders fails", () => {
+  const partial = patched(
+    whole,
+    [
+      ["isQuorum(processes, votes) ? self", "votes.length > 0 ? self"],
+      [
+        'if (leadership.leader !== null) yield ["leads", leadership.leader];',
+        'if (state.votes.length > 4) yield ["leads", process];',
+      ],
+    ],
+    "the guide",
+  );
+  expectOutput(partial, 1, "✗ An invariant is about “leads”, but the link did not give it for every");
+});
+
 test("a branch that no step takes is named", () => {
   const start = 'if (event.type === "start")';
   const asked = patched(

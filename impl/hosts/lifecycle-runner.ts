@@ -22,7 +22,7 @@ import type { Reign, Work } from "./participant.ts";
 /** What the lifecycle needs from a host. */
 export interface Office<Signal> {
   readonly self: ProcessId;
-  /** Is told of each leader. The host counts renewals and errors. */
+  /** Records each leader. The host counts renewals and errors. */
   readonly meter: Meter;
   /** How long work may take to stop after its signal has aborted, in milliseconds. */
   readonly graceMs: number;
