@@ -17,5 +17,16 @@ describe("the examples in docstrings", () => {
     expect(snippets.length).toBeGreaterThanOrEqual(4);
   });
 
+  test.each([
+    ["browser", ["createTabElector"]],
+    ["memory", ["createMemoryCluster"]],
+    ["node", ["createElector", "createObserver"]],
+    ["portable", ["createElector"]],
+    ["store", ["createStoreElector", "createStoreObserver", "runOnce", "askToResign", "checkStore"]],
+  ])("The main functions of hosts/%s have one", (host, names) => {
+    const own = snippets.filter(({ where }) => where.startsWith(`impl/hosts/${host}/`));
+    expect(names.filter((name) => !own.some(({ code }) => code.includes(`${name}(`)))).toEqual([]);
+  });
+
   testSnippets(snippets, "examples");
 });

@@ -4,7 +4,8 @@ import { complaintsAbout } from "../../.ci/test/compiled.ts";
 import { type Snippet, written } from "./snippets.ts";
 
 /**
- * Tests that the programs in a page or a docstring compile and have the promised results.
+ * Tests that the programs in a page or a docstring compile and have the promised results. A program that
+ * declares what it needs from outside, such as a database, is only compiled.
  *
  * @param name - the name of the files into which they are written
  */
@@ -15,7 +16,7 @@ export function testSnippets(snippets: readonly Snippet[], name: string): void {
     expect(complaintsAbout(files)).toEqual([]);
   });
 
-  test.each(snippets.map(({ where }, index) => [where, files[index]!]))(
+  test.each(snippets.flatMap(({ where, code }, index) => (/^declare /m.test(code) ? [] : [[where, files[index]!]])))(
     "run with the promised results: %s",
     async (_where, file) => {
       await import(pathToFileURL(file).href);

@@ -290,6 +290,14 @@ function explainVacancy(failure: string | null): string {
  *
  * @throws TypeError if the name is empty, or if an option has the wrong type
  * @throws RangeError if `tickMs` or `graceMs` is out of its range
+ * @example
+ * ```ts
+ * import { createTabElector } from "interregnum/hosts/browser";
+ * declare function synchronize(signal: AbortSignal): Promise<void>;
+ *
+ * const elector = createTabElector({ name: "sync" });
+ * await elector.lead(({ signal }) => synchronize(signal));
+ * ```
  */
 export function createTabElector(options: TabElectorOptions): TabElector {
   const given = readOptions(options, kinds, { name: "createTabElector", fail: (message) => new TypeError(message) });

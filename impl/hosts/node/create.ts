@@ -35,6 +35,20 @@ export interface DefaultElectorOptions extends Omit<NamedElectorOptions<RaftProd
  * @returns once this process listens and has read its disk; it boots right after that
  * @throws HostError if an option is invalid, if the address or the directory is in use, or if the
  * disk is damaged
+ * @example
+ * ```ts
+ * import { type Credentials, createElector } from "interregnum/hosts/node";
+ * declare const credentials: Credentials;
+ * declare function runJobs(epoch: number | undefined): Promise<void>;
+ *
+ * const processes = { a: "10.0.0.1:7000", b: "10.0.0.2:7000", c: "10.0.0.3:7000" };
+ * const dataDir = "/var/lib/election";
+ * const elector = await createElector({ id: "a", processes, dataDir, credentials });
+ * process.once("SIGTERM", () => elector.close());
+ * await elector.lead(async ({ epoch, signal }) => {
+ *   while (!signal.aborted) await runJobs(epoch);
+ * });
+ * ```
  */
 export function createElector(options: DefaultElectorOptions): Promise<Elector>;
 export function createElector<V extends Vocabulary>(options: NamedElectorOptions<V>): Promise<Elector>;

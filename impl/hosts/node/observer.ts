@@ -48,6 +48,16 @@ const patienceMs = 1_000;
  *
  * @returns once a process has reported a leader, and after a second at the latest
  * @throws HostError `option`, `address` or `insecure`
+ * @example
+ * ```ts
+ * import { type Credentials, createObserver } from "interregnum/hosts/node";
+ * declare const credentials: Credentials;
+ *
+ * const processes = { a: "10.0.0.1:7000", b: "10.0.0.2:7000", c: "10.0.0.3:7000" };
+ * const observer = await createObserver({ processes, credentials });
+ * console.log(observer.leaderName);
+ * await observer.close();
+ * ```
  */
 export async function createObserver(options: ObserverOptions): Promise<Observer<AbortSignal>> {
   const fail = (what: string): HostError => new HostError("option", `createObserver: ${what}`);

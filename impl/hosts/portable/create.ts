@@ -37,6 +37,25 @@ const kinds: Readonly<Record<keyof PortableOptions<Vocabulary>, Kind>> = {
  *
  * @returns once this process listens, and has read its storage or found another program with its id
  * @throws HostError if an option is invalid, or if the storage cannot be read or is damaged
+ * @example
+ * ```ts
+ * import { createElector, overPorts } from "interregnum/hosts/portable";
+ *
+ * const disk = new Map<string, string>(); // in production, it must outlive the process
+ * const join = (id: string, ports: Record<string, MessagePort>) =>
+ *   createElector({
+ *     id,
+ *     processes: ["a", "b"],
+ *     transport: overPorts(ports),
+ *     storage: { load: () => disk.get(id) ?? null, save: (text) => void disk.set(id, text) },
+ *   });
+ *
+ * const { port1, port2 } = new MessageChannel();
+ * const both = await Promise.all([join("a", { b: port1 }), join("b", { a: port2 })]);
+ * await Promise.race(both.map((elector) => elector.whenLeader()));
+ * both.filter(({ reign }) => reign !== null).length; // 1
+ * await Promise.all(both.map((elector) => elector.close()));
+ * ```
  */
 export function createElector(options: DefaultPortableOptions): Promise<Elector>;
 export function createElector<V extends Vocabulary>(options: PortableOptions<V>): Promise<Elector>;

@@ -16,6 +16,14 @@ const mostAttempts = 20;
  *
  * @returns the label of the process that was asked; `null` if the record names none
  * @throws HostError `option`, or the error of the store
+ * @example
+ * ```ts
+ * import { askToResign, type PostgresPool, postgres } from "interregnum/hosts/store";
+ * declare const pool: PostgresPool; // a Pool of the package pg
+ *
+ * const asked = await askToResign({ store: postgres(pool), name: "cron" });
+ * console.log(asked ?? "nobody leads");
+ * ```
  */
 export async function askToResign(options: Pick<StoreObserverOptions, "store" | "name">): Promise<string | null> {
   const given = readOptions(options, { store: "object", name: "string" }, describeCaller("askToResign"));

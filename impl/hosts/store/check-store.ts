@@ -119,6 +119,13 @@ const rulesWithRemoval: typeof rules = {
  * @param open - returns the adapter as one process has it. It is called four times: give each its own client
  * @returns the rules, which all hold
  * @throws HostError `store` with each rule that is broken
+ * @example
+ * ```ts
+ * import { checkStore, type Store } from "interregnum/hosts/store";
+ * declare function connectMyStore(): Promise<Store>;
+ *
+ * for (const rule of await checkStore(connectMyStore)) console.log(rule);
+ * ```
  */
 export async function checkStore(
   open: () => Store | Promise<Store>,

@@ -372,6 +372,17 @@ async function atMost(ms: number, promise: Promise<unknown>): Promise<void> {
  * first time. Errors of the store go to `onError`, and this process keeps trying.
  *
  * @throws HostError `option` if an option is wrong
+ * @example
+ * ```ts
+ * import { createStoreElector, type PostgresPool, postgres } from "interregnum/hosts/store";
+ * declare const pool: PostgresPool; // a Pool of the package pg
+ * declare function runJobs(epoch: number | undefined): Promise<void>;
+ *
+ * const elector = await createStoreElector({ store: postgres(pool), name: "cron" });
+ * await elector.lead(async ({ epoch, signal }) => {
+ *   while (!signal.aborted) await runJobs(epoch);
+ * });
+ * ```
  */
 export async function createStoreElector(options: StoreElectorOptions): Promise<StoreElector> {
   const elector = new StoreElector(options);

@@ -2,6 +2,9 @@
  * An election over an existing store. It works for any number of processes, without numbers, ports
  * or a fixed list of members.
  *
+ * @remarks
+ * Begin with {@link createStoreElector}, or with {@link runOnce} for a cron job.
+ *
  * @module interregnum/hosts/store
  */
 

@@ -14,6 +14,15 @@ import type { StoredRecord } from "./store.ts";
  *
  * @returns when the store has answered or failed for the first time
  * @throws HostError `option` if an option is wrong
+ * @example
+ * ```ts
+ * import { createStoreObserver, type PostgresPool, postgres } from "interregnum/hosts/store";
+ * declare const pool: PostgresPool; // a Pool of the package pg
+ *
+ * const observer = await createStoreObserver({ store: postgres(pool), name: "cron" });
+ * console.log(observer.leaderName);
+ * await observer.close();
+ * ```
  */
 export async function createStoreObserver(options: StoreObserverOptions): Promise<Observer<AbortSignal>> {
   const { store, name, tickMs, onError, onWarning } = checkedOptions(options, "createStoreObserver");

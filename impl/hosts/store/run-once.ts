@@ -44,6 +44,17 @@ const mostAheadMs = 300_000;
  * @returns when the work has ended and the store knows it, or when this call need not run it
  * @throws what `work` throws; the reason of `signal` if that aborts before the work starts; HostError `option`,
  * `record`, or `store` if the store has failed for 18 ticks before the work could start
+ * @example
+ * ```ts
+ * import { type PostgresPool, postgres, runOnce } from "interregnum/hosts/store";
+ * declare const pool: PostgresPool; // a Pool of the package pg
+ * declare function sendInvoices(epoch: number, signal: AbortSignal): Promise<number>;
+ *
+ * // Every process calls this at 03:00.
+ * const job = { store: postgres(pool), name: "invoices", at: new Date() };
+ * const result = await runOnce(job, ({ epoch, signal }) => sendInvoices(epoch, signal));
+ * if (result.hasRun) console.log(`sent ${result.value} invoices`);
+ * ```
  */
 export async function runOnce<Value>(
   options: RunOnceOptions,
