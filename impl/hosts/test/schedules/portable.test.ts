@@ -1,4 +1,8 @@
-/** The real code of the host between processes under the scheduler. */
+/**
+ * The real code of the host between processes under the scheduler. With the default algorithm, three processes get
+ * each single deviation: in one duration at each point, or in all with `INTERREGNUM_RUNS=15000`. Random schedules
+ * have three to six deviations, and also run the lease, Paxos and Omni-Paxos. `program.ts` has the claims.
+ */
 import { describe, expect, test } from "vitest";
 import { checkElection, exploreElection } from "../../../../model/testing/index.ts";
 import { isLeaseMessage } from "../../../algorithms/lease/index.ts";

@@ -1,4 +1,7 @@
-/** The real code of the store host under the scheduler. */
+/**
+ * The real code of the store host under the scheduler: every schedule of two processes with one deviation, in all
+ * durations, and random schedules of three processes with three to six deviations. `program.ts` has the claims.
+ */
 import { describe, expect, test } from "vitest";
 import { checkElection, exploreElection } from "../../../../model/testing/index.ts";
 import { createStoreElector } from "../../store/index.ts";

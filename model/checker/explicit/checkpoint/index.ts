@@ -5,7 +5,7 @@
  * The numbers of cells, environments, states and messages have a meaning only together with the
  * tables that assign them, so that the tables are written, too. They also hold answers of the
  * protocol, its bounds, its claims and its history variables. All of these are computed again and
- * compared before they are used. See docs/architecture.md for the format.
+ * compared before they are used.
  */
 import type { Claim } from "../../../../spec/claim.ts";
 import type { Vocabulary } from "../../../../spec/vocabulary.ts";

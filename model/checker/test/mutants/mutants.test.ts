@@ -14,8 +14,9 @@ test.each([
   expect(replacement).not.toBe(original);
 });
 
-test("docs/reference/correctness.md has a row for each shortcut, with the test that notices its weakened conditions", () => {
-  const rows = [...read("docs/reference/correctness.md").matchAll(/^\| \*\*(.+?)\*\*.* `(\S+)` \| [^|]+ \|$/gm)];
-  expect(rows.map(([, name, test]) => [name, test])).toEqual(shortcuts.map(({ name, test }) => [name, test]));
+test("docs/reference/correctness.md names each shortcut, and each has weakened conditions", () => {
+  const section = /^## Shortcuts\n(.*?)^## /ms.exec(read("docs/reference/correctness.md"))![1]!;
+  const names = [...section.matchAll(/\*\*(.+?)\*\*/g)].map(([, name]) => name!.toLowerCase());
+  expect(names).toEqual(shortcuts.map(({ name }) => name));
   expect(shortcuts.filter(({ weakened }) => weakened.length === 0)).toEqual([]);
 });

@@ -1,7 +1,8 @@
 // biome-ignore-all lint/suspicious/noTemplateCurlyInString: what looks like a template is a piece of code.
 /**
- * The shortcuts of the explorer, as the table in docs/reference/correctness.md lists them. `npm run mutants:shortcuts` weakens
- * the condition of each, and `npm run bench:shortcuts` turns each off.
+ * The shortcuts of the checker, as docs/reference/correctness.md lists them. That page says why those are sound that
+ * users choose; the comments here say it of the others. `npm run mutants:shortcuts` weakens the condition of each,
+ * and `npm run bench:shortcuts` turns each off.
  */
 
 /** A change of a file of `model/checker`. The original text stands there once. */
@@ -30,6 +31,8 @@ const reduction = "reduction/shown.test.ts";
 export const shortcuts: readonly Shortcut[] = [
   {
     name: "compiled code",
+    // It expands states from tables. The tables are filled by the code that runs otherwise. A missing entry is asked
+    // for, never guessed.
     test: search,
     weakened: [
       [table, "forgets ? cells.afterForgetting(position, cell) : cell", "cell"],
@@ -39,6 +42,8 @@ export const shortcuts: readonly Shortcut[] = [
   },
   {
     name: "sleep sets",
+    // They take only one order of steps that commute. Every state is still found, at the same depth. A step is
+    // skipped only if the change that it makes in this state needs no evaluation, and changes no history variable.
     test: search,
     weakened: [
       [code, "(sleepSet >>> ${i * bits}) & all${i}", "(sleepSet >>> ${i * bits}) & ${mask}"],
@@ -50,12 +55,15 @@ export const shortcuts: readonly Shortcut[] = [
   },
   {
     name: "steps to the same state",
+    // They are not looked up. No process and no budget has changed, so the state is stored already.
     test: search,
     weakened: [[code, '${each((j) => `(n${j} ^ c${j})`, " | ")} | (ne ^ e)', "(ne ^ e)"]],
     gain: { off: [code, "if (${isIdle(i)}) continue;", ""], workload: "Raft, slow network" },
   },
   {
     name: "stored answers about states",
+    // A predicate is a function of what it reads. The checker records that, and reuses an answer only where all of it
+    // is equal.
     test: search,
     weakened: [
       [states, "else if (lastRead.state) byObservations |= 1 << claim;", ""],
@@ -69,6 +77,8 @@ export const shortcuts: readonly Shortcut[] = [
   },
   {
     name: "stored answers about steps",
+    // As for states, if the predicate read only the acting process, its event and effects and its history variable,
+    // and no inbox.
     test: search,
     weakened: [
       [steps, "!lastRead.world && !lastRead.inbox", "!lastRead.inbox"],
@@ -79,12 +89,16 @@ export const shortcuts: readonly Shortcut[] = [
   },
   {
     name: "stored answers about infinite runs",
+    // As for states, by the faults, the history variables and what claims have read of processes. Nothing is stored
+    // once a claim reads messages.
     test: search,
     weakened: [["state-space/looks.ts", "key[tables.length] = environment;", ""]],
     gain: { off: ["state-space/looks.ts", "if (inboxOf >= 0) return -1;", "return -1;"], workload: "recovery" },
   },
   {
     name: "filter of new states",
+    // It skips a state that equals an evaluated one in all that any claim has read so far. It is cleared when a claim
+    // reads more.
     test: search,
     weakened: [
       [looks, "evaluator.reads.inboxOf >= 0 && this.parts.length === size", "false"],
@@ -94,12 +108,16 @@ export const shortcuts: readonly Shortcut[] = [
   },
   {
     name: "one pass",
+    // Claims are decided on the graph of infinite runs. The graph has every state. Claims about steps always get
+    // their own search.
     test: search,
     weakened: [["explore/runs-only.ts", "!(traces || isAboutSteps(claim))", "!traces"]],
     gain: { off: ["explore/runs-only.ts", "return !needsSearch &&", "return false &&"], workload: "Paxos, recovery" },
   },
   {
     name: "shared checks of calls",
+    // The cells of the built-in matrix share them. The protocol, its declaration of epochs and all arguments are
+    // equal. Your protocols are checked in every exploration.
     test: "search/shared-checks.test.ts",
     weakened: [
       ["semantics/protocol-cache.ts", "checked.of(canonical(cluster))", "checked.of(String(cluster.self))"],
@@ -112,6 +130,8 @@ export const shortcuts: readonly Shortcut[] = [
   },
   {
     name: "filter of parents",
+    // It is used while a trace is built. A transition changes the local state and timers of one process, or no inbox
+    // at all.
     test: "trace/parent-filter.test.ts",
     weakened: [
       ["trace/parent-filter.ts", "withCore.get(coreOf[cell]!)) | withGone[i]!", "withCore.get(coreOf[cell]!))"],

@@ -1,4 +1,7 @@
-/** The code that searches compile: it stays within its arrays, and its text is recorded for reviewers. */
+/**
+ * The code that searches compile: it stays within its arrays, and its text is recorded for reviewers. Other searches
+ * do not check indices.
+ */
 import { describe, expect, onTestFinished, test } from "vitest";
 import { bullyModel } from "../../../../impl/algorithms/bully/model.ts";
 import { raftModel } from "../../../../impl/algorithms/raft/model.ts";

@@ -1,4 +1,8 @@
-/** Functions on integers in memory, compiled to WebAssembly from a text that looks like JavaScript. */
+/**
+ * Functions on integers in memory, compiled to WebAssembly from a text that looks like JavaScript. The code depends
+ * on the layout of states, so it is compiled during a search. A general compiler, such as AssemblyScript, takes
+ * seconds for that.
+ */
 import { type CompiledFunction, compileFunction } from "./compiler.ts";
 import { type Bytes, list, named, opcodes, sized, unsigned } from "./encoding.ts";
 import { type AccessCheck, type ArrayInMemory, accessCheckName } from "./expressions.ts";
