@@ -66,7 +66,7 @@ export const paxosEntries: readonly Entry[] = [
   {
     id: "paxos of 2, slow network",
     algorithm: "paxos",
-    title: "Election by Paxos of 2 in a slow network, in two epochs",
+    title: "Paxos of 2 in a slow network, in two epochs",
     row: null,
     crisis: null,
     scenario: {

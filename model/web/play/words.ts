@@ -98,13 +98,7 @@ export function roleOf(is: ProcessSnapshot, { short }: Names): string {
 
 /** The title of an algorithm without its source, such as `Raft`. */
 export function shortTitleOf(name: string): string {
-  const { title } = algorithms[name]!;
-  return title
-    .replace(/ \([^(]*\)$|, \d{4}$/, "")
-    .replace(/'s? (fast )?leader election/, "")
-    .replace("Bully for asynchronous systems", "Stoller's Bully")
-    .replace("the options of production", "options")
-    .replace(/^(Lease over a record).*/, "$1");
+  return algorithms[name]!.title.replace(/ \([^(]*\)$|, \d{4}$/, "");
 }
 
 /** The task for the player, which is to violate the claim. */

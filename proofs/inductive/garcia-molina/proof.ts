@@ -25,7 +25,7 @@ const wasWrong = relation("wasWrong", [process, process], "{1} was wrong about {
 
 export const garciaMolina: Specification = {
   name: "garcia-molina",
-  title: "Garcia-Molina's Bully algorithm",
+  title: "Bully as published",
   premises:
     "Processes crash between steps, and return. The failure detector is accurate, as it is where messages are in time, unless an invariant says otherwise.",
   sorts: [process],

@@ -8,7 +8,7 @@ import { raftProduction } from "./proof.ts";
 /** The parameters of a host that is given no others. */
 export const hostParameters: ProductionParameters = { ...raftProductionModel.parameters!, transfer: true };
 
-/** Raft with its options, as the proof sees it. The quorums are the majorities of the voters. */
+/** Raft with options, as the proof sees it. The quorums are the majorities of the voters. */
 export const raftProductionLink: Link<RaftProduction> = {
   specification: raftProduction,
   model: {

@@ -1,5 +1,5 @@
 /**
- * **Raft with its options**, for any number of processes and terms.
+ * **Raft with options**, for any number of processes and terms.
  *
  * The options decide when a process stands, and when it refuses a vote. None of them lets it vote twice in a term,
  * or lead without a quorum. So the actions and invariants are those of plain Raft. Pre-votes, leases and transfers
@@ -13,7 +13,7 @@ const claims = ["one leader per epoch", "one vote per term"];
 export const raftProduction: Specification = {
   ...raft,
   name: "raft-production",
-  title: "Raft with its options",
+  title: "Raft with options",
   premises: `${raft.premises} Every option may be on or off, and any processes may be learners or witnesses.`,
   invariants: raft.invariants.map(({ proves, ...invariant }) =>
     proves !== undefined && claims.includes(proves) ? { ...invariant, proves } : invariant,

@@ -65,7 +65,7 @@ const leaveTermsBefore = (t: Term, p: Process) => past.addAll((q, u) => and(equa
 
 export const raft: Specification = {
   name: "raft",
-  title: "Raft's election",
+  title: "Raft",
   premises:
     "Messages are lost, doubled, late and reordered in any way. Processes crash between steps, and return with their disk.",
   sorts: [process, term, quorum],
