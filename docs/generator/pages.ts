@@ -16,11 +16,13 @@ const folders = ["invariants", "reference/commands"];
 
 /** The pages and their pictures, by their paths in `docs`. */
 export async function makePages(counterexamples: Counterexamples): Promise<ReadonlyMap<string, string>> {
-  const all = rowsInOrder.map((row) => ({ row, subject: gatherSubject(row, counterexamples) }));
+  const all = rowsInOrder
+    .filter(({ id, algorithm }) => id === algorithm)
+    .map((row) => gatherSubject(row, counterexamples));
   const invariants = new Map([
     ["README.md", writeOverview(all)],
     ["museum.md", writeMuseum()],
-    ...all.flatMap(({ subject }) => [...writePage(subject)]),
+    ...all.flatMap((subject) => [...writePage(subject)]),
   ]);
   return new Map([
     ...[...invariants].map(([file, text]) => [`invariants/${file}`, text] as const),

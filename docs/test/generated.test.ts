@@ -22,14 +22,14 @@ test("The pages of invariants, bugs and commands are up to date", async () => {
 test.each(rows)(
   "Each claim of $id has a reason and its predicate, and each name in a formula is explained",
   async (row) => {
-    const page = (await getPages()).get(`invariants/${plainName(row.id)}.md`)!;
+    const page = (await getPages()).get(`invariants/${row.algorithm}.md`)!;
     const where = `spec/algorithms/${row.algorithm}/reasons.ts`;
-    const sections = page.split(/^## /m).filter((section) => section.includes("**What is checked.**"));
+    const sections = page.split(/^###? /m).filter((section) => section.includes("**What is checked.**"));
     expect(sections.length).toBeGreaterThanOrEqual(row.model.claims.filter(({ kind }) => kind !== "sometimes").length);
     const lacking = (part: RegExp): readonly string[] =>
       sections.filter((section) => !part.test(section)).map((section) => section.split("\n")[0]!);
     expect(lacking(/^\*\*Why it/m), `Give these a reason in ${where}`).toEqual([]);
-    expect(lacking(/This code from `spec\//)).toEqual([]);
+    expect(lacking(/This code from `spec\/|The code of \[/)).toEqual([]);
 
     const notation = page.slice(page.indexOf("## Notation"));
     const formulas = sections.flatMap((section) => /^`(.*)`$/m.exec(section)?.[1] ?? []);
@@ -42,10 +42,21 @@ test.each(rows)(
 );
 
 test.each(rows)("The reasons of $id name only claims that exist", async ({ id, algorithm }) => {
-  const variants = [...(await getPages())].filter(([file]) => file.startsWith(`invariants/${algorithm}`));
-  const page = variants.map(([, text]) => text).join();
+  const page = (await getPages()).get(`invariants/${algorithm}.md`)!;
   const { argument, claims } = findReasons(id)!;
   const quoted = [...[...argument, ...Object.values(claims)].join(" ").matchAll(/“(.*?)”/g)].map(([, name]) => name!);
   const places = [...Object.keys(claims), ...quoted].map(plainName);
-  expect(places.filter((place) => !page.includes(`(#${place})`) && !page.includes(`(#never-${place})`))).toEqual([]);
+  const headings = [...page.matchAll(/^###? (.*)$/gm)].map(([, heading]) => plainName(heading!));
+  expect(places.filter((place) => !headings.includes(place) && !headings.includes(`never-${place}`))).toEqual([]);
+});
+
+test("No page of invariants shows the same definitions or the same picture twice", async () => {
+  for (const { id } of rows.filter(({ id, algorithm }) => id === algorithm)) {
+    const page = (await getPages()).get(`invariants/${id}.md`)!;
+    const definitions = [...page.matchAll(/it uses<\/summary>\n\n```ts\n(.*?)\n```/gs)].flatMap(([, code]) =>
+      code!.split(/\n\n(?=\S)/),
+    );
+    const shown = [...definitions, ...(page.match(/^!\[.*$/gm) ?? [])];
+    expect(shown.filter((part, i) => shown.indexOf(part) !== i)).toEqual([]);
+  }
 });

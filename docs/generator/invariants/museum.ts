@@ -2,8 +2,9 @@
 import { registry } from "../../../model/catalogue/registry.ts";
 import { scenarioInWords } from "../../../model/cli/options/scenario.ts";
 import { type DiffLine, difference, type Exhibit, exhibits, sourcesOf } from "../../../model/museum/index.ts";
+import { writeReason } from "../../../model/output/pages/claim.ts";
 import { capitalize, escapeText, writeBlock, writeCode, writeList } from "../../../model/output/pages/markdown.ts";
-import { makeHeadings, writeReason } from "../../../model/output/pages/page.ts";
+import { makeHeadings } from "../../../model/output/pages/page.ts";
 import { claimInWords } from "../../../model/output/text/claims.ts";
 import { counted } from "../../../model/output/text/words.ts";
 import { findTitle, origin } from "./subjects.ts";

@@ -1,23 +1,13 @@
 /** The overview of the invariants: the main claim of every algorithm, and how to read a page. */
-import { catalogue, type Row } from "../../../model/catalogue/index.ts";
-import { pinned } from "../../../model/catalogue/pins.ts";
-import { capitalize, escapeText, writeList, writeTable } from "../../../model/output/pages/markdown.ts";
+import { capitalize, writeTable } from "../../../model/output/pages/markdown.ts";
 import { makeHeadings } from "../../../model/output/pages/page.ts";
 import { listResults, type Subject } from "../../../model/output/pages/subject.ts";
-import { grouped, listed } from "../../../model/output/text/words.ts";
+import { listed } from "../../../model/output/text/words.ts";
 import { origin } from "./subjects.ts";
 
-/** The page of a row. */
-export interface Listed {
-  readonly row: Row;
-  readonly subject: Subject;
-}
-
 /** The page `README.md` of the invariants. */
-export function writeOverview(all: readonly Listed[]): string {
-  const algorithms = all.filter(({ row }) => row.id === row.algorithm);
-  const claims = algorithms.reduce((sum, { subject }) => sum + subject.claims.length, 0);
-  const variants = all.filter((one) => !algorithms.includes(one));
+export function writeOverview(algorithms: readonly Subject[]): string {
+  const claims = algorithms.reduce((sum, subject) => sum + subject.claims.length, 0);
   return `${origin}
 
 # Invariants
@@ -32,20 +22,12 @@ ${listMainClaims(algorithms)}
 
 The last column names single faults. The premises on its page say which may come together, and a proof may have further premises. A claim about two leaders says nothing about whether a leader is elected: the [crisis matrix](../start/matrix.md) shows that.
 
-Variants with other parameters: ${variants.map(({ subject }) => `[${subject.title}](${subject.file}.md)`).join(", ")}.
-
 ${reading}
-
-## Known answers
-
-For these models, a second search has counted the same states as the checker.
-
-${listKnownAnswers()}
 `;
 }
 
-function listMainClaims(all: readonly Listed[]): string {
-  const rows = all.map(({ subject: { file, title, claims, explored } }) => {
+function listMainClaims(all: readonly Subject[]): string {
+  const rows = all.map(({ file, title, claims, explored }) => {
     const { claim, proof } = claims[0]!;
     const { place } = makeHeadings([claim]).get(claim.name)!;
     const results = listResults(explored, claim.name).filter((result) => result.explored.isFault);
@@ -62,15 +44,6 @@ function listMainClaims(all: readonly Listed[]): string {
   return writeTable(["algorithm", "main claim", "promised under"], rows);
 }
 
-function listKnownAnswers(): string {
-  const known = catalogue.filter(({ title }) => title.startsWith("Known answer: "));
-  return writeList(
-    known.map(({ id, algorithm, why = "" }) => {
-      return `**${capitalize(algorithm)}**: ${grouped(pinned[id]!.states)} states. Compared with ${escapeText(why.replace(/:.*/, ""))}.`;
-    }),
-  );
-}
-
 const reading = `## How to read a page
 
 A page begins with the argument as a whole, and a table of all claims under all faults. Then each claim has a section:
@@ -78,9 +51,11 @@ A page begins with the argument as a whole, and a table of all claims under all 
 - **Why it holds** is an argument in words. Its linked steps are checked as claims of their own; the rest is not.
 - **What is checked** is the predicate, copied from the source. It gets a \`world\` with a view of each process: its \`status\`, its \`state\` and its \`leadership\`. A *history variable* adds what happened earlier, such as who has led; no process can read it.
 - **Premises** are the faults under which the claim is promised. Under other faults it is checked as well, and may hold or fail.
-- **Evidence** comes in three kinds, described below.
+- **Evidence** adds what the table does not show. The kinds of evidence are compared below.
 - **Where it breaks** draws a shortest counterexample, with the command that prints it. [The signs in the diagrams](../start/which-algorithm.md#signs-in-the-diagrams)
 - **Bugs that it catches** are changes of a few lines in the reducer that make the claim false.
+
+A variant with other parameters has a section at the end, with its results and the claims in which it differs.
 
 | evidence | covers | leaves open |
 | --- | --- | --- |

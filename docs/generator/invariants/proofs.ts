@@ -6,10 +6,10 @@ import { conditionsInWords } from "../../../model/prover/comparison/check.ts";
 import { type Proof, proofOfClaim, proofsAbout } from "../../../proofs/inductive/index.ts";
 import { formulaText } from "../../../spec/proof/text.ts";
 
-/** Markdown, to follow “Proved”: how a claim is proved. A proof is about the main row of an algorithm. */
+/** Markdown: a sentence that links to the proof of a claim. A proof is about the main row of an algorithm. */
 export function describeProof({ id }: Row, claim: string): string | undefined {
   if (proofOfClaim(id, claim) === undefined) return undefined;
-  return "for any number of processes, under the premises of [the proof](#proof). The link from the proof to the code is tested, not proved.";
+  return "It is [proved](#proof), under the premises of the proof.";
 }
 
 /** The invariants of the proofs in words and as formulas, and how the reducer was compared with them. */

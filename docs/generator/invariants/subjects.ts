@@ -1,4 +1,4 @@
-/** Gathers what the page of a row of the matrix says: claims and reasons, pinned results, proofs and known bugs. */
+/** Gathers what the page of an algorithm says: claims and reasons, pinned results, proofs and known bugs. */
 import { readdirSync, readFileSync } from "node:fs";
 import { type Row, rows } from "../../../model/catalogue/index.ts";
 import { nonClaims } from "../../../model/catalogue/non-claims.ts";
@@ -6,8 +6,9 @@ import { addReason, findReasons } from "../../../model/catalogue/reasons.ts";
 import { registry } from "../../../model/catalogue/registry.ts";
 import { withWitnesses } from "../../../model/checker/index.ts";
 import { exhibits } from "../../../model/museum/index.ts";
+import { writeReason } from "../../../model/output/pages/claim.ts";
 import { escapeText, writeCode } from "../../../model/output/pages/markdown.ts";
-import { makeHeadings, writeReason } from "../../../model/output/pages/page.ts";
+import { makeHeadings } from "../../../model/output/pages/page.ts";
 import { indexPredicates } from "../../../model/output/pages/predicates.ts";
 import { isEverythingBut } from "../../../model/output/pages/premises.ts";
 import {
@@ -16,6 +17,7 @@ import {
   listFailures,
   listResults,
   type Subject,
+  type Variant,
 } from "../../../model/output/pages/subject.ts";
 import { counted, listed, plainName } from "../../../model/output/text/words.ts";
 import { type Claim, isLiveness } from "../../../spec/claim.ts";
@@ -45,8 +47,43 @@ export function findTitle({ id, algorithm }: Pick<Row, "id" | "algorithm">): str
   return /^# (.+)$/m.exec(page)![1]! + id.slice(algorithm.length);
 }
 
-/** The subject of a row's page. */
+/** The subject of an algorithm's page, given its main row. */
 export function gatherSubject(row: Row, counterexamples: Counterexamples): Subject {
+  const others = rows.filter(({ id, algorithm }) => algorithm === row.algorithm && id !== row.id);
+  const own = gatherRow(row, counterexamples);
+  const variants = others.map((other, i) => gatherVariant(other, [row, ...others.slice(0, i)], counterexamples));
+  const headings = makeHeadings(own.claims.map(({ claim }) => claim));
+  const linkTo = (name: string): string => `[${name}](#${headings.get(name)!.place})`;
+  const links = listed(variants.map(({ title, place }) => `[${title}](#${place})`));
+  return {
+    ...{ ...own, origin, variants, file: row.id, title: findTitle(row).replace(/^The /, "the ") },
+    opening: [
+      ...findReasons(row.id)!.argument.map((text) => writeReason(text, [...headings.keys()], linkTo)),
+      ...(others.length === 0 ? [] : [`${describeParameters(row)} For other parameters, see ${links}.`]),
+      `[How the algorithm works](../algorithms/${row.id}.md) · [How to read this page](README.md#how-to-read-a-page)`,
+    ],
+    terms: Object.assign({}, ...[...others, row].map(({ id }) => findReasons(id)?.terms)),
+    appendix: writeProofs(row),
+    draw: drawSequence,
+  };
+}
+
+/** @param earlier - the rows that the page has shown before it */
+function gatherVariant(row: Row, earlier: readonly Row[], counterexamples: Counterexamples): Variant {
+  const { claims, explored } = gatherRow(row, counterexamples);
+  const { argument } = findReasons(row.id)!;
+  const same = earlier.find(({ id }) => findReasons(id)!.argument === argument);
+  const names = claims.map(({ claim }) => claim.name);
+  return {
+    ...{ claims, explored, title: findTitle(row), place: plainName(row.id) },
+    writeOpening: (linkTo) =>
+      same === undefined
+        ? [describeParameters(row), ...argument.map((text) => writeReason(text, names, linkTo))]
+        : [`${describeParameters(row)} The argument is that for ${findTitle(same)}.`],
+  };
+}
+
+function gatherRow(row: Row, counterexamples: Counterexamples): Pick<Subject, "claims" | "examples" | "explored"> {
   const explored = listScenarios(row);
   // Some claims are about options, and only the scenarios with these options have them.
   const further = explored.filter(({ isFault }) => !isFault).flatMap(({ entry }) => entry.model.claims);
@@ -57,51 +94,24 @@ export function gatherSubject(row: Row, counterexamples: Counterexamples): Subje
   const claims = all
     .filter(({ kind }) => kind !== "sometimes")
     .sort((a, b) => Number(b.name === row.promise) - Number(a.name === row.promise));
-  const title = findTitle(row).replace(/^The /, "the ");
+  const isOwn = (file: string): boolean => file.startsWith(`spec/algorithms/${row.algorithm}/`);
   return {
-    ...{ origin, title, explored, file: plainName(row.id) },
-    opening: writeOpening(row, claims),
-    roles: row.id === row.algorithm ? showRoles(row) : undefined,
+    explored,
     claims: claims.map((claim): Explained => {
       const counterexample = chooseCounterexample(claim, explored, counterexamples);
       return {
-        ...{ claim, counterexample, predicate: findPredicate(claim), bugs: listBugs(row, claim) },
+        ...{ claim, counterexample, predicate: findPredicate(claim, isOwn), bugs: listBugs(row, claim) },
         proof: describeProof(row, claim.name),
         propertyTest: describePropertyTest(row, claim, explored),
       };
     }),
     examples: all.filter(({ kind }) => kind === "sometimes"),
-    terms: findReasons(row.id)?.terms ?? {},
-    appendix: writeProofs(row),
-    draw: drawSequence,
   };
 }
 
-function writeOpening(row: Row, claims: readonly Claim[]): readonly string[] {
-  const headings = makeHeadings(claims);
-  const linkTo = (name: string): string => `[${name}](#${headings.get(name)!.place})`;
-  const others = rows.filter(({ id, algorithm }) => algorithm === row.algorithm && id !== row.id);
-  const variants = others.map((other) => `[${findTitle(other)}](${plainName(other.id)}.md)`);
-  const parameters = row.parameters ?? row.model.parameters;
-  return [
-    ...findReasons(row.id)!.argument.map((text) => writeReason(text, [...headings.keys()], linkTo)),
-    [
-      `[How the algorithm works](../algorithms/${row.algorithm}.md)`,
-      "[How to read this page](README.md#how-to-read-a-page)",
-      ...variants,
-    ].join(" · "),
-    ...(others.length === 0 ? [] : [`This page is about the parameters ${writeCode(spell(parameters))}.`]),
-  ];
-}
-
-function spell(parameters: unknown): string {
-  return Object.entries(parameters as object)
-    .map(([name, value]) => `${name}=${JSON.stringify(value)}`)
-    .join(" ");
-}
-
-function showRoles({ algorithm }: Row): string {
-  return `![The roles of a process, and the events that lead from one to another](../pictures/${algorithm}-roles.svg)\n\nA process starts at the dot, also after a crash, and leads in a filled role. An event with ↑ raises its epoch.`;
+function describeParameters({ parameters, model }: Row): string {
+  const all = Object.entries((parameters ?? model.parameters) as object);
+  return `The parameters are ${writeCode(all.map(([name, value]) => `${name}=${JSON.stringify(value)}`).join(" "))}.`;
 }
 
 /** The easiest one to follow: one with a story, on a network that does not repeat messages, and short. */
@@ -139,7 +149,7 @@ function describePropertyTest(row: Row, claim: Claim, explored: readonly Pinned[
     !isLiveness(claim) &&
     claim.under.some(isEverythingBut) &&
     listResults(faults, claim.name).some(({ finding }) => finding.verdict.startsWith("holds"));
-  return isTested ? "on random runs of 4 to 9 processes with random faults." : undefined;
+  return isTested ? "It is tested on random runs of 4 to 9 processes." : undefined;
 }
 
 function listBugs({ id }: Row, { name }: Claim): readonly string[] {

@@ -64,7 +64,10 @@ function listLinks({ claim, isMade }: ExportedClaim, project: ProjectReflection)
     const isThere = claims
       .flatMap((one) => [one, one.witness ?? one])
       .some((one) => (isMade ? one.name === claim.name && one.formula === claim.formula : one === claim));
-    const page = documentAt(`invariants/${plainName(row.id)}.md`, project)!;
-    return isThere ? [["- ", linkToPlace(page, place, page.name, project), "\n"]] : [];
+    const page = documentAt(`invariants/${row.algorithm}.md`, project)!;
+    // A variant is a section of its algorithm's page.
+    const variant = row.id.slice(row.algorithm.length);
+    const link = linkToPlace(page, variant === "" ? place : plainName(row.id), page.name + variant, project);
+    return isThere ? [["- ", link, "\n"]] : [];
   });
 }

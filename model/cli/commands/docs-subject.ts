@@ -30,6 +30,8 @@ export function gatherSubject(
   const claims = isBuiltIn ? given.map((claim) => addReason(name, claim)) : given;
   const explored = faults.map((fault) => describeFault(fault, claims));
   const findPredicate = indexPredicates(readSources(protocol, directory));
+  const isOwn = (path: string): boolean =>
+    isBuiltIn ? path.startsWith(`interregnum/dist/spec/algorithms/${name}/`) : !path.startsWith("interregnum/dist/");
   const findCounterexample = (claim: string): Counterexample | undefined => {
     const found = listFailures(explored, claim).flatMap(({ explored: one, finding }) => {
       const { decision } = faults[explored.indexOf(one)]!;
@@ -51,7 +53,7 @@ export function gatherSubject(
   return {
     ...{ file, origin, explored, title: name },
     opening: [
-      `What ${writeCode(faults[0]!.entry.algorithm)} claims, and what the model checker found. It explores the reducer itself, with few processes: a result says nothing about more processes or more faults.${claims.length === 0 ? " The protocol has no claims yet." : ""}`,
+      `What ${writeCode(faults[0]!.entry.algorithm)} claims, and what the model checker found by running its code.${claims.length === 0 ? " The protocol has no claims yet." : ""}`,
       ...(parameters === null || parameters === undefined
         ? []
         : [`Parameters: ${writeCode(JSON.stringify(parameters))}`]),
@@ -59,7 +61,11 @@ export function gatherSubject(
     ],
     claims: claims
       .filter(({ kind }) => kind !== "sometimes")
-      .map((claim) => ({ claim, predicate: findPredicate(claim), counterexample: findCounterexample(claim.name) })),
+      .map((claim) => ({
+        claim,
+        predicate: findPredicate(claim, isOwn),
+        counterexample: findCounterexample(claim.name),
+      })),
     examples: claims.filter(({ kind }) => kind === "sometimes"),
     terms: (isBuiltIn && findReasons(name)?.terms) || {},
     draw: (trace, title) => sequenceDiagram(trace, title),

@@ -48,11 +48,12 @@ test("A claim that is made and false is bold, and one beyond the limit of states
   const page = await document("bold", guide.replace('everythingBut("amnesia", "lost write")', "everythingBut()"));
   expect(page).toMatch(/\| amnesia \| \*\*✗\*\*/);
   expect(page).toContain("**Why it should hold.**");
+  expect(page).toContain(", **within its premises**, a shortest counterexample");
   const limited = await document("limited", guide, "--max-states", "2");
   expect(limited).toContain("| leader crash | undecided | undecided |");
   expect(limited).toContain("| partition | undecided | undecided |");
   // A search in rounds sees all of a few states before it looks at the limit.
-  expect(limited).toMatch(/\*\*Explored completely\*\* \(\d+ states\): it holds without faults/);
+  expect(limited).toContain("| calm | ✓ | ✓ |");
 });
 
 test("The user's text stays text, in the page and in its pictures", async () => {

@@ -44,3 +44,13 @@ test("Both parts of a claim that one state leads to another are shown", () => {
     "() => true,\n() => false",
   );
 });
+
+test("A function that the protocol gives to a ready-made claim is shown, unless there are several", () => {
+  const files = {
+    "kit.ts": 'export function isFew(count) { return always("few", (w) => count(w) < 3); }',
+    "a.ts": "isFew((w) => w.a);",
+    "b.ts": "isFew((w) => w.b);",
+  };
+  expect(find(files)(few, (file) => file === "b.ts").helpers).toEqual(["const count = (w) => w.b;"]);
+  expect(find(files)(few).helpers).toEqual([]);
+});

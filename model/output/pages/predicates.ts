@@ -24,6 +24,9 @@ export interface Predicate {
   readonly helpers: readonly string[];
 }
 
+/** Finds a predicate. `isOwn` tells the files of the claim's protocol from those of others. */
+export type FindPredicate = (claim: Claim, isOwn?: (file: string) => boolean) => Predicate;
+
 /** A node, with its file and the nodes around it. */
 interface Place {
   readonly node: Node;
@@ -40,10 +43,10 @@ const mostLines = 60;
  *
  * @param texts - the files by their paths, with `/` between folders. Those that cannot be parsed are left out.
  */
-export function indexPredicates(texts: ReadonlyMap<string, string>): (claim: Claim) => Predicate {
+export function indexPredicates(texts: ReadonlyMap<string, string>): FindPredicate {
   const sources = [...texts].flatMap(([file, text]) => parseFile(file, text) ?? []);
   const calls = indexCalls(sources);
-  return (claim) => {
+  return (claim, isOwn = () => true) => {
     const functions = listFunctions(claim);
     const found = (calls.get(`${claim.kind} ${claim.name}`) ?? []).flatMap((call) => {
       const given = call.node.arguments!.slice(1, claim.kind === "leadsTo" ? 3 : 2);
@@ -55,9 +58,40 @@ export function indexPredicates(texts: ReadonlyMap<string, string>): (claim: Cla
     // A user's claim may have the name and the shape of one of ours. Then the words tell them apart.
     const worded = found.filter(({ call }) => (findOption(call, "words")[0]?.node.value ?? claim.name) === claim.words);
     const sure = [found, worded].find((some) => new Set(some.map(({ predicate }) => predicate.code)).size === 1);
-    if (sure !== undefined) return sure[0]!.predicate;
-    return { code: functions.map(String).join(",\n"), file: null, helpers: [] };
+    if (sure === undefined) return { code: functions.map(String).join(",\n"), file: null, helpers: [] };
+    const { call, predicate } = sure[0]!;
+    const given = findArguments(
+      call,
+      predicate.code,
+      sources.filter(({ file }) => isOwn(file)),
+    );
+    return { ...predicate, helpers: [...given, ...predicate.helpers] };
   };
+}
+
+/**
+ * The functions that a predicate gets from the function that makes its claim, as `epoch` of `epochsNeverGoBack(epoch)`.
+ * They are known only if the protocol has one such call.
+ */
+function findArguments({ around }: Place, code: string, sources: readonly SourceFile[]): readonly string[] {
+  const maker = around.find(({ type }) => type === "FunctionDeclaration");
+  const parsed = parseFile("", code);
+  if (maker === undefined || parsed === undefined) return [];
+  const names = listFreeNames(parsed.program);
+  if (!maker.params!.some(({ name = "" }) => names.includes(name))) return [];
+  const calls: (readonly [Node, SourceFile])[] = [];
+  for (const source of sources) {
+    walk(source.program, (node) => {
+      if (node.type === "CallExpression" && node.callee!.name === maker.id?.name) calls.push([node, source]);
+    });
+  }
+  if (calls.length !== 1) return [];
+  const [call, source] = calls[0]!;
+  return maker.params!.flatMap(({ name = "" }, i) => {
+    const given = call.arguments![i];
+    const isShown = names.includes(name) && given?.type === "ArrowFunctionExpression";
+    return isShown ? [`const ${name} = ${sliceNode(given, source)};`] : [];
+  });
 }
 
 /** The calls with a text as their first argument, by the name of the function and this text. */

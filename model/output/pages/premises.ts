@@ -64,7 +64,7 @@ const budgets = {
 } as const;
 
 /** The conditions of an exploration, as plain text. */
-export function describeConditions({ scenario, cut, relativeEpochs, stopped }: Explored): string {
+export function listConditions({ scenario, cut, relativeEpochs, stopped }: Explored): readonly string[] {
   const faults = (Object.keys(budgets) as (keyof typeof budgets)[]).flatMap((budget) => {
     const [times = 0, [one, many]] = [scenario[budget], budgets[budget]];
     return times > 0 ? [counted(times, one, many)] : [];
@@ -82,5 +82,5 @@ export function describeConditions({ scenario, cut, relativeEpochs, stopped }: E
     ...(relativeEpochs ? ["relative epochs"] : []),
     ...(bounds.length === 0 ? [] : [`${bounds.join(", ")}${cut === 0 ? " (never reached)" : ""}`]),
     ...(stopped === undefined ? [] : [stopped]),
-  ].join(", ");
+  ];
 }

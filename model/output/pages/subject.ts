@@ -56,9 +56,9 @@ export interface Explained {
   readonly claim: Claim & { readonly steps?: readonly string[] };
   readonly predicate: Predicate;
   readonly counterexample?: Counterexample | undefined;
-  /** Markdown: how it is proved. */
+  /** Markdown: a sentence on its proof. */
   readonly proof?: string | undefined;
-  /** Markdown: how it is property-tested. */
+  /** Markdown: a sentence on its property test. */
   readonly propertyTest?: string | undefined;
   /** Markdown: the known bugs that it catches. */
   readonly bugs?: readonly string[];
@@ -84,8 +84,20 @@ export interface Subject {
   readonly terms?: Readonly<Record<string, string>>;
   /** Markdown: further sections. */
   readonly appendix?: readonly string[];
+  readonly variants?: readonly Variant[];
   /** Draws a counterexample. */
-  draw(trace: Trace, title: string): string;
+  readonly draw: (trace: Trace, title: string) => string;
+}
+
+/** Makes a link to the section of a claim. */
+export type LinkTo = (claim: string, text?: string) => string;
+
+/** The same protocol with other parameters. It is a section of the page. */
+export interface Variant extends Pick<Subject, "title" | "claims" | "explored"> {
+  /** The place of the section, for links. */
+  readonly place: string;
+  /** Markdown: the paragraphs below its heading. */
+  writeOpening(linkTo: LinkTo): readonly string[];
 }
 
 /** A finding with its exploration. */

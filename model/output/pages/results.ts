@@ -1,0 +1,126 @@
+/** The parts of a page about all claims together: their results, their witnesses, and what was explored. */
+import { claimInWords } from "../text/claims.ts";
+import { counted, grouped, listed } from "../text/words.ts";
+import { hasFormula, writeReason } from "./claim.ts";
+import { capitalize, escapeText, writeCode, writeFolded, writeList, writeTable } from "./markdown.ts";
+import { markFinding } from "./notation.ts";
+import { listConditions } from "./premises.ts";
+import { type Explored, type LinkTo, listResults, type Result, type Subject } from "./subject.ts";
+
+type Results = Pick<Subject, "claims" | "explored">;
+
+/** Markdown: how far the results reach. */
+export function describeResults({ claims, explored }: Results): string {
+  const processes = counted(explored[0]!.scenario.nodes, "process", "processes");
+  const reach = claims.some(({ proof }) => proof !== undefined) ? "Unless it is proved, a" : "Nothing is proved, so a";
+  return `The checker tries every order of events of ${processes}, under one fault at a time. ${reach} result covers only [what was explored](#what-was-explored).`;
+}
+
+/** A table with more claims is too wide for a page. */
+const mostColumns = 7;
+
+/** The matrix of faults and claims. */
+export function writeResults({ claims, explored }: Results, linkTo: LinkTo): readonly string[] {
+  const faults = explored.filter(({ isFault }) => isFault);
+  const decided = claims.map(({ claim }) => claim).filter(({ name }) => listResults(faults, name).length > 0);
+  const count = Math.ceil(decided.length / mostColumns);
+  const width = Math.ceil(decided.length / count);
+  return Array.from({ length: count }, (_, i) => {
+    const some = decided.slice(i * width, (i + 1) * width);
+    const rows = faults.map((fault) => [
+      fault.name,
+      ...some.map(({ name }) => listResults([fault], name).map(({ finding }) => markFinding(finding))[0] ?? ""),
+    ]);
+    const head = some.map(({ name, kind }) => linkTo(name, claimInWords(name, kind)));
+    return writeTable(["fault", ...head], rows, ["---", ...some.map(() => ":-:")]);
+  });
+}
+
+/** Markdown: the section on the states that must be reached. */
+export function writeExamples({ examples, explored }: Subject): readonly string[] {
+  if (examples.length === 0) return [];
+  const name = (some: readonly Result[]): string => listed(some.map(({ explored }) => `*${explored.name}*`));
+  const items = examples.map((claim) => {
+    const results = listResults(explored, claim.name);
+    const steps = results.flatMap(({ finding }) => (finding.verdict === "holds" ? (finding.steps ?? []) : []));
+    const faults = results.filter((result) => result.explored.isFault);
+    const seen = faults.filter(({ finding }) => finding.verdict === "holds");
+    const missed = faults.filter(({ finding }) => finding.verdict === "violated");
+    const defects = missed.filter(({ finding }) => finding.claimed);
+    const others = missed.filter(({ finding }) => !finding.claimed);
+    const where =
+      seen.length > 0 && seen.length < others.length
+        ? `It was seen under ${name(seen)}.`
+        : `It does not happen under ${name(others)}.`;
+    return [
+      `**${escapeText(capitalize(claim.name.trim()))}**${claim.words === claim.name ? "." : `: ${escapeText(claim.words)}`}`,
+      ...(hasFormula(claim) ? [`${writeCode(claim.formula)}.`] : []),
+      ...(claim.reason === undefined ? [] : [writeReason(claim.reason, [], String)]),
+      steps.length === 0
+        ? "It was not seen."
+        : `It happens after ${counted(Math.min(...steps), "step")} at the earliest.`,
+      ...(defects.length === 0 ? [] : [`**Violated within its premises:** it never happens under ${name(defects)}.`]),
+      ...(others.length === 0 || steps.length === 0 ? [] : [where]),
+      ...(claim.source === undefined ? [] : [`Source: ${escapeText(claim.source)}.`]),
+    ].join(" ");
+  });
+  return [
+    "## What must happen",
+    "A protocol that does nothing keeps most promises. So the checker also looks for these states. A *witness* is one that a claim needs in order to count as tested.",
+    writeList(items),
+  ];
+}
+
+/** Markdown: the words in the conditions of these explorations. */
+export function scenarioWords(explored: readonly Explored[]): string {
+  const isRelative = explored.some(({ relativeEpochs }) => relativeEpochs);
+  return `With *timely* timers, time passes in ticks, and a message arrives before the next tick unless the fault delays it. *Asynchronous* timers run out at any moment. A bound such as “term ≤ 2” leaves out the states beyond it.${isRelative ? " With *relative epochs* only the differences between epochs count, which covers any number of elections." : ""}`;
+}
+
+/**
+ * Markdown: the conditions and the size of each exploration.
+ *
+ * @param heading - what stands above the scenarios that are no faults of the matrix
+ */
+export function writeScenarios(
+  { explored, claims }: Results,
+  linkTo: LinkTo,
+  heading: string = "## Further scenarios",
+): readonly string[] {
+  const faults = explored.filter(({ isFault }) => isFault);
+  const further = explored.filter(({ isFault }) => !isFault);
+  // The number of processes, the network and the timing.
+  const usual = listConditions(explored[0]!).slice(0, 3);
+  const listOwn = (one: Explored): readonly string[] => listConditions(one).filter((part) => !usual.includes(part));
+  const rows = faults.map((one) => [
+    `**${one.name}**: ${one.words}`,
+    escapeText(listOwn(one).join(", ")),
+    grouped(one.states),
+  ]);
+  const describe = (one: Explored): string => {
+    const having = (...verdicts: readonly string[]): readonly string[] =>
+      claims.flatMap(({ claim: { name, kind } }) =>
+        listResults([one], name).flatMap(({ finding }) =>
+          verdicts.includes(finding.verdict) ? linkTo(name, claimInWords(name, kind)) : [],
+        ),
+      );
+    const [failing, untested, open] = [having("violated"), having("not tested"), having("undecided")];
+    const holding = having("holds", "holds within bounds").length;
+    return [
+      `**${escapeText(capitalize(one.name))}**${one.words === "" ? "" : `: ${escapeText(one.words)}`}.`,
+      `${escapeText(capitalize([...listOwn(one), counted(one.states, "state")].join(", ")))}.`,
+      ...(holding === 0 ? [] : [`${counted(holding, "claim holds", "claims hold")}.`]),
+      ...(failing.length === 0 ? [] : [`Violated: ${failing.join(", ")}.`]),
+      ...(open.length === 0 ? [] : [`Undecided: ${open.join(", ")}.`]),
+      ...(untested.length === 0 ? [] : [`Not tested: ${untested.join(", ")}.`]),
+    ].join(" ");
+  };
+  const list = writeList(further.map(describe));
+  return [
+    `Unless its conditions say otherwise, a scenario has ${usual[0]}, the ${usual[1]} and ${usual[2]}.`,
+    writeTable(["fault", "conditions", "states"], rows, ["---", "---", "--:"]),
+    ...(further.length === 0
+      ? []
+      : [heading, further.length > 9 ? writeFolded(counted(further.length, "scenario"), list) : list]),
+  ];
+}
