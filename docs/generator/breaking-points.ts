@@ -1,70 +1,42 @@
-/** The tables of breaking points on the page of an algorithm, from the record of the catalogue. */
+/** “Where it breaks” on the page of an algorithm, from the recorded breaking points. */
 
-import { catalogue, type Row, rows } from "../../model/catalogue/index.ts";
-import { answerLeaders, type Line, listLines } from "../../model/cli/report/breaking-points.ts";
+import { describeAmount } from "../../model/cli/report/breaking-points.ts";
 import { chooseLimit, readPoints } from "../../model/matrix/breaking/recorded.ts";
-import { type BreakingPoints, usualMostStates } from "../../model/matrix/breaking/search.ts";
-import { writeFolded, writeList, writeTable } from "../../model/output/pages/markdown.ts";
-import { grouped } from "../../model/output/text/words.ts";
+import { type FaultPoints, usualMostStates } from "../../model/matrix/breaking/search.ts";
+import { writeBlock } from "../../model/output/pages/markdown.ts";
+import { listed } from "../../model/output/text/words.ts";
 import type { Shown } from "./algorithms.ts";
 
-/** A host, with its default tick and the folder that sets it. */
-interface Host {
-  readonly link: string;
-  readonly tickMs: number;
-  readonly folder: string;
-}
-
-/** The hosts, by the row of their default algorithm. */
-export const hosts: Readonly<Record<string, Host>> = {
-  "raft-production": {
-    link: "[the host for processes](../elect/processes.md)",
-    tickMs: 250,
-    folder: "impl/hosts/portable",
-  },
-  "record-lease": { link: "[the host for stores](../elect/store.md)", tickMs: 350, folder: "impl/hosts/store" },
-  lease: { link: "[the host for tabs](../elect/tabs.md)", tickMs: 20_000, folder: "impl/hosts/browser" },
-};
-
-/** The breaking points of an algorithm. Those of its variants are folded. */
+/** Two sentences, and the command that prints all. It may take minutes, so its block is none that CI runs. */
 export function writeBreakingPoints(algorithm: string): Shown {
-  const recorded = readPoints();
   const limit = chooseLimit(algorithm);
-  const host = hosts[algorithm];
-  const own = rows.filter((row) => row.algorithm === algorithm);
-  const parts = [
-    `How many of three processes can lead at once, [by the amount of a fault](../start/matrix.md#breaking-points)? \`npx interregnum matrix ${algorithm} --breaking-points${limit === usualMostStates ? "" : ` --max-states ${limit}`}\` repeats the search, and gives a command for each run.`,
-    ...own.filter(({ id }) => id === algorithm).map((row) => writeRow(row, recorded[row.id]!)),
-    ...(host === undefined
-      ? []
-      : [
-          `In ${host.link}, a tick is ${grouped(host.tickMs)} ms by default. The model knows only whole ticks, and its processes do not look at the time after a pause.`,
-        ]),
-    ...own
-      .filter(({ id }) => id !== algorithm)
-      .map((row) => writeFolded(`The variant ${row.id}`, writeRow(row, recorded[row.id]!))),
-  ];
-  return { markdown: parts.join("\n\n") };
+  const command = `npx interregnum matrix ${algorithm} --breaking-points${limit === usualMostStates ? "" : ` --max-states ${limit}`}`;
+  return { markdown: `${summarizeFaults(readPoints()[algorithm]!.faults)}\n\n${writeBlock("text", command)}` };
 }
 
-function writeRow(row: Row, points: BreakingPoints): string {
-  const lines = listLines(points, answerLeaders(catalogue.filter((entry) => entry.row === row.id)));
-  const table = writeTable(
-    ["fault", "leaders"],
-    lines.faults.map(({ name, answer }) => [name, answer]),
+const search = "[The search](../start/matrix.md#breaking-points)";
+
+/** The single faults with which two can lead, and those with which epochs do not help either. */
+export function summarizeFaults(faults: readonly FaultPoints[]): string {
+  const amounts = faults.map((points) => ({
+    points,
+    atOnce: points.thresholds[0]!.broken?.amount,
+    unsafe: (points.safeWrites ?? points.thresholds[1])?.broken?.amount,
+  }));
+  const name = (points: FaultPoints, amount: number): string => {
+    if (points.budgets.length === 0) return points.fault.endsWith("s") ? points.fault : `a ${points.fault}`;
+    return amount === 0 ? "no fault at all" : describeAmount(points, amount);
+  };
+  const unsafe = amounts.flatMap(({ points, unsafe }) => (unsafe === undefined ? [] : name(points, unsafe)));
+  const atOnce = amounts.flatMap(({ points, atOnce, unsafe }) =>
+    atOnce === undefined || atOnce === unsafe ? [] : name(points, atOnce),
   );
-  const worse = [
-    ...groupLines(lines.pairs, "under"),
-    ...groupLines(lines.oneMoreProcess, "with four processes, under"),
-  ];
-  const open = points.pairs.unfinished.length + points.oneMoreProcess.unfinished.length;
-  const rest = open === 0 ? [] : [`Undecided in ${open} other cases with two faults or with four processes.`];
-  return [table, ...(worse.length + rest.length === 0 ? [] : [writeList([...worse, ...rest])])].join("\n\n");
-}
-
-function groupLines(lines: readonly Line[], where: string): readonly string[] {
-  return [...new Set(lines.map(({ answer }) => answer))].map((answer) => {
-    const names = lines.filter((line) => line.answer === answer).map(({ name }) => name);
-    return `**${answer}** ${where} ${names.join("; ")}.`;
-  });
+  const first = atOnce.includes("no fault at all") ? "no fault at all" : listed(atOnce, "or");
+  if (atOnce.length > 0) {
+    const second = unsafe.length === 0 ? "" : ` With ${listed(unsafe, "or")}, epochs do not protect a store.`;
+    return `${search} finds two leaders at once with ${first}.${second}`;
+  }
+  if (unsafe.length > 0) return `${search} finds two leaders with ${listed(unsafe, "or")}. No epoch tells them apart.`;
+  const isOpen = faults.some(({ thresholds: [one] }) => one!.searchedUpTo !== one!.holdsUpTo);
+  return `${search} finds no single fault that gives two leaders.${isOpen ? " Some of its searches are unfinished." : ""}`;
 }

@@ -1,10 +1,10 @@
-/** The pictures and tables of the pages on algorithms show what explorations found. */
+/** The pictures and breaking points of the pages on algorithms show what explorations found. */
 import { readdirSync, readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { registry } from "../../model/catalogue/registry.ts";
 import { recorded } from "../../model/cli/fixtures/recorder.ts";
 import { readTrace } from "../../model/output/trace/read-file.ts";
-import { claimsPart, electionPart, failurePart, type Part, rolesPart, type Shown } from "../generator/algorithms.ts";
+import { electionPart, failurePart, type Part, rolesPart, type Shown } from "../generator/algorithms.ts";
 import { writeBreakingPoints } from "../generator/breaking-points.ts";
 import { withPart } from "../generator/parts.ts";
 import { playable, successfulElection } from "../generator/pictures/elections.ts";
@@ -16,8 +16,14 @@ test("Every algorithm has a page", () => {
   expect(names.toSorted()).toEqual(Object.keys(registry).toSorted());
 });
 
+test.each(names)("%s has the same name on its page as in the commands' output", (name) => {
+  const title = registry[name]!.title.replace(/ \([^(]*\)$|, \d{4}$/, "");
+  const page = readFileSync(new URL(`../algorithms/${name}.md`, import.meta.url), "utf8");
+  expect(page).toContain(`title: ${title}\n---\n\n# ${title}\n`);
+});
+
 test.each(names)(
-  "docs/algorithms/%s.md shows roles, an election, a failure and claims",
+  "docs/algorithms/%s.md shows roles, an election, a failure and where it breaks",
   { tags: "long" },
   async (name) => {
     const file = `../algorithms/${name}.md`;
@@ -28,7 +34,6 @@ test.each(names)(
       ["election", electionPart(name, successfulElection(name))],
       ["failure", await showFailure(name, page)],
       ["breaking-points", writeBreakingPoints(name)],
-      ["claims", claimsPart(name)],
     ];
     for (const [part, { markdown, picture }] of parts) {
       page = withPart(page, part, markdown);

@@ -25,7 +25,7 @@ describe.each(pages)("the programs in %s", (page) => {
   testSnippets(snippetsOfPage(page), page.replaceAll(/\W+/g, "-"));
 });
 
-const sections = ["How it works", "An election", "How it fails", "What is claimed", "When to choose it", "In code"];
+const sections = ["How it works", "An election", "How it fails", "What is claimed", "In code"];
 
 describe.each(algorithms)("%s", (page) => {
   const text = readFileSync(new URL(`../../${page}`, import.meta.url), "utf8");

@@ -6,13 +6,6 @@ import { explore, type Scenario } from "../../../model/checker/index.ts";
 import { type Change, findRole, recordRoles } from "../../../model/output/pages/pictures/roles.ts";
 import { nameTimeout } from "./sequence.ts";
 
-/** All changes of role that were seen. */
-export interface Roles {
-  readonly changes: readonly Change[];
-  /** In how many states. */
-  readonly states: number;
-}
-
 /** The conditions under which roles are recorded. Together they show every way out of a role, such as a leader that is deposed. */
 const faults = ["crash and return", "partition"];
 
@@ -23,16 +16,16 @@ const ownBounds: Readonly<Record<string, Scenario["bounds"]>> = {
 };
 
 /** Explores every state of an algorithm under a few faults, and records the changes of role. */
-export function rolesOf(algorithm: string): Roles {
+export function rolesOf(algorithm: string): readonly Change[] {
   const entries = faults.map((fault) => catalogue.find(({ id }) => id === `${algorithm}, ${fault}`)!);
   const { protocol, listChanges } = recordRoles(entries[0]!.model.protocol, { nameRole, nameTimeout });
-  const states = entries.map(({ scenario, model, parameters, relativeEpochs = false }) => {
+  for (const { scenario, model, parameters, relativeEpochs = false } of entries) {
     const options = { relativeEpochs, toTheEnd: true, ...(parameters === undefined ? {} : { parameters }) };
     const bounds = ownBounds[algorithm] ?? scenario.bounds;
     const claims = [model.claims[0]!.name];
-    return explore(changed(model, { protocol }), { ...scenario, bounds }, { ...options, claims }).states;
-  });
-  return { changes: listChanges(), states: states.reduce((sum, count) => sum + count, 0) };
+    explore(changed(model, { protocol }), { ...scenario, bounds }, { ...options, claims });
+  }
+  return listChanges();
 }
 
 /** Paxos has its role in the synod of its epoch. */

@@ -1,4 +1,4 @@
-/** Breaking points in words, and the commands that show their runs. The terminal and the pages share them. */
+/** Breaking points in words, and the commands that show their runs. */
 
 import { atMostOneLeads, oneLeaderPerEpoch } from "../../../spec/claims/election.ts";
 import type { BudgetName } from "../../../spec/scenario.ts";
@@ -72,7 +72,8 @@ const units: readonly (readonly [BudgetName, one: string, many?: string])[] = [
   ["requests", "request"],
 ];
 
-function describeAmount({ budgets }: FaultPoints, amount: number): string {
+/** An amount of a fault that has one, such as `2 wiped disks`. */
+export function describeAmount({ budgets }: FaultPoints, amount: number): string {
   const [, one, many] = units.find(([budget]) => budgets.includes(budget))!;
   return counted(amount, one, many);
 }
