@@ -1,9 +1,9 @@
 /**
  * Writes a page for each command into `reference/commands`, and one about all of them. They are made of the tables
- * that `--help` prints.
+ * that `--help` prints. An option that several commands share is explained on one page.
  */
 import type { Command } from "../../model/cli/options/command.ts";
-import { optionHead, optionText } from "../../model/cli/options/options.ts";
+import { type Option, optionHead, optionText } from "../../model/cli/options/options.ts";
 import { commonOptions, ending, firstCalls, purpose } from "../../model/cli/overview.ts";
 import { commands } from "../../model/cli/run.ts";
 import { capitalize } from "../../model/output/pages/markdown.ts";
@@ -13,7 +13,7 @@ import { definitions, escaped } from "./typedoc/html.ts";
 /** The pages, by the names of their files. */
 export async function writeCommandPages(): Promise<ReadonlyMap<string, string>> {
   const all = await Promise.all(Object.values(commands).map((load) => load()));
-  const pages = all.map((command) => [`${command.name}.md`, commandPage(command)] as const);
+  const pages = all.map((command) => [`${command.name}.md`, commandPage(command, all)] as const);
   return new Map([["README.md", overviewPage(all)], ...pages].map(([file, text]) => [file, `${origin}\n\n${text}`]));
 }
 
@@ -45,17 +45,41 @@ ${paragraph(ending)}
 `;
 }
 
-/** The page about a command: what its `--help` prints. */
-export function commandPage(command: Command): string {
+/** The command on whose page an option is explained: the first that has it with the same words, `check` before all. */
+function findHome(option: string, about: Option, all: readonly Command[]): string | undefined {
+  const spell = (one: Option): string => `${optionHead(option, one)} ${optionText(one)}`;
+  const having = all.filter(({ options }) =>
+    options.some(([, group]) => option in group && spell(group[option]!) === spell(about)),
+  );
+  return (having.find(({ name }) => name === "check") ?? having[0])?.name;
+}
+
+/** The page about a command: what its `--help` prints, but for the options that another of `all` explains. */
+export function commandPage(command: Command, all: readonly Command[] = []): string {
   const { name, summary, usage, description, options } = command;
-  const names = new Set(options.flatMap(([, group]) => Object.keys(group)));
-  const groups = options.map(([title, group]) => {
-    const entries = Object.entries(group).map(([option, about]) => ({
-      id: `--${option}`,
-      term: code(optionHead(option, about)),
-      text: prose(capitalize(optionText(about)), names),
-    }));
-    return `## ${title}\n\n${definitions(entries)}`;
+  const sorted = options.map(([title, group]) => ({
+    title,
+    entries: Object.entries(group)
+      .filter(([option]) => option !== "help")
+      .map(([option, about]) => ({ option, about, home: findHome(option, about, all) ?? name })),
+  }));
+  const own = sorted.flatMap(({ entries }) => entries.filter(({ home }) => home === name));
+  const names = new Set(own.map(({ option }) => option));
+  const groups = sorted.flatMap(({ title, entries }) => {
+    const terms = entries
+      .filter(({ home }) => home === name)
+      .map(({ option, about }) => ({
+        id: `--${option}`,
+        term: code(optionHead(option, about)),
+        text: prose(capitalize(optionText(about)), names),
+      }));
+    const shared = [...new Set(entries.map(({ home }) => home))]
+      .filter((other) => other !== name)
+      .map((other) => {
+        const some = entries.filter(({ home }) => home === other).map(({ option }) => `\`--${option}\``);
+        return `As in [${other}](${other}.md): ${some.join(", ")}.`;
+      });
+    return entries.length === 0 ? [] : [`## ${title}`, ...(terms.length === 0 ? [] : [definitions(terms)]), ...shared];
   });
   return `# interregnum ${name}
 
@@ -69,9 +93,7 @@ ${description.map((text) => paragraph(text, names)).join("\n\n")}
 
 ## Examples
 
-${examples(command.examples)}
-
-${groups.join("\n\n")}
+${[examples(command.examples), ...groups].join("\n\n")}
 `;
 }
 
@@ -88,13 +110,13 @@ function code(text: string): string {
 }
 
 /** A text of the help, in which options of the same command and other commands are links. */
-function prose(text: string, options: ReadonlySet<string> = new Set()): string {
+function prose(text: string, options?: ReadonlySet<string>): string {
   return escaped(text)
     .replaceAll(/&#96;(.+?)&#96;/g, "<code>$1</code>")
     .replaceAll(/--[a-z][a-z-]*/g, (option) =>
-      options.has(option.slice(2)) ? `<a href="#${option}">${code(option)}</a>` : code(option),
+      options?.has(option.slice(2)) ? `<a href="#${option}">${code(option)}</a>` : code(option),
     )
     .replaceAll(/\binterregnum ([a-z]+)\b/g, (call, name: string) =>
-      options.size > 0 && Object.hasOwn(commands, name) ? `<a href="${name}.md">${code(call)}</a>` : call,
+      options !== undefined && Object.hasOwn(commands, name) ? `<a href="${name}.md">${code(call)}</a>` : call,
     );
 }

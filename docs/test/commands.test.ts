@@ -11,19 +11,25 @@ function shown(page: string): string {
     .replaceAll(/&(?:#(\d+)|(\w+));/g, (_, code, name) => (code ? String.fromCodePoint(code) : signs[name]!));
 }
 
-test.each(Object.keys(commands))("The page of %s has all that its help says", async (name) => {
-  const command = await commands[name]!();
-  const text = shown(commandPage(command)).toLowerCase();
+const all = await Promise.all(Object.values(commands).map((load) => load()));
+const pages = new Map(all.map((command) => [command.name, shown(commandPage(command, all)).toLowerCase()]));
+
+test.each(all)("The page of $name has all that its help says, or names the page that explains an option", (command) => {
+  const text = pages.get(command.name)!;
   const said = [
     `npx interregnum ${command.usage}`,
     ...command.description.map((paragraph) => paragraph.replaceAll("`", "")),
     ...command.examples.flat(),
-    ...command.options.flatMap(([title, group]) => [
-      title,
-      ...Object.entries(group).flatMap(([option, about]) => [optionHead(option, about), optionText(about)]),
-    ]),
   ];
   expect(said.filter((part) => !text.includes(part.toLowerCase()))).toEqual([]);
+  const unexplained = command.options.flatMap(([, group]) =>
+    Object.entries(group).filter(([option, about]) => {
+      const home = new RegExp(`^as in \\[(\\w+)\\].*\`--${option}\``, "m").exec(text)?.[1] ?? command.name;
+      const explained = `${optionHead(option, about)}${optionText(about)}`.toLowerCase();
+      return option !== "help" && !pages.get(home)!.includes(explained);
+    }),
+  );
+  expect(unexplained).toEqual([]);
 });
 
 test("Text stays text, and only options of the command are links", () => {
