@@ -1,15 +1,12 @@
 /** Cells of the crisis matrix for the tables of the manual, from the pinned results. */
 import { allCrises } from "../../model/catalogue/crises.ts";
-import { catalogue } from "../../model/catalogue/index.ts";
 import { pinned, pinnedRecoveries } from "../../model/catalogue/pins.ts";
-import { lookedAtForRecovery } from "../../model/catalogue/recoveries.ts";
-import { describeTicksOf } from "../../model/cli/report/amounts.ts";
-import { describeProved } from "../../model/cli/report/proved.ts";
 import { type MapCell, mapOf } from "../../model/matrix/map.ts";
-import { onceWords, rateMark } from "../../model/matrix/words.ts";
+import { rateMark } from "../../model/matrix/words.ts";
 import { writeList, writeTable } from "../../model/output/pages/markdown.ts";
 import { explainWords, vocabulary } from "../../model/output/text/vocabulary.ts";
 import { plainName } from "../../model/output/text/words.ts";
+import { findTitle } from "./invariants/subjects.ts";
 import { rowsInOrder } from "./order.ts";
 import { withPart } from "./parts.ts";
 
@@ -45,8 +42,8 @@ const faultsPerTable = 6;
 function makeMatrixTables(): string {
   const tables = Array.from({ length: Math.ceil(allCrises.length / faultsPerTable) }, (_, i) => {
     const faults = allCrises.slice(i * faultsPerTable, (i + 1) * faultsPerTable).map(({ name }) => name);
-    const lines = rowsInOrder.map(({ id }) => [
-      `[${id}](../invariants/${plainName(id)}.md)`,
+    const lines = rowsInOrder.map(({ id, algorithm }) => [
+      `[${findTitle({ id, algorithm })}](../invariants/${algorithm}.md${id === algorithm ? "" : `#${plainName(id)}`})`,
       ...faults.map((fault) => findCell(id, fault)).map((cell) => (cell ? showCell(cell) : "")),
     ]);
     return writeTable(["algorithm", ...faults], lines);
@@ -54,14 +51,8 @@ function makeMatrixTables(): string {
   return tables.join("\n\n");
 }
 
-/** The page on the matrix, with its legend, its tables, and the claims that are proved. */
+/** The page on the matrix, with its legend and its tables. */
 export function withMatrix(page: string): string {
-  const entries = catalogue.filter(({ row }) => row !== null);
-  const ticks = describeTicksOf(entries, entries.map(lookedAtForRecovery));
-  const parts = {
-    legend: writeTable(["verdict", "meaning"], Object.entries(vocabulary)),
-    matrix: `\n${makeMatrixTables()}\n\n${onceWords}\n\n${writeList(ticks.map((line) => `${line.join(": ")}.`))}`,
-    proved: writeList(describeProved(entries)),
-  };
-  return Object.entries(parts).reduce((text, [name, part]) => withPart(text, name, part), page);
+  const legend = writeList(Object.entries(vocabulary).map(([word, meaning]) => `**${word}**: ${meaning}.`));
+  return withPart(withPart(page, "legend", legend), "matrix", `\n${makeMatrixTables()}\n`);
 }

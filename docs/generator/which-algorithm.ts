@@ -6,12 +6,12 @@ import { findCell } from "./cells.ts";
 
 /** What readers have or need, each with the algorithm to choose. Where several apply, the first is usually right. */
 const choices: Readonly<Record<AlgorithmName, string>> = {
-  "record-lease": "a database or store that all processes use",
-  lease: "one place that outlives the others, such as the storage of a browser",
+  "record-lease": "a database that all processes use",
+  lease: "one place that outlives the others",
   "raft-production": "a network that may split, and a majority that is usually up",
   "raft-log": "a network that may split, and decisions that must survive their leader",
   raft: "a network that may split, and processes that seldom leave",
-  "omni-paxos": "links that fail one by one, between data centres for example",
+  "omni-paxos": "links that fail one by one",
   viewstamped: "no time to write to a disk, and half of the processes never fail together",
   zookeeper: "a log of your own that is expensive to copy",
   paxos: "quorums other than majorities",
@@ -42,5 +42,5 @@ function describeSuccession(algorithm: string): string {
   const { recovery } = findCell(algorithm, "leader crash");
   if (recovery !== "recovers")
     return recovery === "stuck" ? "**no**" : recovery === "refused" ? "yes, but its epoch may be lower" : recovery;
-  return registry[algorithm]!.model.store === undefined ? "yes" : "yes, unless<br>the store stops";
+  return registry[algorithm]!.model.store === undefined ? "yes" : "yes, if the store is up";
 }

@@ -11,6 +11,7 @@ import { written } from "./snippets.ts";
 const page = readFileSync(new URL("../start/tutorial.md", import.meta.url), "utf8");
 const directory = mkdtempSync(join(tmpdir(), "interregnum-tutorial-"));
 const file = join(directory, "election.ts");
+const readReview = (): string => readFileSync(join(directory, "invariants/election.md"), "utf8");
 afterAll(() => rmSync(directory, { recursive: true }));
 
 /** Replaces the lines that a diff removes or keeps. They must occur once. */
@@ -51,6 +52,7 @@ test("The tutorial works from its first command to its last", { tags: "long" }, 
     if (language === "text") writeFileSync(join(directory, "faults.txt"), code);
     if (language === "diff") writeFileSync(file, applyDiff(readFileSync(file, "utf8"), code));
     if (language === "ts") writeFileSync(file, replacePart(readFileSync(file, "utf8"), code));
+    if (language === "md") expect.soft(readReview().replaceAll("\u00a0", " ")).toMatch(makePattern(code, false));
     if (language !== "sh") continue;
     const args = code.split(" ").slice(2);
     const { out, err, status } = await recorded(args, { algorithms: registry, directory });
@@ -59,6 +61,9 @@ test("The tutorial works from its first command to its last", { tags: "long" }, 
     if (shown !== undefined) expect.soft(`${out}\n`, code).toMatch(makePattern(shown, args[0] === "run"));
     versions.add(readFileSync(file, "utf8"));
   }
+  expect(readReview()).toContain("**Why it holds.**");
+  expect(readReview()).not.toMatch(/undecided|unfinished|\| \*\*✗/);
+  expect(page.match(/`npx interregnum [^`]*`/g), "A command outside a block is not run").toBeNull();
   expect(versions.size).toBe(5);
   const snippets = [...versions].map((code, i) => ({ where: `version ${i}`, code }));
   expect(complaintsAbout(written(snippets, "tutorial"))).toEqual([]);

@@ -23,7 +23,7 @@ export function amountsLegend(
 }
 
 /** How long each fault lasts that is measured in ticks. */
-export function describeTicksOf(
+function describeTicksOf(
   safety: readonly Entry[],
   recovery: readonly Entry[],
 ): readonly (readonly [crisis: string, text: string])[] {
