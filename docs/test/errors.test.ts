@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import { contents, files } from "../../.ci/test/sources.ts";
 
 const page = "docs/reference/errors.md";
-const rows = [...contents.get(page)!.matchAll(/^\| (`.*?) \| (.*?) \| (.*) \|$/gm)];
+const rows = [...contents.get(page)!.matchAll(/^- (`.*?`): \S.*\.$/gm)];
 const listed = rows.flatMap(([, codes]) => [...codes!.matchAll(/`([^`]+)`/g)].map(([, code]) => code!));
 
 const sources = files
@@ -50,7 +50,7 @@ test("Codes are found in each way that the source writes them", () => {
 test("Every code has a row", () => {
   const missing = [...found, ...computed.map((code) => [code, "this test"] as const)]
     .filter(([code]) => !listed.includes(code))
-    .map(([code, file]) => `| \`${code}\` | CAUSE | REMEDY |   (see ${file})`);
+    .map(([code, file]) => `- \`${code}\`: Cause. Remedy.   (see ${file})`);
   expect(missing, `Add these rows to ${page}, or add the code to a row that fits`).toEqual([]);
 });
 

@@ -43,7 +43,8 @@ const rules: Readonly<Record<string, readonly [isValid: (value: unknown) => bool
  *
  * @remarks
  * The program starts at the first call of the protocol. If it breaks the rules for its answers, it is ended, and each
- * further call throws an error with a code `program-…`.
+ * further call throws an error with a code `program-…`. One program serves all threads. `--resume` asks it every
+ * saved question again, and starts over if an answer has changed.
  *
  * @param command - the executable file and its arguments. No shell reads them
  * @throws InputError `program-option`

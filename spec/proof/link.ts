@@ -82,7 +82,7 @@ export interface Reading<V extends Vocabulary> {
   facts(seen: Seen<V>): Iterable<Fact | Denial>;
   /** The relations that record what has happened. Their facts stay true when no process says them any more. */
   readonly lasting?: readonly string[];
-  /** Varies a cluster of these processes for the comparison from generated states. */
+  /** Varies the parameters and disks of a generated cluster. Take epochs from the dice, so that they are far apart. */
   generate?(processes: readonly ProcessId[], dice: Dice): Generated<V>;
   /**
    * Another state for a running process of a generated cluster, with values that a short run does not reach. The
@@ -104,7 +104,10 @@ export interface Link<V extends Vocabulary> extends Reading<V> {
 
 /** What a file exports as `proof`, beside its protocol, for `interregnum prove`. */
 export interface OwnProof<V extends Vocabulary> extends Reading<V> {
-  /** Clusters in which every transition is compared, besides the generated states. */
+  /**
+   * Clusters in which every transition is compared, besides the generated states. Allow as many restarts as crashes: a
+   * process that cannot return has no facts.
+   */
   readonly explored?: readonly Conditions[];
 }
 

@@ -2,7 +2,7 @@ import { type Ending, endings } from "../../../model/catalogue/connectivity/elec
 import { rowsOnGraphs as rows } from "../../../model/catalogue/index.ts";
 import { element, text } from "../../../model/output/trace/svg/elements.ts";
 import { drawing } from "./drawing.ts";
-import { type FoundCell, graphsOf, undecidedButElecting } from "./record.ts";
+import { type FoundCell, graphsOf, nameRow, undecidedButElecting } from "./record.ts";
 
 /** How elections end, or that this was not decided although a process can be elected. */
 type Mark = Ending | "electing";
@@ -53,7 +53,7 @@ export function pictureOf(nodes: number, cells: readonly FoundCell[]): string {
       width,
       height,
       role: "img",
-      "aria-label": `Who can elect on which connected graph of ${nodes} processes; the table on the page says the same.`,
+      "aria-label": `Who can elect on which connected graph of ${nodes} processes; the table on the page has the totals.`,
     },
     element("style", {}, style),
     element("rect", { class: "ground", x: 0, y: 0, width, height, rx: 8 }),
@@ -79,7 +79,7 @@ export function pictureOf(nodes: number, cells: readonly FoundCell[]): string {
 
 function headingAt(id: string, column: number): string {
   const x = left + column * cell.width + cell.width / 2;
-  return element("text", { transform: `translate(${x} ${top - 10}) rotate(-55)` }, text(id));
+  return element("text", { transform: `translate(${x} ${top - 10}) rotate(-55)` }, text(nameRow(id)));
 }
 
 /** A square that shows the shares of the endings from top to bottom, and whether the promise is violated. */

@@ -1,4 +1,5 @@
 import { existsSync, readFileSync } from "node:fs";
+import { raftPrioritiesRow } from "../../../model/catalogue/algorithms/raft-production.ts";
 import type { Ending, Share } from "../../../model/catalogue/connectivity/elect.ts";
 import { connectedGraphs, type Graph } from "../../../model/catalogue/graphs.ts";
 import { rowsOnGraphs as rows } from "../../../model/catalogue/index.ts";
@@ -80,4 +81,9 @@ export function graphsOf(nodes: number): readonly NamedGraph[] {
     known.set(nodes, graphs);
   }
   return graphs;
+}
+
+/** The name that a row has in the crisis matrix. */
+export function nameRow(id: string): string {
+  return id === "raft-production" ? raftPrioritiesRow.id : id;
 }

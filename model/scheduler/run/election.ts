@@ -48,6 +48,14 @@ export interface Election<Shared> {
   /**
    * Starts a process, also after a restart.
    *
+   * @remarks
+   * A promise within a result of `shared` can be late. Fields that the process sets in a result arrive with its next
+   * call, as with `save()`. If a method waits for a function among its arguments, that function runs in its process, and
+   * its own calls have faults. Constructors, `duplicate`, `defineCommand`, and synchronous methods that add or remove a
+   * listener run at once.
+   *
+   * A process can set its own `fetch`, `navigator` and `BroadcastChannel`. What it prints goes to the trace.
+   *
    * @param shared - each call of a method is a request and a reply. A function among the arguments is called back
    * by a message. The same holds for every object and function that comes from it
    */
