@@ -42,7 +42,7 @@ ${rows.map(({ id }) => `| ${nameRow(id)} | ${cells.map((all) => describeKept(id,
 
 ## Each graph
 
-A square shows how the placements of one algorithm on one graph end. In a *livelock*, some fair run never settles on one leader. At a *standstill*, a run stops without exactly one. A cross marks two leaders where the algorithm promises one, at a time or in each epoch.
+A square shows how the placements of one algorithm on one graph end. With *again and again*, leaders come and go. In a *livelock*, some fair run goes on forever with no leader or with several. At a *standstill*, a run stops without exactly one. A cross marks two leaders where the algorithm promises one, at a time or in each epoch.
 
 ${sizes.map((nodes) => `[![Who can elect on which connected graph of ${nodes} processes](connectivity/${nodes}.svg)](connectivity/${nodes}.svg)`).join("\n\n")}
 `;
