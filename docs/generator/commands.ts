@@ -4,7 +4,7 @@
  */
 import type { Command } from "../../model/cli/options/command.ts";
 import { type Option, optionHead, optionText } from "../../model/cli/options/options.ts";
-import { commonOptions, ending, firstCalls, purpose } from "../../model/cli/overview.ts";
+import { commonOptions, ending, purpose } from "../../model/cli/overview.ts";
 import { commands } from "../../model/cli/run.ts";
 import { capitalize } from "../../model/output/pages/markdown.ts";
 import { origin } from "./invariants/subjects.ts";
@@ -37,11 +37,7 @@ ${definitions(listed)}
 
 ${definitions(commonOptions.map(([option, words]) => ({ term: code(option), text: prose(words) })))}
 
-## Examples
-
-${examples(firstCalls)}
-
-${paragraph(ending)}
+${paragraph(`A command's --help --all has further examples. ${ending}`)}
 `;
 }
 
@@ -54,9 +50,9 @@ function findHome(option: string, about: Option, all: readonly Command[]): strin
   return (having.find(({ name }) => name === "check") ?? having[0])?.name;
 }
 
-/** The page about a command: what its `--help` prints, but for the options that another of `all` explains. */
+/** The page about a command: its help with one example, and without the options that another of `all` explains. */
 export function commandPage(command: Command, all: readonly Command[] = []): string {
-  const { name, summary, usage, description, options } = command;
+  const { name, usage, description, options } = command;
   const sorted = options.map(([title, group]) => ({
     title,
     entries: Object.entries(group)
@@ -83,17 +79,13 @@ export function commandPage(command: Command, all: readonly Command[] = []): str
   });
   return `# interregnum ${name}
 
-${paragraph(`${capitalize(summary)}.`)}
-
 \`\`\`sh
 npx interregnum ${usage}
 \`\`\`
 
 ${description.map((text) => paragraph(text, names)).join("\n\n")}
 
-## Examples
-
-${[examples(command.examples), ...groups].join("\n\n")}
+${[examples(command.examples.slice(0, 1)), ...groups].join("\n\n")}
 `;
 }
 

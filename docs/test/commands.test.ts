@@ -19,7 +19,7 @@ test.each(all)("The page of $name has all that its help says, or names the page 
   const said = [
     `npx interregnum ${command.usage}`,
     ...command.description.map((paragraph) => paragraph.replaceAll("`", "")),
-    ...command.examples.flat(),
+    ...command.examples[0]!,
   ];
   expect(said.filter((part) => !text.includes(part.toLowerCase()))).toEqual([]);
   const unexplained = command.options.flatMap(([, group]) =>
@@ -35,9 +35,9 @@ test.each(all)("The page of $name has all that its help says, or names the page 
 test("Text stays text, and only options of the command are links", () => {
   const page = commandPage({
     name: "try",
-    summary: "tries <b> & {@link x}",
+    summary: "tries",
     usage: "try",
-    description: ["See --nodes, --other and interregnum merge."],
+    description: ["Tries <b> & {@link x}", "See --nodes, --other and interregnum merge."],
     options: [["Options", { nodes: { takes: "number", words: "how many" } }]],
     examples: [],
     run: async () => 0,

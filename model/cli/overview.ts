@@ -14,7 +14,7 @@ export const commonOptions: readonly (readonly [option: string, words: string])[
 ];
 
 /** The first calls to try. */
-export const firstCalls: readonly (readonly [call: string, what: string])[] = [
+const firstCalls: readonly (readonly [call: string, what: string])[] = [
   ["interregnum", "Which of four algorithms survive which faults?"],
   ["interregnum explore", "Play an election in your browser"],
   ["interregnum check raft --crisis partition", "Check one algorithm with one kind of fault"],

@@ -23,8 +23,8 @@ export const certificates: Command = {
   summary: "Create TLS certificates for processes on several machines",
   usage: "certificates <directory> <process>...",
   description: [
-    "Writes a certificate and a key for each process, and the certificate of the authority that signed them. Pass these files to createElector in its option credentials. Use the same names as in its option processes.",
-    "If the directory already contains an authority, it signs the new certificates. No file is overwritten. Keep authority.key secret: anyone who has it can take part in the election.",
+    "Writes an authority's certificate, and a certificate and a key for each process. Give createElector these files as credentials, and the same names as processes.",
+    "An authority that is already there signs the new certificates, and no file is overwritten. Keep authority.key secret: it admits anyone to the election.",
     "Certificates are valid for ten years. An authority that is damaged or expired, or has a file of more than 1 MB, is refused.",
     "Exit status: 0 the files were written, 2 they were not.",
   ],

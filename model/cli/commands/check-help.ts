@@ -3,12 +3,11 @@ import type { Command } from "../options/command.ts";
 
 export const checkHelp: Pick<Command, "description" | "brief" | "examples"> = {
   description: [
-    "Explores every state that the algorithm can reach, and decides each claim. If a claim is violated, you see a shortest counterexample. Ctrl-C ends the run and shows what was found so far.",
-    "Your file may be TypeScript or JavaScript. Its default export is a model, an object with `protocol` and `claims`, or the file exports `protocol` and `claims` by name. To start with an example: interregnum new my-protocol.ts",
-    "A built-in algorithm has default bounds. What holds within them is then tested beyond them, and the bounds rise if no leader can be replaced within them. If you give a number with --bound, only your bounds are explored.",
-    "If the model declares requests and --requests is not given, a few are tried, and a violation counts. If the states grow without end, the search ends within a bound that it names.",
-    "The counterexample of a claim about infinite runs ends with a loop, or with a state in which nothing happens any more. The report says which fairness was assumed.",
-    "Exit status: 0 no claim is violated, 1 a claim is violated (even if it is not made in this scenario: see --claimed), 2 bad input, 3 not finished, undecided, or a claim that --claim names was not tested.",
+    "Explores every reachable state, and shows a shortest counterexample of a claim that is violated. Ctrl-C shows what was found so far.",
+    "Your TypeScript or JavaScript file exports `protocol` and `claims`, by name or in its default export. For an example, run interregnum new.",
+    "The default bounds of a built-in algorithm rise until a leader can be replaced, and results are tested beyond them. Bounds that you give stay as they are.",
+    "Without --requests, a few of the model's requests are tried. If the states grow without end, the search names the bound within which it ended.",
+    "Exit status: 0 no claim is violated, 1 one is, even outside its premises, 2 bad input, 3 undecided, or a claim that --claim names was not tested.",
   ],
   brief: {
     description:

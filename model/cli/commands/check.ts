@@ -62,11 +62,11 @@ const claimOptions = {
   claim: {
     takes: "words",
     value: "NAME",
-    words: "Decide only this claim and its witness. Write hyphens or spaces between words. Repeatable",
+    words: "Decide only this claim, with hyphens or spaces in its name. Repeatable",
   },
   claimed: {
     takes: "flag",
-    words: "Decide only the claims that are made for the faults of this scenario",
+    words: "Decide only the claims whose premises cover this scenario",
   },
   ...recoveryOptions,
 } as const;
@@ -75,49 +75,46 @@ const modelOptions = {
   set: {
     takes: "pairs",
     value: "name=value",
-    words: "Set a parameter of the algorithm to a word or a JSON value. Repeatable",
+    words: "Set a parameter to a word or a JSON value. Repeatable",
   },
   ...boundOptions,
   symmetry: {
     takes: "flag",
-    words: "Store states that differ only by names of processes once. The model must declare where names occur",
+    words: "Merge states that differ only by names of processes. The model must declare its symmetry",
   },
   "relative-epochs": {
     takes: "flag",
     words:
-      "Store states that differ only by a shift of all epochs once. No bound on epochs is needed then; --bound spread=N limits their differences. The model must declare where epochs occur",
+      "Merge states that differ only by a shift of all epochs, which the model must declare. --bound spread=N limits their differences",
   },
   saturation: {
     takes: "number",
     value: "n",
     least: 2,
     words:
-      "Like --relative-epochs, and treat gaps of n or more between epochs as equal, so that they may grow without end. A claim that does not hold is undecided, never violated",
+      "Like --relative-epochs, and merge gaps of n or more between epochs. A claim that does not hold is then undecided",
   },
   reduction: {
     takes: "flag",
-    words:
-      "Partial-order reduction: explore only one order of steps whose order has no effect. Traces are then not the shortest",
+    words: "Use partial-order reduction. Traces are then not the shortest",
   },
-  "end-at-violation": { takes: "flag", words: "End at the first violation of a claim that is made in this scenario" },
+  "end-at-violation": { takes: "flag", words: "End at the first violation within a claim's premises" },
   "to-the-end": { takes: "flag", words: "Explore all states, even after every claim is decided" },
 } as const;
 
 const outputOptions = {
   profile: {
     takes: "flag",
-    words:
-      "Also print more counts: how often each event was handled in each role, which events never came, and what each bound cut",
+    words: "Also count the events in each role, and what each bound cut",
   },
-  watch: { takes: "flag", words: "Check again whenever you save your file or one that it imports, until Ctrl-C" },
+  watch: { takes: "flag", words: "Check again whenever you save your file or its imports" },
   progress: { takes: "flag", words: "Print the progress every ten seconds if standard error is not a terminal" },
   ...traceOptions,
   json: { takes: "flag", words: "Print the whole result as JSON" },
   ...otherForms,
   smoke: {
     takes: "flag",
-    words:
-      "End with status 0 if no violation was found, even if not all states were explored. For quick tests with random walks",
+    words: "End with status 0 if no violation was found, even if the search is unfinished",
   },
   ...helpOption,
 } as const;

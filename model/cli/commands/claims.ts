@@ -22,7 +22,7 @@ export const claims: Command = {
   summary: "List the claims of an algorithm, and their premises",
   usage: "claims [algorithm | ./file.ts] [options]",
   description: [
-    "Lists each claim in words and as a formula, with the crises (sets of faults) under which it is made, its source, and its witness: a state that must be reachable, so that the claim is not trivially true.",
+    "Lists each claim in words and as a formula, with its premises, its source and its witness.",
     "Without an argument, it lists the claims of all built-in algorithms.",
   ],
   options: [["Options", options]],

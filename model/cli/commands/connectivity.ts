@@ -43,7 +43,7 @@ export const connectivity: Command = {
   summary: "Show who can elect a leader if some links are missing",
   usage: "connectivity [ALGORITHM] [options]",
   description: [
-    "Explores every connected graph of links, with every relevant placement of the processes on it. For each algorithm it shows in how many placements a leader can be elected, all processes can follow one leader, the main claim is violated, and how elections end. There are no other faults.",
+    "Explores every placement of the processes on every connected graph of links, without other faults. It counts those in which a leader can be elected, all can follow it, or the main claim is violated, and says how elections end.",
     "Exit status: 0 everything is decided, 2 bad input, 3 not finished.",
   ],
   options: [["Options", options]],

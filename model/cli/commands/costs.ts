@@ -25,8 +25,7 @@ const options = {
   from: {
     takes: "choice",
     choices: ["beginning", "crash at rest", "crash"],
-    words:
-      "The start of the election: the beginning, a crash of the leader with no message in flight, or a crash at any moment; all three by default",
+    words: "Where the election starts; “at rest” means that no message is in flight. All three by default",
   },
   "max-states": {
     takes: "number",
@@ -35,8 +34,7 @@ const options = {
   },
   reduction: {
     takes: "flag",
-    words:
-      "Explore only one order of steps whose order has no effect. The worst case stays the same, but the least number of messages is not computed. Used automatically if there are too many states otherwise",
+    words: "Use partial-order reduction, which loses the best case. Large searches use it anyway",
   },
   simulate: {
     takes: "flag",
@@ -50,7 +48,7 @@ const options = {
   seed: { takes: "number", words: "With --simulate: the seed of the random choices; 1 by default" },
   trace: {
     takes: "flag",
-    words: "Also print a run with the most messages, or a loop that shows that there is no worst case",
+    words: "Also print a run with the most messages, or a loop",
   },
   json: { takes: "flag", words: "Print the numbers as JSON" },
   ...helpOption,
@@ -62,8 +60,8 @@ export const costs: Command = {
   summary: "Compute the worst-case messages and ticks of an election",
   usage: "costs [ALGORITHM] [options]",
   description: [
-    "Explores all schedules of an election, until all processes that are up follow the same leader, and prints the worst and the best case next to the formulas of the literature. A message counts when it is sent.",
-    "Some elections have no worst case, since steps that cost something can be repeated any number of times before there is a leader. If a bound or a limit ends the search, the highest cost so far is printed with a question mark.",
+    "Prints the worst and the best case of an election, until all processes that are up follow one leader, beside the formulas of the literature. A message counts when it is sent.",
+    "There is no worst case if costly steps can repeat without end. An unfinished search prints its highest cost with a question mark.",
     "Exit status: 0 every number is exact or there is no worst case, 2 bad input, 3 not finished.",
   ],
   options: [["Options", options]],

@@ -17,7 +17,7 @@ const options = {
     takes: "number",
     value: "SECONDS",
     least: 1,
-    words: "The limit for one call of a function; 10 by default",
+    words: "End with status 2 if one call of your code takes longer; 10 by default",
   },
   ...helpOption,
 } as const;
@@ -32,7 +32,7 @@ export const docs: Command = {
   ],
   options: [
     ["Options", options],
-    ["As in check. Each changes the scenario of every crisis", everyCrisisOptions],
+    ["Changes to every crisis", everyCrisisOptions],
   ],
   examples: [["interregnum docs ./my-protocol.ts", "Writes invariants/my-protocol.md."]],
   run,

@@ -24,14 +24,14 @@ export const explore: Command = {
   summary: "Watch and play elections in a browser",
   usage: "explore [algorithm | ./file.ts | trace.json | logs] [options]",
   description: [
-    "Opens the explorer in your browser. In Watch a cluster runs, and you stop processes and cut links. In Play you choose each step. The checker says which claims can still be violated.",
-    "You can also open your own protocol, which is loaded again whenever you save the file; a trace that check wrote; or logs of real processes that run --out wrote. From any step of a trace or log you can continue differently.",
+    "Opens the explorer in your browser. You cause faults or choose each step, and the checker says which claims can still be violated.",
+    "Your own protocol is loaded again whenever you save it. In a trace of check, or the logs of run --out, you can continue differently from any step.",
     "Only programs on this machine can reach the page. Ctrl-C ends the command.",
     "Exit status: 0 ended with Ctrl-C, 2 bad input.",
   ],
   options: [
     ["Options", optionTable],
-    ["For an algorithm or a protocol, as in check", settingOptions],
+    ["For an algorithm or a protocol", settingOptions],
   ],
   examples: [
     ["interregnum explore", "Watch five processes of Raft."],

@@ -39,8 +39,8 @@ export const museum: Command = {
   summary: "Show bugs from real systems, and the claims that find them",
   usage: "museum [exhibit] [options]",
   description: [
-    "Lists bugs that shipped in real systems, or that papers warn of. Each was reproduced by changing a few lines of an algorithm of this package.",
-    "With the name of an exhibit, it shows the story of the bug, the changed lines, the smallest scenario in which the bug shows, and a shortest counterexample. The corrected version is checked in the same scenario.",
+    "Lists bugs from real systems and papers, each reproduced by changing a few lines of an algorithm.",
+    "An exhibit has the story of the bug, the changed lines and a shortest counterexample. The corrected version is checked, too.",
     "Exit status: 0 the claim finds the bug and holds for the corrected version, 1 it does not, 2 bad input, 3 not finished.",
   ],
   options: [["Options", options]],

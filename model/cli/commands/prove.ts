@@ -40,7 +40,7 @@ const options = {
   smt: {
     takes: "word",
     value: "DIR",
-    words: "Write the conditions to this directory as SMT-LIB files, and do not prove them",
+    words: "Only write the conditions, as SMT-LIB files",
   },
   solver: {
     takes: "choice",
@@ -63,10 +63,10 @@ export const prove: Command = {
   summary: "Prove invariants for any number of processes",
   usage: "prove [proof | file] [options]",
   description: [
-    "Proves invariants by induction: each is true in the initial state, and each action preserves it, for any number of processes. A solver checks these conditions. Without the name of a proof, all proofs are checked. Each reducer is then compared with its proof, on generated clusters of 1 to 9 processes. The checker checks the premises of the proofs that depend on time, and looks for a violation of each proved claim.",
-    "With a name, the command also prints the actions, the invariants and an election that succeeds. It compares more generated clusters, continues their runs from rare steps, compares every transition of small ones, and names the branches of the reducer that were not taken.",
+    "A solver shows that each invariant is true at the start, and that each action preserves it, for any number of processes. The reducer is then compared with its proof on clusters of 1 to 9 processes, and the checker tests the premises and the proved claims.",
+    "With a name, it also prints the proof, compares more thoroughly, and names the branches of the reducer that were not taken.",
     `A file must export a protocol, as for check, and \`proof\`: see interregnum/proof. A condition that the solver has not decided after ${usualSeconds} seconds ends the proof.`,
-    "If a condition fails, you see the smallest state in which an action breaks the invariant. If the algorithm cannot reach this state, the proof needs another invariant that excludes it.",
+    "If a condition fails, you see the smallest state that breaks it. If that state is unreachable, add an invariant that excludes it.",
     "Exit status: 0 everything is proved, 1 a condition, a premise or the comparison fails, 2 bad input, 3 not finished.",
   ],
   options: [["Options", options]],

@@ -49,9 +49,9 @@ export const replay: Command = {
   summary: "Step through a trace that check wrote to a file",
   usage: "replay <file.json> [options]",
   description: [
-    "Runs every step of the trace through the protocol again, and shows the trace. If the protocol has changed since, the first different step is marked, and the rest is shown as in the file. A file with an impossible step is refused.",
-    "If a built-in algorithm was corrected after the trace was written, the trace is checked against the earlier version, and the output says so.",
-    "Keys on a terminal: n, space or → for the next step, p or ← for the previous one, g for the first, G for the last, q to quit. If a step is longer than the screen, j or ↓ and k or ↑ scroll. Without a terminal, the whole trace is printed.",
+    "Takes every step of a trace again. If the protocol has changed, the first different step is marked. A file with an impossible step is refused.",
+    "If a built-in algorithm was corrected since, its earlier version is used.",
+    "On a terminal, n, space or → go forward, p or ← back, g to the start and G to the end; j, k, ↓ and ↑ scroll, and q quits.",
     "Exit status: 0 all steps are the same, or those of an earlier version, 1 the protocol has changed otherwise, 2 bad input.",
   ],
   options: [["Options", options]],

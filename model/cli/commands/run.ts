@@ -32,7 +32,7 @@ const options = {
   out: {
     takes: "word",
     value: "DIR",
-    words: "Keep the disks, the logs and the list of elections in this new directory; by default they are deleted",
+    words: "Keep the disks, logs and elections in this new directory",
   },
   json: { takes: "flag", words: "With --script: print the report as JSON" },
   ...helpOption,
@@ -44,12 +44,12 @@ export const realRun: Command = {
   summary: "Run an election between real processes, and cause faults",
   usage: "run <algorithm | ./file.ts> [options]",
   description: [
-    "Starts processes on this machine that elect a leader over TCP, with the same code that check explores, and shows the leader of each epoch.",
-    "Keys on a terminal: type the number of a process, then k to kill it (kill -9), r to restart it, w to wipe its disk, p to pause it or let it continue (SIGSTOP, SIGCONT), s to make it resign, or c to cut it off, together with other processes that you chose before it. h heals all partitions, and q quits.",
+    "Starts processes on this machine that elect a leader over TCP, and shows the leader of each epoch.",
+    "On a terminal, type the number of a process, then k (kill), r (restart), w (wipe), p (pause or resume) or s (resign). c cuts off all that you chose, h heals, and q quits.",
     "With --script, each line of the file is one command:",
     ...scriptHelp.map(([line, what]) => `${line}: ${what}.`),
     "At the end of a script all partitions are healed, all processes are restarted, and their logs are validated.",
-    "Exit status: 0 one process leads at the end and no claim is violated, 1 two processes led the same epoch, nobody leads at the end, a process ended with an error, or a log contains a step that the algorithm does not take, 2 bad input.",
+    "Exit status: 0 one leads at the end, 1 none does, an epoch had two leaders, a process failed, or a step or claim is wrong, 2 bad input.",
   ],
   options: [["Options", options]],
   examples: [

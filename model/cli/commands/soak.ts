@@ -29,7 +29,7 @@ export const soak: Command = {
   summary: "Test an election between real processes with random faults",
   usage: "soak <algorithm | ./file.ts> [options]",
   description: [
-    "Starts processes on this machine that elect a leader, and kills, pauses and disconnects them at random. After each fault a process must lead. No epoch may have two leaders, and every logged step must be a step of the algorithm.",
+    "Kills, pauses and disconnects processes on this machine at random. After each fault one must lead, no epoch may have two leaders, and every logged step must follow the algorithm.",
     "The seed determines the faults. Their exact times depend on the machine.",
     "Exit status: 0 no problem was found, 1 a problem was found, 2 bad input, 3 not finished.",
   ],

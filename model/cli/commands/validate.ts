@@ -43,9 +43,9 @@ export const validate: Command = {
   summary: "Check the logs of real processes",
   usage: "validate <log | directory>... [options]",
   description: [
-    "Repeats every logged step with the code of the algorithm, in a possible order, and evaluates the claims that are made under all faults. It reports the first step that the algorithm would not take, message that no process sent, or disk content that was never written, and every violated claim.",
+    "Repeats every logged step with the algorithm, and evaluates the claims that are made under all faults. It reports the first impossible step, message or disk content, and every violated claim.",
     "Give log files, a directory with .ndjson files, or the directory of run --out. A log that was edited or truncated, or that belongs to another cluster, is refused.",
-    "If a built-in algorithm was corrected after a log was written, the log is checked against the earlier version, and the output says so. Steps after a wrong one cannot be checked; --steps still prints them.",
+    "If a built-in algorithm was corrected since, its earlier version is used. Steps after a wrong one cannot be checked.",
     "Exit status: 0 no problem was found, 1 a step or a claim is wrong, 2 bad input.",
   ],
   options: [["Options", options]],

@@ -35,11 +35,11 @@ const walkOptions = {
 
 const modelOptions = {
   claim: { takes: "words", value: "NAME", words: "Evaluate only this claim and its witness. Repeatable" },
-  claimed: { takes: "flag", words: "Evaluate only the claims that are made for the faults of this scenario" },
+  claimed: { takes: "flag", words: "Decide only the claims whose premises cover this scenario" },
   set: {
     takes: "pairs",
     value: "name=value",
-    words: "Set a parameter of the algorithm to a word or a JSON value. Repeatable",
+    words: "Set a parameter to a word or a JSON value. Repeatable",
   },
   ...boundOptions,
 } as const;
@@ -60,7 +60,7 @@ export const walks: Command = {
   summary: "Look for violations with random walks, in very large models",
   usage: "walks <algorithm | ./file.ts> [options]",
   description: [
-    "Takes random walks with many seeds. For each violated claim it prints the fewest steps, and the command that shows this walk. One seed gives the same walks as interregnum check --strategy walk --seed.",
+    "Takes random walks with many seeds. For each violated claim it prints the command that shows the shortest of them.",
     "Exit status: 0 no violation was found (which proves nothing), 1 a claim is violated, 2 bad input, 3 not finished.",
   ],
   options: [

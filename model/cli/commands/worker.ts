@@ -38,7 +38,7 @@ export const worker: Command = {
   summary: "Do runs for commands that other machines start with --queue",
   usage: "worker <redis://host:port> [options]",
   description: [
-    "Takes runs from a queue on a Redis server until Ctrl-C. Unfinished runs then go to other workers. Start one worker on each machine, in a directory with the same protocol files. The queue contains no code: a worker runs its own copy of a file, and only if it is identical.",
+    "Takes runs from a queue in Redis until Ctrl-C; unfinished runs then go to other workers. The queue contains no code, so start one worker on each machine, in a directory with identical protocol files.",
     "The password is taken from the URL or from the environment variable REDISCLI_AUTH.",
   ],
   options: [["Options", options]],

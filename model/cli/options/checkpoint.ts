@@ -19,14 +19,12 @@ export const checkpointOptions = {
   checkpoint: {
     takes: "word",
     value: "FILE",
-    words:
-      "Save the run in this file from time to time, and when a limit or Ctrl-C ends it. Works breadth first and in one thread",
+    words: "Save the run regularly, and when it is stopped. Works breadth first, in one thread",
   },
   resume: {
     takes: "word",
     value: "FILE",
-    words:
-      "Continue the run that --checkpoint saved in this file. All options except limits must be the same as before. If the algorithm has changed since, the run starts again",
+    words: "Continue a saved run with the same options, except limits. It starts again if the algorithm has changed",
   },
 } as const;
 

@@ -44,7 +44,7 @@ export const recoveryOptions = {
   recovers: {
     takes: "flag",
     words:
-      "Decide whether one process leads again after the last fault: “one leads for good”, “one leads again and again” and “one can lead again”. Other claims are decided only if --claim names them",
+      "Decide whether one process leads again after the last fault, and of the other claims only those that --claim names",
   },
 } as const;
 

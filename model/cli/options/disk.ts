@@ -13,8 +13,7 @@ export const diskOptions = {
   disk: {
     takes: "word",
     value: "DIR",
-    words:
-      "Move states to a temporary file in this directory when they fill half of the memory that --memory allows. This is slower, but makes room for more states. Works breadth first and in one thread",
+    words: "Move states to this directory when they fill half of --memory. Works breadth first, in one thread",
   },
 } as const;
 

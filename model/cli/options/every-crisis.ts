@@ -14,11 +14,11 @@ export const everyCrisisOptions = {
   "late-ticks": {
     takes: "number",
     least: 1,
-    words: "Under the crisis late-messages: the most ticks that pass while messages are in flight",
+    words: "The number of late ticks in the crisis late-messages",
   },
   "relative-epochs": {
     takes: "flag",
-    words: "Treat every claim as marked with relativeEpochs, so that it can be decided for all epochs",
+    words: "Treat every claim as marked with relativeEpochs",
   },
 } as const;
 

@@ -13,7 +13,7 @@ export const fairnessOptions = {
     takes: "words",
     value: "WHAT",
     words:
-      "What must happen in infinite runs, instead of what the claims require. Either none, weak or strong for everything; or name=none, name=weak or name=strong, where name is deliveries, timers, starts, processes, time, healing or returns (restarts of crashed processes); or durations=random or durations=none. Repeatable: first the value for everything, then exceptions",
+      "Replace the fairness of the claims: none, weak or strong, for everything or as name=weak for one of deliveries, timers, starts, processes, time, healing or returns (restarts of crashed processes); or durations=random or durations=none. Repeatable: exceptions come last",
   },
 } as const;
 

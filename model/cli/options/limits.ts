@@ -8,25 +8,24 @@ export const limitOptions = {
   "max-states": {
     takes: "number",
     least: 1,
-    words: "End the run, unfinished, at about N states; 50 million by default",
+    words: "Stop at about N states; 50 million by default",
   },
   "max-cells": {
     takes: "number",
     least: 1,
-    words:
-      "End the run, unfinished, at about N cells; 4 million by default. A cell is the state of one process with its timers and inbox",
+    words: "Stop at about N states of single processes; 4 million by default",
   },
   memory: {
     takes: "word",
     value: "SIZE",
     words:
-      "End the run, unfinished, before the program uses more memory than this, such as 8g or 512m. The default and the maximum are nine tenths of the memory of the machine or container",
+      "Stop before using more memory than this, such as 8g or 512m; at most and by default nine tenths of the machine's or container's",
   },
   "max-call": {
     takes: "number",
     value: "SECONDS",
     least: 1,
-    words: "End with status 2 if one call of a function in your file takes longer than this; 10 by default",
+    words: "End with status 2 if one call of your code takes longer; 10 by default",
   },
 } as const;
 

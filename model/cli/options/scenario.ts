@@ -14,7 +14,7 @@ export const scenarioOptions = {
   crisis: {
     takes: "choice",
     choices: allCrises.map(({ name }) => plainName(name)) as readonly string[],
-    words: "Start from the scenario of a crisis; other options change it",
+    words: "The crisis to start from",
   },
   nodes: { takes: "number", least: 1, words: "The number of processes; 3 by default" },
   network: {
@@ -25,44 +25,43 @@ export const scenarioOptions = {
   links: {
     takes: "word",
     value: "1-2,2:3",
-    words:
-      "The links that work; all by default. 1-2 works both ways, 2:3 only from 2 to 3. Messages on other links are lost",
+    words: "The links that work; all by default. 1-2 works both ways, 2:3 only from 2 to 3",
   },
   crashing: { takes: "word", value: "2,3", words: "The processes that may crash; all by default" },
   timing: {
     takes: "choice",
     choices: ["asynchronous", "timely"],
-    words: "Whether timers run out at any moment, or after their number of ticks; timely by default",
+    words: "Whether timers run out at any moment or after their ticks; timely by default",
   },
   start: {
     takes: "choice",
     choices: ["together", "staggered"],
-    words: "Whether the processes start at the same time or one by one; together by default",
+    words: "How the processes start; together by default",
   },
   "cut-messages": {
     takes: "choice",
     choices: ["lost", "wait"],
-    words: "Whether messages on a cut link are lost, or may wait until the partition has healed; lost by default",
+    words: "What messages do until a partition heals; lost by default",
   },
 } as const;
 
 /** The options that limit how often each fault happens. */
 export const budgetOptions = {
   crashes: { takes: "number", words: "At most N crashes" },
-  restarts: { takes: "number", words: "At most N restarts of crashed processes, with their disks" },
-  amnesia: { takes: "number", words: "At most N restarts of crashed processes, with empty disks" },
+  restarts: { takes: "number", words: "At most N restarts with the disk intact" },
+  amnesia: { takes: "number", words: "At most N restarts with an empty disk" },
   losses: { takes: "number", words: "At most N lost messages" },
-  duplicates: { takes: "number", words: "At most N messages that arrive a second time" },
-  partitions: { takes: "number", words: "At most N partitions of the processes into two groups, which heal again" },
+  duplicates: { takes: "number", words: "At most N messages that arrive twice" },
+  partitions: { takes: "number", words: "At most N partitions into two groups, which heal again" },
   "missed-ticks": {
     takes: "number",
-    words: "At most N ticks that one process misses, because it is paused or its clock is slow",
+    words: "At most N ticks that a paused or slow process misses",
   },
-  "extra-ticks": { takes: "number", words: "At most N extra ticks of one process, because its clock is fast" },
+  "extra-ticks": { takes: "number", words: "At most N extra ticks of a fast clock" },
   "torn-steps": { takes: "number", words: "At most N of the crashes happen in the middle of a step" },
-  "lost-writes": { takes: "number", words: "At most N of the crashes lose the last write to the disk" },
-  requests: { takes: "number", words: "At most N requests from outside, if the protocol accepts any" },
-  "late-ticks": { takes: "number", words: "At most N ticks pass while messages are in flight, so messages are late" },
+  "lost-writes": { takes: "number", words: "At most N of the crashes lose the last write" },
+  requests: { takes: "number", words: "At most N requests from outside" },
+  "late-ticks": { takes: "number", words: "At most N ticks pass while messages are in flight" },
 } as const;
 
 /** The options that keep an exploration finite, and the options that change the model. */

@@ -17,14 +17,14 @@ export const strategyOptions = {
     takes: "choice",
     choices: [...strategyNames, "aimed"] as readonly [...typeof strategyNames, "aimed"],
     words:
-      "breadth finds shortest counterexamples, depth finds deep violations sooner, walk takes random walks if there are too many states to explore, aimed is walk with faults that are aimed at the leader, and diagrams stores sets of states if there are too many to store one by one. By default breadth; if there are many states, check also tries aimed walks, diagrams, symmetry and relative epochs",
+      "Search breadth first for shortest counterexamples, depth first for deep ones, by random walks, by walks that aim faults at the leader, or with decision diagrams. By default, check begins breadth first, and tries others if there are many states",
   },
   "max-depth": { takes: "number", least: 1, words: "With --strategy depth: follow no path for more than N steps" },
   walks: { takes: "number", least: 1, words: "With --strategy walk: the number of walks; 1,000 by default" },
   steps: { takes: "number", least: 1, words: "With --strategy walk: the most steps of a walk; 1,000 by default" },
   seed: {
     takes: "number",
-    words: "With --strategy walk: the seed; 1 by default. The same seed gives the same walks",
+    words: "With --strategy walk: the seed; 1 by default",
   },
 } as const;
 

@@ -12,8 +12,7 @@ export const workerOptions = {
   workers: {
     takes: "number",
     least: 1,
-    words:
-      "The number of threads, with --strategy breadth. By default, large runs use all processors, and small runs one",
+    words: "The threads of a breadth-first search; by default all processors in large runs",
   },
 } as const;
 

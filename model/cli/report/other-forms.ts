@@ -15,17 +15,17 @@ export const otherForms = {
   graph: {
     takes: "word",
     value: "FILE",
-    words: "Also write the graph of all states as DOT, for Graphviz. Works with up to 1,000 states",
+    words: "Also write the graph of up to 1,000 states, for Graphviz",
   },
   vectors: {
     takes: "word",
     value: "FILE",
-    words: "Also write every distinct step as JSON Lines, to test a port to another language. Implies --to-the-end",
+    words: "Also write every distinct step as JSON Lines, to test a port. Implies --to-the-end",
   },
   junit: {
     takes: "word",
     value: "FILE",
-    words: "Also write a test result for each claim as JUnit XML, which CI systems display",
+    words: "Also write the verdicts as JUnit XML",
   },
   github: { takes: "flag", words: "Also print annotations for GitHub Actions" },
 } as const;

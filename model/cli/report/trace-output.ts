@@ -31,14 +31,12 @@ export const traceOptions = {
   trace: {
     takes: "choice",
     choices: ["text", "short", "svg", "json", "test"],
-    words:
-      "Print the trace in the report (text), with one line for each step (short), as a diagram (svg), as a file for explore and replay (json), or as a test for Vitest",
+    words: "The form of the trace; json is for explore and replay, and test for Vitest",
   },
   "trace-out": {
     takes: "word",
     value: "FILE",
-    words:
-      "Write the trace to this file, and print the report. Without it, svg, json and test are printed instead of the report",
+    words: "Write the trace to this file. Otherwise svg, json and test replace the report",
   },
 } as const;
 

@@ -14,13 +14,12 @@ export const sweepOptions = {
   shard: {
     takes: "word",
     value: "K/N",
-    words: "Do only part K of N, and print the results as JSON. interregnum merge combines the parts",
+    words: "Do only part K of N, and print JSON for interregnum merge",
   },
   queue: {
     takes: "word",
     value: "URL",
-    words:
-      "Let other machines do the runs: those that run interregnum worker with the same URL, redis://host:port, or rediss:// for TLS",
+    words: "Give the runs to interregnum worker at redis://host:port, or rediss:// for TLS",
   },
 } as const;
 

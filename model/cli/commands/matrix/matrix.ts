@@ -54,7 +54,7 @@ const protocolOptions = {
     takes: "number",
     value: "SECONDS",
     least: 1,
-    words: "For your own protocol: end with status 2 if one call of a function takes longer than this; 10 by default",
+    words: "End with status 2 if one call of your code takes longer; 10 by default",
   },
 } as const;
 
@@ -66,10 +66,10 @@ const matrixOptions = {
     words: "Show only whether one process leads again after the last fault",
   },
   trace: { takes: "flag", words: "Also print every counterexample, step by step" },
-  json: { takes: "flag", words: "Print the matrix as JSON, with every result and the counterexamples" },
+  json: { takes: "flag", words: "Print every result and counterexample as JSON" },
   "breaking-points": {
     takes: "flag",
-    words: `For one protocol: search for the smallest amount of each fault that breaks it, and for pairs of faults that do. Each search ends at --max-states, here ${grouped(usualMostStates)} by default. Status 0 unless interrupted`,
+    words: `For one protocol: find the smallest amount of each fault that breaks it, and pairs that do. --max-states is then ${grouped(usualMostStates)} by default. Status 0 unless interrupted`,
   },
   ...sweepOptions,
   ...helpOption,
@@ -85,15 +85,14 @@ export const matrix: Command = {
   summary: "Show which faults each algorithm survives (the default command)",
   usage: "[matrix] [algorithm | ./file.ts] [options]",
   description: [
-    "Explores algorithms under every crisis, a named set of faults, and answers two questions. How many processes can lead at once? Does it recover: does one process lead for good after the last fault, in an epoch that a store accepts?",
-    "Without an argument, it explores the four best-known algorithms; with --all, every algorithm. Below the matrix there are commands that show the counterexamples.",
-    "A result within bounds counts only if a leader can be replaced after the fault within them, and if searches beyond them find nothing worse. For your own protocol the bounds rise until that is so, or the answer is undecided.",
-    "As text, it decides only these two questions. With --json or --trace it decides every claim of every algorithm, which takes about twice as long.",
+    "Answers two questions under every kind of fault. How many processes can lead at once? Does one lead for good after the last fault, in an epoch that a store accepts?",
+    "A result within bounds counts only if a leader can be replaced within them, and searches beyond them find nothing worse.",
+    "With --json or --trace it decides every claim, which takes about twice as long. In the JSON, `answers` has both answers; `leaders` joins them, and also says “two” for a refused leader.",
     "Exit status: 0 no claim is violated, 1 a claim is violated, 2 bad input, 3 not finished or undecided.",
   ],
   options: [
     ["Options", matrixOptions],
-    ["For one protocol, as in check. Each changes the scenario of every crisis", protocolOptions],
+    ["For one protocol: changes to every crisis", protocolOptions],
   ],
   examples: [
     ["interregnum", "Four algorithms under every crisis."],
