@@ -100,6 +100,20 @@ describe.skipIf(isPassedOver)(`The page, opened from disk${why}`, () => {
       await page.screenshot({ path: fileURLToPath(new URL("../../docs/pictures/watch.png", import.meta.url)) });
   });
 
+  test("A ring has arrows and numbers, a store has its own shape, and a request reaches all logs", async () => {
+    const ring = await opened("#chang-roberts/calm/3");
+    expect((await ring.locator(".cluster .drop text").allTextContents()).sort()).toEqual(["1", "2", "3"]);
+    expect(await ring.locator(".arrow").count()).toBe(3);
+    const store = await opened("#watch/record-lease/5");
+    await says(store, "holder 2, epoch 1");
+    const counts = [".store", ".link", ".link.follows"].map((part) => store.locator(part).count());
+    expect(await Promise.all(counts)).toEqual([1, 4, 1]);
+    await store.context().close();
+    const page = await opened("#watch/raft-log/3");
+    await press(page, "Send a request");
+    await page.locator(".logs .committed").nth(5).waitFor();
+  });
+
   test("The browser's Back returns to the run with the algorithm before", async () => {
     const page = await opened("#bully");
     await press(page, /^Process 3 crashes/);
@@ -206,8 +220,8 @@ describe.skipIf(isPassedOver)(`The page, opened from disk${why}`, () => {
   });
 
   test.each([
-    ["light", 1366, 768, ["#map", "#museum/forgetful-follower"]],
-    ["dark", 360, 800, ["#museum"]],
+    ["light", 1366, 768, ["#map", "#museum/forgetful-follower", "#watch/raft-log/5"]],
+    ["dark", 360, 800, ["#museum", "#map"]],
   ] as const)(
     "The page passes the accessibility checks of axe, fits the screen, and cuts no label off: %s, %i pixels",
     async (colorScheme, width, height, others) => {
@@ -219,7 +233,7 @@ describe.skipIf(isPassedOver)(`The page, opened from disk${why}`, () => {
         expect(await page.evaluate("document.documentElement.scrollWidth")).toBe(width);
         if (width > 1000 && address !== "#map")
           expect(await page.evaluate("document.documentElement.scrollHeight")).toBe(height);
-        const cutOff = await page.locator(".label, .word, .step, .map th, .diff, .map, .controls").evaluateAll(
+        const cutOff = await page.locator(".label, .word, .step, .map th, .diff, .map, .logs, .controls").evaluateAll(
           (all, edge) =>
             all
               .filter((one) => {

@@ -52,10 +52,40 @@ function findField<T>(value: unknown, names: readonly string[], isWanted: (found
   return null;
 }
 
+/** The process whose lease a store has recorded; `null` if there is none. */
+export function readHolder({ state }: ProcessSnapshot): ProcessId | null {
+  return findField(state, ["holder"], (value) => typeof value === "number");
+}
+
+/** How a replicated log is drawn. Indexes begin at 1. */
+export interface LogLook {
+  /** The index of the last entry that a snapshot replaces, or 0. */
+  readonly compacted: number;
+  /** The terms of the entries after it. */
+  readonly terms: readonly number[];
+  /** The index of the last entry that the process knows to be committed, or 0. */
+  readonly committed: number;
+}
+
+/** The log of a process; `null` unless it has `entries` with a `term` each, and a `commitIndex`. */
+export function readLog({ state }: Pick<ProcessSnapshot, "state">): LogLook | null {
+  const isNumber = (value: unknown) => typeof value === "number";
+  const committed = findField(state, ["commitIndex"], isNumber);
+  const entries = findField(state, ["entries", "log"], isListOfEntries);
+  if (committed === null || entries === null) return null;
+  const snapshot = findField(state, ["snapshot"], (value) => typeof value === "object");
+  const compacted = findField(snapshot, ["lastIncludedIndex"], isNumber) ?? 0;
+  return { compacted, terms: entries.map(({ term }) => term), committed };
+}
+
+function isListOfEntries(value: unknown): value is readonly { readonly term: number }[] {
+  return Array.isArray(value) && value.every((entry) => typeof entry?.term === "number");
+}
+
 /** How a message is drawn. */
 export interface MessageLook {
   readonly name: string;
-  /** One or two letters, or a sign if it grants or refuses a vote. */
+  /** One or two letters, a sign if it grants or refuses a vote, or the number that it carries round a ring. */
   readonly letters: string;
   /** The number of its colour. A request and its response have the same. */
   readonly colour: number;
@@ -65,8 +95,11 @@ export interface MessageLook {
 /** The number of colours for messages. The first is that of candidates, and the second that of leaders. */
 const colours = 6;
 
+/** The fields with the number that a message carries round a ring. */
+const carried = ["id", "value", "identity", "leader", "generation"];
+
 /** How a message is drawn. */
-export function readMessage(message: unknown): MessageLook {
+export function readMessage(message: unknown, isInRing = false): MessageLook {
   const name = headingOf(message);
   const stem = name.replace(/(?<=.)(Response|Reply|Ok)$/, "");
   const isAnswer =
@@ -77,12 +110,15 @@ export function readMessage(message: unknown): MessageLook {
     second === undefined ? [...first].slice(0, 2).join("") : [...first][0]! + [...second][0]!.toUpperCase();
   const isGranted = findField(message, ["voteGranted", "granted"], (value) => typeof value === "boolean");
   const hash = [...stem].reduce((sum, letter) => (sum * 31 + letter.codePointAt(0)!) % 9973, 0);
-  const usual = [/vote|^election|^prepare$|^promise/i, /heartbeat|^append|^coordinator/i].findIndex((one) =>
-    one.test(stem),
-  );
+  const usual = [
+    /vote|^election|^prepare$|^promise|^(id|identity|from|M1|token)$/i,
+    /heartbeat|^append|^coordinator|^elected$/i,
+  ].findIndex((one) => one.test(stem));
+  const number = isInRing ? findField(message, carried, (value) => typeof value === "number") : null;
+  const sign = isGranted === null ? letters.replace(/^./, (letter) => letter.toUpperCase()) : isGranted ? "✓" : "✗";
   return {
     name,
-    letters: isGranted === null ? letters.replace(/^./, (letter) => letter.toUpperCase()) : isGranted ? "✓" : "✗",
+    letters: number === null ? sign : String(number),
     colour: usual >= 0 ? usual : 2 + (hash % (colours - 2)),
     isAnswer: isAnswer || isGranted !== null,
   };

@@ -5,6 +5,7 @@ import { style } from "../../output/trace/svg/elements.ts";
 import { addressOf, type Opened } from "../play/address.ts";
 import { algorithms } from "../play/game.ts";
 import type { Run } from "../play/run.ts";
+import { Front } from "./front.tsx";
 import { Help } from "./help.tsx";
 import { CrisisMap } from "./map.tsx";
 import { Museum } from "./museum.tsx";
@@ -19,7 +20,7 @@ let visits = 0;
 /** How far the map and the museum were scrolled when the user left them. */
 const scrolled = new Map<string, number>();
 
-export function App(): JSX.Element {
+export function App(): JSX.Element | null {
   /** `visit` is a different number for each view that is opened. */
   const [{ view, visit }, setShown] = useState<{ readonly view: View | null; readonly visit: number }>({
     view: null,
@@ -64,6 +65,8 @@ export function App(): JSX.Element {
   const links = useLinks(view);
   const current = view?.name === "play" && view.about !== undefined ? view.about.view : view?.name;
   const problem = view !== null && "problem" in view ? view.problem : null;
+  if (view === null) return null;
+  if (view.name === "front") return <Front />;
   return (
     <>
       <style>{style}</style>
@@ -84,11 +87,11 @@ export function App(): JSX.Element {
         </p>
       )}
       <Guard key={visit}>
-        {view?.name === "watch" && <Watch algorithm={view.algorithm} nodes={view.nodes} onShow={openRun} />}
-        {view?.name === "map" && <CrisisMap />}
-        {view?.name === "museum" && <Museum />}
-        {view?.name === "help" && <Help />}
-        {view?.name === "play" && (
+        {view.name === "watch" && <Watch algorithm={view.algorithm} nodes={view.nodes} onShow={openRun} />}
+        {view.name === "map" && <CrisisMap />}
+        {view.name === "museum" && <Museum />}
+        {view.name === "help" && <Help />}
+        {view.name === "play" && (
           <Play
             {...view}
             onRun={changeRun}

@@ -4,9 +4,9 @@ import { useRef, useState } from "preact/hooks";
 import type { ProcessId } from "../../../spec/vocabulary.ts";
 import type { Action } from "../../checker/index.ts";
 import { headingOf } from "../../output/text/values.ts";
-import { readLook } from "../play/looks.ts";
 import { capital } from "../play/words.ts";
-import { type Flying, type Layout, layoutOf } from "./geometry.ts";
+import { type Flying, layoutOf } from "./geometry.ts";
+import { Link, listShownLinks } from "./links.tsx";
 import { Menu } from "./menu.tsx";
 import { Message, Passing, placeMessage } from "./messages.tsx";
 import { describeProcess, Label, Process, type Scene } from "./process.tsx";
@@ -30,12 +30,15 @@ interface ClusterProps {
 }
 
 export function Cluster({ scene, beat = null, last = null, fillMenu, onLink, onMessage }: ClusterProps): JSX.Element {
-  const { snapshot, names, flying } = scene;
+  const { snapshot, names, flying, wiring } = scene;
   const frame = useRef<HTMLDivElement>(null);
   const [width, height] = useSize(frame);
   const ids = snapshot.processes.map(({ process }) => process);
-  const layout = layoutOf(ids, width, height);
-  const pairs = ids.flatMap((one, i) => ids.slice(i + 1).map((other) => [one, other] as const));
+  // The last one is at the top.
+  const inOrder = ids.toSorted((a, b) => Number(a === wiring.store) - Number(b === wiring.store));
+  const layout = layoutOf(inOrder, width, height);
+  const pairs = listShownLinks(scene);
+  const isInRing = wiring.shape === "ring";
   const [selected, setSelected] = useState<Selected | null>(null);
   const process =
     selected !== null && "process" in selected && ids.includes(selected.process) ? selected.process : null;
@@ -53,9 +56,9 @@ export function Cluster({ scene, beat = null, last = null, fillMenu, onLink, onM
           <Link key={pair.join()} {...{ pair, scene, layout }} />
         ))}
         {flying.map((one) => (
-          <Message key={one.key} flying={one} all={flying} layout={layout} isTravelling={beat !== null} />
+          <Message key={one.key} flying={one} all={flying} {...{ layout, isInRing }} isTravelling={beat !== null} />
         ))}
-        {last !== null && <Passing key={`step ${last.step}`} action={last.action} layout={layout} />}
+        {last !== null && <Passing key={`step ${last.step}`} action={last.action} {...{ layout, isInRing }} />}
         {snapshot.processes.map((is) => (
           <Process key={is.process} {...{ is, scene, layout }} tick={beat?.tick ?? null} />
         ))}
@@ -140,36 +143,4 @@ function placeBox(
   height = width,
 ): Record<string, string> {
   return { left: `${x - width / 2}px`, top: `${y - height / 2}px`, width: `${width}px`, height: `${height}px` };
-}
-
-interface LinkProps {
-  readonly pair: readonly [ProcessId, ProcessId];
-  readonly scene: Scene;
-  readonly layout: Layout;
-}
-
-/** A link. It has a colour if one end votes for the other, or follows it. */
-function Link({ pair: [one, other], scene, layout }: LinkProps): JSX.Element {
-  const [a, b] = [layout.at(one), layout.at(other)];
-  const d = `M${a.x} ${a.y}L${b.x} ${b.y}`;
-  const { processes } = scene.snapshot;
-  if (scene.isCut(one, other)) {
-    const [x, y] = [a.x + (b.x - a.x) * 0.5, a.y + (b.y - a.y) * 0.5];
-    return (
-      <g class="severed">
-        <path class="link" d={d} />
-        <circle cx={x} cy={y} r={10} />
-        <path d={`M${x - 4} ${y - 4}l8 8m0 -8l-8 8`} />
-      </g>
-    );
-  }
-  const ends = processes.filter(({ process }) => process === one || process === other);
-  const tie = ends.flatMap((end, i) => {
-    const peer = ends[1 - i]!;
-    const { role, votes } = readLook(peer);
-    if (role === "leader" && end.leadership.leader === peer.process) return ["follows"];
-    const isVote = readLook(end).votedFor === peer.process || votes?.includes(end.process) === true;
-    return role === "candidate" && isVote && end.status === "up" ? ["votes"] : [];
-  });
-  return <path class={`link ${tie[0] ?? ""}`} d={d} />;
 }

@@ -8,6 +8,8 @@ const sections: Readonly<Record<string, Readonly<Record<string, string>>>> = {
     yellow: "A candidate. Each full dot is a vote that it has counted.",
     ring: "A timer. The ring shrinks with each tick, and the process acts when it is gone.",
     drop: "A message. It points to its receiver. Answers are hollow; ✓ grants a vote and ✗ refuses it.",
+    arrow: "The way round a ring of processes. A message there shows the number that it carries.",
+    cylinder: "A store. Its blue link leads to the holder of the lease.",
     dashed: "A stopped process, or a cut link.",
   },
   "The words": {

@@ -1,5 +1,6 @@
 /** The crisis matrix as a map. Each cell opens a run that shows its result. */
 import type { JSX } from "preact";
+import { useState } from "preact/hooks";
 import type { MapCell } from "../../matrix/map.ts";
 import { describeAmounts } from "../../matrix/words.ts";
 import { explainWords } from "../../output/text/vocabulary.ts";
@@ -11,7 +12,13 @@ import { families } from "./setting.tsx";
 import { type About, crisisMap } from "./views.ts";
 import { Word } from "./word.tsx";
 
+/** The fault that was chosen last, so that the browser's Back finds it again. */
+let lastFault = "partition";
+
 export function CrisisMap(): JSX.Element {
+  /** The only column that a phone shows. */
+  const [chosen, setChosen] = useState(lastFault);
+  lastFault = chosen;
   const rows = Object.keys(families).flatMap((family) => {
     return Object.keys(crisisMap).filter((id) => algorithms[id]?.family === family);
   });
@@ -21,14 +28,24 @@ export function CrisisMap(): JSX.Element {
       <div class="intro">
         <h1>Which election survives what?</h1>
         <p class="rule">
-          Three processes, and one fault. Upper line: how many can lead at once? Lower line: does it recover? Click a
-          cell to see a run.
+          Three processes, and one fault. Each cell says how many can lead at once, and then whether it recovers. Click
+          a cell to see a run.
         </p>
       </div>
       <div class="card">
         <div class="legend">
           <Legend marks={cells.flatMap(({ marks }) => marks)} />
         </div>
+        <label class="setting large one-fault">
+          Fault:{" "}
+          <select value={chosen} onChange={({ currentTarget }) => setChosen(currentTarget.value)}>
+            {[...faults].map(([fault, { name }]) => (
+              <option key={fault} value={fault}>
+                {name}
+              </option>
+            ))}
+          </select>
+        </label>
         <div class="map">
           <table>
             <thead>
@@ -42,7 +59,7 @@ export function CrisisMap(): JSX.Element {
               </tr>
             </thead>
             <tbody>
-              {"own" in algorithms && <OwnRow />}
+              {"own" in algorithms && <OwnRow chosen={chosen} />}
               {rows.map((algorithm) => (
                 <tr key={algorithm}>
                   <th scope="row" title={algorithms[algorithm]!.title}>
@@ -51,7 +68,7 @@ export function CrisisMap(): JSX.Element {
                   {[...faults].map(([fault, { name }]) => {
                     const cell = crisisMap[algorithm]![fault];
                     return (
-                      <td key={fault} data-fault={cell && name}>
+                      <td key={fault} class={fault === chosen ? "chosen" : ""} data-fault={cell && name}>
                         {cell !== undefined && (
                           <a class="tile" href={`#map/${algorithm}/${fault}`} title={describeCell(cell)}>
                             <Word text={cell.marks[0]} /> <Word text={cell.marks[1]} />

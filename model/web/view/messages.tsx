@@ -17,32 +17,32 @@ interface MessageProps {
   readonly layout: Layout;
   /** Whether it travels its whole way now. Otherwise it comes from its sender, and rests. */
   readonly isTravelling: boolean;
+  readonly isInRing: boolean;
 }
 
-export function Message({ flying, all, layout, isTravelling }: MessageProps): JSX.Element {
+export function Message({ flying, all, layout, isTravelling, isInRing }: MessageProps): JSX.Element {
   const { from, to, message, fate } = flying;
   const rest = placeMessage(layout, all, flying);
   const behind = all.filter((other) => other.from === from && other.to === to).indexOf(flying);
   const start = layout.between(from, to, 0);
   const end = layout.between(from, to, fate === "lost" ? 0.5 : 1, behind);
+  const look = readMessage(message, isInRing);
   const motion = isTravelling && fate !== "waits" ? `travelling ${fate ?? ""}` : "leaving";
   return (
     <g class="resting" style={{ translate: `${rest.x}px ${rest.y}px` }}>
       <g class={motion} style={{ "--from": subtract(start, rest), "--to": subtract(end, rest) }}>
-        <Drop zoom={layout.zoom} look={readMessage(message)} angle={findAngle(start, layout.between(from, to, 1))} />
+        <Drop zoom={layout.zoom} look={look} angle={findAngle(start, layout.between(from, to, 1))} />
       </g>
     </g>
   );
 }
 
-/** The message of the last step, on the last part of its way. */
-export function Passing({
-  action: done,
-  layout,
-}: {
+interface PassingProps extends Pick<MessageProps, "layout" | "isInRing"> {
   readonly action: Action;
-  readonly layout: Layout;
-}): JSX.Element | null {
+}
+
+/** The message of the last step, on the last part of its way. */
+export function Passing({ action: done, layout, isInRing }: PassingProps): JSX.Element | null {
   const action = done.type === "tornStep" ? done.step : done;
   if (!("message" in action)) return null;
   const from = layout.between(action.from, action.process, 0.62);
@@ -51,15 +51,19 @@ export function Passing({
   return (
     <g style={{ translate: `${from.x}px ${from.y}px` }}>
       <g class="passing" style={{ "--to": subtract(to, from) }}>
-        <Drop zoom={layout.zoom} look={readMessage(action.message)} angle={findAngle(from, end)} />
+        <Drop zoom={layout.zoom} look={readMessage(action.message, isInRing)} angle={findAngle(from, end)} />
       </g>
     </g>
   );
 }
 
+interface LegendProps extends Pick<MessageProps, "isInRing"> {
+  readonly messages: readonly unknown[];
+}
+
 /** The kinds of some messages, with their names. */
-export function Legend({ messages }: { readonly messages: readonly unknown[] }): JSX.Element {
-  const looks = new Map(messages.map(readMessage).map((look) => [look.name, look]));
+export function Legend({ messages, isInRing }: LegendProps): JSX.Element {
+  const looks = new Map(messages.map((message) => readMessage(message, isInRing)).map((look) => [look.name, look]));
   const names = [...looks.keys()].slice(-mostKinds).sort();
   return (
     <ul class="kinds" aria-label="Kinds of messages">
@@ -68,7 +72,10 @@ export function Legend({ messages }: { readonly messages: readonly unknown[] }):
         return (
           <li key={name}>
             <svg aria-hidden="true" width={28} height={22} viewBox="-11 -11 28 22">
-              <Drop look={look.letters === "✗" ? { ...look, letters: "✓" } : look} angle={0} />
+              <Drop
+                look={{ ...look, letters: look.letters.replace("✗", "✓").replace(/^\d+$/, isInRing ? "n" : "$&") }}
+                angle={0}
+              />
             </svg>
             {name}
           </li>
@@ -93,10 +100,11 @@ function Drop({
   readonly zoom?: number;
 }): JSX.Element {
   const sign = signs[look.letters];
+  const text = <text class={/^\d$/.test(look.letters) ? "digit" : ""}>{look.letters}</text>;
   return (
     <g class={`drop kind${look.colour} ${look.isAnswer ? "hollow" : ""}`} transform={`scale(${zoom})`}>
       <path d="M16 0L6.2 7.8A10 10 0 1 1 6.2 -7.8Z" transform={`rotate(${angle})`} />
-      {sign === undefined ? <text y={3.5}>{look.letters}</text> : <path class="tick" d={sign} />}
+      {sign === undefined ? text : <path class="tick" d={sign} />}
     </g>
   );
 }

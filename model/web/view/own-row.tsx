@@ -9,7 +9,7 @@ import { Word } from "./word.tsx";
 /** The most states of each search. */
 const mostStates = 50_000;
 
-export function OwnRow(): JSX.Element {
+export function OwnRow({ chosen }: { readonly chosen: string }): JSX.Element {
   const { title, model } = algorithms["own"]!;
   const names = [...faults.keys()].filter((name) => name !== "store-crash" || model.store !== undefined);
   const start = useMemo(() => beginAtStart({ algorithm: "own", faults: [], nodes: 3 }), [model]);
@@ -21,7 +21,7 @@ export function OwnRow(): JSX.Element {
         const position = names.indexOf(fault);
         const cell = cells.find((one) => one.fault === fault);
         return (
-          <td key={fault} data-fault={position < 0 ? undefined : name}>
+          <td key={fault} class={fault === chosen ? "chosen" : ""} data-fault={position < 0 ? undefined : name}>
             {cell !== undefined && (
               <a class="tile" href={`#${cell.address}`} title={cell.explored}>
                 <Word text={cell.mark} /> <Word text={cell.recovery} />

@@ -24,11 +24,13 @@ import {
   take,
   traceIn,
 } from "../play/run.ts";
+import { findWiring } from "../play/wiring.ts";
 import { briefly, type Headline, headlineOf, oneLeads, questionAbout, shortTitleOf } from "../play/words.ts";
 import { AllChoices, inOrder } from "./choices.tsx";
 import { suggestionFor } from "./coach.ts";
 import { commandFor } from "./command.ts";
 import { History } from "./history.tsx";
+import { Logs } from "./logs.tsx";
 import { LongRun } from "./long-run.tsx";
 import { CellCard } from "./map.tsx";
 import { Legend } from "./messages.tsx";
@@ -217,7 +219,8 @@ export function Play({ run, claim, tour, about, onRun, onOpen, onProblem }: Play
       <div class={`board play ${shown === null ? "" : "exhibit"}`}>
         <Stage headline={headline} announced={last === null ? "" : `Step ${at}: ${last}. `}>
           <PlayedCluster {...{ run, names }} onTake={takeMove} />
-          <Legend messages={messages} />
+          <Legend messages={messages} isInRing={findWiring(game.algorithm, []).shape === "ring"} />
+          <Logs snapshot={snapshot} />
           <p class={`caption ${advice === null ? "" : "advice"}`}>
             {advice ?? (last === null ? "The beginning" : `Step ${at}: ${last}`)}
           </p>

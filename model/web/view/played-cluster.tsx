@@ -6,6 +6,7 @@ import type { Names } from "../../output/text/names.ts";
 import { inWords } from "../../output/text/values.ts";
 import type { Choice, Move } from "../play/moves.ts";
 import { choicesIn, placeOf, type Run, snapshotIn } from "../play/run.ts";
+import { findWiring } from "../play/wiring.ts";
 import { Choices } from "./choices.tsx";
 import { Cluster, type Selected } from "./cluster.tsx";
 import { type Flying, flyingIn } from "./geometry.ts";
@@ -27,6 +28,10 @@ export function PlayedCluster({ run, names, onTake }: PlayedClusterProps): JSX.E
   const scene: Scene = {
     snapshot,
     names,
+    wiring: findWiring(
+      algorithm,
+      snapshot.processes.map(({ process }) => process),
+    ),
     flying: flyingIn(snapshot),
     paused: action?.type === "missedTick" ? [action.process] : [],
     isCut: (one, other) =>

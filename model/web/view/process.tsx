@@ -3,8 +3,9 @@ import type { JSX } from "preact";
 import type { ProcessId } from "../../../spec/vocabulary.ts";
 import type { ProcessSnapshot, Snapshot } from "../../checker/index.ts";
 import type { Names } from "../../output/text/names.ts";
-import { readLook } from "../play/looks.ts";
+import { readHolder, readLook } from "../play/looks.ts";
 import { leadersIn } from "../play/ordinary.ts";
+import type { Wiring } from "../play/wiring.ts";
 import { capital, epochWordOf, roleOf } from "../play/words.ts";
 import type { Flying, Layout } from "./geometry.ts";
 
@@ -12,6 +13,7 @@ import type { Flying, Layout } from "./geometry.ts";
 export interface Scene {
   readonly snapshot: Snapshot;
   readonly names: Names;
+  readonly wiring: Wiring;
   readonly flying: readonly Flying[];
   readonly paused: readonly ProcessId[];
   isCut(one: ProcessId, other: ProcessId): boolean;
@@ -25,6 +27,9 @@ interface ProcessProps {
   readonly layout: Layout;
 }
 
+/** The outline of a store, and the front edge of its lid. */
+const cylinder = "M-29 -21a29 10 0 0 1 58 0v42a29 10 0 0 1 -58 0zm0 0a29 10 0 0 1 58 0a29 10 0 0 1 -58 0";
+
 /** @param tick - a number for the tick that is passing; `null` if time stands still */
 export function Process({ is, scene, layout, tick }: ProcessProps & { readonly tick: number | null }): JSX.Element {
   const { process, leadership } = is;
@@ -33,6 +38,7 @@ export function Process({ is, scene, layout, tick }: ProcessProps & { readonly t
   const { role, votes } = readLook(is);
   const isPaused = scene.paused.includes(process);
   const isRival = listRivals(scene.snapshot).includes(leadership.leader ?? Number.NaN);
+  const isStore = process === scene.wiring.store;
   const all = scene.snapshot.processes;
   const gap = Math.min(9.5, 44 / all.length);
   return (
@@ -57,11 +63,12 @@ export function Process({ is, scene, layout, tick }: ProcessProps & { readonly t
           </g>
         );
       })}
-      <circle class="body" r={radius} />
+      {!isStore && <circle class="body" r={radius} />}
       <g transform={`scale(${radius / 36})`}>
+        {isStore && <path class="body store" d={cylinder} />}
         {role === "leader" && <path class="sign" d="M-11 -11l-3 -13l8 5l6 -9l6 9l8 -5l-3 13z" />}
         {is.status === "down" && <path class="stroke" d="M-5 -25l10 10m0 -10l-10 10" />}
-        <text class="number" y={role === "leader" || is.status === "down" ? 16 : votes === null ? 9 : 4}>
+        <text class="number" y={role === "leader" || is.status === "down" ? 16 : isStore ? 18 : votes === null ? 9 : 4}>
           {process}
         </text>
         {votes !== null &&
@@ -91,7 +98,10 @@ export function Label({ is, scene, layout }: ProcessProps): JSX.Element {
   const name = scene.names.short(process);
   const role = describeRole(is, scene);
   const { votes } = readLook(is);
+  const holder = readHolder(is);
+  const isOpenStore = process === scene.wiring.store && scene.wiring.shape === "star" && status === "up";
   const facts = [
+    ...(isOpenStore ? [holder === null ? "no holder" : `holder ${holder}`] : []),
     ...(leadership.epoch === undefined || status !== "up" ? [] : [`${epochWordOf(is)} ${leadership.epoch}`]),
     ...(votes === null ? [] : [`${votes.length} ${votes.length === 1 ? "vote" : "votes"}`]),
   ];

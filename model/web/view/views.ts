@@ -21,7 +21,7 @@ export type About =
 
 /** A view with its content. */
 export type View =
-  | { readonly name: "map" | "museum" | "help"; readonly problem: string | null }
+  | { readonly name: "map" | "museum" | "help" | "front"; readonly problem: string | null }
   | { readonly name: "watch"; readonly algorithm: string; readonly nodes: number; readonly problem: string | null }
   | ({ readonly name: "play"; readonly about?: About } & Opened);
 
@@ -31,7 +31,8 @@ const mostNodes = 9;
 /** The view of an address. For a wrong address it is the nearest view, with a message. */
 export function findView(address: string): View {
   const [first, name = "", second = "", third] = address.split("/");
-  if (address === "map" || address === "museum" || address === "help") return { name: address, problem: null };
+  if (address === "map" || address === "museum" || address === "help" || address === "front")
+    return { name: address, problem: null };
   if (first === "" || first === "watch") return findWatch(name, second);
   if (first === "map") {
     const cell =

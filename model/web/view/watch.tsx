@@ -4,19 +4,19 @@ import { useEffect, useRef, useState } from "preact/hooks";
 import type { ProcessId } from "../../../spec/vocabulary.ts";
 import type { Opened } from "../play/address.ts";
 import { ruleOf } from "../play/reasons.ts";
-import { findProcess, type Intervention, isCut, isQuiet, isWaiting, type Moment } from "../watch/cluster.ts";
+import { findProcess, type Intervention } from "../watch/cluster.ts";
 import { act, type Film, goForward, startFilm } from "../watch/film.ts";
 import { describeMoment, takeSnapshot } from "../watch/story.ts";
 import { Ask } from "./ask.tsx";
-import { Cluster } from "./cluster.tsx";
 import { Guide } from "./guide.tsx";
+import { Logs } from "./logs.tsx";
 import { Legend } from "./messages.tsx";
-import type { Scene } from "./process.tsx";
 import { AlgorithmSelect, SizeSelect } from "./setting.tsx";
 import { Controls, Stage, Tabs } from "./stage.tsx";
 import { States } from "./states.tsx";
 import { Timeline } from "./timeline.tsx";
 import { useKeys } from "./use-keys.ts";
+import { usualBeatMs, WatchedCluster } from "./watched-cluster.tsx";
 
 interface WatchProps {
   readonly algorithm: string;
@@ -26,9 +26,6 @@ interface WatchProps {
 }
 
 const speeds = [0.25, 0.5, 1, 2, 4, 8, 16];
-
-/** The time that a message travels at the usual speed, in milliseconds. */
-const usualBeatMs = 520;
 
 /** The last clusters that were watched, by algorithm and size, so that the browser's Back finds them as they were. */
 const kept = new Map<string, { readonly film: Film; readonly isRunning: boolean; readonly fault: string | null }>();
@@ -92,7 +89,11 @@ export function Watch({ algorithm, nodes, onShow }: WatchProps): JSX.Element {
     ...Object.fromEntries(moment.processes.map(({ process }) => [process, () => toggle(process)])),
   });
 
-  const scene = makeScene(film);
+  const snapshot = takeSnapshot(moment);
+  /** The running leader with the latest epoch. An older one takes requests in its menu. */
+  const server = moment.processes
+    .filter(({ process, status, leadership }) => status === "up" && leadership.leader === process)
+    .sort((a, b) => (b.leadership.epoch ?? 0) - (a.leadership.epoch ?? 0))[0]?.process;
   return (
     <main class="fitted">
       <div class="intro">
@@ -107,32 +108,20 @@ export function Watch({ algorithm, nodes, onShow }: WatchProps): JSX.Element {
       {problem !== null && <pre class="problem" role="alert">{`The cluster cannot go on: ${problem}`}</pre>}
       <div class="board watch">
         <Stage headline={describeMoment(rules, moment, moment.tick - frame.since)}>
-          <Cluster
-            scene={scene}
-            beat={isRunning ? { ms, tick: isQuiet(moment) ? moment.tick : null } : null}
-            onLink={(one, other) =>
-              perform({ type: isCut(moment, one, other) ? "mend" : "cut", links: [[one, other]] })
-            }
-            fillMenu={(selected, close) => (
-              <div class="choices">
-                {"process" in selected &&
-                  listDeeds(moment, selected.process).map(([text, kind, what]) => (
-                    <button
-                      type="button"
-                      key={text}
-                      class={`choice ${kind}`}
-                      onClick={() => {
-                        perform(what);
-                        close();
-                      }}
-                    >
-                      {text}
-                    </button>
-                  ))}
-              </div>
+          <WatchedCluster film={film} beatMs={isRunning ? ms : null} onAct={perform} />
+          <Legend messages={frame.kinds} isInRing={rules.wiring.shape === "ring"} />
+          <Logs snapshot={snapshot}>
+            {moment.processes.some(({ process }) => rules.findRequest(process) !== undefined) && (
+              <button
+                type="button"
+                class="compact"
+                aria-disabled={server === undefined}
+                onClick={() => server !== undefined && perform({ type: "request", process: server })}
+              >
+                Send a request
+              </button>
             )}
-          />
-          <Legend messages={frame.kinds} />
+          </Logs>
           <Controls
             toggle={isRunning ? "Stop time" : "Let it run"}
             onToggle={() => setRunning(!isRunning)}
@@ -178,56 +167,11 @@ export function Watch({ algorithm, nodes, onShow }: WatchProps): JSX.Element {
             {tab === 0 ? (
               <Timeline film={film} onGo={goTo} />
             ) : (
-              <States
-                snapshot={scene.snapshot}
-                before={takeSnapshot((frames[at - 1] ?? frame).moment)}
-                names={rules.names}
-              />
+              <States snapshot={snapshot} before={takeSnapshot((frames[at - 1] ?? frame).moment)} names={rules.names} />
             )}
           </section>
         </div>
       </div>
     </main>
   );
-}
-
-function makeScene({ rules, frames, at }: Film): Scene {
-  const { moment } = frames[at]!;
-  return {
-    snapshot: takeSnapshot(moment),
-    names: rules.names,
-    flying: moment.flights.map((flight) => {
-      const fate = isCut(moment, flight.from, flight.to) ? "lost" : isWaiting(moment, flight) ? "waits" : null;
-      return { ...flight, key: String(flight.id), ...(fate === null ? {} : { fate }) };
-    }),
-    paused: moment.processes.filter(({ status }) => status === "paused").map(({ process }) => process),
-    isCut: (one, other) => isCut(moment, one, other),
-    findLongest: (process, timer) => Math.max(...[rules.durations.get(process)![timer]!].flat()),
-  };
-}
-
-type Deed = readonly [text: string, kind: "fault" | "repair", what: Intervention];
-
-/** What the user can do to a process. */
-function listDeeds(moment: Moment, process: ProcessId): readonly Deed[] {
-  const { status } = findProcess(moment, process);
-  if (status === "down") {
-    return [
-      ["Restart", "repair", { type: "restart", process }],
-      ["Restart with an empty disk", "fault", { type: "amnesia", process }],
-    ];
-  }
-  const links = moment.processes.flatMap((other) =>
-    other.process === process ? [] : [[Math.min(process, other.process), Math.max(process, other.process)] as const],
-  );
-  const isCutOff = links.every((link) => isCut(moment, ...link));
-  return [
-    ["Stop", "fault", { type: "crash", process }],
-    status === "paused"
-      ? ["Go on", "repair", { type: "resume", process }]
-      : ["Pause", "fault", { type: "pause", process }],
-    isCutOff
-      ? ["Repair its links", "repair", { type: "mend", links }]
-      : ["Cut all its links", "fault", { type: "cut", links }],
-  ];
 }

@@ -14,6 +14,7 @@ import { frozen } from "../../checker/util/canonical-json.ts";
 import { type Choose, choosingBy } from "../../checker/util/random.ts";
 import { type Names, namesIn } from "../../output/text/names.ts";
 import { algorithms } from "../play/game.ts";
+import { findWiring, type Wiring } from "../play/wiring.ts";
 
 /** What stays the same while a cluster runs. */
 export interface Rules {
@@ -21,6 +22,9 @@ export interface Rules {
   /** Selects the random durations of timers, and the order in which messages arrive. */
   readonly seed: number;
   readonly names: Names;
+  readonly wiring: Wiring;
+  /** The first request that the model has for a process; `undefined` if it has none. */
+  findRequest(process: ProcessId): unknown;
   readonly protocol: ContractChecker<Vocabulary>;
   readonly clusters: ReadonlyMap<ProcessId, Cluster<Vocabulary>>;
   readonly durations: ReadonlyMap<ProcessId, Readonly<Record<string, Ticks>>>;
@@ -65,7 +69,7 @@ export interface Moment {
 
 /** What the user can do to a cluster. */
 export type Intervention =
-  | { readonly type: "crash" | "restart" | "amnesia" | "pause" | "resume"; readonly process: ProcessId }
+  | { readonly type: "crash" | "restart" | "amnesia" | "pause" | "resume" | "request"; readonly process: ProcessId }
   | { readonly type: "cut" | "mend"; readonly links: Moment["cut"] };
 
 /** The most messages that wait on one link for a paused process. Later ones are lost, as if a buffer were full. */
@@ -85,6 +89,8 @@ export function prepareRules(algorithm: string, nodes: number, seed: number): Ru
     algorithm,
     seed,
     names: namesIn(names === null ? {} : { names }),
+    wiring: findWiring(algorithms[algorithm]!, configuration.processes),
+    findRequest: (process) => model.requests?.(process, configuration)[0],
     protocol,
     clusters,
     durations: new Map([...clusters].map(([self, cluster]) => [self, protocol.timers(cluster)])),
@@ -156,6 +162,7 @@ export function intervene(rules: Rules, moment: Moment, what: Intervention): Mom
   const draft = new Draft(rules, { ...moment, actions: [] });
   if ((findProcess(moment, process).status === "down") !== (type === "restart" || type === "amnesia")) return moment;
   if (type === "pause" || type === "resume") draft.change(process, { status: type === "pause" ? "paused" : "up" });
+  else if (type === "request") draft.request(process);
   else if (type === "crash") draft.crash(process);
   else draft.boot(process, type);
   return draft.moment;
@@ -245,6 +252,13 @@ class Draft {
       this.step(process, { type: "timeout", timer }, { type: "timeout", process, timer });
       mustExpire = false;
     }
+  }
+
+  /** A paused process takes no request. */
+  request(process: ProcessId): void {
+    const request = this.#rules.findRequest(process);
+    if (request === undefined || findProcess(this.moment, process).status !== "up") return;
+    this.step(process, { type: "request", request }, { type: "request", process, request });
   }
 
   crash(process: ProcessId): void {

@@ -40,7 +40,9 @@ const mostKinds = 12;
 /** A cluster that has just started. */
 export function startFilm(algorithm: string, nodes: number, seed = 1): Film {
   const rules = prepareRules(algorithm, nodes, seed);
-  return { rules, frames: [{ moment: startCluster(rules), notes: [], kinds: [], since: 0, survivals: {} }], at: 0 };
+  const moment = startCluster(rules);
+  const notes = describeChanges(rules, null, moment);
+  return { rules, frames: [{ moment, notes, kinds: [], since: 0, survivals: {} }], at: 0 };
 }
 
 /** Shows the next frame, and makes it if there is none. */
@@ -55,6 +57,18 @@ export function act(film: Film, what: Intervention): Film {
   const { rules, frames, at } = film;
   const { moment } = frames[at]!;
   return append(film, intervene(rules, moment, what), describeIntervention(rules, moment, what));
+}
+
+/** The ticks without news after which {@link goForwardWithCrashes} does something. */
+const calmTicks = 3;
+
+/** Like {@link goForward}, but when all is calm it restarts a stopped process, or else stops the leader. */
+export function goForwardWithCrashes(film: Film): Film {
+  const { moment, notes } = film.frames[film.at]!;
+  const leader = moment.processes.find(({ process, leadership }) => leadership.leader === process);
+  if (leader === undefined || moment.tick - (notes[0]?.tick ?? 0) < calmTicks) return goForward(film);
+  const stopped = moment.processes.find(({ status }) => status === "down");
+  return act(film, { type: stopped === undefined ? "crash" : "restart", process: (stopped ?? leader).process });
 }
 
 function append({ rules, frames, at }: Film, moment: Moment, done: Note | null): Film {

@@ -1,9 +1,10 @@
 /** Says what happens in a running cluster. */
 import type { ProcessId } from "../../../spec/vocabulary.ts";
 import type { Snapshot } from "../../checker/index.ts";
+import { groupInWords } from "../../output/text/names.ts";
 import { counted, listed } from "../../output/text/words.ts";
 import { algorithms } from "../play/game.ts";
-import { readLook } from "../play/looks.ts";
+import { readLog, readLook } from "../play/looks.ts";
 import { leadersIn } from "../play/ordinary.ts";
 import { capital, epochWordOf, type Headline, headlineOf } from "../play/words.ts";
 import { findProcess, type Intervention, isCut, type Moment, type Rules } from "./cluster.ts";
@@ -90,22 +91,51 @@ export function describeMoment(rules: Rules, moment: Moment, leaderlessTicks: nu
   return { ...usual, text: `Nobody has led for ${counted(leaderlessTicks, "tick")}.` };
 }
 
-/** Who has begun or ceased to lead, and who has become a candidate. */
-export function describeChanges({ names }: Rules, before: Moment, after: Moment): readonly Note[] {
-  const was = takeSnapshot(before).processes.map(readLook);
-  return takeSnapshot(after).processes.flatMap((is, i): readonly Note[] => {
-    const { role } = readLook(is);
-    const { epoch } = is.leadership;
-    if (role === was[i]!.role && epoch === before.processes[i]!.leadership.epoch) return [];
-    const who = capital(names.whole(is.process));
+/**
+ * What has changed, the latest first: who commits, follows, leads or stands for election.
+ *
+ * @param before - `null` for the first moment
+ */
+export function describeChanges({ names, wiring }: Rules, before: Moment | null, after: Moment): readonly Note[] {
+  const earlier = before === null ? [] : takeSnapshot(before).processes;
+  const now = takeSnapshot(after).processes;
+  /** Processes about which the same is said share a line. */
+  const lines = new Map<string, { readonly kind: Note["kind"]; readonly rank: number; readonly who: ProcessId[] }>();
+  const committed = Math.max(0, ...earlier.map((was) => readLog(was)?.committed ?? 0));
+  for (const [i, is] of now.entries()) {
+    const say = (rank: number, kind: Note["kind"], one: string, several: string): void => {
+      const key = `${one}\n${several}`;
+      lines.set(key, { kind, rank, who: [...(lines.get(key)?.who ?? []), is.process] });
+    };
+    const was = earlier[i];
+    const [role, oldRole] = [readLook(is).role, was && readLook(was).role];
+    const { epoch, leader } = is.leadership;
+    const index = readLog(is)?.committed ?? 0;
+    if (index > committed) say(0, "repair", `commits up to entry ${index}`, `commit up to entry ${index}`);
+    if (role === "down" || is.process === wiring.store) continue;
+    if (role === "follower" && leader !== was?.leadership.leader) {
+      say(1, "other", `follows ${names.short(leader!)}`, `follow ${names.short(leader!)}`);
+    }
+    if (role === oldRole && epoch === was?.leadership.epoch) continue;
     const when = epoch === undefined ? "" : ` in ${epochWordOf(is)} ${epoch}`;
-    const { tick } = after;
-    if (role === "leader") return [{ tick, kind: role, text: `${who} leads${when}` }];
-    if (role === "candidate") return [{ tick, kind: role, text: `${who} is a candidate${when}` }];
-    return was[i]!.role === "leader" && role !== "down"
-      ? [{ tick, kind: "other", text: `${who} no longer leads` }]
-      : [];
-  });
+    if (role === "leader") say(2, role, `leads${when}`, `lead${when}`);
+    else if (role === "candidate") say(3, role, `is a candidate${when}`, `are candidates${when}`);
+    else if (oldRole === "leader") say(4, "other", "no longer leads", "no longer lead");
+    else if (oldRole === "candidate" && role === "alone" && wiring.shape === "ring") {
+      say(4, "other", "is no longer a candidate", "are no longer candidates");
+    }
+  }
+  return [...lines]
+    .sort(([, a], [, b]) => a.rank - b.rank)
+    .map(([verbs, { kind, who }]) => {
+      const subject = capital(
+        groupInWords(
+          who.toSorted((a, b) => a - b),
+          names,
+        ),
+      );
+      return { tick: after.tick, kind, text: `${subject} ${verbs.split("\n")[who.length === 1 ? 0 : 1]}` };
+    });
 }
 
 const deeds = {
@@ -114,11 +144,13 @@ const deeds = {
   resume: "goes on",
   restart: "restarts",
   amnesia: "restarts with an empty disk",
+  request: "gets a request",
 } as const;
 
 /** What the user has done. */
 export function describeIntervention({ names }: Rules, { tick }: Moment, what: Intervention): Note {
-  const kind = ["crash", "pause", "amnesia", "cut"].includes(what.type) ? "fault" : "repair";
+  const isFault = ["crash", "pause", "amnesia", "cut"].includes(what.type);
+  const kind = isFault ? "fault" : what.type === "request" ? "other" : "repair";
   if ("process" in what) return { tick, kind, text: `${capital(names.whole(what.process))} ${deeds[what.type]}` };
   const links = listed(what.links.map((link) => link.map(names.short).join("–")));
   const subject = what.links.length === 1 ? `The link ${links} is` : `The links ${links} are`;

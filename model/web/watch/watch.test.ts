@@ -7,11 +7,12 @@ import { addressOf, open } from "../play/address.ts";
 import { lookAtRuns } from "../play/endless.ts";
 import { algorithms, faults, gameOf } from "../play/game.ts";
 import { lookAhead, type Report } from "../play/lookahead.ts";
-import { readLook } from "../play/looks.ts";
+import { readLog, readLook, readMessage } from "../play/looks.ts";
 import { leadersIn } from "../play/ordinary.ts";
 import { beginAtStart, placeOf, snapshotIn } from "../play/run.ts";
+import { isSameLink } from "../play/wiring.ts";
 import { type Intervention, isCut, type Moment, mostWaiting } from "./cluster.ts";
-import { act, type Film, goForward, mostFrames, startFilm } from "./film.ts";
+import { act, type Film, goForward, goForwardWithCrashes, mostFrames, startFilm } from "./film.ts";
 import { describePremises, makeSetting } from "./question.ts";
 import { describeMoment, takeSnapshot } from "./story.ts";
 
@@ -41,8 +42,20 @@ describe.each(Object.keys(registry))("%s", (algorithm) => {
     expect(listLeaders(runOn(startFilm(algorithm, 5), 200, isLed))).toHaveLength(1);
   });
 
-  test("With crashes, restarts, a pause and cut links, each beat is a run of the checker from the moment before", () => {
+  test("Messages travel only on links of the picture, and the first election is listed", () => {
+    const film = runOn(stopLeader(runOn(startFilm(algorithm, 5), 200, isLed)), 30);
+    const { links } = film.rules.wiring;
+    const flights = film.frames.flatMap(({ moment }) => moment.flights);
+    expect(flights.filter(({ from, to }) => from !== to && !links.some((one) => isSameLink(one, [from, to])))).toEqual(
+      [],
+    );
+    const { notes } = getFrame(runOn(startFilm(algorithm, 5), 200, isLed));
+    expect(notes.map(({ kind }) => kind)).toContain("leader");
+  });
+
+  test("With requests, crashes, restarts, a pause and cut links, each beat is a run of the checker from the moment before", () => {
     const plan: Readonly<Record<number, Intervention>> = {
+      8: { type: "request", process: 2 },
       10: { type: "crash", process: 3 },
       16: { type: "restart", process: 3 },
       19: { type: "pause", process: 1 },
@@ -60,9 +73,69 @@ describe.each(Object.keys(registry))("%s", (algorithm) => {
   });
 });
 
+describe.each(Object.keys(registry).filter((name) => registry[name]!.family === "ring"))("The ring of %s", (name) => {
+  const { rules, frames } = runOn(startFilm(name, 5), 60);
+  const flights = frames.flatMap(({ moment }) => moment.flights);
+
+  test("has an arrow for each direction that is used, and no other", () => {
+    const used = new Set(flights.map(({ from, to }) => [from, to].join()));
+    // The token stays with the first leader, whose heartbeats go across the ring.
+    const expected = name === "token-ring" ? new Set(["1,2", "2,3", "3,4", "4,5", "5,1"]) : used;
+    expect(new Set(rules.wiring.arrows.map((arrow) => arrow.join()))).toEqual(expected);
+    expect(rules.wiring.links).toHaveLength(name === "token-ring" ? 10 : 5);
+  });
+
+  test("shows the number in each message, and tells their kinds apart", () => {
+    const looks = flights.map(({ message }) => readMessage(message, true));
+    // The processes of Itai and Rodeh have no names, so the winner announces none.
+    const numberless = new Set(looks.filter(({ letters }) => !/^\d+$/.test(letters)).map((look) => look.name));
+    expect([...numberless]).toEqual(name === "itai-rodeh" ? ["elected"] : []);
+    const kinds = new Set(looks.map((look) => look.name));
+    expect(new Set(looks.map(({ colour, isAnswer }) => [colour, isAnswer].join())).size).toBe(kinds.size);
+  });
+});
+
+test("A request is committed with a majority; that of a leader which is cut off is replaced", () => {
+  let film = runOn(runOn(startFilm("raft-log", 3), 50, isLed), 8);
+  const [old] = listLeaders(film) as [number];
+  const perform = (what: Intervention, beats: number): void => {
+    for (let step = 0; step <= beats; step++) {
+      const next = step === 0 ? act(film, what) : goForward(film);
+      if (step > 0 || what.type === "request") expectRunOfChecker(film, getMoment(next));
+      film = next;
+    }
+  };
+  const readLogs = () => getMoment(film).processes.map(readLog);
+  perform({ type: "request", process: old }, 8);
+  expect(readLogs()).toEqual(Array(3).fill({ compacted: 0, terms: [1, 1], committed: 2 }));
+  expect(getFrame(film).notes[0]!.text).toBe(`Process ${old} commits up to entry 2`);
+  expect(ask(film, "steps")).toMatchObject({ found: [] });
+  const { links } = film.rules.wiring;
+  perform({ type: "cut", links: links.filter((link) => link.includes(old)) }, 0);
+  perform({ type: "request", process: old }, 20);
+  expect(readLogs()[old - 1]).toMatchObject({ terms: [1, 1, 1], committed: 2 });
+  perform({ type: "mend", links }, 15);
+  expect(readLogs()).toEqual(Array(3).fill({ compacted: 0, terms: [1, 1, 2], committed: 3 }));
+});
+
+test("The cluster of the front page elects one leader after another, and has at most one process down", () => {
+  let film = startFilm("raft-production", 5);
+  for (let beat = 0; beat < 200; beat++) film = goForwardWithCrashes(film);
+  const all = film.frames.map(({ moment }) => moment.processes);
+  const leaders = all.flat().filter(({ process, leadership }) => leadership.leader === process);
+  expect(new Set(leaders.map(({ leadership }) => leadership.epoch)).size).toBeGreaterThan(3);
+  expect(Math.max(...all.map((some) => some.filter(({ status }) => status === "down").length))).toBe(1);
+});
+
 function expectRunOfChecker(film: Film, after: Moment): void {
   const setting = makeSetting(film.rules, getMoment(film), "calm");
-  const budgets = { crashes: 2, restarts: 2, amnesia: 2, missedTicks: 1 };
+  const budgets = {
+    crashes: 2,
+    restarts: 2,
+    amnesia: 2,
+    missedTicks: 1,
+    requests: after.actions[0]?.type === "request" ? 1 : 0,
+  };
   const { simulation } = gameOf({ ...setting, changes: { ...setting.changes, ...budgets } });
   const paused = after.processes.find(({ status }) => status === "paused");
   const hasTimers = after.processes.some(({ status, timers }) => status === "up" && Object.keys(timers).length > 0);

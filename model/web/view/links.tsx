@@ -1,0 +1,67 @@
+/** The links in the picture of a cluster. */
+import type { JSX } from "preact";
+import { readHolder, readLook } from "../play/looks.ts";
+import { isSameLink, type Pair } from "../play/wiring.ts";
+import type { Layout, Point } from "./geometry.ts";
+import type { Scene } from "./process.tsx";
+
+/** The links that are drawn. A link across a ring is drawn only while it is in use, or cut. */
+export function listShownLinks(scene: Scene): readonly Pair[] {
+  const { shape, links, arrows } = scene.wiring;
+  if (shape !== "ring") return links;
+  const used = [...arrows, ...scene.flying.map(({ from, to }): Pair => [from, to])];
+  return links.filter(
+    (link) => used.some((pair) => isSameLink(pair, link)) || scene.isCut(...link) || findTie(link, scene) !== "",
+  );
+}
+
+interface LinkProps {
+  readonly pair: Pair;
+  readonly scene: Scene;
+  readonly layout: Layout;
+}
+
+/** A link. In a ring it has an arrow for each direction in which it is used. */
+export function Link({ pair, scene, layout }: LinkProps): JSX.Element {
+  const [a, b] = pair.map(layout.at) as [Point, Point];
+  const d = `M${a.x} ${a.y}L${b.x} ${b.y}`;
+  if (scene.isCut(...pair)) {
+    const [x, y] = [(a.x + b.x) / 2, (a.y + b.y) / 2];
+    return (
+      <g class="severed">
+        <path class="link" d={d} />
+        <circle cx={x} cy={y} r={10} />
+        <path d={`M${x - 4} ${y - 4}l8 8m0 -8l-8 8`} />
+      </g>
+    );
+  }
+  const arrows = scene.wiring.arrows.filter((arrow) => isSameLink(arrow, pair));
+  const kind = arrows.length > 0 ? "round" : scene.wiring.shape === "ring" ? "across" : findTie(pair, scene);
+  return (
+    <g>
+      <path class={`link ${kind}`} d={d} />
+      {arrows.map(([from, to]) => {
+        const [start, end] = [layout.at(from), layout.at(to)];
+        const angle = (Math.atan2(end.y - start.y, end.x - start.x) * 180) / Math.PI;
+        const transform = `translate(${end.x} ${end.y}) rotate(${angle}) translate(${-layout.radius - 7})`;
+        return <path key={to} class="arrow" d="M0 0l-13 -7v14z" transform={transform} />;
+      })}
+    </g>
+  );
+}
+
+/** Whether one end of a link votes for the other, or follows it. A store is tied to the holder of its lease. */
+function findTie(pair: Pair, { snapshot, wiring }: Scene): "follows" | "votes" | "" {
+  const ends = snapshot.processes.filter(({ process }) => pair.includes(process));
+  const ties = ends.flatMap((end, i): readonly ("follows" | "votes")[] => {
+    const peer = ends[1 - i]!;
+    if (end.status !== "up") return [];
+    if (end.process === wiring.store) return readHolder(end) === peer.process ? ["follows"] : [];
+    if (!wiring.isLedDirectly) return [];
+    const { role, votes } = readLook(peer);
+    if (role === "leader" && end.leadership.leader === peer.process) return ["follows"];
+    const isVote = readLook(end).votedFor === peer.process || votes?.includes(end.process) === true;
+    return role === "candidate" && isVote ? ["votes"] : [];
+  });
+  return ties[0] ?? "";
+}
