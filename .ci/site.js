@@ -24,6 +24,7 @@ const questions = {
   heartbeats: /glossary.html#heartbeat/,
   hartbeat: /glossary.html#heartbeat/,
   RequestVote: /#requestvote$/,
+  createStoreElector: /\.createStoreElector\.html$/,
   "--shard": /commands\/\w+.html#--shard/,
 };
 
@@ -102,6 +103,22 @@ for (const [question, place] of Object.entries(questions)) {
 await page.keyboard.press("ArrowDown");
 await page.keyboard.press("Enter");
 await page.waitForURL(/#--shard$/).catch(() => problems.push("Enter does not open the answer that the keys chose"));
+
+// The first screen of the front page has a program, and an election that runs. With reduced motion it waits.
+async function lookAtFront(reducedMotion) {
+  const front = await browser.newPage({ viewport: { width: 1280, height: 720 }, reducedMotion });
+  await front.goto(addressOf("index.html"));
+  const { y, height } = await front.locator(".hero pre").boundingBox();
+  if (y + height > 720) throw new Error("the program is not on the first screen");
+  if ((await front.locator("main").textContent()).includes("npm run docs")) throw new Error("it says how to build it");
+  const election = front.frameLocator(".hero iframe");
+  if (reducedMotion === "reduce") await election.getByRole("button", { name: "Let it run" }).waitFor();
+  else await election.getByRole("heading", { name: /^Process \d leads/ }).waitFor();
+  await front.close();
+}
+for (const motion of ["no-preference", "reduce"]) {
+  await lookAtFront(motion).catch(({ message }) => problems.push(`the front page: ${message}`));
+}
 
 // With keys alone, the menu of a narrow window opens, a group in it, and a page in the group.
 async function openWithKeys(group) {

@@ -21,6 +21,7 @@ import { writeSearch } from "./search/write.ts";
 import { writeSourcePages } from "./sources.ts";
 import { describeClaims } from "./typedoc/claims.ts";
 import { linkCommandsToGuides } from "./typedoc/guides.ts";
+import { sortLargeModules } from "./typedoc/large-modules.ts";
 import { withLinksFromHere } from "./typedoc/links.ts";
 import { wayTo } from "./typedoc/navigation.ts";
 import { describeReducers } from "./typedoc/reducers.ts";
@@ -54,6 +55,7 @@ export async function load(app: Application): Promise<void> {
   // The list of modules is about the API alone. All other pages are in the navigation.
   app.renderer.on(Renderer.EVENT_BEGIN, ({ project }) => {
     project.groups = project.groups?.filter(({ title }) => title !== "Documents") ?? [];
+    sortLargeModules(project);
   });
   app.renderer.hooks.on("body.begin", () =>
     JSX.createElement("a", { class: "skip", href: "#page-text" }, "Skip to the text"),

@@ -17,8 +17,8 @@ export function sectionsOf(
   const content = html.slice(html.indexOf('<div class="tsd-page-title">'), html.indexOf("<footer>"));
   const text = content.replaceAll(notSearched, " ");
   const heading = way.at(-1) ?? "";
-  if (/^(modules|classes|interfaces)\b/.test(url)) {
-    // A module or a class is one section, and so is each export of a module, without its fields.
+  if (/^(modules|classes|interfaces|functions|variables|types)\b/.test(url)) {
+    // A page of the API is one section, and so is each export that stands on it, without its fields.
     const [about = ""] = text.replace(/<h1.*?<\/h1>/s, "").split(/<(?:section|details) class="tsd-panel-group/);
     const exports = text.split(/(?=<h3\b[^>]* id=")/).flatMap((part) => {
       const [start, id, name] = /^<h3\b[^>]* id="([^"]+)"[^>]*>(.*?)<\/h3>/s.exec(part) ?? [];

@@ -1,4 +1,4 @@
-/** The addresses of the site. A page has the path of its file, and an entry of the package has one page. */
+/** The addresses of the site. A page has the path of its file, and an entry of the package has one page, unless it is large. */
 import {
   DeclarationReflection,
   KindRouter,
@@ -8,6 +8,7 @@ import {
   type RouterTarget,
 } from "typedoc";
 import { fileOf } from "./files.ts";
+import { hasPagesForExports } from "./large-modules.ts";
 
 /** What stands on the page of its module. */
 const members = ReflectionKind.Variable | ReflectionKind.Function | ReflectionKind.TypeAlias | ReflectionKind.Interface;
@@ -18,7 +19,7 @@ export class SiteRouter extends KindRouter {
     if (!(target instanceof DeclarationReflection) || !target.kindOf(members)) return super.getPageKind(target);
     // Only on a page of its own does TypeDoc show all of an interface that can be called or indexed.
     const needsPage = target.kindOf(ReflectionKind.Interface) && (target.signatures ?? target.indexSignatures);
-    return needsPage ? super.getPageKind(target) : undefined;
+    return needsPage || hasPagesForExports(target.parent) ? super.getPageKind(target) : undefined;
   }
 
   protected override getIdealBaseName(reflection: Reflection): string {

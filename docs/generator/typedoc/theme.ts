@@ -12,16 +12,9 @@ import { commands } from "../../../model/cli/run.ts";
 import { plainName } from "../../../model/output/text/words.ts";
 import { rowsInOrder } from "../order.ts";
 import { documentAt } from "./files.ts";
+import { frontProgram, makeFrontPage } from "./front.ts";
+import { hasPagesForExports } from "./large-modules.ts";
 import { grouped, wayTo } from "./navigation.ts";
-
-/** Where the front page leads to: an address or the file of a page, with a line about it. */
-const ways = [
-  ["explore/index.html", "See an election", "Crash a leader in your browser, and watch what happens."],
-  ["#start", "First steps", "Install the package, and check an algorithm."],
-  ["start/which-algorithm.md", "Which algorithm?", "Find the one for your system in a table."],
-  ["invariants/README.md", "Invariants", "What each algorithm promises, why that holds, and where it breaks."],
-  ["start/glossary.md", "Glossary", "Split brain, fencing token, quorum: what the words mean."],
-] as const;
 
 class Context extends DefaultThemeRenderContext {
   constructor(...given: ConstructorParameters<typeof DefaultThemeRenderContext>) {
@@ -30,7 +23,7 @@ class Context extends DefaultThemeRenderContext {
     this.defaultLayout = (template, page) => inReadingOrder(layout(template, page));
     const { member, moduleReflection } = this;
     this.moduleReflection = (module) => {
-      if (module.isProject()) return moduleReflection(module);
+      if (module.isProject() || hasPagesForExports(module)) return moduleReflection(module);
       const about = [this.commentSummary(module), this.commentTags(module)];
       const comment = JSX.createElement("section", { class: "tsd-panel tsd-comment" }, about);
       return JSX.createElement(JSX.Fragment, null, comment, this.index(module), this.members(module));
@@ -44,14 +37,13 @@ class Context extends DefaultThemeRenderContext {
     };
   }
 
-  /** The README, with the ways into the site before its first section. */
   override indexTemplate = ({ model }: PageEvent<ProjectReflection>): JSX.Element => {
-    const links = ways.flatMap(([to, title, text]) => {
-      const page = to.endsWith(".md") ? documentAt(to, model) : undefined;
-      if (to.endsWith(".md") && page === undefined) return [];
-      return `<a href="${page === undefined ? to : this.urlTo(page)}"><strong>${title}</strong> ${text}</a>`;
+    const program = this.markdown([{ kind: "code", text: `\`\`\`ts\n${frontProgram}\`\`\`` }]);
+    const text = makeFrontPage(this.markdown(model.readme ?? []), program, (file) => {
+      const page = documentAt(file, model);
+      if (page === undefined) throw new Error(`the front page links to docs/${file}, which is no page`);
+      return this.urlTo(page)!;
     });
-    const text = this.markdown(model.readme ?? []).replace("<h2", `<nav class="ways">${links.join("")}</nav><h2`);
     return JSX.createElement("div", { class: "tsd-panel tsd-typography" }, raw(text));
   };
 

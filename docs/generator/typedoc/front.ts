@@ -1,0 +1,45 @@
+/** The front page of the site: the README, with a running election and a program after its first paragraph. */
+
+/** The program. `docs/test/front.test.ts` compiles and runs it. */
+export const frontProgram = `import { createElector } from "interregnum/hosts/node";
+const elector = await createElector({ id, processes, dataDir, credentials });
+await elector.lead(async ({ epoch, signal }) => {
+  while (!signal.aborted) await runJobs(epoch);
+});
+`;
+
+/** Where the front page leads to: an address or the file of a page, with a line about it. Six fill rows of 1, 2 or 3. */
+const ways = [
+  ["#start", "First steps", "Install the package, and check an algorithm."],
+  ["explore/index.html", "Explorer", "Break any algorithm, and ask what can still go wrong."],
+  ["start/which-algorithm.md", "Which algorithm?", "Find the one for your system."],
+  ["invariants/README.md", "Invariants", "What each algorithm promises, and where it breaks."],
+  ["modules.html", "API", "Each entry of the package, with examples."],
+  ["start/glossary.md", "Glossary", "Split brain, fencing token, quorum: what the words mean."],
+] as const;
+
+/** What a reader of the site does not need: a picture of the explorer, and how to build the site. */
+const onlyForClones = [/<p><img [^>]*watch\.png[^>]*><\/p>/, /<p>(?:(?!<\/p>).)*<code>npm run docs<\/code>.*?<\/p>/s];
+
+/**
+ * @param readme - the README as HTML
+ * @param program - {@link frontProgram} as HTML
+ * @param locate - gives the address of a page in `docs`
+ */
+export function makeFrontPage(readme: string, program: string, locate: (file: string) => string): string {
+  const cards = ways.map(([to, title, text]) => {
+    return `<a href="${to.endsWith(".md") ? locate(to) : to}"><strong>${title}</strong> ${text}</a>`;
+  });
+  const hero = `<figure class="hero">
+<iframe src="explore/index.html#front" title="A running election among five processes"></iframe>
+${program}
+<figcaption>Above runs this program's reducer, Raft. Click a process or a link to break it.</figcaption>
+</figure>`;
+  const nav = `<nav class="ways" aria-label="Ways into the manual">${cards.join("")}</nav>`;
+  const text = onlyForClones.reduce((html, part) => html.replace(part, ""), readme);
+  // The sentence before the picture no longer leads up to it.
+  return text
+    .replace(/(exploring\.html">[^<]*<\/a>):<\/p>/, "$1.</p>")
+    .replace("</p>", () => `</p>${hero}`)
+    .replace("<h2", `${nav}<h2`);
+}

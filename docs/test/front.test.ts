@@ -1,0 +1,33 @@
+import { describe, expect, test } from "vitest";
+import { frontProgram } from "../generator/typedoc/front.ts";
+import { testSnippets } from "./run-snippets.ts";
+
+/** What the program takes as given: here a cluster of one, whose first job ends it. */
+const before = `import { mkdtempSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { freePorts } from "/model/cli/cluster/cluster.ts";
+import { createAuthority, issueCertificate } from "/model/cli/cluster/x509.ts";
+const authority = await createAuthority("authority", 1);
+const credentials = { ...(await issueCertificate(authority, "process-a", 1)), ca: authority.cert };
+const [id, dataDir] = ["a", mkdtempSync(join(tmpdir(), "front-"))];
+const processes = { a: \`127.0.0.1:\${(await freePorts(1))[0]}\` };
+const epochs = new Set<number | undefined>();
+async function runJobs(epoch: number | undefined): Promise<void> {
+  epochs.add(epoch);
+  void elector.close();
+  await new Promise((resolve) => setTimeout(resolve, 10));
+}
+`;
+const after = `await elector.close();
+rmSync(dataDir, { recursive: true });
+[...epochs].map((epoch) => typeof epoch); // ["number"]
+`;
+
+describe("the program on the front page of the site", () => {
+  test("has five lines", () => {
+    expect(frontProgram.trim().split("\n")).toHaveLength(5);
+  });
+
+  testSnippets([{ where: "front page", code: before + frontProgram + after }], "front");
+});
