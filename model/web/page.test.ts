@@ -103,7 +103,7 @@ describe.skipIf(isPassedOver)(`The page, opened from disk${why}`, () => {
   test("A ring has arrows and numbers, a store has its own shape, and a request reaches all logs", async () => {
     const ring = await opened("#chang-roberts/calm/3");
     expect((await ring.locator(".cluster .drop text").allTextContents()).sort()).toEqual(["1", "2", "3"]);
-    expect(await ring.locator(".arrow").count()).toBe(3);
+    expect(await ring.locator(".cluster .arrow").count()).toBe(3);
     const store = await opened("#watch/record-lease/5");
     await says(store, "holder 2, epoch 1");
     const counts = [".store", ".link", ".link.follows"].map((part) => store.locator(part).count());
