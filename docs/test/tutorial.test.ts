@@ -49,10 +49,11 @@ test("The tutorial works from its first command to its last", { tags: "long" }, 
   const versions = new Set<string>();
   const blocks = [...page.matchAll(/^```(\w+)\n(.*?)\n```(?:\n\n```text\n(.*?)\n```)?/gms)];
   for (const [, language, code = "", shown] of blocks) {
-    if (language === "text") writeFileSync(join(directory, "faults.txt"), code);
+    const isTable = code.startsWith("|");
+    if (language === "text" && !isTable) writeFileSync(join(directory, "faults.txt"), code);
     if (language === "diff") writeFileSync(file, applyDiff(readFileSync(file, "utf8"), code));
     if (language === "ts") writeFileSync(file, replacePart(readFileSync(file, "utf8"), code));
-    if (language === "md") expect.soft(readReview().replaceAll("\u00a0", " ")).toMatch(makePattern(code, false));
+    if (isTable) expect.soft(readReview().replaceAll("\u00a0", " ")).toMatch(makePattern(code, false));
     if (language !== "sh") continue;
     const args = code.split(" ").slice(2);
     const { out, err, status } = await recorded(args, { algorithms: registry, directory });
