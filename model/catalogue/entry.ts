@@ -104,6 +104,8 @@ export interface Row {
   readonly missedTicks?: number;
   /** The extra ticks of a fast clock. The default is in `crises.ts`. */
   readonly extraTicks?: number;
+  /** The requests that may be made in each crisis. None by default. */
+  readonly requests?: number;
   /** Whether it has so many states that it is explored with symmetry wherever a crisis allows this. */
   readonly symmetry?: boolean;
   /**

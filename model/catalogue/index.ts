@@ -38,6 +38,7 @@ function makeCell(row: Row, crisis: Crisis): Entry {
     ...scenarioOf(crisis),
     ...fitCrisis(crisis, model, calmScenario.nodes, parameters),
     ...ticksOf(row, crisis),
+    ...(row.requests === undefined ? {} : { requests: row.requests }),
     bounds: relative ?? row.boundsIn?.[crisis.name] ?? row.bounds,
   };
   return {

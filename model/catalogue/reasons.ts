@@ -49,6 +49,7 @@ const ofAlgorithms: Readonly<Record<AlgorithmName, Reasons>> = {
 const ofRows: ReadonlyMap<string, Reasons> = new Map([
   ...Object.entries(ofAlgorithms),
   ["raft-production (priorities)", raftProductionReasons],
+  ["record-lease (disconnects)", recordLeaseReasons],
   ["itai-rodeh (no rounds)", itaiRodehWithoutRoundsReasons],
   ["token-ring (bare)", tokenRingWithoutGenerationsReasons],
   ["token-ring (skip)", tokenRingWithoutGenerationsReasons],

@@ -138,4 +138,8 @@ export const recoveryLooks: Readonly<Record<string, Readonly<Record<string, Reco
     "paused process": shortPauseInAllEpochs,
     "late messages": late(1),
   },
+  "record-lease (disconnects)": {
+    "slow network": { relativeEpochs: true, bounds: { inflight: 2, spread: 1, depth: 24 } },
+    "paused process": { relativeEpochs: true, bounds: { inflight: 2, depth: 24 } },
+  },
 };

@@ -1,6 +1,7 @@
 import { itaiRodehModelWith } from "../../impl/algorithms/itai-rodeh/model.ts";
 import { tokenRingModelWith } from "../../impl/algorithms/token-ring/model.ts";
 import type { TokenRingParameters } from "../../spec/algorithms/token-ring/vocabulary.ts";
+import { disconnectsRow } from "./algorithms/lease.ts";
 import { raftPrioritiesRow, raftProductionRow } from "./algorithms/raft-production.ts";
 import type { Row } from "./entry.ts";
 import type { Graph } from "./graphs.ts";
@@ -212,6 +213,7 @@ const variantsAfter: Readonly<Record<string, readonly Row[]>> = {
     ring("skip, regenerate", { generations: false, skip: true, regenerate: true }),
   ],
   "raft-production": [{ ...raftPrioritiesRow, promise: oneLeaderPerEpoch }],
+  "record-lease": [disconnectsRow],
 } satisfies ForSomeAlgorithms<unknown>;
 
 /** The rows of the crisis matrix. */
@@ -220,9 +222,12 @@ export const rows: readonly Row[] = Object.entries(settings).flatMap(([name, row
   ...(variantsAfter[name] ?? []),
 ]);
 
-/** The rows that are explored on graphs of links. Raft with options has too many states there without priorities. */
+/**
+ * The rows that are explored on graphs of links, where no requests are made. Raft with options has too many states there
+ * without priorities.
+ */
 export const rowsOnGraphs: readonly Row[] = rows
-  .filter(({ id }) => id !== raftProductionRow.id)
+  .filter(({ id, requests }) => id !== raftProductionRow.id && requests === undefined)
   .map((row) => (row.id === raftPrioritiesRow.id ? { ...row, id: raftProductionRow.id } : row));
 
 function builtIn(name: string): Omit<Row, "promise"> {

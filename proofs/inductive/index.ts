@@ -10,7 +10,7 @@ import { garciaMolinaPremises } from "./garcia-molina/premises.ts";
 import { leaseLink } from "./lease/link.ts";
 import { leaseInTimeLink } from "./lease-time/link.ts";
 import { paxosLink } from "./paxos/link.ts";
-import { basics, notLateAndDoubled, type Premise, type Setting, timed, usual } from "./premises.ts";
+import { basics, disksKeep, notLateAndDoubled, type Premise, type Setting, timed, usual } from "./premises.ts";
 import { raftLink } from "./raft/link.ts";
 import { raftLogLink } from "./raft-log/link.ts";
 import { mostEntries } from "./raft-log/proof.ts";
@@ -115,7 +115,7 @@ export const proofs: Readonly<Record<string, Proof>> = {
   },
   "record-lease": {
     link: anyLink(recordLeaseLink),
-    premises: usual,
+    premises: [disksKeep],
     success: { epoch: 2 },
     explored: [{ nodes: 3, bounds: { epoch: 1 } }],
   },

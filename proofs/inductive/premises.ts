@@ -20,9 +20,12 @@ export function without(words: string, ...excluded: readonly Hazard[]): Premise 
   return { words, isMet: (hazards) => !excluded.some((hazard) => hasHazard(hazards, hazard)) };
 }
 
-/** What every proof assumes. Requests may compact a log or report a process as gone, which some proofs leave out. */
+/** What every proof assumes. */
+export const disksKeep: Premise = without("Disks keep what was written.", "amnesia", "lost write");
+
+/** What most proofs assume. Requests may compact a log or report a process as gone, which some proofs leave out. */
 export const basics: readonly Premise[] = [
-  without("Disks keep what was written.", "amnesia", "lost write"),
+  disksKeep,
   { words: "Clients make no requests.", isMet: (_, { scenario }) => (scenario?.requests ?? 0) === 0 },
 ];
 

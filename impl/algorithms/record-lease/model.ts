@@ -23,7 +23,9 @@ export {
  *
  * @remarks
  * The first process is the store. If a scenario has a budget for requests, every other process can
- * be asked to resign. Epochs grow without limit: set the bound `epoch`, or explore relative epochs.
+ * be asked to resign, and be woken at any moment. With the parameter `disconnects`, it can instead be told
+ * that the holder is gone, whether or not that is true.
+ * Epochs grow without limit: set the bound `epoch`, or explore relative epochs.
  * Versions repeat after twelve writes in an epoch. No process remembers a version for that long.
  */
 export const recordLeaseModel: Model<RecordLease> = {
@@ -34,7 +36,10 @@ export const recordLeaseModel: Model<RecordLease> = {
   epochs: recordLeaseEpochs,
   store: 1,
   processName: (process, { processes }) => (process === processes[0] ? "store" : null),
-  requests: (process, { processes }) => (process === processes[0] ? [] : [{ type: "resign" }]),
+  requests(process, { processes, parameters }) {
+    if (process === processes[0]) return [];
+    return parameters.disconnects ? [{ type: "gone" }] : [{ type: "resign" }, { type: "wake" }];
+  },
 };
 
 function greatestEpoch(state: RecordLeaseState): number {

@@ -20,6 +20,12 @@
  * *Lost records.* If the record is deleted or goes back to an earlier epoch, a candidate that has seen
  * the later one waits for a lease. The holder takes the record again, in a new epoch.
  *
+ * *Wake-ups.* A store may say that the lease was given back. A candidate then only reads early, so a
+ * wake-up may be lost, late, repeated or false.
+ *
+ * *Disconnects.* With the parameter `disconnects`, a lease also ends when the store has lost its
+ * connection to the holder. Two processes can then lead at once, in different epochs.
+ *
  * *Members.* Candidates do not know each other, so they can join and leave.
  *
  * *Premises.* At most one leader per epoch requires that the store keeps what it wrote. At most one
@@ -70,6 +76,13 @@ export const recordLease: Protocol<RecordLease> = {
       .with([renewing, arrival("record")], ([leader, { message }]) => yieldLead(cell, leader, message.record))
       .with([leading, timeout("tenure")], ([leader]) => stop(cell, leader))
       .with([leading, timeout("extension")], ([leader]) => stop(cell, leader))
+
+      .with([idle, asked("wake")], ([candidate]) => read(cell, candidate))
+      .with([watching, asked("gone")], ([candidate]) =>
+        cell.parameters.disconnects ? runOut(cell, candidate) : [state],
+      )
+      .with([leading, asked("gone")], ([leader]) => (cell.parameters.disconnects ? stop(cell, leader) : [state]))
+      .with([leading, asked("wake")], () => [state])
       .with([leading, { type: "request" }], ([leader]) => resign(cell, leader))
 
       .with([leaving, arrival("written")], ([leaver, { message }]) => leave(cell, leaver, message.record))
@@ -98,6 +111,7 @@ const leading = { role: P.union("holding", "renewing") } as const;
 const leaving = { role: "leaving" } as const;
 const resting = { role: "resting" } as const;
 const arrival = <const T>(type: T) => ({ type: "receive", message: { type } }) as const;
+const asked = <const T>(type: T) => ({ type: "request", request: { type } }) as const;
 const timeout = <const T>(timer: T) => ({ type: "timeout", timer }) as const;
 
 /** The leader as this process knows it. A candidate in the record does not lead until its write is answered. */

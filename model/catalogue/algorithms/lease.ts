@@ -3,11 +3,51 @@
 import { leaseModel, leaseModelWithNotices } from "../../../impl/algorithms/lease/model.ts";
 import { recordLeaseModel } from "../../../impl/algorithms/record-lease/model.ts";
 import { calmScenario } from "../../checker/index.ts";
-import type { Entry } from "../entry.ts";
-import { anyModel } from "../registry.ts";
+import type { Entry, Row } from "../entry.ts";
+import { anyModel, registry } from "../registry.ts";
 
 const common = { algorithm: "lease", row: null, crisis: null } as const;
 const overRecord = { ...common, algorithm: "record-lease" } as const;
+
+/** Only “at most one leads” needs many versions, and it is not claimed here. */
+const disconnects = { versions: 3, disconnects: true };
+
+/** The row of `allowTwoLeadersOnDisconnect`. In each crisis, one process may be told at any moment that the holder is gone. */
+export const disconnectsRow: Row = {
+  id: "record-lease (disconnects)",
+  algorithm: "record-lease",
+  title: `${registry["record-lease"]!.title}, which ends with the holder's connection`,
+  model: anyModel({
+    ...recordLeaseModel,
+    parameters: disconnects,
+    claims: recordLeaseModel.claims.filter(({ name }) => name !== "at most one leads"),
+  }),
+  parameters: disconnects,
+  promise: "one leader per epoch",
+  requests: 1,
+  bounds: { epoch: 3 },
+  boundsIn: {
+    "slow network": { epoch: 2, depth: 16 },
+    amnesia: { epoch: 2, depth: 24 },
+    "lost write": { epoch: 2, depth: 24 },
+  },
+  inAllEpochs: {
+    calm: {},
+    "leader crash": {},
+    "crash and return": {},
+    "lost message": {},
+    "duplicated message": {},
+    "reordered messages": {},
+    partition: {},
+    "torn step": {},
+    "paused process": { inflight: 3, depth: 24 },
+    "fast clock": {},
+    "missing link": {},
+    "late messages": {},
+    "store crash": {},
+  },
+  lateTicks: 1,
+};
 
 /** The entries of both leases that belong to no row. */
 export const leases: readonly Entry[] = [
@@ -47,10 +87,19 @@ export const leases: readonly Entry[] = [
   {
     ...overRecord,
     id: "record-lease, two resignations",
-    title: "Lease over a record, whose holders resign, twice",
+    title: "Lease over a record, with two resignations or wake-ups",
     scenario: { ...calmScenario, requests: 2 },
     relativeEpochs: true,
     model: anyModel(recordLeaseModel),
     why: "a process that is stopped in good order gives the record back",
+  },
+  {
+    ...overRecord,
+    id: "record-lease, wake-ups",
+    title: "Lease over a record, with a crash, and three resignations or wake-ups",
+    scenario: { ...calmScenario, crashes: 1, requests: 3 },
+    relativeEpochs: true,
+    model: anyModel(recordLeaseModel),
+    why: "a wake-up may be lost, late, repeated or false",
   },
 ];

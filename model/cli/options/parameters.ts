@@ -1,6 +1,7 @@
 /** The option `--set`, which changes the parameters of a model. */
 
 import type { Model } from "../../../spec/model.ts";
+import { rows } from "../../catalogue/rows.ts";
 import { InputError } from "../../checker/index.ts";
 import { insteadOf } from "../../output/text/words.ts";
 
@@ -25,12 +26,15 @@ export function parametersFrom(
   if (changes.length === 0) return parameters ?? null;
   const known = typeof parameters === "object" && parameters !== null && !Array.isArray(parameters) ? parameters : {};
   const changed: Record<string, unknown> = { ...known };
+  // A variant in the matrix may set a parameter that is absent by default.
+  const variants = rows.flatMap((row) => (row.model.protocol === protocol ? [row.parameters] : []));
+  const possible: Readonly<Record<string, unknown>> = Object.assign({}, ...variants, known);
   for (const [name, text] of changes) {
-    if (!Object.hasOwn(known, name)) {
-      const all = insteadOf(name, Object.keys(known), `parameters of ${protocol.name}`);
+    if (!Object.hasOwn(possible, name)) {
+      const all = insteadOf(name, Object.keys(possible), `parameters of ${protocol.name}`);
       throw new InputError("parameter-unknown", `check: ${protocol.name} has no parameter “${name}”\n${all}`);
     }
-    const before = (known as Readonly<Record<string, unknown>>)[name];
+    const before = possible[name];
     const value = readValue(text);
     if (before !== null && kindOf(value) !== kindOf(before)) {
       throw new InputError(

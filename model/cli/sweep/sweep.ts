@@ -27,8 +27,8 @@ export const sweepOptions = {
 export interface Sweep<F = unknown> {
   /** The number of runs. */
   readonly runs: number;
-  /** The number of runs that an earlier version had, if it had only the first ones. Its parts can still be merged. */
-  readonly formerRuns?: number;
+  /** The numbers of runs of earlier versions that had only the first ones. Their parts can still be merged. */
+  readonly formerRuns?: readonly number[];
   /**
    * Does the runs with these numbers until it is interrupted.
    *
@@ -85,7 +85,7 @@ export async function swept<F>(
       );
     }
     const found = known.found as readonly Found<F>[];
-    if (known.runs !== runs && known.runs !== formerRuns)
+    if (known.runs !== runs && formerRuns?.includes(known.runs) !== true)
       throw refuseResults(known, `there are ${known.runs} runs, and the command has ${runs}`);
     for (const one of found) {
       const misfit = findMisfit(one);

@@ -7,12 +7,20 @@ import { recordLease } from "./proof.ts";
 /** The lease over a record, as the proof sees it. Two versions keep the exhaustive comparison small. */
 export const recordLeaseLink: Link<RecordLease> = {
   specification: recordLease,
-  model: { ...recordLeaseModel, parameters: { versions: 2 } },
+  model: {
+    ...recordLeaseModel,
+    parameters: { versions: 2 },
+    requests: (process, { processes }) =>
+      process === processes[0] ? [] : [{ type: "resign" }, { type: "wake" }, { type: "gone" }],
+  },
   sizes: ({ bounds }) => ({ epoch: bounds["epoch"]! + 1 }),
   lasting: ["asked", "written"],
   generate(processes, dice) {
     const versions = [2, 12, 1000][dice.choose(3)]!;
-    return { parameters: { versions }, disks: [generateRecord(processes, versions, dice)] };
+    return {
+      parameters: { versions, disconnects: dice.choose(2) === 0 },
+      disks: [generateRecord(processes, versions, dice)],
+    };
   },
   *facts(seen) {
     const { process, state, leadership, inbox } = seen;

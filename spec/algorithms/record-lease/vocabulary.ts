@@ -118,8 +118,11 @@ export interface RecordLease extends Vocabulary {
   readonly State: RecordLeaseState;
   readonly Message: RecordLeaseMessage;
   readonly Timer: RecordLeaseTimer;
-  /** Stop leading. */
-  readonly Request: { readonly type: "resign" };
+  /**
+   * `resign`: stop leading. `wake`: read now, since the lease may have been given back. `gone`: the store has lost its
+   * connection to the holder, which may be this process.
+   */
+  readonly Request: { readonly type: "resign" | "wake" | "gone" };
   /** The record. A candidate has no durable state. */
   readonly Durable: LeaseRecord | null;
   readonly Parameters: RecordLeaseParameters;
@@ -133,4 +136,6 @@ export interface RecordLeaseParameters {
    * that many writes, no version can be mistaken for another.
    */
   readonly versions: number;
+  /** Whether the request `gone` ends a lease at once. The holder may still lead then, in an earlier epoch. */
+  readonly disconnects?: boolean;
 }

@@ -147,7 +147,8 @@ function describeLeftOut(all: readonly CellResult[]): readonly string[] {
   if (first === undefined) return [];
   const { model, given } = first.entry;
   if (given === undefined) {
-    return hasRequests(model, first.exploration) ? ["No requests are made here. To make some, add --requests 1."] : [];
+    const areLeftOut = first.entry.scenario.requests === 0 && hasRequests(model, first.exploration);
+    return areLeftOut ? ["No requests are made here. To make some, add --requests 1."] : [];
   }
   const isShown = ({ name }: { readonly name: string }): boolean => all.some(({ entry }) => entry.crisis === name);
   const missing = given.length === 0 || all.length === 1 ? [] : listCrises(model).filter((crisis) => !isShown(crisis));

@@ -2,6 +2,7 @@
 
 import type { Worker } from "node:worker_threads";
 import { storeCrash } from "../../../../spec/crisis.ts";
+import { disconnectsRow } from "../../../catalogue/algorithms/lease.ts";
 import { raftPrioritiesRow } from "../../../catalogue/algorithms/raft-production.ts";
 import { catalogue, type Entry } from "../../../catalogue/index.ts";
 import type { Progress } from "../../../checker/index.ts";
@@ -21,15 +22,16 @@ export interface Gathered {
   readonly answer: Answer;
 }
 
-/** Whether the matrix of the first releases lacks an entry. */
-function isNew({ row, crisis }: Entry): boolean {
-  return row === raftPrioritiesRow.id || crisis === storeCrash.name;
+/** When an entry was added to the matrix: 0 for those of the first releases. */
+function findAddition({ row, crisis }: Entry): number {
+  if (row === disconnectsRow.id) return 2;
+  return row === raftPrioritiesRow.id || crisis === storeCrash.name ? 1 : 0;
 }
 
 /** The entries that the matrix shows, in the order of its rows. New ones come last: stored parts refer to numbers. */
 export const entriesOfTheMatrix: readonly Entry[] = catalogue
   .filter(({ row }) => row !== null)
-  .sort((a, b) => Number(isNew(a)) - Number(isNew(b)));
+  .sort((a, b) => findAddition(a) - findAddition(b));
 
 /** The question and the entries that it is about. */
 export interface Job extends Question {
@@ -70,7 +72,7 @@ export function sweepOf(job: Job, report: (all: readonly Gathered[], seconds: nu
   const { entries = entriesOfTheMatrix } = job;
   return {
     runs: entries.length,
-    formerRuns: entries.filter((entry) => !isNew(entry)).length,
+    formerRuns: [0, 1].map((last) => entries.filter((entry) => findAddition(entry) <= last).length),
     gather: async (numbers, terminal) => {
       const some = await gathered({ ...job, entries: numbers.map((number) => entries[number]!) }, terminal);
       return some.map(({ entry, answer }) => [entries.indexOf(entry), answer]);
