@@ -44,7 +44,7 @@ ${rows.map(({ id }) => `| ${nameRow(id)} | ${cells.map((all) => describeKept(id,
 
 A square shows how the placements of one algorithm on one graph end. With *again and again*, leaders come and go. In a *livelock*, some fair run goes on forever with no leader or with several. At a *standstill*, a run stops without exactly one. A cross marks two leaders where the algorithm promises one, at a time or in each epoch.
 
-${sizes.map((nodes) => `[![Who can elect on which connected graph of ${nodes} processes](connectivity/${nodes}.svg)](connectivity/${nodes}.svg)`).join("\n\n")}
+${sizes.map((nodes) => `![Who can elect on which connected graph of ${nodes} processes](connectivity/${nodes}.svg)\n\n[${nodes} processes, in full size](connectivity/${nodes}.svg)`).join("\n\n")}
 `;
 }
 
