@@ -5,7 +5,10 @@ import { OptionDefaults } from "typedoc";
 const here = new URL(".", import.meta.url);
 /** The source files of the entries of the package. */
 const { exports } = JSON.parse(readFileSync(new URL("../package.json", here), "utf8"));
-const entryPoints = Object.values(exports).flatMap((target) =>
+/** Most readers come for a host, so the hosts stand before the algorithms. */
+const rank = (/** @type {string} */ name) => (name === "." ? 0 : name.startsWith("./hosts/") ? 1 : 2);
+const entries = Object.entries(exports).sort(([a], [b]) => rank(a) - rank(b));
+const entryPoints = entries.flatMap(([, target]) =>
   typeof target === "string" ? [] : [target.default.replace("./dist/", "../").replace(/\.js$/, ".ts")],
 );
 
@@ -25,7 +28,7 @@ const config = {
   projectDocuments: ["*.md", "{start,elect,check,algorithms,invariants,reference,generated}/**/*.md"],
   customCss: "generator/style.css",
   customJs: "generator/script.js",
-  highlightLanguages: [...OptionDefaults.highlightLanguages, "diff", "python"],
+  highlightLanguages: [...OptionDefaults.highlightLanguages, "diff", "md", "python"],
   blockTags: [...OptionDefaults.blockTags, "@invariant", "@premise", "@evidence"],
   useFirstParagraphOfCommentAsSummary: true,
   excludeInternal: true,

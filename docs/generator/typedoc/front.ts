@@ -33,7 +33,7 @@ export function makeFrontPage(readme: string, program: string, locate: (file: st
   const hero = `<figure class="hero">
 <iframe src="explore/index.html#front" title="A running election among five processes"></iframe>
 ${program}
-<figcaption>Above runs this program's reducer, Raft. Click a process or a link to break it.</figcaption>
+<figcaption>The picture runs Raft, as this program does. Click a process or a link to break it.</figcaption>
 </figure>`;
   const nav = `<nav class="ways" aria-label="Ways into the manual">${cards.join("")}</nav>`;
   const text = onlyForClones.reduce((html, part) => html.replace(part, ""), readme);
