@@ -42,6 +42,11 @@ function programOf(files, options) {
   });
 }
 
+/** Without `#private`, a class of `interregnum-elect` has the same type as the one of this package. */
+function writeFile(file, text) {
+  ts.sys.writeFile(file, file.endsWith(".d.ts") ? text.replaceAll(/^ +#private;\r?\n/gm, "") : text);
+}
+
 /** Removes what was compiled of files that are gone: it would be packed. */
 function removeOutdated(directory) {
   for (const entry of readdirSync(join(root, "dist", directory), { withFileTypes: true })) {
@@ -69,7 +74,7 @@ const programs = [
 ];
 // Where one file cannot be read, none is written: `prepare.js` takes what is there for complete.
 let errors = programs.flatMap((program) => program.getSyntacticDiagnostics());
-if (errors.length === 0) errors = programs.flatMap((program) => program.emit().diagnostics);
+if (errors.length === 0) errors = programs.flatMap((program) => program.emit(undefined, writeFile).diagnostics);
 if (errors.length === 0) {
   for (const room of rooms) removeOutdated(room);
   await import("./commonjs.js");

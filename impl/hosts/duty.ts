@@ -1,15 +1,16 @@
 /** One function that was given to `lead`. It runs this function, and tells how each run has ended. */
+import { shareWithCopies } from "./copies.ts";
 import type { Reign, Work } from "./participant.ts";
 
 /** Counts the duties of this program, so that each has a name of its own. */
-let duties = 0;
+const duties = shareWithCopies("duties", { count: 0 });
 
 export class Duty<Signal> {
   /** Is fulfilled once the process is closed and the last run has ended. */
   readonly over: Promise<void>;
   readonly #work: Work<Signal>;
   /** The name of the function that awaits a run. Stack traces show it. */
-  readonly #name = `interregnum_work_${++duties}_`;
+  readonly #name = `interregnum_work_${++duties.count}_`;
   #end: () => void = () => {};
   #state: "idle" | "called" | "awaited" = "idle";
   #isClosed = false;

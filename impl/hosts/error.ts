@@ -1,3 +1,5 @@
+import { recogniseCopies } from "./copies.ts";
+
 /** An error or a warning of a host. Programs can rely on its code. */
 export class HostError extends Error {
   /**
@@ -15,6 +17,8 @@ export class HostError extends Error {
     this.code = code;
   }
 }
+
+recogniseCopies(HostError, "HostError");
 
 /** Says in an error of a host that the election goes on. Errors of the user's code stay as they are. */
 export function markPassing<Thrown>(error: Thrown): Thrown {

@@ -1,5 +1,7 @@
 /** Claims about elections in general. They read only leaderships, so they apply to every protocol. */
+
 import { always, type Claim, monotone, type StateClaim, sometimes } from "../claim.ts";
+import { markAsCopy } from "../copies.ts";
 import { type Crisis, calm, everythingBut, leaderCrash } from "../crisis.ts";
 import type { History } from "../history.ts";
 import type { ProcessId, Vocabulary } from "../vocabulary.ts";
@@ -11,6 +13,7 @@ export const somebodyLeads: StateClaim = sometimes("somebody leads", (world) => 
   formula: "EF ∃p: leader(p) = p",
   relativeEpochs: true,
 });
+markAsCopy(somebodyLeads.holds, somebodyLeads.name);
 
 /** Claims that at most one process leads at a time. */
 export function atMostOneLeads(under: readonly Crisis[] = [calm, leaderCrash]): Claim {
@@ -41,6 +44,7 @@ export const leadersOfEpochs: History<Vocabulary, LeadersOfEpochs> = {
   shift: (history, shift) =>
     history.map(([epoch, leader]) => [shift(epoch), leader] as const).filter(([epoch]) => epoch >= 0),
 };
+markAsCopy(leadersOfEpochs, leadersOfEpochs.name);
 
 function inOrder([a, p]: LeadersOfEpochs[number], [b, q]: LeadersOfEpochs[number]): number {
   return a - b || p - q;

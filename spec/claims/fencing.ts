@@ -2,7 +2,9 @@
  * Claims about processes that lead at the same time: whether a store that compares epochs (fencing
  * tokens) can refuse all of them but one.
  */
+
 import { always, alwaysEventually, type Claim, type LivenessClaim } from "../claim.ts";
+import { markAsCopy } from "../copies.ts";
 import type { History } from "../history.ts";
 import type { Vocabulary } from "../vocabulary.ts";
 import { leads, type View, type World } from "../world.ts";
@@ -48,6 +50,7 @@ export const epochOfStore: History<Vocabulary, number> = {
   rename: (greatest) => greatest,
   shift: (greatest, shift) => (greatest < 0 ? greatest : Math.max(-1, shift(greatest))),
 };
+markAsCopy(epochOfStore, epochOfStore.name);
 
 /**
  * Claims that a process does not lead forever while a store refuses it.

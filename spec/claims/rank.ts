@@ -1,5 +1,7 @@
 /** Claims about elections in which the highest process wins. They read only leaderships. */
+
 import { always, everyStep, type Need, type StateClaim, type StepClaim, sometimes } from "../claim.ts";
+import { markAsCopy } from "../copies.ts";
 import { type Crisis, everythingBut } from "../crisis.ts";
 import { leads } from "../world.ts";
 import { somebodyLeads } from "./election.ts";
@@ -10,6 +12,7 @@ export const aProcessFollows: StateClaim = sometimes(
   ({ processes }) => processes.some((view) => view.leadership.leader !== null && !leads(view)),
   { words: "A process follows another.", formula: "EF ∃p: leader(p) ∉ {p, ⊥}", relativeEpochs: true },
 );
+markAsCopy(aProcessFollows.holds, aProcessFollows.name);
 
 /** The need of claims about a process that returns after a crash. */
 export const aProcessReturns: Need = {

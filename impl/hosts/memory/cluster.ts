@@ -2,6 +2,7 @@ import type { Model } from "../../../spec/model.ts";
 import type { Configuration, ProcessId, Vocabulary } from "../../../spec/vocabulary.ts";
 import { Announcer } from "../announcer.ts";
 import { hostAlgorithm } from "../as-checked.ts";
+import { recogniseCopies } from "../copies.ts";
 import type { HostError } from "../error.ts";
 import { checkFirstEpoch } from "../first-epoch.ts";
 import { type Caller, type Kind, readOptions } from "../known-options.ts";
@@ -201,6 +202,8 @@ export class MemoryCluster {
     return a >= 0 && b >= 0 && a !== b;
   }
 }
+
+recogniseCopies(MemoryCluster, "MemoryCluster");
 
 /**
  * Creates a cluster in memory, with all processes running.

@@ -2,6 +2,7 @@ import type { Model } from "../../../spec/model.ts";
 import type { Leadership, Protocol } from "../../../spec/protocol.ts";
 import type { Cluster, ProcessId, Vocabulary } from "../../../spec/vocabulary.ts";
 import type { Announcer } from "../announcer.ts";
+import { recogniseCopies } from "../copies.ts";
 import { type HostError, markFatal } from "../error.ts";
 import { raised, startsFromDisk } from "../first-epoch.ts";
 import { Lifecycle } from "../lifecycle-runner.ts";
@@ -386,3 +387,5 @@ export class MemoryProcess implements Participant<AbortSignal> {
     this.#logs = this.#logs.with(last, this.#logs[last] + this.#writer.line({ ...entry, at }));
   }
 }
+
+recogniseCopies(MemoryProcess, "MemoryProcess");

@@ -1,6 +1,7 @@
 import type { Leadership } from "../../../spec/protocol.ts";
 import type { ProcessId } from "../../../spec/vocabulary.ts";
 import type { Announcer } from "../announcer.ts";
+import { recogniseCopies } from "../copies.ts";
 import { formatMetrics, Meter } from "../metrics.ts";
 import type { ElectionEvents, Participant, Reign, Work } from "../participant.ts";
 import type { Counters } from "./counters.ts";
@@ -160,3 +161,5 @@ export class Elector implements Participant<AbortSignal> {
     if (this.#announcer.reign !== null) this.#member.catchUp();
   }
 }
+
+recogniseCopies(Elector, "Elector");

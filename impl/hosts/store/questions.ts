@@ -2,6 +2,7 @@
  * The requests of one process to its store. A store may fail or never answer. For the algorithm
  * this is a lost message, and it asks again.
  */
+import { shareWithCopies } from "../copies.ts";
 import { HostError } from "../portable/error.ts";
 import { hostTime } from "../portable/time.ts";
 import { checkedRecord, type ElectionRecord, type Store, type StoredRecord, ticksOfRequests } from "./store.ts";
@@ -19,7 +20,7 @@ const patienceTicks = 6;
 const mostReported = 10;
 
 /** The warnings of stores that an `onWarning` has got. */
-const passedWarnings = new WeakSet<Error>();
+const passedWarnings = shareWithCopies("passedWarnings", new WeakSet<Error>());
 
 /** The milliseconds until the next tick begins. All elections of a process with this tick agree on it. */
 export function measureToBeat(tickMs: number): number {

@@ -2,6 +2,7 @@
  * The interface of a store for elections: it reads one record, and writes it on the condition that
  * it has not changed.
  */
+import { shareWithCopies } from "../copies.ts";
 import { HostError } from "../portable/error.ts";
 
 /** The record of an election. */
@@ -71,7 +72,7 @@ export interface Store {
  * The tick of the election that has made a request, in milliseconds, by the signal of the request. So it reaches an
  * adapter through any wrapper of a store.
  */
-export const ticksOfRequests: WeakMap<AbortSignal, number> = new WeakMap();
+export const ticksOfRequests: WeakMap<AbortSignal, number> = shareWithCopies("ticksOfRequests", new WeakMap());
 
 /**
  * Returns the record from a store if it is valid.

@@ -1,6 +1,7 @@
 /** Turns a model with `plainState` into one whose states are plain data. The rest of the checker knows only these. */
 
 import type { Claim } from "../../../spec/claim.ts";
+import { identify } from "../../../spec/copies.ts";
 import type { Model } from "../../../spec/model.ts";
 import { copyWith, encodeProtocol, type PlainState } from "../../../spec/plain-state.ts";
 import { isPlainObject } from "../../../spec/values.ts";
@@ -78,7 +79,7 @@ function decodeInClaims(claims: readonly Claim[], decode: (data: unknown) => unk
   const decodeArgument = (given: View | World): unknown =>
     "status" in given ? decodeView(given) : mapProperty(given, "processes", (views) => views.map(decodeView));
   const wrap = <T extends (...given: never[]) => boolean>(predicate: T, owner: object): T =>
-    remember(copies, predicate, () => {
+    remember(copies, identify(predicate), () => {
       const decoding = (...given: (View | World)[]): boolean =>
         Reflect.apply(predicate, owner, [...given.slice(0, 3).map(decodeArgument), ...given.slice(3)]);
       // A page of invariants shows the code of a predicate.
@@ -94,7 +95,7 @@ function decodeInClaims(claims: readonly Claim[], decode: (data: unknown) => unk
       holds: wrap(holds, claim),
       ...(calls && { calls: wrap(calls, claim) }),
       ...(parts && { parts: Object.fromEntries(Object.entries(parts).map(([name, is]) => [name, wrap(is, parts)])) }),
-      ...(history && { history: remember(copies, history, () => copyWith(history, { next })) }),
+      ...(history && { history: remember(copies, identify(history), () => copyWith(history, { next })) }),
       ...(witness && { witness: copyClaim(witness) }),
     }) as Claim;
   };

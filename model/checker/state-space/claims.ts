@@ -1,7 +1,9 @@
 /**
  * Selects the claims of an exploration, and defines what evaluating them involves.
  */
+
 import { type Claim, isLiveness, type LivenessClaim } from "../../../spec/claim.ts";
+import { identify } from "../../../spec/copies.ts";
 import type { Model } from "../../../spec/model.ts";
 import type { Vocabulary } from "../../../spec/vocabulary.ts";
 import { InputError, ProtocolError, placeOf, said, shown } from "../util/errors.ts";
@@ -38,7 +40,7 @@ export function withWitnesses<V extends Vocabulary>(claims: readonly Claim<V>[])
   const all = new Map<string, Claim<V>>();
   for (const claim of [...claims, ...claims.flatMap(({ witness }) => (witness === undefined ? [] : [witness]))]) {
     const known = all.get(claim.name);
-    if (known !== undefined && (known.holds !== claim.holds || known.kind !== claim.kind)) {
+    if (known !== undefined && (identify(known.holds) !== identify(claim.holds) || known.kind !== claim.kind)) {
       throw new InputError(
         "claim-name",
         `two different claims or witnesses are called ${shown(claim.name)}\n  Give each a name of its own, or let the claims share one witness.`,

@@ -1,7 +1,9 @@
 /**
  * The history variables of claims: their values by number, and how steps change them.
  */
+
 import type { Claim } from "../../../spec/claim.ts";
+import { identify } from "../../../spec/copies.ts";
 import type { History } from "../../../spec/history.ts";
 import type { Vocabulary } from "../../../spec/vocabulary.ts";
 import type { View } from "../../../spec/world.ts";
@@ -152,7 +154,7 @@ function historiesOf<V extends Vocabulary>(claims: readonly Claim<V>[]): readonl
   for (const { history } of claims) {
     if (history === undefined) continue;
     const known = histories.get(history.name);
-    if (known !== undefined && known !== history) {
+    if (known !== undefined && identify(known) !== identify(history)) {
       throw new InputError(
         "history-name",
         `two history variables are called ${shown(history.name)}\n  Give each a name of its own, or let the claims share one value.`,

@@ -2,6 +2,7 @@
 
 import { type Claim, isClaimed, isLiveness } from "../../../spec/claim.ts";
 import { leadersOfEpochs } from "../../../spec/claims/election.ts";
+import { identify } from "../../../spec/copies.ts";
 import type { Circumstances, Hazard } from "../../../spec/crisis.ts";
 import type { Model } from "../../../spec/model.ts";
 import { dropUndefined } from "../../../spec/values.ts";
@@ -100,8 +101,7 @@ export function judgeResize(model: Model, lists: readonly Journal[], merged: Mer
   const parts = lists.map((list) => ({ processes: list.boot.processes, events: keepList(merged, listOf(list)) }));
   return model.claims.flatMap((claim) => {
     const one = { ...model, claims: [claim] };
-    if ("history" in claim && claim.history === leadersOfEpochs)
-      return judged(one, { processes, parameters }, merged, true);
+    if (readsLeadersOfEpochs(claim)) return judged(one, { processes, parameters }, merged, true);
     const checks = parts.flatMap((part) => judged(one, { processes: part.processes, parameters }, part.events, false));
     return checks.find(({ isKept }) => isKept === false) ?? checks.find(({ isKept }) => !isKept) ?? checks.slice(0, 1);
   });
@@ -114,10 +114,15 @@ export function judgeWithGaps(model: Model, lists: readonly Journal[], merged: M
   return model.claims
     .filter(({ kind }) => kind !== "sometimes")
     .flatMap((claim) =>
-      claim.history === leadersOfEpochs || (claim.kind === "monotone" && lists.length === 1) || isLiveness(claim)
+      readsLeadersOfEpochs(claim) || (claim.kind === "monotone" && lists.length === 1) || isLiveness(claim)
         ? judged({ ...model, claims: [claim] }, { processes, parameters }, merged, true)
         : [{ claim: claim.name, kind: claim.kind, isKept: null, why: "it needs steps that are missing in the logs" }],
     );
+}
+
+/** A user's claim has another copy of this history: from the installed package, or from `interregnum-elect`. */
+function readsLeadersOfEpochs({ history }: Claim): boolean {
+  return history !== undefined && identify(history) === identify(leadersOfEpochs);
 }
 
 /** The events of the processes that had this list. They exchanged no messages with others. */
