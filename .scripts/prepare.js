@@ -16,7 +16,8 @@ const changed = (file) => statSync(join(root, file)).mtimeMs;
 function lastChange(directory) {
   const times = readdirSync(join(root, directory), { withFileTypes: true }).map((entry) => {
     const file = join(directory, entry.name);
-    if (entry.name === "node_modules") return 0;
+    // Nothing is built from these. Tests write into them, and install packages there.
+    if (/^(node_modules|test|examples)$/.test(entry.name)) return 0;
     return entry.isDirectory() ? lastChange(file) : changed(file);
   });
   return Math.max(changed(directory), ...times);

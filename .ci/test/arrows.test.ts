@@ -75,6 +75,20 @@ beforeAll(() => {
 });
 afterAll(() => rmSync(copy, { recursive: true, force: true }));
 
+/** The declarations of JavaScript and Node are the same in each program, so they are parsed once. */
+const parsedOnce = new Map<string, ts.SourceFile | undefined>();
+
+function createHost(options: ts.CompilerOptions): ts.CompilerHost {
+  const host = ts.createCompilerHost(options);
+  const parse = host.getSourceFile.bind(host);
+  host.getSourceFile = (file, ...rest) => {
+    if (!file.includes("/node_modules/")) return parse(file, ...rest);
+    if (!parsedOnce.has(file)) parsedOnce.set(file, parse(file, ...rest));
+    return parsedOnce.get(file);
+  };
+  return host;
+}
+
 /** The codes of the compiler's errors in a folder that also contains `code`. */
 function errorsIn(room: string, code: string): readonly number[] {
   const file = join(copy, room, "trespass.ts");
@@ -84,6 +98,7 @@ function errorsIn(room: string, code: string): readonly number[] {
     const parsed = ts.parseJsonConfigFileContent(config, ts.sys, join(copy, room));
     const program = ts.createProgram({
       rootNames: parsed.fileNames,
+      host: createHost(parsed.options),
       options: { ...parsed.options, noEmit: true },
       ...(parsed.projectReferences === undefined ? {} : { projectReferences: parsed.projectReferences }),
     });
