@@ -56,8 +56,14 @@ class Context extends DefaultThemeRenderContext {
     return JSX.createElement("ul", { class: "tsd-breadcrumb", "aria-label": "Breadcrumb" }, steps);
   };
 
+  /** The list of modules needs no menu: it would be the same list, with broken names. */
   override pageSidebar = (page: PageEvent<Reflection>): JSX.Element =>
-    JSX.createElement(JSX.Fragment, null, this.pageNavigation(page), this.settings());
+    JSX.createElement(
+      JSX.Fragment,
+      null,
+      page.url === "modules.html" ? null : this.pageNavigation(page),
+      this.settings(),
+    );
 
   /** The groups alone: the front page is one of their pages. */
   override navigation = (): JSX.Element =>
