@@ -27,7 +27,10 @@ const features = {
   symmetry: ({ options }) => (options.symmetry ? "symmetry" : null),
   reduction: ({ options }) => (options.reduction ? "reduction" : null),
   relativeEpochs: ({ options }) => (options.relativeEpochs ? "relative epochs" : null),
-  relativeRounds: ({ options }) => (options.relativeEpochs && options.rounds ? "relative epochs in rounds" : null),
+  saturatedRounds: ({ options }) =>
+    options.saturation !== undefined && options.rounds ? "saturation in rounds" : null,
+  runsInSets: ({ options, claims }) =>
+    options.strategy === "diagrams" ? named("diagrams for liveness claims", claims.filter(isLiveness)) : null,
   absoluteEpochs: ({ options }) => (options.relativeEpochs ? null : "absolute epochs"),
   saturation: ({ options }) => (options.saturation === undefined ? null : "saturation"),
   profile: ({ options }) => (options.profile ? "a profile" : null),
@@ -42,6 +45,17 @@ const features = {
     named(
       "liveness claims",
       claims.filter((claim) => isLiveness(claim) && claim.kind !== "recoverable"),
+    ),
+  /** Whether these hold depends on the way to a cycle, too. */
+  responses: ({ claims }) =>
+    named(
+      "claims of the kinds eventually and leadsTo",
+      claims.filter(({ kind }) => kind === "eventually" || kind === "leadsTo"),
+    ),
+  finiteRuns: ({ claims }) =>
+    named(
+      "claims about states",
+      claims.filter((claim) => !isLiveness(claim)),
     ),
   strongDeliveries: ({ claims, options }) => {
     const strong = questionsOf(claims).filter((question) => premisesOf(question, options).deliveries === "strong");
@@ -196,8 +210,14 @@ const exclusions: readonly Exclusion[] = [
   {
     code: "saturation-together",
     feature: "saturation",
-    excludes: ["symmetry", "checkpoints", "disk", "workers", "profile", "rounds"],
+    excludes: ["symmetry", "checkpoints", "disk", "workers", "profile"],
     remedy: "Choose one of them.",
+  },
+  {
+    code: "saturation-together",
+    feature: "saturatedRounds",
+    excludes: ["finiteRuns"],
+    remedy: "Leave these claims out, or explore breadth first.",
   },
   {
     code: "saturation-fairness",
@@ -222,7 +242,13 @@ const exclusions: readonly Exclusion[] = [
   {
     code: "diagrams-liveness",
     feature: "diagrams",
-    excludes: ["liveness"],
+    excludes: ["responses"],
+    remedy: "Explore breadth first, or choose other claims.",
+  },
+  {
+    code: "diagrams-liveness",
+    feature: "runsInSets",
+    excludes: ["symmetry", "depthBound"],
     remedy: "Explore breadth first, or choose other claims.",
   },
   {
@@ -245,12 +271,6 @@ const exclusions: readonly Exclusion[] = [
     excludes: ["depthBound", "inflightBound"],
     because: "a round takes the steps of each process without looking at the whole state or its distance",
     remedy: "Leave out rounds, or explore with other bounds.",
-  },
-  {
-    code: "rounds-history",
-    feature: "relativeRounds",
-    excludes: ["history"],
-    remedy: "Leave these claims out, or explore breadth first.",
   },
 ];
 

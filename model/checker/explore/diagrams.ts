@@ -1,6 +1,9 @@
 /** The strategy `diagrams`: runs a symbolic search within its limits, and makes the result. */
+import { isLiveness } from "../../../spec/claim.ts";
 import type { Vocabulary } from "../../../spec/vocabulary.ts";
+import { saturatingGaps } from "../reduction/epochs/index.ts";
 import { checkAll } from "../reduction/index.ts";
+import { withPredicates } from "../state-space/claims.ts";
 import type { SearchCounts, Stopped } from "../state-space/limits.ts";
 import { limitReached, type Progress, untilRefused } from "../state-space/limits.ts";
 import { actionOf } from "../state-space/snapshots.ts";
@@ -14,6 +17,7 @@ import { InputError } from "../util/errors.ts";
 import { representativesOf } from "./breadth-first.ts";
 import { isDecided, type Job } from "./options.ts";
 import type { Exploration } from "./result.ts";
+import { RunsInSets } from "./runs-in-sets.ts";
 import { type Decider, resultOf } from "./verdicts.ts";
 import { Violations } from "./violations.ts";
 
@@ -34,8 +38,14 @@ export function* diagrams<V extends Vocabulary>(job: Job<V>): Generator<Progress
   const { space, claims, options } = job;
   const { maxStates = mostStates, maxCells = Number.POSITIVE_INFINITY, rounds = false } = options;
   const limits = { ...options, maxStates: Math.min(maxStates, Number.MAX_SAFE_INTEGER) };
-  const { symmetry, normalisation } = representativesOf(job, space);
+  const { saturation } = options;
+  const watched = withPredicates(claims);
+  const { symmetry, normalisation } =
+    saturation === undefined
+      ? representativesOf(job, space)
+      : { symmetry: undefined, normalisation: { check: saturatingGaps(space, job.model, watched, saturation) } };
   const search: SetSearch<V> = new (rounds ? RoundSearch : DiagramSearch)(space, claims);
+  const runs = claims.some(isLiveness) ? new RunsInSets(job, search) : null;
   const { counts, sets } = search;
   const { decisions, fields } = sets;
   let stopped: Stopped = null;
@@ -56,7 +66,7 @@ export function* diagrams<V extends Vocabulary>(job: Job<V>): Generator<Progress
     if (isComplete === true && counts.frontier === 0) break;
     stopped = isRefused ? "memory" : limitReached(space, countFound(), limits);
     if (stopped === null && fields.values >= maxCells) stopped = "cells";
-    if (stopped === null && isComplete === true && isDecided(job, decisions)) stopped = "decided";
+    if (stopped === null && isComplete === true && runs === null && isDecided(job, decisions)) stopped = "decided";
     if (stopped === null && violations.isEnough) stopped = "violated";
     if (stopped !== null) break;
   }
@@ -69,6 +79,12 @@ export function* diagrams<V extends Vocabulary>(job: Job<V>): Generator<Progress
     const isLimited = stopped !== null && stopped !== "decided" && stopped !== "violated";
     if (isLimited && ++yields >= mostYieldsAfterLimit) break;
   }
+  for (const next of stopped === null && runs !== null ? untilRefused(runs.deciding()) : []) {
+    if (next !== "memory") yield describe(false);
+    stopped = next === "memory" ? next : limitReached(space, 0, options);
+    if (stopped !== null) break;
+  }
+  stopped ??= runs?.findings.unfinished ?? null;
   // Orbits test the bounds of their cells.
   for (const [position, table] of symmetry === undefined ? [] : space.cells.tables.entries()) {
     for (let cell = 0; cell < table.size; cell++) symmetry!.orbits.find(position, cell);
@@ -77,8 +93,9 @@ export function* diagrams<V extends Vocabulary>(job: Job<V>): Generator<Progress
   checkCounts({ ...counts, states });
   const depth = Math.max(counts.depth, ...decisions.map((decision) => decision.depth));
   const merged = { symmetry: symmetry !== undefined, relativeEpochs: normalisation !== undefined };
-  const result = resultOf(job, { ...counts, states, depth }, deciderOf, { stopped, strategy: "diagrams", ...merged });
-  return { ...result, cells: fields.values, ...(rounds && { rounds }) };
+  const outcome = { stopped, strategy: "diagrams", ...merged, ...(runs && { findings: runs.findings }) } as const;
+  const result = resultOf(job, { ...counts, states, depth }, deciderOf, outcome);
+  return { ...result, cells: fields.values, ...(rounds && { rounds }), ...(saturation && { saturation }) };
 }
 
 /** The path that decided a claim. One that was found in rounds loses the steps that it does not need. */

@@ -97,7 +97,8 @@ function* search<V extends Vocabulary>(
       options: { ...options, ...(options.traces === false && { lassos: false }) },
     };
   };
-  if (options.saturation !== undefined) return yield* saturated(newJob(), options.saturation);
+  if (options.saturation !== undefined && options.rounds !== true)
+    return yield* saturated(newJob(), options.saturation);
   if (options.reduction === true) return yield* reduced(newJob);
   return yield* strategies[options.strategy ?? "breadth"](newJob());
 }

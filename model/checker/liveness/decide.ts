@@ -119,7 +119,7 @@ function decideRuns<V extends Vocabulary>(
       edges: [...stem.edges, ...cycle.edges],
     };
     const path = pathOf(graph, run);
-    const repeatsFrom = stem.edges.length;
+    const repeatsFrom = path.transitions.length - cycle.edges.length;
     const counterexample = { path, repeatsFrom, epochsRise: riseOver(graph, path, repeatsFrom) };
     return { verdict: "violated", about, counterexample };
   }
@@ -258,9 +258,10 @@ function aboutGraph<V extends Vocabulary>({
 
 /** Converts a path through the graph to one of the protocol. */
 export function pathOf<V extends Vocabulary>(graph: Graph<V>, { states, edges }: GraphPath): Path {
+  const before = graph.scope.pathTo?.(graph.stateOf(states[0]!)) ?? { states: [], transitions: [] };
   return concretised(graph.space, {
-    states: states.map((state) => graph.stateOf(state)),
-    transitions: edges.map((edge, i) => graph.transitionOf(states[i]!, edge).transition),
+    states: [...before.states.slice(0, -1), ...states.map((state) => graph.stateOf(state))],
+    transitions: [...before.transitions, ...edges.map((edge, i) => graph.transitionOf(states[i]!, edge).transition)],
   });
 }
 

@@ -6,6 +6,7 @@ import { type Limits, limitReached, pace } from "../state-space/limits.ts";
 import type { OnSilentStep } from "../state-space/representatives.ts";
 import type { StateSpace } from "../state-space/state-space.ts";
 import { SuccessorEnumerator } from "../state-space/successors.ts";
+import type { Path } from "../trace/path.ts";
 import { Integers } from "../util/int-arrays.ts";
 import { NumberedStates } from "../util/numbered-states.ts";
 import { EdgeFinder, type LabelOf } from "./edges.ts";
@@ -29,6 +30,10 @@ export interface Scope {
   canonicalise(state: Int32Array, onStep?: OnSilentStep): number;
   /** Whether the successors of a state are left out; `answer` holds the claims that are true in it. */
   isEnd(answer: number): boolean;
+  /** Whether a successor counts as beyond a bound, although it is not. By default none does. */
+  isOutside?(state: Int32Array): boolean;
+  /** With other beginnings than the initial states: a path of representatives from an initial state to one of them. */
+  pathTo?(beginning: Int32Array): Path;
 }
 
 const everything: Scope = { canonicalise: () => 0, isEnd: () => false };
@@ -182,7 +187,7 @@ export class Graph<V extends Vocabulary> {
     }
     this.initial = states.size;
     const edges = new EdgeFinder(space, events, this.#label, (after, own, label, hasOtherNames) => {
-      const target = after === null ? beyond : numberOf(after);
+      const target = after === null || scope.isOutside?.(after) === true ? beyond : numberOf(after);
       if (target === beyond) this.cut++;
       const isRenamed = hasOtherNames || lowered > 0;
       const code = isRenamed && target !== beyond ? events.lowering(own) : own;

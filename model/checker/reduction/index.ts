@@ -9,7 +9,10 @@ import type { CheckedSymmetry } from "./symmetry/index.ts";
  * One check may call the protocol with new values, which the other one must check as well. So they
  * alternate until nothing is left.
  */
-export function checkAll(symmetry: CheckedSymmetry | undefined, epochs: CheckedEpochs | undefined): void {
+export function checkAll(
+  symmetry: CheckedSymmetry | undefined,
+  epochs: Pick<CheckedEpochs, "check"> | undefined,
+): void {
   do {
     symmetry?.check();
     epochs?.check();

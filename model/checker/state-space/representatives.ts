@@ -36,11 +36,19 @@ export interface EpochNormalisation {
   normalise(state: Int32Array): number;
 }
 
+/** Relative epochs as a state space has them. */
+export interface RelativeStates extends EpochNormalisation {
+  /** An environment with the epochs of its history variables shifted. */
+  shiftEnvironment(environment: number, by: number): number;
+}
+
 /**
  * Merges wide gaps between epochs. A successor may then have several
  * representatives, because a merged gap represents gaps of different widths.
  */
 export interface GapAbstraction {
+  /** Gaps of this width or more are merged. */
+  readonly widest: number;
   /** The number of the set of epochs in a state. */
   setIn(state: ArrayLike<number>): number;
   /**

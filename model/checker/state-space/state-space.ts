@@ -19,7 +19,7 @@ import { ClaimEvaluator } from "./claim-evaluator.ts";
 import { Environments } from "./environments.ts";
 import { Shifting } from "./epochs.ts";
 import { Observations, type ReadSet } from "./observations.ts";
-import type { EpochNormalisation, GapAbstraction, Symmetry } from "./representatives.ts";
+import type { GapAbstraction, RelativeStates, Symmetry } from "./representatives.ts";
 
 /** A kind of transitions of one process that an environment allows. */
 export interface LocalKind {
@@ -77,7 +77,7 @@ export class StateSpace<V extends Vocabulary> {
   /** The epochs in cells; null if the model does not declare them. */
   readonly epochs: Shifting<V> | null;
   /** Set if epochs are relative: a state represents all that differ from it only by a shift of all epochs. */
-  normalisation: EpochNormalisation | null = null;
+  normalisation: RelativeStates | null = null;
   /** Set if wide gaps between epochs are merged. */
   saturation: GapAbstraction | null = null;
   /** Set with symmetry reduction: a state represents all that differ from it only by the names of processes. */

@@ -2,13 +2,13 @@
 import type { Claim } from "../../../spec/claim.ts";
 import type { Vocabulary } from "../../../spec/vocabulary.ts";
 import type { StateSpace } from "../state-space/state-space.ts";
-import { InputError, shown } from "../util/errors.ts";
+import { ClaimRefusal, shown } from "../util/errors.ts";
 import { type Diagrams, end, none } from "./decision-diagrams.ts";
 import { operation } from "./operation-cache.ts";
 import type { VectorLayout } from "./state-vector.ts";
 
 /** The number of evaluations between two yields. */
-const evaluationsAtOnce = 1 << 10;
+export const evaluationsAtOnce: number = 1 << 10;
 
 /** Called with a claim that is decided, and the observations of the processes in the state that decides it. */
 export type DecidedAt = (claim: number, observations: Int32Array) => void;
@@ -65,7 +65,7 @@ export class SetClaims<V extends Vocabulary> {
           decided(claim, this.#observationsOf(cells)),
         );
         if (!isSettled) this.#needingObservations.add(environment);
-        this.#refuseInboxes();
+        this.refuseInboxes();
         if (++this.#evaluations % evaluationsAtOnce === 0) yield false;
       }
     }
@@ -73,7 +73,7 @@ export class SetClaims<V extends Vocabulary> {
     for (const observations of yield* this.#unevaluated(root, "observations", environment)) {
       const cells = this.#coresLike(observations);
       evaluator.evaluateState(cells, environment, (claim) => decided(claim, observations.slice()));
-      this.#refuseInboxes();
+      this.refuseInboxes();
       if (++this.#evaluations % evaluationsAtOnce === 0) yield false;
     }
   }
@@ -85,7 +85,7 @@ export class SetClaims<V extends Vocabulary> {
     for (const observations of yield* this.#unevaluated(root, "observations", environment, change)) {
       const cells = this.#coresLike(observations);
       evaluator.evaluateStep(change, cells, cells, environment, (claim) => decided(claim, observations.slice()));
-      this.#refuseInboxes();
+      this.refuseInboxes();
       if (++this.#evaluations % evaluationsAtOnce === 0) yield false;
       if (!evaluator.needsEvaluation(change, environment)) return;
     }
@@ -117,11 +117,13 @@ export class SetClaims<V extends Vocabulary> {
     );
   }
 
-  #refuseInboxes(): void {
+  /** Throws if a claim has read messages. */
+  refuseInboxes(): void {
     const { inboxOf } = this.#space.evaluator.reads;
     if (inboxOf < 0) return;
-    throw new InputError(
+    throw new ClaimRefusal(
       "diagrams-inbox",
+      this.#claims[inboxOf]!.name,
       `the claim ${shown(this.#claims[inboxOf]!.name)} reads messages in flight, and diagrams evaluate claims once for all states with the same observations\n  Explore breadth first, or choose other claims.`,
     );
   }

@@ -4,7 +4,7 @@ import { type TransitionKind, transitionKinds } from "../semantics/transition-ki
 import { type Diagrams, end, none } from "./decision-diagrams.ts";
 import { RelationUnion } from "./relation-union.ts";
 import type { StateSets } from "./state-sets.ts";
-import type { CoreStep } from "./transition-groups.ts";
+import { type CoreStep, type Draw, findOutcome } from "./transition-groups.ts";
 
 /** The known steps from one core. */
 interface Row {
@@ -42,6 +42,7 @@ export class Closure<V extends Vocabulary> {
   readonly #sets: StateSets<V>;
   readonly #diagrams: Diagrams;
   readonly #environment: number;
+  readonly #draw: Draw;
   readonly #kinds: readonly TransitionKind[];
   readonly #union: RelationUnion;
   /** By position and core. */
@@ -51,11 +52,12 @@ export class Closure<V extends Vocabulary> {
   readonly #keys: { readonly all: number; readonly own: number; readonly arriving: readonly number[] };
 
   /** @param environment - the closure is the same in all that have its cut and its history variables */
-  constructor(sets: StateSets<V>, environment: number) {
+  constructor(sets: StateSets<V>, environment: number, draw: Draw) {
     const { space, diagrams, fields, relations } = sets;
     this.#sets = sets;
     this.#diagrams = diagrams;
     this.#environment = environment;
+    this.#draw = draw;
     const isCut = space.environments.cutIn[environment]! >= 0;
     this.#kinds = isCut ? [transitionKinds.free, transitionKinds.cutOff] : [transitionKinds.free];
     this.#union = new RelationUnion(diagrams, relations, (node, field) => this.#addOwnSteps(node, field));
@@ -181,6 +183,7 @@ export class Closure<V extends Vocabulary> {
     for (const { group, after } of found) {
       if (group.isBeyond || !steps.isAllowedUnder(space.environments.cutIn[environment]!, group)) continue;
       if (group.change !== 0 && space.evaluator.afterChange(environment, group.change) !== environment) continue;
+      if (this.#draw !== null && after !== findOutcome(this.#draw, group, targets[0]!)) continue;
       if (!targets.includes(after)) targets.push(after);
       const i = targets.indexOf(after);
       chainSets[i] = this.#union.of((chains[i] ??= new Set()).add(relations.restOf(group.chain)));

@@ -194,6 +194,13 @@ export class Diagrams {
     return node;
   }
 
+  /** What may follow a value in a node. */
+  follow(node: number, value: number): number {
+    const { starts, edges } = this;
+    for (let i = starts[node]!; i < starts[node + 1]!; i += 2) if (edges[i] === value) return edges[i + 1]!;
+    return none;
+  }
+
   /** The union of two sets. */
   union(a: number, b: number): number {
     if (a === b || b === none) return a;

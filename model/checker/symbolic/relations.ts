@@ -59,6 +59,15 @@ export class Relations {
     return chain;
   }
 
+  /** A chain with another relation on one of its fields. */
+  replace(chain: number, field: number, relation: Relation): number {
+    const links: (readonly [number, Relation])[] = [[field, relation]];
+    for (let at = chain; at !== identity; at = this.#rest[at]!) {
+      if (this.#fields[at] !== field) links.push([this.#fields[at]!, this.#relations[at]!]);
+    }
+    return this.chain(links);
+  }
+
   /** The field of the first link of a chain. */
   fieldOf(chain: number): number {
     return this.#fields[chain]!;

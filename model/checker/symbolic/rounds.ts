@@ -7,37 +7,44 @@ import { type Path, pathTo } from "../trace/path.ts";
 import { Closure } from "./closure.ts";
 import { countingSteps } from "./counting.ts";
 import { none, type States } from "./decision-diagrams.ts";
+import { SetGaps } from "./gaps.ts";
 import type { SetSearch } from "./search.ts";
 import { SetShifts } from "./shifts.ts";
 import { type SetSizes, StateSets } from "./state-sets.ts";
 import { VectorLayout } from "./state-vector.ts";
+import type { Draw } from "./transition-groups.ts";
+import { isOwn, type RelationStep } from "./transition-relation.ts";
 
 /**
  * Explores in rounds. A round takes the new states of one environment, adds their {@link Closure}, and expands all.
  *
  * @remarks
- * Every state is expanded and shown to the claims as in a search by levels. So the closure need not be complete: it
- * only must not add a state that cannot be reached. `depth` counts rounds, and paths are not shortest.
+ * Every state is expanded and shown to the claims as in a search by levels. `depth` counts rounds, and paths are not
+ * shortest.
  *
- * If the space has relative epochs, they are lowered at the beginning of each round.
+ * If the space has relative epochs, they are lowered after each tick and fault, and wide gaps may be merged then.
  */
 export class RoundSearch<V extends Vocabulary> implements SetSearch<V> {
   readonly counts: SearchCounts = { states: 0, initial: 0, transitions: 0, cut: 0, terminal: 0, depth: 0, frontier: 0 };
   readonly sets: StateSets<V>;
+  readonly levels: States[] = [];
+  readonly all: States = new Map();
 
   #initial: States = new Map();
-  /** The states that each round has added. */
-  readonly #rounds: States[] = [];
-  readonly #expanded: States = new Map();
   /** States that were not visited yet. */
   readonly #waiting: States = new Map();
-  /** By cut and history variables. */
+  /** By cut, history variables and draw. */
   readonly #closures = new Map<string, Closure<V>>();
   readonly #shifts: SetShifts<V> | null;
+  readonly #gaps: SetGaps<V> | null;
+  /** If gaps are merged: the states after ticks and faults. */
+  #merged: States = new Map();
 
   constructor(space: StateSpace<V>, claims: readonly Claim<V>[], sizes: SetSizes = {}) {
+    const { normalisation, saturation, epochs } = space;
     this.sets = new StateSets(space, claims, new VectorLayout(space, true), sizes);
-    this.#shifts = space.normalisation === null ? null : new SetShifts(this.sets, space.epochs!);
+    this.#shifts = normalisation === null ? null : new SetShifts(this.sets, epochs!);
+    this.#gaps = saturation === null ? null : new SetGaps(this.sets, this.#shifts!, saturation.widest);
   }
 
   *run(): Generator<boolean, void> {
@@ -45,17 +52,59 @@ export class RoundSearch<V extends Vocabulary> implements SetSearch<V> {
     const waiting = this.#waiting;
     this.#initial = yield* sets.findingInitial();
     counts.initial = sets.sizeOf(this.#initial);
-    for (const [environment, root] of this.#initial) waiting.set(environment, root);
+    yield* this.#queuing(this.#initial);
     while (waiting.size > 0) {
       yield* this.#takingRound(this.#chooseEnvironment());
+      if (this.#gaps !== null) yield* this.#wideningGaps(this.#gaps);
       counts.frontier = sets.sizeOf(waiting);
       yield true;
-      if (sets.sweep([...this.#rounds, this.#initial, this.#expanded, waiting])) this.#closures.clear();
+      if (sets.sweep([...this.levels, this.#initial, this.all, waiting, this.#merged])) this.#closures.clear();
+    }
+  }
+
+  /** The states that are stored for some successors by a tick or a fault. */
+  *representing(states: States): Generator<false, States> {
+    const lowered = this.#shifts === null ? states : yield* this.#shifts.lowering(states);
+    return this.#gaps === null ? lowered : yield* this.#gaps.merging(lowered);
+  }
+
+  /** Some of the states that were found, with all that processes reach from them by their own steps. */
+  *settling(states: States, draw: Draw = null): Generator<false, States> {
+    const { sets } = this;
+    const { evaluator } = sets.space;
+    const changesHistory = (step: RelationStep, environment: number): boolean =>
+      isOwn(step) && evaluator.knownAfterChange(environment, step.change) !== environment;
+    let all: States = new Map();
+    for (let seeds = states; seeds.size > 0; ) {
+      const closed = yield* sets.mapping(seeds, (root, environment) => this.#closureIn(environment, draw).of(root));
+      all = yield* sets.uniting(all, closed);
+      seeds = yield* sets.subtracting(yield* sets.expanding(closed, 0, changesHistory, draw), all);
+    }
+    return all;
+  }
+
+  /** At the end of the search, makes the full width of gaps greater until they stay wide. That may add states. */
+  *#wideningGaps(gaps: SetGaps<V>): Generator<false, void> {
+    while (this.#waiting.size === 0 && !(yield* gaps.staysWide(this.#merged, (states) => this.#following(states)))) {
+      gaps.full++;
+      this.#merged = yield* gaps.merging(this.#merged);
+      yield* this.#queuing(this.#merged);
+    }
+  }
+
+  *#following(states: States): Generator<false, States> {
+    const settled = yield* this.settling(states);
+    return yield* this.sets.uniting(settled, yield* this.sets.expanding(settled, 0, (step) => !isOwn(step)));
+  }
+
+  *#queuing(states: States): Generator<false, void> {
+    for (const [environment, root] of yield* this.sets.subtracting(states, this.all)) {
+      yield* this.sets.adding(this.#waiting, environment, root);
     }
   }
 
   *counting(): Generator<false, void> {
-    yield* countingSteps(this.sets, this.#expanded, this.counts);
+    yield* countingSteps(this.sets, this.all, this.counts);
   }
 
   /** The first waiting environment with the most faults ahead. Later ones then get all their new states at once. */
@@ -73,32 +122,27 @@ export class RoundSearch<V extends Vocabulary> implements SetSearch<V> {
   *#takingRound(environment: number): Generator<false, void> {
     const { sets, counts } = this;
     const { diagrams } = sets;
-    const closure = this.#closureIn(environment);
-    const before = this.#expanded.get(environment) ?? none;
+    const closure = this.#closureIn(environment, null);
+    const before = this.all.get(environment) ?? none;
     const seeds = this.#waiting.get(environment)!;
     this.#waiting.delete(environment);
     const fresh = yield* diagrams.computing(() => diagrams.minus(closure.of(seeds), before));
     const round: States = new Map([[environment, fresh]]);
-    counts.depth = this.#rounds.push(round) - 1;
+    counts.depth = this.levels.push(round) - 1;
     counts.states += diagrams.size(fresh);
     yield* sets.evaluating(fresh, environment, counts.depth);
-    const next: States = new Map();
-    yield* sets.expanding(round, next, counts.depth);
-    this.#expanded.set(environment, yield* diagrams.computing(() => diagrams.union(before, fresh)));
-    for (const [then, image] of next) {
-      const [known, others] = [this.#expanded.get(then) ?? none, this.#waiting.get(then) ?? none];
-      const root = yield* diagrams.computing(() => {
-        const unknown = diagrams.minus(image, known);
-        return diagrams.union(others, diagrams.minus(this.#shifts?.lower(unknown) ?? unknown, known));
-      });
-      if (root !== none) this.#waiting.set(then, root);
-    }
+    yield* sets.learning(round);
+    yield* sets.adding(this.all, environment, fresh);
+    yield* this.#queuing(yield* sets.expanding(round, counts.depth, isOwn));
+    const later = yield* this.representing(yield* sets.expanding(round, counts.depth, (step) => !isOwn(step)));
+    if (this.#gaps !== null) this.#merged = yield* sets.uniting(this.#merged, later);
+    yield* this.#queuing(later);
   }
 
-  #closureIn(environment: number): Closure<V> {
+  #closureIn(environment: number, draw: Draw): Closure<V> {
     const { cutIn, historyValues } = this.sets.space.environments;
-    const key = `${cutIn[environment]} ${historyValues[environment]}`;
-    if (!this.#closures.has(key)) this.#closures.set(key, new Closure(this.sets, environment));
+    const key = `${cutIn[environment]} ${historyValues[environment]} ${draw}`;
+    if (!this.#closures.has(key)) this.#closures.set(key, new Closure(this.sets, environment, draw));
     return this.#closures.get(key)!;
   }
 
@@ -124,7 +168,7 @@ export class RoundSearch<V extends Vocabulary> implements SetSearch<V> {
     const { diagrams, fields, space } = sets;
     const way = [last.slice()] as Int32Array[];
     let round = lastRound;
-    let untried: States = new Map(this.#rounds[round]!);
+    let untried: States = new Map(this.levels[round]!);
     for (;;) {
       const state = way.at(-1)!;
       const environment = state[space.size]!;
@@ -132,7 +176,7 @@ export class RoundSearch<V extends Vocabulary> implements SetSearch<V> {
       if (diagrams.minus(alone, this.#initial.get(environment) ?? none) === none) return way;
       untried.set(environment, diagrams.minus(untried.get(environment)!, alone));
       const earlier = this.#findEarlierSource(state, round);
-      if (earlier !== null) [round, untried] = [earlier.round, new Map(this.#rounds[earlier.round]!)];
+      if (earlier !== null) [round, untried] = [earlier.round, new Map(this.levels[earlier.round]!)];
       const source = earlier?.source ?? sets.findSource(untried, state);
       if (source === null) way.pop();
       else way.push(source);
@@ -144,7 +188,7 @@ export class RoundSearch<V extends Vocabulary> implements SetSearch<V> {
     const targets = this.#shifts?.listOrigins(state) ?? [state];
     for (let round = 0; round < before; round++) {
       for (const target of targets) {
-        const source = this.sets.findSource(this.#rounds[round]!, target);
+        const source = this.sets.findSource(this.levels[round]!, target);
         if (source !== null) return { round, source };
       }
     }

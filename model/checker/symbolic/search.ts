@@ -14,6 +14,10 @@ export interface SetSearch<V extends Vocabulary> {
   readonly sets: StateSets<V>;
   /** `transitions`, `cut` and `terminal` are 0 until `counting` has run. */
   readonly counts: SearchCounts;
+  /** The states that were found, in the levels or rounds that have found them. */
+  readonly levels: readonly States[];
+  /** All of them together, once the search has ended. */
+  readonly all: States;
   /** Runs until all states are found, or the caller stops. Yields whether a level or round is complete. */
   run(): Generator<boolean, void>;
   /** Counts the transitions from the expanded states, some of which may be cut, and the states without any. */
@@ -26,9 +30,9 @@ export interface SetSearch<V extends Vocabulary> {
 export class DiagramSearch<V extends Vocabulary> implements SetSearch<V> {
   readonly counts: SearchCounts = { states: 0, initial: 0, transitions: 0, cut: 0, terminal: 0, depth: 0, frontier: 0 };
   readonly sets: StateSets<V>;
+  readonly levels: States[] = [];
+  all: States = new Map();
 
-  readonly #levels: States[] = [];
-  #visited: States = new Map();
   readonly #deepest: number;
   /** The number of expanded levels. */
   #expanded = 0;
@@ -44,21 +48,22 @@ export class DiagramSearch<V extends Vocabulary> implements SetSearch<V> {
     counts.initial = counts.states;
     yield true;
     while (counts.frontier > 0) {
-      const next: States = new Map();
+      let next: States = new Map();
       if (counts.depth < this.#deepest) {
-        yield* sets.expanding(this.#levels.at(-1)!, next, this.#levels.length);
-        this.#expanded = this.#levels.length;
+        yield* sets.learning(this.levels.at(-1)!);
+        next = yield* sets.expanding(this.levels.at(-1)!, this.levels.length);
+        this.#expanded = this.levels.length;
       }
       yield* this.#endLevel(next);
       yield true;
-      sets.sweep([...this.#levels, this.#visited]);
+      sets.sweep([...this.levels, this.all]);
     }
   }
 
   *counting(): Generator<false, void> {
     const { sets, counts } = this;
-    const levels = this.#levels;
-    const expanded: States = new Map(this.#visited);
+    const levels = this.levels;
+    const expanded: States = new Map(this.all);
     for (const [environment, root] of levels.slice(this.#expanded).flatMap((level) => [...level])) {
       const all = expanded.get(environment)!;
       expanded.set(environment, yield* sets.diagrams.computing(() => sets.diagrams.minus(all, root)));
@@ -70,7 +75,7 @@ export class DiagramSearch<V extends Vocabulary> implements SetSearch<V> {
   /** The path is a shortest one. */
   pathTo(decision: Decision): Path {
     return pathBack(this.sets.space, {}, decision, (depth, target) => {
-      const source = this.sets.findSource(this.#levels[depth]!, target);
+      const source = this.sets.findSource(this.levels[depth]!, target);
       return source === null ? [] : [source];
     });
   }
@@ -81,7 +86,7 @@ export class DiagramSearch<V extends Vocabulary> implements SetSearch<V> {
     const { diagrams } = sets;
     const level: States = new Map();
     // A copy, since the search may end in the middle of this.
-    const visited: States = new Map(this.#visited);
+    const visited: States = new Map(this.all);
     for (const [environment, root] of found) {
       const before = visited.get(environment) ?? none;
       const fresh = yield* diagrams.computing(() => diagrams.minus(root, before));
@@ -89,12 +94,12 @@ export class DiagramSearch<V extends Vocabulary> implements SetSearch<V> {
       level.set(environment, fresh);
       visited.set(environment, yield* diagrams.computing(() => diagrams.union(before, fresh)));
     }
-    this.#visited = visited;
+    this.all = visited;
     counts.frontier = sets.sizeOf(level);
     if (level.size === 0) return;
-    counts.depth = this.#levels.length;
+    counts.depth = this.levels.length;
     counts.states += counts.frontier;
-    this.#levels.push(level);
+    this.levels.push(level);
     for (const [environment, root] of level) yield* sets.evaluating(root, environment, counts.depth);
   }
 }

@@ -1,67 +1,105 @@
 /** Relative epochs for sets of states. */
 import type { Vocabulary } from "../../../spec/vocabulary.ts";
-import type { NumberedValue, Shifting } from "../state-space/epochs.ts";
+import type { NumberedValue, Part, Shifting } from "../state-space/epochs.ts";
+import { none, type States } from "./decision-diagrams.ts";
 import type { Relation } from "./relations.ts";
 import type { StateSets } from "./state-sets.ts";
 
-/** Lowers all epochs of each state of a set by as many periods as possible. There must be no history variables. */
+/** Gives the number of a value with other epochs. */
+type Move = (part: Part, value: number) => number;
+
+/** Lowers all epochs of each state of a set by as many periods as possible, with those of history variables. */
 export class SetShifts<V extends Vocabulary> {
+  readonly epochs: Shifting<V>;
   readonly #sets: StateSets<V>;
-  readonly #epochs: Shifting<V>;
-  /** Lowers all epochs by one period, and allows only states in which none is below that. */
-  readonly #chain: number;
+  readonly #chains = new Map<string, number>();
+  /** By environment: those that were lowered to it by one period. */
+  readonly #higher = new Map<number, Set<number>>();
   /** The most periods by which a state was lowered. */
   #most = 0;
 
   constructor(sets: StateSets<V>, epochs: Shifting<V>) {
     this.#sets = sets;
-    this.#epochs = epochs;
-    this.#chain = sets.relations.chain(sets.fields.channels.map((_, field) => [field, this.#lowerField(field)]));
+    this.epochs = epochs;
   }
 
   /** The set with each state lowered. */
-  lower(root: number): number {
-    const { diagrams, relations } = this.#sets;
-    for (let set = root, periods = 0; ; periods++) {
-      const stays = diagrams.minus(set, relations.domain(set, this.#chain));
-      const next = diagrams.union(stays, relations.image(set, this.#chain));
-      this.#most = Math.max(this.#most, periods);
-      if (next === set) return set;
-      set = next;
+  *lowering(states: States): Generator<false, States> {
+    const sets = this.#sets;
+    const { diagrams, relations, space } = sets;
+    const { period } = this.epochs;
+    const move: Move = (part, value) => this.epochs.value(part, value, -period);
+    const down = this.findChain("lower", (epoch) => epoch >= period, move);
+    const withoutEpochs = this.findChain("none", () => false);
+    const lowered: States = new Map();
+    for (let [environment, root] of states) {
+      for (let periods = 1; ; periods++) {
+        const high = yield* diagrams.computing(() =>
+          diagrams.minus(relations.domain(root, down), relations.domain(root, withoutEpochs)),
+        );
+        yield* sets.adding(lowered, environment, yield* diagrams.computing(() => diagrams.minus(root, high)));
+        if (high === none) break;
+        root = yield* diagrams.computing(() => relations.image(high, down));
+        const lower = space.normalisation!.shiftEnvironment(environment, -period);
+        this.#higher.set(lower, (this.#higher.get(lower) ?? new Set()).add(environment));
+        environment = lower;
+        this.#most = Math.max(this.#most, periods);
+      }
     }
+    return lowered;
   }
 
   /** A state, and those that may have been lowered to it. */
   listOrigins(state: Int32Array): readonly Int32Array[] {
-    const epochs = this.#epochs;
-    return Array.from({ length: this.#most + 1 }, (_, periods) =>
-      state.map((cell, i) => (i === state.length - 1 ? cell : epochs.cell(i, cell, periods * epochs.period))),
-    );
+    const { epochs } = this;
+    const origins: Int32Array[] = [];
+    let environments = [state.at(-1)!];
+    for (let periods = 0; periods <= this.#most; periods++) {
+      const cells = state.subarray(0, -1).map((cell, i) => epochs.cell(i, cell, periods * epochs.period));
+      for (const environment of environments) origins.push(Int32Array.of(...cells, environment));
+      environments = environments.flatMap((environment) => [...(this.#higher.get(environment) ?? [])]);
+    }
+    return origins;
   }
 
-  #lowerField(field: number): Relation {
-    const { space, fields } = this.#sets;
+  /**
+   * The chain that allows a state if all of its epochs are allowed, and moves them.
+   *
+   * @param name - the same for the same functions
+   */
+  findChain(name: string, isAllowed: (epoch: number) => boolean, move: Move = (_, value) => value): number {
+    const known = this.#chains.get(name);
+    if (known !== undefined) return known;
+    const { space, fields, relations } = this.#sets;
     const { protocol, cells } = space;
-    const epochs = this.#epochs;
-    const channel = fields.channels[field]!;
-    const isHigh = ([part, value]: NumberedValue): boolean => epochs.ofValue(part, value).least >= epochs.period;
-    const lowerCore = (core: number): number | null => {
-      const position = fields.positionOf[field]!;
-      const values = epochs.valuesInCore(cells.tables[position]!.coreOf[core]!);
-      return values.every(isHigh) ? epochs.cell(position, core, -epochs.period) : null;
+    const { epochs } = this;
+    const images = epochs.images((_, part, value) => move(part, value));
+    const areAllowed = (values: readonly NumberedValue[]): boolean =>
+      values.every(([part, value]) => {
+        // Symmetry tests the epochs of a value when its range is read.
+        epochs.ofValue(part, value);
+        return epochs.epochsOf(part, value).every(isAllowed);
+      });
+    const moveCore = (position: number, core: number): number | null =>
+      areAllowed(epochs.valuesInCore(cells.tables[position]!.coreOf[core]!)) ? images.of(0, position, core) : null;
+    const moveMessages = (field: number, contents: number): number | null => {
+      const inbox = fields.channels[field]!.contents.value(contents);
+      const envelopes = inbox.map((envelope) => protocol.envelopes.value(envelope));
+      if (!areAllowed(envelopes.map(({ message }) => ["message", message]))) return null;
+      const moved = envelopes.map(({ from, message }) => protocol.envelope(from, move("message", message)));
+      return fields.contents(field, cells.inboxes.at(cells.inboxes.holding(moved)));
     };
-    const lowerMessages = (contents: number): number | null => {
-      const envelopes = channel!.contents.value(contents).map((envelope) => protocol.envelopes.value(envelope));
-      if (!envelopes.every(({ message }) => isHigh(["message", message]))) return null;
-      const lowered = envelopes.map(({ from, message }) =>
-        protocol.envelope(from, epochs.value("message", message, -epochs.period)),
-      );
-      return fields.contents(field, cells.inboxes.at(cells.inboxes.holding(lowered)));
-    };
-    const known = new Map<number, number | null>();
-    return (value) => {
-      if (!known.has(value)) known.set(value, channel === null ? lowerCore(value) : lowerMessages(value));
-      return known.get(value)!;
-    };
+    const links = fields.positionOf.map((position, field): readonly [number, Relation] => {
+      const targets = new Map<number, number | null>();
+      const relation: Relation = (value) => {
+        if (!targets.has(value))
+          targets.set(value, position < 0 ? moveMessages(field, value) : moveCore(position, value));
+        return targets.get(value)!;
+      };
+      return [field, relation];
+    });
+    const chain = relations.chain(links);
+    this.#chains.set(name, chain);
+    return chain;
   }
 }

@@ -10,7 +10,7 @@ import { RelationLearning } from "./learning.ts";
 import { RelationUnion } from "./relation-union.ts";
 import { Relations } from "./relations.ts";
 import type { VectorLayout } from "./state-vector.ts";
-import { TransitionGroups } from "./transition-groups.ts";
+import { type Draw, TransitionGroups } from "./transition-groups.ts";
 import { type RelationStep, TransitionRelation } from "./transition-relation.ts";
 
 /** Sizes that only tests change. */
@@ -31,9 +31,9 @@ export class StateSets<V extends Vocabulary> {
   readonly groups: TransitionGroups<V>;
   readonly steps: TransitionRelation<V>;
   readonly mostInFlight: number;
+  readonly observationSets: ObservationSets<V>;
+  readonly setClaims: SetClaims<V>;
 
-  readonly #observationSets: ObservationSets<V>;
-  readonly #setClaims: SetClaims<V>;
   readonly #union: RelationUnion;
   readonly #learning: RelationLearning<V>;
   /** By the number of messages that may still be in flight: the vectors of a node within this bound. */
@@ -56,8 +56,8 @@ export class StateSets<V extends Vocabulary> {
     this.#union = new RelationUnion(this.diagrams, this.relations);
     this.groups = new TransitionGroups(space, fields, this.relations);
     this.steps = new TransitionRelation(space, fields, this.groups, this.relations);
-    this.#observationSets = new ObservationSets(this.diagrams, space, fields);
-    this.#setClaims = new SetClaims(space, claims, fields, this.#observationSets);
+    this.observationSets = new ObservationSets(this.diagrams, space, fields);
+    this.setClaims = new SetClaims(space, claims, fields, this.observationSets);
     this.#learning = new RelationLearning(this.diagrams, fields, this.groups);
     this.mostInFlight = space.scenario.bounds["inflight"] ?? Number.POSITIVE_INFINITY;
   }
@@ -88,20 +88,32 @@ export class StateSets<V extends Vocabulary> {
     );
   }
 
-  /**
-   * Adds the successors of some states to `next`, and evaluates claims about the steps there.
-   *
-   * @param depth - that of the decisions
-   */
-  *expanding(states: States, next: States, depth: number): Generator<false, void> {
-    const { evaluator } = this.space;
+  /** Computes the transitions from some states. */
+  *learning(states: States): Generator<false, void> {
     for (const [environment, root] of states) yield* this.#learning.learning(root, this.steps.kindsIn(environment));
     for (const [field, core] of this.groups.takeGrown()) this.#union.renew(field, core);
+  }
+
+  /**
+   * The successors of some states whose transitions are learned. Evaluates claims about the steps.
+   *
+   * @param depth - that of the decisions
+   * @param isTaken - chooses the steps; all by default
+   */
+  *expanding(
+    states: States,
+    depth: number,
+    isTaken: (step: RelationStep, environment: number) => boolean = () => true,
+    draw: Draw = null,
+  ): Generator<false, States> {
+    const { evaluator } = this.space;
+    const next: States = new Map();
     for (const [environment, root] of states) {
       // Transitions about which no claim is open are applied together.
       const together = new Map<number, number[]>();
-      for (const step of this.steps.of(environment)) {
-        if (step.isBeyond) continue;
+      for (const all of this.steps.of(environment)) {
+        if (all.isBeyond || !isTaken(all, environment)) continue;
+        const step = draw === null ? all : { ...all, chain: this.groups.chainUnder(draw, all.group!) };
         const then = evaluator.knownAfterChange(step.after, step.change);
         if (then < 0) yield* this.#taking(step, root, environment, next, depth);
         else if (together.has(then)) together.get(then)!.push(step.chain);
@@ -109,9 +121,10 @@ export class StateSets<V extends Vocabulary> {
       }
       for (const [then, chains] of together) {
         const chainSet = this.#union.of(chains);
-        yield* this.#adding(next, then, yield* this.#withinBound(() => this.#union.image(root, chainSet)));
+        yield* this.adding(next, then, yield* this.#withinBound(() => this.#union.image(root, chainSet)));
       }
     }
+    return next;
   }
 
   /** Takes a step that claims or history variables have to see. */
@@ -125,17 +138,42 @@ export class StateSets<V extends Vocabulary> {
     const image = yield* this.#withinBound(() => this.relations.image(root, chain));
     if (image === none) return;
     const then = this.space.evaluator.afterChange(after, change);
-    yield* this.#setClaims.evaluatingSteps(image, change, then, (claim, observations) => {
-      const vector = this.#observationSets.stateIn(image, "observations", observations);
+    yield* this.setClaims.evaluatingSteps(image, change, then, (claim, observations) => {
+      const vector = this.observationSets.stateIn(image, "observations", observations);
       const before = this.stateOf(this.relations.sourceOf(root, chain, vector)!, environment);
       this.decisions.push({ claim, depth, state: this.stateOf(vector, then), before });
     });
-    yield* this.#adding(next, then, image);
+    yield* this.adding(next, then, image);
   }
 
-  *#adding(states: States, environment: number, root: number): Generator<false, void> {
+  /** Adds to a set, in place. */
+  *adding(states: States, environment: number, root: number): Generator<false, void> {
     const before = states.get(environment) ?? none;
     if (root !== none) states.set(environment, yield* this.diagrams.computing(() => this.diagrams.union(before, root)));
+  }
+
+  *uniting(some: States, others: States): Generator<false, States> {
+    const all = new Map(some);
+    for (const [environment, root] of others) yield* this.adding(all, environment, root);
+    return all;
+  }
+
+  *subtracting(some: States, others: States): Generator<false, States> {
+    return yield* this.mapping(some, (root, environment) => this.diagrams.minus(root, others.get(environment) ?? none));
+  }
+
+  *intersecting(some: States, others: States): Generator<false, States> {
+    return yield* this.subtracting(some, yield* this.subtracting(some, others));
+  }
+
+  /** Applies an operation on diagrams in each environment. */
+  *mapping(states: States, compute: (root: number, environment: number) => number): Generator<false, States> {
+    const mapped: States = new Map();
+    for (const [environment, root] of states) {
+      const result = yield* this.diagrams.computing(() => compute(root, environment));
+      if (result !== none) mapped.set(environment, result);
+    }
+    return mapped;
   }
 
   /** The states of an image in which the number of messages in flight is within the bound. */
@@ -146,8 +184,8 @@ export class StateSets<V extends Vocabulary> {
 
   /** Evaluates the claims about states. */
   *evaluating(root: number, environment: number, depth: number): Generator<false, void> {
-    yield* this.#setClaims.evaluatingStates(root, environment, (claim, observations) => {
-      const vector = this.#observationSets.stateIn(root, "observations", observations);
+    yield* this.setClaims.evaluatingStates(root, environment, (claim, observations) => {
+      const vector = this.observationSets.stateIn(root, "observations", observations);
       this.decisions.push({ claim, depth, state: this.stateOf(vector, environment), before: null });
     });
   }
@@ -187,11 +225,11 @@ export class StateSets<V extends Vocabulary> {
     if (diagrams.count < this.#sweepFrom) return false;
     const renamed = diagrams.sweep([
       ...sets.flatMap((states) => [...states.values()]),
-      ...this.#setClaims.roots,
+      ...this.setClaims.roots,
       ...this.#learning.roots,
     ]);
     for (const states of sets) for (const [environment, root] of states) states.set(environment, renamed[root]!);
-    this.#setClaims.rename(renamed);
+    this.setClaims.rename(renamed);
     this.#learning.rename(renamed);
     this.#within = [];
     this.#sweepFrom = Math.max(this.#fewNodes, 2 * diagrams.count);

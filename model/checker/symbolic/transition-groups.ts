@@ -24,6 +24,12 @@ export interface TransitionGroup {
   readonly position: number;
   /** The position of the sender of the message that arrives, or -1. */
   readonly from: number;
+  /** The label of their action. */
+  readonly label: number;
+  /** The envelopes that they send, by the position of the receiver. */
+  readonly sends: readonly (readonly [to: number, envelopes: readonly number[]])[];
+  /** By core: the cores afterwards. Several differ in the durations of timers, and the shortest come first. */
+  readonly targets: readonly (number | readonly number[])[];
   /** The number of the change of observation, or 0. */
   readonly change: number;
   /** Whether they lead beyond a bound: then they are counted, but not taken. */
@@ -42,6 +48,18 @@ const workOfLearning = 100;
 export interface CoreStep {
   readonly group: TransitionGroup;
   readonly after: number;
+}
+
+/**
+ * One way to draw the durations of timers: the process at this position always draws its shortest, and all others their
+ * longest. `null` stands for all durations.
+ */
+export type Draw = number | null;
+
+/** The core after a step of a group under a draw; null if the group has no step from the core. */
+export function findOutcome(draw: number, { position, targets }: TransitionGroup, core: number): number | null {
+  const outcomes = targets[core] ?? null;
+  return outcomes === null || typeof outcomes === "number" ? outcomes : outcomes.at(position === draw ? 0 : -1)!;
 }
 
 /** What happens to the envelope of a transition. */
@@ -70,6 +88,8 @@ export class TransitionGroups<V extends Vocabulary> {
   readonly #byKey = new Map<string, GrowingGroup>();
   readonly #learned = new Map<string, readonly CoreStep[]>();
   readonly #onChannels = new Map<string, Relation>();
+  /** By group and draw. */
+  readonly #drawn = new Map<TransitionGroup, number[]>();
   readonly #space: StateSpace<V>;
   readonly #fields: VectorLayout<V>;
   readonly #relations: Relations;
@@ -111,6 +131,21 @@ export class TransitionGroups<V extends Vocabulary> {
     return this.#grown.splice(0);
   }
 
+  /** Whether some step has several outcomes, which differ in the durations of timers. */
+  get hasChoices(): boolean {
+    return this.byKind[transitionKinds.free]!.some(({ targets }) => targets.some(Array.isArray));
+  }
+
+  /** The chain of a group, with only the outcomes of a draw. The group must be complete. */
+  chainUnder(draw: Draw, group: TransitionGroup): number {
+    if (draw === null) return group.chain;
+    const chains = this.#drawn.get(group) ?? [];
+    this.#drawn.set(group, chains);
+    const relations = this.#relations;
+    const field = this.#fields.coreOf[group.position]!;
+    return (chains[draw] ??= relations.replace(group.chain, field, (core) => findOutcome(draw, group, core)));
+  }
+
   #once(key: string, learn: () => readonly CoreStep[]): readonly CoreStep[] {
     let steps = this.#learned.get(key);
     if (steps !== undefined) return steps;
@@ -129,9 +164,8 @@ export class TransitionGroups<V extends Vocabulary> {
     const { observation } = cells.tables[position]!;
     const [was, is] = [observation[core]!, observation[after]!];
     const change = isBeyond ? 0 : evaluator.changeOf(position, was, is, transition.call, sentBeforeCrash(transition));
-    const key = [kind, position, transition.from, envelope, isBeyond, change, toSelf.join("."), sends.join(";")].join(
-      "/",
-    );
+    const { from, label } = transition;
+    const key = [kind, position, from, label, envelope, isBeyond, change, toSelf.join("."), sends.join(";")].join("/");
     let group = this.#byKey.get(key);
     if (group === undefined) {
       const targets: (number | number[])[] = [];
@@ -147,7 +181,9 @@ export class TransitionGroups<V extends Vocabulary> {
       group = {
         kind,
         position,
-        from: transition.from,
+        from,
+        label,
+        sends: [...sends, [position, toSelf]],
         change,
         isBeyond,
         chain,

@@ -2,7 +2,7 @@
 
 import type { Vocabulary } from "../../../spec/vocabulary.ts";
 import type { GlobalAction } from "../semantics/global-actions.ts";
-import { type TransitionKind, transitionKinds } from "../semantics/transition-kinds.ts";
+import { type GlobalTransition, type TransitionKind, transitionKinds } from "../semantics/transition-kinds.ts";
 import { timerArmed, timerDue } from "../state-space/cells.ts";
 import type { StateSpace } from "../state-space/state-space.ts";
 import { identity, type Relation, type Relations } from "./relations.ts";
@@ -11,6 +11,9 @@ import type { TransitionGroup, TransitionGroups } from "./transition-groups.ts";
 
 /** A part of the transition relation: it leads from sets of states in one environment to sets of states in another. */
 export interface RelationStep {
+  readonly kind: TransitionKind | GlobalTransition;
+  /** Null for a transition of the whole cluster. */
+  readonly group: TransitionGroup | null;
   readonly chain: number;
   /** A chain that allows the same states, and gives each as many targets. It may be shorter. */
   readonly guard: number;
@@ -20,6 +23,11 @@ export interface RelationStep {
   readonly change: number;
   /** Whether it leads beyond a bound: such transitions are counted, but not taken. */
   readonly isBeyond: boolean;
+}
+
+/** Whether processes take a step by themselves: it is no tick, and no fault. */
+export function isOwn({ kind }: RelationStep): boolean {
+  return kind === transitionKinds.free || kind === transitionKinds.cutOff;
 }
 
 /** The transition relation on sets of states: the counterpart of `StateSpace.expand`, which expands a single state. */
@@ -61,13 +69,13 @@ export class TransitionRelation<V extends Vocabulary> {
         if (hasOneVictim && after !== environment && event.position !== size - 1) continue;
         if (!this.isAllowedUnder(cut, event)) continue;
         const { chain, guard, forgetting, change, isBeyond } = event;
-        steps.push({ chain: forgets ? forgetting : chain, guard, after, change, isBeyond });
+        steps.push({ kind, group: event, chain: forgets ? forgetting : chain, guard, after, change, isBeyond });
       }
     }
     for (const action of this.#space.globalActions(environment)) {
       const after = environments.afterAction(environment, action);
       for (const chain of this.#chainsOf(action, environment)) {
-        steps.push({ chain, guard: chain, after, change: 0, isBeyond: false });
+        steps.push({ kind: action.kind, group: null, chain, guard: chain, after, change: 0, isBeyond: false });
       }
     }
     return steps;

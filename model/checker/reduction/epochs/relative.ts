@@ -3,7 +3,7 @@
  */
 import type { Vocabulary } from "../../../../spec/vocabulary.ts";
 import { keyOf, type Shifting, shiftBy, shiftedText } from "../../state-space/epochs.ts";
-import type { EpochNormalisation } from "../../state-space/representatives.ts";
+import type { RelativeStates } from "../../state-space/representatives.ts";
 import type { StateSpace } from "../../state-space/state-space.ts";
 import { PairMap } from "../../util/int-maps.ts";
 
@@ -28,7 +28,7 @@ import { PairMap } from "../../util/int-maps.ts";
  * If nobody restarts, the start step of a process may treat epochs below the period in any way: no
  * state is shifted until that process has started.
  */
-export class RelativeEpochs<V extends Vocabulary> implements EpochNormalisation {
+export class RelativeEpochs<V extends Vocabulary> implements RelativeStates {
   readonly shifting: Shifting<V>;
   readonly #space: StateSpace<V>;
   /** The values of all history variables after a shift, by their number and {@link keyOf} the shift. */
@@ -51,13 +51,15 @@ export class RelativeEpochs<V extends Vocabulary> implements EpochNormalisation 
 
   /** Shifts all epochs of a state, in place; what histories remember of epochs that come out below 0 they forget. */
   shift(state: Int32Array, by: number): void {
-    const { size, environments } = this.#space;
+    const { size } = this.#space;
     for (let i = 0; i < size; i++) state[i] = this.shifting.cell(i, state[i]!, by);
-    const environment = state[size]!;
-    state[size] = environments.withHistoryValues(
-      environment,
-      this.shiftedHistories(environments.historyValues[environment]!, by),
-    );
+    state[size] = this.shiftEnvironment(state[size]!, by);
+  }
+
+  shiftEnvironment(environment: number, by: number): number {
+    const { environments } = this.#space;
+    const values = this.shiftedHistories(environments.historyValues[environment]!, by);
+    return environments.withHistoryValues(environment, values);
   }
 
   /** All history variables with their epochs shifted, by number. */

@@ -164,7 +164,7 @@ export const shortcuts: readonly Shortcut[] = [
         "group.isBeyond",
       ],
       ["symbolic/closure.ts", "group.change !== 0 && space", "group.change < 0 && space"],
-      ["symbolic/rounds.ts", "`${cutIn[environment]} ${historyValues[environment]}`", "`${cutIn[environment]}`"],
+      ["symbolic/rounds.ts", "${cutIn[environment]} ${historyValues[environment]}", "${cutIn[environment]}"],
       ["state-space/claim-evaluator.ts", "return this.needsEvaluation(change, after) ? -1 : after;", "return after;"],
     ],
   },
