@@ -2,7 +2,7 @@
 import type { Vocabulary } from "../../../spec/vocabulary.ts";
 import { type TransitionKind, transitionKinds } from "../semantics/transition-kinds.ts";
 import { type Diagrams, end, none } from "./decision-diagrams.ts";
-import { RelationUnion } from "./relation-union.ts";
+import type { RelationUnion } from "./relation-union.ts";
 import type { StateSets } from "./state-sets.ts";
 import { type CoreStep, type Draw, findOutcome } from "./transition-groups.ts";
 
@@ -31,9 +31,11 @@ interface GrowingNode {
  * @remarks
  * This is the method that G. Ciardo, G. Lüttgen and R. Siminiceanu call saturation ("Saturation: an efficient
  * iteration strategy for symbolic state-space generation", 2001). A step changes no field before the core of its
- * process. So each node of a core is closed under the steps of this process and of all later ones as soon as it is
- * made, once for all states that share it. A search by levels must also tell states apart by their distance, and its
- * diagrams are larger.
+ * process. So each node of a core is closed under the steps of this process and of all later ones, once for all states
+ * that share it. A search by levels must also tell states apart by their distance, and its diagrams are larger.
+ *
+ * What follows a core is closed only when the steps from this core are taken. Closing each image at once, as in the
+ * paper, takes twice the work for Raft with five processes.
  *
  * Only steps that keep the environment are taken, and none that leads beyond a bound. The protocol is called only for
  * cores and messages that occur together.
@@ -49,21 +51,21 @@ export class Closure<V extends Vocabulary> {
   readonly #rows: (Row | undefined)[][];
   /** The nodes at which an operation has paused. */
   readonly #growing = new Map<number, GrowingNode>();
-  readonly #keys: { readonly all: number; readonly own: number; readonly arriving: readonly number[] };
+  readonly #keys: { readonly all: number; readonly arriving: readonly number[] };
 
   /** @param environment - the closure is the same in all that have its cut and its history variables */
   constructor(sets: StateSets<V>, environment: number, draw: Draw) {
-    const { space, diagrams, fields, relations } = sets;
+    const { space, diagrams, fields } = sets;
     this.#sets = sets;
     this.#diagrams = diagrams;
     this.#environment = environment;
     this.#draw = draw;
     const isCut = space.environments.cutIn[environment]! >= 0;
     this.#kinds = isCut ? [transitionKinds.free, transitionKinds.cutOff] : [transitionKinds.free];
-    this.#union = new RelationUnion(diagrams, relations, (node, field) => this.#addOwnSteps(node, field));
+    this.#union = sets.ofChannels;
     this.#rows = fields.coreOf.map(() => []);
     const newKey = (): number => diagrams.cache.newKey();
-    this.#keys = { all: newKey(), own: newKey(), arriving: fields.coreOf.map(newKey) };
+    this.#keys = { all: newKey(), arriving: sets.arrivalKeys };
   }
 
   /** The closure of a set; `field` is the field of the node. */
@@ -73,24 +75,25 @@ export class Closure<V extends Vocabulary> {
     const known = diagrams.cache.get(node, this.#keys.all);
     if (known >= 0) return known;
     const begun = diagrams.cache.work;
+    const position = this.#sets.fields.positionOf[field]!;
+    const result = position < 0 ? this.#passChannel(node, field) : this.#addOwnSteps(node, field, position);
+    diagrams.cache.set(node, this.#keys.all, result, begun);
+    diagrams.cache.set(result, this.#keys.all, result, begun);
+    return result;
+  }
+
+  #passChannel(node: number, field: number): number {
+    const diagrams = this.#diagrams;
     const from = diagrams.open;
     const past = diagrams.starts[node + 1]!;
     for (let i = diagrams.starts[node]!; i < past; i += 2) {
       diagrams.edge(diagrams.edges[i]!, this.of(diagrams.edges[i + 1]!, field + 1));
     }
-    const result = this.#addOwnSteps(diagrams.close(from), field);
-    diagrams.cache.set(node, this.#keys.all, result, begun);
-    return result;
+    return diagrams.close(from);
   }
 
-  /** The closure of a node, if all nodes after its edges are closed. */
-  #addOwnSteps(node: number, field: number): number {
-    const position = this.#sets.fields.positionOf[field]!;
-    if (position < 0 || node === none) return node;
+  #addOwnSteps(node: number, field: number, position: number): number {
     const diagrams = this.#diagrams;
-    const known = diagrams.cache.get(node, this.#keys.own);
-    if (known >= 0) return known;
-    const begun = diagrams.cache.work;
     const { below, waiting } = this.#growing.get(node) ?? this.#begin(node);
     // A set also yields what is added during the loop.
     for (const core of waiting) {
@@ -101,8 +104,6 @@ export class Closure<V extends Vocabulary> {
     for (const [core, rest] of below) diagrams.edge(core, rest);
     const result = diagrams.closeUnordered(from);
     this.#growing.delete(node);
-    diagrams.cache.set(node, this.#keys.own, result, begun);
-    diagrams.cache.set(result, this.#keys.own, result, begun);
     return result;
   }
 
@@ -115,7 +116,7 @@ export class Closure<V extends Vocabulary> {
     return growing;
   }
 
-  /** Takes the steps that keep a core until they add nothing, and then the others. This order saves a sixth. */
+  /** Takes the steps that keep a core and those of later processes until they add nothing, and then the others. */
   #takeSteps(position: number, core: number, field: number, below: Map<number, number>, waiting: Set<number>): void {
     const diagrams = this.#diagrams;
     let source: number;
@@ -123,9 +124,13 @@ export class Closure<V extends Vocabulary> {
     do {
       // A process may reach cores without end by steps that need no operation.
       diagrams.cache.spend();
-      source = below.get(core)!;
-      row = this.#rowOf(position, core, this.#arriving(source, field, position));
-      below.set(core, diagrams.union(source, this.#union.image(source, row.chainSets[0]!, field)));
+      below.set(core, (source = this.of(below.get(core)!, field)));
+      let before: number;
+      do {
+        before = below.get(core)!;
+        row = this.#rowOf(position, core, this.#arriving(before, field, position));
+        below.set(core, diagrams.union(before, this.#union.image(before, row.chainSets[0]!, field)));
+      } while (below.get(core) !== before);
     } while (below.get(core) !== source);
     for (let i = 1; i < row.targets.length; i++) {
       const target = row.targets[i]!;

@@ -2,9 +2,6 @@
 import { Diagrams, end, none } from "./decision-diagrams.ts";
 import { identity, type Relations } from "./relations.ts";
 
-/** Replaces each node of an image, from the last field to the first. */
-type Finish = (node: number, field: number) => number;
-
 /** A set of chains, prepared for use. */
 interface ChainSet {
   /** The key of its images in the cache. */
@@ -35,7 +32,6 @@ interface ChainSet {
 export class RelationUnion {
   readonly #diagrams: Diagrams;
   readonly #relations: Relations;
-  readonly #finish: Finish | null;
   /** The sets of chains. */
   readonly #sets = new Diagrams();
   /** By set of chains, once it was used. */
@@ -45,9 +41,7 @@ export class RelationUnion {
   /** By field: the sets that apply to it first. */
   readonly #byField: ChainSet[][] = [];
 
-  /** @param finish - none by default */
-  constructor(diagrams: Diagrams, relations: Relations, finish: Finish | null = null) {
-    this.#finish = finish;
+  constructor(diagrams: Diagrams, relations: Relations) {
     this.#diagrams = diagrams;
     this.#relations = relations;
   }
@@ -100,7 +94,6 @@ export class RelationUnion {
       }
       result = diagrams.closeUnordered(from);
     }
-    if (this.#finish !== null) result = this.#finish(result, field);
     diagrams.cache.set(node, key, result, begun);
     return result;
   }

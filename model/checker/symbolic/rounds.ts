@@ -19,7 +19,7 @@ import { isOwn, type RelationStep } from "./transition-relation.ts";
  * Explores in rounds. A round takes the new states of one environment, adds their {@link Closure}, and expands all.
  *
  * @remarks
- * Every state is expanded and shown to the claims as in a search by levels. `depth` counts rounds, and paths are not
+ * Every state and step is shown to the claims as in a search by levels. `depth` counts rounds, and paths are not
  * shortest.
  *
  * If the space has relative epochs, they are lowered after each tick and fault, and wide gaps may be merged then.
@@ -71,17 +71,18 @@ export class RoundSearch<V extends Vocabulary> implements SetSearch<V> {
   /** Some of the states that were found, with all that processes reach from them by their own steps. */
   *settling(states: States, draw: Draw = null): Generator<false, States> {
     const { sets } = this;
-    const { evaluator } = sets.space;
-    const changesHistory = (step: RelationStep, environment: number): boolean =>
-      isOwn(step) && evaluator.knownAfterChange(environment, step.change) !== environment;
     let all: States = new Map();
     for (let seeds = states; seeds.size > 0; ) {
       const closed = yield* sets.mapping(seeds, (root, environment) => this.#closureIn(environment, draw).of(root));
       all = yield* sets.uniting(all, closed);
-      seeds = yield* sets.subtracting(yield* sets.expanding(closed, 0, changesHistory, draw), all);
+      seeds = yield* sets.subtracting(yield* sets.expanding(closed, 0, this.#isWatched, draw), all);
     }
     return all;
   }
+
+  /** Whether it is a step of a process that a history variable or a claim has to see. The closure takes all others. */
+  readonly #isWatched = (step: RelationStep, environment: number): boolean =>
+    isOwn(step) && this.sets.space.evaluator.knownAfterChange(environment, step.change) !== environment;
 
   /** At the end of the search, makes the full width of gaps greater until they stay wide. That may add states. */
   *#wideningGaps(gaps: SetGaps<V>): Generator<false, void> {
@@ -131,9 +132,9 @@ export class RoundSearch<V extends Vocabulary> implements SetSearch<V> {
     counts.depth = this.levels.push(round) - 1;
     counts.states += diagrams.size(fresh);
     yield* sets.evaluating(fresh, environment, counts.depth);
-    yield* sets.learning(round);
+    yield* sets.learning(round, (kind) => !isOwn({ kind }));
     yield* sets.adding(this.all, environment, fresh);
-    yield* this.#queuing(yield* sets.expanding(round, counts.depth, isOwn));
+    yield* this.#queuing(yield* sets.expanding(round, counts.depth, this.#isWatched));
     const later = yield* this.representing(yield* sets.expanding(round, counts.depth, (step) => !isOwn(step)));
     if (this.#gaps !== null) this.#merged = yield* sets.uniting(this.#merged, later);
     yield* this.#queuing(later);

@@ -1,6 +1,7 @@
 /** What all searches on sets of states do: they find successors, evaluate claims, and remove unused nodes. */
 import type { Claim } from "../../../spec/claim.ts";
 import type { Vocabulary } from "../../../spec/vocabulary.ts";
+import type { TransitionKind } from "../semantics/transition-kinds.ts";
 import type { Decision } from "../state-space/limits.ts";
 import type { StateSpace } from "../state-space/state-space.ts";
 import { InputError } from "../util/errors.ts";
@@ -33,6 +34,9 @@ export class StateSets<V extends Vocabulary> {
   readonly mostInFlight: number;
   readonly observationSets: ObservationSets<V>;
   readonly setClaims: SetClaims<V>;
+  /** What all closures share: images by chains on channels alone, and by position the key of the envelopes in a node. */
+  readonly ofChannels: RelationUnion;
+  readonly arrivalKeys: readonly number[];
 
   readonly #union: RelationUnion;
   readonly #learning: RelationLearning<V>;
@@ -54,6 +58,8 @@ export class StateSets<V extends Vocabulary> {
     this.diagrams = new Diagrams(workAtOnce);
     this.relations = new Relations(this.diagrams, (field, value) => fields.inFlight(field, value));
     this.#union = new RelationUnion(this.diagrams, this.relations);
+    this.ofChannels = new RelationUnion(this.diagrams, this.relations);
+    this.arrivalKeys = fields.coreOf.map(() => this.diagrams.cache.newKey());
     this.groups = new TransitionGroups(space, fields, this.relations);
     this.steps = new TransitionRelation(space, fields, this.groups, this.relations);
     this.observationSets = new ObservationSets(this.diagrams, space, fields);
@@ -88,9 +94,12 @@ export class StateSets<V extends Vocabulary> {
     );
   }
 
-  /** Computes the transitions from some states. */
-  *learning(states: States): Generator<false, void> {
-    for (const [environment, root] of states) yield* this.#learning.learning(root, this.steps.kindsIn(environment));
+  /** Computes the transitions from some states: of some kinds, or of all. */
+  *learning(states: States, isNeeded: (kind: TransitionKind) => boolean = () => true): Generator<false, void> {
+    for (const [environment, root] of states) {
+      const kinds = this.steps.kindsIn(environment).filter(isNeeded);
+      if (kinds.length > 0) yield* this.#learning.learning(root, kinds);
+    }
     for (const [field, core] of this.groups.takeGrown()) this.#union.renew(field, core);
   }
 

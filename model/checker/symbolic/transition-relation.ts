@@ -26,7 +26,7 @@ export interface RelationStep {
 }
 
 /** Whether processes take a step by themselves: it is no tick, and no fault. */
-export function isOwn({ kind }: RelationStep): boolean {
+export function isOwn({ kind }: Pick<RelationStep, "kind">): boolean {
   return kind === transitionKinds.free || kind === transitionKinds.cutOff;
 }
 
