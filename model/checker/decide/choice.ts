@@ -4,6 +4,7 @@ import type { Model } from "../../../spec/model.ts";
 import type { ExploreOptions } from "../explore/options.ts";
 import type { Exploration } from "../explore/result.ts";
 import { markUntested } from "../explore/tested.ts";
+import { mostGraphStates } from "../liveness/state-graph.ts";
 import { isMarked } from "../reduction/epochs/claim-shifts.ts";
 import { asymmetryOf } from "../reduction/symmetry/asymmetry.ts";
 import { configurationsOf } from "../semantics/check-model.ts";
@@ -14,6 +15,7 @@ import { ClaimRefusal } from "../util/errors.ts";
 import { Attempt, combineVerdicts, isRefusal, withOnly } from "./attempt.ts";
 import type { Decision } from "./decision.ts";
 import { countWalkSteps } from "./failover.ts";
+import { decideInSets, isForSets, timeDespiteGrowth } from "./in-sets.ts";
 import { isFinished } from "./judge.ts";
 import { replayRuns } from "./replay.ts";
 import { searchWithinGrowth } from "./within-growth.ts";
@@ -39,11 +41,11 @@ export function countManyStates({ nodes }: Scenario): number {
   return nodes > 3 ? 200_000 : 1_500_000;
 }
 
+/** The same for claims about infinite runs, if diagrams can go in rounds. */
+const manyStatesInAGraph = 200_000;
+
 /** The number of aimed walks that come first, and the time after which another search leaves room for more. */
 const [fewWalks, timeBeforeMoreWalks] = [30, 500];
-
-/** The time that a search gets although something grows without end: a long counter may still have an end. */
-const timeDespiteGrowth = 5_000;
 
 /**
  * Does the same as `exploring`, and tries other searches if there are many states. Yields progress.
@@ -108,14 +110,16 @@ class Choice {
   *running(): Generator<Progress, Decision> {
     const first = this.#first;
     const { nodes, timing } = this.#scenario;
-    const { from = countManyStates(this.#scenario) } = this.#choice;
+    this.#claims = selectedClaims(this.#model, this.#options.claims);
+    const hasRuns = timing === "timely" && this.#claims.some(isForSets) && !("inflight" in this.#scenario.bounds);
+    const { from = hasRuns ? manyStatesInAGraph : countManyStates(this.#scenario) } = this.#choice;
     yield* first.running(() => (first.progress.states >= from || first.growing !== null) && !this.#isInterrupted);
     if (first.result !== null && !this.#isAtLimit) return endAlone(first);
-    this.#claims = selectedClaims(this.#model, this.#options.claims);
     const isCounting = this.#options.toTheEnd === true || this.#claims.length === 0;
     first.lookForGrowth();
-    // Claims about infinite runs need the first search anyway.
-    const isEarly = first.result === null && (!this.#claims.some(isLiveness) || first.growing !== null);
+    if (hasRuns && !isCounting) yield* this.#decidingRuns();
+    // Open claims about infinite runs need the first search anyway.
+    const isEarly = first.result === null && (!this.#open.some(isLiveness) || first.growing !== null);
     if (isEarly && first.growing === null && (nodes > 3 ? isCounting : timing === "asynchronous")) {
       const found = yield* this.#counting();
       const isFurther = found !== null && found.stopped !== "interrupted" && found.states > usualMostStates;
@@ -125,6 +129,7 @@ class Choice {
     if (!this.#isOver) yield* first.running(() => this.#isHopeless(first) && !this.#isInterrupted);
     if (first.result !== null && !isFinished(first.result)) first.lookForGrowth();
     const isStuck = first.result === null || this.#isAtLimit;
+    if (isStuck && !isCounting && !hasRuns) yield* this.#decidingRuns();
     if (isStuck && !isCounting) yield* this.#tryingOthers((first.growing === null ? 10 : 3) * fewWalks, true);
     if (!isStuck || first.growing === null || this.#isOver || this.#options.toTheEnd === true)
       return yield* this.#concluding();
@@ -147,6 +152,19 @@ class Choice {
     const { maxStates, toTheEnd } = this.#options;
     const isLimited = maxStates !== undefined && this.#choice.goesOnAtLimit !== true;
     return growing !== null && milliseconds > timeDespiteGrowth && !isLimited && toTheEnd !== true;
+  }
+
+  /** Claims about infinite runs on diagrams. A graph has shorter traces and says how soon a leader stays, if it fits. */
+  *#decidingRuns(): Generator<Progress, void> {
+    const claims = this.#open.filter(isForSets);
+    const effort = { now: this.#choice.now, patience: this.#patience };
+    const found = yield* this.#showing(decideInSets(this.#model, claims, this.#scenario, this.#shared, effort));
+    const isLarge = found !== null && (found.states > mostGraphStates || found.saturation !== undefined);
+    const isPlain = found?.verdicts.every(({ verdict }) => verdict === "holds") && this.#options.staysAfter !== true;
+    if (found === null || !(isLarge || isPlain || this.#first.result !== null)) return;
+    // Merged gaps leave a claim open that another search may refute.
+    const verdicts = found.verdicts.filter(({ verdict }) => verdict !== "undecided" || found.saturation === undefined);
+    this.#found.push({ ...found, verdicts });
   }
 
   /** Diagrams by levels for all claims; `null` if they are refused. */

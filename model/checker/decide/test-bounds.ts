@@ -1,4 +1,5 @@
 /** Tests what holds within bounds. It counts only if a leader can be replaced within them, and nothing is found beyond. */
+import type { Claim } from "../../../spec/claim.ts";
 import type { Model } from "../../../spec/model.ts";
 import { exploring } from "../explore/explore.ts";
 import type { ExploreOptions } from "../explore/options.ts";
@@ -10,8 +11,9 @@ import type { Progress } from "../state-space/limits.ts";
 import { ClaimRefusal } from "../util/errors.ts";
 import { isRefusal } from "./attempt.ts";
 import { type ChoiceOptions, choosing } from "./choice.ts";
-import type { Decision, Trial } from "./decision.ts";
+import { type Decision, listRefutations, type Trial } from "./decision.ts";
 import { countWalkSteps, mostStatesForAProbe, raiseBoundsUntilFailover } from "./failover.ts";
+import { decideInSets, isForSets } from "./in-sets.ts";
 import { isFinished } from "./judge.ts";
 import { refuteBeyondBounds } from "./refute.ts";
 
@@ -61,15 +63,16 @@ export function* testBounds(
     verdicts: found.verdicts.filter(({ claim }) => claims.includes(claim)),
   });
   const unmarked: string[] = [];
-  const whole = yield* exploreAllEpochs(
-    model,
-    first,
-    { ...shared, claims, maxStates: mostStatesInAllEpochs },
-    unmarked,
-  );
+  const listRuns = (): readonly Claim[] => model.claims.filter((one) => isForSets(one) && claims.includes(one.name));
+  const whole =
+    (yield* exploreAllEpochs(model, first, { ...shared, claims, maxStates: mostStatesInAllEpochs }, unmarked)) ??
+    (yield* decideRunsInAllEpochs(model, listRuns(), first, shared, choice));
   const decided = whole === null ? {} : { inAllEpochs: keepOpen(whole) };
-  const end = (trial: Trial): Decision => conclude(model, first, { ...decided, ...trial }, unmarked, shared);
   claims = claims.filter((name) => !whole?.verdicts.some(({ claim }) => claim === name));
+  const endless = yield* refuteRuns(model, listRuns(), first, shared, choice);
+  claims = claims.filter((name) => !endless.some(({ verdicts }) => verdicts[0]!.claim === name));
+  const end = (trial: Trial): Decision =>
+    conclude(model, first, { ...decided, ...trial, refutations: [...endless, ...trial.refutations] }, unmarked, shared);
   const isBounded = ({ claim, verdict }: Verdict): boolean =>
     claims.includes(claim) && verdict === "holds within bounds";
   if (!first.verdicts.some(isBounded)) return end({ refutations: [] });
@@ -124,6 +127,35 @@ function* exploreAllEpochs(
     }
   }
   return null;
+}
+
+/** The same on diagrams, for claims about infinite runs. It has only the verdicts that are decided. */
+function* decideRunsInAllEpochs(
+  model: Model,
+  claims: readonly Claim[],
+  { scenario }: Exploration,
+  shared: Shared,
+  choice: ChoiceOptions,
+): Generator<Progress, Exploration | null> {
+  if (model.epochs === undefined || scenario.timing !== "timely" || scenario.amnesia > 0) return null;
+  const found = yield* decideInSets(model, claims, { ...scenario, bounds: {} }, shared, choice);
+  const verdicts = found?.verdicts.filter(({ verdict }) => verdict !== "undecided") ?? [];
+  return verdicts.length === 0 || !found!.relativeEpochs ? null : { ...found!, verdicts };
+}
+
+/** Looks on diagrams for infinite runs with more messages in flight than the bounds allow. */
+function* refuteRuns(
+  model: Model,
+  claims: readonly Claim[],
+  { scenario }: Exploration,
+  shared: Shared,
+  choice: ChoiceOptions,
+): Generator<Progress, readonly Exploration[]> {
+  const { inflight, depth, ...bounds } = scenario.bounds;
+  if ((inflight ?? depth) === undefined || scenario.timing !== "timely") return [];
+  const found = yield* decideInSets(model, claims, { ...scenario, bounds }, shared, choice);
+  const names = claims.map(({ name }) => name);
+  return found === null ? [] : listRefutations(found, names);
 }
 
 /** The same by the searches that the checker chooses; `null` unless they have seen all states for every claim. */

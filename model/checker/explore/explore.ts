@@ -1,4 +1,5 @@
 /** `explore`: checks its input, and runs the chosen strategy. */
+import { isLiveness } from "../../../spec/claim.ts";
 import type { Model } from "../../../spec/model.ts";
 import type { Vocabulary } from "../../../spec/vocabulary.ts";
 import { completeFairness } from "../semantics/check-fairness.ts";
@@ -75,13 +76,15 @@ export function* exploring<V extends Vocabulary>(
 function* search<V extends Vocabulary>(
   complete: Model<V>,
   scenario: Scenario,
-  options: ExploreOptions,
+  given: ExploreOptions,
 ): Generator<Progress, Exploration> {
   checkScenario(complete, scenario);
-  checkLimits(options);
-  checkOptions(options);
-  const parameters = options.parameters ?? complete.parameters ?? null;
-  const claims = selectedClaims(complete, options.claims);
+  checkLimits(given);
+  checkOptions(given);
+  const parameters = given.parameters ?? complete.parameters ?? null;
+  const claims = selectedClaims(complete, given.claims);
+  const prefersRounds = given.strategy === "diagrams" && claims.some(isLiveness) && !("inflight" in scenario.bounds);
+  const options = prefersRounds ? { rounds: true, ...given } : given;
   completeFairness(options.fairness ?? {}, "fairness");
   checkCompatible(options, scenario, claims);
   const watched = withPredicates(claims);

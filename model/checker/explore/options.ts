@@ -17,7 +17,8 @@ import { InputError, shown } from "../util/errors.ts";
  * - `depth`: all states, depth first. It finds deep violations sooner; its counterexamples are not shortest.
  * - `walk`: random walks, for state spaces that are too large to exhaust. It never proves that an `always` claim holds.
  * - `diagrams`: all states, breadth first, in sets that are stored as decision diagrams. Counterexamples are shortest.
- *   There may be far more states than memory could hold one by one.
+ *   There may be far more states than memory could hold one by one. Of the claims about infinite runs it decides
+ *   `eventuallyAlways`, `alwaysEventually` and `recoverable`, without shortest counterexamples.
  */
 export type StrategyName = (typeof strategyNames)[number];
 
@@ -40,7 +41,8 @@ export interface StrategyOptions {
   readonly aimed?: boolean;
   /**
    * For `diagrams`: whether all steps between two ticks or faults are taken at once, which is often several times as
-   * fast. Counterexamples are then not shortest, and `depth` counts these rounds. Default: `false`.
+   * fast. Counterexamples are then not shortest, and `depth` counts these rounds. By default only for claims about
+   * infinite runs, and without the bound `inflight`.
    *
    * With `symmetry`, the first fault hits only the last process. With `relativeEpochs`, epochs are lowered between
    * rounds, so a round must end: use timely timing. In both cases the counts are those of the explored states.

@@ -5,7 +5,7 @@
 
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { isLiveness, never, recoverable } from "../../../../spec/claim.ts";
+import { eventually, isLiveness, never } from "../../../../spec/claim.ts";
 import { atMostOneLeads } from "../../../../spec/claims/election.ts";
 import type { Model } from "../../../../spec/model.ts";
 import { leads } from "../../../../spec/world.ts";
@@ -109,16 +109,17 @@ describe("diagrams refuse what they do not support", () => {
   const ring = catalogue.find(({ id }) => id === "token-ring, calm")!;
   const raft = catalogue.find(({ id }) => id === "raft, calm")!;
   const safe = decidable(raft.model);
-  const somebodyCanLead = recoverable("somebody can lead", ({ processes }) => processes.some(leads));
+  const somebodyWillLead = eventually("somebody leads some day", ({ processes }) => processes.some(leads));
+  const merged = { relativeEpochs: true, saturation: 2 };
 
   test.each<readonly [string, Entry, ExploreOptions, Partial<Scenario>]>([
     ["diagrams-inbox", ring, { claims: ["a token travels"] }, {}],
-    ["diagrams-liveness", { ...raft, model: { ...raft.model, claims: [somebodyCanLead] } }, {}, {}],
+    ["diagrams-liveness", { ...raft, model: { ...raft.model, claims: [somebodyWillLead] } }, {}, {}],
     ["diagrams-profile", raft, { claims: safe, profile: true }, {}],
     ["diagrams-bound", raft, { claims: safe }, { bounds: { spread: 1 } }],
     ["rounds-bound", raft, { claims: safe, rounds: true }, { bounds: { term: 1, inflight: 4 } }],
     ["rounds-bound", raft, { claims: safe, rounds: true }, { bounds: { depth: 4 } }],
-    ["rounds-history", raft, { claims: safe, rounds: true, relativeEpochs: true }, { bounds: {} }],
+    ["saturation-together", raft, { claims: ["at most one leads"], rounds: true, ...merged }, { bounds: {} }],
     ["diagrams-initial-bound", raft, { claims: safe }, { bounds: { term: -1 } }],
     ["symmetry-strategy", raft, { claims: safe, symmetry: true }, {}],
     ["reduction-strategy", raft, { claims: safe, reduction: true }, {}],
