@@ -157,11 +157,16 @@ export class ClaimEvaluator<V extends Vocabulary> {
     return after === values ? environment : this.#environments.withHistoryValues(environment, after);
   }
 
+  /** Whether {@link afterChange} can answer without calling a history variable. */
+  isChangeKnown(environment: number, change: number): boolean {
+    const plain = this.historyValues.histories.length === 0 ? 0 : this.#plain[change]!;
+    return plain === 0 || this.#afterChange.get(this.#environments.historyValues[environment]!, plain) >= 0;
+  }
+
   /** The environment after a change if it is known, and no claim has to see the change there; otherwise -1. */
   knownAfterChange(environment: number, change: number): number {
     if (this.isClosedFor(change)) return environment;
-    const plain = this.#plain[change]!;
-    if (plain !== 0 && this.#afterChange.get(this.#environments.historyValues[environment]!, plain) < 0) return -1;
+    if (!this.isChangeKnown(environment, change)) return -1;
     const after = this.afterChange(environment, change);
     return this.needsEvaluation(change, after) ? -1 : after;
   }

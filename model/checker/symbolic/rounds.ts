@@ -80,9 +80,15 @@ export class RoundSearch<V extends Vocabulary> implements SetSearch<V> {
     return all;
   }
 
-  /** Whether it is a step of a process that a history variable or a claim has to see. The closure takes all others. */
-  readonly #isWatched = (step: RelationStep, environment: number): boolean =>
-    isOwn(step) && this.sets.space.evaluator.knownAfterChange(environment, step.change) !== environment;
+  /**
+   * Whether it is a step of a process that a history variable or a claim has to see. The closure takes all others, and
+   * it has shown history variables each change that occurs.
+   */
+  readonly #isWatched = (step: RelationStep, environment: number): boolean => {
+    const { evaluator } = this.sets.space;
+    if (!isOwn(step) || !evaluator.isChangeKnown(environment, step.change)) return false;
+    return evaluator.knownAfterChange(environment, step.change) !== environment;
+  };
 
   /** At the end of the search, makes the full width of gaps greater until they stay wide. That may add states. */
   *#wideningGaps(gaps: SetGaps<V>): Generator<false, void> {
