@@ -19,6 +19,10 @@ export interface Entry {
   readonly relativeEpochs?: boolean;
   /** Whether states that differ only by the names of processes count as one, except for recovery. */
   readonly symmetry?: boolean;
+  /** Set on an entry as it is explored for recovery, if its fault lasts fewer ticks there than for safety. */
+  readonly isMilder?: true;
+  /** Whether decision diagrams can see all its states without its bounds, for the claims about how many lead. */
+  readonly isWholeInSets?: boolean;
   /** How to explore it to decide whether it recovers; by default, as for safety. */
   readonly lookForRecovery?: RecoveryLook;
   readonly parameters?: unknown;
@@ -47,6 +51,13 @@ export interface RecoveryLook {
   readonly relativeEpochs?: boolean;
   /** Gaps between epochs of at least this width are merged, so that epochs may drift apart without end. */
   readonly saturation?: number;
+  /** The same protocol with another declaration of its epochs. */
+  readonly model?: Model;
+  /**
+   * When decision diagrams decide it. They give neither shortest counterexamples nor the ticks until a leader stays. So
+   * if the graph of all states is only slower, they are used only if neither is wanted.
+   */
+  readonly inSets?: "always" | "if brief";
   /** Whether it takes so long that `--max-states` applies to it. */
   readonly isLong?: boolean;
 }
@@ -93,6 +104,8 @@ export interface Row {
   /** The crises in which it claims one leader after a single fault, and more faults are known to give two. */
   readonly luckUnder?: readonly string[];
   readonly bounds: Scenario["bounds"];
+  /** The crises in which it needs bounds state by state, and none on decision diagrams. */
+  readonly wholeInSetsUnder?: readonly string[];
   /** Other bounds for crises that have too many states with `bounds`, by the name of the crisis. */
   readonly boundsIn?: Readonly<Record<string, Scenario["bounds"]>>;
   /**

@@ -50,6 +50,7 @@ function makeCell(row: Row, crisis: Crisis): Entry {
     scenario,
     ...(relative === undefined ? {} : { relativeEpochs: true }),
     ...(row.symmetry === true && asymmetryOf(model, scenario) === null ? { symmetry: true } : {}),
+    ...(row.wholeInSetsUnder?.includes(crisis.name) && { isWholeInSets: true }),
     ...(look === undefined ? {} : { lookForRecovery: look }),
     ...(parameters === undefined ? {} : { parameters }),
     model: { ...model, claims: withClaims(model, leadersClaims(look?.saturation !== undefined)) },

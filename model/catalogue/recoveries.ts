@@ -76,7 +76,8 @@ export function* recovering(
   const { maxStates, ...others } = limits;
   const entry = lookedAtForRecovery(given);
   const { scenario, relativeEpochs = false, parameters } = entry;
-  const { saturation, isLong = false } = given.lookForRecovery ?? {};
+  const { saturation, isLong = false, inSets } = given.lookForRecovery ?? {};
+  const isInSets = inSets === "always" || (inSets === "if brief" && !isShown && !isTimed);
   const most = isToTheEnd(given) ? (isLong ? maxStates : undefined) : (maxStates ?? mostStatesWithinBounds);
   const model = modelOf(entry);
   const exploration = yield* exploring(claims === undefined ? model : changed(model, { claims }), scenario, {
@@ -84,6 +85,7 @@ export function* recovering(
     relativeEpochs,
     staysAfter: isTimed,
     traces: isShown,
+    ...(isInSets && { strategy: "diagrams" }),
     ...(saturation === undefined ? {} : { saturation }),
     ...(parameters === undefined ? {} : { parameters }),
     ...(most === undefined ? {} : { maxStates: most }),
@@ -114,8 +116,7 @@ export function areEnoughForSafety(given: Entry): boolean {
 
 /** Whether the fault of an entry lasts fewer ticks when its recovery is decided. */
 export function isMilderForRecovery(entry: Entry): boolean {
-  const [full, less] = [entry.scenario, lookedAtForRecovery(entry).scenario];
-  return (less.lateTicks ?? 0) < (full.lateTicks ?? 0) || less.missedTicks < full.missedTicks;
+  return lookedAtForRecovery(entry).isMilder === true;
 }
 
 /** An entry of the matrix with the settings that decide whether it recovers. */
@@ -127,7 +128,9 @@ export function lookedAtForRecovery({ symmetry: _, ...entry }: Entry): Entry {
   if (look === undefined) return { ...entry, scenario: { ...scenario, network, restarts } };
   const { bounds = {}, relativeEpochs = false, lateTicks = scenario.lateTicks ?? 0 } = look;
   const { missedTicks = scenario.missedTicks } = look;
-  return { ...entry, relativeEpochs, scenario: { ...scenario, network, restarts, bounds, lateTicks, missedTicks } };
+  const isMilder = lateTicks < (scenario.lateTicks ?? 0) || missedTicks < scenario.missedTicks;
+  const changes = { network, restarts, bounds, lateTicks, missedTicks };
+  return { ...entry, relativeEpochs, scenario: { ...scenario, ...changes }, ...(isMilder && { isMilder }) };
 }
 
 /**
@@ -140,9 +143,9 @@ export function mustReturn({ model, scenario }: Pick<Entry, "model" | "scenario"
 
 /** The model of an entry with the claims about recovery, and about old leaders that step down. */
 export function modelOf(entry: Pick<Entry, "model" | "scenario" | "lookForRecovery">): Model {
-  const hasHistory = entry.lookForRecovery?.saturation === undefined;
-  const claims = [...recoveryClaimsFor(entry), ...steppingDownClaims(entry.scenario.nodes, hasHistory)];
-  return changed(entry.model, { claims });
+  const { saturation, model = entry.model } = entry.lookForRecovery ?? {};
+  const claims = [...recoveryClaimsFor(entry), ...steppingDownClaims(entry.scenario.nodes, saturation === undefined)];
+  return changed(model, { claims });
 }
 
 /** The claims about recovery, with the fairness of an entry. */

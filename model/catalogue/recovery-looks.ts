@@ -2,7 +2,9 @@
  * How the cells of the matrix are explored to decide whether they recover, by row and by crisis. Only cells
  * that need other settings than for safety are listed.
  */
+import { paxosWithAllBallots } from "./algorithms/paxos-ballots.ts";
 import type { RecoveryLook } from "./entry.ts";
+import { anyModel } from "./registry.ts";
 
 /** All terms, although they may drift apart without end: gaps of two or more between terms are merged. */
 const driftingApart: RecoveryLook = { relativeEpochs: true, saturation: 2 };
@@ -11,13 +13,16 @@ const driftingApart: RecoveryLook = { relativeEpochs: true, saturation: 2 };
  * After a vote was forgotten, two processes can lead the same term and not depose each other. Term 1 is
  * enough to show it.
  */
-const inTheFirstTerm: RecoveryLook = { bounds: { term: 1 } };
+const inTheFirstTerm: RecoveryLook = { bounds: { term: 1 }, inSets: "if brief" };
 
 /** All terms, without further bounds. There are up to a few million states. */
 const inAllTerms: RecoveryLook = { relativeEpochs: true };
 
-/** Raft with options has too many states for more. This shows no recovery, but it can find a run without one. */
-const fewMessages: RecoveryLook = { bounds: { term: 2, inflight: 3 } };
+/** All terms on diagrams. There are up to 200 million states. */
+const inSets: RecoveryLook = { relativeEpochs: true, inSets: "always" };
+
+/** The same if a graph has room for the states. */
+const quickerInSets: RecoveryLook = { relativeEpochs: true, inSets: "if brief" };
 
 /** A pause of three ticks. With a longer one, all states cannot be explored. */
 const shortPause: RecoveryLook = { missedTicks: 3 };
@@ -89,17 +94,21 @@ export const recoveryLooks: Readonly<Record<string, Readonly<Record<string, Reco
     "late messages": late(1),
   },
   "raft-production": {
-    "crash and return": { bounds: { term: 3, inflight: 4 } },
-    amnesia: fewMessages,
-    "duplicated message": fewMessages,
-    "reordered messages": fewMessages,
-    "slow network": { relativeEpochs: true, bounds: { inflight: 4, spread: 1, depth: 12 } },
-    partition: fewMessages,
-    "torn step": fewMessages,
-    "lost write": fewMessages,
-    "paused process": fewMessages,
-    "fast clock": fewMessages,
-    "late messages": fewMessages,
+    calm: quickerInSets,
+    "leader crash": quickerInSets,
+    "crash and return": { ...inSets, ...driftingApart },
+    amnesia: { ...inTheFirstTerm, inSets: "always" },
+    "lost message": quickerInSets,
+    "duplicated message": inSets,
+    "reordered messages": inSets,
+    "slow network": { relativeEpochs: true, bounds: { inflight: 3, spread: 1 } },
+    partition: { ...inSets, ...driftingApart },
+    "torn step": { ...inSets, ...driftingApart },
+    "lost write": { ...inTheFirstTerm, inSets: "always" },
+    "paused process": inSets,
+    "fast clock": inSets,
+    // Two late ticks give 52 million states. With three, one round takes more than three minutes and 3 GB.
+    "late messages": { ...inSets, lateTicks: 2 },
   },
   "raft-production (priorities)": {
     // A wiped disk forgets its term, so differences between terms are not enough. The bound cuts off nothing here.
@@ -117,7 +126,12 @@ export const recoveryLooks: Readonly<Record<string, Readonly<Record<string, Reco
     "late messages": late(1),
   },
   synod: { "slow network": slow.synod, "late messages": late(2) },
-  paxos: { "slow network": slow.paxos, "paused process": shortPause, "late messages": late(2) },
+  paxos: {
+    "slow network": slow.paxos,
+    partition: { ...driftingApart, model: anyModel(paxosWithAllBallots) },
+    "paused process": shortPause,
+    "late messages": late(2),
+  },
   "omni-paxos": {
     ...largeToTheEnd,
     "slow network": slow["omni-paxos"],

@@ -119,6 +119,7 @@ const settings: Readonly<Record<AlgorithmName, Partial<Row> & Pick<Row, "promise
   stoller: {
     promise: oneLeaderPerEpoch,
     bounds: { held: 4 },
+    wholeInSetsUnder: ["late messages"],
     boundsIn: { "slow network": { held: 1 }, "paused process": { held: 8 }, "late messages": { held: 4, inflight: 5 } },
     lateTicks: 3,
   },
@@ -183,6 +184,7 @@ const settings: Readonly<Record<AlgorithmName, Partial<Row> & Pick<Row, "promise
       "paused process": { depth: 37 },
       "late messages": { epoch: 2, inflight: 6 },
     },
+    wholeInSetsUnder: ["late messages"],
   },
   // With timely timing, at most five leases are granted before the last fault.
   lease: {

@@ -62,6 +62,7 @@ export function recoveryOf({ recovery, exploration, trial }: RecoveryResult): Re
     others: [...(trial?.runs ?? []), ...(exploration ? [exploration] : [])].flatMap(({ verdicts }) => verdicts),
     isUnearned: trial?.isUnearned === true,
     hasEpochs: recovery.entry.model.epochs !== undefined,
+    isMilder: recovery.entry.isMilder === true,
   });
 }
 

@@ -77,6 +77,8 @@ export interface RecoveryVerdicts extends Pick<CellVerdicts, "isUnearned"> {
   readonly others: readonly Found[];
   /** Whether the model declares epochs. If it does not, a search need not look for a refused leader. */
   readonly hasEpochs: boolean;
+  /** Whether the fault lasts fewer ticks than for safety; `false` by default. */
+  readonly isMilder?: boolean;
 }
 
 /** Whether a cell recovers. */
@@ -100,7 +102,7 @@ export function decideRecovery(cell: RecoveryVerdicts): RecoveryAnswer {
   const isAccepted = stepping.length === 0 ? !hasEpochs : stepping.every(({ verdict }) => verdict === "holds");
   const stays = readVerdict(cell, recovery, oneLeadsForGood().name) === "holds";
   return stays && isAccepted && known.startsWith("holds")
-    ? { word: "recovers", isWithinBounds: known !== "holds", because: null }
+    ? { word: "recovers", isWithinBounds: known !== "holds" || cell.isMilder === true, because: null }
     : { word: "undecided", isWithinBounds: false, because: null };
 }
 

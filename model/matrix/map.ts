@@ -6,6 +6,7 @@ import { isSteppingDown } from "../catalogue/leaders.ts";
 import type { RecoveryPin } from "../catalogue/pins.ts";
 import { isPromisedIn } from "../catalogue/promised.ts";
 import { findProvedClaim } from "../catalogue/proved.ts";
+import { isMilderForRecovery } from "../catalogue/recoveries.ts";
 import { plainName } from "../output/text/words.ts";
 import { decideRecovery, decideSafety, type RecoveryAnswer, type SafetyAnswer, type SafetyVerdicts } from "./cell.ts";
 import { type Amount, countTicks, markRecovery, markSafety } from "./words.ts";
@@ -42,6 +43,7 @@ export function mapOf(
       const pin = recovery[entry.id]!;
       const leaders = decideSafety(row[i]!, row);
       const after = decideRecovery({
+        isMilder: isMilderForRecovery(entry),
         ...row[i]!,
         recovery: readVerdicts(pin.verdicts),
         others: row[i]!.safety,

@@ -1,8 +1,15 @@
 /** What else decides how many can lead in a cell of a built-in row. Its tests do the rest: see `earned.test.ts`. */
 import { atMostOneLeads } from "../../spec/claims/election.ts";
 import { epochsTellLeadersApart } from "../../spec/claims/fencing.ts";
-import { changed, type Evidence } from "../catalogue/entry.ts";
-import { type CellVerdicts, isSteppingDown, leadersIn, needsRuns, steppingDownClaims } from "../catalogue/leaders.ts";
+import { changed, type Entry, type Evidence } from "../catalogue/entry.ts";
+import {
+  type CellVerdicts,
+  isSteppingDown,
+  leadersClaims,
+  leadersIn,
+  needsRuns,
+  steppingDownClaims,
+} from "../catalogue/leaders.ts";
 import { isMilderForRecovery } from "../catalogue/recoveries.ts";
 import { countWalkSteps, findFailover, mostStatesForAProbe } from "../checker/decide/failover.ts";
 import { refuteBeyondBounds } from "../checker/decide/refute.ts";
@@ -14,7 +21,7 @@ type Limits = Pick<ExploreOptions, "signal" | "memory" | "maxStates">;
 export interface Trial {
   /** Whether what holds within the bounds says nothing: the fault had no chance, or the trial was cut short. */
   readonly isUnearned: boolean;
-  /** The searches that found counterexamples beyond the bounds. Each has only those, and a scenario that has them. */
+  /** The searches that have decided a claim beyond the bounds, mostly by a counterexample. Each has only those verdicts. */
   readonly refutations: readonly Exploration[];
   /** The searches that look for a leader that stays, although a store refuses it. */
   readonly runs: readonly Exploration[];
@@ -36,7 +43,11 @@ export function* testAnswer({ entry, exploration }: Evidence, limits: Limits): G
   const isTried = !exploration.exhaustive && because === null;
   const claims = [epochsTellLeadersApart().name, atMostOneLeads().name];
   const effort = { walks: 100, steps: countWalkSteps(scenario), raisesBounds: false };
-  const found = isTried ? yield* refuteBeyondBounds(model, scenario, { ...options, symmetry, ...effort, claims }) : [];
+  const whole = yield* decideWithoutBounds(entry, exploration, limits);
+  const isWalked = isTried && whole.length === 0;
+  const found = isWalked
+    ? yield* refuteBeyondBounds(model, scenario, { ...options, symmetry, ...effort, claims })
+    : whole;
   // The history of the witness can triple the number of states.
   const maxStates = Math.max(mostStatesForAProbe, 3 * exploration.states);
   const isOpen = isTried && exploration.stopped === null;
@@ -47,6 +58,25 @@ export function* testAnswer({ entry, exploration }: Evidence, limits: Limits): G
   const stepping = changed(model, { claims: steppingDownClaims(scenario.nodes) });
   const runs = isStayingOpen ? [yield* exploring(stepping, scenario, { ...options, traces: false })] : [];
   return !isUnearned && found.length + runs.length === 0 ? undefined : { isUnearned, refutations: found, runs };
+}
+
+/** The search that decides a bounded cell for all epochs, if one can: on diagrams, or with merged gaps. */
+function* decideWithoutBounds(
+  { model, scenario, parameters, isWholeInSets, lookForRecovery: look }: Entry,
+  { verdicts }: Exploration,
+  limits: Limits,
+): Generator<Progress, readonly Exploration[]> {
+  const isAlone = verdicts.some(
+    ({ claim, verdict }) => claim === atMostOneLeads().name && verdict === "holds within bounds",
+  );
+  const canMerge = isAlone && look?.saturation !== undefined && look.model === undefined && look.inSets === undefined;
+  if (isWholeInSets !== true && !canMerge) return [];
+  const way = canMerge ? { saturation: look.saturation } : ({ strategy: "diagrams", rounds: true } as const);
+  const asked = changed(model, { claims: canMerge ? [atMostOneLeads([])] : leadersClaims() });
+  const options = { ...limits, ...way, parameters, relativeEpochs: true, traces: false };
+  const found = yield* exploring(asked, { ...scenario, bounds: {} }, options);
+  const holding = found.verdicts.filter(({ kind, verdict }) => kind !== "sometimes" && verdict === "holds");
+  return holding.length === 0 ? [] : [{ ...found, verdicts: holding }];
 }
 
 /** A trial with one more search for an old leader that does not step down. */
