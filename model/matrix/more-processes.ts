@@ -1,6 +1,7 @@
 /** How many can lead in a cell of the matrix with more than three processes. */
 import { atMostOneLeads } from "../../spec/claims/election.ts";
 import { epochsTellLeadersApart } from "../../spec/claims/fencing.ts";
+import type { Model } from "../../spec/model.ts";
 import { findCrisis, fitCrisis, linksIn } from "../catalogue/crises.ts";
 import { changed, type Entry } from "../catalogue/entry.ts";
 import { leadersClaims, leadersIn } from "../catalogue/leaders.ts";
@@ -45,8 +46,8 @@ export function enlargeEntry(entry: Entry, nodes: number): Entry {
  * Decides how many can lead, by the cheapest search that can. Yields progress.
  *
  * @remarks
- * A small cell is explored without bounds. Otherwise walks look for two leaders, and if they find none, diagrams see
- * all states. If two can lead, a proof or a small search says whether epochs protect a store.
+ * A small cell is explored without bounds. Otherwise walks look for two leaders, and diagrams see all states for what
+ * is still open. Whether epochs protect a store is searched only where no proof says so, and first in the first epoch.
  */
 export function* countingAmongMore(entry: Entry, limits: Limits): Generator<Progress, Searches> {
   const { model, parameters, relativeEpochs = false } = entry;
@@ -67,29 +68,30 @@ export function* countingAmongMore(entry: Entry, limits: Limits): Generator<Prog
   const refuted = yield* refuteBeyondBounds(model, scenario, { ...options, ...effort, claims });
   const refutations = [...refuted, keepViolations(first)];
   const isUnearned = (): boolean => chance === "missing" || limits.signal?.aborted === true;
-  const areTwo = isViolated(alone, refutations);
   const isProved = findProvedClaim(entry) !== undefined;
-  if (!isTimely || (areTwo && (relativeEpochs || isProved || isViolated(apart, refutations)))) {
-    return gather(first, { refutations, isUnearned: isUnearned() });
+  const listOpen = (): readonly string[] =>
+    [alone, ...(isProved ? [] : [apart])].filter((claim) => !isViolated(claim, refutations));
+  if (isTimely && listOpen().includes(apart) && Object.keys(scenario.bounds).length > 0) {
+    const bounds = Object.fromEntries(Object.keys(scenario.bounds).map((name) => [name, 1]));
+    refutations.push(keepViolations(yield* exploringInRounds(model, { ...scenario, bounds }, listOpen(), options)));
   }
-
-  const last = areTwo
-    ? yield* exploring(model, scenario, { ...options, claims: [apart], maxStates: fewStates, traces: false })
-    : yield* exploringInRounds(entry, scenario, { ...options, relativeEpochs });
+  const isSearched = isTimely && listOpen().length > 0;
+  const last = isSearched
+    ? yield* exploringInRounds(model, scenario, listOpen(), { ...options, relativeEpochs })
+    : first;
   return gather(last, { refutations, isUnearned: isUnearned() });
 }
 
-/** Explores until two lead. Epochs are watched only where they often fail: if a disk forgets, or if there are none. */
+/** Explores until all of some claims are violated, or to the end. */
 function exploringInRounds(
-  { model, crisis }: Entry,
+  model: Model,
   scenario: Scenario,
+  claims: readonly string[],
   options: ExploreOptions,
 ): Generator<Progress, Exploration> {
-  const mayEpochsFail = model.epochs === undefined || scenario.amnesia + (scenario.lostWrites ?? 0) > 0;
-  const claims = [atMostOneLeads([findCrisis(crisis!)]), ...(mayEpochsFail ? [epochsTellLeadersApart()] : [])];
   const symmetry = asymmetryOf(model, scenario) === null;
-  const inRounds = { strategy: "diagrams", rounds: true, symmetry, endAtViolation: true, traces: false } as const;
-  return exploring(changed(model, { claims }), scenario, { ...options, ...inRounds });
+  const inRounds = { strategy: "diagrams", rounds: true, symmetry, maxStates: 2 ** 49, traces: false } as const;
+  return exploring(model, scenario, { ...options, ...inRounds, claims });
 }
 
 function isViolated(name: string, searches: readonly Pick<Exploration, "verdicts">[]): boolean {
