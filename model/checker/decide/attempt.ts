@@ -10,6 +10,7 @@ import type { Scenario } from "../semantics/scenario.ts";
 import type { Progress } from "../state-space/limits.ts";
 import { InputError } from "../util/errors.ts";
 import { findGrowingRun, type GrowingRun } from "./growing-run.ts";
+import { isFinished } from "./judge.ts";
 
 /** Reads a clock, in milliseconds. Without one, work is counted instead, so that every run is the same. */
 export type Clock = (() => number) | undefined;
@@ -97,6 +98,14 @@ export class Attempt {
     if (this.#isInSets) return depth === this.progress.depth ? 50 : 2;
     return 0.3 + Math.max(0, transitions - this.progress.transitions) / (walks === undefined ? 2_000 : 50);
   }
+}
+
+/** The result of the only search, with what grows if that may be why it is unfinished. */
+export function endAlone(attempt: Attempt): Exploration {
+  const result = attempt.result!;
+  if (isFinished(result) || result.stopped === "walks") return result;
+  attempt.lookForGrowth();
+  return attempt.growing === null ? result : { ...result, growth: attempt.growing.growth };
 }
 
 /** The model with only these claims. */

@@ -2,16 +2,17 @@ import { describe, expect, test } from "vitest";
 import { bullyModel } from "../../../impl/algorithms/bully/model.ts";
 import { dolevKlaweRodehModel } from "../../../impl/algorithms/dolev-klawe-rodeh/model.ts";
 import { raftModel } from "../../../impl/algorithms/raft/model.ts";
-import { always, recoverable } from "../../../spec/claim.ts";
+import { always } from "../../../spec/claim.ts";
 import { atMostOneLeads } from "../../../spec/claims/election.ts";
+import { oneLeadsForGood } from "../../../spec/claims/recovery.ts";
 import type { Model } from "../../../spec/model.ts";
 import type { Vocabulary } from "../../../spec/vocabulary.ts";
-import { leads } from "../../../spec/world.ts";
 import raftElection from "../../catalogue/known/raft-election.ts";
 import { finish } from "../explore/explore.ts";
 import { calmScenario, type Exploration, type ExploreOptions, explore, type Scenario } from "../index.ts";
 import { expectWalk } from "../test/support/expect-walk.ts";
-import { type ChoiceOptions, choosing } from "./choice.ts";
+import { choosing } from "./choice.ts";
+import type { ChoiceOptions } from "./choice-options.ts";
 
 const four: Scenario = { ...calmScenario, nodes: 4 };
 const anytime: Scenario = { ...calmScenario, timing: "asynchronous", network: "set" };
@@ -52,10 +53,9 @@ describe("the result is that of a plain search", () => {
     expect(choose(dolevKlaweRodehModel, scenario, options)).toEqual(explore(dolevKlaweRodehModel, scenario, options));
   });
 
-  test("if a claim is about infinite runs", () => {
-    const claims = [atMostOneLeads(), recoverable("somebody can lead", ({ processes }) => processes.some(leads))];
-    const model = { ...bullyModel, claims } as unknown as Model;
-    expect(choose(model, four)).toEqual(explore(model, four));
+  test("if it is wanted how soon a leader stays, and the graph has room", () => {
+    const model = { ...bullyModel, claims: [atMostOneLeads(), oneLeadsForGood()] } as unknown as Model;
+    expect(choose(model, four, { staysAfter: true })).toEqual(explore(model, four, { staysAfter: true }));
   });
 
   test("if the other searches have no time", () => {
@@ -85,6 +85,24 @@ test("diagrams decide in rounds, with the counts of a plain search", () => {
   const { states, transitions, terminal } = explore(bullyModel, { ...four, crashes: 1 }, alone);
   expect(found).toMatchObject({ states, transitions, terminal, exhaustive: true, rounds: true });
   expect(found.verdicts[0]).toMatchObject({ verdict: "holds", decidedBy: "rounds" });
+});
+
+test("diagrams come early where the first levels widen fast", () => {
+  const run = choosing(raftElection as unknown as Model, { ...anytime, bounds: { term: 2 } }, {}, { now: () => 0 });
+  let [next, most] = [run.next(), 0];
+  for (; next.done !== true; next = run.next()) if (next.value.transitions > 0) most = next.value.states;
+  expect(next.value).toMatchObject({ strategy: "diagrams", states: 2_255_243, depth: 24 });
+  expect(most).toBeLessThan(100_000);
+});
+
+test.for([
+  [{ crashes: 1 }, undefined],
+  [{ crashes: 1, restarts: 1 }, 2],
+] as const)("diagrams decide in all epochs whether Raft recovers from %j", { tags: "long" }, ([faults, saturation]) => {
+  const model = { ...raftModel, claims: [oneLeadsForGood()] } as unknown as Model;
+  const found = choose(model, { ...calmScenario, ...faults });
+  expect([found.relativeEpochs, found.saturation, found.exhaustive]).toEqual([true, saturation, true]);
+  expect(found.verdicts).toMatchObject([{ verdict: "holds", decidedBy: "rounds", liveness: { almostSurely: true } }]);
 });
 
 test("relative epochs decide a model that has no bound", () => {
@@ -117,7 +135,7 @@ test("a search that is slower than the first is given up", () => {
     from: 20,
   });
   let next = run.next();
-  for (; next.done !== true; next = run.next()) if (next.value.walks !== undefined) pace = 10_000;
+  for (; next.done !== true; next = run.next()) if (next.value.states >= 20) pace = 10_000;
   expect(next.value).toMatchObject({ strategy: "breadth", exhaustive: true });
 });
 

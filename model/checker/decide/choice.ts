@@ -12,7 +12,16 @@ import { hazards, type Scenario } from "../semantics/scenario.ts";
 import { selectedClaims, type VerdictName } from "../state-space/claims.ts";
 import { type Progress, usualMostStates } from "../state-space/limits.ts";
 import { ClaimRefusal } from "../util/errors.ts";
-import { Attempt, combineVerdicts, isRefusal, withOnly } from "./attempt.ts";
+import { Attempt, combineVerdicts, endAlone, isRefusal, withOnly } from "./attempt.ts";
+import {
+  type ChoiceOptions,
+  chooseGlance,
+  countManyStates,
+  fewWalks,
+  manyStatesInAGraph,
+  statesOfFirstLevels,
+  timeBeforeMoreWalks,
+} from "./choice-options.ts";
 import type { Decision } from "./decision.ts";
 import { countWalkSteps } from "./failover.ts";
 import { decideInSets, isForSets, timeDespiteGrowth } from "./in-sets.ts";
@@ -20,41 +29,14 @@ import { isFinished } from "./judge.ts";
 import { replayRuns } from "./replay.ts";
 import { searchWithinGrowth } from "./within-growth.ts";
 
-/** When other searches are tried, and for how long. Times are in milliseconds. */
-export interface ChoiceOptions {
-  /** Reads a clock, at best one of processor time. By default work is counted instead, so that every run is the same. */
-  readonly now?: (() => number) | undefined;
-  /** The number of states at which other searches are tried: by default 200,000, or 1.5 million with up to three processes. */
-  readonly from?: number | undefined;
-  /** The time that a search gets before it must be as fast as breadth first; a second by default. */
-  readonly grace?: number | undefined;
-  /** The time for all other searches together. By default three minutes, and no limit with `maxStates`. */
-  readonly patience?: number | undefined;
-  /** Whether `maxStates` and `maxCells` end only one search, so that the next begins. By default they end all. */
-  readonly goesOnAtLimit?: boolean | undefined;
-  /** Whether walks look for counterexamples; `true` by default. Tests turn them off, since they hide faults of the others. */
-  readonly hasWalks?: boolean | undefined;
-}
-
-/** The number of states at which other searches are tried. Up to three processes, breadth first mostly ends soon. */
-export function countManyStates({ nodes }: Scenario): number {
-  return nodes > 3 ? 200_000 : 1_500_000;
-}
-
-/** The same for claims about infinite runs, if diagrams can go in rounds. */
-const manyStatesInAGraph = 200_000;
-
-/** The number of aimed walks that come first, and the time after which another search leaves room for more. */
-const [fewWalks, timeBeforeMoreWalks] = [30, 500];
-
 /**
  * Does the same as `exploring`, and tries other searches if there are many states. Yields progress.
  *
  * @remarks
- * It begins breadth first. Then aimed walks look for counterexamples. Then relative epochs, decision diagrams and
- * symmetry get the open claims, each while it finds states as fast as the first search did. If claims are still open,
- * the first search continues, and if that reaches a limit, the slower ones get their turn. If something grows without
- * end, a search within a bound on it comes last.
+ * It begins breadth first. Where diagrams mostly end within a second, they come next, and otherwise aimed walks. Then
+ * relative epochs, decision diagrams and symmetry get the open claims, each while it finds states as fast as the first
+ * search did. If claims are still open, the first search continues, and if that reaches a limit, the slower ones get
+ * their turn. If something grows without end, a search within a bound on it comes last.
  *
  * If another search has decided a claim, each verdict says in `decidedBy` where it comes from, and the counts are those
  * of the last search that has seen all states. Options that choose a search or store its states turn all this off.
@@ -73,14 +55,6 @@ export function* choosing(
   const only = new Attempt(model, scenario, options, choice.now);
   yield* only.running();
   return endAlone(only);
-}
-
-/** The result of the only search, with what grows if that may be why it is unfinished. */
-function endAlone(attempt: Attempt): Decision {
-  const result = attempt.result!;
-  if (isFinished(result) || result.stopped === "walks") return result;
-  attempt.lookForGrowth();
-  return attempt.growing === null ? result : { ...result, growth: attempt.growing.growth };
 }
 
 class Choice {
@@ -113,9 +87,14 @@ class Choice {
     this.#claims = selectedClaims(this.#model, this.#options.claims);
     const hasRuns = timing === "timely" && this.#claims.some(isForSets) && !("inflight" in this.#scenario.bounds);
     const { from = hasRuns ? manyStatesInAGraph : countManyStates(this.#scenario) } = this.#choice;
-    yield* first.running(() => (first.progress.states >= from || first.growing !== null) && !this.#isInterrupted);
-    if (first.result !== null && !this.#isAtLimit) return endAlone(first);
+    const runningTo = (states: number): Generator<Progress, void> =>
+      first.running(() => (first.progress.states >= states || first.growing !== null) && !this.#isInterrupted);
     const isCounting = this.#options.toTheEnd === true || this.#claims.length === 0;
+    yield* runningTo(nodes > 3 ? from : Math.min(from, statesOfFirstLevels));
+    const glanced = yield* this.#glancing(isCounting);
+    if (glanced !== null) return glanced;
+    yield* runningTo(from);
+    if (first.result !== null && !this.#isAtLimit) return endAlone(first);
     first.lookForGrowth();
     if (hasRuns && !isCounting) yield* this.#decidingRuns();
     // Open claims about infinite runs need the first search anyway.
@@ -152,6 +131,22 @@ class Choice {
     const { maxStates, toTheEnd } = this.#options;
     const isLimited = maxStates !== undefined && this.#choice.goesOnAtLimit !== true;
     return growing !== null && milliseconds > timeDespiteGrowth && !isLimited && toTheEnd !== true;
+  }
+
+  /** Gives diagrams a short turn before all else, where they mostly end in it; `null` unless they have. */
+  *#glancing(isCounting: boolean): Generator<Progress, Decision | null> {
+    const { result, growing, progress } = this.#first;
+    const way = chooseGlance(this.#model, this.#claims, this.#scenario, progress, isCounting);
+    if (result !== null || growing !== null || way === null || this.#patience <= 0) return null;
+    const attempt = this.#begin(this.#model, way);
+    try {
+      yield* this.#showing(attempt.running(() => attempt.milliseconds > (this.#choice.grace ?? 1_000)));
+    } catch (error) {
+      if (!isRefusal(error)) throw error;
+    }
+    if (attempt.result === null || !isFinished(attempt.result)) return null;
+    this.#found.push(attempt.result);
+    return way.rounds === true ? yield* this.#concluding() : attempt.result;
   }
 
   /** Claims about infinite runs on diagrams. A graph has shorter traces and says how soon a leader stays, if it fits. */

@@ -1,5 +1,5 @@
 /** What a report says about its searches: how much was explored, and what was left out. */
-import { countManyStates } from "../../checker/decide/choice.ts";
+import { countManyStates } from "../../checker/decide/choice-options.ts";
 import type { Decision, Exploration } from "../../checker/index.ts";
 import { wrapped } from "../../output/text/layout.ts";
 import { counted, grouped } from "../../output/text/words.ts";

@@ -1,0 +1,56 @@
+/** When `choosing` tries other searches than breadth first. */
+import { type Claim, isLiveness } from "../../../spec/claim.ts";
+import type { Model } from "../../../spec/model.ts";
+import type { ExploreOptions } from "../explore/options.ts";
+import type { Scenario } from "../semantics/scenario.ts";
+import type { Progress } from "../state-space/limits.ts";
+
+/** When other searches are tried, and for how long. Times are in milliseconds. */
+export interface ChoiceOptions {
+  /** Reads a clock, at best one of processor time. By default work is counted instead, so that every run is the same. */
+  readonly now?: (() => number) | undefined;
+  /** The number of states at which other searches are tried: by default 200,000, or 1.5 million with up to three processes and no claim about infinite runs. */
+  readonly from?: number | undefined;
+  /** The time that a search gets before it must be as fast as breadth first; a second by default. */
+  readonly grace?: number | undefined;
+  /** The time for all other searches together. By default three minutes, and no limit with `maxStates`. */
+  readonly patience?: number | undefined;
+  /** Whether `maxStates` and `maxCells` end only one search, so that the next begins. By default they end all. */
+  readonly goesOnAtLimit?: boolean | undefined;
+  /** Whether walks look for counterexamples; `true` by default. Tests turn them off, since they hide faults of the others. */
+  readonly hasWalks?: boolean | undefined;
+}
+
+/** The number of states at which other searches are tried. Up to three processes, breadth first mostly ends soon. */
+export function countManyStates({ nodes }: Scenario): number {
+  return nodes > 3 ? 200_000 : 1_500_000;
+}
+
+/** The same for claims about infinite runs, if diagrams can go in rounds. */
+export const manyStatesInAGraph = 200_000;
+
+/** With up to three processes: the number of states at which the first levels may show that diagrams will be faster. */
+export const statesOfFirstLevels = 20_000;
+
+/** The number of aimed walks that come first. */
+export const fewWalks = 30;
+
+/** The time after which another search leaves room for more walks. */
+export const timeBeforeMoreWalks = 500;
+
+/**
+ * The search on diagrams that gets a short turn before all others, or `null`. With many processes it goes in rounds, if
+ * no epochs can grow. With few and without time it goes by levels, if these still widen fast.
+ */
+export function chooseGlance(
+  { epochs }: Model,
+  claims: readonly Claim[],
+  { nodes, timing, bounds }: Scenario,
+  { frontier, states }: Progress,
+  isCounting: boolean,
+): ExploreOptions | null {
+  if (claims.some(isLiveness) || ["inflight", "depth", "spread"].some((name) => name in bounds)) return null;
+  if (nodes <= 3) return timing === "asynchronous" && frontier > states / 5 ? { strategy: "diagrams" } : null;
+  const isPlain = epochs === undefined && claims.every(({ history }) => history === undefined);
+  return isPlain && !isCounting ? { strategy: "diagrams", rounds: true } : null;
+}
