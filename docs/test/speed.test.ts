@@ -15,8 +15,8 @@ test("docs/reference/speed.md is what is written from docs/reference/speed.json"
 });
 
 test.each([
-  [9.9, 10.1, "**no**"],
-  [10.1, 9.9, "yes"],
+  [9.9, 7.1, "**no**"],
+  [10.1, 6.9, "yes"],
 ])("goals are reached by a ratio of %d and %d seconds: %s", (spinSeconds, wallSeconds, answer) => {
   const counts = { states: 1, transitions: 1, runs: 1 };
   const spin = [{ name: twins.at(-1)!.name, ...counts, spinSeconds, compileSeconds: 1, commandSeconds: 1 }];

@@ -50,6 +50,15 @@ export const questions: readonly (MeasuredCommand & { readonly hasCounterexample
   hasCounterexample: words === "violated",
 }));
 
+/** Whether five processes recover from a crash. Raft with options has too many states: it does not end with four. */
+export const recoveries: readonly MeasuredCommand[] = ["token-ring", "bully", "raft", "paxos", "record-lease"].map(
+  (algorithm) => ({
+    name: `npx interregnum check ${algorithm} --crisis leader-crash --nodes 5 --recovers`,
+    words: "holds",
+    isLong: true,
+  }),
+);
+
 /** The example with etcd's raft package, and its program, which the script `build` beside it makes. */
 export const etcdCheck =
   "npx interregnum check model/foreign/examples/etcd/model.ts --crisis crash-and-return --bound term=2";
@@ -62,10 +71,12 @@ export const commands: readonly MeasuredCommand[] = [
   { name: "npx interregnum check raft --crisis partition --bound term=2", words: "half a million states" },
   { name: etcdCheck, words: "etcd's raft package in Go, with its adapter" },
   ...questions,
+  ...recoveries,
   { name: "npx interregnum walks raft --nodes 7 --seeds 1 --walks 100", words: "100 walks of up to 1,000 steps" },
   { name: "npx interregnum", words: "the short matrix: 60 cells" },
   { name: "npx interregnum --nodes 4", words: "how many lead in these cells", isLong: true },
   { name: "npx interregnum --nodes 5", words: "how many lead in these cells", isLong: true },
+  { name: "npx interregnum matrix raft-production", words: "15 cells, none undecided", isLong: true },
   { name: firstMatrix, words: `the ${firstCells} cells of the first release`, isLong: true },
   { name: "npx interregnum --all", words: "the whole matrix", isLong: true },
 ];

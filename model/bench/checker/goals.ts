@@ -1,5 +1,5 @@
 /** The goals for speed and memory, each with its figure from a run of the benchmark. */
-import { etcdCheck, firstCells, firstMatrix, questions } from "./commands.ts";
+import { etcdCheck, firstCells, firstMatrix, questions, recoveries } from "./commands.ts";
 import type { BenchRecord } from "./record.ts";
 import { twins } from "./spin.ts";
 import { raftWithPartition, reference } from "./subjects.ts";
@@ -21,12 +21,19 @@ function goalsIn({ rows, spin, commands, choices }: BenchRecord): readonly Goal[
   const named = <T extends { readonly name: string }>(all: readonly T[], wanted: string): T | undefined =>
     all.find(({ name }) => name === wanted);
   const [plain, raft] = [named(rows, reference), named(rows, raftWithPartition)];
-  const beside = named(spin, twins.at(-1)!.name);
   const [four, five] = [4, 5].map((nodes) => named(commands, `npx interregnum --nodes ${nodes}`));
   const seconds = (command: string): number | undefined => named(commands, command)?.cpuSeconds;
   const [version, check] = ["--version", "check bully --crisis calm"];
   return [
-    [`${beside?.name}: times as fast as Spin`, beside && beside.spinSeconds / beside.commandSeconds, "at least", 10],
+    ...spin.map(
+      ({ name, spinSeconds, commandSeconds }): Goal => [
+        `${name}: times as fast as Spin`,
+        spinSeconds / commandSeconds,
+        "at least",
+        name === twins.at(-1)!.name ? 10 : 4,
+      ],
+    ),
+    ...recoveries.map(({ name }): Goal => [`\`${name}\`: processor s`, seconds(name), "at most", 120]),
     ["`--nodes 4`: elapsed s", four?.wallSeconds, "at most", 60],
     ["`--nodes 5`: elapsed s", five?.wallSeconds, "at most", 600],
     ["`--nodes 5`: MB", five?.megabytes, "at most", 4096],
@@ -54,7 +61,7 @@ function goalsIn({ rows, spin, commands, choices }: BenchRecord): readonly Goal[
       1,
     ],
     [`${firstCells} cells of the matrix: processor s`, seconds(firstMatrix), "at most", 45],
-    ["`npx interregnum`: elapsed s", named(commands, "npx interregnum")?.wallSeconds, "at most", 10],
+    ["`npx interregnum`: elapsed s", named(commands, "npx interregnum")?.wallSeconds, "at most", 7],
     ["etcd's raft package under a crash and return: processor s", seconds(etcdCheck), "at most", 10],
     [`\`${version}\`: processor s`, seconds(`npx interregnum ${version}`), "at most", 0.15],
     [`\`${check}\`: processor s`, seconds(`npx interregnum ${check}`), "at most", 0.35],

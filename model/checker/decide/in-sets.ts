@@ -40,13 +40,16 @@ export function* decideInSets(
   const { claims: _, crew: __, symmetry: ___, ...shared } = options;
   let claims = some.map((claim): Claim => ({ ...claim, relativeEpochs: isMarked(claim, model.claims) }));
   let best: Exploration | null = null;
+  let isTooLarge = false;
   /** Returns whether the search was possible. */
   function* trying(way: ExploreOptions): Generator<Progress, boolean> {
-    if (claims.length === 0 || countDecided(best) === claims.length || options.signal?.aborted === true) return true;
+    const isDone = claims.length === 0 || countDecided(best) === claims.length;
+    if (isDone || isTooLarge || options.signal?.aborted === true) return true;
     const attempt = new Attempt(withOnly(model, claims), scenario, { ...shared, ...way, strategy: "diagrams" }, now);
     try {
       yield* attempt.running(() => attempt.milliseconds > (attempt.growing === null ? patience : timeDespiteGrowth));
       const found = yield* attempt.ending();
+      isTooLarge = found.stopped !== null && attempt.growing === null;
       if (found.stopped === null && countDecided(found) > countDecided(best)) best = found;
       return true;
     } catch (error) {

@@ -16,7 +16,7 @@ import { calmScenario, type Scenario } from "../../index.ts";
 
 interface Flawed extends Vocabulary {
   readonly State: { readonly beats: number; readonly answers: number; readonly phase: number; readonly leads: boolean };
-  readonly Message: "call" | "answer" | "ping" | "pong";
+  readonly Message: "call" | "answer" | "ping" | "pong" | "stop";
   readonly Timer: "beat" | "noise" | "twin" | "coin" | "even";
 }
 
@@ -25,10 +25,17 @@ type Flaw = (state: Flawed["State"], event: Event<Flawed>, last: ProcessId) => S
 const is = (event: Event<Flawed>, what: Flawed["Timer"] | Flawed["Message"]): boolean =>
   (event.type === "timeout" && event.timer === what) || (event.type === "receive" && event.message === what);
 
+const listOthers = (last: ProcessId): readonly ProcessId[] => Array.from({ length: last - 1 }, (_, i) => i + 2);
+
 /** What the leader does once it has the flaw, and the verdicts on leading for good, again and again, and at all. */
 export const flaws = {
   /** It stays away, while the others tick. */
   trap: [(state) => [state], ["violated", "violated", "violated"]],
+  /** It stays away, and stops the timers of the others: the run ends. */
+  end: [
+    (state, event, last) => (is(event, "beat") ? [state, ...broadcast(listOthers(last), "stop" as const)] : [state]),
+    ["violated", "violated", "violated"],
+  ],
   /** It is away only between two ticks, at every third beat. */
   blink: [
     (state, event, last) => {
@@ -92,6 +99,7 @@ export function hideRun({ flaw, beats, nodes }: RareRun): {
       step({ self, processes }, state, event) {
         const last = processes.at(-1)!;
         if (event.type === "start") return [state, setTimer(self === 1 ? "beat" : "noise")];
+        if (is(event, "stop")) return [state, cancelTimer("noise")];
         if (self !== 1)
           return is(event, "noise")
             ? [state, setTimer("noise")]

@@ -176,7 +176,33 @@ export const shortcuts: readonly Shortcut[] = [
   {
     name: "lowered rounds",
     test: reduction,
-    weakened: [["symbolic/shifts.ts", "diagrams.union(stays, relations.image(set, this.#chain))", "stays"]],
+    weakened: [["symbolic/shifts.ts", "diagrams.minus(root, high)", "none"]],
+  },
+  {
+    name: "fixed points for infinite runs",
+    test: "decide/rare-runs.test.ts",
+    weakened: [
+      ["symbolic/ticking.ts", "if (caused.length === arrivals.length) return false;", "return true;"],
+      ["symbolic/recurrence.ts", "this.#isTicking ? yield* this.#rounds!.settling(cycles) : cycles", "cycles"],
+      ["explore/runs-in-sets.ts", 'claim.kind !== "eventuallyAlways"', "true"],
+      ["explore/runs-in-sets.ts", "yield* failing(stops)", "new Map()"],
+    ],
+  },
+  {
+    name: "draws",
+    test: "liveness/in-sets.test.ts",
+    weakened: [
+      ["symbolic/recurrence.ts", "draw === null ? recurring : yield* this.#reaching(recurring, cycles)", "recurring"],
+      ["symbolic/recurrence.ts", "isRandom && sets.groups.hasChoices", "sets.groups.hasChoices"],
+    ],
+  },
+  {
+    name: "merged gaps in rounds",
+    test: "liveness/in-sets.test.ts",
+    weakened: [
+      ["symbolic/gaps.ts", "if ((yield* sets.subtracting(later, wide)).size > 0) return false;", ""],
+      ["symbolic/gaps.ts", "this.#widen(this.#narrow(root))", "this.#narrow(root)"],
+    ],
   },
   {
     name: "symmetry",

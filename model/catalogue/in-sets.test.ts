@@ -1,0 +1,32 @@
+/** Decision diagrams and the graph of all states must agree on the recovery of each cell of the matrix. */
+import { describe, expect } from "vitest";
+import { explore } from "../checker/index.ts";
+import { catalogue } from "./index.ts";
+import { pinnedRecoveries } from "./pins.ts";
+import { lookedAtForRecovery, modelOf } from "./recoveries.ts";
+import { testEach } from "./test/each-entry.ts";
+
+/** Cells with up to this many states are compared. INTERREGNUM_TWIN in the environment asks for more. */
+const mostStates = Number(process.env["INTERREGNUM_TWIN"] ?? 20_000);
+
+/** Diagrams take neither the bound `depth` nor `spread`, and relative epochs only in rounds. */
+const entries = catalogue
+  .filter(({ id, row }) => row !== null && pinnedRecoveries[id]!.states <= mostStates)
+  .map(lookedAtForRecovery)
+  .filter(({ scenario: { bounds }, relativeEpochs, lookForRecovery }) => {
+    const isRefused = "depth" in bounds || "spread" in bounds || (relativeEpochs === true && "inflight" in bounds);
+    return !isRefused && lookForRecovery?.inSets !== "always";
+  });
+
+describe("diagrams find the recorded verdicts on recovery:", { tags: "long" }, () => {
+  testEach(entries, (id, entry) => {
+    const { scenario, parameters, relativeEpochs = false, lookForRecovery: { saturation } = {} } = entry;
+    const options = { parameters, relativeEpochs, traces: false, ...(saturation && { saturation }) };
+    const { verdicts } = explore(modelOf(entry), scenario, { ...options, strategy: "diagrams" });
+    const found = verdicts.map(({ verdict, liveness }) => verdict + (liveness!.almostSurely ? " almost surely" : ""));
+    const recorded = Object.values(pinnedRecoveries[id]!.verdicts).map((text) =>
+      text.replace(/,.*/, "").replace("holds within bounds", "undecided"),
+    );
+    expect(found).toEqual(recorded);
+  });
+});
