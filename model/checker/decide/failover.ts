@@ -38,7 +38,9 @@ export function* findFailover<V extends Vocabulary>(
   const asked: Model<V> = Object.create(model, { claims: { value: claims, enumerable: true } });
   const { relativeEpochs: _, symmetry: __, ...absolute } = options;
   // Walks reach a late change of leader long before a search by levels does. They keep to the bounds, too.
-  const walks = { ...absolute, strategy: "walk", aimed: true, walks: 60, steps: 200 } as const;
+  // Among many processes, few walks tear a step of the leader.
+  const count = scenario.nodes > 3 && budgetIn(scenario, "tornSteps") > 0 ? 400 : 60;
+  const walks = { ...absolute, strategy: "walk", aimed: true, walks: count, steps: 200 } as const;
   for (const search of [walks, { maxStates: mostStatesForAProbe, ...options }]) {
     const { verdicts, exhaustive } = yield* exploring(asked, scenario, {
       ...search,

@@ -132,7 +132,7 @@ export const livenessMutants: readonly LivenessMutant[] = [
     ["fromTheBeginning: false }, through: bad };", "fromTheBeginning: false } };"],
     ["begins: truthOf(graph, calls!)", "begins: all"],
     ["begins: all, lasts: all, fromTheBeginning: false", "begins: all, lasts: bad, fromTheBeginning: false"],
-    ["const repeatsFrom = stem.edges.length;", "const repeatsFrom = 0;"],
+    ["const repeatsFrom = path.transitions.length - cycle.edges.length;", "const repeatsFrom = 0;"],
     ["space.epochs.least(states.at(-1)!) - space.epochs.least(states[from]!)", "0"],
     ["find(isRandom);\n", "find(false);\n"],
     ['if (isRecurring && finding.verdict === "holds")', "if (isRecurring)"],
@@ -257,8 +257,8 @@ export const livenessMutants: readonly LivenessMutant[] = [
     "reduction/epochs/relative.ts",
     ["this.shift(state, -by);", "if (by > 1) this.shift(state, -by);"],
     [
-      "this.shiftedHistories(environments.historyValues[environment]!, by),",
-      "environments.historyValues[environment]!,",
+      "this.shiftedHistories(environments.historyValues[environment]!, by);",
+      "environments.historyValues[environment]!;",
     ],
   ),
   ...inFile(
