@@ -85,7 +85,7 @@ test("An adapter warns of a misspelt place, which the second release ignored", (
   postgres({ query: vi.fn() }, { tabel: "leaders" } as object);
   expect(warn.mock.calls).toEqual([
     [
-      "interregnum: postgres ignores the unknown option tabel. The options are table, create, ownConnection, timeoutMs.",
+      "interregnum: postgres ignores the unknown option tabel. The options are table, create, timeoutMs, allowTwoLeadersOnDisconnect, ownConnection.",
     ],
   ]);
 });

@@ -89,17 +89,20 @@ const shared = new WeakMap<object, Map<string, Store>>();
  *
  * @param locate - the key of an election in the shared store; it may throw
  */
-export function shareStore(
+export function shareStore<Shared extends Store>(
   client: object,
   settings: readonly unknown[],
-  make: () => Store,
+  make: () => Shared,
   locate: (election: string) => string,
-): Store {
+): Shared {
   const [stores, key] = [shared.get(client) ?? new Map<string, Store>(), JSON.stringify(settings)];
-  const store = stores.get(key) ?? make();
+  const store = (stores.get(key) as Shared | undefined) ?? make();
   shared.set(client, stores.set(key, store));
+  const { watchReleases, watchDisconnects } = store;
   return {
     ...store,
+    ...(watchReleases && { watchReleases: (election, wake) => watchReleases(locate(election), wake) }),
+    ...(watchDisconnects && { watchDisconnects: (election, gone) => watchDisconnects(locate(election), gone) }),
     read: async (election, signal) => store.read(locate(election), signal),
     write: async (election, record, over, signal) => store.write(locate(election), record, over, signal),
   };

@@ -14,6 +14,8 @@ const mostAttempts = 20;
  * @remarks
  * The leader notices this at its next renewal, and acts as in `resign`: its work ends before another process leads.
  *
+ * A leader that does not know this request stops at once, and any process may lead after 6 ticks.
+ *
  * @returns the label of the process that was asked; `null` if the record names none
  * @throws HostError `option`, or the error of the store
  * @example

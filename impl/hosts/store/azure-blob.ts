@@ -49,6 +49,8 @@ export interface AzureBlobOptions {
  * The blob is empty, and the record is its metadata. With soft delete, Azure would keep a snapshot of each
  * content that is replaced.
  *
+ * A renewal keeps other metadata. Azure's own leases are not used.
+ *
  * @throws HostError `option` if the container or an option is wrong
  */
 export function azureBlob(container: AzureContainer, options: AzureBlobOptions = {}): Store {

@@ -29,6 +29,7 @@ export function respectEarlierPlace(store: Store, place: EarlierPlace): Store {
   /** The first version of each record in the earlier place. */
   const first = new Map<string, string>();
   const warnings: Error[] = [];
+  let hasWarned = false;
 
   async function readEarlier(election: string, signal: AbortSignal): Promise<StoredRecord | null> {
     const earlier = place.open();
@@ -45,12 +46,14 @@ export function respectEarlierPlace(store: Store, place: EarlierPlace): Store {
 
   async function read(election: string, signal: AbortSignal): Promise<StoredRecord | null> {
     const own = await store.read(election, signal);
+    for (const warning of store.warnings ?? []) if (!warnings.includes(warning)) warnings.push(warning);
     if (own !== null) moved.add(election);
     const record = moved.has(election) ? null : await readEarlier(election, signal);
     if (record === null) return own;
     const { epoch, holder, leaseMs, version } = record;
     if (!first.has(election)) first.set(election, version);
-    if (first.get(election) !== version && warnings.length === 0) {
+    if (first.get(election) !== version && !hasWarned) {
+      hasWarned = true;
       const cause = `the election ${JSON.stringify(election)} has a leader in ${place.words}, where an earlier release kept its record. This process waits until nobody leads there`;
       warnings.push(new HostError("record", `${cause}\nIf that is another program, ${place.remedy}.`));
     }

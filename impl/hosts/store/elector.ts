@@ -17,8 +17,9 @@ import { hostTime } from "../portable/time.ts";
 import { mostTicks, Runner } from "../runner.ts";
 import { identityOf, labelOf, numberOf, resignMark, storeId } from "./identity.ts";
 import { checkedOptions, type StoreElectorOptions } from "./options.ts";
-import { measureToBeat, Questions } from "./questions.ts";
+import { explainVacancy, measureToBeat, Questions } from "./questions.ts";
 import type { StoredRecord } from "./store.ts";
+import { WakeUps } from "./wake-ups.ts";
 
 /** The version if there is no record. No store uses it. */
 const none = "";
@@ -30,6 +31,7 @@ export class StoreElector implements Participant<AbortSignal> {
   readonly #id: ProcessId;
   readonly #options: ReturnType<typeof checkedOptions>;
   readonly #questions: Questions;
+  readonly #wakeUps: WakeUps;
   readonly #announcer: Announcer<AbortSignal>;
   readonly #lifecycle: Lifecycle<AbortSignal>;
   readonly #runner: Runner<RecordLease>;
@@ -63,7 +65,8 @@ export class StoreElector implements Participant<AbortSignal> {
     const onError = this.#meter.count(this.#options.onError);
     this.identity = identityOf(label);
     this.#id = numberOf(this.identity);
-    this.#cluster = { self: this.#id, processes: [storeId, this.#id], parameters: { versions: 2 ** 31 } };
+    const parameters = { versions: 2 ** 31, disconnects: store.watchDisconnects !== undefined };
+    this.#cluster = { self: this.#id, processes: [storeId, this.#id], parameters };
     this.#questions = new Questions(store, name, tickMs, {
       onError,
       onWarning,
@@ -76,7 +79,7 @@ export class StoreElector implements Participant<AbortSignal> {
       vacancyMs: 3 * this.#ms("lease"),
       makeController: () => new AbortController(),
       wait: hostTime.wait,
-      release: () => this.#release(),
+      release: () => this.#ask("resign"),
       leave: () => this.#leave(),
       abstain: (abstains) => {
         this.#abstains = abstains;
@@ -96,6 +99,11 @@ export class StoreElector implements Participant<AbortSignal> {
       tell: () => this.#tell(),
       refuse: () => {},
       note: () => {},
+    });
+    this.#wakeUps = new WakeUps(store, name, tickMs, {
+      // A process whose work has failed leaves the record to the others for a tick.
+      read: () => void (this.#abstains || this.#lifecycle.hasFailed || this.#ask("wake")),
+      gone: (version) => this.#noteDisconnect(version),
     });
   }
 
@@ -183,7 +191,7 @@ export class StoreElector implements Participant<AbortSignal> {
 
   /**
    * Leaves the election for good. A leader gives back the lease as in `resign`, and another process
-   * leads within a tick.
+   * leads within a tick, or at once if the store has wake-ups.
    */
   close(): Promise<void> {
     this.#clock.catchUp();
@@ -203,19 +211,27 @@ export class StoreElector implements Participant<AbortSignal> {
     if (before.leader !== after.leader || before.epoch !== after.epoch) this.#lifecycle.tell(after);
   }
 
-  #release(): void {
+  #ask(type: RecordLease["Request"]["type"]): void {
     this.#clock.catchUp();
-    this.#runner.feed({ type: "ask", request: { type: "resign" } });
+    this.#runner.feed({ type: "ask", request: { type } });
+  }
+
+  #noteDisconnect(version: string): void {
+    const state = this.#runner.hosted?.state;
+    if (state === undefined || !("seen" in state) || state.seen.version !== version || "isOver" in state) return;
+    this.#ask("gone");
+    this.#tell();
   }
 
   async #leave(): Promise<void> {
     this.#abstains = true;
     // A write that makes this process the holder may be in flight. Then the lease must be given back, too.
     await this.#outOf("taking");
-    this.#release();
+    this.#ask("resign");
     await this.#outOf("leaving");
     this.#runner.stop();
     this.#clock.stop();
+    this.#wakeUps.close();
     this.#questions.close();
   }
 
@@ -267,8 +283,7 @@ export class StoreElector implements Participant<AbortSignal> {
 
   /** Sends a request of the algorithm to the store. If there is no answer, the message is lost. */
   async #send(message: RecordLeaseMessage): Promise<void> {
-    if (message.type === "write") await this.#write(message);
-    else await this.#read();
+    await this.#wakeUps.follow(message.type === "write" ? this.#write(message) : this.#read());
     this.#answered();
   }
 
@@ -351,13 +366,6 @@ function rememberLeadership(): Protocol<RecordLease> {
       return last.leadership;
     },
   };
-}
-
-/** The likely reason why nobody leads, and the remedy. */
-function explainVacancy(failure: string | null): string {
-  return failure === null
-    ? "the store answers reads, but writes fail or come too late\nCheck that this process may write, and that the store is no replica; or raise tickMs."
-    : `the store fails with ${failure}\nCheck that the store runs, and that this process can reach it and may write.`;
 }
 
 /** Waits for a promise, but at most this number of milliseconds. */

@@ -77,14 +77,28 @@ export class EtcdGateway {
     }
   }
 
+  /** Sends requests whose answers go on until `signal` aborts. */
+  async stream(path: string, requests: readonly object[], signal: AbortSignal): Promise<AsyncIterable<Uint8Array>> {
+    // A watch with an old token is only cancelled. Another request renews the token first.
+    if (this.#login !== null) await this.ask("kv/txn", {}, signal);
+    const body = requests.map((request) => JSON.stringify(request)).join("\n");
+    const response = await this.#send(path, body, (await this.#token) ?? null, signal);
+    if (!response.ok) throw new RangeError(`etcd answered ${response.status}`);
+    return response.body as AsyncIterable<Uint8Array>;
+  }
+
+  /** Sends the cheapest request. */
+  async ping(signal: AbortSignal, more: Readonly<Record<string, string>> = {}): Promise<void> {
+    const { fetch: send = fetch, headers = {} } = this.#settings;
+    await (await send(`${this.#url}/version`, { method: "GET", headers: { ...headers, ...more }, signal })).text();
+  }
+
   /**
    * `fetch` chooses its connections itself. This request closes the idle one on which requests have failed. If that
    * one is busy, the answer shows that another one works.
    */
-  async reconnect(signal: AbortSignal): Promise<void> {
-    const { fetch: send = fetch, headers = {} } = this.#settings;
-    const request = { method: "GET", headers: { ...headers, connection: "close" }, signal };
-    await (await send(`${this.#url}/version`, request)).text();
+  reconnect(signal: AbortSignal): Promise<void> {
+    return this.ping(signal, { connection: "close" });
   }
 
   /** The page `/metrics`, which needs no login; empty if there is none. */
@@ -106,19 +120,16 @@ export class EtcdGateway {
     }
   }
 
-  async #post(path: string, body: unknown, token: string | null, signal: AbortSignal): Promise<unknown> {
+  #send(path: string, body: string, token: string | null, signal: AbortSignal): Promise<Response> {
     const { fetch: send = fetch, headers = {} } = this.#settings;
+    const all = { "content-type": "application/json", ...headers, ...(token === null ? {} : { authorization: token }) };
+    return send(`${this.#url}/v3/${path}`, { method: "POST", headers: all, body, signal });
+  }
+
+  async #post(path: string, body: unknown, token: string | null, signal: AbortSignal): Promise<unknown> {
+    const { headers = {} } = this.#settings;
     try {
-      const response = await send(`${this.#url}/v3/${path}`, {
-        method: "POST",
-        headers: {
-          "content-type": "application/json",
-          ...headers,
-          ...(token === null ? {} : { authorization: token }),
-        },
-        body: JSON.stringify(body),
-        signal,
-      });
+      const response = await this.#send(path, JSON.stringify(body), token, signal);
       if (response.ok) return await response.json();
       const text = await response.text();
       const message = /"message":\s*"([^"]*)"/.exec(text)?.[1] ?? text;

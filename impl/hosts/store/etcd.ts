@@ -3,6 +3,7 @@ import { readAdapterOptions, shareStore } from "./adapter.ts";
 import type { BatchStore, StoreWrite } from "./batch-store.ts";
 import { gatherRequests, isolateErrors } from "./batches.ts";
 import { EtcdGateway, findItemError } from "./etcd-gateway.ts";
+import { EtcdReleases } from "./etcd-releases.ts";
 import { EtcdSpace } from "./etcd-space.ts";
 import { describeForeignRecord, parseRecord, type Store, type StoredRecord } from "./store.ts";
 
@@ -49,22 +50,30 @@ const perTransaction = 64;
  * A key of etcd 3.4 or later as the store of an election, over its JSON gateway. A second key,
  * `…/epoch`, contains only the epoch, for transactions that only the leader may commit.
  *
+ * @remarks
+ * A transaction serves up to 64 elections, and four run at a time. The adapter reads `/metrics` now and then, to see
+ * how much of the quota the history fills. It never compacts the history, which is shared.
+ *
  * @throws HostError `option` if an option is wrong
  */
 export function etcd(given: EtcdOptions): Store {
   const { prefix = "interregnum/", ...options } = readAdapterOptions("etcd", given, kinds);
   const gateway = new EtcdGateway(options);
-  const make = (): Store => {
+  const make = (): Store & { readonly releases: EtcdReleases } => {
     const space = new EtcdSpace(gateway);
-    return { ...gatherRequests(makeBatches(gateway, space), { size: 4 * perTransaction }), warnings: space.warnings };
+    const releases = new EtcdReleases(gateway);
+    const store = gatherRequests(makeBatches(gateway, space, releases), { size: 4 * perTransaction });
+    return { ...store, releases, warnings: space.warnings, watchReleases: (key, wake) => releases.watch(key, wake) };
   };
   // A program may change its object of headers later, to renew a token. So that object is not shared.
   const { headers, fetch: send = fetch, url, user, password } = options;
   const owner = headers === undefined ? send : options.fetch === undefined ? headers : gateway;
-  return shareStore(owner, ["etcd", url, user, password], make, (election) => prefix + election);
+  const { releases, ...store } = shareStore(owner, ["etcd", url, user, password], make, (name) => prefix + name);
+  releases.addPrefix(prefix);
+  return store;
 }
 
-function makeBatches(gateway: EtcdGateway, space: EtcdSpace): BatchStore {
+function makeBatches(gateway: EtcdGateway, space: EtcdSpace, releases: EtcdReleases): BatchStore {
   /** The version and epoch of the last write, for each record that this process holds. */
   const held = new Map<string, string>();
   const transact = (transaction: object, signal: AbortSignal): Promise<TransactionAnswer> =>
@@ -99,7 +108,10 @@ function makeBatches(gateway: EtcdGateway, space: EtcdSpace): BatchStore {
         return { key: encode(election), target: "MOD", result: "EQUAL", mod_revision: over ?? "0" };
       });
       const failure = compare.map(({ key }) => ({ request_range: { key, keys_only: true } }));
-      const answer = await transact({ compare, success: left.flatMap(listPuts), failure }, signal);
+      const released = left.flatMap(({ election, record }) => (record.holder === null ? election : []));
+      const answer = await releases.announce(released, (puts) =>
+        transact({ compare, success: [...left.flatMap(listPuts), ...puts], failure }, signal),
+      );
       const found = listFound(answer);
       if (answer.succeeded === true) version = answer.header.revision;
       else left = left.filter(({ over }, index) => (found[index]?.mod_revision ?? null) === over);

@@ -46,6 +46,9 @@ const [pauseMs, mostAttempts] = [1_000, 3];
  * The object is empty, and the record is its metadata. Soft delete and versioning would keep each content that is
  * replaced.
  *
+ * Each write depends on the generation and the metageneration, and keeps other metadata. A write that gets 429 is
+ * repeated after a second, twice. The client's own retries are turned off for elections.
+ *
  * @throws HostError `option` if the bucket or an option is wrong
  */
 export function gcs(bucket: GcsBucket, options: GcsOptions = {}): Store {

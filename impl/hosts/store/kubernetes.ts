@@ -1,5 +1,6 @@
 import { HostError } from "../portable/error.ts";
 import { checkClient, codeOf, readAdapterOptions } from "./adapter.ts";
+import { findWatch } from "./kubernetes-releases.ts";
 import { describeKubernetesError, endOnAbort } from "./kubernetes-request.ts";
 import { LastSeen } from "./last-seen.ts";
 import type { ElectionRecord, Store, StoredRecord } from "./store.ts";
@@ -38,6 +39,14 @@ export interface KubernetesOptions {
  * A `Lease` object of Kubernetes as the store of an election, with the fields as client-go writes
  * them: `kubectl get leases` shows the holder, and programs in Go may take part. The epoch is
  * `leaseTransitions` + 1. The name of the election is that of the object.
+ *
+ * @remarks
+ * Labels, annotations and owners of the Lease are kept. The client opens a connection for each request, and its
+ * version 2 keeps that for some seconds. Version 1.0 has no wake-ups, and keeps a socket for each request that gets no
+ * answer.
+ *
+ * Each client and namespace has one watch. With several elections, it gets the changes of all Leases in the namespace,
+ * so a role must not limit `watch` by `resourceNames`.
  *
  * @throws HostError `option` if the client or an option is wrong
  */
@@ -84,7 +93,9 @@ export function kubernetes(api: KubernetesLeases, options: KubernetesOptions = {
     }
   };
 
-  return { othersCreateRecords: true, read, write };
+  const watch = findWatch(api, namespace);
+  const watching: Partial<Store> = watch ? { watchReleases: (name, wake) => watch(checkName(name), wake) } : {};
+  return { othersCreateRecords: true, read, write, ...watching };
 }
 
 /** Each method also takes the options of a call. Their type differs between versions of the client. */

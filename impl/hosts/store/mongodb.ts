@@ -36,6 +36,11 @@ const mostNameBytes = 2_000;
  * @remarks
  * Whatever the client's settings are, it uses the primary, and a write counts when a majority has it on disk.
  *
+ * Elections use the pool of the client, and the renewals of up to 2,000 are one command. Once a command is overdue or
+ * fails repeatedly, they move to a copy of the client. A command waits for each document that a transaction holds. It
+ * is then split into 16, once a tick. With more than 256 elections in a process, up to 1 in 256 can lose its reign
+ * once before the held document is alone.
+ *
  * @throws HostError `option` if the database or an option is wrong
  */
 export function mongodb(database: MongoDatabase, options: MongoOptions = {}): Store {

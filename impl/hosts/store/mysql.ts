@@ -41,6 +41,12 @@ const kinds = { table: "string", create: "boolean", timeoutMs: "number" } as con
 /**
  * A table of MySQL or MariaDB as the store of an election. Many elections share one table, and one connection.
  *
+ * @remarks
+ * The connection has the settings of the pool, runs its `connection` hooks, and always commits at once. The renewals
+ * of up to 1,000 elections take two statements together. A new record that has to wait for a lock gets a second
+ * connection. The server ends a wait for a lock after `timeoutMs`, in whole seconds, and the next connection kills a
+ * statement that was given up. `cron` and `Cron` are two elections.
+ *
  * @throws HostError `option` if the pool or an option is wrong
  */
 export function mysql(pool: MysqlPool, options: MysqlOptions = {}): Store {

@@ -28,7 +28,13 @@ export interface RunOnceOptions extends WarningOptions {
    * `defaultTickMs` of the store. A run that cannot write for 4 ticks is aborted, and counts as dead after 6.
    */
   readonly tickMs?: number;
-  /** Ends the wait of this call, or aborts the signal of its work. */
+  /**
+   * Ends the wait of this call, or aborts the signal of its work.
+   *
+   * @remarks
+   * After an abort, the call still tries to record the result, for at most 18 ticks. If it aborts while the call takes
+   * the slot, the run counts as failed.
+   */
   readonly signal?: AbortSignal;
   /** Gets errors of the store, after which the call tries again. By default they are printed. */
   readonly onError?: (error: unknown) => void;

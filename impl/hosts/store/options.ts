@@ -42,6 +42,11 @@ export interface StoreElectorOptions extends WarningOptions {
   /**
    * Gets errors of the store, of listeners and of the leader's work, and also `no-leader` and
    * `work-stuck`. The election continues. By default errors are printed. A repeated error of the store is reported once.
+   *
+   * @remarks
+   * An error of the store has the code `store` or `record`, a line for the cause and one for the remedy. Its `cause`
+   * has the message and the code of the client's error, without passwords. Each kind is reported again only after 60
+   * ticks without any error.
    */
   readonly onError?: (error: unknown) => void;
 }

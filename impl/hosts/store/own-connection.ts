@@ -168,3 +168,9 @@ export function untilAborted<T>(promise: Promise<T>, signal: AbortSignal): Promi
     promise.then(resolve, reject).finally(() => signal.removeEventListener("abort", abort));
   });
 }
+
+/** Calls `then` when `signal` aborts, or at once if it has. */
+export function onAbort(signal: AbortSignal, then: () => unknown): void {
+  if (signal.aborted) then();
+  else signal.addEventListener("abort", then);
+}

@@ -1,6 +1,7 @@
 /** Connections of the package `pg` that are like those of the user's pool or client. */
 import { HostError } from "../portable/error.ts";
 import { type Connector, untilAborted } from "./own-connection.ts";
+import type { News } from "./postgres-news.ts";
 import { isPostgresAnswer } from "./postgres-sql.ts";
 
 /** The parts of a `Client` that are used. The native client has no `connection`. */
@@ -24,6 +25,7 @@ interface Client {
   query(query: { readonly text: string; readonly values?: unknown[] }): Promise<{ readonly rows: readonly unknown[] }>;
   end(): Promise<void>;
   on(event: "error" | "end", listener: () => void): unknown;
+  on(event: "notification", listener: (message: { channel: string; payload?: string }) => void): unknown;
 }
 
 type ClientClass = new (options: object) => Client;
@@ -71,8 +73,9 @@ export function hasHooks(pool: object): boolean {
  *
  * @param marker - the beginning of all statements that are sent over them
  * @param runsHooks - whether the hooks of a pool run on them
+ * @param news - gets what the server tells over them
  */
-export function findConnector(pool: object, marker: string, runsHooks: boolean): Connector<Client> | null {
+export function findConnector(pool: object, marker: string, runsHooks: boolean, news?: News): Connector<Client> | null {
   const recipe = copyPool(pool) ?? copyClient(pool as Client);
   if (recipe === null) return null;
   /** The backend of the last connection that broke, until it is known to be gone. */
@@ -81,6 +84,9 @@ export function findConnector(pool: object, marker: string, runsHooks: boolean):
     isAnswer: isPostgresAnswer,
     async open(signal, lost, overdue) {
       const client = recipe.create();
+      const ended = new Promise<void>((resolve) => {
+        for (const event of ["error", "end"] as const) client.on(event, resolve);
+      });
       client.on("error", lost);
       client.on("end", lost);
       const logIn = async (): Promise<void> => {
@@ -91,6 +97,10 @@ export function findConnector(pool: object, marker: string, runsHooks: boolean):
         signal.throwIfAborted();
         leftover = null;
         if (runsHooks) await recipe.prepare(client);
+        if (news === undefined) return;
+        client.on("notification", ({ channel, payload }) => news.hear(channel, payload));
+        const run = async (text: string): Promise<readonly unknown[]> => (await client.query({ text })).rows;
+        void ended.then(await news.prepare(run, client.processID));
       };
       try {
         await untilAborted(logIn(), signal);

@@ -1,8 +1,15 @@
 import { connect, type Socket } from "node:net";
 import { HostError } from "../portable/error.ts";
 import { checkClient, readAdapterOptions } from "./adapter.ts";
-import { type Connector, OwnConnection, untilAborted } from "./own-connection.ts";
-import { createPostgresStore, isPostgresAnswer, type PostgresLink, type PostgresTableOptions } from "./postgres-sql.ts";
+import { type Connector, OwnConnection, onAbort, untilAborted } from "./own-connection.ts";
+import type { News } from "./postgres-news.ts";
+import {
+  createPostgresStore,
+  isPostgresAnswer,
+  type PostgresLink,
+  type PostgresTableOptions,
+  tableKinds,
+} from "./postgres-sql.ts";
 import type { Store } from "./store.ts";
 
 /** The parts of a client of the package `postgres` that are used. */
@@ -24,11 +31,13 @@ interface Settings {
   socket?(...place: unknown[]): Socket | Promise<Socket>;
 }
 
-const kinds = { table: "string", create: "boolean", timeoutMs: "number" } as const;
-
 /**
  * A table of PostgreSQL as the store of an election, over postgres.js. It is the same table as that of
  * {@link postgres}.
+ *
+ * @remarks
+ * The connection has the settings of `sql`, such as `connection: { search_path }`, but not its transforms. With
+ * several hosts, it tries the next one after a failure. The adapter wraps `sql.end`, to notice the end of the client.
  *
  * @param create - the function that the package `postgres` exports. It opens one connection with the settings
  * of `sql`, because a client cannot end a single connection that has become silent
@@ -44,9 +53,10 @@ export function postgresJs(
   if (typeof create !== "function" || "unsafe" in create || !Array.isArray((sql.options as Settings)?.host)) {
     throw new HostError("option", `postgresJs: the arguments are not the package and its client\n${remedy}`);
   }
-  const known = readAdapterOptions("postgresJs", options, kinds);
-  const connector = createConnector(create as (options: object) => PostgresJsClient, sql.options as Settings);
-  return createPostgresStore(sql, () => link(connector, sql, known.timeoutMs), known);
+  const known = readAdapterOptions("postgresJs", options, tableKinds);
+  const connect = (news?: News): Connector<Single> =>
+    createConnector(create as (options: object) => PostgresJsClient, sql.options as Settings, news);
+  return createPostgresStore(sql, (_marker, news) => link(connect(news), connect(), sql, known.timeoutMs), known);
 }
 
 /** A client tells that it has ended only by refusing a statement, which would need one of its connections. */
@@ -69,7 +79,13 @@ interface Single {
   end(patienceMs: number): void;
 }
 
-function link(connector: Connector<Single>, client: PostgresJsClient, timeoutMs: number | undefined): PostgresLink {
+/** @param other - opens a second connection */
+function link(
+  connector: Connector<Single>,
+  other: Connector<Single>,
+  client: PostgresJsClient,
+  timeoutMs: number | undefined,
+): PostgresLink {
   const own = new OwnConnection(connector, timeoutMs);
   let [running, closing] = [0, undefined as NodeJS.Timeout | undefined];
   const close = (): void => {
@@ -95,6 +111,11 @@ function link(connector: Connector<Single>, client: PostgresJsClient, timeoutMs:
         if (running === 0 && closing !== undefined) close();
       }
     },
+    async openBeside(signal) {
+      const single = await other.open(signal, () => {}, null);
+      onAbort(signal, () => single.end(0));
+      return async (text, values) => single.sql.unsafe(text, values);
+    },
     // A last statement may be under way, which ends those that were given up.
     close() {
       if (running === 0) close();
@@ -103,7 +124,11 @@ function link(connector: Connector<Single>, client: PostgresJsClient, timeoutMs:
   };
 }
 
-function createConnector(create: (options: object) => PostgresJsClient, given: Settings): Connector<Single> {
+function createConnector(
+  create: (options: object) => PostgresJsClient,
+  given: Settings,
+  news: News | undefined,
+): Connector<Single> {
   // A new client begins with its first host, which may be the one that has failed. So each login begins with the next.
   let logins = 0;
   return {
@@ -113,6 +138,10 @@ function createConnector(create: (options: object) => PostgresJsClient, given: S
       const rotate = <T>(list: readonly T[]): T[] => [...list.slice(first), ...list.slice(0, first)];
       const settings = { ...given, host: rotate(given.host), port: rotate(given.port) };
       const sockets = new Sockets(settings);
+      let [isOpen, noteEnd] = [false, (): void => {}];
+      const ended = new Promise<void>((resolve) => {
+        noteEnd = resolve;
+      });
       // The client takes settings that it has parsed itself as they are. Its own `listen` relies on that.
       const sql = create({
         ...settings,
@@ -121,14 +150,25 @@ function createConnector(create: (options: object) => PostgresJsClient, given: S
         // With several hosts, the client must choose among them.
         socket: settings.socket === undefined && settings.host.length > 1 ? undefined : sockets.open,
         onnotice: () => {},
-        onclose: lost,
+        onnotify: (channel: string, payload: string) => news?.hear(channel, payload),
+        onclose() {
+          // The client repeats a login whose connection was closed.
+          if (isOpen) noteEnd();
+          lost();
+        },
       });
       const end = (patienceMs: number): void => {
         sql.end({ timeout: patienceMs / 1_000 }).catch(() => {});
         sockets.destroy(patienceMs);
+        noteEnd();
+      };
+      const logIn = async (): Promise<void> => {
+        const backend: unknown = Object(await sql.unsafe("select 1", [])).state?.pid;
+        isOpen = true;
+        if (news !== undefined) void ended.then(await news.prepare(async (text) => sql.unsafe(text, []), backend));
       };
       try {
-        await untilAborted((async () => sql.unsafe("select 1", []))(), signal);
+        await untilAborted(logIn(), signal);
         return { sql, end };
       } catch (error) {
         end(0);

@@ -4,6 +4,9 @@ import { HostError } from "../portable/error.ts";
 import { codeOf, describeFailure, endWithClient, shareStore } from "./adapter.ts";
 import type { BatchStore, StoreWrite } from "./batch-store.ts";
 import { gatherRequests, isolateErrors } from "./batches.ts";
+import { Disconnects, type OpenBeside } from "./postgres-disconnects.ts";
+import { News, notifyText } from "./postgres-news.ts";
+import { topicOf } from "./releases.ts";
 import type { Store, StoredRecord } from "./store.ts";
 
 /** The way to a database, through some client. */
@@ -17,6 +20,8 @@ export interface PostgresLink extends Pick<BatchStore, "connect" | "reconnect" |
   endsStatements?(): boolean;
   /** Whether the program has ended the client, if this link would outlast it. */
   hasEnded?(): boolean;
+  /** Opens a second connection. Absent if the link has none of its own, and so gets no news. */
+  readonly openBeside?: OpenBeside;
   /** Texts that errors must not show. */
   readonly secrets?: readonly unknown[];
 }
@@ -32,7 +37,24 @@ export interface PostgresTableOptions {
    * default this follows from the tick.
    */
   readonly timeoutMs?: number;
+  /**
+   * Whether a lease ends as soon as the leader's connection does, for example after `kill -9`. `false` by default.
+   *
+   * @remarks
+   * **The old leader may still run.** It stops when it notices, and at the latest after 4 ticks. Until then two
+   * processes lead, in different epochs, so whatever they write to must compare epochs. A restart of the database
+   * ends each reign too. Both processes need the option, and a direct connection. A follower opens a second one.
+   */
+  readonly allowTwoLeadersOnDisconnect?: boolean;
 }
+
+/** The types of these options. */
+export const tableKinds = {
+  table: "string",
+  create: "boolean",
+  timeoutMs: "number",
+  allowTwoLeadersOnDisconnect: "boolean",
+} as const;
 
 /** The statement that creates the table, in case your program has no permission to do so. */
 export function postgresTable(table = "interregnum_elections"): string {
@@ -46,8 +68,13 @@ export function postgresTable(table = "interregnum_elections"): string {
  */
 export function createPostgresStore(
   client: object,
-  makeLink: (marker: string) => PostgresLink,
-  { table = "interregnum_elections", create = true, timeoutMs }: PostgresTableOptions,
+  makeLink: (marker: string, news: News) => PostgresLink,
+  {
+    table = "interregnum_elections",
+    create = true,
+    timeoutMs,
+    allowTwoLeadersOnDisconnect = false,
+  }: PostgresTableOptions,
   variant = "",
 ): Store {
   if (table.includes("\0") || table.split(".").includes("")) {
@@ -55,14 +82,38 @@ export function createPostgresStore(
   }
   const make = (): Store => {
     const marker = `/* interregnum ${randomUUID()} */`;
-    const link = makeLink(marker);
-    const store = gatherRequests(new Tables(link, marker), { timeoutMs });
-    return link.hasEnded === undefined ? store : endWithClient(store, "PostgreSQL", link.hasEnded, link.close!);
+    const news = new News();
+    const link = makeLink(marker, news);
+    if (allowTwoLeadersOnDisconnect) {
+      if (link.openBeside === undefined) {
+        throw new HostError(
+          "option",
+          "postgres: allowTwoLeadersOnDisconnect needs a connection of its own\nGive a Pool or Client of the package pg, and leave out ownConnection: false.",
+        );
+      }
+      news.disconnects = new Disconnects(link.openBeside, link.hasEnded!);
+    }
+    const { releases, disconnects, warnings } = news;
+    const store: Store = {
+      ...gatherRequests(new Tables(link, marker, disconnects), { timeoutMs }),
+      ...(link.openBeside && { watchReleases: (key, wake) => releases.watch(findTopic(key), wake) }),
+      ...(disconnects && { warnings, watchDisconnects: (key, gone) => disconnects.watch(key, gone) }),
+    };
+    const disconnect = (): void => {
+      link.close!();
+      disconnects?.close();
+    };
+    return link.hasEnded === undefined ? store : endWithClient(store, "PostgreSQL", link.hasEnded, disconnect);
   };
-  return shareStore(client, ["postgres", variant, timeoutMs], make, (election) => {
+  return shareStore(client, ["postgres", variant, timeoutMs, allowTwoLeadersOnDisconnect], make, (election) => {
     if (!election.includes("\0")) return `${create ? "+" : "-"}${table}\0${election}`;
     throw new HostError("store", "PostgreSQL cannot store the character U+0000\nGive the election another name.");
   });
+}
+
+/** Processes may name the same table in different ways, so the topic leaves it out. */
+function findTopic(key: string): string {
+  return topicOf(key.slice(key.indexOf("\0") + 1));
 }
 
 /** Whether an error is a normal answer. The classes 08, 53 and 57 concern the connection, and 25 means a replica. */
@@ -91,13 +142,14 @@ type Run = <Row>(text: string, value?: unknown) => Promise<readonly Row[]>;
 class Tables implements BatchStore {
   readonly #link: PostgresLink;
   readonly #marker: string;
+  readonly #disconnects: Disconnects | undefined;
   /** Whether the server may still work on a statement that was given up. */
   #hasLeftover = false;
   /** The tables whose last statement got no answer, or that were found locked. */
   readonly #doubtful = new Set<string>();
 
-  constructor(link: PostgresLink, marker: string) {
-    [this.#link, this.#marker] = [link, marker];
+  constructor(link: PostgresLink, marker: string, disconnects: Disconnects | undefined) {
+    [this.#link, this.#marker, this.#disconnects] = [link, marker, disconnects];
   }
 
   async connect(): Promise<void> {
@@ -108,14 +160,32 @@ class Tables implements BatchStore {
     await this.#link.reconnect?.(signal);
   }
 
-  readMany(keys: readonly string[], signal: AbortSignal, limitMs: number): ReturnType<BatchStore["readMany"]> {
+  async readMany(keys: readonly string[], signal: AbortSignal, limitMs: number): ReturnType<BatchStore["readMany"]> {
     const items = keys.map((election) => ({ election }));
-    return this.#runByTable(items, signal, limitMs, () => "", readRecords);
+    const records = await this.#runByTable(items, signal, limitMs, () => "", readRecords);
+    for (const [at, record] of records.entries()) {
+      if (!(record instanceof Error)) this.#disconnects?.note(keys[at]!, record?.version ?? "");
+    }
+    return records;
   }
 
-  writeMany(writes: readonly StoreWrite[], signal: AbortSignal, limitMs: number): ReturnType<BatchStore["writeMany"]> {
+  async writeMany(
+    writes: readonly StoreWrite[],
+    signal: AbortSignal,
+    limitMs: number,
+  ): ReturnType<BatchStore["writeMany"]> {
+    const items = writes.map((write) => ({
+      ...write,
+      version: randomUUID() + (this.#disconnects?.describeKey(write.record) ?? ""),
+    }));
     // In one statement, the inserts and updates of two processes could wait for each other.
-    return this.#runByTable(writes, signal, limitMs, ({ over }) => String(over === null), writeRecords);
+    const answers = await this.#runByTable(items, signal, limitMs, ({ over }) => String(over === null), writeRecords);
+    const written = items.filter((_, at) => typeof answers[at] === "string");
+    for (const { election, version } of written) this.#disconnects?.note(election, version);
+    const topics = written.flatMap(({ election, record }) => (record.holder === null ? findTopic(election) : []));
+    // In the statement of the write, a missing permission or a full queue would undo it.
+    if (topics.length > 0) await this.#run(notifyText, topics, signal, limitMs).catch(() => {});
+    return answers;
   }
 
   close(): void {
@@ -244,10 +314,13 @@ async function readRecords(
 const durably = `(select set_config('synchronous_commit', 'on', true) where current_setting('synchronous_commit') in ('off', 'local')) as durable`;
 const given = `json_to_recordset($1::text::json) as w (election text, epoch bigint, holder text, lease integer, version text, old text)`;
 
+/** A write, and the version that it gives. */
+type Write = StoreWrite & { readonly version: string };
+
 /** Writes records that are all new, or that all exist. */
-async function writeRecords(run: Run, table: string, writes: readonly StoreWrite[]): Promise<(string | null)[]> {
-  const rows = writes.map(({ election, record: { epoch, holder, leaseMs }, over }) => {
-    return { election, epoch, holder, lease: leaseMs, version: randomUUID(), old: over };
+async function writeRecords(run: Run, table: string, writes: readonly Write[]): Promise<(string | null)[]> {
+  const rows = writes.map(({ election, record: { epoch, holder, leaseMs }, over, version }) => {
+    return { election, epoch, holder, lease: leaseMs, version, old: over };
   });
   // One locked row must not hold up the other elections. Its write counts as refused, and is repeated.
   const locked = `select w.* from ${given} join ${table} as t on t.election = w.election and t.version = w.old for no key update of t skip locked`;
@@ -271,7 +344,7 @@ async function writeRecords(run: Run, table: string, writes: readonly StoreWrite
 }
 
 /** Finds the writes that wait for a lock. They count as refused. */
-async function writeHalves(run: Run, table: string, writes: readonly StoreWrite[]): Promise<(string | null)[]> {
+async function writeHalves(run: Run, table: string, writes: readonly Write[]): Promise<(string | null)[]> {
   if (writes.length === 1) return [null];
   const half = Math.ceil(writes.length / 2);
   const first = await writeRecords(run, table, writes.slice(0, half));

@@ -27,6 +27,13 @@ export function measureToBeat(tickMs: number): number {
   return tickMs - (hostTime.steadyMs() % tickMs);
 }
 
+/** The likely reason why nobody leads, and the remedy. */
+export function explainVacancy(failure: string | null): string {
+  return failure === null
+    ? "the store answers reads, but writes fail or come too late\nCheck that this process may write, and that the store is no replica; or raise tickMs."
+    : `the store fails with ${failure}\nCheck that the store runs, and that this process can reach it and may write.`;
+}
+
 interface Listeners {
   /** Gets errors of the store. Each kind is reported once, until all has worked for ten leases. */
   onError(error: unknown): void;

@@ -12,7 +12,7 @@ export interface RedisLink<Connection> {
 }
 
 /** The parts of both packages that are used to copy a client. */
-interface Client {
+export interface Client {
   readonly isCluster?: boolean;
   readonly status?: string;
   readonly isOpen?: boolean;
@@ -32,6 +32,7 @@ interface Client {
   readonly condition?: { readonly select?: number } | null;
   duplicate(...overrides: readonly object[]): Client;
   on(event: "error" | "end", listener: (error: unknown) => void): unknown;
+  on(event: "message", listener: (channel: unknown, message: unknown) => void): unknown;
   connect(): Promise<unknown>;
   call(...command: readonly string[]): Promise<unknown>;
   disconnect(): unknown;
@@ -145,9 +146,10 @@ function linkBesideCluster<Connection extends object>(original: Connection): Red
   };
 }
 
-const withoutRetries = { lazyConnect: true, retryStrategy: () => null, disconnectTimeout: 10 };
+export const withoutRetries: object = { lazyConnect: true, retryStrategy: () => null, disconnectTimeout: 10 };
 
-async function logIn(connection: Client, signal: AbortSignal, lost: () => void): Promise<Client> {
+/** Connects a copy of a client. It calls `lost` if the connection breaks. */
+export async function logIn(connection: Client, signal: AbortSignal, lost: () => void): Promise<Client> {
   // `connect` of `ioredis` only says that the connection is closed. The reason comes as an event.
   let reason: unknown;
   connection.on("error", (error) => {
@@ -166,7 +168,8 @@ async function logIn(connection: Client, signal: AbortSignal, lost: () => void):
   }
 }
 
-async function end(connection: Client): Promise<void> {
+/** Closes a connection at once. */
+export async function end(connection: Client): Promise<void> {
   await (connection.destroy === undefined ? connection.disconnect() : connection.destroy());
 }
 

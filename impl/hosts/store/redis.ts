@@ -13,6 +13,8 @@ import {
   type RedisLink,
   watchEnd,
 } from "./redis-connection.ts";
+import { findReleases, releaseChannel } from "./redis-releases.ts";
+import { topicOf } from "./releases.ts";
 import { describeForeignRecord, type Store } from "./store.ts";
 
 /** The methods of a client of the package `ioredis` that are used. */
@@ -60,17 +62,18 @@ end
 return records`;
 
 /**
- * Takes five arguments for each key, and writes it if it has the expected version. Clients repeat a
- * command after a lost connection, so a record that has the new version already counts as written.
+ * Takes six arguments for each key, and writes it if it has the expected version. Clients repeat a
+ * command after a lost connection, so a record that has the new version already counts as written. A release is published, if the user may.
  */
 const writeScript = `
 local written = {}
 for i, key in ipairs(KEYS) do
-  local over, version, epoch, holder, lease = unpack(ARGV, 5 * i - 4, 5 * i)
+  local over, version, epoch, holder, lease, topic = unpack(ARGV, 6 * i - 5, 6 * i)
   local found = redis.pcall('HGET', key, 'version')
   if type(found) == 'table' and not string.find(found.err, 'WRONGTYPE') then return found end
   if found == over or (over == '' and not found and redis.call('HLEN', key) == 0) then
     redis.call('HSET', key, 'version', version, 'epoch', epoch, 'holder', holder, 'leaseMs', lease)
+    if topic ~= '' then redis.pcall('PUBLISH', '${releaseChannel}', topic) end
     found = version
   end
   written[i] = found == version and 1 or 0
@@ -95,6 +98,18 @@ const kinds = { prefix: "string", ownConnection: "boolean", timeoutMs: "number" 
 /**
  * A key of Redis or Valkey as the store of an election. It never expires.
  *
+ * @remarks
+ * All elections of a client share one connection for requests and one for wake-ups, with its settings and without its
+ * listeners. With `ioredis`, requests use the database that is selected when you call this function. A key with other
+ * data is left alone, and reported.
+ *
+ * In a cluster, elections use a copy of the client, and each has its own script, so a node that hangs holds up only
+ * its own. Behind a proxy for a cluster, all share one connection and its delays.
+ *
+ * With `sentinels` of `ioredis`, a further connection asks a sentinel for the primary in each tick. While none
+ * answers, elections stay with their primary. A client from `createSentinel` of `redis` is used directly, without
+ * wake-ups, and follows the events of a sentinel.
+ *
  * @throws HostError `option` if the client or an option is wrong
  */
 export function redis(client: IoRedisClient | NodeRedisClient, options: RedisOptions = {}): Store {
@@ -109,7 +124,13 @@ export function redis(client: IoRedisClient | NodeRedisClient, options: RedisOpt
         batches,
         { timeoutMs, size: 1_000 },
       ]);
-      return own === null ? store : endWithClient(store, "Redis", watchEnd(client), own.close!);
+      if (own === null) return store;
+      const releases = findReleases(client);
+      const watchReleases: Store["watchReleases"] = (key, wake) => releases.watch(topicOf(key), wake);
+      return endWithClient({ ...store, watchReleases }, "Redis", watchEnd(client), () => {
+        own.close!();
+        releases.restart();
+      });
     };
     return shareStore(client, ["redis", ownConnection, database, timeoutMs], make, (election) => prefix + election);
   };
@@ -167,7 +188,8 @@ function makeBatches(client: object, link: RedisLink<IoRedisClient | NodeRedisCl
     },
     async writeMany(writes, signal) {
       const items = writes.map(({ election, record: { epoch, holder, leaseMs }, over }) => {
-        return [election, over ?? "", randomUUID(), String(epoch), holder ?? "", String(leaseMs)];
+        const topic = holder === null ? topicOf(election) : "";
+        return [election, over ?? "", randomUUID(), String(epoch), holder ?? "", String(leaseMs), topic];
       });
       return (await run(writeScript, items, signal)).map((answer, index) =>
         answer instanceof Error ? answer : Number(answer) === 1 ? items[index]![2]! : null,

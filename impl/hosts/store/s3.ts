@@ -54,6 +54,16 @@ const mostRecordBytes = 16_384;
 /**
  * An object in S3 as the store of an election, by conditional writes. The default tick is 3 seconds.
  *
+ * @remarks
+ * The class `S3` extends `S3Client` and takes the same options. Elections get their own sockets, unless the client has
+ * a request handler or an agent of another class than the default: then give them a client of their own. A renewal
+ * keeps the object's metadata, but not its tags.
+ *
+ * The adapter tries each condition once when it is false. If that write succeeds, it reports an error and does not
+ * lead. MinIO accepts `If-Match` for a key that was deleted, so the adapter checks with `HEAD` first. If the record is
+ * deleted between the two requests, MinIO creates it again. An epoch can then repeat if another process has also taken
+ * the lead in that moment.
+ *
  * @throws HostError `option` if the client or an option is wrong
  */
 export function s3(client: S3Objects, options: S3Options): Store {

@@ -46,6 +46,10 @@ const remedies: readonly (readonly [RegExp, string])[] = [
 /**
  * A table of SQLite as the store of an election between the processes of one machine.
  *
+ * @remarks
+ * A new epoch is written with `synchronous = full`, and your setting is restored afterwards. The writes of all
+ * elections share one transaction.
+ *
  * @throws HostError `option` if the database or an option is wrong
  */
 export function sqlite(database: SqliteDatabase, options: SqliteOptions = {}): Store {

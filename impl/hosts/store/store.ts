@@ -45,6 +45,16 @@ export interface Store {
    * @returns the new version, or `null` if the record was not written since it had changed or is gone
    */
   write(election: string, record: ElectionRecord, over: string | null, signal: AbortSignal): Promise<string | null>;
+  /**
+   * Calls `wake` soon after the lease of an election was given back, until the returned function is called. The
+   * elector then reads at once instead of in its next tick. So a call may be lost, late, repeated or false.
+   */
+  watchReleases?(election: string, wake: () => void): () => void;
+  /**
+   * Calls `gone` with the version of a record if the store has lost its connection to the holder, until the returned
+   * function is called. The lease then ends at once, so **two processes may lead**, in different epochs.
+   */
+  watchDisconnects?(election: string, gone: (version: string) => void): () => void;
   /** The default of `tickMs`, for a store that is slow or charges for each request. */
   readonly defaultTickMs?: number;
   /**

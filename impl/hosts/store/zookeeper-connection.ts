@@ -10,7 +10,17 @@ import type { Socket } from "node:net";
 import { HostError } from "../portable/error.ts";
 import { codeOf } from "./adapter.ts";
 
-export const requestTypes = { create: 1, getData: 4, setData: 5, sync: 9, ping: 11, auth: 100, close: -11 } as const;
+export const requestTypes = {
+  create: 1,
+  delete: 2,
+  exists: 3,
+  getData: 4,
+  setData: 5,
+  sync: 9,
+  ping: 11,
+  auth: 100,
+  close: -11,
+} as const;
 
 /** The errors that are normal answers to a request. */
 export const expectedErrors = { noNode: -101, badVersion: -103, nodeExists: -110 } as const;
@@ -39,9 +49,11 @@ interface Waiting {
 
 /** The time after which ZooKeeper closes a silent connection, in milliseconds. */
 const lifeMs = 10_000;
-const pingNumber = -2;
+const [eventNumber, pingNumber] = [-1, -2];
 
 export class ZooKeeperConnection {
+  /** What to call when a node changes. ZooKeeper tells each change once, and forgets this with the connection. */
+  readonly #watches = new Map<string, () => void>();
   readonly #socket: Socket;
   readonly #address: string;
   /** Requests without an answer. ZooKeeper answers them in order. */
@@ -93,6 +105,13 @@ export class ZooKeeperConnection {
     throw this.#failure(`answered the error ${answer.error}\n${remedies[answer.error] ?? "See KeeperException.Code."}`);
   }
 
+  /** Calls `changed` once, when a node is created, written or deleted. It does nothing if the node is watched. */
+  watch(node: string, changed: () => void): void {
+    if (this.#watches.has(node)) return;
+    this.#watches.set(node, changed);
+    this.ask(requestTypes.exists, text(node), Buffer.of(1)).catch(() => {});
+  }
+
   /** Ends the connection normally. */
   close(): void {
     this.#write([int(this.#requests++), int(requestTypes.close)]);
@@ -122,8 +141,17 @@ export class ZooKeeperConnection {
       if (isForeign || this.#received.length < end) return;
       const frame = this.#received.subarray(4, end);
       this.#received = this.#received.subarray(end);
-      if (frame.readInt32BE(0) !== pingNumber) this.#waiting.shift()?.answer(frame);
+      const number = frame.readInt32BE(0);
+      // An event has the header, its type, the state of the connection, and the length of the path before that.
+      if (number === eventNumber) this.#hear(frame.toString("utf8", 28));
+      else if (number !== pingNumber) this.#waiting.shift()?.answer(frame);
     }
+  }
+
+  #hear(node: string): void {
+    const changed = this.#watches.get(node);
+    this.#watches.delete(node);
+    changed?.();
   }
 
   /** Fails all waiting requests. ZooKeeper may or may not have carried them out. */

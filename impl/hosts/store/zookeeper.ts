@@ -5,6 +5,7 @@ import { readAdapterOptions, shareStore } from "./adapter.ts";
 import type { BatchStore, StoreWrite } from "./batch-store.ts";
 import { gatherRequests } from "./batches.ts";
 import { OwnConnection } from "./own-connection.ts";
+import { Releases } from "./releases.ts";
 import { parseRecord, type Store, type StoredRecord } from "./store.ts";
 import { expectedErrors, field, int, requestTypes, text, ZooKeeperConnection } from "./zookeeper-connection.ts";
 
@@ -42,6 +43,11 @@ const mostNameLength = 100_000;
 /**
  * A node of ZooKeeper as the store of an election.
  *
+ * @remarks
+ * All elections with the same options share one connection, and send up to 500 requests together. A write takes two
+ * round trips: ZooKeeper compares only a counter, which begins again in a new node, so the adapter first checks that
+ * the node is still the same. A node that is deleted and created between the two can escape this.
+ *
  * @throws HostError `option` or `address` if an option is wrong
  */
 export function zookeeper(given: ZooKeeperOptions): Store {
@@ -61,7 +67,9 @@ export function zookeeper(given: ZooKeeperOptions): Store {
       return ZooKeeperConnection.begin(socket, `${address.host}:${address.port}`, timeoutMs, user);
     };
     const own = new OwnConnection({ open, end: (connection) => connection.close() }, timeoutMs);
-    return gatherRequests(makeBatches(own, user !== undefined), { timeoutMs, size: 500 });
+    const releases = new Releases();
+    const store = gatherRequests(makeBatches(own, user !== undefined, releases), { timeoutMs, size: 500 });
+    return { ...store, watchReleases: (node, wake) => releases.watch(node, wake) };
   };
   return shareStore(connect, ["zookeeper", addresses, user, timeoutMs], make, (election) => {
     const name = encodeURIComponent(Buffer.from(election).toString());
@@ -72,8 +80,11 @@ export function zookeeper(given: ZooKeeperOptions): Store {
   });
 }
 
+/** A release creates and deletes this child. A watch of the record itself would also fire at each renewal. */
+const releasedOf = (node: string): string => `${node}/released`;
+
 /** The requests of a batch are sent without waiting for each other. */
-function makeBatches(own: OwnConnection<ZooKeeperConnection>, hasUser: boolean): BatchStore {
+function makeBatches(own: OwnConnection<ZooKeeperConnection>, hasUser: boolean, releases: Releases): BatchStore {
   // All permissions, for everyone or only for the user of this connection.
   const rights = [int(1), int(31), ...(hasUser ? [text("auth"), text("")] : [text("world"), text("anyone")])];
   const create = async (connection: ZooKeeperConnection, node: string, data: Buffer): Promise<boolean> => {
@@ -92,8 +103,21 @@ function makeBatches(own: OwnConnection<ZooKeeperConnection>, hasUser: boolean):
     if (over === null) return found?.version.endsWith(":0") && found.holder === record.holder ? found.version : null;
     if (found?.version !== over) return null;
     const writes = int(Number(over.split(":")[1]));
-    const { error, body } = await connection.ask(requestTypes.setData, text(node), field(data), writes);
+    const writing = connection.ask(requestTypes.setData, text(node), field(data), writes);
+    if (record.holder === null) await Promise.all([writing, announce(connection, text(releasedOf(node)))]);
+    const { error, body } = await writing;
     return error === 0 ? versionIn(body) : null;
+  };
+  const announce = (connection: ZooKeeperConnection, child: Buffer): Promise<unknown> => {
+    const [ephemeral, anyVersion] = [int(1), int(-1)];
+    return Promise.allSettled([
+      connection.ask(requestTypes.create, child, field(Buffer.alloc(0)), ...rights, ephemeral),
+      connection.ask(requestTypes.delete, child, anyVersion),
+    ]);
+  };
+  const watchAndRead = (connection: ZooKeeperConnection, node: string): Promise<StoredRecord | null> => {
+    if (releases.has(node)) connection.watch(releasedOf(node), () => releases.wake(node));
+    return read(connection, node);
   };
   const askAll = <Item, Answer>(
     items: readonly Item[],
@@ -109,7 +133,7 @@ function makeBatches(own: OwnConnection<ZooKeeperConnection>, hasUser: boolean):
   return {
     connect: () => own.connect(),
     reconnect: (signal) => own.reconnect(signal),
-    readMany: (nodes, signal) => askAll(nodes, read, signal),
+    readMany: (nodes, signal) => askAll(nodes, watchAndRead, signal),
     writeMany: (writes, signal) => askAll(writes, write, signal),
     close: () => own.close(),
   };

@@ -24,6 +24,18 @@ test("No random schedule violates a claim", { tags: ["random"] }, async () => {
   await checkElection({ ...withFaults, processes: 3, deviations: 0, walks: sampleWalks(0.5) });
 });
 
+test.each(["releases", "disconnects"] as const)(
+  "No random schedule violates a claim if the store tells of %s",
+  { tags: ["random"] },
+  async (news) => {
+    await checkElection({
+      ...createStoreElection(createStoreElector, true, news),
+      deviations: 0,
+      walks: sampleWalks(0.2),
+    });
+  },
+);
+
 test("If the lead changes only voluntarily, two processes never work at once", { tags: ["random"] }, async () => {
   const { checked } = await checkElection({ ...voluntary, walks: sampleWalks(0.3) });
   expect(checked).toContain(claims.alone);

@@ -81,10 +81,10 @@ export async function startKubernetes(): Promise<Server> {
 }
 
 /** A candidate for the Lease `default/NAME`. It logs to `stderr`, and gives the Lease back on SIGTERM. */
-export function startScheduler(port: number, name: string, directory: string): ChildProcess {
+export function startScheduler(port: number, name: string, directory: string, retryPeriod = "200ms"): ChildProcess {
   const [kubeconfig, config] = [join(directory, `${name}.kubeconfig`), join(directory, `${name}.json`)];
   writeFileSync(kubeconfig, describeCluster(port));
-  const times = { leaseDuration: "30s", renewDeadline: "25s", retryPeriod: "200ms" };
+  const times = { leaseDuration: "30s", renewDeadline: "25s", retryPeriod };
   writeFileSync(
     config,
     JSON.stringify({

@@ -24,7 +24,7 @@ export function programOf(name: string): string | null {
 }
 
 /** The user who runs PostgreSQL, which refuses to run as root. */
-const postgresOwner = (): Owner => (process.getuid?.() === 0 ? userOf("postgres", "nobody") : {});
+export const postgresOwner = (): Owner => (process.getuid?.() === 0 ? userOf("postgres", "nobody") : {});
 
 /** PostgreSQL that trusts all users of this machine. It has a user `postgres` and a database of the same name. */
 export async function startPostgres(): Promise<Server> {
@@ -246,7 +246,7 @@ function accepts(port: number): Promise<boolean> {
   });
 }
 
-interface Owner {
+export interface Owner {
   readonly uid?: number;
   readonly gid?: number;
 }

@@ -1,0 +1,107 @@
+// @module-tag long
+/** `allowTwoLeadersOnDisconnect` over a real PostgreSQL. No lease runs out here: it takes an hour. */
+import { randomUUID } from "node:crypto";
+import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { askToResign, postgres, postgresJs, type Store } from "../../store/index.ts";
+import { Election, later, type Member, until } from "./election.ts";
+import { findServer } from "./servers/installed.ts";
+import { openPool } from "./servers/kinds/postgres.ts";
+import { openPostgresJs } from "./servers/kinds/postgres-js.ts";
+import { client, missingPostgres } from "./servers/kinds.ts";
+import { startPgBouncer } from "./servers/pgbouncer.ts";
+import { startProxy, type TestProxy } from "./servers/proxy.ts";
+import { type Server, startPostgres } from "./servers/servers.ts";
+
+const mustBeThere = process.env["INTERREGNUM_RUNTIMES"] === "all";
+const never = 600_000;
+
+describe.skipIf(missingPostgres !== null && !mustBeThere)("allowTwoLeadersOnDisconnect", () => {
+  let server: Server;
+  beforeAll(async () => {
+    server = await startPostgres();
+  });
+  afterAll(() => server.close());
+
+  describe.each(["pg", "postgres", "postgres-3"])("with the package %s", (name) => {
+    async function open(election: Election, port: number, allowTwoLeadersOnDisconnect = true): Promise<Store> {
+      if (name === "pg") {
+        const pool = await openPool(port, { max: 1 });
+        election.defer(() => pool.end());
+        return postgres(pool, { allowTwoLeadersOnDisconnect });
+      }
+      const { sql, close } = await openPostgresJs(name, port);
+      election.defer(close);
+      return postgresJs((await client<{ default: () => unknown }>(name)).default, sql, { allowTwoLeadersOnDisconnect });
+    }
+
+    /** A leader behind a proxy. Two may lead, so the election is not one that `Election` watches. */
+    async function lead(election: Election, isAllowed = true): Promise<Member & { proxy: TestProxy; name: string }> {
+      const [proxy, name] = [await startProxy(server.port), randomUUID()];
+      election.defer(proxy.close);
+      const member = await election.join(await open(election, proxy.port, isAllowed), { name });
+      await member.elector.whenLeader();
+      return { ...member, proxy, name };
+    }
+
+    test("lets another process take over in a later epoch, and the old leader stops", () =>
+      Election.run(async (election) => {
+        const proxy = await startProxy(server.port);
+        election.defer(proxy.close);
+        const [leaders, store] = [[await lead(election), await lead(election)], await open(election, proxy.port)];
+        const followers = await Promise.all(leaders.map(({ name }) => election.join(store, { name })));
+        await until("it has a second connection", () => proxy.connections === 2);
+        for (const [index, leader] of leaders.entries()) {
+          const { epoch } = leader.elector.reign!;
+          await later(400);
+          expect(followers[index]!.elector.reign).toBeNull();
+          await leader.proxy.close();
+          expect((await election.findLeader([followers[index]!])).elector.reign!.epoch).toBe(epoch! + 1);
+          await until("the old leader stops", () => leader.elector.reign === null);
+        }
+        expect(followers.flatMap(({ errors }) => errors)).toEqual([]);
+        await Promise.all(followers.map(({ elector }) => elector.close()));
+        await until("no connection is left", () => proxy.connections === 0);
+      }, never));
+
+    test.each([
+      ["leader", false, true],
+      ["follower", true, false],
+    ])("does nothing if the %s lacks it, as an earlier release does", (_, first, second) =>
+      Election.run(async (election) => {
+        const leader = await lead(election, first);
+        const follower = await election.join(await open(election, server.port, second), { name: leader.name });
+        leader.proxy.isHanging = true;
+        leader.proxy.cut();
+        await later(700);
+        expect(follower.elector.reign).toBeNull();
+        leader.proxy.isHanging = false;
+      }, never),
+    );
+
+    test("does not end a lease with the connection of a process that has asked the leader to resign", () =>
+      Election.run(async (election) => {
+        const leader = await lead(election);
+        await askToResign({ store: await open(election, server.port), name: leader.name });
+        const follower = await election.join(await open(election, server.port), { name: leader.name });
+        await later(700);
+        expect(follower.elector.reign).toBeNull();
+      }, never));
+
+    test.runIf(mustBeThere || findServer("pgbouncer") !== null)("only warns behind PgBouncer", () =>
+      Election.run(async (election) => {
+        const pooler = await startPgBouncer(server.port);
+        election.defer(pooler.close);
+        const [store, warnings] = [await open(election, pooler.port), [] as Error[]];
+        const { elector } = await election.join(store, { onWarning: (warning) => warnings.push(warning) });
+        await elector.whenLeader();
+        expect(warnings.map(({ message }) => message)).toEqual([expect.stringMatching(/has no effect.*\n.*PgBouncer/)]);
+        expect((await store.read(election.name, new AbortController().signal))?.version).not.toContain("@");
+      }, never),
+    );
+  });
+
+  test("needs a connection of its own", async () => {
+    const [pool, options] = [await openPool(server.port), { allowTwoLeadersOnDisconnect: true, ownConnection: false }];
+    expect(() => postgres(pool, options)).toThrow(/needs a connection of its own\nGive a Pool/);
+  });
+});
