@@ -80,6 +80,16 @@ export interface Participant<Signal> {
    *   `AbortError` after the signal has aborted does not count as an error.
    * - If `work` returns, this process continues to lead.
    *
+   * A process with stuck work that leads offers the lead again every 30 seconds, with a warning. The work is not
+   * started a second time. So a loop that never ends and reads `reign` before each job goes on, with a gap at each
+   * offer: 3 seconds with the default Raft, and up to 10 with other algorithms.
+   *
+   * A reign of 30 seconds resets the delay after failures. A process that has failed asks a store one tick later than
+   * the others, and a tab asks 0.1 to 0.2 seconds later. Between processes, the next connected one in the list leads,
+   * if the algorithm can transfer the lead. There and in memory, a process that may not lead still votes, and can be
+   * elected. It then has no `reign`, and passes the lead on after 1 to 4 seconds. Until then the others see it as the
+   * leader.
+   *
    * @returns a promise that is fulfilled when this process is closed and the last run has ended. It is never rejected
    */
   lead(work: Work<Signal>): Promise<void>;
@@ -94,6 +104,10 @@ export interface Participant<Signal> {
   resign(): void;
   /**
    * Leaves the election for good. A leader gives up the lead as in `resign`, and no work starts any more.
+   *
+   * @remarks
+   * The host recognises a call from the work by the asynchronous stack trace, which V8 provides. Without one, or if
+   * the work awaits a `close()` that was called elsewhere, the wait ends after `graceMs`.
    *
    * @returns a promise that is fulfilled when the work has ended or `graceMs` is over, and the process has left. If
    * the work itself calls `close`, it is fulfilled at once, and the process leaves when the work has ended

@@ -9,6 +9,7 @@ import { Lifecycle } from "../lifecycle-runner.ts";
 import { type BootEntry, bootEntry, type EndEntry, LogWriter, type StepEntry, type WrittenEntry } from "../log.ts";
 import { formatMetrics, Meter } from "../metrics.ts";
 import { type Bargain, explainLack, findBargain } from "../needs.ts";
+import { pace } from "../pacing.ts";
 import type { ElectionEvents, Participant, Reign, Work } from "../participant.ts";
 import { Premises } from "../premises.ts";
 import { drawnTicks, Runner, restTicks, type Surroundings } from "../runner.ts";
@@ -345,7 +346,9 @@ export class MemoryProcess implements Participant<AbortSignal> {
       this.crash();
       this.#meter.count(this.#shared.fail)(markFatal(error));
     });
-    this.#runner = new Runner(guarded, this.#cluster, this.#surroundings(incarnation));
+    const findState = (): unknown => this.#runner?.hosted?.state;
+    const paced = pace(this.#surroundings(incarnation), names.protocol, this.#cluster, findState, this.#shared.chance);
+    this.#runner = new Runner(guarded, this.#cluster, paced);
     if (durable === undefined) this.#runner.boot(incarnation);
     else this.#runner.boot(incarnation, durable);
     this.#shared.changed();

@@ -13,15 +13,46 @@ export interface ElectorOptions<V extends Vocabulary> extends CommonOptions<V> {
   /**
    * The addresses of all processes, this one included, such as `127.0.0.1:7001`. They must be the
    * same in all processes.
+   *
+   * @remarks
+   * After an addition, a restarted process waits until a majority of the old list has the new one, and the others
+   * continue until then. After a removal, it continues with the old list until a majority of the new one has been
+   * restarted. With five processes of which two are stopped, the other three are all needed, so nobody may lead while
+   * the first two of them restart.
+   *
+   * If the algorithm needs one order, `onError` gets both lists when they differ. If it also has epochs, a process
+   * waits at its first start for a majority with the same order. A release that sends no order is not compared.
    */
   readonly processes: Readonly<Record<ProcessId, string>>;
-  /** The directory for the votes of this process. No other process with the same number may use it. */
+  /**
+   * The directory for the votes of this process. No other process with the same number may use it.
+   *
+   * @remarks
+   * On Linux and Windows a lock keeps a second program out: `createElector` throws `locked`. The system releases it
+   * when a program ends. On other systems, and between containers, the other processes refuse the second program as
+   * soon as it connects. If a write takes more than 10 seconds, `onError` gets an error, and the process takes no part
+   * until it has ended.
+   */
   readonly dataDir: string;
-  /** The address to listen on, if it is not the address of this process. */
+  /**
+   * The address to listen on, if it is not the address of this process.
+   *
+   * @remarks
+   * The process first asks who answers at its own address. While that is another program, it takes no part, and
+   * `onError` gets an error. If nobody answers, it takes part and keeps asking: after 50 ms at first, and every two
+   * seconds in the end. A program that is being replaced answers until its last write has ended, for at most 10
+   * seconds.
+   */
   readonly listen?: string;
   /**
    * Certificates. With these, every connection uses TLS, and both ends authenticate. A function is
    * called for each new connection, so that certificates can be renewed without a restart.
+   *
+   * @remarks
+   * The function must not return a promise. While it throws, or the key does not fit the certificate, the earlier
+   * credentials stay in use. Open connections stay open, also after their certificate has expired. If a certificate
+   * has expired, is from another authority, lacks a key usage or does not name its process, `onError` gets the error
+   * `certificate`, once at each end, and the processes keep trying.
    */
   readonly credentials?: Credentials | (() => Credentials);
   /**
@@ -32,11 +63,25 @@ export interface ElectorOptions<V extends Vocabulary> extends CommonOptions<V> {
   /**
    * The directory for logs that `interregnum validate` reads, one file for each start. By default
    * nothing is logged.
+   *
+   * @remarks
+   * If the list of processes has changed, `validate` evaluates each claim for each list, and compares the leaders of
+   * epochs across the lists. Claims that need the history from the first epoch are only evaluated if the logs begin
+   * there, with `firstEpoch: 0` and empty data directories.
+   *
+   * If a line cannot be written, `onError` gets the error `log` once. The election continues, and the log ends there
+   * until the process boots again. Give `validate` such a log with `--crashed`. Unless the process has logged a later
+   * boot, it then names the first message that is missing.
    */
   readonly logDir?: string;
   /**
    * The most bytes that the logs of this process take: at least 100,000, and 100 million by default.
    * The oldest files are deleted.
+   *
+   * @remarks
+   * A new file begins at a tenth of the limit. Files of versions that had no limit are neither counted nor deleted.
+   * After a deletion, `validate` still repeats every remaining step, and checks that no two processes led one epoch.
+   * It says that it cannot check the messages and most other claims.
    */
   readonly logBytesMost?: number;
 }

@@ -66,6 +66,18 @@ export class Tcp implements Transport {
     return this.#wrap(dial(to, this.#renew()?.credentials ?? null, this.#surroundings));
   }
 
+  /** A connection that succeeds is ended in good order, so that the other process counts no stranger. */
+  isRefused(to: string): Promise<boolean> {
+    const credentials = this.#renew()?.credentials ?? null;
+    const socket = this.#track(dial(to, credentials, this.#surroundings));
+    return new Promise((resolve) => {
+      socket.once(credentials === null ? "connect" : "secureConnect", () => socket.destroySoon());
+      socket.setTimeout(handshakeMs, () => socket.destroy());
+      socket.once("error", ({ code }: NodeJS.ErrnoException) => resolve(code === "ECONNREFUSED"));
+      socket.once("close", () => resolve(false));
+    });
+  }
+
   async close(): Promise<void> {
     const closed = [...this.#sockets].map(
       (socket) => new Promise((resolve) => socket.once("close", resolve).destroy()),

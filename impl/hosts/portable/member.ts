@@ -6,6 +6,7 @@ import { checkFirstEpoch, raised, startsFromDisk } from "../first-epoch.ts";
 import { defaultGraceMs, Lifecycle } from "../lifecycle-runner.ts";
 import { findResumption } from "../log.ts";
 import { type Bargain, describeLacks, findBargain } from "../needs.ts";
+import { hasPreVotes, type Paced, pace } from "../pacing.ts";
 import { Premises } from "../premises.ts";
 import { drawnTicks, Runner, restTicks, type Surroundings } from "../runner.ts";
 import { Admission } from "./admission.ts";
@@ -38,6 +39,7 @@ export class Member {
   readonly #network: Network;
   readonly #files: Files;
   #runner: Runner<Vocabulary> | null = null;
+  #paced: Paced | null = null;
   #leadership: Leadership = { leader: null };
   readonly #clock = new Clock(hostTime);
   readonly #admission: Admission;
@@ -127,6 +129,7 @@ export class Member {
         queueMost,
         news: () => ({ reigns: this.lifecycle.announcer.reign !== null, highestEpoch: this.#premises.highestEpoch }),
         takesOld: bargain.needs.includes("every message"),
+        checksPorts: hasPreVotes(this.#protocol.name, first),
         terms: () => ({ ...this.#admission.terms(this.#epoch()), tickMs, ...this.#highest }),
       },
       {
@@ -146,6 +149,7 @@ export class Member {
             this.#gate.startIfSafe();
           });
         },
+        foundClosed: (refusals) => this.#paced?.noteRefusals?.(refusals),
         message: (frame) => this.#guarded(() => this.#receive(frame)),
         heard: ({ reigns, highestEpoch }) => {
           if (reigns) this.lifecycle.noteOtherReign();
@@ -171,7 +175,6 @@ export class Member {
     });
   }
 
-  /** The leader as this process knows it, and its epoch. */
   get leadership(): Leadership {
     return this.#leadership;
   }
@@ -181,25 +184,18 @@ export class Member {
     this.#clock.catchUp();
   }
 
-  /** The other processes to which there is a connection. */
   get connected(): readonly ProcessId[] {
     return this.#network.connected;
   }
 
-  /** The numbers of messages, writes and refusals so far. */
   get counters(): Counters {
     return this.#reporter.count.all(this.#network.dropped);
   }
 
-  /** Sends a request of the protocol to the process. */
   ask(request: unknown): void {
     this.#runner?.feed({ type: "ask", request });
   }
 
-  /**
-   * For tests of failures: drops all traffic between this process and these ones from now on. An
-   * empty list ends this.
-   */
   cutOff(processes: readonly ProcessId[]): void {
     this.#network.cutOff(processes);
   }
@@ -219,7 +215,6 @@ export class Member {
     return this.#gate.cluster;
   }
 
-  /** Three times the longest timer, in milliseconds. */
   get #restMs(): number {
     return restTicks(this.#protocol, this.#cluster) * this.#tickMs;
   }
@@ -239,11 +234,12 @@ export class Member {
     const first = Math.max(this.#admission.firstEpoch(kept, isIgnored ? 0 : firstEpoch), this.#premises.highestEpoch);
     const durable = raised(algorithm, this.#cluster, kept?.durable, first);
     const fixed = { incarnation, tickMs: this.#tickMs, ...(isIgnored ? { ignoredEpoch: firstEpoch } : {}) };
-    const runner = new Runner(this.#protocol, this.#cluster, this.#surroundings(fixed));
+    const findState = (): unknown => runner.hosted?.state;
+    this.#paced = pace(this.#surroundings(fixed), this.#protocol.name, this.#cluster, findState, () => Math.random());
+    const runner: Runner<Vocabulary> = new Runner(this.#protocol, this.#cluster, this.#paced);
     this.#runner = runner;
     this.#files.beginLog(this.#cluster, incarnation, durable, () => findResumption(this.#protocol, runner.hosted));
-    if (durable === undefined) runner.boot(incarnation);
-    else runner.boot(incarnation, durable);
+    runner.boot(incarnation, durable);
     for (const frame of frames) this.#receive(frame);
   }
 

@@ -1,6 +1,8 @@
 /** All connections of one process. It accepts those of processes with lower numbers, and opens those to higher ones. */
 import type { Leadership } from "../../../spec/protocol.ts";
 import type { ProcessId } from "../../../spec/vocabulary.ts";
+import type { Refusals } from "../pacing.ts";
+import { ClosedPorts } from "./closed-ports.ts";
 import { Connection, type ConnectionRefusal, type Other, type Party, silentBeats } from "./connection.ts";
 import { describeTransportError, HostError } from "./error.ts";
 import { type Frame, formatFrame } from "./frames.ts";
@@ -19,6 +21,8 @@ export interface NetworkReports {
   meeting(other: ProcessId, incarnation: number): void;
   /** The connection to another process stands, or has ended. */
   changed(other: ProcessId, isConnected: boolean): void;
+  /** After its connection has ended, the port of another process refuses a new one. */
+  foundClosed(refusals: Refusals): void;
   /** Another process has sent its terms; the first release has none. Returns why it is refused, or `null`. */
   agreed(other: Other, terms: Terms | null): ConnectionRefusal | null;
   /** Process `by` has refused this one for this reason. */
@@ -54,6 +58,8 @@ export interface NetworkOptions {
   readonly queueMost: number;
   /** Whether messages are delivered however old they are. */
   readonly takesOld: boolean;
+  /** Whether the algorithm can use `foundClosed`. */
+  readonly checksPorts: boolean;
 }
 
 /** The maximum number of connections whose other end has not identified itself. */
@@ -79,6 +85,7 @@ export class Network {
   readonly #connections: Set<Connection> = new Set();
   readonly #token = drawToken();
   readonly #twins: TwinCheck;
+  readonly #ports: ClosedPorts;
   #party: Party | null = null;
   #stopBeating: (() => void) | null = null;
   #closing: Promise<void> | null = null;
@@ -97,6 +104,10 @@ export class Network {
         const dial = other > self ? () => this.#dial(other) : null;
         return [other, new Link(other, dial, retry, { most: queueMost, mostMs: this.mostAgeMs })];
       }),
+    );
+    this.#ports = new ClosedPorts(
+      (other) => (options.checksPorts ? options.transport.isRefused?.(names.of(other)) : undefined),
+      (refusing, ms) => reports.foundClosed({ refusing, connected: this.connected, roundTripTicks: ms / tickMs }),
     );
     this.#twins = new TwinCheck(
       { cluster, self, name: names.of(self), token: this.#token, beatMs: this.#beatMs },
@@ -174,6 +185,7 @@ export class Network {
     this.#stopBeating = null;
     for (const link of this.#links.values()) link.close();
     for (const connection of [...this.#connections]) connection.close();
+    for (const other of this.#links.keys()) this.#ports.forget(other);
   }
 
   async close(): Promise<void> {
@@ -319,6 +331,7 @@ export class Network {
         const link = this.#links.get(other);
         const stood = link?.connection === connection;
         link?.lost(connection);
+        if (stood && !this.#cutOff.has(other)) this.#ports.check(other);
         if (stood) this.#reports.changed(other, false);
       },
     });
@@ -359,6 +372,7 @@ export class Network {
       connection.showLife();
       if (connection.isClosed) return;
       this.#reports.meeting(other.id, other.incarnation);
+      this.#ports.forget(other.id);
       link.adopt(connection, other.incarnation);
       this.#reports.changed(other.id, true);
     };

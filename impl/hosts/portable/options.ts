@@ -28,6 +28,10 @@ export interface CommonOptions<V extends Vocabulary> extends WarningOptions {
    * The length of a tick in milliseconds: more than 0, 250 by default. It must be several times as
    * long as a message and a write take. If the algorithm relies on time, processes with different
    * ticks refuse each other.
+   *
+   * @remarks
+   * Except with a lease, the later of two such processes also stays out of the election while the earlier one answers.
+   * A process that restarts with a shorter tick first waits for its longest timer at the old tick.
    */
   readonly tickMs?: number;
   /**
@@ -41,6 +45,10 @@ export interface CommonOptions<V extends Vocabulary> extends WarningOptions {
    * The lowest epoch: a whole number of at least 0. By default, a process that has stored nothing
    * starts with an epoch from the clock, so that epochs grow even if all disks are lost. It is ignored, with a
    * warning, if the algorithm cannot begin there.
+   *
+   * @remarks
+   * Omni-Paxos and Viewstamped Replication always begin with their first epoch, and so does an `algorithm` without the
+   * `epochs` of its model. Their epochs start again if all stored data are lost.
    */
   readonly firstEpoch?: number;
   /** The name of the cluster, "interregnum" by default. Processes of other clusters are refused. */

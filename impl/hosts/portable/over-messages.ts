@@ -11,7 +11,13 @@ import { mostCallMs } from "./limits.ts";
 import { drawToken } from "./names.ts";
 import type { Channel, ChannelListener, Transport, TransportHost } from "./transport.ts";
 
-/** A network that carries texts between processes, such as a WebSocket or a message broker. */
+/**
+ * A network that carries texts between processes, such as a WebSocket or a message broker.
+ *
+ * @remarks
+ * Both functions may return promises. If `listen` takes 25 seconds, `createElector` throws. Other texts on the same
+ * network are ignored, but not those of another election with the same names.
+ */
 export interface Messages {
   /** Sends a text to the process with this name, or to all. It may get lost. Errors go to `onError`, also a wait of 10 seconds. */
   send(to: string, text: string): unknown;

@@ -5,6 +5,10 @@
  *
  * @remarks
  * If a call has not returned after 10 seconds, `onError` gets an error, and the process takes no part until it does.
+ *
+ * Give your client a time limit. The text has a checksum, and names its process and cluster: a damaged or foreign one
+ * is refused. A storage with `close` may take a lock in `load`: it is read only after a look for a program with the
+ * same id, which takes up to a second.
  */
 export interface Storage {
   /** What error messages call it, such as the path of a file. */

@@ -9,6 +9,11 @@ export interface Transport {
   listen(host: TransportHost): void | Promise<void>;
   /** Opens a channel to the process with this name. If that fails, the channel ends. */
   connect(to: string): Channel;
+  /**
+   * Whether a new channel to this process is refused, as by a closed port. Silence is no refusal. The host asks after
+   * a channel has ended, and Raft with pre-votes then need not wait for its timeout.
+   */
+  isRefused?(to: string): Promise<boolean>;
   /** Releases everything. The host has closed its channels before. */
   close(): void | Promise<void>;
   /**

@@ -25,6 +25,14 @@ const elections = {
   replaced: (host: Host) => ({ ...createPortableElection(host, true), faults: ["replacement"] }) as const,
   replacedPlain: (host: Host) =>
     ({ ...createPortableElection(host, true, {}, false, true), faults: ["replacement"] }) as const,
+  // Each connection that ends counts as a closed port, although its process may run.
+  refused(host: Host) {
+    const overMessages: Host["overMessages"] = (given) => ({
+      ...host.overMessages(given),
+      isRefused: async () => true,
+    });
+    return createPortableElection({ ...host, overMessages }, true);
+  },
   // The default algorithm is only fenced. A lease has one leader, but only if the host keeps its timers.
   lease: (host: Host) =>
     ({
@@ -59,7 +67,7 @@ test.each(["replaced", "replacedPlain"] as const)(
   },
 );
 
-test.each(["withFaults", "lease"] as const)(
+test.each(["withFaults", "refused", "lease"] as const)(
   "No random schedule violates a claim: %s",
   { tags: ["random"] },
   async (name) => {

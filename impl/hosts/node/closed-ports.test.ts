@@ -1,0 +1,71 @@
+/** Processes behind proxies, whose ports a test closes. */
+import { mkdtempSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { expect, onTestFinished, test } from "vitest";
+import { freePorts } from "../../../model/cli/cluster/cluster.ts";
+import { hostParameters } from "../../algorithms/raft-production/cluster.ts";
+import { later, until } from "../test/stores/election.ts";
+import { startProxy, type TestProxy } from "../test/stores/servers/proxy.ts";
+import { createElector, type Elector } from "./index.ts";
+
+/** With this tick no timeout runs out in a test, but the first follower stands within a second. */
+const tickMs = 40_000;
+
+interface Three {
+  readonly electors: readonly Elector[];
+  /** Closes both ports between two processes. */
+  cut(a: number, b: number): Promise<unknown>;
+}
+
+/** Process 1 leads. Each process reaches each other one through a proxy of its own. */
+async function begin(options: object = {}, length = tickMs): Promise<Three> {
+  const [ids, ports] = [[1, 2, 3], await freePorts(3)];
+  const proxies = new Map<string, TestProxy>();
+  const dataDir = mkdtempSync(join(tmpdir(), "interregnum-ports-"));
+  const electors: Elector[] = [];
+  const parameters = { ...hostParameters, campaign: true, transfer: false, ...options };
+  for (const id of ids) {
+    const processes: Record<number, string> = {};
+    for (const to of ids) {
+      if (to !== id) proxies.set(`${id} ${to}`, await startProxy(ports[to - 1]!));
+      processes[to] = `127.0.0.1:${proxies.get(`${id} ${to}`)?.port ?? ports[to - 1]}`;
+    }
+    electors.push(
+      await createElector({ id, processes, dataDir, tickMs: length, parameters, firstEpoch: 0, onError() {} }),
+    );
+  }
+  onTestFinished(async () => {
+    await Promise.all([...electors, ...proxies.values()].map((each) => each.close()));
+  });
+  await until("all are connected", () => electors.every(({ connected }) => connected.length === 2));
+  electors[0]!.ask({ type: "campaign" });
+  await until("all follow process 1", () => electors.every(({ leadership }) => leadership.leader === 1));
+  return { electors, cut: (a, b) => Promise.all([`${a} ${b}`, `${b} ${a}`].map((key) => proxies.get(key)!.close())) };
+}
+
+test("a leader that refuses a majority is replaced at once, and steps down", { tags: "long" }, async () => {
+  const { electors, cut } = await begin();
+  await Promise.all([cut(1, 2), cut(1, 3)]);
+  await until("another one leads", () => electors.slice(1).some(({ reign }) => reign !== null));
+  expect(electors[0]!.reign).toBeNull();
+});
+
+test("one follower that is refused does not depose the leader", { tags: "long" }, async () => {
+  const { electors, cut } = await begin();
+  const { reign } = electors[0]!;
+  await cut(1, 2);
+  await until("it has asked for pre-votes", () => electors[1]!.leadership.leader === null);
+  await later(500);
+  expect(electors[0]!.reign).toBe(reign);
+  expect(electors.map(({ leadership }) => leadership.epoch)).toEqual([1, 1, 1]);
+});
+
+test("with a lease, the followers wait", { tags: "long" }, async () => {
+  // After its start, a process waits 3 ticks for a lease that it may have granted.
+  const { electors, cut } = await begin({ leaderLease: true, priority: { 1: 1 } }, 1_000);
+  await Promise.all([cut(1, 2), cut(1, 3)]);
+  const cutAtMs = performance.now();
+  await until("another one leads", () => electors.slice(1).some(({ reign }) => reign !== null));
+  expect(performance.now() - cutAtMs).toBeGreaterThan(2_000);
+});
