@@ -10,7 +10,7 @@ import { parseArgs } from "node:util";
 import type { PostgresPool } from "../../store/index.ts";
 import { manyHeadings, measureMany } from "./bench-many.ts";
 import { Group } from "./processes/group.ts";
-import { leaseTicks, postgresAt, type Way, ways } from "./processes/ways.ts";
+import { leaseTicks, postgresAt, type Way } from "./processes/ways.ts";
 import { client } from "./servers/kinds.ts";
 import { startPostgres, startRedis } from "./servers/servers.ts";
 
@@ -85,7 +85,7 @@ const redisServer = await startRedis();
 const postgresServer = await startPostgres();
 const onRedis = { port: redisServer.port, operations: redisOperations };
 const onPostgres = { port: postgresServer.port, operations: postgresOperations };
-const servers: Readonly<Record<Way, typeof onRedis>> = {
+const servers: Readonly<Partial<Record<Way, typeof onRedis>>> = {
   "interregnum, Redis": onRedis,
   redlock: onRedis,
   "interregnum, PostgreSQL": onPostgres,
@@ -109,8 +109,8 @@ console.log("Seconds until the next leader: median / worst\n");
 console.log(row("", ...Object.keys(deeds), "operations a second"));
 console.log(row("---", "--:", "--:", "--:", "--:"));
 try {
-  for (const way of times === 0 ? [] : (Object.keys(ways) as Way[])) {
-    const { port, operations } = servers[way];
+  for (const way of times === 0 ? [] : (Object.keys(servers) as Way[])) {
+    const { port, operations } = servers[way]!;
     const group = new Group({ way, port, tickMs });
     try {
       await group.fill(size);

@@ -14,7 +14,7 @@ const program = fileURLToPath(new URL("./member.ts", import.meta.url));
 
 export class Group {
   readonly #setup: Setup;
-  readonly #processes = new Set<ChildProcess>();
+  readonly #processes = new Map<ChildProcess, number>();
   /** The process that became leader last, and when. */
   #leader: { readonly process: ChildProcess; readonly at: number } | null = null;
   #heard: () => void = () => {};
@@ -45,14 +45,16 @@ export class Group {
 
   /** Kills every process. */
   async close(): Promise<void> {
-    await Promise.all([...this.#processes].map((process) => this.#end(process)));
+    await Promise.all([...this.#processes.keys()].map((process) => this.#end(process)));
   }
 
   async #start(): Promise<void> {
-    const process_ = spawn(process.execPath, ["--import", "tsx", program, JSON.stringify(this.#setup)], {
+    let id = 1;
+    while ([...this.#processes.values()].includes(id)) id += 1;
+    const process_ = spawn(process.execPath, ["--import", "tsx", program, JSON.stringify({ ...this.#setup, id })], {
       stdio: ["ignore", "ignore", "inherit", "ipc"],
     });
-    this.#processes.add(process_);
+    this.#processes.set(process_, id);
     await new Promise<void>((resolve, reject) => {
       process_.on("message", (report: Report) => {
         if (report.type === "up") return resolve();

@@ -1,7 +1,11 @@
-/** The elections that are measured: the elector over two stores, and two locks. */
+/** The elections that are measured: ours, and the locks that people use instead. */
 import { once } from "node:events";
+import { createElector } from "../../../node/index.ts";
 import type { IoRedisClient, PostgresPool } from "../../../store/index.ts";
-import { createStoreElector, postgres, redis, type Store } from "../../../store/index.ts";
+import { createStoreElector, etcd, postgres, redis, type Store, zookeeper } from "../../../store/index.ts";
+import { kubernetesKinds } from "../servers/kinds/kubernetes.ts";
+import { openPostgresJs } from "../servers/kinds/postgres-js.ts";
+import { redisKinds } from "../servers/kinds/redis.ts";
 import { client } from "../servers/kinds.ts";
 
 /** The setup of one process of a measurement. */
@@ -11,6 +15,10 @@ export interface Setup {
   readonly port: number;
   /** The tick of an elector. A lock with a time to live gets the lease of the elector: 6 ticks. */
   readonly tickMs: number;
+  /** Between processes: the addresses of all, and a directory. */
+  readonly cluster?: { readonly processes: Readonly<Record<number, string>>; readonly dataDir: string };
+  /** The lowest number from 1 that no other process has. */
+  readonly id?: number;
 }
 
 /**
@@ -74,6 +82,38 @@ export const ways = {
       await connection.query({ text: "select pg_advisory_unlock(42)" });
       await connection.end();
     };
+  },
+  "interregnum, PostgreSQL, allowTwoLeadersOnDisconnect": async (setup, leads) => {
+    const { default: pg } = await client<{ default: { Pool: new (options: object) => PostgresPool } }>("pg");
+    return elect(postgres(new pg.Pool(postgresAt(setup)), { allowTwoLeadersOnDisconnect: true }), setup, leads);
+  },
+  "interregnum, postgres.js": async (setup, leads) =>
+    elect((await openPostgresJs("postgres", setup.port)).store, setup, leads),
+  "interregnum, node-redis": async (setup, leads) =>
+    elect((await redisKinds[1]!.open(setup.port, "")).store, setup, leads),
+  "redis-semaphore": async (setup, leads) => {
+    type Mutex = { acquire(): Promise<void>; release(): Promise<void> };
+    const { Mutex } = await client<{ Mutex: new (...all: unknown[]) => Mutex }>("redis-semaphore");
+    const mutex = new Mutex(await redisClient(setup), "cron", { acquireTimeout: Number.POSITIVE_INFINITY });
+    void mutex.acquire().then(() => leads(null));
+    return () => mutex.release();
+  },
+  "interregnum, etcd": (setup, leads) => elect(etcd({ url: `http://127.0.0.1:${setup.port}` }), setup, leads),
+  etcd3: async ({ port }, leads) => {
+    type Campaign = { on(event: "elected", listener: () => void): unknown; resign(): Promise<void> };
+    type Etcd3 = { election(name: string): { campaign(value: string): Campaign } };
+    const { Etcd3 } = await client<{ Etcd3: new (options: object) => Etcd3 }>("etcd3");
+    const campaign = new Etcd3({ hosts: `127.0.0.1:${port}` }).election("cron").campaign(`${process.pid}`);
+    campaign.on("elected", () => leads(null));
+    return () => campaign.resign();
+  },
+  "interregnum, ZooKeeper": (setup, leads) => elect(zookeeper({ addresses: `127.0.0.1:${setup.port}` }), setup, leads),
+  "interregnum, Kubernetes": async (setup, leads) =>
+    elect((await kubernetesKinds[0]!.open(setup.port, "")).store, setup, leads),
+  "interregnum, TCP": async ({ id, cluster }, leads) => {
+    const elector = await createElector({ ...cluster!, id: id!, onError: () => {}, onWarning: () => {} });
+    elector.on("leader", ({ epoch }) => leads(epoch ?? null));
+    return () => elector.close();
   },
 } satisfies Readonly<Record<string, Join>>;
 
