@@ -290,7 +290,16 @@ function predicateOf<Given extends readonly unknown[]>(
 ): { holds(...given: Given): boolean; readonly parts?: Readonly<Record<string, (...given: Given) => boolean>> } {
   if (typeof parts === "function") return { holds: parts };
   const predicates = Object.values(parts);
-  return { holds: (...given) => predicates[quantifier]((isTrue) => isTrue(...given)), parts };
+  const holds = (...given: Given): boolean => {
+    for (const isTrue of predicates) {
+      const answer: unknown = isTrue(...given);
+      // These would count as true. The checker refuses them.
+      if (typeof answer === "function" || (answer as PromiseLike<unknown> | null)?.then) return answer as boolean;
+      if (Boolean(answer) === (quantifier === "some")) return Boolean(answer);
+    }
+    return quantifier === "every";
+  };
+  return { holds, parts };
 }
 
 function described<V extends Vocabulary, H>(operator: string, name: string, about: About<V, H>): AnyClaim<V> {

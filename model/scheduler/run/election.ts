@@ -29,7 +29,7 @@ export interface Self<Shared> {
   listen(listener: (message: unknown, from: number) => void): void;
   /** A choice point of your own. It returns `undefined` in the calm run, and each of `kinds` as a deviation. */
   choose<Kind extends string>(at: string, kinds: readonly Kind[]): Kind | undefined;
-  /** Checks a claim of your own. */
+  /** Checks a claim of your own, now. A function or a promise as `holds` is refused. */
   claim(name: string, holds: boolean, why?: string): void;
   /** Adds a line to the trace. */
   note(text: string): void;

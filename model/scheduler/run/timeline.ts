@@ -174,6 +174,20 @@ export class Timeline {
     };
   }
 
+  /** An answer of the checked code as a truth value. A function or a promise would always be true, so it is refused. */
+  readTruth(process: number, source: string, answer: unknown): boolean {
+    const isFunction = typeof answer === "function";
+    if (!isFunction && typeof (answer as PromiseLike<unknown> | null)?.then !== "function") return Boolean(answer);
+    this.refusal ??= {
+      code: "scheduler-option",
+      process,
+      what: `gives ${isFunction ? "a function" : "a promise"} as ${source}`,
+      remedy: `Give true or false: ${isFunction ? "call the function" : "await the promise first"}.`,
+      stack: captureStack(),
+    };
+    return true;
+  }
+
   /** The current stack, if the run has a trace. */
   stack(): Error | undefined {
     return this.isTraced ? captureStack() : undefined;

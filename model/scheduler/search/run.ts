@@ -243,7 +243,10 @@ export class Run {
       send: (to, message) => this.#network.send(process, to, message),
       listen: (listener) => void (memory.listener = listener),
       choose: (at, kinds) => timeline.choose(id, at, kinds)?.kind as (typeof kinds)[number] | undefined,
-      claim: (name, holds, why = "") => timeline.claim(id, name, holds, why, holds ? undefined : timeline.stack()),
+      claim: (name, answer, why = "") => {
+        const holds = answer === true || timeline.readTruth(id, `the result of the claim "${name}"`, answer);
+        timeline.claim(id, name, holds, why, holds ? undefined : timeline.stack());
+      },
       note: (text) => timeline.log(id, "note", () => text),
       retire: () => void (memory.hasLeft = true),
       countTimers: () => process.listTimers().length,
@@ -260,7 +263,12 @@ export class Run {
     const stopping = up.find(({ memory }) => memory.isStopping);
     const hasRecovered = (leaders === 1 || (leaders === 0 && !isExpected)) && stopping === undefined;
     let isBusy = false;
-    for (const process of up) this.#ask(process, () => (isBusy ||= process.memory.contender?.isBusy?.() === true));
+    for (const process of up) {
+      this.#ask(process, () => {
+        const answer = isBusy || process.memory.contender?.isBusy?.();
+        isBusy = timeline.readTruth(process.id, "the result of isBusy()", answer) && answer === true;
+      });
+    }
     isBusy ||= up.some((process) => process.memory.hasStopped && findTimer(process) !== undefined);
     if ((!hasRecovered || isBusy) && timeline.nowMs < timeline.calmMs + recoveryMs) return false;
     const when = `${recoveryMs} ms after ${timeline.taken.length > 0 ? "the last deviation" : "the start"}`;
