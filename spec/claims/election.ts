@@ -94,6 +94,8 @@ export function epochsNeverGoBack<V extends Vocabulary>(
   epoch: (state: V["State"]) => number,
   under: readonly Crisis[] = everythingBut("amnesia", "lost write"),
 ): Claim<V> {
+  if (typeof epoch !== "function")
+    throw new TypeError("epochsNeverGoBack needs a function, such as (state) => state.term");
   const measure = (view: View<V>): number | null => (view.state === undefined ? null : epoch(view.state));
   return monotone<V>("epochs never go back", measure, {
     words: "The epoch of a process never decreases, not even after a crash.",

@@ -63,6 +63,7 @@ markAsCopy(epochOfStore, epochOfStore.name);
  * @param position - the position of the process in the configuration, from 0
  */
 export function noRefusedLeaderStays(position: number): LivenessClaim {
+  checkPosition(position);
   return alwaysEventually<Vocabulary, number>(
     `process ${position + 1} does not stay a refused leader`,
     ({ processes, history }) => !leadsBelow(processes[position], history),
@@ -86,6 +87,7 @@ export function noRefusedLeaderStays(position: number): LivenessClaim {
  * @param position - the position of the process in the configuration, from 0
  */
 export function noOutdatedLeaderStays(position: number): LivenessClaim {
+  checkPosition(position);
   return alwaysEventually(
     `process ${position + 1} does not stay an outdated leader`,
     (world) => !leadsBelow(world.processes[position], greatestKnown(world)),
@@ -111,6 +113,11 @@ export function ledEpochsAreKnown(): Claim {
       relativeEpochs: true,
     },
   );
+}
+
+/** Without a position, the claim would be about nobody, and so would hold. */
+function checkPosition(position: number): void {
+  if (!(position >= 0)) throw new TypeError("the claim needs the position of a process, from 0");
 }
 
 function leadsBelow(view: View | undefined, epoch: number): boolean {
