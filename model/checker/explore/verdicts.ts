@@ -4,6 +4,7 @@ import type { Model } from "../../../spec/model.ts";
 import type { Vocabulary } from "../../../spec/vocabulary.ts";
 import { type LivenessFinding, type LivenessFindings, noFindings } from "../liveness/decide.ts";
 import type { Graph } from "../liveness/state-graph.ts";
+import { mayForget } from "../reduction/index.ts";
 import type { Trace } from "../semantics/trace-types.ts";
 import type { VerdictName } from "../state-space/claims.ts";
 import { growthIn } from "../state-space/growth.ts";
@@ -88,13 +89,14 @@ export function resultOf<V extends Vocabulary>(
     const decider = isLiveness(claim) ? deciderIn(found, space, model) : deciderOf(index);
     const needsTrace = traces && (claim.kind !== "sometimes" || examples);
     const trace = needsTrace ? decider?.trace() : undefined;
+    const isHidden = (): boolean => relativeEpochs && mayForget(space, claim);
     const witnessOf = claims.filter(({ witness }) => witness?.name === claim.name).map(({ name }) => name);
     return {
       claim: claim.name,
       kind: claim.kind,
       verdict: isLiveness(claim)
         ? (found?.verdict ?? "undecided")
-        : verdictName(claim, decider !== undefined, { stopped: stopped !== null, cut: cut > 0 }),
+        : verdictName(claim, decider !== undefined, { stopped: stopped !== null, cut: cut > 0, isHidden }),
       claimed: isClaimedIn(claim, explored),
       under: claim.under,
       ...(witnessOf.length > 0 ? { witnessOf } : {}),
@@ -156,11 +158,11 @@ function deciderIn<V extends Vocabulary>(
 function verdictName<V extends Vocabulary>(
   claim: Claim<V>,
   isDecided: boolean,
-  end: { readonly stopped: boolean; readonly cut: boolean },
+  end: { readonly stopped: boolean; readonly cut: boolean; readonly isHidden: () => boolean },
 ): VerdictName {
   const isSometimes = claim.kind === "sometimes";
   if (isDecided) return isSometimes ? "holds" : "violated";
   if (end.stopped) return "undecided";
   if (end.cut) return isSometimes ? "undecided" : "holds within bounds";
-  return isSometimes ? "violated" : "holds";
+  return isSometimes ? (end.isHidden() ? "undecided" : "violated") : "holds";
 }

@@ -18,3 +18,4 @@ export function checkAll(
     epochs?.check();
   } while (symmetry?.isDue === true);
 }
+export { mayForget } from "./epochs/forgetting.ts";

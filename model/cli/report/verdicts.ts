@@ -129,7 +129,8 @@ function describeGap(under: readonly Crisis[], { hazards, times }: Circumstances
   return isCovered ? `promised for one fault, not for ${times}` : `not promised under ${listed(hazards)} together`;
 }
 
-function describeExample(example: Verdict, { saturation, stopped, verdicts }: Decision): string {
+function describeExample(example: Verdict, decision: Decision): string {
+  const { saturation, stopped, verdicts, relativeEpochs, exhaustive } = decision;
   const { verdict, steps = 0, witnessOf = [], claimed, under, notTested } = example;
   if (verdict === "holds") return `holds: it happens after ${counted(steps, "step")}`;
   if (notTested !== undefined) return `not tested: ${reasonInWords(notTested)}`;
@@ -138,7 +139,9 @@ function describeExample(example: Verdict, { saturation, stopped, verdicts }: De
   const isMerged = saturation !== undefined && stopped === null;
   const open = isMerged
     ? `it happens only with gaps of ${saturation} or more treated as equal`
-    : "it has not happened so far";
+    : relativeEpochs && exhaustive
+      ? "it was not seen, but its history variable forgets old epochs: check it with a bound on epochs"
+      : "it has not happened so far";
   return [
     verdict === "undecided"
       ? `undecided: ${open}`

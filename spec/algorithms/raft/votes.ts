@@ -47,7 +47,12 @@ export const oneVotePerTerm: StateClaim<Raft> = always<Raft, readonly Vote[]>(
     witness: sometimes<Raft, readonly Vote[]>(
       "a vote is given away",
       ({ history }) => history.some(({ voter, candidate }) => voter !== candidate),
-      { words: "A process votes for another one.", formula: "EF ∃p, t, c ≠ p: voted(p, t, c)", history: votes },
+      {
+        words: "A process votes for another one.",
+        formula: "EF ∃p, t, c ≠ p: voted(p, t, c)",
+        history: votes,
+        relativeEpochs: true,
+      },
     ),
     source: "Ongaro and Ousterhout 2014, section 5.2",
     relativeEpochs: true,
