@@ -1,6 +1,7 @@
 /** Turns the explorations of `interregnum docs` into the subject of a page. */
 import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { join, resolve } from "node:path";
+import type { Claim } from "../../../spec/claim.ts";
 import { crises, storeCrash } from "../../../spec/crisis.ts";
 import { addReason, findReasons } from "../../catalogue/reasons.ts";
 import { findSource } from "../../checker/decide/decision.ts";
@@ -8,7 +9,7 @@ import type { Exploration } from "../../checker/index.ts";
 import { asExplored } from "../../matrix/answer.ts";
 import { escapeText, writeCode } from "../../output/pages/markdown.ts";
 import { sequenceDiagram } from "../../output/pages/pictures/sequence.ts";
-import { indexPredicates } from "../../output/pages/predicates.ts";
+import { type FindPredicate, indexPredicates, type Predicate } from "../../output/pages/predicates.ts";
 import { type Counterexample, type Explored, listFailures, type Subject } from "../../output/pages/subject.ts";
 import { plainName } from "../../output/text/words.ts";
 import { packageRoot } from "../../package-root.ts";
@@ -29,7 +30,15 @@ export function gatherSubject(
   const { name, isBuiltIn } = protocol;
   const claims = isBuiltIn ? given.map((claim) => addReason(name, claim)) : given;
   const explored = faults.map((fault) => describeFault(fault, claims));
-  const findPredicate = indexPredicates(readSources(protocol, directory));
+  const findPredicate = indexPredicates(readSources(isBuiltIn, directory));
+  // A file may export a built-in model, also that of `interregnum-elect`, which is bundled.
+  let findBuiltIn: FindPredicate | undefined;
+  const findSourceOf = (claim: Claim): Predicate => {
+    const found = findPredicate(claim, isOwn);
+    if (found.file !== null || isBuiltIn || findReasons(name) === undefined) return found;
+    findBuiltIn ??= indexPredicates(readSources(true, directory));
+    return findBuiltIn(claim, isOwn);
+  };
   const isOwn = (path: string): boolean =>
     isBuiltIn ? path.startsWith(`interregnum/dist/spec/algorithms/${name}/`) : !path.startsWith("interregnum/dist/");
   const findCounterexample = (claim: string): Counterexample | undefined => {
@@ -63,7 +72,7 @@ export function gatherSubject(
       .filter(({ kind }) => kind !== "sometimes")
       .map((claim) => ({
         claim,
-        predicate: findPredicate(claim, isOwn),
+        predicate: findSourceOf(claim),
         counterexample: findCounterexample(claim.name),
       })),
     examples: claims.filter(({ kind }) => kind === "sometimes"),
@@ -105,9 +114,9 @@ function describeStop(stopped: NonNullable<Exploration["stopped"]>): string {
 const mostBytes = 1_000_000;
 
 /** The user's files, and the compiled claims of this package. */
-function readSources({ isBuiltIn }: Protocol, directory: string): ReadonlyMap<string, string> {
+function readSources(hasAlgorithms: boolean, directory: string): ReadonlyMap<string, string> {
   const spec = join(packageRoot(), "dist/spec");
-  const ours = ["claims", ...(isBuiltIn ? ["algorithms"] : [])]
+  const ours = ["claims", ...(hasAlgorithms ? ["algorithms"] : [])]
     .filter((folder) => existsSync(join(spec, folder)))
     .flatMap((folder) => readdirSync(join(spec, folder), { recursive: true }).map((file) => `${folder}/${file}`))
     .sort();

@@ -54,3 +54,8 @@ test("A function that the protocol gives to a ready-made claim is shown, unless 
   expect(find(files)(few, (file) => file === "b.ts").helpers).toEqual(["const count = (w) => w.b;"]);
   expect(find(files)(few).helpers).toEqual([]);
 });
+
+test("A compiled function is shown without the names that a loader gives to imports", () => {
+  const holds = Object.assign(() => true, { toString: () => "view=>!(0,import_chunk_A1.leads)(view)" });
+  expect(find({})(always("x", holds)).code).toBe("view=>!leads(view)");
+});

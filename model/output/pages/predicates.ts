@@ -58,7 +58,7 @@ export function indexPredicates(texts: ReadonlyMap<string, string>): FindPredica
     // A user's claim may have the name and the shape of one of ours. Then the words tell them apart.
     const worded = found.filter(({ call }) => (findOption(call, "words")[0]?.node.value ?? claim.name) === claim.words);
     const sure = [found, worded].find((some) => new Set(some.map(({ predicate }) => predicate.code)).size === 1);
-    if (sure === undefined) return { code: functions.map(String).join(",\n"), file: null, helpers: [] };
+    if (sure === undefined) return { code: functions.map(showCompiled).join(",\n"), file: null, helpers: [] };
     const { call, predicate } = sure[0]!;
     const given = findArguments(
       call,
@@ -106,6 +106,11 @@ function indexCalls(sources: readonly SourceFile[]): ReadonlyMap<string, readonl
     });
   }
   return calls;
+}
+
+/** The text of a function. A loader has turned each call of an import into `(0,import_file.name)(…)`. */
+function showCompiled(compiled: unknown): string {
+  return String(compiled).replaceAll(/\(0, ?import_\w+\.([\w$]+)\)/g, "$1");
 }
 
 function listFunctions(claim: Claim): readonly unknown[] {
