@@ -43,7 +43,7 @@ export function withWitnesses<V extends Vocabulary>(claims: readonly Claim<V>[])
     if (known !== undefined && (identify(known.holds) !== identify(claim.holds) || known.kind !== claim.kind)) {
       throw new InputError(
         "claim-name",
-        `two different claims or witnesses are called ${shown(claim.name)}\n  Give each a name of its own, or let the claims share one witness.`,
+        `two different claims or witnesses are called ${shown(claim.name)}\n  Give each a name of its own, or let the claims share one witness. Take the claims of a built-in algorithm all from interregnum or all from interregnum-elect.`,
       );
     }
     if (known === undefined) all.set(claim.name, claim);

@@ -157,7 +157,7 @@ function historiesOf<V extends Vocabulary>(claims: readonly Claim<V>[]): readonl
     if (known !== undefined && identify(known) !== identify(history)) {
       throw new InputError(
         "history-name",
-        `two history variables are called ${shown(history.name)}\n  Give each a name of its own, or let the claims share one value.`,
+        `two history variables are called ${shown(history.name)}\n  Give each a name of its own, or let the claims share one value. Take the claims of a built-in algorithm all from interregnum or all from interregnum-elect.`,
       );
     }
     histories.set(history.name, history);
