@@ -294,7 +294,8 @@ function predicateOf<Given extends readonly unknown[]>(
     for (const isTrue of predicates) {
       const answer: unknown = isTrue(...given);
       // These would count as true. The checker refuses them.
-      if (typeof answer === "function" || (answer as PromiseLike<unknown> | null)?.then) return answer as boolean;
+      const isPromise = typeof (answer as PromiseLike<unknown> | null)?.then === "function";
+      if (isPromise || typeof answer === "function") return answer as boolean;
       if (Boolean(answer) === (quantifier === "some")) return Boolean(answer);
     }
     return quantifier === "every";
