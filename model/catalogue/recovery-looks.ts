@@ -13,7 +13,7 @@ const driftingApart: RecoveryLook = { relativeEpochs: true, saturation: 2 };
  * After a vote was forgotten, two processes can lead the same term and not depose each other. Term 1 is
  * enough to show it.
  */
-const inTheFirstTerm: RecoveryLook = { bounds: { term: 1 }, inSets: "if brief" };
+const inTheFirstTerm: RecoveryLook = { bounds: { term: 1 } };
 
 /** All terms, without further bounds. There are up to a few million states. */
 const inAllTerms: RecoveryLook = { relativeEpochs: true };

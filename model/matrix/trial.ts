@@ -72,7 +72,9 @@ function* decideWithoutBounds(
   const canMerge = isAlone && look?.saturation !== undefined && look.model === undefined && look.inSets === undefined;
   if (isWholeInSets !== true && !canMerge) return [];
   const way = canMerge ? { saturation: look.saturation } : ({ strategy: "diagrams", rounds: true } as const);
-  const asked = changed(model, { claims: canMerge ? [atMostOneLeads([])] : leadersClaims() });
+  // The search within the bounds has seen the witness. With merged gaps it would need a search of its own.
+  const { witness: _, ...alone } = atMostOneLeads([]);
+  const asked = changed(model, { claims: canMerge ? [alone] : leadersClaims() });
   const options = { ...limits, ...way, parameters, relativeEpochs: true, traces: false };
   const found = yield* exploring(asked, { ...scenario, bounds: {} }, options);
   const holding = found.verdicts.filter(({ kind, verdict }) => kind !== "sometimes" && verdict === "holds");
