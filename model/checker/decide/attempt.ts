@@ -6,6 +6,8 @@ import { StepError } from "../explore/exception.ts";
 import { exploring } from "../explore/explore.ts";
 import type { ExploreOptions } from "../explore/options.ts";
 import type { DecidedBy, Exploration, Verdict } from "../explore/result.ts";
+import { markUntested } from "../explore/tested.ts";
+import { configurationsOf } from "../semantics/check-model.ts";
 import type { Scenario } from "../semantics/scenario.ts";
 import type { Progress } from "../state-space/limits.ts";
 import { InputError } from "../util/errors.ts";
@@ -146,4 +148,18 @@ export function combineVerdicts(first: Exploration, others: readonly Exploration
       found.find(({ trace }) => trace !== undefined) ?? found.find(({ steps }) => steps !== undefined) ?? found[0];
     return best === undefined ? own : { ...best, ...(own.witnessOf && { witnessOf: own.witnessOf }) };
   });
+}
+
+/** Says again which claims were not tested: a claim and its witness may have been decided by different searches. */
+export function markAgain(
+  model: Model,
+  claims: readonly Claim[],
+  { scenario, parameters }: Exploration,
+  verdicts: readonly Verdict[],
+): readonly Verdict[] {
+  const configurations = configurationsOf(model, scenario.nodes, parameters);
+  const marked = markUntested(verdicts, claims, { scenario, configurations });
+  return verdicts.map((verdict, i) =>
+    verdict.notTested !== undefined && "needs" in verdict.notTested ? verdict : marked[i]!,
+  );
 }

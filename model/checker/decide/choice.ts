@@ -3,16 +3,14 @@ import { type Claim, isLiveness } from "../../../spec/claim.ts";
 import type { Model } from "../../../spec/model.ts";
 import type { ExploreOptions } from "../explore/options.ts";
 import type { Exploration } from "../explore/result.ts";
-import { markUntested } from "../explore/tested.ts";
 import { mostGraphStates } from "../liveness/state-graph.ts";
 import { isMarked } from "../reduction/epochs/claim-shifts.ts";
 import { asymmetryOf } from "../reduction/symmetry/asymmetry.ts";
-import { configurationsOf } from "../semantics/check-model.ts";
 import { hazards, type Scenario } from "../semantics/scenario.ts";
 import { selectedClaims, type VerdictName } from "../state-space/claims.ts";
 import { type Progress, usualMostStates } from "../state-space/limits.ts";
 import { ClaimRefusal } from "../util/errors.ts";
-import { Attempt, combineVerdicts, endAlone, isRefusal, withOnly } from "./attempt.ts";
+import { Attempt, combineVerdicts, endAlone, isRefusal, markAgain, withOnly } from "./attempt.ts";
 import {
   type ChoiceOptions,
   chooseGlance,
@@ -96,6 +94,7 @@ class Choice {
     yield* runningTo(from);
     if (first.result !== null && !this.#isAtLimit) return endAlone(first);
     first.lookForGrowth();
+    const hadRival = this.#isFirstAlive;
     if (hasRuns && !isCounting) yield* this.#decidingRuns();
     // Open claims about infinite runs need the first search anyway.
     const isEarly = first.result === null && (!this.#open.some(isLiveness) || first.growing !== null);
@@ -108,7 +107,7 @@ class Choice {
     if (!this.#isOver) yield* first.running(() => this.#isHopeless(first) && !this.#isInterrupted);
     if (first.result !== null && !isFinished(first.result)) first.lookForGrowth();
     const isStuck = first.result === null || this.#isAtLimit;
-    if (isStuck && !isCounting && !hasRuns) yield* this.#decidingRuns();
+    if (isStuck && !isCounting && (hadRival || !hasRuns)) yield* this.#decidingRuns();
     if (isStuck && !isCounting) yield* this.#tryingOthers((first.growing === null ? 10 : 3) * fewWalks, true);
     if (!isStuck || first.growing === null || this.#isOver || this.#options.toTheEnd === true)
       return yield* this.#concluding();
@@ -152,7 +151,7 @@ class Choice {
   /** Claims about infinite runs on diagrams. A graph has shorter traces and says how soon a leader stays, if it fits. */
   *#decidingRuns(): Generator<Progress, void> {
     const claims = this.#open.filter(isForSets);
-    const effort = { now: this.#choice.now, patience: this.#patience };
+    const effort = { now: this.#choice.now, patience: this.#patience, hasRival: this.#isFirstAlive };
     const found = yield* this.#showing(decideInSets(this.#model, claims, this.#scenario, this.#shared, effort));
     const isLarge = found !== null && (found.states > mostGraphStates || found.saturation !== undefined);
     const isPlain = found?.verdicts.every(({ verdict }) => verdict === "holds") && this.#options.staysAfter !== true;
@@ -252,8 +251,7 @@ class Choice {
     if (this.#isOver || this.#patience <= 0) return null;
     const first = this.#first;
     const attempt = this.#begin(model, options);
-    const isRival = first.result === null && first.growing === null;
-    const rate = isRival ? first.progress.states / Math.max(1, first.milliseconds) : 0;
+    const rate = this.#isFirstAlive ? first.progress.states / Math.max(1, first.milliseconds) : 0;
     const isSelection = model !== this.#model;
     const isSlow = (): boolean => {
       const { milliseconds, progress } = attempt;
@@ -314,7 +312,7 @@ class Choice {
     const isGivenUp = this.#first.result === null;
     const first = yield* this.#first.ending();
     if (isFinished(first)) return first;
-    const verdicts = this.#markUntested(first, combineVerdicts(first, this.#found));
+    const verdicts = markAgain(this.#model, this.#claims, first, combineVerdicts(first, this.#found));
     const isHelped =
       verdicts.some(({ decidedBy = "breadth" }) => decidedBy !== "breadth") ||
       this.#found.some(({ exhaustive }) => exhaustive);
@@ -343,17 +341,6 @@ class Choice {
     return whole === undefined ? { ...unfinished, stopped: "decided" } : { ...whole, ...combined, verdicts };
   }
 
-  /** A claim and its witness may have been decided by different searches. */
-  #markUntested({ scenario, parameters }: Exploration, verdicts: Exploration["verdicts"]): Exploration["verdicts"] {
-    const marked = markUntested(verdicts, this.#claims, {
-      scenario,
-      configurations: configurationsOf(this.#model, scenario.nodes, parameters),
-    });
-    return verdicts.map((verdict, i) =>
-      verdict.notTested !== undefined && "needs" in verdict.notTested ? verdict : marked[i]!,
-    );
-  }
-
   /** The verdicts on a claim that no further search can change. */
   #listVerdicts(name: string): readonly VerdictName[] {
     const { result, progress } = this.#first;
@@ -372,6 +359,11 @@ class Choice {
   /** The claims of which further searches may learn more. */
   get #open(): readonly Claim[] {
     return this.#claims.filter(({ name }) => !this.#isDecided(name));
+  }
+
+  /** Whether the first search may still end with all states. */
+  get #isFirstAlive(): boolean {
+    return this.#first.result === null && this.#first.growing === null;
   }
 
   get #isInterrupted(): boolean {

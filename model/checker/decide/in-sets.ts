@@ -3,6 +3,7 @@ import { type Claim, isLiveness } from "../../../spec/claim.ts";
 import type { Model } from "../../../spec/model.ts";
 import type { ExploreOptions } from "../explore/options.ts";
 import type { Exploration } from "../explore/result.ts";
+import { mostGraphStates } from "../liveness/state-graph.ts";
 import { isMarked } from "../reduction/epochs/claim-shifts.ts";
 import type { Scenario } from "../semantics/scenario.ts";
 import type { Progress } from "../state-space/limits.ts";
@@ -14,7 +15,12 @@ export interface SetEffort {
   readonly now?: Clock;
   /** For each search; three minutes by default. */
   readonly patience?: number | undefined;
+  /** Whether a graph is being built, too. Then diagrams get little time, unless they find more states than it can hold. */
+  readonly hasRival?: boolean;
 }
+
+/** That little time. */
+const timeBesideRival = 1_500;
 
 /** The time that a search gets although something grows without end: a long counter may still have an end. */
 export const timeDespiteGrowth = 5_000;
@@ -35,7 +41,7 @@ export function* decideInSets(
   some: readonly Claim[],
   scenario: Scenario,
   options: ExploreOptions,
-  { now, patience = 180_000 }: SetEffort,
+  { now, patience = 180_000, hasRival = false }: SetEffort,
 ): Generator<Progress, Exploration | null> {
   const { claims: _, crew: __, symmetry: ___, ...shared } = options;
   let claims = some.map((claim): Claim => ({ ...claim, relativeEpochs: isMarked(claim, model.claims) }));
@@ -47,7 +53,11 @@ export function* decideInSets(
     if (isDone || isTooLarge || options.signal?.aborted === true) return true;
     const attempt = new Attempt(withOnly(model, claims), scenario, { ...shared, ...way, strategy: "diagrams" }, now);
     try {
-      yield* attempt.running(() => attempt.milliseconds > (attempt.growing === null ? patience : timeDespiteGrowth));
+      yield* attempt.running(() => {
+        const { milliseconds, progress, growing } = attempt;
+        if (hasRival && progress.states <= mostGraphStates && milliseconds > timeBesideRival) return true;
+        return milliseconds > (growing === null ? patience : timeDespiteGrowth);
+      });
       const found = yield* attempt.ending();
       isTooLarge = found.stopped !== null && attempt.growing === null;
       if (found.stopped === null && countDecided(found) > countDecided(best)) best = found;
