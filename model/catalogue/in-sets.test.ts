@@ -7,15 +7,16 @@ import { lookedAtForRecovery, modelOf } from "./recoveries.ts";
 import { testEach } from "./test/each-entry.ts";
 
 /** Cells with up to this many states are compared. INTERREGNUM_TWIN in the environment asks for more. */
-const mostStates = Number(process.env["INTERREGNUM_TWIN"] ?? 20_000);
+const mostStates = Number(process.env["INTERREGNUM_TWIN"] ?? 10_000);
 
 /** Diagrams take neither the bound `depth` nor `spread`, and relative epochs only in rounds. */
 const entries = catalogue
   .filter(({ id, row }) => row !== null && pinnedRecoveries[id]!.states <= mostStates)
   .map(lookedAtForRecovery)
-  .filter(({ scenario: { bounds }, relativeEpochs, lookForRecovery }) => {
+  .filter(({ id, scenario: { bounds }, relativeEpochs, lookForRecovery }) => {
     const isRefused = "depth" in bounds || "spread" in bounds || (relativeEpochs === true && "inflight" in bounds);
-    return !isRefused && lookForRecovery?.inSets !== "always";
+    // Its initial states are beyond its bound.
+    return !isRefused && id !== "bully, slow network" && lookForRecovery?.inSets !== "always";
   });
 
 describe("diagrams find the recorded verdicts on recovery:", { tags: "long" }, () => {

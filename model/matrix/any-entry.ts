@@ -4,9 +4,17 @@ import type { Model } from "../../spec/model.ts";
 import { changed, type Entry } from "../catalogue/entry.ts";
 import { exploringOnFifo } from "../catalogue/explore-entry.ts";
 import { needsRuns, steppingDownClaims } from "../catalogue/leaders.ts";
-import { type RecoveryEvidence, recovering, recoveryClaimsFor } from "../catalogue/recoveries.ts";
+import {
+  modelOf,
+  type RecoveryEvidence,
+  recovering,
+  recoveryClaimsFor,
+  recoveryIn,
+  stayingIn,
+} from "../catalogue/recoveries.ts";
 import { findSource } from "../checker/decide/decision.ts";
 import { raiseBounds } from "../checker/decide/failover.ts";
+import { decideInSets } from "../checker/decide/in-sets.ts";
 import { hasRequests } from "../checker/decide/inputs.ts";
 import { type Decision, deciding, type Exploration, exploring, type Limits, type Progress } from "../checker/index.ts";
 import { type Answer, asExplored, without } from "./answer.ts";
@@ -102,7 +110,7 @@ const mostRequests = 3;
 
 /** Decides whether an entry recovers. If the model declares requests and the user has set no number, a few are tried. */
 function* recoveringWithRequests(entry: Entry, limits: Limits): Generator<Progress, RecoveryEvidence> {
-  let worst = yield* recovering(entry, limits);
+  let worst = yield* addSets(yield* recovering(entry, limits), limits);
   if (entry.given?.includes("requests") || !hasRequests(entry.model, worst.exploration)) return worst;
   const rank = (recovery: RecoveryEvidence): number =>
     ["loops", "refused", "stuck"].indexOf(recoveryOf({ recovery }).word);
@@ -113,4 +121,26 @@ function* recoveringWithRequests(entry: Entry, limits: Limits): Generator<Progre
     if (rank(last) > rank(worst)) worst = last;
   }
   return worst;
+}
+
+/** The time for diagrams in each cell, in milliseconds, and the least limit of states at which they get it. */
+const [timeForSets, leastLimitForSets] = [10_000, 100_000];
+
+/** Tries diagrams if recovery is undecided. Where epochs can drift apart, they would not end. */
+function* addSets(found: RecoveryEvidence, limits: Limits): Generator<Progress, RecoveryEvidence> {
+  const { maxStates = leastLimitForSets, ...others } = limits;
+  const { model, scenario, parameters } = found.entry;
+  const hasEpochs = model.epochs !== undefined;
+  const mayEnd = hasEpochs
+    ? scenario.restarts + scenario.amnesia + scenario.partitions === 0
+    : found.exploration.cut === 0 && !("inflight" in scenario.bounds);
+  const isOpen = recoveryOf({ recovery: found }).word === "undecided" && maxStates >= leastLimitForSets;
+  if (!isOpen || !mayEnd || scenario.timing !== "timely") return found;
+  const asked = modelOf(found.entry);
+  const effort = { now: () => performance.now(), patience: timeForSets };
+  const whole = hasEpochs ? { ...scenario, bounds: {} } : scenario;
+  const exploration = yield* decideInSets(asked, asked.claims, whole, { ...others, parameters }, effort);
+  if (exploration === null) return found;
+  const entry = asExplored(found.entry, exploration);
+  return { entry, exploration, recovery: recoveryIn(exploration), stays: stayingIn(exploration) };
 }

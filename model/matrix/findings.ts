@@ -3,14 +3,14 @@ import { ledEpochsAreKnown } from "../../spec/claims/fencing.ts";
 import type { Entry } from "../catalogue/entry.ts";
 import { exploreEntry, optionsOf } from "../catalogue/explore-entry.ts";
 import { needsRuns } from "../catalogue/leaders.ts";
-import { recovering } from "../catalogue/recoveries.ts";
+import { modelOf, recovering } from "../catalogue/recoveries.ts";
 import { type ExploreOptions, exploring, type Progress } from "../checker/index.ts";
 import { sharingChecks } from "../checker/semantics/checked-calls.ts";
 import { type Answer, without } from "./answer.ts";
 import { decideAnyEntry } from "./any-entry.ts";
 import { countingLeaders, decidingBoth, isOnePass } from "./brief.ts";
 import { countingAmongMore, enlargeEntry } from "./more-processes.ts";
-import { addRuns, listVerdicts, testAnswer } from "./trial.ts";
+import { addRuns, aloneWithoutWitness, canMergeGaps, listVerdicts, testAnswer } from "./trial.ts";
 
 /** What to decide about an entry. */
 export interface Question {
@@ -47,11 +47,15 @@ export function* decideEntry(
   }
   const safe = safety ? yield* (isBrief ? countingLeaders : exploreEntry)(entry, limits) : undefined;
   const isGoingOn = !(safety && limits.signal.aborted);
-  const tried = safe !== undefined && isGoingOn ? yield* testAnswer(safe, limits) : undefined;
+  const wanted = { isShown: recovery && !isBrief, isTimed: recovery && isTimed };
+  // One graph with merged gaps answers both questions.
+  const isShared = isBrief && safety && recovery && isGoingOn && canMergeGaps(entry);
+  const claims = [...modelOf(entry).claims, aloneWithoutWitness()];
+  const shared = isShared ? yield* recovering(entry, most, { ...wanted, claims }) : undefined;
+  const tried = safe !== undefined && isGoingOn ? yield* testAnswer(safe, limits, shared?.exploration) : undefined;
   // The field `leaders` of `--json` also depends on whether old leaders step down.
   const isNeeded = recovery || (!isBrief && safe !== undefined && needsRuns(listVerdicts(safe.exploration, tried)));
-  const deciding = recovering(entry, most, { isShown: recovery && !isBrief, isTimed: recovery && isTimed });
-  const recovered = isGoingOn && isNeeded ? without(yield* deciding) : undefined;
+  const recovered = isGoingOn && isNeeded ? without(shared ?? (yield* recovering(entry, most, wanted))) : undefined;
   // With saturation, it takes a claim about states to know that a store accepts the lasting leader.
   const known =
     !safety && entry.lookForRecovery?.saturation !== undefined

@@ -1,4 +1,5 @@
 /** What else decides how many can lead in a cell of a built-in row. Its tests do the rest: see `earned.test.ts`. */
+import type { Claim } from "../../spec/claim.ts";
 import { atMostOneLeads } from "../../spec/claims/election.ts";
 import { epochsTellLeadersApart } from "../../spec/claims/fencing.ts";
 import { changed, type Entry, type Evidence } from "../catalogue/entry.ts";
@@ -32,9 +33,14 @@ const nothing: Trial = { isUnearned: false, refutations: [], runs: [] };
 /**
  * Tests the answer *one* within bounds by walks, and looks for an old leader that stays. Yields progress.
  *
+ * @param merged - a search with merged gaps that has the claim {@link aloneWithoutWitness}, if there is one already
  * @returns `undefined` if there is nothing to try
  */
-export function* testAnswer({ entry, exploration }: Evidence, limits: Limits): Generator<Progress, Trial | undefined> {
+export function* testAnswer(
+  { entry, exploration }: Evidence,
+  limits: Limits,
+  merged?: Exploration,
+): Generator<Progress, Trial | undefined> {
   const { leaders, because } = leadersIn(exploration.verdicts, [], false);
   if (leaders === "two") return undefined;
   const { model, scenario, parameters, relativeEpochs = false } = entry;
@@ -43,7 +49,7 @@ export function* testAnswer({ entry, exploration }: Evidence, limits: Limits): G
   const isTried = !exploration.exhaustive && because === null;
   const claims = [epochsTellLeadersApart().name, atMostOneLeads().name];
   const effort = { walks: 100, steps: countWalkSteps(scenario), raisesBounds: false };
-  const whole = yield* decideWithoutBounds(entry, exploration, limits);
+  const whole = yield* decideWithoutBounds(entry, exploration, limits, merged);
   const isWalked = isTried && whole.length === 0;
   const found = isWalked
     ? yield* refuteBeyondBounds(model, scenario, { ...options, symmetry, ...effort, claims })
@@ -60,24 +66,38 @@ export function* testAnswer({ entry, exploration }: Evidence, limits: Limits): G
   return !isUnearned && found.length + runs.length === 0 ? undefined : { isUnearned, refutations: found, runs };
 }
 
+/** Whether a cell's own model has a graph with merged gaps between epochs. */
+export function canMergeGaps({ lookForRecovery: look }: Entry): boolean {
+  return look?.saturation !== undefined && look.model === undefined && look.inSets === undefined;
+}
+
+/** The search within the bounds has seen the witness. With merged gaps it would need a search of its own. */
+export function aloneWithoutWitness(): Claim {
+  const { witness: _, ...alone } = atMostOneLeads([]);
+  return alone;
+}
+
 /** The search that decides a bounded cell for all epochs, if one can: on diagrams, or with merged gaps. */
 function* decideWithoutBounds(
-  { model, scenario, parameters, isWholeInSets, lookForRecovery: look }: Entry,
+  entry: Entry,
   { verdicts }: Exploration,
   limits: Limits,
+  merged: Exploration | undefined,
 ): Generator<Progress, readonly Exploration[]> {
-  const isAlone = verdicts.some(
-    ({ claim, verdict }) => claim === atMostOneLeads().name && verdict === "holds within bounds",
-  );
-  const canMerge = isAlone && look?.saturation !== undefined && look.model === undefined && look.inSets === undefined;
-  if (isWholeInSets !== true && !canMerge) return [];
-  const way = canMerge ? { saturation: look.saturation } : ({ strategy: "diagrams", rounds: true } as const);
-  // The search within the bounds has seen the witness. With merged gaps it would need a search of its own.
-  const { witness: _, ...alone } = atMostOneLeads([]);
-  const asked = changed(model, { claims: canMerge ? [alone] : leadersClaims() });
+  const { model, scenario, parameters, isWholeInSets, lookForRecovery } = entry;
+  const alone = aloneWithoutWitness();
+  const isAlone = verdicts.some(({ claim, verdict }) => claim === alone.name && verdict === "holds within bounds");
+  const isMerged = isAlone && canMergeGaps(entry);
+  if (isWholeInSets !== true && !isMerged) return [];
+  const way = isMerged
+    ? { saturation: lookForRecovery!.saturation! }
+    : ({ strategy: "diagrams", rounds: true } as const);
+  const claims = isMerged ? [alone] : leadersClaims();
   const options = { ...limits, ...way, parameters, relativeEpochs: true, traces: false };
-  const found = yield* exploring(asked, { ...scenario, bounds: {} }, options);
-  const holding = found.verdicts.filter(({ kind, verdict }) => kind !== "sometimes" && verdict === "holds");
+  const found = merged ?? (yield* exploring(changed(model, { claims }), { ...scenario, bounds: {} }, options));
+  const holding = found.verdicts.filter(
+    ({ claim, verdict }) => verdict === "holds" && claims.some(({ name }) => name === claim),
+  );
   return holding.length === 0 ? [] : [{ ...found, verdicts: holding }];
 }
 

@@ -42,6 +42,11 @@ describe("the matrix of one protocol", () => {
     expect(shown).toMatchObject({ status: 1, out: expect.stringContaining("violated in 5 steps") as string });
   });
 
+  test("decides recovery on diagrams where the graph is too large", { tags: "long" }, async () => {
+    const args = ["matrix", "bully", "--nodes", "5", "--crisis", "calm"];
+    expect((await recorded(args, surroundings)).out).toMatch(/^calm +\S+ +recovers/m);
+  });
+
   test("ends for a protocol with infinitely many states, and says what grows", { tags: "long" }, async () => {
     const args = ["matrix", "./endless.ts", "--nodes", "2", "--max-states", "2000"];
     const { out, status } = await recorded(args, surroundings);
