@@ -12,6 +12,7 @@ import {
   recoveryIn,
   stayingIn,
 } from "../catalogue/recoveries.ts";
+import { isRefusal } from "../checker/decide/attempt.ts";
 import { findSource } from "../checker/decide/decision.ts";
 import { raiseBounds } from "../checker/decide/failover.ts";
 import { decideInSets } from "../checker/decide/in-sets.ts";
@@ -110,7 +111,7 @@ const mostRequests = 3;
 
 /** Decides whether an entry recovers. If the model declares requests and the user has set no number, a few are tried. */
 function* recoveringWithRequests(entry: Entry, limits: Limits): Generator<Progress, RecoveryEvidence> {
-  let worst = yield* addSets(yield* recovering(entry, limits), limits);
+  let worst = yield* addSets(yield* addRelativeEpochs(yield* recovering(entry, limits), limits), limits);
   if (entry.given?.includes("requests") || !hasRequests(entry.model, worst.exploration)) return worst;
   const rank = (recovery: RecoveryEvidence): number =>
     ["loops", "refused", "stuck"].indexOf(recoveryOf({ recovery }).word);
@@ -121,6 +122,26 @@ function* recoveringWithRequests(entry: Entry, limits: Limits): Generator<Progre
     if (rank(last) > rank(worst)) worst = last;
   }
   return worst;
+}
+
+/** Tries relative epochs if recovery is undecided. The search for safety may have ended before it came to them. */
+function* addRelativeEpochs(found: RecoveryEvidence, limits: Limits): Generator<Progress, RecoveryEvidence> {
+  const { model, scenario, relativeEpochs } = found.entry;
+  const isPossible = model.epochs !== undefined && relativeEpochs !== true && scenario.timing === "timely";
+  if (!isPossible || recoveryOf({ recovery: found }).word !== "undecided") return found;
+  try {
+    const entry = { ...found.entry, relativeEpochs: true, scenario: { ...scenario, bounds: {} } };
+    const { maxStates = leastLimitForSets, ...others } = limits;
+    // A look that is long keeps to the limit of states.
+    const recovery = yield* recovering(
+      { ...entry, lookForRecovery: { relativeEpochs: true, isLong: true } },
+      { ...others, maxStates },
+    );
+    return recoveryOf({ recovery }).word === "undecided" ? found : { ...recovery, entry };
+  } catch (error) {
+    if (isRefusal(error)) return found;
+    throw error;
+  }
 }
 
 /** The time for diagrams in each cell, in milliseconds, and the least limit of states at which they get it. */

@@ -5,6 +5,7 @@ import { raftModel } from "../../../impl/algorithms/raft/model.ts";
 import { always } from "../../../spec/claim.ts";
 import { atMostOneLeads } from "../../../spec/claims/election.ts";
 import { oneLeadsForGood } from "../../../spec/claims/recovery.ts";
+import { send } from "../../../spec/effect.ts";
 import type { Model } from "../../../spec/model.ts";
 import type { Vocabulary } from "../../../spec/vocabulary.ts";
 import raftElection from "../../catalogue/known/raft-election.ts";
@@ -103,6 +104,40 @@ test.for([
   const found = choose(model, { ...calmScenario, ...faults });
   expect([found.relativeEpochs, found.saturation, found.exhaustive]).toEqual([true, saturation, true]);
   expect(found.verdicts).toMatchObject([{ verdict: "holds", decidedBy: "rounds", liveness: { almostSurely: true } }]);
+});
+
+describe("if epochs rise without a tick, so that no round ends,", () => {
+  interface Bids extends Vocabulary {
+    readonly State: number;
+    readonly Message: number;
+  }
+  const model: Model<Bids> = {
+    protocol: {
+      name: "bids",
+      init: () => 0,
+      durable: () => null,
+      leadership: (_cluster, epoch) => ({ leader: null, epoch }),
+      timers: () => ({}),
+      step({ self }, epoch, event) {
+        if (event.type === "receive") return [event.message + 1, send(event.from, event.message + 1)];
+        return self === 1 ? [epoch, send(2, epoch)] : [epoch];
+      },
+    },
+    claims: [oneLeadsForGood()],
+    epochs: { state: (epoch, shift) => shift(epoch), message: (epoch, shift) => shift(epoch) },
+  };
+  const scenario = { ...calmScenario, nodes: 2 };
+
+  test("a small graph decides before diagrams begin", () => {
+    const { verdicts } = choose(model, scenario, {}, {});
+    expect(verdicts).toMatchObject([{ verdict: "violated", decidedBy: "representatives" }]);
+  });
+
+  test("diagrams keep to the limit of states", () => {
+    expect(explore(model, scenario, { strategy: "diagrams", relativeEpochs: true, maxStates: 100 }).stopped).toBe(
+      "states",
+    );
+  });
 });
 
 test("relative epochs decide a model that has no bound", () => {

@@ -21,7 +21,7 @@ import {
   timeBeforeMoreWalks,
 } from "./choice-options.ts";
 import type { Decision } from "./decision.ts";
-import { countWalkSteps } from "./failover.ts";
+import { countWalkSteps, mostStatesForAProbe } from "./failover.ts";
 import { decideInSets, isForSets, timeDespiteGrowth } from "./in-sets.ts";
 import { isFinished } from "./judge.ts";
 import { replayRuns } from "./replay.ts";
@@ -150,6 +150,11 @@ class Choice {
 
   /** Claims about infinite runs on diagrams. A graph has shorter traces and says how soon a leader stays, if it fits. */
   *#decidingRuns(): Generator<Progress, void> {
+    const { maxStates = mostStatesForAProbe } = this.#options;
+    // A small graph ends at once, also where epochs rise without a tick and no round would.
+    const small = { relativeEpochs: true, needsMark: true, maxStates: Math.min(maxStates, mostStatesForAProbe) };
+    if (this.#model.epochs !== undefined && !this.#isFirstAlive)
+      yield* this.#deciding(this.#open.filter(isForSets), small, Number.POSITIVE_INFINITY);
     const claims = this.#open.filter(isForSets);
     const effort = { now: this.#choice.now, patience: this.#patience, hasRival: this.#isFirstAlive };
     const found = yield* this.#showing(decideInSets(this.#model, claims, this.#scenario, this.#shared, effort));

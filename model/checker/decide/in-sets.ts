@@ -19,7 +19,10 @@ export interface SetEffort {
   readonly hasRival?: boolean;
 }
 
-/** That little time. */
+/** Ends a round in which processes reach ever new states. */
+const maxCells = 200_000;
+
+/** The time for diagrams beside a graph. */
 const timeBesideRival = 1_500;
 
 /** The time that a search gets although something grows without end: a long counter may still have an end. */
@@ -51,7 +54,12 @@ export function* decideInSets(
   function* trying(way: ExploreOptions): Generator<Progress, boolean> {
     const isDone = claims.length === 0 || countDecided(best) === claims.length;
     if (isDone || isTooLarge || options.signal?.aborted === true) return true;
-    const attempt = new Attempt(withOnly(model, claims), scenario, { ...shared, ...way, strategy: "diagrams" }, now);
+    const attempt = new Attempt(
+      withOnly(model, claims),
+      scenario,
+      { maxCells, ...shared, ...way, strategy: "diagrams" },
+      now,
+    );
     try {
       yield* attempt.running(() => {
         const { milliseconds, progress, growing } = attempt;

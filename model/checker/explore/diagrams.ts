@@ -54,7 +54,8 @@ export function* diagrams<V extends Vocabulary>(job: Job<V>): Generator<Progress
   const deciderOf = (claim: number): Decider | undefined =>
     violations.deciderOf(claim) ?? findDecider(job, search, claim);
   // A round adds its states at its end. Each node that it makes until then stands for as many different states.
-  const countFound = (): number => (rounds ? Math.max(counts.states, sets.diagrams.greatestSize) : counts.states);
+  const countFound = (): number =>
+    rounds ? Math.max(counts.states, sets.diagrams.greatestSize, sets.mostCores) : counts.states;
   const describe = (isComplete: boolean): Progress => {
     if (isComplete) checkAll(symmetry, normalisation);
     const found = violations.note(isComplete ? decisions : [], deciderOf);

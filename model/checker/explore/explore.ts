@@ -83,7 +83,8 @@ function* search<V extends Vocabulary>(
   checkOptions(given);
   const parameters = given.parameters ?? complete.parameters ?? null;
   const claims = selectedClaims(complete, given.claims);
-  const prefersRounds = given.strategy === "diagrams" && claims.some(isLiveness) && !("inflight" in scenario.bounds);
+  const mayGoInRounds = given.relativeEpochs === true || !("inflight" in scenario.bounds);
+  const prefersRounds = given.strategy === "diagrams" && claims.some(isLiveness) && mayGoInRounds;
   const options = prefersRounds ? { rounds: true, ...given } : given;
   completeFairness(options.fairness ?? {}, "fairness");
   checkCompatible(options, scenario, claims);

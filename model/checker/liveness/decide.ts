@@ -378,7 +378,10 @@ export function premisesOf<V extends Vocabulary>(
 export interface LivenessResult {
   /** The fairness assumption; `null` for a `recoverable` claim, which needs none. */
   readonly fairness: Fairness | null;
-  /** Whether it holds only with probability 1: an adversary that chooses the durations of timers could violate it. */
+  /**
+   * Whether it is known to hold only with probability 1: an adversary that chooses the durations of timers could violate
+   * it. With saturation, and on diagrams with many states, it may only be that this was not ruled out.
+   */
   readonly almostSurely: boolean;
   /**
    * Why the claim is trivial here, or `null`.

@@ -99,6 +99,7 @@ export class Closure<V extends Vocabulary> {
     for (const core of waiting) {
       this.#takeSteps(position, core, field + 1, below, waiting);
       waiting.delete(core);
+      this.#sets.mostCores = Math.max(this.#sets.mostCores, below.size);
     }
     const from = diagrams.open;
     for (const [core, rest] of below) diagrams.edge(core, rest);

@@ -25,6 +25,8 @@ export interface SetSizes {
 /** Sets of states of one state space. A set is a diagram for each environment. Long work yields `false`. */
 export class StateSets<V extends Vocabulary> {
   readonly decisions: Decision[] = [];
+  /** The most cores that a node has had while a closure added to it. Each stands for another state. */
+  mostCores = 0;
   readonly space: StateSpace<V>;
   readonly diagrams: Diagrams;
   readonly fields: VectorLayout<V>;

@@ -42,6 +42,11 @@ describe("the matrix of one protocol", () => {
     expect(shown).toMatchObject({ status: 1, out: expect.stringContaining("violated in 5 steps") as string });
   });
 
+  test("tries relative epochs for recovery, even if safety was refuted without them", async () => {
+    const args = ["matrix", "./usurpers.ts", "--nodes", "2", "--crisis", "partition", "--max-states", "3000"];
+    expect((await recorded(args, surroundings)).out).toMatch(/^partition +two +recovers/m);
+  });
+
   test("decides recovery on diagrams where the graph is too large", { tags: "long" }, async () => {
     const args = ["matrix", "bully", "--nodes", "5", "--crisis", "calm"];
     expect((await recorded(args, surroundings)).out).toMatch(/^calm +\S+ +recovers/m);
