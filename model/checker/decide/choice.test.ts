@@ -97,7 +97,7 @@ test("diagrams come early where the first levels widen fast", () => {
 });
 
 test.for([
-  [{ crashes: 1 }, undefined],
+  [{ duplicates: 1, losses: 1 }, undefined],
   [{ crashes: 1, restarts: 1 }, 2],
 ] as const)("diagrams decide in all epochs whether Raft recovers from %j", { tags: "long" }, ([faults, saturation]) => {
   const model = { ...raftModel, claims: [oneLeadsForGood()] } as unknown as Model;
