@@ -55,7 +55,7 @@ export type {
   Verdict,
 } from "./explore/result.ts";
 export { type Retaken, type RetakeOptions, retake } from "./explore/retake.ts";
-export type { LivenessResult } from "./liveness/decide.ts";
+export type { LivenessResult } from "./liveness/result.ts";
 export type { StaysAfter } from "./liveness/stays-after.ts";
 export { checkModel, configurationsOf } from "./semantics/check-model.ts";
 export { boundsOf, checkScenario, mostNodes } from "./semantics/check-scenario.ts";

@@ -2,7 +2,7 @@
 import type { Claim } from "../../../spec/claim.ts";
 import type { Crisis } from "../../../spec/crisis.ts";
 import type { ProcessId } from "../../../spec/vocabulary.ts";
-import type { LivenessResult } from "../liveness/decide.ts";
+import type { LivenessResult } from "../liveness/result.ts";
 import type { Scenario } from "../semantics/scenario.ts";
 import type { Trace } from "../semantics/trace-types.ts";
 import type { VerdictName } from "../state-space/claims.ts";

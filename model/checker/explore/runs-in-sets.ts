@@ -1,7 +1,8 @@
 /** Decides claims about infinite runs after a search on decision diagrams has found all states. */
 import { type Fairness, fair } from "../../../spec/fairness.ts";
 import type { Vocabulary } from "../../../spec/vocabulary.ts";
-import { type LivenessFinding, type LivenessFindings, type LivenessResult, premisesOf } from "../liveness/decide.ts";
+import { type LivenessFinding, type LivenessFindings, premisesOf } from "../liveness/decide.ts";
+import type { LivenessResult } from "../liveness/result.ts";
 import { type LivenessQuestion, questionsOf } from "../state-space/claims.ts";
 import type { States } from "../symbolic/decision-diagrams.ts";
 import { Recurrence } from "../symbolic/recurrence.ts";

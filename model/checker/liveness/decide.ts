@@ -25,8 +25,9 @@ import { fairCycle } from "./lasso.ts";
 import { edgesWhere, inverted, openIn, truthOf } from "./marks.ts";
 import { type Obligations, obligationsOf } from "./obligations.ts";
 import { canRecoverPastBounds } from "./past-bounds.ts";
+import type { LivenessResult } from "./result.ts";
 import { Graph, isWhole, type Unfinished } from "./state-graph.ts";
-import { type StaysAfter, staysAfter, whatMustEnd } from "./stays-after.ts";
+import { staysAfter, whatMustEnd } from "./stays-after.ts";
 
 /** The result for a liveness claim. */
 export interface LivenessFinding {
@@ -372,32 +373,4 @@ export function premisesOf<V extends Vocabulary>(
 ): Fairness {
   const own = completeFairness(fairness, `the fairness of the claim ${shown(name)}`);
   return completeFairness(options.fairness ?? {}, "fairness", own);
-}
-
-/** Details of the result for a liveness claim. */
-export interface LivenessResult {
-  /** The fairness assumption; `null` for a `recoverable` claim, which needs none. */
-  readonly fairness: Fairness | null;
-  /**
-   * Whether it is known to hold only with probability 1: an adversary that chooses the durations of timers could violate
-   * it. With saturation, and on diagrams with many states, it may only be that this was not ruled out.
-   */
-  readonly almostSurely: boolean;
-  /**
-   * Why the claim is trivial here, or `null`.
-   *
-   * @remarks
-   * The predicate is true in every state that was found, in none, or (for `eventually`) in every
-   * initial one; or the condition of a `leadsTo` is never true.
-   */
-  readonly vacuous: "always good" | "never good" | "good from the beginning" | "never called for" | null;
-  /**
-   * How many ticks pass after the last fault until an `eventuallyAlways` claim is true for good.
-   * `null` for other claims, for one that does not hold, under asynchronous timing, with
-   * saturation, and if it is not wanted.
-   */
-  readonly staysAfter: StaysAfter | null;
-  /** The size of the graph on which it was decided: its states and transitions. */
-  readonly states: number;
-  readonly edges: number;
 }
