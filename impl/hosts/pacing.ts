@@ -84,7 +84,7 @@ function listHeirs({ processes, parameters }: Raft, leader: ProcessId): readonly
 
 /** The other processes as a host finds them, after one has closed its connection and refused a new one. */
 export interface Refusals {
-  /** The processes that have done so, and have not connected since. */
+  /** The processes that have done so, and have not connected since. A leader also tries its own address. */
   readonly refusing: readonly ProcessId[];
   readonly connected: readonly ProcessId[];
   /** How long the refusal took. */
@@ -95,8 +95,8 @@ export interface Refusals {
  * The timers that need not be waited for, each with the ticks after which it runs out instead.
  *
  * A follower stops waiting for a leader that refuses it. It still needs the pre-votes of a majority, so it cannot
- * depose a leader that the others hear. A majority can, so a leader that is refused by one steps down. A lease relies
- * on the followers waiting, so it changes nothing there.
+ * depose a leader that the others hear. A majority can. So a leader that has lost its connections to one steps down, if
+ * their ports refuse or its own does. A lease relies on the followers waiting, so it changes nothing there.
  */
 export function listEarlyTimers(
   cluster: Raft,
@@ -106,7 +106,9 @@ export function listEarlyTimers(
   const { self, parameters } = cluster;
   if (!parameters.preVote || parameters.leaderLease) return [];
   const voters = cluster.processes.filter((process) => !parameters.learners.includes(process));
-  const lost = refusing.filter((process) => voters.includes(process));
+  const isLost = (voter: ProcessId): boolean =>
+    refusing.includes(voter) || (refusing.includes(self) && !connected.includes(voter));
+  const lost = voters.filter((voter) => voter !== self && isLost(voter));
   if (state.role === "leader") return isQuorum(voters, lost) ? [["quorum", 0]] : [];
   if (state.role !== "follower" || state.leader === null || !refusing.includes(state.leader)) return [];
   const heirs = listHeirs(cluster, state.leader).filter((heir) => heir === self || connected.includes(heir));

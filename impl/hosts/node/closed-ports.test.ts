@@ -18,6 +18,13 @@ interface Three {
   cut(a: number, b: number): Promise<unknown>;
 }
 
+/** A leader that closes waits three ticks for a successor. A test does not wait for that. */
+function closeAtTheEnd(all: readonly { close(): Promise<unknown> }[]): void {
+  onTestFinished(async () => {
+    await Promise.race([Promise.all(all.map((each) => each.close())), later(500)]);
+  });
+}
+
 /** Process 1 leads. Each process reaches each other one through a proxy of its own. */
 async function begin(options: object = {}, length = tickMs): Promise<Three> {
   const [ids, ports] = [[1, 2, 3], await freePorts(3)];
@@ -35,9 +42,7 @@ async function begin(options: object = {}, length = tickMs): Promise<Three> {
       await createElector({ id, processes, dataDir, tickMs: length, parameters, firstEpoch: 0, onError() {} }),
     );
   }
-  onTestFinished(async () => {
-    await Promise.all([...electors, ...proxies.values()].map((each) => each.close()));
-  });
+  closeAtTheEnd([...electors, ...proxies.values()]);
   await until("all are connected", () => electors.every(({ connected }) => connected.length === 2));
   electors[0]!.ask({ type: "campaign" });
   await until("all follow process 1", () => electors.every(({ leadership }) => leadership.leader === 1));
@@ -68,4 +73,29 @@ test("with a lease, the followers wait", { tags: "long" }, async () => {
   const cutAtMs = performance.now();
   await until("another one leads", () => electors.slice(1).some(({ reign }) => reign !== null));
   expect(performance.now() - cutAtMs).toBeGreaterThan(2_000);
+});
+
+/** The leader is the process that both others connect to. Each process is behind one proxy. */
+async function beginBehindOne(): Promise<{ readonly electors: readonly Elector[]; readonly proxy: TestProxy }> {
+  const ports = await freePorts(3);
+  const proxies = await Promise.all(ports.map((port) => startProxy(port)));
+  const processes = Object.fromEntries(proxies.map(({ port }, i) => [i + 1, `127.0.0.1:${port}`]));
+  const dataDir = mkdtempSync(join(tmpdir(), "interregnum-ports-"));
+  const parameters = { ...hostParameters, campaign: true, transfer: false };
+  const common = { processes, dataDir, tickMs, parameters, firstEpoch: 0, onError() {} };
+  const electors = await Promise.all(
+    ports.map((port, i) => createElector({ ...common, id: i + 1, listen: `127.0.0.1:${port}` })),
+  );
+  closeAtTheEnd([...electors, ...proxies]);
+  await until("all are connected", () => electors.every(({ connected }) => connected.length === 2));
+  electors[2]!.ask({ type: "campaign" });
+  await until("process 3 leads", () => electors.every(({ leadership }) => leadership.leader === 3));
+  return { electors, proxy: proxies[2]! };
+}
+
+test("a leader whose own proxy stops steps down before another one leads", { tags: "long" }, async () => {
+  const { electors, proxy } = await beginBehindOne();
+  await proxy.close();
+  await until("another one leads", () => electors.slice(0, 2).some(({ reign }) => reign !== null));
+  expect(electors[2]!.reign).toBeNull();
 });

@@ -185,7 +185,7 @@ export class Network {
     this.#stopBeating = null;
     for (const link of this.#links.values()) link.close();
     for (const connection of [...this.#connections]) connection.close();
-    for (const other of this.#links.keys()) this.#ports.forget(other);
+    for (const one of [this.#options.self, ...this.#links.keys()]) this.#ports.forget(one);
   }
 
   async close(): Promise<void> {
@@ -332,6 +332,8 @@ export class Network {
         const stood = link?.connection === connection;
         link?.lost(connection);
         if (stood && !this.#cutOff.has(other)) this.#ports.check(other);
+        // The others may find that the port of this leader refuses them, as when its proxy has stopped.
+        if (stood && this.#options.news().reigns) this.#ports.check(this.#options.self);
         if (stood) this.#reports.changed(other, false);
       },
     });
