@@ -7,7 +7,7 @@ import { BaseSequencer, type TestSpecification } from "vitest/node";
  * processors idle.
  */
 const longest =
-  /\/test\/packages\/|\/(catalogue|matrix|earned|damaged-files|pins|pages|schedules|tabs|stores|watchdog|run|symmetric-epochs|liveness|symmetry|reduction|workers|checkpoint|diagrams|retake|costs|museum|recorded|main|weakened|link)\.test\.ts$/;
+  /\/test\/packages\/|\/(catalogue|matrix|earned|damaged-files|pins|pages|schedules|tabs|stores|watchdog|run|symmetric-epochs|liveness|symmetry|reduction|workers|checkpoint|diagrams|retake|costs|museum|recorded|main|weakened|link|portable)\.test\.ts$/;
 
 class LongestFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {

@@ -14,13 +14,16 @@ import type { NonClaim } from "./entry.ts";
 import { exploringOnFifo, optionsOf } from "./explore-entry.ts";
 import { catalogue, type Entry, pinOf } from "./index.ts";
 import { nonClaims } from "./non-claims.ts";
-import { pinnedFile, type RecoveryPin, recoveriesFile } from "./pins.ts";
+import { pinnedFile, pinnedRecoveries, type RecoveryPin, recoveriesFile } from "./pins.ts";
 import { type RecoveryEvidence, recovering } from "./recoveries.ts";
 import { testEach } from "./test/each-entry.ts";
-import { expectRecorded } from "./test/recording.ts";
+import { expectRecorded, isRecording } from "./test/recording.ts";
 
 const pins = { file: pinnedFile, keys: catalogue.map(({ id }) => id) };
 const recoveries = { file: recoveriesFile, keys: catalogue.filter(({ row }) => row !== null).map(({ id }) => id) };
+
+/** Diagrams take up to a minute for more states. */
+const mostStatesTwice = 12_000_000;
 
 describe("the results are the recorded ones, and no claim is violated:", () => {
   testEach(catalogue, async (id, entry) => {
@@ -34,6 +37,8 @@ describe("the results are the recorded ones, and no claim is violated:", () => {
     const found = addTracesOnFifo(entry, exploration, failures);
     for (const failure of failures) await expectTrace(found, failure);
     if (entry.row === null) return;
+    // `docs/test/matrix.test.ts` makes the very same search, and compares its answer. `npm run record` has its counts.
+    if (!isRecording() && pinnedRecoveries[id]!.states > mostStatesTwice) return;
 
     const recovery = finish(recovering(entry));
     const trial = finish(testAnswer(found, {}));
