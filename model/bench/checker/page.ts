@@ -3,7 +3,7 @@ import type { BenchRecord, Row } from "./record.ts";
 import { compilerOptions, twins } from "./spin.ts";
 
 /** The page as Markdown. */
-export function speedPage({ machine, rows, teams, spin, commands }: BenchRecord): string {
+export function speedPage({ machine, rows, spin, commands }: BenchRecord): string {
   const commandRows = commands
     .filter(({ name }) => name.startsWith("npx "))
     .map(({ name, words, runs, cpuSeconds, megabytes }) => [
@@ -20,9 +20,7 @@ export function speedPage({ machine, rows, teams, spin, commands }: BenchRecord)
     ...[compileSeconds, spinSeconds, commandSeconds, spinSeconds / commandSeconds].map(round),
   ]);
   const spinCommands = spin.map(({ name }) => twins.find((twin) => twin.name === name)!.command);
-  const speedUps = teams.map(
-    ({ alone, speedUp }) => `In elapsed time, two workers are ${speedUp.toFixed(2)} times as fast as *${alone}*.`,
-  );
+  const modelRows = rows.filter(({ name }) => /term 2|diagrams/.test(name)).map(cellsOf);
   return `---
 title: Speed
 ---
@@ -54,11 +52,9 @@ ${spinCommands.join("\n")}
 
 ## Models
 
-These rows measure \`explore\` alone, state by state unless the name says *diagrams*, and with the flags that the command line gives V8. The time is the least of three runs, or the only run of a long one. Memory is the growth of the process's peak; it varies by up to 10 MB, so for a small model it says nothing about states. *Raft election, 3 processes, term 2* is the reference model.
+These rows measure \`explore\` alone, state by state unless the name says *diagrams*, and with the flags that the command line gives V8. The time is the least of up to three runs. Memory is the growth of the process's peak; it varies by up to 10 MB, so for a small model it says nothing about states. *Raft election, 3 processes, term 2* is the reference model. \`docs/reference/speed.json\` has older figures of more models, and of workers.
 
-${writeTable(["model", "states:", "transitions:", "time:", "bytes per state:"], rows.map(cellsOf))}
-
-${speedUps.join(" ")}
+${writeTable(["model", "states:", "transitions:", "time:", "bytes per state:"], modelRows)}
 `;
 }
 
