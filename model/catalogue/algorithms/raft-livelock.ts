@@ -43,7 +43,7 @@ const cases: readonly Case[] = [
     leader: 2,
     options: middleFirst,
     claims: livelock,
-    why: "whom the leader does not reach deposes it by a later term, whoever leads: no leader ever stays",
+    why: "a process that the leader does not reach deposes it with a later term, so no leader stays",
   },
   {
     name: "the leader's check alone; a chain led from within",
@@ -93,7 +93,7 @@ const ofThePaper: Entry = {
     leader: 3,
     options: { witnesses: [1], priority: { 3: 2, 2: 1 } },
     claims: livelock,
-    why: "the ends of the arms take turns to depose whoever leads",
+    why: "the processes at the two ends take turns to depose the leader",
   }),
   scenario: across(twoArms),
 };

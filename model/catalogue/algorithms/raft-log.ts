@@ -23,7 +23,7 @@ export const raftLogEntries: readonly Entry[] = [
   }),
   entry("raft-log, a lagging process", ["compact"], {
     scenario: { requests: 1, bounds: { term: 1, log: 1, inflight: 3 } },
-    why: "whoever lacks what its leader has compacted gets the snapshot",
+    why: "a follower that lacks compacted entries gets the snapshot",
   }),
   entry("raft-log, two processes, whatever may be asked for", ["propose", "compact"], {
     scenario: { nodes: 2, requests: 1, bounds: { term: 2, log: 2, inflight: 2 } },

@@ -104,7 +104,7 @@ export const raftRefusalEntries: readonly Entry[] = [
       lagging,
       { crashes: 1 },
       comingBack,
-      "who is asked in advance learns the term, and who asks in an earlier one is told it",
+      "a process learns the current term from a pre-vote request, or from the refusal of its own",
     ),
     relativeEpochs: true,
   },

@@ -29,8 +29,9 @@ const mostYieldsAfterLimit = 4;
 
 /**
  * Explores with sets of states as decision diagrams: what many states have in common is stored once, and its
- * successors are computed once. Counts and verdicts are those of the strategy `breadth`. Without `rounds`, so are the
- * depth and the lengths of traces.
+ * successors are computed once. Counts and verdicts of invariants are those of the strategy `breadth`. Without `rounds`,
+ * so are the depth and the lengths of their traces. A claim about infinite runs can remain undecided, and its
+ * counterexample need not be a shortest one.
  *
  * @throws InputError with the code `diagrams-count` if there are too many states to count exactly
  */
