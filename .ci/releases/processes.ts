@@ -6,7 +6,7 @@ import { type TestContext, test } from "node:test";
 import type * as Host from "../../impl/hosts/node/index.ts";
 import { registry } from "../../model/catalogue/registry.ts";
 import { freePorts } from "../../model/cli/cluster/cluster.ts";
-import { recorded } from "../../model/cli/fixtures/recorder.ts";
+import { recorded } from "../../model/cli/test/fixtures/recorder.ts";
 import { importEntry, scratch, type Version, waitUntil } from "./packages.ts";
 
 /** Three processes of one program. Each can be replaced by another version, which finds its files. */

@@ -5,7 +5,13 @@
 import { readFileSync } from "node:fs";
 import { connect } from "node:net";
 import { join } from "node:path";
-import { field, int, requestTypes, text, ZooKeeperConnection } from "../../impl/hosts/store/zookeeper-connection.ts";
+import {
+  field,
+  int,
+  requestTypes,
+  text,
+  ZooKeeperConnection,
+} from "../../impl/hosts/store/adapters/zookeeper/zookeeper-connection.ts";
 import { leasesPath } from "../../impl/hosts/test/stores/servers/kinds/kubernetes.ts";
 import { client } from "../../impl/hosts/test/stores/servers/kinds.ts";
 import { askKubernetes } from "../../impl/hosts/test/stores/servers/kubernetes.ts";

@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { registry } from "../../model/catalogue/registry.ts";
-import { recorded } from "../../model/cli/fixtures/recorder.ts";
+import { recorded } from "../../model/cli/test/fixtures/recorder.ts";
 import { readTrace } from "../../model/output/trace/read-file.ts";
 import { electionPart, failurePart, type Part, rolesPart, type Shown } from "../generator/algorithms.ts";
 import { writeBreakingPoints } from "../generator/breaking-points.ts";

@@ -2,8 +2,8 @@
 
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { readDear } from "../../model/catalogue/costs/dear.ts";
-import { readRecord, subjectOf } from "../../model/catalogue/costs/record.ts";
+import { readDear } from "../../model/catalogue/test/costs/dear.ts";
+import { readRecord, subjectOf } from "../../model/catalogue/test/costs/record.ts";
 import type { CountedFrom } from "../../model/checker/index.ts";
 
 const page = readFileSync(new URL("../reference/costs.md", import.meta.url), "utf8");

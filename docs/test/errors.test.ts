@@ -8,7 +8,7 @@ const listed = rows.flatMap(([, codes]) => [...codes!.matchAll(/`([^`]+)`/g)].ma
 
 const sources = files
   .filter((file) => /^(spec|impl|model|docs\/generator)\/.*\.ts$/.test(file))
-  .filter((file) => !/\.test\.ts$|\/(test|bench|fixtures)\//.test(file))
+  .filter((file) => !/\.test\.ts$|\/(test|bench)\//.test(file))
   .map((file) => ({ file, text: contents.get(file)! }));
 
 /**

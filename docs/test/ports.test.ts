@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
 import { checksum } from "../../impl/hosts/checksum.ts";
 import { registry } from "../../model/catalogue/registry.ts";
-import { recorded } from "../../model/cli/fixtures/recorder.ts";
+import { recorded } from "../../model/cli/test/fixtures/recorder.ts";
 
 const page = readFileSync(new URL("../check/ports.md", import.meta.url), "utf8");
 const [vector = "", log = ""] = [...page.matchAll(/^```json\n([^`]*)```/gm)].map(([, text]) => text!);

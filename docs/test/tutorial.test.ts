@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
 import { complaintsAbout } from "../../.ci/test/compiled.ts";
 import { registry } from "../../model/catalogue/registry.ts";
-import { recorded } from "../../model/cli/fixtures/recorder.ts";
+import { recorded } from "../../model/cli/test/fixtures/recorder.ts";
 import { written } from "./snippets.ts";
 
 const page = readFileSync(new URL("../start/tutorial.md", import.meta.url), "utf8");

@@ -2,7 +2,7 @@
  * The life of a leader's work, as a pure reducer. Every host runs it, through `lifecycle-runner.ts`.
  *
  * The algorithm decides who holds the lead. This reducer decides when the program hears of it, when
- * its work runs, and when the lead is given back. `model/catalogue/lifecycle` explores it.
+ * its work runs, and when the lead is given back. `model/catalogue/test/lifecycle` explores it.
  */
 import type { LossReason } from "./participant.ts";
 

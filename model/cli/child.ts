@@ -37,7 +37,7 @@ function obey(elector: Elector, order: Order): void {
 
 async function loadAlgorithm(): Promise<{ readonly model: Model; readonly isMessage: MessageTest }> {
   if (file === undefined) return { model: registry[algorithm]!.model, isMessage: messageTests[algorithm]! };
-  const { model } = await (await import("./options/load.ts")).loadModel(file, process.cwd());
+  const { model } = await (await import("./load/load.ts")).loadModel(file, process.cwd());
   // All senders are processes of this cluster, which run the same file.
   return { model, isMessage: (_cluster, _value): _value is unknown => true };
 }

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
-import { interregnum, withFile } from "./fixtures/program.ts";
+import { interregnum, withFile } from "./test/fixtures/program.ts";
 
 test("a violated claim ends with status 1, the report on standard output, without colours in a pipe", async () => {
-  const { status, out, err } = await interregnum(["check", "model/cli/fixtures/hasty.ts"]);
+  const { status, out, err } = await interregnum(["check", "model/cli/test/fixtures/hasty.ts"]);
   expect({ status, err }).toEqual({ status: 1, err: "" });
   expect(out).toContain("Counterexample to “at most one leads”, 3 steps (shortest)");
   expect(out).not.toContain("\u001b");
@@ -66,7 +66,15 @@ test("after a Ctrl-C the exploration is kept, and resuming it gives the same res
 });
 
 test("at its memory limit the program ends with the results so far: status 3, and the rest undecided", async () => {
-  const args = ["check", "model/cli/fixtures/endless.ts", "--timing", "asynchronous", "--memory", "128m", "--json"];
+  const args = [
+    "check",
+    "model/cli/test/fixtures/endless.ts",
+    "--timing",
+    "asynchronous",
+    "--memory",
+    "128m",
+    "--json",
+  ];
   const { status, out, err } = await interregnum(args);
   expect({ status, err }).toEqual({ status: 3, err: "" });
   const { stopped, states, exhaustive, verdicts } = JSON.parse(out);

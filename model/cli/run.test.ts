@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
 import type { Model } from "../../spec/model.ts";
 import type { Algorithm } from "../catalogue/registry.ts";
-import hasty from "./fixtures/hasty.ts";
-import { recorded } from "./fixtures/recorder.ts";
 import { commands } from "./run.ts";
+import hasty from "./test/fixtures/hasty.ts";
+import { recorded } from "./test/fixtures/recorder.ts";
 
 const algorithms: Readonly<Record<string, Algorithm>> = {
   hasty: { model: hasty as unknown as Model, title: "Hasty", line: "It cannot wait.", bounds: {} },

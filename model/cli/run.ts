@@ -81,7 +81,7 @@ async function dispatch(args: readonly string[], context: Context): Promise<Exit
 
 async function commandNamed(name: string, { algorithms }: Context): Promise<Command> {
   if (Object.hasOwn(commands, name)) return commands[name]!();
-  const { isPath } = await import("./options/load.ts");
+  const { isPath } = await import("./load/load.ts");
   const remedy =
     Object.hasOwn(algorithms, name) || isPath(name)
       ? `To check it: interregnum check ${name}`

@@ -14,8 +14,8 @@ import { afterAll, expect, test } from "vitest";
 import { type LogEntry, LogWriter } from "../../../impl/hosts/log.ts";
 import { registry } from "../../../model/catalogue/registry.ts";
 import { givenBy } from "../../../model/cli/commands/explore-given.ts";
-import { type Recording, recorded } from "../../../model/cli/fixtures/recorder.ts";
 import type { Context } from "../../../model/cli/options/command.ts";
+import { type Recording, recorded } from "../../../model/cli/test/fixtures/recorder.ts";
 import { openGiven } from "../../../model/web/play/given.ts";
 
 const released = join(import.meta.dirname, "released");

@@ -31,7 +31,7 @@ import { registry } from "../../../model/catalogue/registry.ts";
 import type { Exploration } from "../../../model/checker/index.ts";
 import { freePorts } from "../../../model/cli/cluster/cluster.ts";
 import { until } from "../../../model/cli/cluster/leader-watch.ts";
-import { recorded } from "../../../model/cli/fixtures/recorder.ts";
+import { recorded } from "../../../model/cli/test/fixtures/recorder.ts";
 
 const released = join(import.meta.dirname, "released");
 

@@ -14,39 +14,44 @@ export type { Observer } from "../observer.ts";
 export type { ElectionEvents, LossReason, Participant, Reign, Work } from "../participant.ts";
 export { HostError } from "../portable/error.ts";
 export type { WarningOptions } from "../warnings.ts";
-export { askToResign } from "./ask-to-resign.ts";
 export {
   type AzureAnswer,
   type AzureBlob,
   type AzureBlobOptions,
   type AzureContainer,
   azureBlob,
-} from "./azure-blob.ts";
-export type { BatchOptions, BatchStore, StoreWrite } from "./batch-store.ts";
-export { gatherRequests } from "./batches.ts";
-export { checkStore, type StoreCheckOptions } from "./check-store.ts";
-export { createStoreElector, type StoreElector } from "./elector.ts";
-export { type EtcdOptions, etcd } from "./etcd.ts";
-export { type GcsBucket, type GcsOptions, gcs } from "./gcs.ts";
-export { type KubernetesLease, type KubernetesLeases, type KubernetesOptions, kubernetes } from "./kubernetes.ts";
-export { type MongoDatabase, type MongoOptions, mongodb } from "./mongodb.ts";
-export { type MysqlOptions, type MysqlPool, mysql } from "./mysql.ts";
-export { mysqlTable } from "./mysql-sql.ts";
-export { createStoreObserver } from "./observer.ts";
-export type { RunOnceOptions } from "./once-options.ts";
-export type { StoreElectorOptions, StoreObserverOptions } from "./options.ts";
+} from "./adapters/azure-blob/azure-blob.ts";
+export { type EtcdOptions, etcd } from "./adapters/etcd/etcd.ts";
+export { type GcsBucket, type GcsOptions, gcs } from "./adapters/gcs/gcs.ts";
+export {
+  type KubernetesLease,
+  type KubernetesLeases,
+  type KubernetesOptions,
+  kubernetes,
+} from "./adapters/kubernetes/kubernetes.ts";
+export { type MongoDatabase, type MongoOptions, mongodb } from "./adapters/mongodb/mongodb.ts";
+export { type MysqlOptions, type MysqlPool, mysql } from "./adapters/mysql/mysql.ts";
+export { mysqlTable } from "./adapters/mysql/mysql-sql.ts";
 export {
   type PostgresAnswer,
   type PostgresOptions,
   type PostgresPool,
   type PostgresQuery,
   postgres,
-} from "./postgres.ts";
-export { type PostgresJsClient, postgresJs } from "./postgres-js.ts";
-export { type PostgresTableOptions, postgresTable } from "./postgres-sql.ts";
-export { type IoRedisClient, type NodeRedisClient, type RedisOptions, redis } from "./redis.ts";
-export { type JobRun, type RunOnceResult, runOnce } from "./run-once.ts";
-export { type S3Answer, type S3Objects, type S3Options, type S3Place, s3 } from "./s3.ts";
-export { type SqliteDatabase, type SqliteOptions, type SqliteStatement, sqlite } from "./sqlite.ts";
+} from "./adapters/postgres/postgres.ts";
+export { type PostgresJsClient, postgresJs } from "./adapters/postgres/postgres-js.ts";
+export { type PostgresTableOptions, postgresTable } from "./adapters/postgres/postgres-sql.ts";
+export { type IoRedisClient, type NodeRedisClient, type RedisOptions, redis } from "./adapters/redis/redis.ts";
+export { type S3Answer, type S3Objects, type S3Options, type S3Place, s3 } from "./adapters/s3/s3.ts";
+export { type SqliteDatabase, type SqliteOptions, type SqliteStatement, sqlite } from "./adapters/sqlite/sqlite.ts";
+export { type ZooKeeperOptions, zookeeper } from "./adapters/zookeeper/zookeeper.ts";
+export { askToResign } from "./ask-to-resign.ts";
+export type { BatchOptions, BatchStore, StoreWrite } from "./batch-store.ts";
+export { gatherRequests } from "./batches.ts";
+export { checkStore, type StoreCheckOptions } from "./check-store.ts";
+export { createStoreElector, type StoreElector } from "./elector.ts";
+export { createStoreObserver } from "./observer.ts";
+export type { RunOnceOptions } from "./once/once-options.ts";
+export { type JobRun, type RunOnceResult, runOnce } from "./once/run-once.ts";
+export type { StoreElectorOptions, StoreObserverOptions } from "./options.ts";
 export type { ElectionRecord, Store, StoredRecord } from "./store.ts";
-export { type ZooKeeperOptions, zookeeper } from "./zookeeper.ts";

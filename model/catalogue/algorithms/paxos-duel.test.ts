@@ -8,9 +8,9 @@ import type { Event } from "../../../spec/event.ts";
 import { majorities } from "../../../spec/quorum-system.ts";
 import type { Cluster } from "../../../spec/vocabulary.ts";
 import { calmScenario, explore } from "../../checker/index.ts";
-import { nearness } from "../clock.ts";
 import { anyModel } from "../registry.ts";
-import { onClock, synodRoundTheClock, withBallots } from "./paxos-clock.ts";
+import { nearness } from "../test/clocks/clock.ts";
+import { onClock, synodRoundTheClock, withBallots } from "../test/clocks/paxos-clock.ts";
 
 const hours = 12;
 const parametersWith = (backOff: boolean): Synod["Parameters"] => ({ quorums: majorities, backOff });

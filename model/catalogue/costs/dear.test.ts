@@ -7,10 +7,10 @@
 import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
 import { atLeast, calmScenario } from "../../checker/index.ts";
+import { costOfDear, dearKeyOf, dearSearches, dearToRecord, dearUrl, readDear } from "../test/costs/dear.ts";
+import { keyOf, readRecord, subjectOf } from "../test/costs/record.ts";
 import { expectRecorded, isRecording } from "../test/recording.ts";
-import { costOfDear, dearKeyOf, dearSearches, dearToRecord, dearUrl, readDear } from "./dear.ts";
 import { costScenario } from "./reckon.ts";
-import { keyOf, readRecord, subjectOf } from "./record.ts";
 
 const results = { file: fileURLToPath(dearUrl), keys: dearSearches.map(dearKeyOf) };
 

@@ -6,7 +6,6 @@
  */
 import { fileURLToPath } from "node:url";
 import { describe, expect, test } from "vitest";
-import { expectRecorded, isRecording } from "../test/recording.ts";
 import {
   costToRecord,
   keyOf,
@@ -16,7 +15,8 @@ import {
   recordUrl,
   simulatedRings,
   subjectOf,
-} from "./record.ts";
+} from "../test/costs/record.ts";
+import { expectRecorded, isRecording } from "../test/recording.ts";
 
 /** Elections with more states are only computed when they are recorded. */
 const fewStates = 2_500;

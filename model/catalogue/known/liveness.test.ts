@@ -19,9 +19,9 @@ import {
 } from "../../../spec/index.ts";
 import { calmScenario, type ExploreOptions, explore, type Scenario, type Verdict } from "../../checker/index.ts";
 import { judgeNaively } from "../../checker/test/naive/liveness.ts";
-import { raftRoundTheClock } from "../algorithms/raft-clock.ts";
-import { nearness } from "../clock.ts";
 import { anyModel } from "../registry.ts";
+import { nearness } from "../test/clocks/clock.ts";
+import { raftRoundTheClock } from "../test/clocks/raft-clock.ts";
 
 const somebodyLeads = ({ processes }: World): boolean => processes.some(leads);
 const elects: Claim = eventually("somebody is elected", somebodyLeads);

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { registry } from "../../catalogue/registry.ts";
 import { afterRunKey } from "../commands/run-live.ts";
-import { recorded } from "../fixtures/recorder.ts";
+import { recorded } from "../test/fixtures/recorder.ts";
 import type { Member } from "./cluster.ts";
 import { until } from "./leader-watch.ts";
 import { type Deed, scriptOf } from "./script.ts";

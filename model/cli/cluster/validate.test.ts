@@ -8,7 +8,7 @@ import { raft } from "../../../impl/algorithms/raft/raft.ts";
 import { type LogEntry, LogWriter, type StepEntry } from "../../../impl/hosts/log.ts";
 import { createMemoryCluster, type MemoryCluster } from "../../../impl/hosts/memory/index.ts";
 import { anyModel, registry } from "../../catalogue/registry.ts";
-import { recorded } from "../fixtures/recorder.ts";
+import { recorded } from "../test/fixtures/recorder.ts";
 import { readLog } from "./read-log.ts";
 import { journalOf, journalsOf, type Validation, validated } from "./validate.ts";
 

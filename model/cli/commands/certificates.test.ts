@@ -6,7 +6,7 @@ import { expect, onTestFinished, test, vi } from "vitest";
 import { createElector, createObserver, type Elector } from "../../../impl/hosts/node/index.ts";
 import { freePorts } from "../cluster/cluster.ts";
 import { until } from "../cluster/leader-watch.ts";
-import { recorded } from "../fixtures/recorder.ts";
+import { recorded } from "../test/fixtures/recorder.ts";
 
 const scratch = (): string => mkdtempSync(join(tmpdir(), "interregnum-certificates-"));
 

@@ -1,7 +1,7 @@
 /** Writes the run to an exception in every form that was asked of `check`. The error itself goes to standard error. */
 import type { StepError } from "../../checker/index.ts";
+import type { Subject } from "../load/subject.ts";
 import type { Given } from "../options/options.ts";
-import type { Subject } from "../options/subject.ts";
 import type { Terminal } from "../process/terminal.ts";
 import { type otherForms, writeForCi } from "../report/other-forms.ts";
 import { isWithinReport, renderedTrace, type TraceRequest, tracesOf, writeTrace } from "../report/trace-output.ts";

@@ -6,8 +6,8 @@ import { describe, expect, onTestFinished, test } from "vitest";
 import { atMostOneLeads } from "../../../spec/claims/election.ts";
 import { registry } from "../../catalogue/registry.ts";
 import type { Exploration } from "../../checker/index.ts";
-import hasty from "../fixtures/hasty.ts";
-import { type Recording, recorded } from "../fixtures/recorder.ts";
+import hasty from "../test/fixtures/hasty.ts";
+import { type Recording, recorded } from "../test/fixtures/recorder.ts";
 
 async function checking(line: string): Promise<Recording> {
   const { out, ...rest } = await recorded(["check", ...line.split(" ")], { algorithms: registry });

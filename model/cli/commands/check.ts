@@ -22,19 +22,19 @@ import {
   withWitnesses,
 } from "../../checker/index.ts";
 import { wrapped } from "../../output/text/layout.ts";
+import { isPath } from "../load/load.ts";
+import { type Subject, subjectOf } from "../load/subject.ts";
 import { checkpointOptions, keepingFrom } from "../options/checkpoint.ts";
 import { claimsAndRecoveries, commonClaimAsked, recoveryOptions, withRecoveryClaims } from "../options/claims.ts";
 import { type Command, type Context, helpOf, helpOption } from "../options/command.ts";
 import { diskFrom, diskOptions } from "../options/disk.ts";
 import { fairnessFor, fairnessOptions } from "../options/fairness.ts";
 import { limitOptions, limitsFrom, mostMemory } from "../options/limits.ts";
-import { isPath } from "../options/load.ts";
 import { parsed } from "../options/options.ts";
 import { parametersFrom } from "../options/parameters.ts";
 import { type Fallbacks, findEarlierScenario, resumeOrRestart, type Search } from "../options/restart.ts";
 import { boundOptions, budgetOptions, scenarioFrom, scenarioOptions } from "../options/scenario.ts";
 import { strategyFrom, strategyOptions } from "../options/strategy.ts";
-import { type Subject, subjectOf } from "../options/subject.ts";
 import { workerOptions, workersFrom } from "../options/workers.ts";
 import { prepareForSearch, whatWasFull } from "../process/memory.ts";
 import { readProcessorTime } from "../process/pace.ts";

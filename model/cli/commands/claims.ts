@@ -6,9 +6,9 @@ import { claimInWords } from "../../output/text/claims.ts";
 import { atBothEnds, hanging, padded } from "../../output/text/layout.ts";
 import { printable } from "../../output/text/words.ts";
 import type { Page } from "../../output/trace/lines.ts";
+import { type Subject, subjectOf } from "../load/subject.ts";
 import { type Command, type Context, helpOf, helpOption } from "../options/command.ts";
 import { parsed } from "../options/options.ts";
-import { type Subject, subjectOf } from "../options/subject.ts";
 import type { ExitStatus } from "../process/stage.ts";
 
 const options = {

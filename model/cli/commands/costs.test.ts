@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { registry } from "../../catalogue/registry.ts";
-import { recorded } from "../fixtures/recorder.ts";
+import { recorded } from "../test/fixtures/recorder.ts";
 
 const algorithms = registry;
 

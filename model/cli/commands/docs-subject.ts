@@ -13,9 +13,9 @@ import { type FindPredicate, indexPredicates, type Predicate } from "../../outpu
 import { type Counterexample, type Explored, listFailures, type Subject } from "../../output/pages/subject.ts";
 import { plainName } from "../../output/text/words.ts";
 import { packageRoot } from "../../package-root.ts";
+import { importedFiles } from "../load/imported-files.ts";
+import type { Subject as Protocol } from "../load/subject.ts";
 import { isShortest } from "../options/strategy.ts";
-import type { Subject as Protocol } from "../options/subject.ts";
-import { importedFiles } from "../process/imported-files.ts";
 import { checkCommand, listChanges, quoted } from "../report/check-command.ts";
 import { describeBounds } from "../report/left-out.ts";
 import type { Found } from "./docs-explore.ts";

@@ -7,7 +7,7 @@ import MarkdownIt from "markdown-it";
 import { afterAll, expect, test } from "vitest";
 import { atHome, snippetsOfPage } from "../../../docs/test/snippets.ts";
 import { registry } from "../../catalogue/registry.ts";
-import { type Recording, recorded } from "../fixtures/recorder.ts";
+import { type Recording, recorded } from "../test/fixtures/recorder.ts";
 
 const directory = mkdtempSync(join(tmpdir(), "interregnum-docs-"));
 afterAll(() => rmSync(directory, { recursive: true }));

@@ -3,10 +3,10 @@ import { InputError } from "../../checker/index.ts";
 import { listFailures, listResults, type Subject } from "../../output/pages/subject.ts";
 import { wrapped } from "../../output/text/layout.ts";
 import { counted, listed, printable } from "../../output/text/words.ts";
+import { subjectOf } from "../load/subject.ts";
 import { type Command, type Context, helpOf, helpOption } from "../options/command.ts";
 import { everyCrisisOptions } from "../options/every-crisis.ts";
 import { parsed } from "../options/options.ts";
-import { subjectOf } from "../options/subject.ts";
 import type { ExitStatus } from "../process/stage.ts";
 import { checkTarget, findTarget, savePage } from "./docs-files.ts";
 

@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { exhibits } from "../../museum/index.ts";
-import { recorded } from "../fixtures/recorder.ts";
+import { recorded } from "../test/fixtures/recorder.ts";
 
 test("without a name it lists every exhibit with its title, and ends with the command that opens one", async () => {
   const { status, out } = await recorded(["museum"]);

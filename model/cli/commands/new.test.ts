@@ -2,7 +2,7 @@ import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, describe, expect, test } from "vitest";
-import { recorded } from "../fixtures/recorder.ts";
+import { recorded } from "../test/fixtures/recorder.ts";
 
 const directory = mkdtempSync(join(tmpdir(), "interregnum-new-"));
 afterAll(() => rmSync(directory, { recursive: true }));

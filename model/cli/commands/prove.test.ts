@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, describe, expect, test, vi } from "vitest";
 import { registry } from "../../catalogue/registry.ts";
-import { recorded } from "../fixtures/recorder.ts";
+import { recorded } from "../test/fixtures/recorder.ts";
 
 afterEach(() => {
   vi.unstubAllEnvs();

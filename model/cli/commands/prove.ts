@@ -21,8 +21,8 @@ import { type Condition, conditionsFor, scriptOf } from "../../prover/solver/con
 import { installedSolver, solverNames } from "../../prover/solver/installed.ts";
 import { type Solver, usualSeconds } from "../../prover/solver/solver.ts";
 import { partsOf } from "../../prover/weakened.ts";
+import { isPath } from "../load/load.ts";
 import { type Command, type Context, helpOf, helpOption } from "../options/command.ts";
-import { isPath } from "../options/load.ts";
 import { parsed } from "../options/options.ts";
 import { loadProof } from "../options/own-proof.ts";
 import { type BranchCounter, openBranchCounter } from "../process/branches.ts";

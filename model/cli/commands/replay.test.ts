@@ -3,11 +3,11 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { registry } from "../../catalogue/registry.ts";
-import { recorded } from "../fixtures/recorder.ts";
 import { keysIn } from "../process/terminal.ts";
+import { recorded } from "../test/fixtures/recorder.ts";
 import { afterKey } from "./replay.ts";
 
-const hasty = join(import.meta.dirname, "../fixtures/hasty.ts");
+const hasty = join(import.meta.dirname, "../test/fixtures/hasty.ts");
 let directory: string;
 let file: string;
 

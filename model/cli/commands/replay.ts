@@ -22,13 +22,13 @@ import {
 import { readTrace } from "../../output/trace/read-file.ts";
 import { opened } from "../../output/trace/verify-file.ts";
 import { readText } from "../input/read-text.ts";
+import { isPath } from "../load/load.ts";
+import { type Subject, subjectOf } from "../load/subject.ts";
 import { withRecoveryClaims } from "../options/claims.ts";
 import { type Command, type Context, helpOf, helpOption } from "../options/command.ts";
 import { breachInWords } from "../options/fairness.ts";
-import { isPath } from "../options/load.ts";
 import { parsed } from "../options/options.ts";
 import { scenarioInWords } from "../options/scenario.ts";
-import { type Subject, subjectOf } from "../options/subject.ts";
 import type { ExitStatus } from "../process/stage.ts";
 import type { Terminal } from "../process/terminal.ts";
 import { openBuiltInTrace, type ReplayedTrace } from "./replay-earlier.ts";

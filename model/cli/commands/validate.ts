@@ -15,10 +15,10 @@ import { type Page, traceLines } from "../../output/trace/lines.ts";
 import { markEarlierLogs } from "../cluster/earlier-logs.ts";
 import type { LogPath } from "../cluster/logs.ts";
 import { type Deviation, type Judgement, readJournals, type Validation, validated } from "../cluster/validate.ts";
+import { statusOf } from "../load/load.ts";
+import { subjectOf } from "../load/subject.ts";
 import { type Command, type Context, helpOf, helpOption } from "../options/command.ts";
-import { statusOf } from "../options/load.ts";
 import { parsed } from "../options/options.ts";
-import { subjectOf } from "../options/subject.ts";
 import type { ExitStatus } from "../process/stage.ts";
 import { effectsInWords, journalLines } from "../report/journals.ts";
 

@@ -3,8 +3,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import type { Exploration } from "../../checker/index.ts";
-import { recorded } from "../fixtures/recorder.ts";
 import { plainly, type Terminal } from "../process/terminal.ts";
+import { recorded } from "../test/fixtures/recorder.ts";
 import { keepingFrom } from "./checkpoint.ts";
 
 const endless = ["check", "./endless.ts", "--timing", "asynchronous", "--bound", "count=30", "--json"];

@@ -8,7 +8,7 @@ import { circumstances, InputError, type Scenario, withWitnesses } from "../../c
 import { mostNodes } from "../../checker/semantics/check-scenario.ts";
 import { claimInWords } from "../../output/text/claims.ts";
 import { insteadOf, plainName } from "../../output/text/words.ts";
-import type { Subject } from "./subject.ts";
+import type { Subject } from "../load/subject.ts";
 
 /**
  * The names of the claims that were selected.

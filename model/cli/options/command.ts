@@ -1,7 +1,7 @@
 /** The interface of a command, and the text of its help. */
 import type { Algorithm } from "../../catalogue/registry.ts";
 import { hanging, padded, wrapped } from "../../output/text/layout.ts";
-import type { Hashes } from "../process/imported-files.ts";
+import type { Hashes } from "../load/imported-files.ts";
 import type { ExitStatus } from "../process/stage.ts";
 import type { Terminal } from "../process/terminal.ts";
 import { type Options, optionLines } from "./options.ts";

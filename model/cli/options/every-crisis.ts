@@ -2,10 +2,10 @@
 import { changed } from "../../catalogue/entry.ts";
 import { calmScenario, InputError } from "../../checker/index.ts";
 import type { AnyProtocol } from "../../matrix/any-protocol.ts";
+import type { Subject } from "../load/subject.ts";
 import type { Given } from "./options.ts";
 import { parametersFrom } from "./parameters.ts";
 import { boundsFrom, changesFrom, crisisOf, scenarioFrom, settingOptions } from "./scenario.ts";
-import type { Subject } from "./subject.ts";
 
 /** The options of `check` for scenarios. Each changes the scenario of every crisis. */
 export const everyCrisisOptions = {

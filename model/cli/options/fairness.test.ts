@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { fair, unfair } from "../../../spec/fairness.ts";
-import { recorded } from "../fixtures/recorder.ts";
+import { recorded } from "../test/fixtures/recorder.ts";
 import { breachInWords, fairnessFrom, fairnessInWords } from "./fairness.ts";
 
 test("a claim over infinite runs is shown with the steps that repeat and the fairness assumptions", async () => {

@@ -1,7 +1,7 @@
 import { setTimeout } from "node:timers/promises";
 import { describe, expect, test, vi } from "vitest";
-import { recorded } from "../fixtures/recorder.ts";
 import { memoryTaken } from "../process/memory.ts";
+import { recorded } from "../test/fixtures/recorder.ts";
 import { bytesOf } from "./limits.ts";
 
 const endless = ["check", "./endless.ts", "--timing", "asynchronous"];

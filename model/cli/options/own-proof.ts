@@ -4,7 +4,7 @@ import type { OwnProof } from "../../../spec/proof/link.ts";
 import type { Vocabulary } from "../../../spec/vocabulary.ts";
 import { InputError } from "../../checker/index.ts";
 import { checkSpecification } from "../../prover/check-specification.ts";
-import { loadModel } from "./load.ts";
+import { loadModel } from "../load/load.ts";
 
 /** @throws InputError if the file exports no proof, or one that cannot be checked */
 export async function loadProof(path: string, directory: string): Promise<Proof> {

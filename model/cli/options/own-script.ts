@@ -3,8 +3,8 @@ import { realpathSync } from "node:fs";
 import { createRequire } from "node:module";
 import { dirname } from "node:path";
 import type { Plugin } from "esbuild";
-import { findPathsConfig } from "../process/tsconfig.ts";
-import type { Loaded } from "./load.ts";
+import type { Loaded } from "../load/load.ts";
+import { findPathsConfig } from "../load/tsconfig.ts";
 
 /** The last result: a script, or why there is none. */
 export type OwnScript = { readonly script: string } | { readonly problem: string };

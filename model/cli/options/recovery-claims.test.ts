@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { registry } from "../../catalogue/registry.ts";
-import { interregnum, withFile } from "../fixtures/program.ts";
-import { recorded } from "../fixtures/recorder.ts";
+import { interregnum, withFile } from "../test/fixtures/program.ts";
+import { recorded } from "../test/fixtures/recorder.ts";
 
 const checking = (...args: readonly string[]) => recorded(["check", ...args], { algorithms: registry });
 

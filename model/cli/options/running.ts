@@ -4,7 +4,7 @@ import { registry } from "../../catalogue/registry.ts";
 import { InputError } from "../../checker/index.ts";
 import { insteadOf } from "../../output/text/words.ts";
 import { messageTests } from "../cluster/message-tests.ts";
-import { isPath, loadModel } from "./load.ts";
+import { isPath, loadModel } from "../load/load.ts";
 
 /** What real processes run. */
 export interface Running {

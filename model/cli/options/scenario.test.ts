@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
 import type { Model } from "../../../spec/model.ts";
 import { calmScenario, type Scenario } from "../../checker/index.ts";
+import type { Subject } from "../load/subject.ts";
 import { parsed } from "./options.ts";
 import { boundOptions, budgetOptions, scenarioFrom, scenarioInWords, scenarioOptions } from "./scenario.ts";
-import type { Subject } from "./subject.ts";
 
 const options = { ...scenarioOptions, ...budgetOptions, ...boundOptions };
 const subject: Subject = {

@@ -5,9 +5,9 @@ import { allCrises, fitCrisis, listCrises, scenarioOf } from "../../catalogue/cr
 import { type Budgets, boundsOf, calmScenario, InputError, type Scenario } from "../../checker/index.ts";
 import { linksFrom, linksInWords } from "../../output/text/links.ts";
 import { counted, insteadOf, listed, plainName } from "../../output/text/words.ts";
+import type { Subject } from "../load/subject.ts";
 import { type Given, wholeNumber } from "./options.ts";
 import { parametersFrom } from "./parameters.ts";
-import type { Subject } from "./subject.ts";
 
 /** The options that make a scenario. */
 export const scenarioOptions = {

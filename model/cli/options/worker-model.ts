@@ -1,9 +1,9 @@
 /** Loads the model of the command line in another thread. */
 import type { Model } from "../../../spec/model.ts";
 import { registry } from "../../catalogue/registry.ts";
+import { loadModel } from "../load/load.ts";
 import { callOf } from "../process/calls.ts";
 import { looking } from "../process/signs.ts";
-import { loadModel } from "./load.ts";
 
 /** Identifies a model: the name of an algorithm, or a file relative to the directory. */
 export interface WorkerArgument {

@@ -2,8 +2,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { registry } from "../../catalogue/registry.ts";
-import { interregnum, withFile } from "../fixtures/program.ts";
-import { recorded } from "../fixtures/recorder.ts";
+import { interregnum, withFile } from "../test/fixtures/program.ts";
+import { recorded } from "../test/fixtures/recorder.ts";
 import { modelOf } from "./worker-model.ts";
 
 test("Ctrl-C ends all workers, with the results so far and status 3", async () => {
@@ -70,7 +70,7 @@ describe("the number of workers", () => {
 });
 
 test("a thread loads the same model as the command line", async () => {
-  const directory = join(import.meta.dirname, "../fixtures");
+  const directory = join(import.meta.dirname, "../test/fixtures");
   expect(await modelOf({ argument: "raft", directory })).toBe(registry["raft"]!.model);
   const { protocol, claims } = await modelOf({ argument: "./hasty.ts", directory });
   expect([protocol.name, claims.length]).toEqual(["hasty", 1]);

@@ -4,7 +4,7 @@ import { registry } from "../../catalogue/registry.ts";
 import { singleWorkerFeature } from "../../checker/explore/compatibility.ts";
 import { type ExploreOptions, InputError } from "../../checker/index.ts";
 import { mostWorkers, Threads } from "../../checker/threads/index.ts";
-import type { Subject } from "./subject.ts";
+import type { Subject } from "../load/subject.ts";
 import type { WorkerArgument } from "./worker-model.ts";
 
 /** The option that says how many threads explore. */

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { always } from "../../../spec/claim.ts";
 import type { Model } from "../../../spec/model.ts";
-import hasty from "../fixtures/hasty.ts";
+import hasty from "../test/fixtures/hasty.ts";
 import { callOf, noted } from "./calls.ts";
 
 /** Calls `during` while another call is running. */

@@ -2,7 +2,7 @@
 import { type ChildProcess, spawn } from "node:child_process";
 import { type FSWatcher, watch } from "node:fs";
 import { basename, dirname, relative } from "node:path";
-import { noteImport, noteRequired } from "./imported-files.ts";
+import { noteImport, noteRequired } from "../load/imported-files.ts";
 import type { ExitStatus } from "./stage.ts";
 import type { Terminal } from "./terminal.ts";
 

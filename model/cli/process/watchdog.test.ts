@@ -1,6 +1,6 @@
 // @module-tag long
 import { describe, expect, test } from "vitest";
-import { interregnum, withFile } from "../fixtures/program.ts";
+import { interregnum, withFile } from "../test/fixtures/program.ts";
 
 /** A protocol whose processes count forever. `step` and `claim` are inserted into its functions of these names. */
 const counting = ({ step = "", claim = "" }): string => `

@@ -3,7 +3,7 @@ import { describe, expect, test } from "vitest";
 import { catalogue } from "../../catalogue/index.ts";
 import { lookedAtForRecovery } from "../../catalogue/recoveries.ts";
 import { registry } from "../../catalogue/registry.ts";
-import { recorded } from "../fixtures/recorder.ts";
+import { recorded } from "../test/fixtures/recorder.ts";
 import { checkCommand } from "./check-command.ts";
 
 /** Splits a line into words as a shell does, without the quotes. */

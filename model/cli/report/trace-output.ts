@@ -19,11 +19,11 @@ import { writtenTrace } from "../../output/trace/file.ts";
 import { traceLines } from "../../output/trace/lines.ts";
 import { type ModelImport, regressionTestOf } from "../../output/trace/regression-test.ts";
 import { diagramOf, type Shown } from "../../output/trace/svg/diagram.ts";
+import { statusOf } from "../load/load.ts";
+import type { Subject } from "../load/subject.ts";
 import { breachInWords } from "../options/fairness.ts";
-import { statusOf } from "../options/load.ts";
 import type { Given } from "../options/options.ts";
 import { scenarioInWords } from "../options/scenario.ts";
-import type { Subject } from "../options/subject.ts";
 import { plainly } from "../process/terminal.ts";
 
 /** The options for traces. */

@@ -18,8 +18,8 @@ import { columns } from "../../output/text/layout.ts";
 import { causalTraceOf } from "../../output/trace/causes.ts";
 import { stepLines, traceLines } from "../../output/trace/lines.ts";
 import { diagramOf } from "../../output/trace/svg/diagram.ts";
-import hasty from "../fixtures/hasty.ts";
 import { plainly } from "../process/terminal.ts";
+import hasty from "../test/fixtures/hasty.ts";
 
 const page = { width: 80, paint: plainly };
 

@@ -2,7 +2,7 @@
 import { createHash } from "node:crypto";
 import { InputError } from "../../checker/index.ts";
 import { counted, listed } from "../../output/text/words.ts";
-import type { Hashes } from "../process/imported-files.ts";
+import type { Hashes } from "../load/imported-files.ts";
 
 /** Selects runs of a sweep: every `of`-th run, starting with number `shard - 1`. */
 export interface Shard {

@@ -3,8 +3,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, describe, expect, test } from "vitest";
 import { entriesOfTheMatrix, sweepOf } from "../commands/matrix/matrix-runs.ts";
-import { recorded } from "../fixtures/recorder.ts";
 import { withoutPasswords } from "../process/passwords.ts";
+import { recorded } from "../test/fixtures/recorder.ts";
 import { packed, unpacked } from "./jobs.ts";
 import { addressOf } from "./redis.ts";
 

@@ -1,9 +1,9 @@
 /** Sweeps: many independent runs, done here, in shards, or by other machines through a queue. */
 import { InputError } from "../../checker/index.ts";
+import { importedFiles } from "../load/imported-files.ts";
 import type { Context } from "../options/command.ts";
 import type { Given } from "../options/options.ts";
 import { isForeignLoaded } from "../process/calls.ts";
-import { importedFiles } from "../process/imported-files.ts";
 import type { ExitStatus } from "../process/stage.ts";
 import type { Terminal } from "../process/terminal.ts";
 import { build } from "../process/version.ts";

@@ -4,9 +4,9 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
 import { always, type Model, send, setTimer, sometimes, type Vocabulary } from "../../../spec/index.ts";
-import { interregnum, withFile } from "../fixtures/program.ts";
-import { recorded } from "../fixtures/recorder.ts";
 import { escapeCommands } from "../process/terminal.ts";
+import { interregnum, withFile } from "./fixtures/program.ts";
+import { recorded } from "./fixtures/recorder.ts";
 
 const directory = mkdtempSync(join(tmpdir(), "interregnum-names-"));
 afterAll(() => rmSync(directory, { recursive: true }));

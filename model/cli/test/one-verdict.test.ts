@@ -6,9 +6,9 @@ import { afterAll, describe, expect, test } from "vitest";
 import { scenarioOf } from "../../catalogue/crises.ts";
 import { decide, judge, StepError } from "../../checker/index.ts";
 import { checkAllStates } from "../../testing/index.ts";
-import { recorded } from "../fixtures/recorder.ts";
-import { loadModel } from "../options/load.ts";
+import { loadModel } from "../load/load.ts";
 import { crisisOf } from "../options/scenario.ts";
+import { recorded } from "./fixtures/recorder.ts";
 import { type SmallModel, smallModels } from "./small-models.ts";
 
 const directory = mkdtempSync(join(tmpdir(), "interregnum-verdict-"));

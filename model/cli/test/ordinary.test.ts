@@ -4,9 +4,9 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, describe, expect, test } from "vitest";
 import { calmScenario, type Exploration, explore } from "../../checker/index.ts";
-import { interregnum } from "../fixtures/program.ts";
-import { loadModel } from "../options/load.ts";
+import { loadModel } from "../load/load.ts";
 import { bundled, type OwnScript } from "../options/own-script.ts";
+import { interregnum } from "./fixtures/program.ts";
 
 const directory = mkdtempSync(join(tmpdir(), "interregnum-ordinary-"));
 afterAll(() => rmSync(directory, { recursive: true }));

@@ -6,15 +6,15 @@ import { afterAll, expect, test } from "vitest";
 import { rows } from "../../catalogue/index.ts";
 import { registry } from "../../catalogue/registry.ts";
 import { columns } from "../../output/text/layout.ts";
-import { recorded } from "../fixtures/recorder.ts";
 import { fitToStream, isForPrograms, plainly, type Terminal } from "../process/terminal.ts";
 import { grid } from "../report/grid.ts";
 import { commands } from "../run.ts";
+import { recorded } from "./fixtures/recorder.ts";
 
 const directory = mkdtempSync(join(tmpdir(), "interregnum-screen-"));
 afterAll(() => rmSync(directory, { recursive: true }));
 
-const fixture = (name: string): string => join(import.meta.dirname, "../fixtures", name);
+const fixture = (name: string): string => join(import.meta.dirname, "fixtures", name);
 const show = (args: readonly string[], width = 80): ReturnType<typeof recorded> =>
   recorded(args, { algorithms: registry, isTerminal: true, width, directory });
 const display = (text: string): string => fitToStream(text, { isTTY: true, columns: 80 });

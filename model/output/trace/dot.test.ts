@@ -3,7 +3,7 @@ import { always } from "../../../spec/claim.ts";
 import type { Model } from "../../../spec/model.ts";
 import type { Vocabulary } from "../../../spec/vocabulary.ts";
 import { calmScenario, explore, InputError, stateGraph } from "../../checker/index.ts";
-import lock from "../../cli/fixtures/lock.ts";
+import lock from "../../cli/test/fixtures/lock.ts";
 import { dotOf } from "./dot.ts";
 
 const scenario = { ...calmScenario, nodes: 2, crashes: 1, restarts: 1, partitions: 1 };

@@ -17,8 +17,8 @@ import {
 } from "../../checker/index.ts";
 import { arbitraryModel, arbitrarySensibleScenario } from "../../checker/test/generators/random-protocol.ts";
 import { expectWalk } from "../../checker/test/support/expect-walk.ts";
-import { type Hasty, default as hasty } from "../../cli/fixtures/hasty.ts";
-import { type Patient, default as patient } from "../../cli/fixtures/patient.ts";
+import { type Hasty, default as hasty } from "../../cli/test/fixtures/hasty.ts";
+import { type Patient, default as patient } from "../../cli/test/fixtures/patient.ts";
 import { type TraceFile, writtenTrace } from "./file.ts";
 import { readTrace } from "./read-file.ts";
 import { retaken } from "./verify-file.ts";

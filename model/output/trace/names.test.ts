@@ -4,8 +4,8 @@ import { describe, expect, test } from "vitest";
 import { always, everyStep, never } from "../../../spec/claim.ts";
 import type { Model } from "../../../spec/model.ts";
 import { calmScenario, explore, retake, scheduleOf } from "../../checker/index.ts";
-import lock, { type Lock } from "../../cli/fixtures/lock.ts";
 import { plainly } from "../../cli/process/terminal.ts";
+import lock, { type Lock } from "../../cli/test/fixtures/lock.ts";
 import { traceLines } from "./lines.ts";
 import { diagramOf } from "./svg/diagram.ts";
 

@@ -7,13 +7,13 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { complaintsAbout } from "../../../.ci/test/compiled.ts";
 import { atHome } from "../../../docs/test/snippets.ts";
 import { registry } from "../../catalogue/registry.ts";
-import { recorded } from "../../cli/fixtures/recorder.ts";
+import { recorded } from "../../cli/test/fixtures/recorder.ts";
 
 const root = fileURLToPath(new URL("../../..", import.meta.url));
 /** A directory in the repository, where the package and the tools are found. */
 const directory = join(root, "docs/generated/regressions");
 
-const buggy = readFileSync(join(root, "model/cli/fixtures/hasty.ts"), "utf8");
+const buggy = readFileSync(join(root, "model/cli/test/fixtures/hasty.ts"), "utf8");
 /** The corrected protocol: only the first process times out. */
 const mended = buggy.replace('state.role === "leader" ||', 'self !== processes[0] || state.role === "leader" ||');
 /** The same model in parts, each exported under its own name. */

@@ -12,7 +12,7 @@ const isPassedOver = missing !== null && process.env["INTERREGNUM_RUNTIMES"] !==
 test.skipIf(isPassedOver)("node:sqlite, as Deno has it, keeps the record of an election", async () => {
   const contents = `
     import { DatabaseSync } from "node:sqlite";
-    import { sqlite } from "./impl/hosts/store/sqlite.ts";
+    import { sqlite } from "./impl/hosts/store/adapters/sqlite/sqlite.ts";
     const store = sqlite(new DatabaseSync(":memory:"));
     const record = { epoch: 1, holder: "a", leaseMs: 2100 };
     const before = await store.read("cron");

@@ -16,8 +16,8 @@ import type { TokenRing } from "../../../../spec/algorithms/token-ring/vocabular
 import { oneCanLeadAgain, oneLeadsAgainAndAgain } from "../../../../spec/claims/recovery.ts";
 import type { Epochs } from "../../../../spec/epochs.ts";
 import type { Model } from "../../../../spec/model.ts";
-import { nearness, roundTheClock } from "../../../catalogue/clock.ts";
 import { anyModel } from "../../../catalogue/registry.ts";
+import { nearness, roundTheClock } from "../../../catalogue/test/clocks/clock.ts";
 import { bothWays, calmScenario, type Exploration, explore, type Scenario } from "../../index.ts";
 import { exploreNaively } from "../naive/explore.ts";
 

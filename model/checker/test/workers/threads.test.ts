@@ -4,7 +4,7 @@
 import { describe, expect, test } from "vitest";
 import { subjects } from "../../../bench/checker/subjects.ts";
 import raftElection from "../../../catalogue/known/raft-election.ts";
-import hasty from "../../../cli/fixtures/hasty.ts";
+import hasty from "../../../cli/test/fixtures/hasty.ts";
 import { calmScenario, type Exploration, explore, exploring, type Scenario } from "../../index.ts";
 import { exploreInThreads, Threads } from "../../threads/index.ts";
 import { sound } from "../generators/worker-models.ts";
@@ -27,7 +27,7 @@ describe("several threads find the same as one", () => {
   });
 
   test("the same violations, with the same traces", async () => {
-    const source = { module: new URL("../../../cli/fixtures/hasty.ts", import.meta.url).href };
+    const source = { module: new URL("../../../cli/test/fixtures/hasty.ts", import.meta.url).href };
     const alone = explore(hasty, calmScenario);
     const together = await exploreInThreads(source, calmScenario, { workers: 2, isAwaited: true });
     expect(together.workers).toBe(2);

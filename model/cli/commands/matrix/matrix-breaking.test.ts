@@ -5,11 +5,11 @@ import { rows } from "../../../catalogue/index.ts";
 import { registry } from "../../../catalogue/registry.ts";
 import { listRuns, readPoints } from "../../../matrix/breaking/recorded.ts";
 import { plainName } from "../../../output/text/words.ts";
-import { recorded } from "../../fixtures/recorder.ts";
 import type { Terminal } from "../../process/terminal.ts";
 import { writeCommand } from "../../report/breaking-points.ts";
+import { recorded } from "../../test/fixtures/recorder.ts";
 
-const surroundings = { algorithms: registry, directory: join(import.meta.dirname, "../../fixtures") };
+const surroundings = { algorithms: registry, directory: join(import.meta.dirname, "../../test/fixtures") };
 
 function search(args: string, terminal: Partial<Terminal> = {}): ReturnType<typeof recorded> {
   return recorded(["matrix", ...args.split(" "), "--breaking-points"], { ...surroundings, ...terminal });

@@ -3,9 +3,9 @@ import { describe, expect, test } from "vitest";
 import { crises } from "../../../../spec/crisis.ts";
 import { registry } from "../../../catalogue/registry.ts";
 import { plainName } from "../../../output/text/words.ts";
-import { recorded } from "../../fixtures/recorder.ts";
+import { recorded } from "../../test/fixtures/recorder.ts";
 
-const surroundings = { algorithms: registry, directory: join(import.meta.dirname, "../../fixtures") };
+const surroundings = { algorithms: registry, directory: join(import.meta.dirname, "../../test/fixtures") };
 
 describe("the matrix of one protocol", () => {
   test("has a line for each crisis, and commands that show the violations", async () => {

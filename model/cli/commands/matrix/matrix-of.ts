@@ -13,10 +13,10 @@ import { type CellResult, hasRecovery, recoveryOf, safetyOf, shownOf } from "../
 import type { Question } from "../../../matrix/findings.ts";
 import { hanging, layOutTable, wrapped } from "../../../output/text/layout.ts";
 import { counted, grouped, listed, plainName, printable } from "../../../output/text/words.ts";
+import { type Subject, subjectOf } from "../../load/subject.ts";
 import type { Context } from "../../options/command.ts";
 import { type everyCrisisOptions, findGiven, readAs, readProtocol } from "../../options/every-crisis.ts";
 import type { Given } from "../../options/options.ts";
-import { type Subject, subjectOf } from "../../options/subject.ts";
 import type { Terminal } from "../../process/terminal.ts";
 import { plainly } from "../../process/terminal.ts";
 import { amountsLegend } from "../../report/amounts.ts";

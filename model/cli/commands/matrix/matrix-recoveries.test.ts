@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { rows } from "../../../catalogue/index.ts";
 import { registry } from "../../../catalogue/registry.ts";
-import { recorded } from "../../fixtures/recorder.ts";
+import { recorded } from "../../test/fixtures/recorder.ts";
 
 const interrupted = {
   algorithms: registry,

@@ -3,7 +3,7 @@ import { pinned, pinnedRecoveries } from "../../../catalogue/pins.ts";
 import { registry } from "../../../catalogue/registry.ts";
 import { mapOf } from "../../../matrix/map.ts";
 import { columns } from "../../../output/text/layout.ts";
-import { recorded } from "../../fixtures/recorder.ts";
+import { recorded } from "../../test/fixtures/recorder.ts";
 
 test("the first screen fits, has the pinned answers, and explains them in four lines", { tags: "long" }, async () => {
   const { out, status } = await recorded([], { algorithms: registry });

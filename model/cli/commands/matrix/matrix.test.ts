@@ -2,7 +2,7 @@ import { describe, expect, test } from "vitest";
 import { crises } from "../../../../spec/crisis.ts";
 import { rows } from "../../../catalogue/index.ts";
 import { registry } from "../../../catalogue/registry.ts";
-import { recorded } from "../../fixtures/recorder.ts";
+import { recorded } from "../../test/fixtures/recorder.ts";
 
 describe("the crisis matrix", () => {
   test("as JSON has a verdict and a number of states for each crisis, as far as it was explored", async () => {

@@ -4,7 +4,7 @@ import { describe, expect, test } from "vitest";
 import { calmScenario, explore, type Trace } from "../../../checker/index.ts";
 import { arbitraryModel, arbitrarySensibleScenario } from "../../../checker/test/generators/random-protocol.ts";
 import { elementsOf, readXml } from "../../../checker/test/support/well-formed.ts";
-import hasty from "../../../cli/fixtures/hasty.ts";
+import hasty from "../../../cli/test/fixtures/hasty.ts";
 import { diagramOf, type Shown } from "./diagram.ts";
 
 const shown: Shown = { heading: "what is shown", about: ["how"], end: { is: "violated", words: "what was claimed" } };

@@ -1,6 +1,6 @@
 import { connect } from "node:net";
+import { int, text, ZooKeeperConnection } from "../../../../store/adapters/zookeeper/zookeeper-connection.ts";
 import { zookeeper } from "../../../../store/index.ts";
-import { int, text, ZooKeeperConnection } from "../../../../store/zookeeper-connection.ts";
 import { missingClients, type StoreKind } from "../kind.ts";
 import { hasZooKeeper, startZooKeeper } from "../servers.ts";
 

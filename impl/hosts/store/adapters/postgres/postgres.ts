@@ -1,0 +1,137 @@
+import { HostError } from "../../../portable/error.ts";
+import { checkClient, codeOf, readAdapterOptions } from "../../adapter.ts";
+import { respectEarlierPlace } from "../../earlier-place.ts";
+import { OwnConnection, onAbort } from "../../own-connection.ts";
+import type { Store } from "../../store.ts";
+import { findConnector, hasEnded, hasHooks, listSecrets } from "./postgres-connection.ts";
+import type { News } from "./postgres-news.ts";
+import { createPostgresStore, type PostgresLink, type PostgresTableOptions, tableKinds } from "./postgres-sql.ts";
+
+/** A statement in the format of the package `pg`. */
+export interface PostgresQuery {
+  readonly text: string;
+  readonly values?: unknown[];
+  readonly query_timeout?: number;
+}
+
+/** The answer of the database to a statement. */
+export interface PostgresAnswer {
+  readonly rows: readonly unknown[];
+  readonly rowCount: number | null;
+}
+
+/** The methods of a `Pool` or `Client` of the package `pg` that are used. */
+export interface PostgresPool {
+  /** Runs a statement on any connection. */
+  query(query: PostgresQuery): Promise<PostgresAnswer>;
+}
+
+/** The options for PostgreSQL. */
+export interface PostgresOptions extends PostgresTableOptions {
+  /**
+   * Whether elections have a connection of their own, with the settings and hooks of the pool: `true` by
+   * default.
+   *
+   * @remarks
+   * All elections with the same pool share it. Without it, the leader would lose the lead if all
+   * connections of the pool are busy.
+   */
+  readonly ownConnection?: boolean;
+}
+
+const kinds = { ...tableKinds, ownConnection: "boolean" } as const;
+
+/**
+ * A table of PostgreSQL as the store of an election. Many elections share one table.
+ *
+ * @remarks
+ * All elections of a pool share one connection beside it. If the server has no free connection, they use the pool. A
+ * statement that is given up is cancelled in the server, also if it waits for a lock or a standby. The next connection
+ * ends a backend that a broken network has left behind.
+ *
+ * With a `Pool`, that connection has its settings. `onConnect`, `verify` and the listeners of `connect` and `acquire`
+ * run on it once. With a `Client`, it has the connection parameters, and the `search_path` and role of the first
+ * request. If the client is in a transaction then and has changed them, requests fail until that ends. A custom
+ * `stream` is not copied: use a pool then.
+ *
+ * Any other object with `query` is used directly: keep it out of transactions. So is a `Client` with `ownConnection:
+ * false`. Its requests fail during a transaction, if your version of `pg` has `getTransactionStatus`.
+ *
+ * @throws HostError `option` if the pool or an option is wrong
+ */
+export function postgres(pool: PostgresPool, options: PostgresOptions = {}): Store {
+  checkClient("postgres", pool, ["query"], "Give a Pool of the package pg.");
+  const { ownConnection = true, ...others } = readAdapterOptions("postgres", options, kinds);
+  const open = (runsHooks: boolean, more: PostgresTableOptions = {}): Store => {
+    const makeLink = (marker: string, news: News): PostgresLink =>
+      (ownConnection ? linkBeside(pool, marker, others.timeoutMs, runsHooks, news) : null) ?? linkThrough(pool);
+    return createPostgresStore(pool, makeLink, { ...others, ...more }, `own: ${ownConnection}, hooks: ${runsHooks}`);
+  };
+  if (!ownConnection || others.table?.includes(".") === true) return open(true);
+  return respectEarlierPlace(open(true), {
+    open: () => (hasHooks(pool) ? open(false, { create: false, allowTwoLeadersOnDisconnect: false }) : null),
+    // The table is missing, is not allowed, or is another one.
+    isUnused: ({ cause, message }) => /^(42|3F)/.test(codeOf(cause)) || /^the table .* does not exist/s.test(message),
+    words: "the table that a connection finds without the hooks of the pool",
+    remedy: "name your schema in the option table, such as app.interregnum_elections",
+  });
+}
+
+/** Sends statements through the pool or client itself. */
+function linkThrough(pool: PostgresPool): PostgresLink {
+  const checkIdle = (): void => {
+    const status = (pool as { getTransactionStatus?(): string | null }).getTransactionStatus?.();
+    if (status !== "T" && status !== "E") return;
+    throw new HostError(
+      "store",
+      "the client of PostgreSQL is in a transaction, whose rollback would undo the election\nGive a Pool, or leave out ownConnection: false.",
+    );
+  };
+  return {
+    secrets: listSecrets(pool),
+    async run(text, values, _signal, limitMs) {
+      checkIdle();
+      const { rows } = await pool.query({ text, values, query_timeout: limitMs });
+      checkIdle();
+      return rows;
+    },
+  };
+}
+
+/** Sends statements over a connection with the settings of the pool; `null` if it does not expose them. */
+function linkBeside(
+  pool: PostgresPool,
+  marker: string,
+  timeoutMs: number | undefined,
+  runsHooks: boolean,
+  news: News,
+): PostgresLink | null {
+  const connector = findConnector(pool, marker, runsHooks, news);
+  if (connector === null) return null;
+  const [own, through] = [new OwnConnection(connector, timeoutMs), linkThrough(pool)];
+  /** Whether the database accepts no more connections. The pool may still have one. */
+  let isFull = false;
+  return {
+    secrets: listSecrets(pool),
+    async connect() {
+      isFull = await own.connect().then(
+        () => false,
+        (error: unknown) => codeOf(error) === "53300" || Promise.reject(error),
+      );
+    },
+    reconnect: async (signal) => isFull || own.reconnect(signal),
+    hasEnded: () => hasEnded(pool),
+    endsStatements: () => !isFull,
+    run: async (text, values, signal, limitMs) =>
+      isFull
+        ? through.run(text, values, signal, limitMs)
+        : (await own.ask((connection) => connection.query({ text, values }), signal)).rows,
+    close: () => own.close(),
+    async openBeside(signal) {
+      const other = findConnector(pool, marker, runsHooks)!;
+      const client = await other.open(signal, () => {}, null);
+      onAbort(signal, () => other.end(client, false));
+      return async (text, values) => (await client.query({ text, values })).rows;
+    },
+  };
+}

@@ -1,0 +1,93 @@
+/** Explores every state of two calls of `runOnce`. Also changes lines of the reducer, to see that each claim can fail. */
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { describe, expect, test } from "vitest";
+import * as once from "../../../../impl/hosts/store/once/once.ts";
+import { calmScenario, explore, type Scenario } from "../../../checker/index.ts";
+import { exploreNaively } from "../../../checker/test/naive/explore.ts";
+import { patched, type Replacement } from "../../../museum/patch.ts";
+import { moduleOf } from "../../../museum/sources.ts";
+import { anyModel } from "../../registry.ts";
+import { createOnceModel } from "./claims.ts";
+import type { Setting } from "./surroundings.ts";
+
+const read = (file: string): string => readFileSync(join(import.meta.dirname, "..", "..", "..", "..", file), "utf8");
+const file = "impl/hosts/store/once/once.ts";
+const page = read("docs/elect/once-claims.md");
+const scenario: Scenario = { ...calmScenario, nodes: 1, timing: "asynchronous" };
+
+const settings = {
+  "one slot": { slots: [0, 1], takesOver: false, writes: 4 },
+  "one slot, with takeOver": { slots: [0, 1], takesOver: true, writes: 3 },
+  "two slots": { slots: [0, 5], takesOver: false, writes: 3 },
+  "two slots, with takeOver": { slots: [0, 5], takesOver: true, writes: 3 },
+} as const satisfies Record<string, Setting>;
+type Name = keyof typeof settings;
+
+describe("every claim holds and has its witness, in as many states as the page says", { tags: "long" }, () => {
+  test.each(Object.keys(settings) as Name[])("%s", (name) => {
+    const model = anyModel(createOnceModel(once, settings[name]));
+    const { verdicts, states, transitions, exhaustive } = explore(model, scenario);
+    expect(verdicts.filter(({ verdict }) => verdict !== "holds").map(({ claim }) => claim)).toEqual([]);
+    const decided = verdicts.map(({ claim }) => claim);
+    expect(decided).toEqual(expect.arrayContaining(model.claims.flatMap(({ name, witness }) => [name, witness!.name])));
+    expect(exhaustive).toBe(true);
+    expect(page).toContain(`| ${name} | ${settings[name].writes} | ${states.toLocaleString("en")} |`);
+    // The naive checker takes several times as long.
+    if (name === "one slot") expect(exploreNaively(model, scenario)).toMatchObject({ states, transitions });
+  });
+});
+
+/** A mistake, its setting, the first words of the claim that detects it, and the change of the reducer. */
+const mistakes: readonly (readonly [name: string, setting: Name, claim: string, ...change: Replacement])[] = [
+  ["clocks must agree", "one slot", "without takeOver", "record.slot) <= tolerance", "record.slot) <= 0"],
+  ["a dead run is always repeated", "one slot", "without takeOver", " || !call.takesOver))", "))"],
+  ["a late answer starts the work", "two slots", "a run starts", "event.isLate ? see", "false ? see"],
+  ["a tenure never ends", "two slots", "a run starts", '{ type: "extend" }, ...start', "...start"],
+  ["a later slot does not wait", "two slots", "a run starts", 'record.status !== "running"', "true"],
+  ["the epoch stays", "two slots", "each run has", "seen.epoch + 1", "seen.epoch"],
+  ["an old slot runs", "two slots", "each run has", "call.slot < record.slot - call.tolerance", "false"],
+  ["a later slot is skipped", "two slots", "a call skips", "isSameSlot(call, record) && (", "("],
+  [
+    "aborted work counts as done",
+    "one slot, with takeOver",
+    "a call skips",
+    "hasFailed || state.isAborted",
+    "hasFailed",
+  ],
+  ["each renewal starts the work", "one slot", "a call runs", 'start = state.phase === "taking"', "start = true"],
+  [
+    "a cancelled call leaves its work",
+    "one slot",
+    "a call runs",
+    '"gave up") : abort(state)',
+    '"gave up") : finish("ran")',
+  ],
+  ["a dead run is awaited", "two slots", "a call waits", 'record }, { type: "watch" }]', "record }]"],
+  ["a success is repeated", "one slot, with takeOver", "with takeOver", 'record.status === "done" || !', "!"],
+  [
+    "a success is recorded as a failure",
+    "one slot, with takeOver",
+    "with takeOver",
+    "(hasFailed || state.isAborted)",
+    "true",
+  ],
+];
+
+describe("a planted mistake is detected", { tags: "long" }, () => {
+  test.each(mistakes)("%s", async (_, setting, words, ...change) => {
+    const wrong = await moduleOf<typeof once>(patched(read(file), [change], file), file);
+    const model = anyModel(createOnceModel(wrong, { ...settings[setting], writes: 3 }));
+    // The search would go on for a witness that the mistake has made unreachable.
+    const { witness: _witness, ...claim } = model.claims.find(({ name }) => name.startsWith(words))!;
+    const { verdicts } = explore({ ...model, claims: [claim] }, scenario);
+    expect(verdicts).toMatchObject([{ verdict: "violated" }]);
+  });
+});
+
+test("each claim has a planted mistake, and stands on the page with its witness", () => {
+  for (const { name, witness } of Object.values(settings).flatMap((each) => createOnceModel(once, each).claims)) {
+    expect(mistakes.filter(([, , words]) => name.startsWith(words))).not.toEqual([]);
+    expect(page).toContain(`| ${name} | ${witness!.name} |`);
+  }
+});

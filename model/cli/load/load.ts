@@ -1,0 +1,226 @@
+/** Loads a protocol from a TypeScript or JavaScript file, without a build step. */
+
+import { realpathSync, type Stats, statSync } from "node:fs";
+import { relative, resolve } from "node:path";
+import { pathToFileURL } from "node:url";
+import type { Model } from "../../../spec/model.ts";
+import { optionalParts } from "../../checker/decide/unused.ts";
+import { checkModel, InputError, withWitnesses } from "../../checker/index.ts";
+import { said } from "../../checker/util/errors.ts";
+import { listed } from "../../output/text/words.ts";
+import { isUtf16 } from "../input/read-text.ts";
+import { noted } from "../process/calls.ts";
+import { enter } from "../process/stage.ts";
+import { tellImport, tellRequired } from "../process/watch.ts";
+import { importProblem } from "./import-problem.ts";
+import { mayImport } from "./imported-files.ts";
+import { offerOwnPackage } from "./own-package.ts";
+
+/** Whether an argument is a path, and not the name of an algorithm. */
+export function isPath(argument: string): boolean {
+  return /[/\\]|^\.|\.[cm]?[jt]sx?$/.test(argument);
+}
+
+/**
+ * Loads the model that a file exports.
+ *
+ * @remarks
+ * A file can export a model as its default export. Or it can export a protocol, as its default export
+ * or under the name `protocol`, and the other parts of the model, such as `claims` and `bounds`, under
+ * their own names. A model needs no claims: its states are then only counted.
+ *
+ * @param path - the file, relative to `directory`
+ * @throws InputError with a code `file-…` if there is no such file or it fails, and with `model` if it
+ * exports no complete model
+ */
+export async function loadModel(path: string, directory: string): Promise<Loaded> {
+  const file = resolve(directory, path);
+  enter("importing", { absolute: file, path });
+  checkFile(file, path);
+  if (!mayImport(relative(directory, file))) {
+    throw new InputError("file-unnamed", `${path} does not belong to these runs\nStart the command with that file.`);
+  }
+  const exports = exportsOf(await imported(file, path));
+  const model = modelIn(exports, path);
+  return {
+    model: noted(model),
+    file,
+    unused: listUnusedExports(exports, model),
+    ...waysIn(exports),
+    ...("proof" in exports ? { proof: exports["proof"] } : {}),
+  };
+}
+
+/** A model from a file, and how another module can import it. */
+export interface Loaded {
+  readonly model: Model;
+  /** The file as an absolute path. */
+  readonly file: string;
+  /** The name under which the whole model, or only the protocol, is exported. */
+  readonly exported: { readonly model: "default" } | { readonly protocol: "default" | "protocol" };
+  /** The parts of the model that are exported under their own names, if only the protocol is exported. */
+  readonly parts: readonly string[];
+  /** A sentence for each export that looks like a part of the model, and is none. */
+  readonly unused: readonly string[];
+  /** The export `proof`, unchecked. */
+  readonly proof?: unknown;
+}
+
+function listUnusedExports(exports: Exports, model: Model): readonly string[] {
+  const { default: main } = exports;
+  const isBeside = (name: string): boolean =>
+    isObject(main) && "protocol" in main && name in exports && main[name] === undefined;
+  const names = withWitnesses(model.claims).map(({ name }) => name);
+  const isLost = (value: unknown): boolean =>
+    isObject(value) && typeof value["holds"] === "function" && !names.includes(value["name"] as string);
+  return [
+    ...optionalParts
+      .filter(isBeside)
+      .map((name) => `The export ${name} stands beside the default export: move it into the model.`),
+    ...Object.keys(exports)
+      .filter((name) => isLost(exports[name]))
+      .map((name) => `The exported claim ${name} is not among the claims of the model.`),
+  ];
+}
+
+function waysIn(exports: Exports): Pick<Loaded, "exported" | "parts"> {
+  const { default: main } = exports;
+  if (isObject(main) && "protocol" in main) return { exported: { model: "default" }, parts: [] };
+  const parts = ["claims", ...optionalParts].filter((name) => name in exports);
+  return { exported: { protocol: isProtocolLike(main) ? "default" : "protocol" }, parts };
+}
+
+/**
+ * The file or directory under a path; undefined if there is none.
+ *
+ * @throws InputError if this cannot be determined, for example for a symbolic link to itself
+ */
+export function statusOf(file: string, path: string): Stats | undefined {
+  try {
+    return statSync(file, { throwIfNoEntry: false });
+  } catch (error) {
+    const { code } = error as NodeJS.ErrnoException;
+    const why = code === "ELOOP" ? "its symbolic links form a loop" : said(error);
+    throw new InputError("file-unreadable", `${path} cannot be read: ${why}\nGive the path of a file that exists.`);
+  }
+}
+
+function checkFile(file: string, path: string): void {
+  const found = statusOf(file, path);
+  if (found === undefined) {
+    throw new InputError(
+      "file-missing",
+      `there is no file ${path}\nCheck the path. It is relative to the current directory.`,
+    );
+  }
+  if (found.isDirectory()) {
+    throw new InputError("file-directory", `${path} is a directory\nName the file in it that exports the protocol.`);
+  }
+  if (!/\.[cm]?[jt]s$/.test(file)) {
+    throw new InputError(
+      "file-kind",
+      `${path} is not a TypeScript or JavaScript file\nGive a file with the extension .ts, .mts, .cts, .js, .mjs or .cjs.`,
+    );
+  }
+  if (isUtf16(file)) throw new InputError("file-encoding", `${path} is in UTF-16\nSave it as UTF-8.`);
+}
+
+async function imported(file: string, path: string): Promise<Exports> {
+  // Without source maps, an error would point to the compiled lines, and not to the lines of the source.
+  process.setSourceMapsEnabled(true);
+  offerOwnPackage();
+  // Imported here because they take longer than everything else, and only users' own files need them.
+  const [{ tsImport }, { findPathsConfig }] = await Promise.all([import("tsx/esm/api"), import("./tsconfig.ts")]);
+  const tsconfig = findPathsConfig(realpathSync(file));
+  try {
+    const options = { parentURL: import.meta.url, tsconfig: tsconfig.path ?? false, onImport: tellImport } as const;
+    return (await withTsconfig(tsconfig.path, () => tsImport(pathToFileURL(file).href, options))) as Exports;
+  } catch (error) {
+    throw importProblem(error, file, path, tsconfig);
+  } finally {
+    tellRequired();
+  }
+}
+
+/** For CommonJS files, tsx ignores its option, and reads this variable when it is called. */
+function withTsconfig<T>(path: string | undefined, call: () => T): T {
+  if (path === undefined) return call();
+  const before = process.env["TSX_TSCONFIG_PATH"];
+  process.env["TSX_TSCONFIG_PATH"] = path;
+  try {
+    return call();
+  } finally {
+    if (before === undefined) delete process.env["TSX_TSCONFIG_PATH"];
+    else process.env["TSX_TSCONFIG_PATH"] = before;
+  }
+}
+
+type Exports = Readonly<Record<string, unknown>>;
+
+/**
+ * The exports of a module. A compiled CommonJS module has them one level deeper, in a
+ * default export that the author did not write.
+ */
+export function exportsOf(module: Exports): Exports {
+  const inner = module["default"];
+  const isCommon = isObject(inner) && (Object.hasOwn(inner, "__esModule") || Object.keys(inner).length === 0);
+  const all = isCommon ? { ...module, ...inner, default: inner["default"] } : module;
+  return Object.fromEntries(
+    Object.entries(all).filter(([name, value]) => value !== undefined && name !== "__esModule"),
+  );
+}
+
+/**
+ * Finds the model among the exports of a file.
+ *
+ * @param path - the file, for messages
+ * @throws InputError if there is none, or if a part of it is missing
+ */
+export function modelIn(exports: Exports, path: string): Model {
+  const { default: main, protocol, claims = [] } = exports;
+  if (isObject(main) && "protocol" in main) {
+    // A model may be an instance of a class, whose methods a copy would lose.
+    const methods = optionalParts.filter((name) => main[name] !== undefined && !Object.hasOwn(main, name));
+    const inherited = methods.map((name) => [
+      name,
+      typeof main[name] === "function" ? main[name].bind(main) : main[name],
+    ]);
+    return checkModel({ claims, ...main, ...Object.fromEntries(inherited) }, path);
+  }
+  const bare = isProtocolLike(main) ? main : protocol;
+  if (bare === undefined) throw noProtocol(exports, path);
+  const present = Object.fromEntries(
+    optionalParts.filter((name) => exports[name] !== undefined).map((name) => [name, exports[name]]),
+  );
+  return checkModel({ protocol: bare, claims, ...present }, path);
+}
+
+function noProtocol(exports: Exports, path: string): InputError {
+  const names = Object.keys(exports);
+  const likely = names.find((name) => isProtocolLike(exports[name]) || isModelLike(exports[name]));
+  const offers = names.length === 0 ? "It exports nothing." : `It exports ${listed(names)}.`;
+  if (typeof exports["default"] === "function") {
+    return new InputError(
+      "model",
+      `${path}: the default export is a function, not a protocol\nExport what it returns: export default make(...).`,
+    );
+  }
+  const remedy =
+    likely === undefined
+      ? "Add `export default { protocol, claims }`, or export `protocol` and `claims` by name."
+      : `If \`${likely}\` is the protocol, add \`export default ${likely}\`.`;
+  return new InputError("model", `${path} exports no protocol\n${offers} ${remedy}`);
+}
+
+/** Whether a value was probably meant to be a protocol, complete or not. */
+function isProtocolLike(value: unknown): boolean {
+  return isObject(value) && ["init", "step"].some((name) => typeof value[name] === "function");
+}
+
+function isModelLike(value: unknown): boolean {
+  return isObject(value) && isProtocolLike(value["protocol"]);
+}
+
+function isObject(value: unknown): value is Exports {
+  return typeof value === "object" && value !== null && !Array.isArray(value);
+}

@@ -1,0 +1,39 @@
+/** The subject of a command: a built-in algorithm or a protocol in a file. */
+
+import { resolve } from "node:path";
+import type { Algorithm } from "../../catalogue/registry.ts";
+import { InputError } from "../../checker/index.ts";
+import { insteadOf, printable } from "../../output/text/words.ts";
+import type { Context } from "../options/command.ts";
+import { isPath, type Loaded, loadModel, statusOf } from "./load.ts";
+
+/** An algorithm, with the name under which it was requested. */
+export interface Subject extends Algorithm {
+  readonly name: string;
+  /** Whether it is part of the package. Then the meaning of its parameters is known. */
+  readonly isBuiltIn: boolean;
+  /** The file that it was loaded from; absent for a built-in algorithm. */
+  readonly loaded?: Loaded;
+}
+
+/**
+ * Finds the built-in algorithm, or loads the protocol from the file, that an argument names.
+ *
+ * @throws InputError if there is none
+ */
+export async function subjectOf(argument: string, { algorithms, terminal }: Context): Promise<Subject> {
+  const algorithm = Object.hasOwn(algorithms, argument) ? algorithms[argument] : undefined;
+  if (algorithm !== undefined) return { name: argument, isBuiltIn: true, ...algorithm };
+  if (isPath(argument)) {
+    const loaded = await loadModel(argument, terminal.directory);
+    const { model } = loaded;
+    for (const sentence of loaded.unused) terminal.err(`Not used: ${printable(sentence)}`);
+    return { name: model.protocol.name, isBuiltIn: false, loaded, model, title: argument, line: "", bounds: {} };
+  }
+  const file = statusOf(resolve(terminal.directory, argument), argument);
+  const remedy =
+    file?.isFile() !== true
+      ? `${insteadOf(argument, Object.keys(algorithms), "built-in algorithms")} For your own protocol, give a file: ./${argument}.ts`
+      : `To use the file of that name, write ./${argument}`;
+  throw new InputError("algorithm-unknown", `there is no algorithm “${argument}”\n${remedy}`);
+}
