@@ -15,24 +15,24 @@ declare const DOMException: new (message: string, name: string) => Error;
 
 type Listener<T> = (event: T) => void;
 
-/** Turns changes of leadership into events. */
-export class Announcer<Signal> {
+/** Turns changes of leadership into events. `Own` may have an epoch only if the algorithm gives one to each leader. */
+export class Announcer<Signal, Own extends Reign<Signal> = Reign<Signal>> {
   readonly #self: ProcessId;
   readonly #makeController: () => Controller<Signal>;
   readonly #fail: (error: unknown) => void;
   readonly #listeners: {
-    readonly [Name in keyof ElectionEvents<Signal>]: Set<Listener<ElectionEvents<Signal>[Name]>>;
+    readonly [Name in keyof ElectionEvents<Signal, Own>]: Set<Listener<ElectionEvents<Signal, Own>[Name]>>;
   } = {
     leader: new Set(),
     follower: new Set(),
     lost: new Set(),
   };
   /** The callers that wait until this process leads. */
-  readonly #waiting: Set<(reign: Reign<Signal> | null) => void> = new Set();
-  #reign: Reign<Signal> | null = null;
+  readonly #waiting: Set<(reign: Own | null) => void> = new Set();
+  #reign: Own | null = null;
   #controller: Controller<Signal> | null = null;
   /** The last event about another leader; `null` if none is known, or if this process leads. */
-  #following: ElectionEvents<Signal>["follower"] | null = null;
+  #following: ElectionEvents<Signal, Own>["follower"] | null = null;
   #isClosed = false;
 
   /**
@@ -46,23 +46,23 @@ export class Announcer<Signal> {
   }
 
   /** The reign of this process; `null` if it does not lead. */
-  get reign(): Reign<Signal> | null {
+  get reign(): Own | null {
     return this.#reign;
   }
 
   /** See `on` of a participant. A new listener is called at once if its event already applies. */
-  on<Name extends keyof ElectionEvents<Signal>>(
+  on<Name extends keyof ElectionEvents<Signal, Own>>(
     name: Name,
-    listener: Listener<ElectionEvents<Signal>[Name]>,
+    listener: Listener<ElectionEvents<Signal, Own>[Name]>,
   ): () => void {
     this.#listeners[name].add(listener);
     const standing = { leader: this.#reign, follower: this.#following, lost: null }[name];
-    if (standing !== null) this.#guarded(() => listener(standing as unknown as ElectionEvents<Signal>[Name]));
+    if (standing !== null) this.#guarded(() => listener(standing as unknown as ElectionEvents<Signal, Own>[Name]));
     return () => void this.#listeners[name].delete(listener);
   }
 
   /** See `whenLeader` of a participant. */
-  whenLeader(): Promise<Reign<Signal> | null> {
+  whenLeader(): Promise<Own | null> {
     if (this.#isClosed) return Promise.resolve(null);
     if (this.#reign !== null) return Promise.resolve(this.#reign);
     return new Promise((resolve) => void this.#waiting.add(resolve));
@@ -76,7 +76,7 @@ export class Announcer<Signal> {
     if (leader === this.#self) {
       if (this.#reign !== null) return;
       this.#controller = this.#makeController();
-      const reign = { ...withEpoch, signal: this.#controller.signal };
+      const reign = { ...withEpoch, signal: this.#controller.signal } as Own;
       this.#reign = reign;
       this.#emit("leader", reign);
       // A listener may have resigned.
@@ -114,12 +114,12 @@ export class Announcer<Signal> {
     this.#isClosed = false;
   }
 
-  #settle(reign: Reign<Signal> | null): void {
+  #settle(reign: Own | null): void {
     for (const resolve of this.#waiting) resolve(reign);
     this.#waiting.clear();
   }
 
-  #emit<Name extends keyof ElectionEvents<Signal>>(name: Name, event: ElectionEvents<Signal>[Name]): void {
+  #emit<Name extends keyof ElectionEvents<Signal, Own>>(name: Name, event: ElectionEvents<Signal, Own>[Name]): void {
     for (const listener of [...this.#listeners[name]]) this.#guarded(() => listener(event));
   }
 

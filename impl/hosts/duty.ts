@@ -1,21 +1,20 @@
 /** One function that was given to `lead`. It runs this function, and tells how each run has ended. */
 import { shareWithCopies } from "./copies.ts";
-import type { Reign, Work } from "./participant.ts";
 
 /** Counts the duties of this program, so that each has a name of its own. */
 const duties = shareWithCopies("duties", { count: 0 });
 
-export class Duty<Signal> {
+export class Duty<Reign> {
   /** Is fulfilled once the process is closed and the last run has ended. */
   readonly over: Promise<void>;
-  readonly #work: Work<Signal>;
+  readonly #work: (reign: Reign) => unknown;
   /** The name of the function that awaits a run. Stack traces show it. */
   readonly #name = `interregnum_work_${++duties.count}_`;
   #end: () => void = () => {};
   #state: "idle" | "called" | "awaited" = "idle";
   #isClosed = false;
 
-  constructor(work: Work<Signal>) {
+  constructor(work: (reign: Reign) => unknown) {
     this.#work = work;
     this.over = new Promise((resolve) => {
       this.#end = resolve;
@@ -23,7 +22,7 @@ export class Duty<Signal> {
   }
 
   /** Runs the work, and then calls `ended`, with the error if it has thrown one. */
-  run(reign: Reign<Signal>, ended: (failure: { readonly error: unknown } | null) => void): void {
+  run(reign: Reign, ended: (failure: { readonly error: unknown } | null) => void): void {
     const finish: typeof ended = (failure) => {
       this.#state = "idle";
       if (this.#isClosed) this.#end();

@@ -62,14 +62,14 @@ export function findGraceMistake(graceMs: unknown): string | null {
 const leadsAlthoughStuck =
   "this process leads although its earlier work still runs, since no other one took the lead. That work is not started again, and the lead is offered to the others every 30 seconds\nLet the work stop when its signal aborts.";
 
-export class Lifecycle<Signal> {
+export class Lifecycle<Signal, Own extends Reign<Signal> = Reign<Signal>> {
   /** The events of this process, and its reign. */
-  readonly announcer: Announcer<Signal>;
+  readonly announcer: Announcer<Signal, Own>;
   readonly #office: Office<Signal>;
   readonly #timers: Map<LifeTimer, () => void> = new Map();
   readonly #effects: LifeEffect[] = [];
   #life: Life = newLife;
-  #duties: Duty<Signal>[] = [];
+  #duties: Duty<Own>[] = [];
   #leadership: Leadership = { leader: null };
   #isAbsent = false;
   /** Is fulfilled when the process has left; `null` until `close`. */
@@ -136,7 +136,7 @@ export class Lifecycle<Signal> {
   }
 
   /** See `lead` of a participant. */
-  lead(work: Work<Signal>): Promise<void> {
+  lead(work: Work<Signal, Own>): Promise<void> {
     if (this.#closed !== null) return this.#closed;
     const duty = new Duty(work);
     this.#feed({ type: "start", work: this.#duties.push(duty) - 1 });
@@ -237,7 +237,7 @@ export class Lifecycle<Signal> {
     for (const work of this.#duties.keys()) this.#feed({ type: "start", work });
   }
 
-  #run(work: number, reign: Reign<Signal>): void {
+  #run(work: number, reign: Own): void {
     const duty = this.#duties[work]!;
     duty.run(reign, (failure) => {
       const hasFailed = failure !== null && (this.announcer.reign === reign || !isAbort(failure.error));

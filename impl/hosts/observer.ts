@@ -1,6 +1,7 @@
 /** A process that follows an election, but does not take part in it. */
 import type { Leadership } from "../../spec/protocol.ts";
 import type { Announcer } from "./announcer.ts";
+import { Closable } from "./closable.ts";
 import type { ElectionEvents, Participant, Work } from "./participant.ts";
 
 /** The leader, as an observer sees it. */
@@ -12,7 +13,7 @@ export interface Sight extends Leadership {
  * Follows an election without taking part: it knows who leads, and never leads itself. Code that is
  * written for a `Participant` runs with it as well.
  */
-export class Observer<Signal> implements Participant<Signal> {
+export class Observer<Signal> extends Closable implements Participant<Signal> {
   /** An observer never leads. */
   readonly reign: null = null;
   readonly #announcer: Announcer<Signal>;
@@ -31,6 +32,7 @@ export class Observer<Signal> implements Participant<Signal> {
    * @internal
    */
   constructor(announcer: Announcer<Signal>, leave: () => void) {
+    super();
     this.#announcer = announcer;
     this.#leave = leave;
   }

@@ -5,10 +5,10 @@
 import type { Leadership } from "../../spec/protocol.ts";
 import type { ProcessId } from "../../spec/vocabulary.ts";
 
-/** The events of an election. `Signal` is the runtime's AbortSignal. */
-export interface ElectionEvents<Signal> {
+/** The events of an election. `Signal` is the runtime's AbortSignal, and `Own` the host's kind of reign. */
+export interface ElectionEvents<Signal, Own extends Reign<Signal> = Reign<Signal>> {
   /** This process leads now. */
-  readonly leader: Reign<Signal>;
+  readonly leader: Own;
   /** Another process leads now. */
   readonly follower: { readonly leader: ProcessId; readonly epoch?: number };
   /** This process no longer leads. The event follows the abort of its signal, and precedes all other events. */
@@ -37,17 +37,23 @@ export type LossReason =
 /** The time during which a process leads. */
 export interface Reign<Signal> {
   /**
-   * The fencing token. Send it with everything that the leader writes, and let the store refuse
-   * writes if it has seen a higher epoch. Absent if the algorithm has no epochs. With some
-   * algorithms, two reigns of the same process can have the same epoch.
+   * The fencing token. Write it to your data before the leader's first read, and let your data refuse
+   * each write with a lower epoch: see "Protect your data". Absent if the algorithm has no epochs. With
+   * some algorithms, two reigns of the same process can have the same epoch.
    */
   readonly epoch?: number;
   /** Aborts when this process no longer leads. Its `reason` is an `AbortError` whose message says why. */
   readonly signal: Signal;
 }
 
+/** A reign in a host that always has an epoch: over a store, among tabs, and between processes by default. */
+export interface ReignWithEpoch<Signal> extends Reign<Signal> {
+  /** The fencing token. Write it to your data before the leader's first read: see "Protect your data". */
+  readonly epoch: number;
+}
+
 /** The work of the leader: see `Participant.lead`. */
-export type Work<Signal> = (reign: Reign<Signal>) => unknown;
+export type Work<Signal, Own extends Reign<Signal> = Reign<Signal>> = (reign: Own) => unknown;
 
 /** One process of an election. `Signal` is the runtime's AbortSignal. */
 export interface Participant<Signal> {

@@ -3,11 +3,12 @@ import type { Leadership, Protocol } from "../../../spec/protocol.ts";
 import type { ProcessId } from "../../../spec/vocabulary.ts";
 import { lease } from "../../algorithms/lease/lease.ts";
 import type { Announcer } from "../announcer.ts";
+import { Closable } from "../closable.ts";
 import { HostError, markPassing } from "../error.ts";
 import { type Kind, readOptions } from "../known-options.ts";
 import { defaultGraceMs, findGraceMistake, Lifecycle } from "../lifecycle-runner.ts";
 import { formatMetrics, Meter } from "../metrics.ts";
-import type { ElectionEvents, Participant, Reign, Work } from "../participant.ts";
+import type { ElectionEvents, Participant, ReignWithEpoch, Work } from "../participant.ts";
 import { restTicks } from "../runner.ts";
 import { type WarningOptions, warn } from "../warnings.ts";
 import { grantorId } from "./register.ts";
@@ -60,10 +61,10 @@ const retryMs: readonly number[] = [100, 200, 400, 800];
 const closingErrors = ["AbortError", "InvalidStateError", "UnknownError"];
 
 /** One tab of an election. */
-export class TabElector implements Participant<AbortSignal> {
+export class TabElector extends Closable implements Participant<AbortSignal> {
   readonly #options: Required<TabElectorOptions>;
-  readonly #announcer: Announcer<AbortSignal>;
-  readonly #lifecycle: Lifecycle<AbortSignal>;
+  readonly #announcer: Announcer<AbortSignal, ReignWithEpoch<AbortSignal>>;
+  readonly #lifecycle: Lifecycle<AbortSignal, ReignWithEpoch<AbortSignal>>;
   readonly #meter = new Meter(browserTime.steadyMs);
   readonly #listeners = new AbortController();
   #tab: Tab | null = null;
@@ -82,6 +83,7 @@ export class TabElector implements Participant<AbortSignal> {
 
   /** @internal */
   constructor(options: Required<TabElectorOptions>, complain: (error: unknown) => void) {
+    super();
     this.#options = { ...options, onError: this.#meter.count(options.onError) };
     this.#complain = this.#meter.count(complain);
     const { algorithm, tickMs, graceMs, onError, onWarning } = this.#options;
@@ -139,7 +141,7 @@ export class TabElector implements Participant<AbortSignal> {
    * it does not lead. Read it before each action that only the leader may take: it checks the time,
    * so a tab that was paused for too long learns here that it no longer leads, before any event.
    */
-  get reign(): Reign<AbortSignal> | null {
+  get reign(): ReignWithEpoch<AbortSignal> | null {
     this.#tab?.catchUp();
     return this.#announcer.reign;
   }
@@ -162,20 +164,20 @@ export class TabElector implements Participant<AbortSignal> {
    */
   on<Name extends keyof ElectionEvents<AbortSignal>>(
     name: Name,
-    listener: (event: ElectionEvents<AbortSignal>[Name]) => void,
+    listener: (event: ElectionEvents<AbortSignal, ReignWithEpoch<AbortSignal>>[Name]) => void,
   ): () => void {
     this.#tab?.catchUp();
     return this.#announcer.on(name, listener);
   }
 
   /** Runs `work` each time this tab becomes the leader, until it is closed: see `Participant`. */
-  lead(work: Work<AbortSignal>): Promise<void> {
+  lead(work: Work<AbortSignal, ReignWithEpoch<AbortSignal>>): Promise<void> {
     this.#tab?.catchUp();
     return this.#lifecycle.lead(work);
   }
 
   /** Waits until this tab leads. The result is `null` if it is closed before that. */
-  whenLeader(): Promise<Reign<AbortSignal> | null> {
+  whenLeader(): Promise<ReignWithEpoch<AbortSignal> | null> {
     this.#tab?.catchUp();
     return this.#announcer.whenLeader();
   }

@@ -2,6 +2,7 @@ import type { Model } from "../../../spec/model.ts";
 import type { Leadership, Protocol } from "../../../spec/protocol.ts";
 import type { Cluster, ProcessId, Vocabulary } from "../../../spec/vocabulary.ts";
 import type { Announcer } from "../announcer.ts";
+import { Closable } from "../closable.ts";
 import { recogniseCopies } from "../copies.ts";
 import { type HostError, markFatal } from "../error.ts";
 import { raised, startsFromDisk } from "../first-epoch.ts";
@@ -51,7 +52,7 @@ export interface Shared {
  * A process of a cluster in memory. Tests can use it like any other participant, and can also
  * crash, pause or restart it.
  */
-export class MemoryProcess implements Participant<AbortSignal> {
+export class MemoryProcess extends Closable implements Participant<AbortSignal> {
   readonly id: ProcessId;
   readonly #algorithm: Pick<Model, "protocol" | "epochs">;
   readonly #protocol: Protocol;
@@ -82,6 +83,7 @@ export class MemoryProcess implements Participant<AbortSignal> {
 
   /** @internal */
   constructor(algorithm: Pick<Model, "protocol" | "epochs">, cluster: Cluster, shared: Shared) {
+    super();
     this.id = cluster.self;
     this.#algorithm = algorithm;
     this.#protocol = algorithm.protocol;

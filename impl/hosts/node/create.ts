@@ -1,6 +1,7 @@
 import type { RaftProduction } from "../../../spec/algorithms/raft-production/vocabulary.ts";
 import type { ProcessId, Vocabulary } from "../../../spec/vocabulary.ts";
 import { readOptions } from "../known-options.ts";
+import type { ReignWithEpoch } from "../participant.ts";
 import { Elector } from "../portable/elector.ts";
 import { describeCaller } from "../portable/error.ts";
 import { checkOption, checkOptions, type GivenOptions } from "../portable/options.ts";
@@ -39,7 +40,7 @@ export interface DefaultElectorOptions extends Omit<NamedElectorOptions<RaftProd
  * ```ts
  * import { type Credentials, createElector } from "interregnum/hosts/node";
  * declare const credentials: Credentials;
- * declare function runJobs(epoch: number | undefined): Promise<void>;
+ * declare function runJobs(epoch: number): Promise<void>;
  *
  * const processes = { a: "10.0.0.1:7000", b: "10.0.0.2:7000", c: "10.0.0.3:7000" };
  * const dataDir = "/var/lib/election";
@@ -50,7 +51,7 @@ export interface DefaultElectorOptions extends Omit<NamedElectorOptions<RaftProd
  * });
  * ```
  */
-export function createElector(options: DefaultElectorOptions): Promise<Elector>;
+export function createElector(options: DefaultElectorOptions): Promise<Elector<ReignWithEpoch<AbortSignal>>>;
 export function createElector<V extends Vocabulary>(options: NamedElectorOptions<V>): Promise<Elector>;
 export function createElector<V extends Vocabulary>(options: ElectorOptions<V>): Promise<Elector>;
 export async function createElector(unread: DefaultElectorOptions | NamedElectorOptions<Vocabulary>): Promise<Elector> {

@@ -1,6 +1,7 @@
 import type { RaftProduction } from "../../../spec/algorithms/raft-production/vocabulary.ts";
 import type { ProcessId, Vocabulary } from "../../../spec/vocabulary.ts";
 import { type Kind, readOptions } from "../known-options.ts";
+import type { ReignWithEpoch } from "../participant.ts";
 import { Elector } from "./elector.ts";
 import { describeCaller } from "./error.ts";
 import { type CommonOptions, checkOption, checkOptions, commonKinds, type GivenOptions } from "./options.ts";
@@ -57,7 +58,7 @@ const kinds: Readonly<Record<keyof PortableOptions<Vocabulary>, Kind>> = {
  * await Promise.all(both.map((elector) => elector.close()));
  * ```
  */
-export function createElector(options: DefaultPortableOptions): Promise<Elector>;
+export function createElector(options: DefaultPortableOptions): Promise<Elector<ReignWithEpoch<AbortSignal>>>;
 export function createElector<V extends Vocabulary>(options: PortableOptions<V>): Promise<Elector>;
 export async function createElector(unread: DefaultPortableOptions | PortableOptions<Vocabulary>): Promise<Elector> {
   const given = readOptions(unread, kinds, describeCaller("createElector"));

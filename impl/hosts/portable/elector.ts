@@ -1,6 +1,7 @@
 import type { Leadership } from "../../../spec/protocol.ts";
 import type { ProcessId } from "../../../spec/vocabulary.ts";
 import type { Announcer } from "../announcer.ts";
+import { Closable } from "../closable.ts";
 import { recogniseCopies } from "../copies.ts";
 import { formatMetrics, Meter } from "../metrics.ts";
 import type { ElectionEvents, Participant, Reign, Work } from "../participant.ts";
@@ -13,22 +14,26 @@ import type { Checked } from "./options.ts";
 import type { Services } from "./services.ts";
 import { hostTime } from "./time.ts";
 
-/** One process of an election. */
-export class Elector implements Participant<AbortSignal> {
+/** One process of an election. `Own` is `ReignWithEpoch` for the default algorithm. */
+export class Elector<Own extends Reign<AbortSignal> = Reign<AbortSignal>>
+  extends Closable
+  implements Participant<AbortSignal>
+{
   readonly id: ProcessId;
-  readonly #announcer: Announcer<AbortSignal>;
+  readonly #announcer: Announcer<AbortSignal, Own>;
   readonly #member: Member;
   readonly #names: Names;
   readonly #cluster: string;
 
   /** @internal */
   constructor(checked: Checked, services: Services) {
+    super();
     this.id = checked.id;
     this.#names = checked.names;
     this.#cluster = checked.cluster;
     const [meter, { report, fail, warn }] = [new Meter(hostTime.steadyMs), errorsOf(checked.options)];
     this.#member = new Member(checked, services, { report: meter.count(report), fail: meter.count(fail), warn, meter });
-    this.#announcer = this.#member.lifecycle.announcer;
+    this.#announcer = this.#member.lifecycle.announcer as unknown as Announcer<AbortSignal, Own>;
   }
 
   /** The leader as this process knows it, and its epoch. */
@@ -48,7 +53,7 @@ export class Elector implements Participant<AbortSignal> {
    * if it does not lead. Reading it checks the time, so a process that was paused for too long does
    * not find its old reign here.
    */
-  get reign(): Reign<AbortSignal> | null {
+  get reign(): Own | null {
     this.#catchUp();
     return this.#announcer.reign;
   }
@@ -90,7 +95,7 @@ export class Elector implements Participant<AbortSignal> {
    */
   on<Name extends keyof ElectionEvents<AbortSignal>>(
     name: Name,
-    listener: (event: ElectionEvents<AbortSignal>[Name]) => void,
+    listener: (event: ElectionEvents<AbortSignal, Own>[Name]) => void,
   ): () => void {
     this.#catchUp();
     return this.#announcer.on(name, listener);
@@ -103,13 +108,13 @@ export class Elector implements Participant<AbortSignal> {
    * Without `onError`, an error of `work` is printed. The program continues, and another process
    * leads.
    */
-  lead(work: Work<AbortSignal>): Promise<void> {
+  lead(work: Work<AbortSignal, Own>): Promise<void> {
     this.#catchUp();
-    return this.#member.lifecycle.lead(work);
+    return this.#member.lifecycle.lead(work as Work<AbortSignal>);
   }
 
   /** Waits until this process leads. The result is `null` if it is closed before that. */
-  whenLeader(): Promise<Reign<AbortSignal> | null> {
+  whenLeader(): Promise<Own | null> {
     this.#catchUp();
     return this.#announcer.whenLeader();
   }

@@ -5,7 +5,7 @@
  */
 
 export { joinMetrics } from "../metrics.ts";
-export type { ElectionEvents, LossReason, Participant, Reign, Work } from "../participant.ts";
+export type { ElectionEvents, LossReason, Participant, Reign, ReignWithEpoch, Work } from "../participant.ts";
 export type { WarningOptions } from "../warnings.ts";
 export type { Counters } from "./counters.ts";
 export { createElector, type DefaultPortableOptions, type PortableOptions } from "./create.ts";

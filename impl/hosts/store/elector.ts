@@ -9,10 +9,11 @@ import type { Cluster, ProcessId } from "../../../spec/vocabulary.ts";
 import { recordLease } from "../../algorithms/record-lease/record-lease.ts";
 import type { Announcer } from "../announcer.ts";
 import { Clock, mostWaitMs } from "../clock.ts";
+import { Closable } from "../closable.ts";
 import { epochAt } from "../first-epoch.ts";
 import { Lifecycle } from "../lifecycle-runner.ts";
 import { formatMetrics, Meter } from "../metrics.ts";
-import type { ElectionEvents, Participant, Reign, Work } from "../participant.ts";
+import type { ElectionEvents, Participant, ReignWithEpoch, Work } from "../participant.ts";
 import { hostTime } from "../portable/time.ts";
 import { mostTicks, Runner } from "../runner.ts";
 import { identityOf, labelOf, numberOf, resignMark, storeId } from "./identity.ts";
@@ -25,15 +26,15 @@ import { WakeUps } from "./wake-ups.ts";
 const none = "";
 
 /** One process of an election over a store. */
-export class StoreElector implements Participant<AbortSignal> {
+export class StoreElector extends Closable implements Participant<AbortSignal> {
   /** The name of this process in the store: its label and a random part. No other process has it. */
   readonly identity: string;
   readonly #id: ProcessId;
   readonly #options: ReturnType<typeof checkedOptions>;
   readonly #questions: Questions;
   readonly #wakeUps: WakeUps;
-  readonly #announcer: Announcer<AbortSignal>;
-  readonly #lifecycle: Lifecycle<AbortSignal>;
+  readonly #announcer: Announcer<AbortSignal, ReignWithEpoch<AbortSignal>>;
+  readonly #lifecycle: Lifecycle<AbortSignal, ReignWithEpoch<AbortSignal>>;
   readonly #runner: Runner<RecordLease>;
   readonly #protocol = rememberLeadership();
   readonly #clock = new Clock(hostTime);
@@ -60,6 +61,7 @@ export class StoreElector implements Participant<AbortSignal> {
 
   /** @internal */
   constructor(options: StoreElectorOptions) {
+    super();
     this.#options = checkedOptions(options, "createStoreElector");
     const { store, name, label, graceMs, tickMs, onWarning } = this.#options;
     const onError = this.#meter.count(this.#options.onError);
@@ -137,7 +139,7 @@ export class StoreElector implements Participant<AbortSignal> {
    * Read it before each action that only the leader may take. It checks the time, so a process that
    * was paused for too long does not find its old reign here.
    */
-  get reign(): Reign<AbortSignal> | null {
+  get reign(): ReignWithEpoch<AbortSignal> | null {
     this.#clock.catchUp();
     return this.#announcer.reign;
   }
@@ -160,20 +162,20 @@ export class StoreElector implements Participant<AbortSignal> {
    */
   on<Name extends keyof ElectionEvents<AbortSignal>>(
     name: Name,
-    listener: (event: ElectionEvents<AbortSignal>[Name]) => void,
+    listener: (event: ElectionEvents<AbortSignal, ReignWithEpoch<AbortSignal>>[Name]) => void,
   ): () => void {
     this.#clock.catchUp();
     return this.#announcer.on(name, listener);
   }
 
   /** Runs `work` each time this process becomes the leader, until it is closed: see `Participant`. */
-  lead(work: Work<AbortSignal>): Promise<void> {
+  lead(work: Work<AbortSignal, ReignWithEpoch<AbortSignal>>): Promise<void> {
     this.#clock.catchUp();
     return this.#lifecycle.lead(work);
   }
 
   /** Waits until this process leads. The result is `null` if it is closed before that. */
-  whenLeader(): Promise<Reign<AbortSignal> | null> {
+  whenLeader(): Promise<ReignWithEpoch<AbortSignal> | null> {
     this.#clock.catchUp();
     return this.#announcer.whenLeader();
   }
@@ -384,7 +386,7 @@ async function atMost(ms: number, promise: Promise<unknown>): Promise<void> {
  * ```ts
  * import { createStoreElector, type PostgresPool, postgres } from "interregnum/hosts/store";
  * declare const pool: PostgresPool; // a Pool of the package pg
- * declare function runJobs(epoch: number | undefined): Promise<void>;
+ * declare function runJobs(epoch: number): Promise<void>;
  *
  * const elector = await createStoreElector({ store: postgres(pool), name: "cron" });
  * await elector.lead(async ({ epoch, signal }) => {

@@ -43,7 +43,7 @@ test("If the lead changes only voluntarily, two processes never work at once", {
 
 describe("A planted fault is found", { tags: ["long"] }, () => {
   const [elector, lifecycle] = ["store/elector.ts", "lifecycle.ts"];
-  const reign = "get reign(): Reign<AbortSignal> | null {";
+  const reign = "get reign(): ReignWithEpoch<AbortSignal> | null {";
   const pretend = 'return this.#deliver({ type: "written", over, record: { epoch, version: over.version, holder } });';
 
   // To save time, each search has only the fault that it needs.
