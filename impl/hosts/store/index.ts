@@ -11,7 +11,7 @@
 export { joinMetrics } from "../metrics.ts";
 export type { Address } from "../node/addresses.ts";
 export type { Observer } from "../observer.ts";
-export type { ElectionEvents, LossReason, Participant, Reign, Work } from "../participant.ts";
+export type { ElectionEvents, LossReason, Participant, Reign, ReignWithEpoch, Work } from "../participant.ts";
 export { HostError } from "../portable/error.ts";
 export type { WarningOptions } from "../warnings.ts";
 export {
@@ -50,6 +50,9 @@ export type { BatchOptions, BatchStore, StoreWrite } from "./batch-store.ts";
 export { gatherRequests } from "./batches.ts";
 export { checkStore, type StoreCheckOptions } from "./check-store.ts";
 export { createStoreElector, type StoreElector } from "./elector.ts";
+export type { Fence, Isolation } from "./fence/fence.ts";
+export type { FencePool } from "./fence/pools.ts";
+export { type FenceOptions, raiseFence } from "./fence/raise-fence.ts";
 export { createStoreObserver } from "./observer.ts";
 export type { RunOnceOptions } from "./once/once-options.ts";
 export { type JobRun, type RunOnceResult, runOnce } from "./once/run-once.ts";

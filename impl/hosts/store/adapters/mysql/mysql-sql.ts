@@ -100,7 +100,7 @@ function hex(value: string): string {
 }
 
 /** Hexadecimal literals mean the same under every character set and `sql_mode`. */
-function bytes(value: string): string {
+export function bytes(value: string): string {
   return `x'${hex(value)}'`;
 }
 
@@ -108,7 +108,8 @@ function text(value: string): string {
   return `_utf8mb4 ${bytes(value)}`;
 }
 
-function quote(table: string): string {
+/** The name of a table, with or without its database, for a statement. */
+export function quote(table: string): string {
   return table
     .split(".")
     .map((part) => `\`${part.replaceAll("`", "``")}\``)

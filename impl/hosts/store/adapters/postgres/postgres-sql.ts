@@ -351,7 +351,8 @@ async function writeHalves(run: Run, table: string, writes: readonly Write[]): P
   return [...first, ...(await writeRecords(run, table, writes.slice(half)))];
 }
 
-function quoted(table: string): string {
+/** The name of a table, with or without its schema, for a statement. */
+export function quoted(table: string): string {
   return table
     .split(".")
     .map((part) => `"${part.replaceAll('"', '""')}"`)

@@ -13,7 +13,9 @@ const run = promisify(execFile);
 /** Settings that both know. Small buffers make them start sooner. */
 function listSettings(directory: string): readonly string[] {
   const small = ["--innodb-buffer-pool-size=16M", "--performance-schema=OFF", "--skip-log-bin"];
-  return ["--no-defaults", `--user=${userInfo().username}`, `--datadir=${join(directory, "data")}`, ...small];
+  // A server that starts deletes the temporary tables that it finds, so servers must not share that folder.
+  const folders = [`--datadir=${join(directory, "data")}`, `--tmpdir=${directory}`];
+  return ["--no-defaults", `--user=${userInfo().username}`, ...folders, ...small];
 }
 
 export async function startMysql(): Promise<Server> {

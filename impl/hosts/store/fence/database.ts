@@ -1,0 +1,72 @@
+/** What a fence needs from a pool, and what the transactions of all clients share. */
+import { HostError } from "../../portable/error.ts";
+import type { FenceRow, RowPlace, Run } from "./row.ts";
+
+/** Gets the client for the user's work, and a function for our own statements in the same transaction. */
+type Body<Value> = (client: object, run: Run) => Promise<Value>;
+
+/** The database behind a pool. */
+export interface Database {
+  openRow(place: RowPlace): Promise<FenceRow>;
+  /**
+   * Commits if `body` returns, and rolls back if it throws. The client refuses statements once `body` has ended.
+   *
+   * @param isolation - the words of SQL for a level; by default, the session's level applies
+   */
+  transact<Value>(isolation: string | undefined, body: Body<Value>): Promise<Value>;
+}
+
+/** The methods with which the three clients send statements. */
+const senders: readonly PropertyKey[] = ["query", "execute", "prepare", "unsafe", "file", "savepoint"];
+
+/**
+ * The client, but it throws once the transaction is over. Otherwise a late statement would run outside of the fence,
+ * for example in a `Promise.all` of which another part has failed.
+ */
+export function guard<Client extends object>(client: Client, isOver: () => boolean): Client {
+  const send = (method: unknown, values: readonly unknown[]): unknown => {
+    if (!isOver()) return Reflect.apply(method as () => unknown, client, values);
+    throw new HostError(
+      "transaction",
+      "a statement was refused, since its transaction has ended\nAwait each statement inside the function of the transaction.",
+    );
+  };
+  return new Proxy(client, {
+    apply: (_client, _self, values) => send(client, values),
+    get(_client, name) {
+      const member: unknown = Reflect.get(client, name);
+      if (typeof member !== "function" || !senders.includes(name)) return member;
+      return (...values: unknown[]) => send(member, values);
+    },
+  });
+}
+
+/** A connection that a pool of `pg` or `mysql2` has lent. */
+export interface Connection {
+  query(statement: string): Promise<unknown>;
+}
+
+/** Begins a transaction with these statements, and ends it. `discard` is called if it may still be open. */
+export async function transactOn<Value>(
+  connection: Connection,
+  beginning: readonly string[],
+  body: Body<Value>,
+  discard: () => void,
+): Promise<Value> {
+  let isOver = false;
+  const run: Run = (statement) => connection.query(statement);
+  try {
+    for (const statement of beginning) await run(statement);
+    const value = await body(
+      guard(connection, () => isOver),
+      run,
+    );
+    isOver = true;
+    await run("commit");
+    return value;
+  } catch (error) {
+    isOver = true;
+    await connection.query("rollback").catch(discard);
+    throw error;
+  }
+}

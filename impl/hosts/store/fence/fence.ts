@@ -1,0 +1,130 @@
+/** The transactions of a leader that has raised a fence. */
+import { type Kind, readOptions } from "../../known-options.ts";
+import { describeCaller, HostError } from "../../portable/error.ts";
+import type { Database } from "./database.ts";
+import type { FenceRow, RowLock, Run } from "./row.ts";
+
+/** The isolation level of a transaction. */
+export type Isolation = "read committed" | "repeatable read" | "serializable";
+
+/** A fence that was raised. `Client` runs the statements of one transaction. */
+export interface Fence<Client> {
+  /**
+   * Runs `work` in a transaction that can only commit before a later leader has raised the fence. Several may run at
+   * once. They still work after the signal has aborted, so that work which is stopping can save its results.
+   *
+   * @remarks
+   * The transaction is committed if `work` returns, and rolled back if it throws. `work` must not end it itself. By
+   * default it has the isolation level of the connection.
+   *
+   * @returns what `work` returns
+   * @throws HostError `fenced` if the fence has another epoch; `commit-unknown` if the commit has got no answer;
+   * `transaction` if `work` has ended the transaction; or the error of `work` or of the client. After `fenced` and after
+   * the last two, nothing was committed
+   */
+  transaction<Value>(
+    work: (client: Client) => Value | PromiseLike<Value>,
+    options?: { readonly isolation?: Isolation },
+  ): Promise<Value>;
+  /**
+   * Gives the same protection to a transaction of your own, such as one of Knex, Drizzle or Prisma. Call it first in
+   * the transaction, and let its error roll the transaction back.
+   *
+   * @param run - runs a statement in that transaction and returns the answer, as in `(statement) => trx.raw(statement)`
+   * @throws HostError `fenced` if the fence has another epoch; `transaction` if `run` uses no transaction
+   */
+  check(run: (statement: string) => PromiseLike<unknown>): Promise<void>;
+}
+
+const isolations: readonly Isolation[] = ["read committed", "repeatable read", "serializable"];
+const kinds: Readonly<Record<string, Kind>> = { isolation: "string" };
+
+/** The fence of a leader whose epoch is in the row. */
+export function createFence<Client>(database: Database, row: FenceRow, name: string, epoch: number): Fence<Client> {
+  async function lock(run: Run): Promise<RowLock> {
+    const held = await row.lock(run, epoch);
+    if (held.epoch !== epoch) throw describeRefusal(name, epoch, held.epoch);
+    return held;
+  }
+
+  /**
+   * The error for a transaction that was rolled back. A later leader ends its connection, or makes it fail to
+   * serialize. The client's error does not show that cause, so this looks at the fence.
+   */
+  async function explain(error: unknown): Promise<unknown> {
+    if (error instanceof HostError && error.code === "fenced") return error;
+    const readEpoch = async (_client: object, run: Run): Promise<number | null> => (await row.lock(run, epoch)).epoch;
+    const stored = await askTwice(() => database.transact("read committed", readEpoch), epoch);
+    return stored === epoch ? error : describeRefusal(name, epoch, stored, { cause: error });
+  }
+
+  return {
+    async transaction(work, options = {}) {
+      const isolation = readIsolation(options);
+      if (typeof work !== "function") {
+        throw new HostError("option", "fence.transaction: the work is no function\nGive async (client) => { … }.");
+      }
+      /** The lock of the transaction, once nothing but its commit is left. */
+      let committing: RowLock | undefined;
+      let hasEndedEarly = false;
+      try {
+        return await database.transact(isolation, async (client, run) => {
+          const held = await lock(run);
+          const value = await work(client as Client);
+          hasEndedEarly = !(await held.isHeld());
+          if (hasEndedEarly) throw new HostError("transaction", endedEarly);
+          committing = held;
+          return value;
+        });
+      } catch (error) {
+        if (hasEndedEarly) throw error;
+        const held = committing;
+        const isRolledBack = held === undefined || (await askTwice(() => held.wasRolledBack(error), false));
+        if (!isRolledBack) throw new HostError("commit-unknown", commitUnknown, { cause: error });
+        throw await explain(error);
+      }
+    },
+
+    async check(run) {
+      if (typeof run !== "function" || "unsafe" in run || "raw" in run) {
+        const remedy = "Give a function that runs a statement in it, as in (statement) => trx.raw(statement).";
+        throw new HostError("option", `fence.check: it does not take the transaction itself\n${remedy}`);
+      }
+      const held = await lock(run);
+      if (!(await held.isHeld())) throw new HostError("transaction", noTransaction);
+    },
+  };
+}
+
+/** After a connection has ended, the first request to a pool can fail, too. postgres.js 3 repeats the old error. */
+function askTwice<Answer>(ask: () => Promise<Answer>, otherwise: Answer): Promise<Answer> {
+  return ask()
+    .catch(ask)
+    .catch(() => otherwise);
+}
+
+const endedEarly =
+  "fence.transaction: the transaction has ended inside the work, so a part of it may be committed, even outside of the fence\nDo not commit or roll back there. With MySQL, do not change a table's definition there, and do not catch a deadlock.";
+const commitUnknown =
+  "fence.transaction: the commit has got no answer, so the transaction may or may not be committed\nDo not repeat it unseen. Let the work fail: the next leader reads what is there.";
+const noTransaction =
+  "fence.check: the statement has run outside of a transaction, so nothing is protected\nRun it with the transaction's own object, such as trx, and not with the pool.";
+
+/** The error `fenced`. @param stored - the epoch of the fence; `null` if it has no row */
+export function describeRefusal(name: string, epoch: number, stored: number | null, options?: ErrorOptions): HostError {
+  const fence = `the fence ${JSON.stringify(name)}`;
+  if (stored === null || stored < epoch) {
+    const cause = `${fence} no longer has the epoch ${epoch}: its row was deleted, or the database has lost writes`;
+    return new HostError("fenced", `${cause}\nLet the work fail. The next leader raises the fence again.`, options);
+  }
+  const cause = `${fence} has the epoch ${stored}, so a leader with the epoch ${epoch} may not write`;
+  const remedy = `That is normal after a change of leader: let the work fail. If each new leader gets this error, the election's epochs have gone back, or two elections share this fence. Then start the electors with firstEpoch: ${stored + 1}, or see "If epochs go back" in the manual.`;
+  return new HostError("fenced", `${cause}\n${remedy}`, options);
+}
+
+function readIsolation(options: { readonly isolation?: Isolation }): Isolation | undefined {
+  const { isolation } = readOptions(options, kinds, describeCaller("fence.transaction"));
+  if (isolation === undefined || isolations.includes(isolation)) return isolation;
+  const remedy = `Give one of ${isolations.map((each) => JSON.stringify(each)).join(", ")}.`;
+  throw new HostError("option", `fence.transaction: isolation is ${JSON.stringify(isolation)}\n${remedy}`);
+}

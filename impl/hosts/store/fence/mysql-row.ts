@@ -1,0 +1,172 @@
+/**
+ * A fence in MySQL or MariaDB. Each transaction locks the row in share mode, so the row cannot change before its commit.
+ *
+ * An ordinary user cannot see who has locked a row. So each transaction first counts itself in a further row, which has
+ * the number of its connection. Where the uncommitted count differs from the committed one, a transaction is open. The
+ * fence's own row has the connection 0.
+ */
+import { hostTime } from "../../portable/time.ts";
+import { numberOfError } from "../adapters/mysql/mysql-connection.ts";
+import { bytes, quote } from "../adapters/mysql/mysql-sql.ts";
+import {
+  describeMissingTable,
+  type FenceRow,
+  findMarked,
+  mark,
+  patienceMs,
+  type RowLock,
+  type RowPlace,
+  type Run,
+  selectMarked,
+} from "./row.ts";
+
+/** The longest name in bytes. With the connection, it fits into the longest key that all row formats of InnoDB take. */
+export const mostNameBytes = 750;
+
+/** From the "Server Error Message Reference" of MySQL. MariaDB has the same numbers. */
+const errors = { noThread: 1094, notOwner: 1095, noTable: 1146, lockWait: 1205, deadlock: 1213, noSavepoint: 1305 };
+
+/** Lends a connection of the pool, on which each statement commits at once and waits at most a second for a row. */
+export type Lend = <Value>(use: (run: Run) => Promise<Value>) => Promise<Value>;
+
+/** What the table has for one connection. */
+interface Entry {
+  readonly epoch: number;
+  readonly transactions: string;
+}
+
+export function openMysqlRow(lend: Lend, place: RowPlace): Promise<FenceRow> {
+  return lend(async (run) => new MysqlRow(lend, await findOrCreateTable(run, place), place.name));
+}
+
+/** Returns the table with its database, so that a transaction in another database uses the same one. */
+async function findOrCreateTable(run: Run, { table, create }: RowPlace): Promise<string> {
+  const columns = `name varbinary(${mostNameBytes}) not null, connection_id bigint unsigned not null, epoch bigint not null, transactions bigint not null default 0`;
+  const statement = `create table if not exists ${quote(table)} (${columns}, primary key (name, connection_id)) engine = InnoDB`;
+  try {
+    await run(`select 1 from ${quote(table)} limit 0`);
+  } catch (error) {
+    if (numberOfError(error) !== errors.noTable) throw error;
+    if (!create) throw describeMissingTable(table, statement);
+    await Promise.resolve(run(statement)).catch((failure) => {
+      throw describeMissingTable(table, statement, failure);
+    });
+  }
+  if (table.includes(".")) return quote(table);
+  const [digits] = await selectMarked(run, select("hex(convert(database() using utf8mb4))"));
+  return quote(`${Buffer.from(digits!, "hex")}.${table}`);
+}
+
+class MysqlRow implements FenceRow {
+  readonly privilege = "the privilege CONNECTION_ADMIN";
+  readonly #lend: Lend;
+  readonly #table: string;
+  /** The name as an expression. */
+  readonly #name: string;
+
+  constructor(lend: Lend, table: string, name: string) {
+    this.#lend = lend;
+    this.#table = table;
+    this.#name = bytes(name);
+  }
+
+  tryToRaise(epoch: number, endsTransactions: boolean): Promise<number | "blocked" | "forbidden"> {
+    return this.#lend(async (run) => {
+      await run("set transaction isolation level read uncommitted");
+      const uncommitted = await this.#readEntries(run);
+      // This read comes second. So if the fence is still lower, no transaction of the first read has a later epoch.
+      const committed = await this.#readEntries(run, "set transaction isolation level read committed");
+      const stored = committed.get("0")?.epoch;
+      if (stored !== undefined && stored >= epoch) return stored;
+      const open = [...uncommitted.keys()].filter(
+        (id) => id !== "0" && uncommitted.get(id)!.transactions !== committed.get(id)?.transactions,
+      );
+      // The server cannot wait for a lock for less than a second.
+      if (open.length > 0 && !endsTransactions) return pause("blocked");
+      if (!(await endConnections(run, open))) return "forbidden";
+      const raise = `insert into ${this.#table} (name, connection_id, epoch) values (${this.#name}, 0, ${epoch}) on duplicate key update epoch = greatest(epoch, ${epoch})`;
+      if (!(await runUnlessLocked(run, raise))) return "blocked";
+      await this.#forgetConnections(run, [...committed.keys()], epoch);
+      return (await this.#readEntries(run)).get("0")?.epoch ?? "blocked";
+    });
+  }
+
+  async lock(run: Run, epoch: number): Promise<RowLock> {
+    // A savepoint ends with its transaction, also after a deadlock or an implicit commit.
+    await run("savepoint interregnum_fence");
+    await run(
+      `insert into ${this.#table} (name, connection_id, epoch, transactions) values (${this.#name}, connection_id(), ${epoch}, 1) on duplicate key update epoch = ${epoch}, transactions = transactions + 1`,
+    );
+    const row = `from ${this.#table} where name = ${this.#name} and connection_id = 0 lock in share mode`;
+    const [stored] = await selectMarked(run, `${select("max(epoch)")} ${row}`);
+    return {
+      epoch: stored ? Number(stored) : null,
+      async isHeld() {
+        try {
+          await run("release savepoint interregnum_fence");
+          return true;
+        } catch (error) {
+          // Drizzle has the client's error in `cause`.
+          if ([error, Object(error).cause].map(numberOfError).includes(errors.noSavepoint)) return false;
+          throw error;
+        }
+      },
+      wasRolledBack: async (error) => numberOfError(error) === errors.deadlock,
+    };
+  }
+
+  /** The rows of this fence, by the number of their connection. */
+  async #readEntries(run: Run, first?: string): Promise<ReadonlyMap<string, Entry>> {
+    if (first !== undefined) await run(first);
+    const answer = await run(
+      `${select("connection_id, epoch, transactions")} from ${this.#table} where name = ${this.#name}`,
+    );
+    return new Map(
+      findMarked(answer).map(([id, epoch, transactions]) => [
+        id!,
+        { epoch: Number(epoch), transactions: transactions! },
+      ]),
+    );
+  }
+
+  /** Deletes the rows of earlier leaders' connections. If one is locked, the next leader tries again. */
+  async #forgetConnections(run: Run, connections: readonly string[], epoch: number): Promise<void> {
+    const listed = connections.filter((id) => id !== "0").join(", ");
+    if (listed === "") return;
+    const where = `name = ${this.#name} and connection_id in (${listed}) and epoch < ${epoch}`;
+    await runUnlessLocked(run, `delete from ${this.#table} where ${where}`);
+  }
+}
+
+/** The beginning of a statement that selects these values as one text with the mark. */
+function select(values: string): string {
+  return `select concat('${mark}', concat_ws(' ', ${values}))`;
+}
+
+/** Returns `false` if the user may not end one of the connections. */
+async function endConnections(run: Run, connections: readonly string[]): Promise<boolean> {
+  for (const id of connections) {
+    try {
+      await run(`kill ${BigInt(id)}`);
+    } catch (error) {
+      if (numberOfError(error) === errors.notOwner) return false;
+      if (numberOfError(error) !== errors.noThread) throw error;
+    }
+  }
+  return true;
+}
+
+/** Returns `false` if the statement has waited for a lock in vain. */
+async function runUnlessLocked(run: Run, statement: string): Promise<boolean> {
+  try {
+    await run(statement);
+    return true;
+  } catch (error) {
+    if ([errors.lockWait, errors.deadlock].includes(numberOfError(error))) return false;
+    throw error;
+  }
+}
+
+function pause<Value>(value: Value): Promise<Value> {
+  return new Promise((resolve) => hostTime.wait(patienceMs, () => resolve(value)));
+}

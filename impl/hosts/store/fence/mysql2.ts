@@ -1,0 +1,56 @@
+/** The transactions of a fence over a pool of `mysql2`. */
+import { type Connection, type Database, transactOn } from "./database.ts";
+import { type Lend, openMysqlRow } from "./mysql-row.ts";
+
+export interface Mysql2Pool {
+  getConnection(): Promise<Connection & { release(): void; destroy(): void }>;
+}
+
+export function overMysql2(pool: Mysql2Pool): Database {
+  /** Lends a connection with these variables, and restores them afterwards. */
+  async function lend<Value>(
+    variables: Readonly<Record<string, number>>,
+    use: (connection: Connection, discard: () => void) => Promise<Value>,
+  ): Promise<Value> {
+    const names = Object.keys(variables);
+    const change = names.map(
+      (name) => `@interregnum_${name} = @@session.${name}, session ${name} = ${variables[name]}`,
+    );
+    const restore = names.map((name) => `session ${name} = @interregnum_${name}`);
+    const connection = await pool.getConnection();
+    let isBroken = false;
+    const discard = (): void => {
+      isBroken = true;
+    };
+    try {
+      await connection.query(`set ${change.join(", ")}`);
+      return await use(connection, discard);
+    } finally {
+      // Turning autocommit on would commit a transaction whose rollback has failed.
+      if (!isBroken) await connection.query(`set ${restore.join(", ")}`).catch(discard);
+      if (isBroken) connection.destroy();
+      else connection.release();
+    }
+  }
+  const lendForRaising: Lend = (use) =>
+    lend({ autocommit: 1, innodb_lock_wait_timeout: 1, lock_wait_timeout: 1 }, async (connection, discard) => {
+      try {
+        return await use((statement) => connection.query(statement));
+      } catch (error) {
+        // An isolation level may still be set for its next transaction.
+        discard();
+        throw error;
+      }
+    });
+  return {
+    openRow: (place) => openMysqlRow(lendForRaising, place),
+    transact(isolation, body) {
+      // If a pool has autocommit off, a read may have left a transaction open, in which the level cannot change.
+      const level = isolation === undefined ? [] : ["commit", `set transaction isolation level ${isolation}`];
+      // A deadlock rolls the transaction back. If the work catches that error, its next statements must not commit.
+      return lend({ autocommit: 0 }, (connection, discard) =>
+        transactOn(connection, [...level, "start transaction"], body, discard),
+      );
+    },
+  };
+}

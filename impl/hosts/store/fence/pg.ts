@@ -1,0 +1,30 @@
+/** The transactions of a fence over a pool of `pg`. */
+import type { EventEmitter } from "node:events";
+import { outliveConnection } from "../adapters/postgres/postgres-connection.ts";
+import { type Connection, type Database, transactOn } from "./database.ts";
+import { openPostgresRow } from "./postgres-row.ts";
+
+/** The parts of a pool that are used. */
+export interface PgPool extends Connection, Pick<EventEmitter, "on" | "listeners"> {
+  connect(): Promise<Connection & { release(isBroken: boolean): void }>;
+}
+
+export function overPg(pool: PgPool): Database {
+  // A successor ends the connection of a paused leader, also in a transaction of Knex or Drizzle.
+  if (!pool.listeners("acquire").includes(outliveConnection)) pool.on("acquire", outliveConnection);
+  return {
+    openRow: (place) => openPostgresRow((statement) => pool.query(statement), place),
+    async transact(isolation, body) {
+      const client = await pool.connect();
+      let isBroken = false;
+      try {
+        const begin = isolation === undefined ? "begin" : `begin isolation level ${isolation}`;
+        return await transactOn(client, [begin], body, () => {
+          isBroken = true;
+        });
+      } finally {
+        client.release(isBroken);
+      }
+    },
+  };
+}

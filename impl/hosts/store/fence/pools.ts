@@ -1,0 +1,32 @@
+/** Tells the pools of `pg`, postgres.js and `mysql2` apart. */
+import { HostError } from "../../portable/error.ts";
+import { findCorePool } from "../adapters/mysql/mysql-connection.ts";
+import type { Database } from "./database.ts";
+import { overMysql2 } from "./mysql2.ts";
+import { overPg, type PgPool } from "./pg.ts";
+import { overPostgresJs, type Sql } from "./postgres-js.ts";
+
+/**
+ * A `Pool` of `pg`, a client of postgres.js, or a pool of `mysql2` with promises or with callbacks. `Client` is what
+ * runs the statements of one transaction there.
+ */
+export type FencePool<Client> =
+  | { connect(): Promise<Client>; connect(callback: never): void; readonly totalCount: number }
+  | { begin(work: never): unknown; begin(options: string, work: (sql: Client) => never): unknown }
+  | { getConnection(): Promise<Client> }
+  | { promise(): { getConnection(): Promise<Client> } };
+
+/** @throws HostError `option` if this is no known pool */
+export function recognisePool(pool: unknown): Database {
+  const { begin, unsafe, connect, totalCount, promise } = Object(pool) as Readonly<Record<string, unknown>>;
+  if (typeof connect === "function" && typeof totalCount === "number") return overPg(pool as PgPool);
+  // The `sql` of a transaction has `savepoint`, and that of a reserved connection has `release`.
+  const isPostgresJs = typeof begin === "function" && typeof unsafe === "function";
+  if (isPostgresJs && !("savepoint" in Object(pool) || "release" in Object(pool))) return overPostgresJs(pool as Sql);
+  if (findCorePool(pool) !== null) return overMysql2(typeof promise === "function" ? promise.call(pool) : pool);
+  const what = pool instanceof Promise ? "a promise, which must be awaited" : "no pool";
+  throw new HostError(
+    "option",
+    `raiseFence: the first argument is ${what}\nGive a Pool of pg, a client of postgres.js, or a pool of mysql2. For other data, see "Protect your data" in the manual.`,
+  );
+}

@@ -1,0 +1,134 @@
+/**
+ * A fence in PostgreSQL. Each transaction locks the row `for share`, so the row cannot change before its commit.
+ *
+ * It also takes a shared advisory lock. The data are safe without that lock, but a successor needs it: `pg_locks` does
+ * not show who has locked a row, and new shared locks on a row overtake a waiting update. All locks and settings end
+ * with the transaction, as a pooler requires.
+ */
+import { createHash } from "node:crypto";
+import { codeOf } from "../adapter.ts";
+import { isPostgresAnswer, quoted } from "../adapters/postgres/postgres-sql.ts";
+import {
+  describeMissingTable,
+  type FenceRow,
+  findMarked,
+  mark,
+  patienceMs,
+  type RowLock,
+  type RowPlace,
+  type Run,
+  selectMarked,
+} from "./row.ts";
+
+/** From the appendix "PostgreSQL Error Codes" of the manual. */
+const lockNotAvailable = "55P03";
+const insufficientPrivilege = "42501";
+
+/** @param ask - sends statements over any connection of the pool. Those in one text are one transaction */
+export async function openPostgresRow(ask: Run, place: RowPlace): Promise<FenceRow> {
+  return new PostgresRow(ask, await findOrCreateTable(ask, place), place.name);
+}
+
+/** Returns the table with its schema, so that a transaction with another `search_path` uses the same one. */
+async function findOrCreateTable(ask: Run, { table, create }: RowPlace): Promise<string> {
+  const find = async (): Promise<string | undefined> => {
+    const tables = "pg_class join pg_namespace on pg_namespace.oid = relnamespace";
+    const where = `pg_class.oid = to_regclass(${literal(quoted(table))})`;
+    const answer = await ask(`select format('${mark}%I.%I', nspname, relname) from ${tables} where ${where}`);
+    return findMarked(answer)[0]?.join(" ");
+  };
+  const existing = await find();
+  if (existing !== undefined) return existing;
+  const statement = `create table if not exists ${quoted(table)} (name text primary key, epoch bigint not null)`;
+  if (!create) throw describeMissingTable(table, statement);
+  let failure: unknown;
+  try {
+    await ask(statement);
+  } catch (error) {
+    // It also fails if another process creates the table at the same moment.
+    failure = error;
+  }
+  const created = await find();
+  if (created === undefined) throw describeMissingTable(table, statement, failure);
+  return created;
+}
+
+class PostgresRow implements FenceRow {
+  readonly privilege = "the role pg_signal_backend";
+  readonly #ask: Run;
+  readonly #table: string;
+  /** The name as an expression. */
+  readonly #name: string;
+  /** The key of the advisory lock: 63 bits. */
+  readonly #key: bigint;
+
+  constructor(ask: Run, table: string, name: string) {
+    this.#ask = ask;
+    this.#table = table;
+    this.#name = literal(name);
+    this.#key = createHash("sha256").update(`${table}\0${name}`).digest().readBigUInt64BE() >> 1n;
+  }
+
+  async tryToRaise(epoch: number, endsTransactions: boolean): Promise<number | "blocked" | "forbidden"> {
+    if (!endsTransactions) return this.#raise(epoch, []);
+    // The condition on the row keeps a process that is late itself from ending the transactions of a later leader.
+    const end = `select pg_terminate_backend(pid) from pg_locks
+      where locktype = 'advisory' and mode = 'ShareLock' and granted
+      and database = (select oid from pg_database where datname = current_database())
+      and classid = ${this.#key >> 32n} and objid = ${this.#key & 0xffff_ffffn} and objsubid = 1
+      and exists (select from ${this.#table} where name = ${this.#name} and epoch < ${epoch})`;
+    // After `set role`, a session may not end the other sessions of its own login.
+    for (const first of [[end], ["set local role none", end]]) {
+      try {
+        return await this.#raise(epoch, first);
+      } catch (error) {
+        if (codeOf(error) !== insufficientPrivilege) throw error;
+      }
+    }
+    return "forbidden";
+  }
+
+  async lock(run: Run): Promise<RowLock> {
+    const stored = `select epoch from ${this.#table} where name = ${this.#name} for share`;
+    const parts = `pg_advisory_xact_lock_shared(${this.#key}), txid_current(), ' ', (${stored})`;
+    const [transaction, epoch] = await selectMarked(run, `select concat('${mark}', ${parts})`);
+    return {
+      epoch: epoch ? Number(epoch) : null,
+      // After a failed statement this throws. A commit would then roll back, and report no error.
+      isHeld: async () => (await selectMarked(run, `select concat('${mark}', txid_current())`))[0] === transaction,
+      wasRolledBack: async (error) => isPostgresAnswer(error) || (await this.#isAborted(BigInt(transaction!))),
+    };
+  }
+
+  /** All statements go in one request, which the server commits without waiting for this process. */
+  async #raise(epoch: number, first: readonly string[]): Promise<number | "blocked"> {
+    const isLower = `name = ${this.#name} and epoch < ${epoch}`;
+    const statements = [
+      "set transaction isolation level read committed",
+      `set local lock_timeout = ${patienceMs}`,
+      ...first,
+      // `do update` would wait for the lock on the row even if there is nothing to raise.
+      `insert into ${this.#table} (name, epoch) values (${this.#name}, ${epoch}) on conflict (name) do nothing`,
+      `select pg_advisory_xact_lock(${this.#key}) from ${this.#table} where ${isLower}`,
+      `update ${this.#table} set epoch = ${epoch} where ${isLower}`,
+      `select concat('${mark}', (select epoch from ${this.#table} where name = ${this.#name}))`,
+    ];
+    try {
+      const [stored] = await selectMarked(this.#ask, statements.join(";\n"));
+      return Number(stored);
+    } catch (error) {
+      if (codeOf(error) === lockNotAvailable) return "blocked";
+      throw error;
+    }
+  }
+
+  async #isAborted(transaction: bigint): Promise<boolean> {
+    const [status] = await selectMarked(this.#ask, `select concat('${mark}', txid_status(${transaction}))`);
+    return status === "aborted";
+  }
+}
+
+/** A text as an expression. No setting of the server, and no placeholder of a query builder, applies to its digits. */
+function literal(text: string): string {
+  return `convert_from(decode('${Buffer.from(text).toString("hex")}', 'hex'), 'UTF8')`;
+}

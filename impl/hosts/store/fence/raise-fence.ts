@@ -1,0 +1,113 @@
+import { type Kind, readOptions } from "../../known-options.ts";
+import { describeCaller, HostError } from "../../portable/error.ts";
+import { hostTime } from "../../portable/time.ts";
+import { createFence, describeRefusal, type Fence } from "./fence.ts";
+import { mostNameBytes } from "./mysql-row.ts";
+import { type FencePool, recognisePool } from "./pools.ts";
+import type { FenceRow, RowPlace } from "./row.ts";
+
+/** The options of {@link raiseFence}. */
+export interface FenceOptions {
+  /** The table, with its schema or database if needed: `interregnum_fences` by default. */
+  readonly table?: string;
+  /** Whether the table is created if it is missing: `true` by default. Otherwise the error has the statement. */
+  readonly create?: boolean;
+}
+
+const kinds: Readonly<Record<keyof FenceOptions, Kind>> = { table: "string", create: "boolean" };
+
+/** How long to wait for a transaction that this user may not end, in milliseconds: about one default lease. */
+const mostForbiddenMs = 2_000;
+/** How long to wait for other locks, and for the rollback of a large transaction. */
+const mostBlockedMs = 30_000;
+
+/**
+ * Shuts all earlier leaders out of your data in PostgreSQL, MySQL or MariaDB. Call it before the leader's first read.
+ * Once it has returned, no transaction of this fence with a lower epoch can commit.
+ *
+ * @remarks
+ * If an earlier leader is still inside a transaction after 100 milliseconds, its connection is ended, which rolls the
+ * transaction back. Calling it again with the same epoch changes nothing.
+ *
+ * @param pool - of the database that has your data. The election may use any other store or host
+ * @param name - the name of the fence, of up to 750 bytes. Each election or job needs its own
+ * @param reign - what `lead` or `runOnce` gives to the work. The signal only ends a wait for a lock
+ * @throws HostError `fenced` if the fence has a higher epoch; `transaction` if it stays locked; `option` if an argument
+ * is wrong or the table is missing; the reason of the signal; or the error of the client
+ * @example
+ * ```ts
+ * import { type FencePool, raiseFence, type StoreElector } from "interregnum/hosts/store";
+ * declare const pool: FencePool<{ query(statement: string): Promise<unknown> }>; // a Pool of the package pg
+ * declare const elector: StoreElector;
+ *
+ * await elector.lead(async (reign) => {
+ *   const fence = await raiseFence(pool, "relay", reign);
+ *   await fence.transaction((client) => client.query("delete from outbox where is_sent"));
+ * });
+ * ```
+ */
+export async function raiseFence<Client>(
+  pool: FencePool<Client>,
+  name: string,
+  reign: { readonly epoch?: number | undefined; readonly signal?: AbortSignal },
+  options: FenceOptions = {},
+): Promise<Fence<Client>> {
+  const database = recognisePool(pool);
+  const place = checkPlace(name, options);
+  const epoch = checkEpoch(reign);
+  const row = await database.openRow(place);
+  const stored = await raise(row, name, epoch, reign.signal);
+  if (stored !== epoch) throw describeRefusal(name, epoch, stored);
+  return createFence(database, row, name, epoch);
+}
+
+/** Tries until the row has at least this epoch, and returns the epoch that it has. */
+async function raise(row: FenceRow, name: string, epoch: number, signal: AbortSignal | undefined): Promise<number> {
+  const begunMs = hostTime.steadyMs();
+  const locked = `raiseFence: the fence ${JSON.stringify(name)} is locked`;
+  let outcome = await row.tryToRaise(epoch, false);
+  while (typeof outcome !== "number") {
+    signal?.throwIfAborted();
+    const waitedMs = hostTime.steadyMs() - begunMs;
+    if (outcome === "forbidden" && waitedMs >= mostForbiddenMs) {
+      const cause = `${locked} by a transaction of an earlier leader, and this user may not end its connection`;
+      const remedy = `Let all processes log in as the same user, or grant ${row.privilege}.`;
+      throw new HostError("transaction", `${cause}\n${remedy}`);
+    }
+    if (waitedMs >= mostBlockedMs) {
+      const remedy = "Find what holds a lock on its table or row, such as a migration or a long rollback.";
+      throw new HostError("transaction", `${locked}, and has been for ${mostBlockedMs} ms\n${remedy}`);
+    }
+    outcome = await row.tryToRaise(epoch, outcome === "blocked");
+  }
+  return outcome;
+}
+
+function checkPlace(name: unknown, options: FenceOptions): RowPlace {
+  const { table = "interregnum_fences", create = true } = readOptions(options, kinds, describeCaller("raiseFence"));
+  // In UTF-8, all halves of surrogate pairs become the same character.
+  const isPlain = typeof name === "string" && /^[^\0\p{Surrogate}]+$/u.test(name);
+  if (!isPlain || Buffer.byteLength(name) > mostNameBytes) {
+    const shown = typeof name === "string" ? JSON.stringify(name.slice(0, 40)) : `of type ${typeof name}`;
+    const remedy = `Give a text of 1 to ${mostNameBytes} bytes, without U+0000, as the second argument.`;
+    throw new HostError("option", `raiseFence: the name is ${shown}\n${remedy}`);
+  }
+  if (!/^[^.\0]+(\.[^.\0]+)?$/.test(table)) {
+    throw new HostError("option", `raiseFence: table is ${JSON.stringify(table)}\nGive a name such as app.fences.`);
+  }
+  return { table, name, create };
+}
+
+function checkEpoch(reign: unknown): number {
+  if (typeof reign !== "object" || reign === null) {
+    const remedy =
+      "Give what lead() or runOnce gives to the work, or { epoch }. A process that does not lead has none.";
+    throw new HostError("option", `raiseFence: the reign is ${String(reign)}\n${remedy}`);
+  }
+  const epoch: unknown = Reflect.get(reign, "epoch");
+  if (typeof epoch === "number" && Number.isSafeInteger(epoch) && epoch >= 0) return epoch;
+  const shown = typeof epoch === "number" || epoch === undefined ? String(epoch) : `of type ${typeof epoch}`;
+  const remedy =
+    "Give a reign whose epoch is a whole number from 0. An algorithm without epochs, such as Bully, has none.";
+  throw new HostError("option", `raiseFence: the epoch is ${shown}\n${remedy}`);
+}

@@ -1,0 +1,448 @@
+// @module-tag long
+/** `raiseFence` over each of its clients, with real servers. The programs of the pages run in `page.test.ts`. */
+import { setTimeout as sleep } from "node:timers/promises";
+import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
+import { createStoreElector, type Fence, type Isolation, raiseFence, runOnce } from "../../../store/index.ts";
+import { findMissing } from "../servers/installed.ts";
+import { client as load } from "../servers/kind.ts";
+import { missingPostgres } from "../servers/kinds.ts";
+import { Memory } from "../servers/memory.ts";
+import { startMariadb, startMysql } from "../servers/mysql.ts";
+import { startPausingProxy } from "../servers/pausing-proxy.ts";
+import { startPgBouncer } from "../servers/pgbouncer.ts";
+import { type Server, startPostgres } from "../servers/servers.ts";
+import { awkwardNames } from "../servers/tools.ts";
+import { type Client, type Driver, mysql2, pg, postgresJs, type Settings } from "./pools.ts";
+
+const missing = missingPostgres ?? findMissing("mysql2", "mysqld", "mariadbd", "pgbouncer");
+const isPassedOver = missing !== null && process.env["INTERREGNUM_RUNTIMES"] !== "all";
+const isolations: readonly Isolation[] = ["read committed", "repeatable read", "serializable"];
+
+type Place = "PostgreSQL" | "PgBouncer" | "MySQL" | "MariaDB";
+const servers = new Map<Place, Server>();
+let names = 0;
+
+/** A promise, and the function that fulfils it. */
+function createLatch(): { readonly opened: Promise<void>; open(): void } {
+  let open = (): void => {};
+  const opened = new Promise<void>((resolve) => {
+    open = resolve;
+  });
+  return { opened, open };
+}
+
+/** A fence of its own for one test, and a total of the same name. */
+async function setUp(place: Place, driver: Driver) {
+  const { ask } = driver;
+  const open = async (settings?: Settings, port = servers.get(place)!.port) => {
+    const pool = await driver.open(port, settings);
+    onTestFinished(() => void Promise.resolve(pool.end()).catch(() => {}));
+    return pool;
+  };
+  const pool = await open();
+  names += 1;
+  const name = `total_${names}`;
+  await ask(pool, `create table ${name} (id int primary key, total int)`);
+  await ask(pool, `insert into ${name} values (1, 0)`);
+  const read = async (client: Client = pool): Promise<number> =>
+    Number((await ask(client, `select total from ${name} where id = 1`))[0]!["total"]);
+  const write = (client: Client, total: number) => ask(client, `update ${name} set total = ${total} where id = 1`);
+  const add = async (client: Client): Promise<unknown> => write(client, (await read(client)) + 1);
+  /** Writes 100 in a transaction, which stays open until `finish`. */
+  const stall = async (fence: Fence<Client>) => {
+    const written = createLatch();
+    const finished = createLatch();
+    const outcome = findCode(
+      fence.transaction(async (client) => {
+        await write(client, 100);
+        written.open();
+        await finished.opened;
+      }),
+    );
+    await written.opened;
+    return {
+      finish(): Promise<unknown> {
+        finished.open();
+        return outcome;
+      },
+    };
+  };
+  return { ask, open, pool, name, read, write, add, stall };
+}
+
+/** The code of the error, or `done`. */
+function findCode(promise: Promise<unknown>): Promise<unknown> {
+  return promise.then(
+    () => "done",
+    (error: unknown) => Object(error).code ?? error,
+  );
+}
+
+const ways: readonly (readonly [Place, string, Driver])[] = (
+  [
+    ["PostgreSQL", pg],
+    ["PostgreSQL", postgresJs("postgres")],
+    ["PostgreSQL", postgresJs("postgres-3")],
+    ["PgBouncer", pg],
+    ["PgBouncer", postgresJs("postgres-3")],
+    ["MySQL", mysql2("mysql2/promise")],
+    ["MariaDB", mysql2("mysql2")],
+  ] as const
+).map(([place, driver]) => [place, driver.name, driver]);
+
+describe.skipIf(isPassedOver)("raiseFence", () => {
+  beforeAll(async () => {
+    const [postgres, mysql, mariadb] = await Promise.all([startPostgres(), startMysql(), startMariadb()]);
+    servers.set("PostgreSQL", postgres).set("MySQL", mysql).set("MariaDB", mariadb);
+    servers.set("PgBouncer", await startPgBouncer(postgres.port));
+  });
+  afterAll(() => Promise.all([...servers.values()].map((server) => server.close())));
+
+  describe.each(ways)("in %s with %s", (place, _name, driver) => {
+    const isMysql = place === "MySQL" || place === "MariaDB";
+    // This PgBouncer has one user, and refuses settings at the login.
+    const isDirect = place !== "PgBouncer";
+    // postgres.js 4 refuses late statements itself.
+    const refusal =
+      driver.name === "postgres"
+        ? expect.stringMatching(/^(UNSAFE_TRANSACTION|CONNECTION_CLOSED|57P01)$/)
+        : "transaction";
+
+    test("commits until a later epoch has raised the fence, and then refuses", async () => {
+      const { pool, name, read, add } = await setUp(place, driver);
+      const first = await raiseFence(pool, name, { epoch: 1 });
+      const again = await raiseFence(pool, name, { epoch: 1 });
+      await again.transaction(add);
+      expect(await first.transaction(async (client) => [await read(client)])).toEqual([1]);
+      const next = await raiseFence(pool, name, { epoch: 2 ** 53 - 1 });
+      expect(await findCode(first.transaction(add))).toBe("fenced");
+      expect(await findCode(raiseFence(pool, name, { epoch: 2 }))).toBe("fenced");
+      await next.transaction(add);
+      expect(await read()).toBe(2);
+    });
+
+    test.each(isDirect ? isolations : [undefined])(
+      "loses nothing if a leader is paused at any request, and its successor does not wait for it: %s",
+      async (isolation) => {
+        const { open, name, read, write, add } = await setUp(place, driver);
+        const settings = isolation === undefined ? {} : { isolation };
+        const proxy = await startPausingProxy(servers.get(place)!.port);
+        const [slow, quick] = await Promise.all([open(settings, proxy.port), open(settings)]);
+        onTestFinished(() => proxy.close());
+        const outcomes = new Set<unknown>();
+        for (let requests = 0, isPaused = true; isPaused; requests++) {
+          const before = await read(slow);
+          const paused = proxy.pauseAfter(requests);
+          const old = findCode(raiseFence(slow, name, { epoch: 2 * requests }).then((fence) => fence.transaction(add)));
+          isPaused = await Promise.race([paused.then(() => true), old.then(() => false)]);
+          const fence = await raiseFence(quick, name, { epoch: 2 * requests + 1 });
+          const seen = await read(quick);
+          proxy.resume();
+          const outcome = await old;
+          outcomes.add(outcome);
+          expect(await read(quick)).toBe(seen);
+          expect(seen).toBe(outcome === "done" ? before + 1 : before);
+          await fence.transaction((client) => write(client, seen + 1));
+        }
+        expect([...outcomes].sort()).toEqual([...(isMysql ? ["commit-unknown"] : []), "done", "fenced"]);
+      },
+    );
+
+    test.each(isolations)("runs several transactions at once, at the level %s", async (isolation) => {
+      const { ask, pool, name } = await setUp(place, driver);
+      const fence = await raiseFence(pool, name, { epoch: 1 });
+      const latches = [createLatch(), createLatch(), createLatch()];
+      const levels = latches.map((latch, at) =>
+        fence.transaction(
+          async (client) => {
+            await ask(client, `insert into ${name} values (${at + 2}, 0)`);
+            latch.open();
+            await Promise.all(latches.map(({ opened }) => opened));
+            // MySQL refreshes this table at most every 100 milliseconds.
+            if (isMysql) await sleep(150);
+            const statement = isMysql
+              ? "select lower(trx_isolation_level) from information_schema.innodb_trx where trx_mysql_thread_id = connection_id()"
+              : "show transaction_isolation";
+            return `${Object.values((await ask(client, statement))[0]!)}`;
+          },
+          { isolation },
+        ),
+      );
+      expect(await Promise.all(levels)).toEqual([isolation, isolation, isolation]);
+    });
+
+    test("leaves the transaction of the current leader alone, whoever else raises a fence", async () => {
+      const { pool, name, read, stall } = await setUp(place, driver);
+      const stalled = await stall(await raiseFence(pool, name, { epoch: 5 }));
+      expect(await findCode(raiseFence(pool, name, { epoch: 4 }))).toBe("fenced");
+      await raiseFence(pool, name, { epoch: 5 });
+      const other = await setUp(place, driver);
+      for (const [fence, options] of [[`${name}!`], [name, { table: `${name}_fences` }]] as const) {
+        const replaced = await other.stall(await raiseFence(other.pool, fence, { epoch: 5 }, options));
+        await raiseFence(other.pool, fence, { epoch: 6 }, options);
+        expect(await replaced.finish()).toBe("fenced");
+      }
+      expect(await stalled.finish()).toBe("done");
+      expect(await read()).toBe(100);
+    });
+
+    test("gets past an old leader that begins one transaction after another", async () => {
+      const { open, pool, name } = await setUp(place, driver);
+      const old = await raiseFence(await open(), name, { epoch: 1 });
+      const loop = async (pauseMs: number): Promise<void> => {
+        while ((await findCode(old.transaction(() => sleep(pauseMs)))) !== "fenced");
+      };
+      const loops = Promise.all([20, 50, 300].map(loop));
+      await sleep(100);
+      await raiseFence(pool, name, { epoch: 2 });
+      await loops;
+      expect(await findCode(old.transaction(() => {}))).toBe("fenced");
+    });
+
+    test("rolls back if the work throws, refuses its later statements, and needs only one connection", async () => {
+      const { open, name, read, write, add } = await setUp(place, driver);
+      const pool = await open({ size: 1 });
+      const fence = await raiseFence(pool, name, { epoch: 1 });
+      const failure = new Error("no stock");
+      let kept: Client = {};
+      const failing = fence.transaction(async (client) => {
+        kept = client;
+        await write(client, 7);
+        throw failure;
+      });
+      await expect(failing).rejects.toBe(failure);
+      expect(await findCode(write(kept, 8))).toEqual(refusal);
+      await fence.transaction(async (client) => {
+        kept = client;
+        await add(client);
+      });
+      expect(await findCode(write(kept, 9))).toEqual(refusal);
+      expect(await read()).toBe(1);
+      await write(pool, 2);
+      expect(await read()).toBe(2);
+    });
+
+    test("does not report success if the work has ended the transaction", async () => {
+      const { ask, pool, name, add } = await setUp(place, driver);
+      const fence = await raiseFence(pool, name, { epoch: 1 });
+      const rollBack = (client: Client): Promise<unknown> => add(client).then(() => ask(client, "rollback"));
+      expect(await findCode(fence.transaction(rollBack))).toBe("transaction");
+    });
+
+    if (!isMysql)
+      test("does not report success if the work has caught an error of the server", async () => {
+        const { ask, pool, name, read, add } = await setUp(place, driver);
+        const fence = await raiseFence(pool, name, { epoch: 1 });
+        const catching = (client: Client): Promise<unknown> =>
+          add(client).then(() => findCode(ask(client, "select 1/0")));
+        expect(["25P02", "22012"]).toContain(await findCode(fence.transaction(catching)));
+        expect(await read()).toBe(0);
+      });
+
+    if (!isMysql)
+      test("throws the error of a commit that the server has refused", async () => {
+        const { ask, pool, name } = await setUp(place, driver);
+        await ask(pool, `alter table ${name} add unique (total) deferrable initially deferred`);
+        const fence = await raiseFence(pool, name, { epoch: 1 });
+        const doubling = fence.transaction((client) => ask(client, `insert into ${name} values (2, 0)`));
+        expect(await findCode(doubling)).toBe("23505");
+      });
+
+    if (isMysql)
+      test("commits nothing that the work writes after it has caught a deadlock", async () => {
+        const { ask, pool, name, read, write } = await setUp(place, driver);
+        await ask(pool, `insert into ${name} values (2, 0)`);
+        const fence = await raiseFence(pool, name, { epoch: 1 });
+        const latches = [createLatch(), createLatch()];
+        const cross = async (client: Client, own: number): Promise<void> => {
+          await ask(client, `update ${name} set total = 1 where id = ${own + 1}`);
+          latches[own]!.open();
+          await latches[1 - own]!.opened;
+          await ask(client, `update ${name} set total = 1 where id = ${2 - own}`).catch(() => write(client, 99));
+        };
+        const outcomes = await Promise.all(
+          [0, 1].map((own) => findCode(fence.transaction((client) => cross(client, own)))),
+        );
+        expect(outcomes.sort()).toEqual(["done", "transaction"]);
+        expect(await read()).toBe(1);
+      });
+
+    if (isMysql)
+      test("deletes the rows of earlier leaders' connections", async () => {
+        const { ask, pool, name, add } = await setUp(place, driver);
+        const count = async () => (await ask(pool, `select 1 from interregnum_fences where name = '${name}'`)).length;
+        await (await raiseFence(pool, name, { epoch: 1 })).transaction(add);
+        expect(await count()).toBe(2);
+        await raiseFence(pool, name, { epoch: 2 });
+        expect(await count()).toBe(1);
+      });
+
+    if (driver.name.startsWith("postgres"))
+      test("refuses the statements of a savepoint whose connection has ended", async () => {
+        const { ask, open, pool, name, read, write } = await setUp(place, driver);
+        const single = await open({ size: 1 });
+        const old = await raiseFence(single, name, { epoch: 1 });
+        const begun = createLatch();
+        const replaced = createLatch();
+        let late: Promise<unknown> | undefined;
+        const outcome = old.transaction((sql) =>
+          Object(sql).savepoint((inner: Client) => {
+            late = findCode(replaced.opened.then(() => write(inner, 100)));
+            begun.open();
+            return late;
+          }),
+        );
+        const code = findCode(outcome);
+        await begun.opened;
+        await raiseFence(pool, name, { epoch: 2 });
+        expect(await code).toBe("fenced");
+        await ask(single, "select 1");
+        replaced.open();
+        expect(await late).toEqual(refusal);
+        expect(await read()).toBe(0);
+      });
+
+    test("says that the outcome is unknown if the server is gone at the commit", async () => {
+      const { open, name, add } = await setUp(place, driver);
+      const proxy = await startPausingProxy(servers.get(place)!.port);
+      const fence = await raiseFence(await open({}, proxy.port), name, { epoch: 1 });
+      const outcome = fence.transaction(async (client) => {
+        await add(client);
+        // One request asks whether the transaction is still open. The next one is the commit.
+        void proxy.pauseAfter(1).then(() => proxy.close());
+      });
+      expect(await findCode(outcome)).toBe("commit-unknown");
+    });
+
+    test("refuses a leader whose row is lost, and the next one raises the fence again", async () => {
+      const { ask, pool, name, read, add } = await setUp(place, driver);
+      const fence = await raiseFence(pool, name, { epoch: 9 });
+      await expect(raiseFence(pool, name, { epoch: 3 })).rejects.toThrow("firstEpoch: 10");
+      await ask(pool, `delete from interregnum_fences where name = '${name}'`);
+      expect(await findCode(fence.transaction(add))).toBe("fenced");
+      await (await raiseFence(pool, name, { epoch: 3 })).transaction(add);
+      expect(await findCode(fence.transaction(add))).toBe("fenced");
+      expect(await read()).toBe(1);
+    });
+
+    test("keeps names apart, and creates a table once for all who ask at the same time", async () => {
+      const { pool, name } = await setUp(place, driver);
+      const table = `${name} "a\`b' c`;
+      const all = [...awkwardNames.filter((each) => !each.includes("\0")), "é".repeat(375)];
+      const fences = await Promise.all(all.map((each, epoch) => raiseFence(pool, each, { epoch }, { table })));
+      expect(await Promise.all(fences.map((fence) => fence.transaction(() => 1)))).toEqual(all.map(() => 1));
+    });
+
+    test("gives the statement for a table that it may not create", async () => {
+      const { ask, pool, name } = await setUp(place, driver);
+      const options = { table: `${name}_fences`, create: false };
+      const error = await raiseFence(pool, name, { epoch: 1 }, options).catch((thrown) => thrown);
+      expect(error.code).toBe("option");
+      await ask(pool, /create table .*/.exec(error.message)![0]);
+      expect(await findCode(raiseFence(pool, name, { epoch: 1 }, options))).toBe("done");
+    });
+
+    if (isDirect)
+      test("ends the transaction of its own user, and that of another one with the privilege", async () => {
+        const { ask, open, pool, name, stall } = await setUp(place, driver);
+        await raiseFence(pool, name, { epoch: 0 });
+        const createUser = async (user: string) => {
+          await ask(pool, `create user ${user}`);
+          await ask(pool, `grant select, update on ${name} to ${user}`);
+          await ask(pool, `grant select, insert, update${isMysql ? ", delete" : ""} on interregnum_fences to ${user}`);
+          return open({ user });
+        };
+        const [one, other] = [await createUser(`${name}_one`), await createUser(`${name}_other`)];
+        const first = await stall(await raiseFence(one, name, { epoch: 1 }));
+        const second = await stall(await raiseFence(one, name, { epoch: 2 }));
+        expect(await first.finish()).toBe("fenced");
+
+        const error = await raiseFence(other, name, { epoch: 3 }).catch((thrown) => thrown);
+        expect(error).toMatchObject({ code: "transaction", message: expect.stringContaining("grant") });
+        const signal = AbortSignal.abort("resigned");
+        await expect(raiseFence(other, name, { epoch: 3, signal })).rejects.toBe("resigned");
+
+        const privilege = { MySQL: "CONNECTION_ADMIN on *.*", MariaDB: "CONNECTION ADMIN on *.*" }[place as string];
+        await ask(pool, `grant ${privilege ?? "pg_signal_backend"} to ${name}_other`);
+        await raiseFence(await open({ user: `${name}_other` }), name, { epoch: 3 });
+        expect(await second.finish()).toBe("fenced");
+      });
+  });
+
+  test("ends the transaction of its own login after set role, and keeps its table in another search_path", async () => {
+    const { ask, open, pool, name, stall } = await setUp("PostgreSQL", pg);
+    await raiseFence(pool, name, { epoch: 0 });
+    await ask(pool, `create role staff; create user web in role staff; alter user web set role staff`);
+    await ask(pool, `grant all on ${name}, interregnum_fences to staff`);
+    const web = await open({ user: "web" });
+    const stalled = await stall(await raiseFence(web, name, { epoch: 1 }));
+    const fence = await raiseFence(web, name, { epoch: 2 });
+    expect(await stalled.finish()).toBe("fenced");
+    await fence.transaction(async (client) => {
+      await ask(client, "set local search_path to pg_catalog");
+      await fence.check((statement) => ask(client, statement));
+    });
+  });
+
+  test("takes the epochs of an elector and of runOnce, and firstEpoch repairs epochs that have gone back", async () => {
+    const { pool, name, read, add } = await setUp("PostgreSQL", pg);
+    const store = new Memory();
+    const lead = async (firstEpoch: number): Promise<unknown> => {
+      await using elector = await createStoreElector({ store, name, firstEpoch });
+      const reign = (await elector.whenLeader())!;
+      return await findCode(raiseFence(pool, name, reign).then((fence) => fence.transaction(add)));
+    };
+    await raiseFence(pool, name, { epoch: 50 });
+    expect([await lead(1), await lead(51)]).toEqual(["fenced", "done"]);
+    await runOnce({ store: new Memory(), name, at: new Date() }, async (run) =>
+      (await raiseFence(pool, `${name} job`, run)).transaction(add),
+    );
+    expect(await read()).toBe(2);
+  });
+
+  /** Each gives a query builder over a pool, and the function for `check` in one of its transactions. */
+  const builders = [
+    ["Knex", "PostgreSQL", pg, "pg"],
+    ["Knex", "MySQL", mysql2("mysql2"), "mysql2"],
+    ["Drizzle", "PostgreSQL", pg, "node-postgres"],
+    ["Drizzle", "PostgreSQL", postgresJs("postgres"), "postgres-js"],
+    ["Drizzle", "PostgreSQL", postgresJs("postgres-3"), "postgres-js"],
+    ["Drizzle", "MySQL", mysql2("mysql2/promise"), "mysql2"],
+    ["Drizzle", "MariaDB", mysql2("mysql2"), "mysql2"],
+  ] as const;
+
+  test.each(builders)("check protects a transaction of %s in %s (%#)", async (builder, place, driver, dialect) => {
+    const { ask, open, pool: other, name, read } = await setUp(place, driver);
+    const pool = await open({ size: 1 });
+    const db =
+      builder === "Knex"
+        ? Object(await load("knex")).default({ client: dialect, connectionPool: pool })
+        : Object(await load(`drizzle-orm/${dialect}`)).drizzle(pool);
+    const runIn = (tx: object) => (statement: string) => Object(tx)[builder === "Knex" ? "raw" : "execute"](statement);
+    /** postgres.js rejects a transaction before its work has ended. */
+    let working: Promise<void> = Promise.resolve();
+    const add = (fence: Fence<Client>, meanwhile = async (): Promise<void> => {}): Promise<unknown> => {
+      const work = async (tx: object): Promise<void> => {
+        await fence.check(runIn(tx));
+        await meanwhile();
+        await runIn(tx)(`update ${name} set total = total + 1`);
+      };
+      return db.transaction((tx: object) => (working = work(tx)));
+    };
+    const old = await raiseFence(pool, name, { epoch: 1 });
+    await add(old);
+    expect(await findCode(old.check(runIn(db)))).toBe("transaction");
+    expect(await findCode(db.transaction((tx: never) => old.check(tx)))).toBe("option");
+    const forgetful = (tx: object) => async (statement: string) => void (await runIn(tx)(statement));
+    expect(await findCode(db.transaction((tx: object) => old.check(forgetful(tx))))).toBe("option");
+    const replace = async (): Promise<void> => {
+      await raiseFence(other, name, { epoch: 2 });
+      // postgres.js connects again for this, and version 3 would send the rest of the transaction there.
+      if (dialect === "postgres-js") await ask(pool, "select 1");
+    };
+    await expect(add(old, replace)).rejects.toThrow();
+    await expect(working).rejects.toThrow();
+    expect(await findCode(add(old))).toBe("fenced");
+    expect(await read()).toBe(1);
+  });
+});
