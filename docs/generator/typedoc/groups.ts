@@ -17,6 +17,8 @@ export const groups: readonly Group[] = [
     folder: "elect",
     first: [
       "hosts",
+      "protect-your-data",
+      "raise-fence",
       "store",
       "stores/README",
       "once",

@@ -3,14 +3,19 @@
  * The programs of the pages on stores and locks, with real clients and real servers. If a store is missing,
  * its program is skipped, or fails with INTERREGNUM_RUNTIMES=all.
  */
-import { readdirSync, writeFileSync } from "node:fs";
+import { execFile } from "node:child_process";
+import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
-import { afterAll, beforeAll, describe, expect, test, vi } from "vitest";
+import { promisify } from "node:util";
+import { afterAll, beforeAll, beforeEach, describe, expect, test, vi } from "vitest";
 import { complaintsAbout } from "../../../../.ci/test/compiled.ts";
 import { snippetsOfPage, written } from "../../../../docs/test/snippets.ts";
+import { readReleasedRecipe, releasedPages } from "./recipes/released.ts";
+import { runAsTwoLeaders } from "./recipes/two-leaders.ts";
 import { azuriteAccount } from "./servers/azurite.ts";
 import { describeGcsClient } from "./servers/gcs.ts";
+import { askPostgres } from "./servers/kinds/postgres.ts";
 import { clientsFolder, storeKinds, testDirectory } from "./servers/kinds.ts";
 import { describeCluster } from "./servers/kubernetes.ts";
 import { minioCredentials } from "./servers/minio.ts";
@@ -20,7 +25,7 @@ const isPassedOver =
   process.env["INTERREGNUM_RUNTIMES"] !== "all" &&
   storeKinds.some(({ name, missing }) => missing !== null && !name.includes("node:sqlite"));
 const pages = readdirSync(new URL("../../../../docs/elect/store", import.meta.url)).map((file) => `store/${file}`);
-const snippets = ["store.md", "locks.md", "once.md", ...pages]
+const snippets = ["store.md", "locks.md", "once.md", "protect-your-data.md", ...pages]
   .map((page) => `docs/elect/${page}`)
   .flatMap(snippetsOfPage);
 const programs = written(snippets, "generated", clientsFolder);
@@ -30,7 +35,22 @@ writeFileSync(
   '{ "compilerOptions": { "experimentalDecorators": true } }',
 );
 
+/** The programs in which a leader adds 1 to a total. */
+const recipes = snippets.filter(({ where, code }) => where.startsWith("docs/elect/store/") && code.includes(".lead("));
+
+/** Generates the client of Prisma from the schema on its page. With these variables, Prisma asks no server. */
+async function generatePrismaClient(): Promise<void> {
+  const page = readFileSync(new URL("../../../../docs/elect/store/orms.md", import.meta.url), "utf8");
+  const schema = join(clientsFolder, "generated/schema.prisma");
+  writeFileSync(schema, /```text\n(.*?)```/s.exec(page)![1]!);
+  const command = [join(clientsFolder, "node_modules/prisma/build/index.js"), "generate", "--schema", schema];
+  const env = { ...process.env, CHECKPOINT_DISABLE: "1", PRISMA_SCHEMA_ENGINE_BINARY: process.execPath };
+  await promisify(execFile)(process.execPath, command, { cwd: clientsFolder, env });
+}
+
 describe.skipIf(isPassedOver)("the programs of the pages on stores and locks", () => {
+  let postgresPort = 0;
+  let databases = 0;
   const directory = testDirectory();
   const servers: Server[] = [];
   const serve = async (client: string): Promise<number> => {
@@ -44,9 +64,9 @@ describe.skipIf(isPassedOver)("the programs of the pages on stores and locks", (
     );
     const [kubeconfig, none] = [join(directory.path, "config"), join(directory.path, "none")];
     writeFileSync(kubeconfig, describeCluster(kubernetes!));
+    postgresPort = pg!;
     const { name, key } = azuriteAccount;
     const settings = {
-      DATABASE_URL: `postgres://postgres:none@127.0.0.1:${pg}/postgres`,
       REDIS_URL: `redis://127.0.0.1:${redis}`,
       ETCD_URL: `http://127.0.0.1:${etcd}`,
       ZOOKEEPER_ADDRESSES: `127.0.0.1:${zooKeeper}`,
@@ -70,6 +90,13 @@ describe.skipIf(isPassedOver)("the programs of the pages on stores and locks", (
     for (const other of Object.keys(process.env)) if (other.startsWith("AWS_")) vi.stubEnv(other, undefined);
     for (const [variable, value] of Object.entries(settings)) vi.stubEnv(variable, value);
   });
+  beforeAll(generatePrismaClient);
+  // Several programs have a table of the same name.
+  beforeEach(async () => {
+    databases += 1;
+    await askPostgres(postgresPort, `create database page_${databases}`);
+    vi.stubEnv("DATABASE_URL", `postgres://postgres:none@127.0.0.1:${postgresPort}/page_${databases}`);
+  });
   afterAll(async () => {
     vi.unstubAllEnvs();
     await Promise.all(servers.map((server) => server.close()));
@@ -86,4 +113,33 @@ describe.skipIf(isPassedOver)("the programs of the pages on stores and locks", (
       await import(pathToFileURL(file).href);
     },
   );
+
+  describe("as two leaders, of which the old one is held back at each statement", () => {
+    test("each page of a store has such a program", () => {
+      const pagesWithRecipe = new Set(recipes.map(({ where }) => where.split(":")[0]));
+      expect([...pagesWithRecipe]).toEqual(pages.map((page) => `docs/elect/${page}`));
+    });
+
+    test.each(recipes.map((recipe) => [recipe.where, recipe] as const))(
+      "lose and double nothing: %s",
+      async (_where, recipe) => {
+        const { faults, refusals } = await runAsTwoLeaders(recipe);
+        expect(faults).toEqual([]);
+        expect(refusals).toBeGreaterThan(0);
+      },
+    );
+
+    test.each(
+      recipes.filter(({ code }) => code.includes("fence.check")).map((recipe) => [recipe.where, recipe] as const),
+    )("lose an addition without fence.check: %s", async (_where, { where, code }) => {
+      const unchecked = { where: `unchecked ${where}`, code: code.replace(/^.*fence\.check.*\n/m, "") };
+      const { faults } = await runAsTwoLeaders(unchecked, { endsAtFault: true });
+      expect(faults).toEqual([expect.stringContaining("2 additions were confirmed, and the total has grown by 1")]);
+    });
+
+    test.each(releasedPages)("lose an addition as they were released, without raising the fence: %s", async (page) => {
+      const { faults } = await runAsTwoLeaders(readReleasedRecipe(page), { endsAtFault: true });
+      expect(faults).toEqual([expect.stringContaining("2 additions were confirmed, and the total has grown by 1")]);
+    });
+  });
 });

@@ -12,6 +12,7 @@ interface Stored {
   readonly metageneration: string;
   readonly metadata: Readonly<Record<string, string>>;
   readonly crc32c: string;
+  readonly content: string;
 }
 
 export interface GcsServer extends Server {
@@ -23,7 +24,7 @@ export interface GcsServer extends Server {
   failure: number | null;
 }
 
-type Answer = readonly [status: number, body: object];
+type Answer = readonly [status: number, body: object | string];
 
 const refuse = (code: number, message: string): Answer => [code, { error: { code, message, errors: [{ message }] } }];
 
@@ -55,6 +56,7 @@ export async function startGcs(): Promise<GcsServer> {
     if (Object.entries(found).some(([key, value]) => query.has(key) && query.get(key) !== value)) {
       return refuse(412, "At least one of the pre-conditions you specified did not hold.");
     }
+    if (method === "GET" && query.get("alt") === "media") return [200, before!.content];
     if (method === "GET") return [200, { name, ...before }];
     if (performance.now() - (writtenAt.get(name) ?? Number.NEGATIVE_INFINITY) < standIn.leastPauseMs) {
       return refuse(429, `The object test/${name} exceeded the rate limit for object mutation operations.`);
@@ -63,9 +65,10 @@ export async function startGcs(): Promise<GcsServer> {
     if (method === "DELETE") return [objects.delete(name) ? 204 : 404, {}];
     // The first part of an upload is one line of JSON.
     const { metadata } = JSON.parse(/^\{.*\}/m.exec(body)![0]) as Stored;
+    const content = body.split("\r\n").at(-2) ?? "";
     const after =
       method === "POST"
-        ? { generation: `${++generation}`, metageneration: "1", metadata, crc32c: checksum(body.split("\r\n").at(-2)!) }
+        ? { generation: `${++generation}`, metageneration: "1", metadata, crc32c: checksum(content), content }
         : {
             ...before!,
             metageneration: `${Number(before!.metageneration) + 1}`,
@@ -79,7 +82,8 @@ export async function startGcs(): Promise<GcsServer> {
     const respond = (body: string): void => {
       const [status, content] = answer(request, body);
       standIn.requests.push(`${request.method} ${status}`);
-      response.writeHead(status, { "content-type": "application/json" }).end(JSON.stringify(content));
+      response.writeHead(status, { "content-type": "application/json" });
+      response.end(typeof content === "string" ? content : JSON.stringify(content));
     };
     text(request).then(respond, () => {});
   });
