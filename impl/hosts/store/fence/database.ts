@@ -14,29 +14,34 @@ export interface Database {
    * @param isolation - the words of SQL for a level; by default, the session's level applies
    */
   transact<Value>(isolation: string | undefined, body: Body<Value>): Promise<Value>;
+  /** Takes the function for a transaction of the user's own. The result throws if that cannot be protected. */
+  adopt(run: Run): Run;
 }
 
-/** The methods with which the three clients send statements. */
-const senders: readonly PropertyKey[] = ["query", "execute", "prepare", "unsafe", "file", "savepoint"];
+/** The error for a statement whose transaction is over. */
+export function describeLateStatement(): HostError {
+  const remedy = "Await each statement inside the function of the transaction.";
+  return new HostError("transaction", `a statement was refused, since its transaction has ended\n${remedy}`);
+}
+
+/** The methods with which `pg` and `mysql2` send statements. */
+const senders: readonly PropertyKey[] = ["query", "execute", "prepare"];
 
 /**
  * The client, but it throws once the transaction is over. Otherwise a late statement would run outside of the fence,
  * for example in a `Promise.all` of which another part has failed.
  */
-export function guard<Client extends object>(client: Client, isOver: () => boolean): Client {
-  const send = (method: unknown, values: readonly unknown[]): unknown => {
-    if (!isOver()) return Reflect.apply(method as () => unknown, client, values);
-    throw new HostError(
-      "transaction",
-      "a statement was refused, since its transaction has ended\nAwait each statement inside the function of the transaction.",
-    );
-  };
+function guard<Client extends object>(client: Client, isOver: () => boolean): Client {
   return new Proxy(client, {
-    apply: (_client, _self, values) => send(client, values),
     get(_client, name) {
       const member: unknown = Reflect.get(client, name);
       if (typeof member !== "function" || !senders.includes(name)) return member;
-      return (...values: unknown[]) => send(member, values);
+      return (...values: unknown[]): unknown => {
+        if (isOver()) throw describeLateStatement();
+        const result = member.apply(client, values);
+        // A prepared statement of `mysql2` has an `execute` of its own.
+        return name === "prepare" ? result.then((statement: object) => guard(statement, isOver)) : result;
+      };
     },
   });
 }

@@ -19,21 +19,26 @@ export interface Fence<Client> {
    *
    * @returns what `work` returns
    * @throws HostError `fenced` if the fence has another epoch; `commit-unknown` if the commit has got no answer;
-   * `transaction` if `work` has ended the transaction; or the error of `work` or of the client. After `fenced` and after
-   * the last two, nothing was committed
+   * `transaction` if `work` has ended the transaction; or the error of `work` or of the client. Unless `work` has ended
+   * the transaction, only `commit-unknown` can mean that something was committed
    */
   transaction<Value>(
     work: (client: Client) => Value | PromiseLike<Value>,
     options?: { readonly isolation?: Isolation },
   ): Promise<Value>;
   /**
-   * Gives the same protection to a transaction of your own, such as one of Knex, Drizzle or Prisma. Call it first in
-   * the transaction, and let its error roll the transaction back.
+   * Protects a transaction of your own, such as one of Knex, Drizzle or Prisma. Call it inside that transaction, put
+   * all of the transaction's statements into `work`, and let an error roll the transaction back.
    *
    * @param run - runs a statement in that transaction and returns the answer, as in `(statement) => trx.raw(statement)`
-   * @throws HostError `fenced` if the fence has another epoch; `transaction` if `run` uses no transaction
+   * @returns what `work` returns
+   * @throws HostError `fenced` if the fence has another epoch; `transaction` if `run` uses no transaction, or if that
+   * has ended during `work`; or the error of `work` or of `run`
    */
-  check(run: (statement: string) => PromiseLike<unknown>): Promise<void>;
+  protect<Value>(
+    run: (statement: string) => PromiseLike<unknown>,
+    work: () => Value | PromiseLike<Value>,
+  ): Promise<Value>;
 }
 
 const isolations: readonly Isolation[] = ["read committed", "repeatable read", "serializable"];
@@ -71,7 +76,7 @@ export function createFence<Client>(database: Database, row: FenceRow, name: str
         return await database.transact(isolation, async (client, run) => {
           const held = await lock(run);
           const value = await work(client as Client);
-          hasEndedEarly = !(await held.isHeld());
+          hasEndedEarly = !(await held.isHeld("last"));
           if (hasEndedEarly) throw new HostError("transaction", endedEarly);
           committing = held;
           return value;
@@ -85,13 +90,21 @@ export function createFence<Client>(database: Database, row: FenceRow, name: str
       }
     },
 
-    async check(run) {
-      if (typeof run !== "function" || "unsafe" in run || "raw" in run) {
-        const remedy = "Give a function that runs a statement in it, as in (statement) => trx.raw(statement).";
-        throw new HostError("option", `fence.check: it does not take the transaction itself\n${remedy}`);
+    async protect(run, work) {
+      // The transactions of Knex and postgres.js are functions, too.
+      if (typeof run !== "function" || "unsafe" in run || "raw" in run || typeof work !== "function") {
+        const remedy =
+          "Give one that runs a statement, and the work: (statement) => trx.raw(statement), async () => { … }.";
+        throw new HostError(
+          "option",
+          `fence.protect: it takes two functions, and not the transaction itself\n${remedy}`,
+        );
       }
-      const held = await lock(run);
-      if (!(await held.isHeld())) throw new HostError("transaction", noTransaction);
+      const held = await lock(database.adopt(run));
+      if (!(await held.isHeld("first"))) throw new HostError("transaction", noTransaction);
+      const value = await work();
+      if (!(await held.isHeld("last"))) throw new HostError("transaction", endedEarly);
+      return value;
     },
   };
 }
@@ -104,11 +117,11 @@ function askTwice<Answer>(ask: () => Promise<Answer>, otherwise: Answer): Promis
 }
 
 const endedEarly =
-  "fence.transaction: the transaction has ended inside the work, so a part of it may be committed, even outside of the fence\nDo not commit or roll back there. With MySQL, do not change a table's definition there, and do not catch a deadlock.";
+  "the fenced transaction has ended inside the work, so a part of it may be committed, even outside of the fence\nDo not commit or roll back there. With MySQL, do not change a table's definition there, and do not catch a deadlock.";
 const commitUnknown =
   "fence.transaction: the commit has got no answer, so the transaction may or may not be committed\nDo not repeat it unseen. Let the work fail: the next leader reads what is there.";
 const noTransaction =
-  "fence.check: the statement has run outside of a transaction, so nothing is protected\nRun it with the transaction's own object, such as trx, and not with the pool.";
+  "fence.protect: the statement has run outside of a transaction, so nothing is protected\nRun it with the transaction's own object, such as trx, and not with the pool.";
 
 /** The error `fenced`. @param stored - the epoch of the fence; `null` if it has no row */
 export function describeRefusal(name: string, epoch: number, stored: number | null, options?: ErrorOptions): HostError {

@@ -35,6 +35,9 @@ interface Entry {
   readonly transactions: string;
 }
 
+/** Counts savepoints, so that one transaction can be inside several fences. */
+let savepoints = 0;
+
 export function openMysqlRow(lend: Lend, place: RowPlace): Promise<FenceRow> {
   return lend(async (run) => new MysqlRow(lend, await findOrCreateTable(run, place), place.name));
 }
@@ -93,7 +96,9 @@ class MysqlRow implements FenceRow {
 
   async lock(run: Run, epoch: number): Promise<RowLock> {
     // A savepoint ends with its transaction, also after a deadlock or an implicit commit.
-    await run("savepoint interregnum_fence");
+    savepoints += 1;
+    const savepoint = `savepoint interregnum_fence_${savepoints}`;
+    await run(savepoint);
     await run(
       `insert into ${this.#table} (name, connection_id, epoch, transactions) values (${this.#name}, connection_id(), ${epoch}, 1) on duplicate key update epoch = ${epoch}, transactions = transactions + 1`,
     );
@@ -101,9 +106,10 @@ class MysqlRow implements FenceRow {
     const [stored] = await selectMarked(run, `${select("max(epoch)")} ${row}`);
     return {
       epoch: stored ? Number(stored) : null,
-      async isHeld() {
+      async isHeld(when) {
         try {
-          await run("release savepoint interregnum_fence");
+          await run(`release ${savepoint}`);
+          if (when === "first") await run(savepoint);
           return true;
         } catch (error) {
           // Drizzle has the client's error in `cause`.

@@ -44,6 +44,7 @@ export function overMysql2(pool: Mysql2Pool): Database {
     });
   return {
     openRow: (place) => openMysqlRow(lendForRaising, place),
+    adopt: (run) => run,
     transact(isolation, body) {
       // If a pool has autocommit off, a read may have left a transaction open, in which the level cannot change.
       const level = isolation === undefined ? [] : ["commit", `set transaction isolation level ${isolation}`];

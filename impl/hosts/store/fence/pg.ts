@@ -2,6 +2,7 @@
 import type { EventEmitter } from "node:events";
 import { outliveConnection } from "../adapters/postgres/postgres-connection.ts";
 import { type Connection, type Database, transactOn } from "./database.ts";
+import { describeUnguarded } from "./postgres-js-3.ts";
 import { openPostgresRow } from "./postgres-row.ts";
 
 /** The parts of a pool that are used. */
@@ -14,6 +15,12 @@ export function overPg(pool: PgPool): Database {
   if (!pool.listeners("acquire").includes(outliveConnection)) pool.on("acquire", outliveConnection);
   return {
     openRow: (place) => openPostgresRow((statement) => pool.query(statement), place),
+    adopt: (run) => async (statement) => {
+      const answer = await run(statement);
+      const isOfPostgresJs = Array.isArray(answer) && "command" in answer && "state" in answer;
+      if (isOfPostgresJs) throw describeUnguarded();
+      return answer;
+    },
     async transact(isolation, body) {
       const client = await pool.connect();
       let isBroken = false;

@@ -106,6 +106,7 @@ class PostgresRow implements FenceRow {
     const statements = [
       "set transaction isolation level read committed",
       `set local lock_timeout = ${patienceMs}`,
+      "set local statement_timeout = 0",
       ...first,
       // `do update` would wait for the lock on the row even if there is nothing to raise.
       `insert into ${this.#table} (name, epoch) values (${this.#name}, ${epoch}) on conflict (name) do nothing`,

@@ -25,8 +25,8 @@ export interface FenceRow {
 export interface RowLock {
   /** The epoch in the row; `null` if there is no row. */
   readonly epoch: number | null;
-  /** Whether statements still go into the transaction that has the lock. It may be called once. */
-  isHeld(): Promise<boolean>;
+  /** Whether statements still go into the transaction that has the lock. @param when - `last` allows no further call */
+  isHeld(when: "first" | "last"): Promise<boolean>;
   /** Whether it is certain that the transaction was rolled back, after its commit has failed with this error. */
   wasRolledBack(error: unknown): Promise<boolean>;
 }
@@ -64,14 +64,14 @@ export function findMarked(answer: unknown, depth = 4): readonly (readonly strin
 /**
  * Runs a statement that always selects one text with the mark, and returns its words.
  *
- * @throws HostError `option` if the answer lacks it. Only the function that a user gives to `check` can cause that
+ * @throws HostError `option` if the answer lacks it. Only the function that a user gives to `protect` can cause that
  */
 export async function selectMarked(run: Run, statement: string): Promise<readonly string[]> {
   const [words] = findMarked(await run(statement));
   if (words !== undefined) return words;
   throw new HostError(
     "option",
-    "fence.check: the function returns no rows\nReturn the answer to the statement, as in (statement) => trx.raw(statement).",
+    "fence.protect: the function returns no rows\nReturn the answer to the statement, as in (statement) => trx.raw(statement).",
   );
 }
 

@@ -130,9 +130,12 @@ describe.skipIf(isPassedOver)("the programs of the pages on stores and locks", (
     );
 
     test.each(
-      recipes.filter(({ code }) => code.includes("fence.check")).map((recipe) => [recipe.where, recipe] as const),
-    )("lose an addition without fence.check: %s", async (_where, { where, code }) => {
-      const unchecked = { where: `unchecked ${where}`, code: code.replace(/^.*fence\.check.*\n/m, "") };
+      recipes.filter(({ code }) => code.includes("fence.protect")).map((recipe) => [recipe.where, recipe] as const),
+    )("lose an addition without fence.protect: %s", async (_where, { where, code }) => {
+      const unchecked = {
+        where: `unchecked ${where}`,
+        code: code.replace("fence.protect", "((_run, work) => work())"),
+      };
       const { faults } = await runAsTwoLeaders(unchecked, { endsAtFault: true });
       expect(faults).toEqual([expect.stringContaining("2 additions were confirmed, and the total has grown by 1")]);
     });

@@ -302,6 +302,45 @@ describe.skipIf(isPassedOver)("raiseFence", () => {
         expect(await read()).toBe(0);
       });
 
+    if (driver.name.startsWith("postgres"))
+      test("refuses a statement that was built before the connection ended, and is awaited after that", async () => {
+        const { ask, open, pool, name, read } = await setUp(place, driver);
+        const single = await open({ size: 1 });
+        const old = await raiseFence(single, name, { epoch: 1 });
+        const statements: PromiseLike<unknown>[] = [];
+        const built = createLatch();
+        const outcome = findCode(
+          old.transaction((client) => {
+            const sql = Object(client);
+            statements.push(sql`update ${sql(name)} set total = 100`, sql.unsafe(`update ${name} set total = 100`));
+            built.open();
+            return new Promise(() => {});
+          }),
+        );
+        await built.opened;
+        await raiseFence(pool, name, { epoch: 2 });
+        expect(await outcome).toBe("fenced");
+        await ask(single, "select 1");
+        for (const statement of statements) expect(await findCode(Promise.resolve(statement))).toEqual(refusal);
+        expect(await read()).toBe(0);
+      });
+
+    if (isMysql)
+      test("refuses a prepared statement after the transaction, and lets one transaction be in two fences", async () => {
+        const { ask, pool, name, read } = await setUp(place, driver);
+        const fence = await raiseFence(pool, name, { epoch: 1 });
+        const other = await raiseFence(pool, `${name}!`, { epoch: 7 });
+        const prepare = (client: Client) => Object(client).prepare(`update ${name} set total = 100`);
+        const prepared = await fence.transaction((client) =>
+          other.protect(
+            (statement) => ask(client, statement),
+            () => prepare(client),
+          ),
+        );
+        expect(() => prepared.execute([])).toThrow(expect.objectContaining({ code: "transaction" }));
+        expect(await read()).toBe(0);
+      });
+
     test("says that the outcome is unknown if the server is gone at the commit", async () => {
       const { open, name, add } = await setUp(place, driver);
       const proxy = await startPausingProxy(servers.get(place)!.port);
@@ -380,7 +419,10 @@ describe.skipIf(isPassedOver)("raiseFence", () => {
     expect(await stalled.finish()).toBe("fenced");
     await fence.transaction(async (client) => {
       await ask(client, "set local search_path to pg_catalog");
-      await fence.check((statement) => ask(client, statement));
+      await fence.protect(
+        (statement) => ask(client, statement),
+        () => {},
+      );
     });
   });
 
@@ -400,7 +442,38 @@ describe.skipIf(isPassedOver)("raiseFence", () => {
     expect(await read()).toBe(2);
   });
 
-  /** Each gives a query builder over a pool, and the function for `check` in one of its transactions. */
+  test("protect refuses the transactions of postgres.js 3 that it cannot guard", async () => {
+    const { ask, open, pool, name } = await setUp("PostgreSQL", postgresJs("postgres-3"));
+    const protect = (fence: Fence<Client>, sql: Client): Promise<unknown> =>
+      findCode(
+        fence.protect(
+          (statement) => ask(sql, statement),
+          () => {},
+        ),
+      );
+    const fence = await raiseFence(pool, name, { epoch: 1 });
+    const overPg = await raiseFence((await setUp("PostgreSQL", pg)).pool, name, { epoch: 1 });
+    const other = Object(await open());
+    expect(await other.begin((sql: Client) => protect(fence, sql))).toBe("transaction");
+    expect(await other.begin((sql: Client) => protect(overPg, sql))).toBe("transaction");
+    const reserved = await Object(pool).reserve();
+    await ask(reserved, "begin");
+    expect(await protect(fence, reserved)).toBe("transaction");
+    await ask(reserved, "rollback");
+    reserved.release();
+    expect(await Object(pool).begin((sql: Client) => protect(fence, sql))).toBe("done");
+  });
+
+  test("gets past a paused leader although statement_timeout is shorter than its wait", async () => {
+    const { ask, open, pool, name, stall } = await setUp("PostgreSQL", pg);
+    const stalled = await stall(await raiseFence(pool, name, { epoch: 1 }));
+    const hasty = await open({ size: 1 });
+    await ask(hasty, "set statement_timeout = 95");
+    await raiseFence(hasty, name, { epoch: 2 });
+    expect(await stalled.finish()).toBe("fenced");
+  });
+
+  /** Each gives a query builder over a pool, and the function for `protect` in one of its transactions. */
   const builders = [
     ["Knex", "PostgreSQL", pg, "pg"],
     ["Knex", "MySQL", mysql2("mysql2"), "mysql2"],
@@ -411,7 +484,7 @@ describe.skipIf(isPassedOver)("raiseFence", () => {
     ["Drizzle", "MariaDB", mysql2("mysql2"), "mysql2"],
   ] as const;
 
-  test.each(builders)("check protects a transaction of %s in %s (%#)", async (builder, place, driver, dialect) => {
+  test.each(builders)("protect fences a transaction of %s in %s (%#)", async (builder, place, driver, dialect) => {
     const { ask, open, pool: other, name, read } = await setUp(place, driver);
     const pool = await open({ size: 1 });
     const db =
@@ -419,22 +492,28 @@ describe.skipIf(isPassedOver)("raiseFence", () => {
         ? Object(await load("knex")).default({ client: dialect, connectionPool: pool })
         : Object(await load(`drizzle-orm/${dialect}`)).drizzle(pool);
     const runIn = (tx: object) => (statement: string) => Object(tx)[builder === "Knex" ? "raw" : "execute"](statement);
+    let statements = 0;
     /** postgres.js rejects a transaction before its work has ended. */
     let working: Promise<void> = Promise.resolve();
     const add = (fence: Fence<Client>, meanwhile = async (): Promise<void> => {}): Promise<unknown> => {
-      const work = async (tx: object): Promise<void> => {
-        await fence.check(runIn(tx));
-        await meanwhile();
-        await runIn(tx)(`update ${name} set total = total + 1`);
-      };
+      const work = (tx: object): Promise<void> =>
+        fence.protect(runIn(tx), async () => {
+          await meanwhile();
+          await runIn(tx)(`update ${name} set total = total + 1`);
+          statements += 1;
+        });
       return db.transaction((tx: object) => (working = work(tx)));
     };
     const old = await raiseFence(pool, name, { epoch: 1 });
     await add(old);
-    expect(await findCode(old.check(runIn(db)))).toBe("transaction");
-    expect(await findCode(db.transaction((tx: never) => old.check(tx)))).toBe("option");
+    expect(await findCode(old.protect(runIn(db), expect.unreachable))).toBe("transaction");
+    expect(await findCode(db.transaction((tx: never) => old.protect(tx, expect.unreachable)))).toBe("option");
     const forgetful = (tx: object) => async (statement: string) => void (await runIn(tx)(statement));
-    expect(await findCode(db.transaction((tx: object) => old.check(forgetful(tx))))).toBe("option");
+    expect(await findCode(db.transaction((tx: object) => old.protect(forgetful(tx), expect.unreachable)))).toBe(
+      "option",
+    );
+    const ending = (tx: object): Promise<unknown> => old.protect(runIn(tx), () => runIn(tx)("rollback"));
+    await expect(db.transaction(ending)).rejects.toMatchObject({ code: "transaction" });
     const replace = async (): Promise<void> => {
       await raiseFence(other, name, { epoch: 2 });
       // postgres.js connects again for this, and version 3 would send the rest of the transaction there.
@@ -442,6 +521,7 @@ describe.skipIf(isPassedOver)("raiseFence", () => {
     };
     await expect(add(old, replace)).rejects.toThrow();
     await expect(working).rejects.toThrow();
+    expect(statements).toBe(1);
     expect(await findCode(add(old))).toBe("fenced");
     expect(await read()).toBe(1);
   });
