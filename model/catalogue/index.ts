@@ -17,6 +17,7 @@ import { raftProductionEntries } from "./algorithms/raft-production.ts";
 import { ringEntries } from "./algorithms/rings.ts";
 import { fitCrisis, listCrises, scenarioOf } from "./crises.ts";
 import type { Entry, Row } from "./entry.ts";
+import { fencingEntries } from "./fencing/entries.ts";
 import raftElection from "./known/raft-election.ts";
 import twoPhaseCommit from "./known/two-phase-commit.ts";
 import { leadersClaims, withClaims } from "./leaders.ts";
@@ -188,6 +189,7 @@ export const catalogue: readonly Entry[] = [
   ...leases,
   ...raftAsynchronous,
   ...shortPauses,
+  ...fencingEntries,
 ];
 
 function known(

@@ -4,6 +4,7 @@ import { describe, expect, test } from "vitest";
 import { isLiveness } from "../../spec/claim.ts";
 import { exploreNaively } from "../checker/test/naive/explore.ts";
 import { plainName } from "../output/text/words.ts";
+import { mostStatesCountedTwice } from "./fencing/entries.ts";
 import { catalogue } from "./index.ts";
 import { nonClaims } from "./non-claims.ts";
 import { pinned, pinnedRecoveries } from "./pins.ts";
@@ -29,7 +30,11 @@ test("every known failure belongs to an entry, and every stored trace to a known
 });
 
 describe("the naive explorer finds the same", () => {
-  const small = catalogue.filter(({ id }) => (pinned[id]?.states ?? Infinity) <= mostStatesForTheTwin);
+  const small = catalogue.filter(({ id, algorithm }) => {
+    // No scenario of the fence is within the usual limit.
+    const mostStates = Math.max(mostStatesForTheTwin, algorithm === "fencing" ? mostStatesCountedTwice : 0);
+    return (pinned[id]?.states ?? Infinity) <= mostStates;
+  });
   testEach(
     small,
     (id, { model, scenario, parameters, relativeEpochs = false }) => {
