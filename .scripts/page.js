@@ -8,7 +8,7 @@ import { fileURLToPath } from "node:url";
 import { build } from "esbuild";
 import { pinned, pinnedRecoveries } from "../dist/model/catalogue/pins.js";
 import { mapOf } from "../dist/model/matrix/map.js";
-import { difference, exhibits, sourcesOf } from "../dist/model/museum/index.js";
+import { difference, playedExhibits as exhibits, sourcesOf } from "../dist/model/museum/index.js";
 import { collectLicences } from "./licences.js";
 
 const root = fileURLToPath(new URL("..", import.meta.url));

@@ -1,3 +1,4 @@
+import type { Model } from "../../spec/model.ts";
 import type { Scenario } from "../checker/index.ts";
 import type { Replacement } from "./patch.ts";
 
@@ -13,8 +14,10 @@ export interface Sighting {
 
 /** The source file of a reducer, and the protocol that it exports. */
 export interface Place {
-  /** The name of the algorithm in the registry. */
+  /** The name of the algorithm in the registry, or of the page of invariants about `model`. */
   readonly algorithm: string;
+  /** The model, if it is no algorithm of the registry. The explorer does not play such an exhibit. */
+  readonly model?: Model;
   /** The path from the root of the repository. */
   readonly file: string;
   /** The name under which the file exports the protocol. */

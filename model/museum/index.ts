@@ -5,6 +5,7 @@
 import type { Exhibit } from "./exhibit.ts";
 import { wrongVotes } from "./exhibits/counting.ts";
 import { forgottenOnDisk } from "./exhibits/disk.ts";
+import { fencingExhibits } from "./exhibits/fencing.ts";
 import { forgottenVotes } from "./exhibits/forgotten-votes.ts";
 import { groupExhibits } from "./exhibits/groups.ts";
 import { wrongLogs } from "./exhibits/log.ts";
@@ -19,7 +20,7 @@ import { zookeeperExhibits } from "./exhibits/zookeeper.ts";
 
 export type { Exhibit } from "./exhibit.ts";
 export { type DiffLine, difference } from "./patch.ts";
-export { modelFrom, type Sources, sourcesOf } from "./sources.ts";
+export { modelFrom, modelOf, type Sources, sourcesOf } from "./sources.ts";
 export { exploringExhibit, isKept, verdictOf } from "./tour.ts";
 
 /** All exhibits, in the order of the tour. */
@@ -37,4 +38,8 @@ export const exhibits: readonly Exhibit[] = [
   ...recordLeaseExhibits,
   ...groupExhibits,
   ...ringExhibits,
+  ...fencingExhibits,
 ];
+
+/** The exhibits that the explorer plays: it knows only the algorithms of the registry. */
+export const playedExhibits: readonly Exhibit[] = exhibits.filter(({ place }) => place.model === undefined);

@@ -32,9 +32,14 @@ export function sourcesOf({ name, place, ground = [], bug }: Exhibit): Sources {
   return { own, mended, buggy: patched(mended, bug, where) };
 }
 
+/** The model that an exhibit changes, as this package has it. */
+export function modelOf({ algorithm, model }: Place): Model {
+  return model ?? registry[algorithm]!.model;
+}
+
 /** The model of an exhibit's algorithm, with a reducer compiled from this source text. */
 export async function modelFrom(text: string, { place, parameters }: Exhibit): Promise<Model> {
-  const { model } = registry[place.algorithm]!;
+  const model = modelOf(place);
   const protocol = await compiled(text, place);
   return { ...model, protocol, ...(parameters === undefined ? {} : { parameters }) };
 }

@@ -1,7 +1,6 @@
 /** The page *Museum of bugs*: real bugs, the lines that cause them, and the claims that catch them. */
-import { registry } from "../../../model/catalogue/registry.ts";
 import { scenarioInWords } from "../../../model/cli/options/scenario.ts";
-import { type DiffLine, difference, type Exhibit, exhibits, sourcesOf } from "../../../model/museum/index.ts";
+import { type DiffLine, difference, type Exhibit, exhibits, modelOf, sourcesOf } from "../../../model/museum/index.ts";
 import { writeReason } from "../../../model/output/pages/claim.ts";
 import { capitalize, escapeText, writeBlock, writeCode, writeList } from "../../../model/output/pages/markdown.ts";
 import { makeHeadings } from "../../../model/output/pages/page.ts";
@@ -12,7 +11,7 @@ import { findTitle, origin } from "./subjects.ts";
 /** Writes the page. `model/museum/museum.test.ts` explores each exhibit, and confirms its claim and its steps. */
 export function writeMuseum(): string {
   const algorithms = [...new Set(exhibits.map(({ place }) => place.algorithm))].map((id) => ({
-    title: findTitle({ id, algorithm: id }),
+    title: id === "fencing" ? "Fencing" : findTitle({ id, algorithm: id }),
     own: exhibits.filter(({ place }) => place.algorithm === id),
   }));
   return `${[
@@ -30,7 +29,7 @@ export function writeMuseum(): string {
 function writeExhibit(exhibit: Exhibit): readonly string[] {
   const { name, title, story, seen, place, ground, scenario, parameters, steps } = exhibit;
   const sources = sourcesOf(exhibit);
-  const claim = registry[place.algorithm]!.model.claims.find((one) => one.name === exhibit.claim)!;
+  const claim = modelOf(place).claims.find((one) => one.name === exhibit.claim)!;
   const link = `[${claimInWords(claim.name, claim.kind)}](${place.algorithm}.md#${makeHeadings([claim]).get(claim.name)!.place})`;
   const conditions = [
     ...scenarioInWords(scenario).map(escapeText),

@@ -1,6 +1,5 @@
 /** `interregnum museum`: real bugs, each with the lines that cause it, the claim that catches it, and a counterexample. */
 
-import { registry } from "../../catalogue/registry.ts";
 import { InputError } from "../../checker/index.ts";
 import {
   type Exhibit,
@@ -8,6 +7,7 @@ import {
   exploringExhibit,
   isKept,
   modelFrom,
+  modelOf,
   sourcesOf,
   verdictOf,
 } from "../../museum/index.ts";
@@ -102,7 +102,7 @@ function drawingOf({ exhibit, buggy }: Visit): string | null {
   const verdict = verdictOf(buggy, exhibit);
   const { trace } = verdict;
   if (trace === undefined) return null;
-  const { model } = registry[exhibit.place.algorithm]!;
+  const model = modelOf(exhibit.place);
   return diagramOf(trace, captionOf({ verdict, trace, exploration: buggy }, exhibit.name, model));
 }
 

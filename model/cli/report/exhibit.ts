@@ -1,9 +1,8 @@
 /** Prints the list of exhibits, and single exhibits, as text and as JSON. */
 
 import type { Claim } from "../../../spec/claim.ts";
-import { registry } from "../../catalogue/registry.ts";
 import type { Exploration, Verdict } from "../../checker/index.ts";
-import { type DiffLine, difference, type Exhibit, type Sources, verdictOf } from "../../museum/index.ts";
+import { type DiffLine, difference, type Exhibit, modelOf, type Sources, verdictOf } from "../../museum/index.ts";
 import { claimInWords } from "../../output/text/claims.ts";
 import { hanging, padded, wrapped } from "../../output/text/layout.ts";
 import { inWords } from "../../output/text/values.ts";
@@ -83,7 +82,7 @@ export function exhibitText({ exhibit, sources, buggy, mended }: Visit, page: Pa
 }
 
 function claimOf({ place, claim }: Exhibit): Claim {
-  return registry[place.algorithm]!.model.claims.find(({ name }) => name === claim)!;
+  return modelOf(place).claims.find(({ name }) => name === claim)!;
 }
 
 function verdictLines(what: string, exploration: Exploration, exhibit: Exhibit, page: Page): readonly string[] {

@@ -15,7 +15,7 @@ import { finish } from "../../checker/explore/explore.ts";
 import type { Snapshot } from "../../checker/index.ts";
 import { isBack } from "../../checker/trace/trace.ts";
 import { type MapCell, mapOf } from "../../matrix/map.ts";
-import { type Exhibit, exhibits } from "../../museum/index.ts";
+import { type Exhibit, playedExhibits } from "../../museum/index.ts";
 import { codesOf, placesOf } from "../play/address.ts";
 import { algorithms, gameOf } from "../play/game.ts";
 import { choicesAt, snapshotAt } from "../play/moves.ts";
@@ -33,7 +33,7 @@ const cells = Object.entries(mapOf(pinned, pinnedRecoveries))
       listShowings(cell).map((showing) => [`map/${algorithm}/${fault}/${showing}`, cell, showing] as const),
     ),
   );
-const keys = [...cells.map(([key]) => key), ...exhibits.map(({ name }) => `museum/${name}`)];
+const keys = [...cells.map(([key]) => key), ...playedExhibits.map(({ name }) => `museum/${name}`)];
 
 /** Checks the recorded run. `npm run record` replaces it, if it fails, by the first of some others that passes. */
 function expectRun(key: string, check: (run: Recorded) => void, find: () => Iterable<Recorded>): void {
@@ -199,7 +199,7 @@ describe("An exhibit ends with its violation and the reason, and the same steps 
     for (const name of Object.keys(added)) delete algorithms[name];
   });
 
-  test.each(exhibits.map((exhibit) => [exhibit.name, exhibit] as const))("%s", (name, exhibit) => {
+  test.each(playedExhibits.map((exhibit) => [exhibit.name, exhibit] as const))("%s", (name, exhibit) => {
     expectRun(
       `museum/${name}`,
       (run) => expectExhibit(exhibit, run),
