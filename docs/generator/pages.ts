@@ -3,6 +3,7 @@ import { existsSync, readdirSync, statSync } from "node:fs";
 import { writePage } from "../../model/output/pages/page.ts";
 import { writeCommandPages } from "./commands.ts";
 import type { Counterexamples } from "./invariants/counterexamples.ts";
+import { gatherFencing } from "./invariants/fencing.ts";
 import { writeMuseum } from "./invariants/museum.ts";
 import { writeOverview } from "./invariants/overview.ts";
 import { gatherSubject } from "./invariants/subjects.ts";
@@ -22,7 +23,7 @@ export async function makePages(counterexamples: Counterexamples): Promise<Reado
   const invariants = new Map([
     ["README.md", writeOverview(all)],
     ["museum.md", writeMuseum()],
-    ...all.flatMap((subject) => [...writePage(subject)]),
+    ...[...all, gatherFencing(counterexamples)].flatMap((subject) => [...writePage(subject)]),
   ]);
   return new Map([
     ...[...invariants].map(([file, text]) => [`invariants/${file}`, text] as const),

@@ -58,7 +58,8 @@ function belongsTo(row: Row, entry: Entry): boolean {
   return entry.model === row.model || readParameters(entry) === readParameters(row);
 }
 
-function readPins(entry: Entry): Pinned {
+/** An entry with its pinned results. */
+export function readPins(entry: Entry): Pinned {
   const { id, algorithm, title, crisis, why = "", scenario, relativeEpochs = false } = entry;
   const { states, cut } = pinned[id]!;
   const findings = findingsOf(entry);

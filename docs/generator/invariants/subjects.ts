@@ -9,7 +9,7 @@ import { exhibits } from "../../../model/museum/index.ts";
 import { writeReason } from "../../../model/output/pages/claim.ts";
 import { escapeText, writeCode } from "../../../model/output/pages/markdown.ts";
 import { makeHeadings } from "../../../model/output/pages/page.ts";
-import { indexPredicates } from "../../../model/output/pages/predicates.ts";
+import { type FindPredicate, indexPredicates } from "../../../model/output/pages/predicates.ts";
 import { isEverythingBut } from "../../../model/output/pages/premises.ts";
 import {
   type Counterexample,
@@ -31,15 +31,20 @@ import { findAddress, listScenarios, type Pinned, readParameters } from "./scena
 export const origin = "<!-- Written by `npm run docs:pages`. Do not edit. -->";
 
 const root = new URL("../../../", import.meta.url);
-const findPredicate = indexPredicates(
-  new Map(
-    readdirSync(new URL("spec", root), { recursive: true, encoding: "utf8" })
-      .map((file) => `spec/${file.replaceAll("\\", "/")}`)
-      .filter((file) => /(?<!\.test|reasons)\.ts$/.test(file) && !file.startsWith("spec/proof/"))
-      .sort()
-      .map((file) => [file, readFileSync(new URL(file, root), "utf8")]),
-  ),
-);
+const findPredicate = indexFolder("spec");
+
+/** Finds the predicates of claims in a folder, given by its path from the root of the repository. */
+export function indexFolder(folder: string): FindPredicate {
+  return indexPredicates(
+    new Map(
+      readdirSync(new URL(folder, root), { recursive: true, encoding: "utf8" })
+        .map((file) => `${folder}/${file.replaceAll("\\", "/")}`)
+        .filter((file) => /(?<!\.test|reasons)\.ts$/.test(file) && !file.startsWith("spec/proof/"))
+        .sort()
+        .map((file) => [file, readFileSync(new URL(file, root), "utf8")]),
+    ),
+  );
+}
 
 /** The title of the manual's page on an algorithm, with the variant of a row. */
 export function findTitle({ id, algorithm }: Pick<Row, "id" | "algorithm">): string {
@@ -152,7 +157,8 @@ function describePropertyTest(row: Row, claim: Claim, explored: readonly Pinned[
   return isTested ? "It is tested on random runs of 4 to 9 processes." : undefined;
 }
 
-function listBugs({ id }: Row, { name }: Claim): readonly string[] {
+/** Markdown: the exhibits of the museum that a claim catches. */
+export function listBugs({ id }: Pick<Row, "id">, { name }: Claim): readonly string[] {
   return exhibits
     .filter(({ place, claim }) => place.algorithm === id && claim === name)
     .map(({ name, title, seen, steps }) => {

@@ -50,7 +50,7 @@ export const groups: readonly Group[] = [
     ],
   },
   { title: "Algorithms", folder: "algorithms", first: [] },
-  { title: "Invariants", folder: "invariants", first: ["README", "museum"] },
+  { title: "Invariants", folder: "invariants", first: ["README", "fencing", "museum"] },
   {
     title: "Reference",
     folder: "reference",

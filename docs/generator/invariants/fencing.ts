@@ -1,0 +1,114 @@
+/** Gathers what the page on fencing says. Its model is no algorithm, so it has no row in the matrix. */
+import { fencingClaims } from "../../../model/catalogue/fencing/claims.ts";
+import {
+  furtherOverRecordLease,
+  mostStatesCountedTwice,
+  overRaft,
+  overRaftOfTwo,
+  overRecordLease,
+} from "../../../model/catalogue/fencing/entries.ts";
+import type { Entry } from "../../../model/catalogue/index.ts";
+import { withWitnesses } from "../../../model/checker/index.ts";
+import { writeList } from "../../../model/output/pages/markdown.ts";
+import { type Explained, listResults, type Subject } from "../../../model/output/pages/subject.ts";
+import { grouped } from "../../../model/output/text/words.ts";
+import type { Claim } from "../../../spec/claim.ts";
+import { drawSequence } from "../pictures/sequence.ts";
+import type { Counterexamples } from "./counterexamples.ts";
+import { type Pinned, readPins } from "./scenarios.ts";
+import { indexFolder, listBugs, origin } from "./subjects.ts";
+
+const opening = [
+  "An election cannot stop an old leader from writing to your data. A *fence* can: it is the highest epoch that a leader has written there. Two rules make it work:",
+  [
+    "1. Each leader **raises the fence** before its first read, and waits for the answer. The fence becomes the leader's epoch. If it is already higher, the leader is refused.",
+    "2. Your data **refuses every write of a lower epoch**. It compares and writes in one atomic step.",
+  ].join("\n"),
+  "The model runs the unchanged reducer of an election, and one more process stands for your data: a counter with a fence. A new leader sends `raise`. Then it reads the counter with `get`, adds 1, and writes the sum with `set`. It makes two such additions. It never checks whether it still leads, so its work goes on after its reign has ended. It can pause anywhere and for any time, and each request and each answer can be late.",
+  "The first results are for the [lease over a record](record-lease.md), with a store, two candidates and your data. The same claims are checked [over Raft](#raft).",
+  "[Protect your data](../elect/protect-your-data.md) shows how to do this in a program · [How to read this page](README.md#how-to-read-a-page)",
+];
+
+const appendix = [
+  "## What was left out",
+  writeList([
+    "**Runs beyond the bounds.** There are at most two epochs, two additions in each reign, and one fault. `inflight` counts the messages of the election too, so few requests are late at once. `renewals ≤ 0` leaves out the runs in which a leader renews its lease. The versions of the record repeat after two writes.",
+    "**Data that loses its fence**, for example when you restore a backup. In the model, your data keeps all that it has accepted.",
+    "**A leader that goes on after a write without an answer.** In the model it waits forever. If it read and wrote again, the first write could still arrive, and undo the second. The fence does not tell apart the writes of one epoch, as the scenario *duplicated message* shows.",
+    "**Transactions.** `raiseFence` accepts only the epoch that equals the fence, and its transactions hold a shared lock on the fence's row until they commit. It is tested on real servers, and is not modelled.",
+    "**Progress.** No claim says that a leader's write is accepted in the end.",
+  ]),
+  `The tests search each scenario of up to ${grouped(mostStatesCountedTwice)} states a second time, with an [independent, naive checker](../reference/correctness.md#tests-of-the-checker), and compare all counts and verdicts.`,
+];
+
+/** The page draws the counterexamples of this scenario, where the election fails to keep the premise. */
+const drawn = "amnesia";
+
+/** What these counterexamples show, by their claims. */
+const stories: Readonly<Record<string, string>> = {
+  "no accepted addition is lost":
+    "The store loses its record, and gives epoch 1 to a second leader. The fence accepts both leaders. Both read 0, and both write 1.",
+  "one reign per epoch": "The store loses its record, and gives epoch 1 to a second leader.",
+};
+
+/** The subject of the page `fencing.md`. */
+export function gatherFencing(counterexamples: Counterexamples): Subject {
+  const explored = [...readAll(overRecordLease, true), ...readAll(furtherOverRecordLease, false)];
+  const findPredicate = indexFolder("model/catalogue/fencing");
+  const shown = explored.find(({ name }) => name === drawn)!;
+  const all = withWitnesses(fencingClaims as readonly Claim[]);
+  const claims = all
+    .filter(({ kind }) => kind !== "sometimes")
+    .map((claim): Explained => {
+      const { steps } = listResults([shown], claim.name)[0]!.finding;
+      const trace = steps === null ? null : counterexamples.find(shown.entry, claim, steps);
+      return {
+        claim,
+        predicate: findPredicate(claim),
+        bugs: listBugs({ id: "fencing" }, claim),
+        counterexample: trace === null ? undefined : { explored: shown, trace, story: stories[claim.name] },
+      };
+    });
+  return {
+    file: "fencing",
+    title: "fencing",
+    origin,
+    opening,
+    claims,
+    examples: all.filter(({ kind }) => kind === "sometimes"),
+    explored,
+    appendix,
+    variants: [
+      {
+        title: "over Raft",
+        place: "raft",
+        claims,
+        explored: readAll(overRaft, true),
+        writeOpening: () => [
+          "Three processes elect with [Raft](raft.md), and the fourth is your data. The epoch is the term.",
+        ],
+      },
+      {
+        title: "over Raft with two processes",
+        place: "raft-of-two",
+        claims,
+        explored: readAll(overRaftOfTwo, true),
+        writeOpening: () => [
+          "Two processes elect, and the third is your data. The old leader steps down when it votes for the new one, but its work goes on.",
+        ],
+      },
+    ],
+    terms: {
+      "read(e)": "the leader of epoch e has read your data",
+      "accepts(f)": "your data accepts a write of epoch f in this step",
+      "reigns(e)": "the number of reigns that have begun in epoch e",
+    },
+    draw: (trace, title) => drawSequence(trace, title, ["total"]),
+  };
+}
+
+/** @param isFault - whether the entries are rows of the table of results */
+function readAll(entries: readonly Entry[], isFault: boolean): readonly Pinned[] {
+  // The command `check` knows only the algorithms of the registry.
+  return entries.map((entry) => ({ ...readPins(entry), isFault, writeCommand: () => null }));
+}
