@@ -33,7 +33,7 @@ export function summarizeFaults(faults: readonly FaultPoints[]): string {
   );
   const first = atOnce.includes("no fault at all") ? "no fault at all" : listed(atOnce, "or");
   if (atOnce.length > 0) {
-    const second = unsafe.length === 0 ? "" : ` With ${listed(unsafe, "or")}, epochs do not protect a store.`;
+    const second = unsafe.length === 0 ? "" : ` With ${listed(unsafe, "or")}, epochs do not protect your data.`;
     return `${search} finds two leaders at once with ${first}.${second}`;
   }
   if (unsafe.length > 0) return `${search} finds two leaders with ${listed(unsafe, "or")}. No epoch tells them apart.`;

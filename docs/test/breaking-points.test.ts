@@ -15,10 +15,10 @@ const losses = (...thresholds: Threshold[]): FaultPoints => ({
 test.each([
   [
     losses(brokenBy(1), brokenBy(3)),
-    "at once with 1 lost message. With 3 lost messages, epochs do not protect a store.",
+    "at once with 1 lost message. With 3 lost messages, epochs do not protect your data.",
   ],
   [losses(brokenBy(2), brokenBy(2)), "two leaders with 2 lost messages. No epoch tells them apart."],
-  // A leader that a store refuses does not make writes unsafe.
+  // A leader that your data refuses does not make writes unsafe.
   [{ ...losses(brokenBy(1), brokenBy(2)), safeWrites: kept }, "at once with 1 lost message."],
   [losses(kept), "no single fault that gives two leaders."],
   [losses({ ...kept, holdsUpTo: 1 }), "Some of its searches are unfinished."],

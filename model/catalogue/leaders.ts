@@ -1,6 +1,6 @@
 /**
  * The question about safety that is the same for all algorithms: can two processes lead at the same
- * time, and if so, do epochs (fencing tokens) protect a store from one of them?
+ * time, and if so, do epochs (fencing tokens) protect your data from one of them?
  */
 
 import type { Claim, LivenessClaim } from "../../spec/claim.ts";
@@ -20,8 +20,9 @@ import { findCrisis, isIncludedIn } from "./crises.ts";
  * The field `leaders` of `--json`. Tables show the two answers of `matrix/cell.ts` instead.
  *
  * - `one`: two processes never lead at the same time
- * - `fenced`: they can for a while, and a store that compares epochs refuses all but one of them
- * - `two`: they can, and epochs do not protect a store, or a leader that it refuses never steps down
+ * - `fenced`: they can for a while. Writes are safe if each leader writes its epoch to your data before its first
+ *   read, and your data refuses every write of a lower epoch
+ * - `two`: they can, and epochs do not protect your data, or a leader that it refuses never steps down
  * - `undecided`: the bounds or limits left out what matters
  */
 export type Leaders = "one" | "fenced" | "two" | "undecided";

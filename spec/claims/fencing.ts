@@ -1,6 +1,6 @@
 /**
- * Claims about processes that lead at the same time: whether a store that compares epochs (fencing
- * tokens) can refuse all of them but one.
+ * Claims about processes that lead at the same time: whether epochs (fencing tokens) can protect
+ * your data from all of them but one.
  */
 
 import { always, alwaysEventually, type Claim, type LivenessClaim } from "../claim.ts";
@@ -14,8 +14,9 @@ import { type LeadersOfEpochs, leadersOfEpochs } from "./election.ts";
  * Claims that processes which lead at the same time have epochs, and that no epoch ever has two leaders.
  *
  * @remarks
- * Then a store that refuses lower epochs accepts one leader at most. Without epochs it means that
- * two processes never lead at the same time.
+ * Then writes are safe if each leader writes its epoch to your data before its first read, and your
+ * data refuses every write of a lower epoch. Without epochs it means that two processes never lead
+ * at the same time.
  */
 export function epochsTellLeadersApart(): Claim {
   return always<Vocabulary, LeadersOfEpochs>(
@@ -36,15 +37,15 @@ export function epochsTellLeadersApart(): Claim {
 }
 
 /**
- * History variable: the greatest epoch that a store has seen; -1 before the first leader.
+ * History variable: the greatest epoch that your data has seen; -1 before the first leader.
  *
  * @remarks
- * Every leader writes to the store as soon as it leads. The store refuses epochs that are lower than
- * the greatest one that it has seen.
+ * Every leader raises the fence as soon as it leads: it writes its epoch to your data. Your data refuses
+ * epochs that are lower than the greatest one that it has seen.
  */
 export const epochOfStore: History<Vocabulary, number> = {
   name: "epoch of a store",
-  words: "the greatest epoch that a store has seen, if every leader writes to it as soon as it leads",
+  words: "the greatest epoch that your data has seen, if every leader writes its epoch there as soon as it leads",
   initial: -1,
   next: (greatest, _before, after) => (leads(after) ? Math.max(greatest, epochOf(after)) : greatest),
   rename: (greatest) => greatest,
@@ -53,10 +54,10 @@ export const epochOfStore: History<Vocabulary, number> = {
 markAsCopy(epochOfStore, epochOfStore.name);
 
 /**
- * Claims that a process does not lead forever while a store refuses it.
+ * Claims that a process does not lead forever while your data refuses it.
  *
  * @remarks
- * A store refuses a leader whose epoch is lower than the greatest one that it has seen. So the claim
+ * Your data refuses a leader whose epoch is lower than the greatest one that it has seen. So the claim
  * fails if two leaders stay beside each other, and if the only leader has a lower epoch than an
  * earlier one.
  *
@@ -68,7 +69,7 @@ export function noRefusedLeaderStays(position: number): LivenessClaim {
     `process ${position + 1} does not stay a refused leader`,
     ({ processes, history }) => !leadsBelow(processes[position], history),
     {
-      words: "If a store refuses the operations of this leader, it steps down, or the store accepts it later.",
+      words: "If your data refuses the writes of this leader, it steps down, or your data accepts it later.",
       formula: `□◇ ¬(leader(${position + 1}) = ${position + 1} ∧ epoch(${position + 1}) < store)`,
       history: epochOfStore,
       under: [],

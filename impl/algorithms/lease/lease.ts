@@ -3,8 +3,8 @@
  *
  * *Idea.* The first process of the cluster is the grantor, which never leads. The others are
  * candidates. A candidate asks the grantor for the lease, and renews it as long as it wants to
- * lead. Every grant has a number, the epoch. A leader sends it with everything that it writes, so
- * that a store can refuse an older one.
+ * lead. Every grant has a number, the epoch. A leader writes it to your data before its first
+ * read, and your data refuses every write of a lower epoch.
  *
  * *Time.* A leader's tenure counts from when it sent its renewal. The lease counts from when the
  * grantor answered, which is later, and it is longer. So the tenure always ends first, however late

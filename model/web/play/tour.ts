@@ -60,7 +60,11 @@ function endCell({ game, places }: Run, showing: Showing): NonNullable<Tour["end
   switch (showing) {
     case "two":
       if (usual.mood === "two") return { ...usual, why: explain("two") };
-      return bad(`One ${word} has had two leaders.`, `A store that compares ${word}s accepts both.`, explain("two"));
+      return bad(
+        `One ${word} has had two leaders.`,
+        `Your data accepts both, even if it compares ${word}s.`,
+        explain("two"),
+      );
     case "refused": {
       const all = places.flatMap((place) => listLeaders(snapshotAt(game.simulation, place)));
       const highest = Math.max(...all.map(({ leadership }) => leadership.epoch!));
@@ -68,7 +72,7 @@ function endCell({ game, places }: Run, showing: Showing): NonNullable<Tour["end
       return bad(
         "A refused leader never steps down.",
         `${capital(names.whole(old.process))} stays the leader in ${word} ${old.leadership.epoch}, although a process has led in ${word} ${highest}.`,
-        `A store refuses every ${word} below the highest one that it has seen. So this leader cannot write, and it never gives way.`,
+        `Your data refuses every ${word} below the highest one that it has seen. So this leader cannot write, and it never gives way.`,
       );
     }
     case "fenced":

@@ -65,7 +65,7 @@ export function headlineOf(snapshot: Snapshot, names: Names, canGoOn: boolean, s
     return {
       mood: "outdated",
       title,
-      text: `${capital(names.whole(newest))} has the later ${word}, ${of(newest).leadership.epoch}. A store that compares ${word}s accepts only this leader.`,
+      text: `${capital(names.whole(newest))} has the later ${word}, ${of(newest).leadership.epoch}. Writes are safe if each leader writes its ${word} to your data before its first read, and your data refuses lower ${word}s.`,
     };
   }
   return {

@@ -47,7 +47,8 @@ export function Reach(props: ReachProps): JSX.Element {
           {report?.end === "all" && Object.keys(report.bounds).length === 0
             ? "But never"
             : "But in the explored states, never"}{" "}
-          in the same epoch. So a store that compares epochs can refuse the older leader.
+          in the same epoch. So writes are safe if each leader writes its epoch to your data before its first read, and
+          your data refuses lower epochs.
         </p>
       )}
       {found !== undefined && !isNow(focus) && <Ways way={found} {...props} />}

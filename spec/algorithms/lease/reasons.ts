@@ -4,7 +4,7 @@ import { leaseSteps } from "./steps.ts";
 /** Why the claims about the lease hold. */
 export const leaseReasons: Reasons = {
   argument: [
-    "One process, the grantor, decides who leads. It numbers its grants on its disk, so there is “one leader per epoch” whatever the clocks do. That “at most one leads” at a time is a race between two timers: the leader's starts earlier and is shorter than the grantor's. A paused leader loses this race without noticing, so whatever it writes to must compare epochs.",
+    "One process, the grantor, decides who leads. It numbers its grants on its disk, so there is “one leader per epoch” whatever the clocks do. That “at most one leads” at a time is a race between two timers: the leader's starts earlier and is shorter than the grantor's. A paused leader loses this race without noticing. So each leader must write its epoch to your data before its first read, and your data must refuse every write of a lower epoch.",
   ],
   claims: {
     "one leader per epoch":

@@ -7,7 +7,7 @@ export const raftReasons: Reasons = {
     "Raft numbers its elections. It calls the number a term; the claims that all algorithms share call it an epoch. Raft is safe because no term ever has two leaders. Every message carries its term, so a receiver can always tell the newer leader from the older one, and refuse the older.",
     "The argument has three steps. First, “epochs never go back”, so a process has only “one vote per term”. Second, “leaders were elected” by a majority of these votes. Third, any two majorities share a process, and that process voted once. So there is “one leader per epoch”. With five processes, for example, two leaders of one term would need six votes, and there are only five.",
     "No step of this mentions time. Messages may be late, lost or repeated, processes may pause, and clocks may drift: that can delay an election, but cannot give a term two leaders. The argument needs only that `term` and `votedFor` are on the disk before a vote is sent, and are still there after a crash. A process that loses them can vote twice.",
-    "Two more claims matter in practice. That “leaders are up to date” lets a replicated log survive its leader. That “at most one leads” at any moment is true only on a good network: a leader that is cut off goes on leading in its old term, so whatever it writes to must compare terms.",
+    "Two more claims matter in practice. That “leaders are up to date” lets a replicated log survive its leader. That “at most one leads” at any moment is true only on a good network: a leader that is cut off goes on leading in its old term. So each leader must write its term to your data before its first read, and your data must refuse every write of a lower term.",
   ],
   claims: {
     "one leader per epoch":

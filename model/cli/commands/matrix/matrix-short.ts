@@ -40,8 +40,8 @@ const lines: readonly (readonly Entry[])[] = [...crises.filter((crisis) => crisi
 
 /** Short, so that everything fits on one screen with the prompt. */
 const legend = [
-  "fenced: two may lead; writes are safe if your database refuses the older epoch.",
-  "two: writes are not safe. ( ): luck; the algorithm is not made for this fault.",
+  "fenced: two may lead; safe if each writes its epoch to your data before reading,",
+  "and your data refuses lower epochs. two: not safe. ( ): luck, not by design.",
   "loops: may elect forever. stuck: never one leader again. undecided: not known.",
 ];
 
