@@ -31,6 +31,20 @@ const mistakes: readonly Mistake[] = [
     steps: 12,
   },
   {
+    name: "a leader does not raise the fence, and checks before each write that it still leads",
+    changes: [
+      ['{ type: "raise", epoch }', '{ type: "get", epoch }'],
+      [
+        "return isAnswer ?",
+        `const { leader, epoch } = election.leadership(electorsOf(cluster), state.election);
+         if (isAnswer && (leader !== cluster.self || epoch !== event.message.epoch)) return [state];
+         return isAnswer ?`,
+      ],
+    ],
+    claim: "no accepted addition is lost",
+    steps: 14,
+  },
+  {
     name: "a leader reads before its raise is answered",
     changes: [
       ["send(dataOf(cluster), first)", 'send(dataOf(cluster), first), send(dataOf(cluster), { type: "get", epoch })'],
