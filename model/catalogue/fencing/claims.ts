@@ -110,7 +110,7 @@ const oneReignPerEpoch: Claim<Fencing> = always<Fencing, Reigns>(
     words: "No two leaders have one epoch, and no process leads twice in one epoch.",
     formula: "□ ∀e: reigns(e) ≤ 1",
     reason:
-      "This is all that the counter needs from the election. Both elections give an epoch to one process at most, as long as their disks keep what was written. A process that restarts leads again only in a later epoch. For the lease over a record, this assumes that a process gets no outdated answer of the store after its restart, which reordered messages would allow.",
+      "This is all that the counter needs from the election. Both elections give an epoch to one process at most, as long as their disks keep what was written. A process that restarts leads again only in a later epoch. For the lease over a record, this assumes that a process gets no outdated answer of the store after its restart, which reordered messages would allow. In `interregnum/hosts/store` it gets none, since answers end with the program that asked.",
     under: [
       ...everythingBut("amnesia", "lost write", "restart"),
       ...everythingBut("amnesia", "lost write", "reordering"),
