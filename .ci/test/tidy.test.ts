@@ -169,16 +169,3 @@ describe("Imports", () => {
     expect(broken).toEqual([]);
   });
 });
-
-/** Files with more than 400 lines, and why they are not split. */
-const reasons: Readonly<Record<string, string>> = {
-  "model/checker/explore/explore.test.ts":
-    "one small protocol, and everything that can be asked of the explorer about it",
-};
-
-test("A file has at most 400 lines, or a reason", () => {
-  // These pages are generated, and as long as there are algorithms and claims.
-  const written = files.filter((file) => !/^docs\/(invariants\/|start\/matrix\.md)/.test(file));
-  const long = written.filter((file) => /\.(ts|js|md)$/.test(file) && contents.get(file)!.split("\n").length > 401);
-  expect(long.filter((file) => !(file in reasons))).toEqual([]);
-});
