@@ -85,10 +85,7 @@ test("No import in the command line runs upward", () => {
       .filter((target) => target.startsWith("model/cli/") && layerIn(target) < layerIn(file))
       .map((target) => `${file} imports ${target}`),
   );
-  expect(wrong).toEqual([
-    "model/cli/load/subject.ts imports model/cli/options/command.ts",
-    "model/cli/process/watch.ts imports model/cli/load/imported-files.ts",
-  ]);
+  expect(wrong).toEqual([]);
 });
 
 test("No import in the scheduler runs upward", () => {

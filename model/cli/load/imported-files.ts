@@ -5,25 +5,29 @@ import { createRequire } from "node:module";
 import { relative, sep } from "node:path";
 import { fileURLToPath } from "node:url";
 import { packageRoot } from "../../package-root.ts";
+import { tellWatcher } from "../process/watch.ts";
 
 /** The hashes of the imported files, at the time of the import. Installed packages and this package are left out. */
 const imported = new Map<string, string>();
 const compiled = `${packageRoot()}${sep}dist${sep}`;
 
-/** Records that a file was imported. The name is a URL or a path; any other name is a module of Node and is ignored. */
-export function noteImport(name: string): string | undefined {
-  if (!/^(?:file:|\/|[A-Z]:)/i.test(name)) return undefined;
+/**
+ * Records that a file was imported, and reports it to a process that watches. The name is a URL or a path; any other
+ * name is a module of Node and is ignored.
+ */
+export function noteImport(name: string): void {
+  if (!/^(?:file:|\/|[A-Z]:)/i.test(name)) return;
   const bare = name.replace(/\?.*$/, "");
   const file = bare.startsWith("file:") ? fileURLToPath(bare) : bare;
   const isOwn = !/[\\/]node_modules[\\/]/.test(file) && !file.startsWith(compiled);
   if (isOwn && existsSync(file)) imported.set(file, hashOf(file));
-  return file;
+  tellWatcher(file);
 }
 
 /** Records all files that CommonJS files required. */
-export function noteRequired(): readonly string[] {
+export function noteRequired(): void {
   const files = Object.keys(createRequire(import.meta.url).cache);
-  return files.flatMap((file) => noteImport(file) ?? []);
+  for (const file of files) noteImport(file);
 }
 
 /** The hashes of files, by their paths relative to a directory, with `/` between folders. */

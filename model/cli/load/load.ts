@@ -11,9 +11,8 @@ import { listed } from "../../output/text/words.ts";
 import { isUtf16 } from "../input/read-text.ts";
 import { noted } from "../process/calls.ts";
 import { enter } from "../process/stage.ts";
-import { tellImport, tellRequired } from "../process/watch.ts";
 import { importProblem } from "./import-problem.ts";
-import { mayImport } from "./imported-files.ts";
+import { mayImport, noteImport, noteRequired } from "./imported-files.ts";
 import { offerOwnPackage } from "./own-package.ts";
 
 /** Whether an argument is a path, and not the name of an algorithm. */
@@ -133,12 +132,12 @@ async function imported(file: string, path: string): Promise<Exports> {
   const [{ tsImport }, { findPathsConfig }] = await Promise.all([import("tsx/esm/api"), import("./tsconfig.ts")]);
   const tsconfig = findPathsConfig(realpathSync(file));
   try {
-    const options = { parentURL: import.meta.url, tsconfig: tsconfig.path ?? false, onImport: tellImport } as const;
+    const options = { parentURL: import.meta.url, tsconfig: tsconfig.path ?? false, onImport: noteImport } as const;
     return (await withTsconfig(tsconfig.path, () => tsImport(pathToFileURL(file).href, options))) as Exports;
   } catch (error) {
     throw importProblem(error, file, path, tsconfig);
   } finally {
-    tellRequired();
+    noteRequired();
   }
 }
 

@@ -4,7 +4,7 @@ import { resolve } from "node:path";
 import type { Algorithm } from "../../catalogue/registry.ts";
 import { InputError } from "../../checker/index.ts";
 import { insteadOf, printable } from "../../output/text/words.ts";
-import type { Context } from "../options/command.ts";
+import type { Terminal } from "../process/terminal.ts";
 import { isPath, type Loaded, loadModel, statusOf } from "./load.ts";
 
 /** An algorithm, with the name under which it was requested. */
@@ -16,12 +16,19 @@ export interface Subject extends Algorithm {
   readonly loaded?: Loaded;
 }
 
+/** What is needed to find a subject. */
+interface Surroundings {
+  readonly terminal: Terminal;
+  /** The built-in algorithms by their names. */
+  readonly algorithms: Readonly<Record<string, Algorithm>>;
+}
+
 /**
  * Finds the built-in algorithm, or loads the protocol from the file, that an argument names.
  *
  * @throws InputError if there is none
  */
-export async function subjectOf(argument: string, { algorithms, terminal }: Context): Promise<Subject> {
+export async function subjectOf(argument: string, { algorithms, terminal }: Surroundings): Promise<Subject> {
   const algorithm = Object.hasOwn(algorithms, argument) ? algorithms[argument] : undefined;
   if (algorithm !== undefined) return { name: argument, isBuiltIn: true, ...algorithm };
   if (isPath(argument)) {

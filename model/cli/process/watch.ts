@@ -2,25 +2,15 @@
 import { type ChildProcess, spawn } from "node:child_process";
 import { type FSWatcher, watch } from "node:fs";
 import { basename, dirname, relative } from "node:path";
-import { noteImport, noteRequired } from "../load/imported-files.ts";
 import type { ExitStatus } from "./stage.ts";
 import type { Terminal } from "./terminal.ts";
 
 /** Set in a process that must report its imported files to its parent. */
 const variable = "INTERREGNUM_TELLS_IMPORTS";
 
-/** Records that a file was imported, by its URL or path, and reports it to the parent process, if one watches. */
-export function tellImport(imported: string): void {
-  tell(noteImport(imported));
-}
-
-/** Does the same for all files that CommonJS files required. */
-export function tellRequired(): void {
-  noteRequired().forEach(tell);
-}
-
-function tell(file: string | undefined): void {
-  if (file !== undefined && process.env[variable] !== undefined) process.send?.(file);
+/** Reports an imported file to the parent process, if one watches. */
+export function tellWatcher(file: string): void {
+  if (process.env[variable] !== undefined) process.send?.(file);
 }
 
 /** The milliseconds to wait for more changes, because many editors save a file in several steps. */
