@@ -55,6 +55,14 @@ test.each(Object.keys(commands))("%s has help with examples, at most eighty colu
   expect((await recorded(["help", name], { algorithms })).out).toBe(out);
 });
 
+test("--help beside other arguments prints the help, unless an option is wrong or it follows --", async () => {
+  const help = await recorded(["check", "--help"]);
+  expect(await recorded(["check", "hasty", "--nodes", "2", "-h"], { algorithms })).toEqual(help);
+  expect((await recorded(["--json", "--help"])).out).toBe((await recorded(["matrix", "--help"])).out);
+  expect((await recorded(["check", "--nodez", "--help"])).err).toContain("[option-unknown]");
+  expect((await recorded(["check", "--", "--help"])).err).toContain("[algorithm-unknown]");
+});
+
 test("--version prints the version of the package", async () => {
   expect((await recorded(["--version"])).out).toMatch(/^\d+\.\d+\.\d+/);
 });

@@ -73,10 +73,19 @@ async function dispatch(args: readonly string[], context: Context): Promise<Exit
     context.terminal.out(overview(all, context, isAll));
     return 0;
   }
-  const asked = isHelp && isAll ? { ...context, isWholeHelp: true } : context;
-  if (first === undefined || first.startsWith("-")) return (await commands["matrix"]!()).run(args, asked);
-  if (first === "help") return (await commandNamed(rest[0]!, context)).run(["--help"], asked);
-  return (await commandNamed(first, context)).run(rest, asked);
+  const isNamed = first !== undefined && !first.startsWith("-");
+  const name = first === "help" ? rest[0]! : isNamed ? first : "matrix";
+  const ownArgs = first === "help" ? ["--help"] : isNamed ? rest : args;
+  const command = await commandNamed(name, context);
+  if (isHelp) {
+    const { asksForHelp, helpOf } = await import("./options/command.ts");
+    // After `--`, the same word is an argument.
+    if (asksForHelp(command, ownArgs)) {
+      context.terminal.out(helpOf(command, context.terminal, isAll));
+      return 0;
+    }
+  }
+  return command.run(ownArgs, context);
 }
 
 async function commandNamed(name: string, { algorithms }: Context): Promise<Command> {

@@ -4,7 +4,7 @@ import { join, resolve } from "node:path";
 import { InputError } from "../../checker/index.ts";
 import { said } from "../../checker/util/errors.ts";
 import { type Identity, readAuthority } from "../cluster/authority.ts";
-import { type Command, type Context, helpOf, helpOption } from "../options/command.ts";
+import { type Command, type Context, helpOption } from "../options/command.ts";
 import { parsed } from "../options/options.ts";
 import type { ExitStatus } from "../process/stage.ts";
 
@@ -37,12 +37,8 @@ export const certificates: Command = {
 };
 
 async function run(args: readonly string[], context: Context): Promise<ExitStatus> {
-  const { given, positionals } = parsed("certificates", options, Number.POSITIVE_INFINITY, args);
+  const { positionals } = parsed("certificates", options, Number.POSITIVE_INFINITY, args);
   const { terminal } = context;
-  if (given.help) {
-    terminal.out(helpOf(certificates, context));
-    return 0;
-  }
   const [path, ...processes] = positionals;
   if (path === undefined || path.trim() === "" || processes.length === 0)
     throw new InputError(

@@ -26,7 +26,7 @@ import { isPath } from "../load/load.ts";
 import { type Subject, subjectOf } from "../load/subject.ts";
 import { checkpointOptions, keepingFrom } from "../options/checkpoint.ts";
 import { claimsAndRecoveries, commonClaimAsked, recoveryOptions, withRecoveryClaims } from "../options/claims.ts";
-import { type Command, type Context, helpOf, helpOption } from "../options/command.ts";
+import { type Command, type Context, helpOption } from "../options/command.ts";
 import { diskFrom, diskOptions } from "../options/disk.ts";
 import { fairnessFor, fairnessOptions } from "../options/fairness.ts";
 import { limitOptions, limitsFrom, mostMemory } from "../options/limits.ts";
@@ -157,10 +157,6 @@ export const check: Command = {
 async function run(args: readonly string[], context: Context): Promise<ExitStatus> {
   const { given, positionals, typed } = parsed("check", options, 1, args);
   const { terminal } = context;
-  if (given.help) {
-    terminal.out(helpOf(check, context));
-    return 0;
-  }
   const [argument] = positionals;
   if (argument === undefined || argument.trim() === "") {
     throw new InputError(

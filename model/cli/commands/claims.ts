@@ -7,7 +7,7 @@ import { atBothEnds, hanging, padded } from "../../output/text/layout.ts";
 import { printable } from "../../output/text/words.ts";
 import type { Page } from "../../output/trace/lines.ts";
 import { type Subject, subjectOf } from "../load/subject.ts";
-import { type Command, type Context, helpOf, helpOption } from "../options/command.ts";
+import { type Command, type Context, helpOption } from "../options/command.ts";
 import { parsed } from "../options/options.ts";
 import type { ExitStatus } from "../process/stage.ts";
 
@@ -36,10 +36,6 @@ export const claims: Command = {
 async function run(args: readonly string[], context: Context): Promise<ExitStatus> {
   const { given, positionals } = parsed("claims", options, 1, args);
   const { terminal, algorithms } = context;
-  if (given.help) {
-    terminal.out(helpOf(claims, context));
-    return 0;
-  }
   const names = positionals.length > 0 ? positionals : Object.keys(algorithms);
   const subjects = await Promise.all(names.map((name) => subjectOf(name, context)));
   terminal.out(

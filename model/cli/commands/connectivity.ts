@@ -14,7 +14,7 @@ import { bothWays, InputError } from "../../checker/index.ts";
 import { hanging, layOutTable, wrapped } from "../../output/text/layout.ts";
 import { linksAsTyped, linksInWords } from "../../output/text/links.ts";
 import { counted, insteadOf, listed, plainName } from "../../output/text/words.ts";
-import { type Command, type Context, helpOf, helpOption } from "../options/command.ts";
+import { type Command, type Context, helpOption } from "../options/command.ts";
 import { parsed } from "../options/options.ts";
 import { watched } from "../process/progress.ts";
 import type { ExitStatus } from "../process/stage.ts";
@@ -67,10 +67,6 @@ interface FoundOn {
 async function run(args: readonly string[], context: Context): Promise<ExitStatus> {
   const { given, positionals } = parsed("connectivity", options, 1, args);
   const { terminal } = context;
-  if (given.help) {
-    terminal.out(helpOf(connectivity, context));
-    return 0;
-  }
   const graphs = connectedGraphs(Number(given.nodes ?? 3));
   const chosen = rowsOf(positionals[0]);
   const maxStates = given["max-states"] ?? mostStates;

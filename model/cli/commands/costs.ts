@@ -6,7 +6,7 @@ import { InputError } from "../../checker/index.ts";
 import { hanging, wrapped } from "../../output/text/layout.ts";
 import { insteadOf } from "../../output/text/words.ts";
 import { traceLines } from "../../output/trace/lines.ts";
-import { type Command, type Context, helpOf, helpOption } from "../options/command.ts";
+import { type Command, type Context, helpOption } from "../options/command.ts";
 import { parsed } from "../options/options.ts";
 import { memoryTaken } from "../process/memory.ts";
 import { watched } from "../process/progress.ts";
@@ -85,10 +85,6 @@ interface Found {
 async function run(args: readonly string[], context: Context): Promise<ExitStatus> {
   const { given, positionals } = parsed("costs", options, 1, args);
   const { terminal, algorithms } = context;
-  if (given.help) {
-    terminal.out(helpOf(costs, context));
-    return 0;
-  }
   const [name] = positionals;
   if (name !== undefined && !Object.hasOwn(algorithms, name)) {
     const names = Object.keys(algorithms);

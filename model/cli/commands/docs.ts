@@ -4,7 +4,7 @@ import { listFailures, listResults, type Subject } from "../../output/pages/subj
 import { wrapped } from "../../output/text/layout.ts";
 import { counted, listed, printable } from "../../output/text/words.ts";
 import { subjectOf } from "../load/subject.ts";
-import { type Command, type Context, helpOf, helpOption } from "../options/command.ts";
+import { type Command, type Context, helpOption } from "../options/command.ts";
 import { everyCrisisOptions } from "../options/every-crisis.ts";
 import { parsed } from "../options/options.ts";
 import type { ExitStatus } from "../process/stage.ts";
@@ -41,10 +41,6 @@ export const docs: Command = {
 async function run(args: readonly string[], context: Context): Promise<ExitStatus> {
   const { given, positionals } = parsed("docs", { ...options, ...everyCrisisOptions }, 1, args);
   const { terminal } = context;
-  if (given.help) {
-    terminal.out(helpOf(docs, context));
-    return 0;
-  }
   const [argument] = positionals;
   if (argument === undefined) {
     throw new InputError(

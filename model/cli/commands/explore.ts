@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
 import { InputError } from "../../checker/index.ts";
 import { packageRoot } from "../../package-root.ts";
-import { type Command, type Context, helpOf, helpOption } from "../options/command.ts";
+import { type Command, type Context, helpOption } from "../options/command.ts";
 import { parsed } from "../options/options.ts";
 import { settingOptions } from "../options/scenario.ts";
 import { openBrowser } from "../process/open-browser.ts";
@@ -46,10 +46,6 @@ export const explore: Command = {
 async function run(args: readonly string[], context: Context): Promise<ExitStatus> {
   const { given: options, positionals } = parsed("explore", { ...optionTable, ...settingOptions }, 1, args);
   const { terminal } = context;
-  if (options.help) {
-    terminal.out(helpOf(explore, context));
-    return 0;
-  }
   const { port = 0 } = options;
   if (port > 65_535) {
     throw new InputError("option-port", `explore: --port is ${port}\nGive a number from 1 to 65535.`);

@@ -4,7 +4,7 @@ import { InputError } from "../../checker/index.ts";
 import { mostBytes } from "../../output/input/limits.ts";
 import { printable } from "../../output/text/words.ts";
 import { readText } from "../input/read-text.ts";
-import { type Command, type Context, helpOf, helpOption } from "../options/command.ts";
+import { type Command, type Context, helpOption } from "../options/command.ts";
 import { parsed } from "../options/options.ts";
 import type { ExitStatus } from "../process/stage.ts";
 import { build } from "../process/version.ts";
@@ -40,11 +40,7 @@ const commands: Readonly<Record<(typeof sweepingCommands)[number], () => Promise
 };
 
 async function run(args: readonly string[], context: Context): Promise<ExitStatus> {
-  const { given, positionals } = parsed("merge", options, Number.POSITIVE_INFINITY, args);
-  if (given.help) {
-    context.terminal.out(helpOf(merge, context));
-    return 0;
-  }
+  const { positionals } = parsed("merge", options, Number.POSITIVE_INFINITY, args);
   if (positionals.length === 0) {
     throw new InputError("argument-missing", "merge: no part is named\nName the files with the output of --shard.");
   }

@@ -13,7 +13,7 @@ import {
 } from "../../museum/index.ts";
 import { insteadOf, plainName } from "../../output/text/words.ts";
 import { diagramOf } from "../../output/trace/svg/diagram.ts";
-import { type Command, type Context, helpOf, helpOption } from "../options/command.ts";
+import { type Command, type Context, helpOption } from "../options/command.ts";
 import { parsed } from "../options/options.ts";
 import { memoryTaken } from "../process/memory.ts";
 import { watched } from "../process/progress.ts";
@@ -56,10 +56,6 @@ export const museum: Command = {
 async function run(args: readonly string[], context: Context): Promise<ExitStatus> {
   const { given, positionals } = parsed("museum", options, 1, args);
   const { terminal } = context;
-  if (given.help) {
-    terminal.out(helpOf(museum, context));
-    return 0;
-  }
   const [name] = positionals;
   const request = traceRequestFrom(given, terminal.directory, "museum");
   if (name === undefined && request !== null) {

@@ -3,7 +3,7 @@ import { writeFileSync } from "node:fs";
 import { basename, extname, resolve } from "node:path";
 import { InputError } from "../../checker/index.ts";
 import { said } from "../../checker/util/errors.ts";
-import { type Command, type Context, helpOf, helpOption } from "../options/command.ts";
+import { type Command, type Context, helpOption } from "../options/command.ts";
 import { parsed } from "../options/options.ts";
 import type { ExitStatus } from "../process/stage.ts";
 import { quoted } from "../report/check-command.ts";
@@ -30,12 +30,8 @@ export const newProtocol: Command = {
 };
 
 async function run(args: readonly string[], context: Context): Promise<ExitStatus> {
-  const { given, positionals } = parsed("new", options, 1, args);
+  const { positionals } = parsed("new", options, 1, args);
   const { terminal } = context;
-  if (given.help) {
-    terminal.out(helpOf(newProtocol, context));
-    return 0;
-  }
   const [path] = positionals;
   if (path === undefined || path.trim() === "") {
     throw new InputError(

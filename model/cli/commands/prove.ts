@@ -22,7 +22,7 @@ import { installedSolver, solverNames } from "../../prover/solver/installed.ts";
 import { type Solver, usualSeconds } from "../../prover/solver/solver.ts";
 import { partsOf } from "../../prover/weakened.ts";
 import { isPath } from "../load/load.ts";
-import { type Command, type Context, helpOf, helpOption } from "../options/command.ts";
+import { type Command, type Context, helpOption } from "../options/command.ts";
 import { parsed } from "../options/options.ts";
 import { loadProof } from "../options/own-proof.ts";
 import { type BranchCounter, openBranchCounter } from "../process/branches.ts";
@@ -82,11 +82,6 @@ export const prove: Command = {
 
 async function run(args: readonly string[], context: Context): Promise<ExitStatus> {
   const { given, positionals } = parsed("prove", options, 1, args);
-  const { terminal } = context;
-  if (given.help) {
-    terminal.out(helpOf(prove, context));
-    return 0;
-  }
   const [name] = positionals;
   const isWhole = name !== undefined && given.without === undefined && given.smt === undefined;
   const counter = isWhole ? await openBranchCounter() : null;

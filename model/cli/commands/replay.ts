@@ -25,7 +25,7 @@ import { readText } from "../input/read-text.ts";
 import { isPath } from "../load/load.ts";
 import { type Subject, subjectOf } from "../load/subject.ts";
 import { withRecoveryClaims } from "../options/claims.ts";
-import { type Command, type Context, helpOf, helpOption } from "../options/command.ts";
+import { type Command, type Context, helpOption } from "../options/command.ts";
 import { breachInWords } from "../options/fairness.ts";
 import { parsed } from "../options/options.ts";
 import { scenarioInWords } from "../options/scenario.ts";
@@ -65,10 +65,6 @@ export const replay: Command = {
 async function run(args: readonly string[], context: Context): Promise<ExitStatus> {
   const { given, positionals } = parsed("replay", options, 1, args);
   const { terminal } = context;
-  if (given.help) {
-    terminal.out(helpOf(replay, context));
-    return 0;
-  }
   const [path] = positionals;
   if (path === undefined || path.trim() === "") {
     throw new InputError(

@@ -12,7 +12,7 @@ import { Watch } from "../cluster/leader-watch.ts";
 import { type Deed, scriptHelp, scriptOf } from "../cluster/script.ts";
 import type { Validation } from "../cluster/validate.ts";
 import { readText } from "../input/read-text.ts";
-import { type Command, type Context, helpOf, helpOption } from "../options/command.ts";
+import { type Command, type Context, helpOption } from "../options/command.ts";
 import { parsed } from "../options/options.ts";
 import { findRunning, type Running } from "../options/running.ts";
 import type { ExitStatus } from "../process/stage.ts";
@@ -63,10 +63,6 @@ export const realRun: Command = {
 async function run(args: readonly string[], context: Context): Promise<ExitStatus> {
   const { given, positionals } = parsed("run", options, 1, args);
   const { terminal } = context;
-  if (given.help) {
-    terminal.out(helpOf(realRun, context));
-    return 0;
-  }
   const running = await findRunning("run", positionals[0], terminal.directory);
   const { algorithm, file } = running;
   const { nodes = 5, tick: tickMs = 50 } = given;

@@ -4,7 +4,7 @@ import { hanging } from "../../output/text/layout.ts";
 import { counted, grouped, listed } from "../../output/text/words.ts";
 import type { Page } from "../../output/trace/lines.ts";
 import { type Soaked, soaked } from "../cluster/soak.ts";
-import { type Command, type Context, helpOf, helpOption } from "../options/command.ts";
+import { type Command, type Context, helpOption } from "../options/command.ts";
 import { parsed } from "../options/options.ts";
 import { findRunning } from "../options/running.ts";
 import type { ExitStatus } from "../process/stage.ts";
@@ -44,10 +44,6 @@ export const soak: Command = {
 async function run(args: readonly string[], context: Context): Promise<ExitStatus> {
   const { given, positionals } = parsed("soak", options, 1, args);
   const { terminal } = context;
-  if (given.help) {
-    terminal.out(helpOf(soak, context));
-    return 0;
-  }
   const running = await findRunning("soak", positionals[0], terminal.directory);
   const { algorithm } = running;
   const { seed: first = 1, seeds = 1, crises = 100, seconds = 900, nodes = 5, tick: tickMs = 20 } = given;

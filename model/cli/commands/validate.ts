@@ -17,7 +17,7 @@ import type { LogPath } from "../cluster/logs.ts";
 import { type Deviation, type Judgement, readJournals, type Validation, validated } from "../cluster/validate.ts";
 import { statusOf } from "../load/load.ts";
 import { subjectOf } from "../load/subject.ts";
-import { type Command, type Context, helpOf, helpOption } from "../options/command.ts";
+import { type Command, type Context, helpOption } from "../options/command.ts";
 import { parsed } from "../options/options.ts";
 import type { ExitStatus } from "../process/stage.ts";
 import { effectsInWords, journalLines } from "../report/journals.ts";
@@ -56,10 +56,6 @@ export const validate: Command = {
 async function run(args: readonly string[], context: Context): Promise<ExitStatus> {
   const { given, positionals } = parsed("validate", options, Number.POSITIVE_INFINITY, args);
   const { terminal } = context;
-  if (given.help) {
-    terminal.out(helpOf(validate, context));
-    return 0;
-  }
   const files = positionals.flatMap((path) => filesIn(path, terminal.directory));
   const journals = readJournals(files, given.crashed);
   const { boot, path } = [...journals.values()][0]![0]!;

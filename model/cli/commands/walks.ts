@@ -15,7 +15,7 @@ import { counted, grouped, plainName, printable } from "../../output/text/words.
 import type { Page } from "../../output/trace/lines.ts";
 import { type Subject, subjectOf } from "../load/subject.ts";
 import { claimsFrom } from "../options/claims.ts";
-import { type Command, type Context, helpOf, helpOption } from "../options/command.ts";
+import { type Command, type Context, helpOption } from "../options/command.ts";
 import { type Given, inNameOf, parsed } from "../options/options.ts";
 import { parametersFrom } from "../options/parameters.ts";
 import { boundOptions, budgetOptions, scenarioFrom, scenarioInWords, scenarioOptions } from "../options/scenario.ts";
@@ -91,10 +91,6 @@ interface OfSeed {
 async function run(args: readonly string[], context: Context): Promise<ExitStatus> {
   const { given, positionals } = parsed("walks", options, 1, args);
   const { terminal } = context;
-  if (given.help) {
-    terminal.out(helpOf(walks, context));
-    return 0;
-  }
   const [argument] = positionals;
   if (argument === undefined) {
     throw new InputError(

@@ -7,7 +7,7 @@ import { setTimeout } from "node:timers/promises";
 import { InputError } from "../../checker/index.ts";
 import { printable } from "../../output/text/words.ts";
 import { hashOf, onlyThese } from "../load/imported-files.ts";
-import { type Command, type Context, helpOf, helpOption } from "../options/command.ts";
+import { type Command, type Context, helpOption } from "../options/command.ts";
 import { parsed } from "../options/options.ts";
 import type { ExitStatus } from "../process/stage.ts";
 import type { Terminal } from "../process/terminal.ts";
@@ -61,10 +61,6 @@ const refusals = { aside: 2_000, pause: 200 } as const;
 async function run(args: readonly string[], context: Context): Promise<ExitStatus> {
   const { given, positionals } = parsed("worker", options, 1, args);
   const { terminal } = context;
-  if (given.help) {
-    terminal.out(helpOf(worker, context));
-    return 0;
-  }
   const [url] = positionals;
   if (url === undefined) {
     throw new InputError(

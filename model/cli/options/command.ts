@@ -4,7 +4,7 @@ import { hanging, padded, wrapped } from "../../output/text/layout.ts";
 import type { Hashes } from "../load/imported-files.ts";
 import type { ExitStatus } from "../process/stage.ts";
 import type { Terminal } from "../process/terminal.ts";
-import { type Options, optionLines } from "./options.ts";
+import { type Options, optionLines, parsed } from "./options.ts";
 
 /** What a command gets from its environment. */
 export interface Context {
@@ -13,8 +13,6 @@ export interface Context {
   readonly algorithms: Readonly<Record<string, Algorithm>>;
   /** The results of all runs of a sweep, if they exist already. Then the command only reports them. */
   readonly merged?: Merged;
-  /** Whether `--help --all` was typed. */
-  readonly isWholeHelp?: boolean;
 }
 
 /** The results of all runs of a sweep. */
@@ -50,6 +48,8 @@ export interface Command {
   /** Example calls, each with its purpose. */
   readonly examples: readonly (readonly [call: string, what: string])[];
   /**
+   * Runs the command. It is not called for `--help`.
+   *
    * @throws InputError if the input is invalid
    */
   run(args: readonly string[], context: Context): Promise<ExitStatus>;
@@ -60,12 +60,26 @@ export const helpOption: { readonly help: { readonly takes: "flag"; readonly sho
   help: { takes: "flag", short: "h", words: "Print this help" },
 };
 
-/** The help of a command. */
-export function helpOf(command: Command, { terminal: { width, paint }, isWholeHelp }: Context): string {
+/**
+ * Whether the arguments of a command ask for its help.
+ *
+ * @throws InputError if an option is wrong
+ */
+export function asksForHelp({ name, options }: Command, args: readonly string[]): boolean {
+  const all: Options = Object.fromEntries(options.flatMap(([, group]) => Object.entries(group)));
+  return parsed(name, { ...all, ...helpOption }, Number.POSITIVE_INFINITY, args).given.help;
+}
+
+/**
+ * The help of a command.
+ *
+ * @param isWhole - whether `--all` was typed
+ */
+export function helpOf(command: Command, { width, paint }: Terminal, isWhole: boolean): string {
   const title = (text: string): string => paint("bold", text);
   const usage = `${title("Usage:")} interregnum ${command.usage}`;
   const { brief } = command;
-  if (brief !== undefined && isWholeHelp !== true) {
+  if (brief !== undefined && !isWhole) {
     const indent = Math.max(...brief.options.map(([option]) => option.length)) + 4;
     return [
       usage,

@@ -20,7 +20,7 @@ import { hanging, wrapped } from "../../../output/text/layout.ts";
 import { counted, grouped } from "../../../output/text/words.ts";
 import { traceLines } from "../../../output/trace/lines.ts";
 import type { Subject } from "../../load/subject.ts";
-import { type Command, type Context, helpOf, helpOption } from "../../options/command.ts";
+import { type Command, type Context, helpOption } from "../../options/command.ts";
 import { everyCrisisOptions } from "../../options/every-crisis.ts";
 import { type Given, parsed } from "../../options/options.ts";
 import type { ExitStatus } from "../../process/stage.ts";
@@ -109,10 +109,6 @@ export const matrix: Command = {
 async function run(args: readonly string[], context: Context): Promise<ExitStatus> {
   const { given, positionals } = parsed("matrix", options, 1, args);
   const { terminal } = context;
-  if (given.help) {
-    terminal.out(helpOf(matrix, context));
-    return 0;
-  }
   if (given.recovers && given.safe) {
     throw new InputError(
       "matrix-halves",
