@@ -83,9 +83,11 @@ test("onWarning gets it instead, each time, and may throw", async () => {
 test("An adapter warns of a misspelt place, which the second release ignored", () => {
   const warn = vi.spyOn(console, "warn").mockImplementation(() => {});
   postgres({ query: vi.fn() }, { tabel: "leaders" } as object);
+  postgres({ query: vi.fn() }, { place: "leaders" } as object);
   expect(warn.mock.calls).toEqual([
+    ["interregnum: postgres ignores the unknown option tabel. Did you mean table?"],
     [
-      "interregnum: postgres ignores the unknown option tabel. The options are table, create, timeoutMs, allowTwoLeadersOnDisconnect, ownConnection.",
+      "interregnum: postgres ignores the unknown option place. The options are table, create, timeoutMs, allowTwoLeadersOnDisconnect, ownConnection.",
     ],
   ]);
 });

@@ -3,6 +3,7 @@
  * configuration, so this accepts all that has a clear meaning. It warns about what it ignores:
  * otherwise a typo such as `tickMS` would go unnoticed.
  */
+import { editDistance } from "../../spec/spelling.ts";
 import { HostError } from "./error.ts";
 import { type WarningOptions, warn } from "./warnings.ts";
 
@@ -81,21 +82,8 @@ function shown(value: unknown): string {
 /** The option that was probably meant, if at most a third of the letters differ. */
 function nearest(typed: string, names: readonly string[]): string | null {
   const ranked = names
-    .map((name) => ({ name, edits: edits(typed.toLowerCase(), name.toLowerCase()) }))
+    .map((name) => ({ name, edits: editDistance(typed.toLowerCase(), name.toLowerCase()) }))
     .sort((a, b) => a.edits - b.edits);
   const [best] = ranked;
   return best !== undefined && best.edits <= Math.max(1, typed.length / 3) ? best.name : null;
-}
-
-/** The number of letters to change, add or remove to get from one word to another. */
-function edits(from: string, to: string): number {
-  let row = Array.from({ length: to.length + 1 }, (_, index) => index);
-  for (const [i, letter] of [...from].entries()) {
-    const next = [i + 1];
-    for (const [j, other] of [...to].entries()) {
-      next.push(Math.min(row[j + 1]! + 1, next[j]! + 1, row[j]! + (letter === other ? 0 : 1)));
-    }
-    row = next;
-  }
-  return row[to.length]!;
 }

@@ -1,4 +1,5 @@
 /** Small helpers for texts: lists, numbers and the nearest name. */
+import { editDistance } from "../../../spec/spelling.ts";
 
 /** A number with separated thousands, such as `2,255,243`. */
 export function grouped(value: number): string {
@@ -49,29 +50,11 @@ export function nearest(typed: string, names: readonly string[]): string | undef
   const wanted = plainName(typed);
   if (wanted === "") return undefined;
   const ranked = names
-    .map((name) => ({ name, distance: distance(wanted, plainName(name)) }))
+    .map((name) => ({ name, distance: editDistance(wanted, plainName(name)) }))
     .sort((a, b) => a.distance - b.distance);
   const best = ranked[0];
   if (best !== undefined && best.distance <= Math.max(1, Math.floor(wanted.length / 3))) return best.name;
   return wanted.length < 2 ? undefined : names.find((name) => plainName(name).startsWith(wanted));
-}
-
-/** The number of letters to insert, remove, replace or swap with a neighbour to get from `a` to `b`. */
-function distance(a: string, b: string): number {
-  let beforeLast: number[] = [];
-  let last = Array.from({ length: b.length + 1 }, (_, j) => j);
-  for (let i = 1; i <= a.length; i++) {
-    const row = [i];
-    for (let j = 1; j <= b.length; j++) {
-      const replaced = last[j - 1]! + (a[i - 1] === b[j - 1] ? 0 : 1);
-      const swapped =
-        i > 1 && j > 1 && a[i - 1] === b[j - 2] && a[i - 2] === b[j - 1] ? beforeLast[j - 2]! + 1 : replaced;
-      row.push(Math.min(replaced, swapped, last[j]! + 1, row[j - 1]! + 1));
-    }
-    beforeLast = last;
-    last = row;
-  }
-  return last[b.length]!;
 }
 
 /** If there are more names than this, only the similar one is suggested. */
