@@ -13,17 +13,10 @@ import type { Scenario } from "../checker/semantics/scenario.ts";
 import { selectedClaims } from "../checker/state-space/claims.ts";
 import { InputError } from "../checker/util/errors.ts";
 import { claimInWords } from "../output/text/claims.ts";
+import { aText } from "../output/text/option-rules.ts";
 import { counted, listed, printable } from "../output/text/words.ts";
 import { createFailure, describeScenario, drawTrace, printTrace } from "./failure.ts";
-import {
-  aNumberFrom,
-  aText,
-  checkOptions,
-  createScenario,
-  type Faults,
-  isDemanded,
-  type ModelOptions,
-} from "./options.ts";
+import { aNumberFrom, checkOptions, createScenario, type Faults, isDemanded, type ModelOptions } from "./options.ts";
 
 /** The options of {@link checkAllStates}. */
 export interface CheckAllStatesOptions extends ModelOptions {

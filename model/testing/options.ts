@@ -4,6 +4,7 @@ import { isClaimed } from "../../spec/claim.ts";
 import type { Scenario } from "../../spec/scenario.ts";
 import { budgetNames, calmScenario, circumstances } from "../checker/semantics/scenario.ts";
 import { InputError, shown } from "../checker/util/errors.ts";
+import { checkRules, type Rule, type Rules } from "../output/text/option-rules.ts";
 import { insteadOf } from "../output/text/words.ts";
 
 /** What can go wrong: the fields of a scenario. A number is the most times that its fault happens in a run. */
@@ -22,18 +23,14 @@ export interface ModelOptions {
   readonly claims?: readonly string[];
 }
 
-/** What an option must be: a test, and the same in words. */
-export type Rule = readonly [isValid: (value: unknown) => boolean, expected: string];
-
 const isRecord = (value: unknown): boolean => typeof value === "object" && value !== null && !Array.isArray(value);
 export const anything: Rule = [() => true, "anything"];
-export const aText: Rule = [(value) => typeof value === "string" && value !== "", "a string"];
 
 export function aNumberFrom(least: number): Rule {
   return [(value) => Number.isSafeInteger(value) && Number(value) >= least, `a whole number from ${least}`];
 }
 
-const commonRules: Readonly<Record<string, Rule>> = {
+const commonRules: Rules = {
   faults: [isRecord, "an object such as { crashes: 1 }"],
   bounds: [isRecord, "an object such as { term: 2 }"],
   parameters: anything,
@@ -47,19 +44,15 @@ const faultNames = [...budgetNames, "network", "timing", "start", "links", "cras
  *
  * @throws InputError `testing-option`
  */
-export function checkOptions(options: { readonly faults?: Faults }, ownRules: Readonly<Record<string, Rule>>): void {
+export function checkOptions(options: { readonly faults?: Faults }, ownRules: Rules): void {
   const refuse = (message: string): never => {
     throw new InputError("testing-option", message);
   };
   if (!isRecord(options)) refuse(`the options are ${shown(options)}\nGive an object, or leave them out.`);
-  const rules = { ...ownRules, ...commonRules };
   for (const [name, value] of Object.entries(options)) {
     if (faultNames.includes(name)) refuse(`${name} is no option\nWrite faults: { ${name}: ${shown(value)} }.`);
-    if (!Object.hasOwn(rules, name))
-      refuse(`there is no option ${name}\n${insteadOf(name, Object.keys(rules), "options")}`);
-    const [isValid, expected] = rules[name]!;
-    if (value !== undefined && !isValid(value)) refuse(`${name} is ${shown(value)}\nGive ${expected}.`);
   }
+  checkRules(options, { ...ownRules, ...commonRules }, refuse);
   for (const name of Object.keys(options.faults ?? {})) {
     if (!faultNames.includes(name)) refuse(`there is no fault ${name}\n${insteadOf(name, faultNames, "faults")}`);
   }

@@ -14,17 +14,10 @@ import { traceOfActions } from "../checker/trace/trace.ts";
 import { InputError } from "../checker/util/errors.ts";
 import { choosingBy } from "../checker/util/random.ts";
 import { claimInWords } from "../output/text/claims.ts";
+import type { Rules } from "../output/text/option-rules.ts";
 import { counted, printable } from "../output/text/words.ts";
 import { printTrace } from "./failure.ts";
-import {
-  aNumberFrom,
-  checkOptions,
-  createScenario,
-  type Faults,
-  isDemanded,
-  type ModelOptions,
-  type Rule,
-} from "./options.ts";
+import { aNumberFrom, checkOptions, createScenario, type Faults, isDemanded, type ModelOptions } from "./options.ts";
 import { generateRun } from "./runs/generate.ts";
 import { drawScenario, type Plan } from "./runs/scenarios.ts";
 import { encodeScript, recordScript } from "./runs/script.ts";
@@ -65,7 +58,7 @@ export interface Run {
 const isSize = (value: unknown): boolean =>
   Number.isInteger(value) && Number(value) >= 1 && Number(value) <= mostProcesses;
 
-const rules: Readonly<Record<string, Rule>> = {
+const rules: Rules = {
   nodes: [
     (value) =>
       Array.isArray(value) ? value.length === 2 && value.every(isSize) && value[0] <= value[1] : isSize(value),
@@ -84,7 +77,7 @@ export class Runs {
   readonly #names: readonly string[] | undefined;
 
   /** @throws InputError if the model or an option is wrong */
-  constructor(caller: string, given: unknown, options: RunOptions, moreRules: Readonly<Record<string, Rule>> = {}) {
+  constructor(caller: string, given: unknown, options: RunOptions, moreRules: Rules = {}) {
     const model: Model = checkModel<Vocabulary>(given, caller);
     checkOptions(options, { ...rules, ...moreRules });
     const { faults, bounds = {}, steps, nodes = [3, 7] } = options;

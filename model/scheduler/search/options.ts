@@ -1,8 +1,8 @@
 /** The options of a check, and their defaults. */
 import { InputError } from "../../checker/util/errors.ts";
+import { aBoolean, checkRules, type Rule } from "../../output/text/option-rules.ts";
 import type { Election, Setting } from "../run/election.ts";
 import { knownFaults, type Schedule, usualFaults } from "../run/schedule.ts";
-import { showValue } from "../run/trace.ts";
 import type { ExpectedTable } from "./table.ts";
 import { createWalks, type Walk } from "./walks.ts";
 
@@ -44,8 +44,6 @@ export interface Options extends Setting, Required<Omit<SearchOptions, "walks" |
   readonly replay: Schedule | undefined;
   readonly diagram: string | undefined;
 }
-
-type Rule = readonly [isValid: (value: unknown) => boolean, expected: string];
 
 function wholeNumber(least: number, most: number): Rule {
   const isValid = (value: unknown): boolean =>
@@ -93,7 +91,7 @@ const rules: Readonly<Record<Exclude<keyof Options, "isStopOrdered">, Rule>> = {
     (value) => Array.isArray(value) && value.every((fault) => knownFaults.includes(fault)),
     `an array with some of: ${knownFaults.join(", ")}`,
   ],
-  ordered: [(value) => typeof value === "boolean", "true or false"],
+  ordered: aBoolean,
   slowClockRate: [(value) => typeof value === "number" && value > 0 && value <= 1, "a number above 0, at most 1"],
   connectionTimeoutMs: [
     (value) => value === Number.POSITIVE_INFINITY || duration[0](value),
@@ -116,12 +114,7 @@ export function completeOptions<Shared>(given: Election<Shared> & SearchOptions)
     throw new InputError("scheduler-option", message);
   };
   const defined = Object.fromEntries(Object.entries(given ?? {}).filter(([, value]) => value !== undefined));
-  for (const [name, value] of Object.entries({ leaseMs: undefined, process: undefined, ...defined })) {
-    if (!Object.hasOwn(rules, name))
-      refuse(`there is no option ${name}\nThe options are ${Object.keys(rules).join(", ")}.`);
-    const [isValid, expected] = rules[name as keyof typeof rules];
-    if (!isValid(value)) refuse(`${name} is ${showValue(value)}\nGive ${expected}.`);
-  }
+  checkRules(defined, rules, refuse, ["leaseMs", "process"]);
   const { leaseMs, walks = 500, seed = 1, windowMs = 2 * leaseMs } = given;
   const options = {
     shared: () => undefined,

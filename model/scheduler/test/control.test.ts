@@ -202,10 +202,10 @@ test("Other code of the real process never sees the replaced globals", async () 
 
 test.each([
   [{ leaseMs: undefined }, "leaseMs is undefined\nGive a whole number"],
-  [{ lease: 5 }, "there is no option lease\nThe options are leaseMs, "],
-  [{ faults: ["fire"] }, "faults is [ 'fire' ]\nGive an array with some of: late request"],
+  [{ lease: 5 }, "there is no option lease\nDid you mean leaseMs?"],
+  [{ faults: ["fire"] }, 'faults is ["fire"]\nGive an array with some of: late request'],
   [{ quorum: 4 }, "quorum is 4\nGive at most the number of processes, 3."],
-  [{ replay: "1" }, "replay is '1'\nGive the schedule"],
+  [{ replay: "1" }, 'replay is "1"\nGive the schedule'],
   [{ process: () => {} }, "process() returned undefined\nReturn an object with a function leads."],
   [{ process: () => ({ leads: () => true, actions: { crash() {} } }) }, 'an action is named "crash"'],
 ])("A wrong option is refused: %o", async (wrong, message) => {
