@@ -5,6 +5,7 @@
 
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
+import { countRuns } from "../../.config/runs.ts";
 import { registry } from "../../model/catalogue/registry.ts";
 import { canonical } from "../../model/checker/index.ts";
 import { arbitraryRuns, checkRuns } from "../../model/testing/index.ts";
@@ -15,7 +16,7 @@ import type { Model } from "../../spec/model.ts";
 import type { Cluster } from "../../spec/vocabulary.ts";
 import { listEvents, listStates } from "./test/reached.ts";
 
-const runs = Math.ceil(Number(process.env["INTERREGNUM_RUNS"] ?? 400) / 8);
+const runs = Math.ceil(countRuns(400) / 8);
 const { seed = 1 } = fc.readConfigureGlobal();
 
 /** The processes and steps of an election that takes more than 600 steps. Two of them would take minutes with 100. */

@@ -1,5 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
+import { countRuns } from "../../../.config/runs.ts";
 import { bullyModel } from "../../../impl/algorithms/bully/model.ts";
 import { recoverable } from "../../../spec/claim.ts";
 import type { Model } from "../../../spec/model.ts";
@@ -23,7 +24,7 @@ import { type TraceFile, writtenTrace } from "./file.ts";
 import { readTrace } from "./read-file.ts";
 import { retaken } from "./verify-file.ts";
 
-const numRuns = Math.ceil(Number(process.env["INTERREGNUM_RUNS"] ?? 500) / 4);
+const numRuns = Math.ceil(countRuns(500) / 4);
 
 /** The trace files of all traces that were found. */
 function filesOf({ verdicts, scenario, parameters }: Exploration, name: string): readonly TraceFile[] {

@@ -1,5 +1,6 @@
 /** Every algorithm in every host that accepts it. It must do what `needs.ts` says, and the host must name what it cannot. */
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
+import { countRuns } from "../../../../.config/runs.ts";
 import { registry } from "../../../../model/catalogue/registry.ts";
 import { bargains, type Gift } from "../../needs.ts";
 import { seedRandom } from "../bus.ts";
@@ -7,7 +8,7 @@ import { hosts } from "./hosts.ts";
 import { ids, Trial } from "./trial.ts";
 
 /** One seed for every 150 random runs. */
-const seeds = Array.from({ length: Math.ceil(Number(process.env["INTERREGNUM_RUNS"] ?? 400) / 150) }, (_, i) => i + 1);
+const seeds = Array.from({ length: Math.ceil(countRuns(400) / 150) }, (_, i) => i + 1);
 
 beforeEach(() => void vi.useFakeTimers({ now: Date.UTC(2026, 0, 1) }));
 afterEach(() => {

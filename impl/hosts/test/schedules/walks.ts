@@ -1,7 +1,8 @@
 import fc from "fast-check";
+import { countRuns } from "../../../../.config/runs.ts";
 import type { Walk } from "../../../../model/testing/index.ts";
 
-export const runs: number = Number(process.env["INTERREGNUM_RUNS"] ?? 400);
+export const runs: number = countRuns(400);
 
 const number = fc.noBias(fc.nat());
 const draw = fc.record({ isNear: fc.boolean(), kind: number, point: number, isAnyDelay: fc.boolean(), delay: number });

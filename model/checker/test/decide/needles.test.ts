@@ -1,6 +1,7 @@
 /** No shortcut may miss a rare violation. Each search starts at once, and no walk finds the needle before it. */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
+import { countRuns } from "../../../../.config/runs.ts";
 import type { Model } from "../../../../spec/model.ts";
 import { choosing } from "../../decide/choice.ts";
 import { finish } from "../../explore/explore.ts";
@@ -19,7 +20,7 @@ import { exploreNaively } from "../naive/explore.ts";
 import { arbitraryNeedle, hide, type Needle } from "./needles.ts";
 
 /** Each case is searched in about twenty ways. */
-const runs = Math.ceil(Number(process.env["INTERREGNUM_RUNS"] ?? 15) / 3);
+const runs = Math.ceil(countRuns(15) / 3);
 
 const rounds = { strategy: "diagrams", rounds: true } as const;
 const relative = { relativeEpochs: true } as const;

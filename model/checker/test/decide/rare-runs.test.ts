@@ -1,13 +1,14 @@
 /** Diagrams must not miss a rare fair cycle or a rare trap, and must not see one where chance leads out. */
 import fc from "fast-check";
 import { expect, test } from "vitest";
+import { countRuns } from "../../../../.config/runs.ts";
 import { isLiveness } from "../../../../spec/claim.ts";
 import { decide, type ExploreOptions, explore } from "../../index.ts";
 import { expectFair } from "../support/expect-fair.ts";
 import { expectWalk } from "../support/expect-walk.ts";
 import { arbitraryRareRun, flaws, hideRun, type RareRun } from "./rare-runs.ts";
 
-const runs = Math.ceil(Number(process.env["INTERREGNUM_RUNS"] ?? 15) / 10);
+const runs = Math.ceil(countRuns(15) / 10);
 const names = Object.keys(flaws) as RareRun["flaw"][];
 
 function expectFound(rare: RareRun, options: ExploreOptions): void {

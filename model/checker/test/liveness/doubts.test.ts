@@ -2,6 +2,7 @@
 
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
+import { countRuns } from "../../../../.config/runs.ts";
 import { alwaysEventually, eventually, eventuallyAlways, leadsTo, recoverable } from "../../../../spec/claim.ts";
 import { type Fairness, fair, unfair } from "../../../../spec/fairness.ts";
 import type { Model } from "../../../../spec/model.ts";
@@ -13,7 +14,7 @@ import { arbitraryFairness, arbitraryLivenessClaims } from "../generators/random
 import { arbitraryModel, arbitrarySensibleScenario } from "../generators/random-protocol.ts";
 import { expectFair } from "../support/expect-fair.ts";
 
-const runs = Number(process.env["INTERREGNUM_RUNS"] ?? 300);
+const runs = countRuns(300);
 
 function doubtOf<V extends Vocabulary>(
   model: Model<V>,

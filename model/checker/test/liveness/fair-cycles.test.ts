@@ -1,6 +1,7 @@
 /** Compares where fair runs can stay forever with the definition, by trying every set of states. */
 import fc from "fast-check";
 import { expect, test } from "vitest";
+import { countRuns } from "../../../../.config/runs.ts";
 import { fairCycles } from "../../liveness/fair-cycles.ts";
 import {
   arbitrarySmallGraph,
@@ -14,7 +15,7 @@ import {
 } from "../generators/small-graphs.ts";
 
 /** There are many graphs, because each takes little time, and few of them contain the difficult combinations. */
-const runs = Math.max(500, Number(process.env["INTERREGNUM_RUNS"] ?? 500)) * 8;
+const runs = Math.max(500, countRuns(500)) * 8;
 
 test("fair runs can stay exactly in the sets of states that are fair by the definition", {
   tags: "random",

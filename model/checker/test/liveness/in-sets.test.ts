@@ -1,6 +1,7 @@
 /** Compares the verdicts of decision diagrams on claims about infinite runs with those of the graph of all states. */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
+import { countRuns } from "../../../../.config/runs.ts";
 import { alwaysEventually, type Claim, eventuallyAlways, isLiveness, recoverable } from "../../../../spec/claim.ts";
 import { noRefusedLeaderStays } from "../../../../spec/claims/fencing.ts";
 import { send, setTimer } from "../../../../spec/effect.ts";
@@ -23,7 +24,7 @@ import { arbitraryModel, arbitrarySensibleScenario } from "../generators/random-
 import { expectFair } from "../support/expect-fair.ts";
 import { expectWalk } from "../support/expect-walk.ts";
 
-const runs = Number(process.env["INTERREGNUM_RUNS"] ?? 500);
+const runs = countRuns(500);
 
 /** Expects the same verdicts, but that diagrams never say *holds within bounds*. Each trace must be a fair run. */
 function expectSame<V extends Vocabulary>(given: Model<V>, scenario: Scenario, options: ExploreOptions = {}): void {

@@ -1,6 +1,7 @@
 /** Compares the repeated part of counterexamples with the definition of a fair run, from every state that has one. */
 import fc from "fast-check";
 import { expect, test } from "vitest";
+import { countRuns } from "../../../../.config/runs.ts";
 import { fairCycles } from "../../liveness/fair-cycles.ts";
 import { fairCycle } from "../../liveness/lasso.ts";
 import {
@@ -13,7 +14,7 @@ import {
 } from "../generators/small-graphs.ts";
 
 /** There are many graphs, because each takes little time, and few of them contain the difficult combinations. */
-const runs = Math.max(500, Number(process.env["INTERREGNUM_RUNS"] ?? 500)) * 8;
+const runs = Math.max(500, countRuns(500)) * 8;
 
 /** No cycle is longer: it visits everything that fairness or random steps require, and returns. */
 const mostSteps = 200;

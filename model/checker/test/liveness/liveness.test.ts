@@ -5,6 +5,7 @@
 
 import fc from "fast-check";
 import { beforeAll, describe, expect, test } from "vitest";
+import { countRuns } from "../../../../.config/runs.ts";
 import { raftModel } from "../../../../impl/algorithms/raft/model.ts";
 import {
   eventually,
@@ -26,8 +27,7 @@ import { expectFair } from "../support/expect-fair.ts";
 import { expectWalk } from "../support/expect-walk.ts";
 import { judgedBeside } from "../support/judged-beside.ts";
 
-/** How many random protocols are tried; INTERREGNUM_RUNS in the environment asks for more. */
-const runs = Number(process.env["INTERREGNUM_RUNS"] ?? 500);
+const runs = countRuns(500);
 
 test("the explorer and the naive implementation agree on every verdict and on the shortest way to a counterexample", {
   tags: "random",

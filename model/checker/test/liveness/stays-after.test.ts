@@ -4,6 +4,7 @@
  */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
+import { countRuns } from "../../../../.config/runs.ts";
 import { eventuallyAlways } from "../../../../spec/claim.ts";
 import { setTimer } from "../../../../spec/effect.ts";
 import type { Model } from "../../../../spec/model.ts";
@@ -16,8 +17,7 @@ import { staysAfter } from "../../liveness/stays-after.ts";
 import { arbitrarySettlingGraph, edgesFor, nodesFor } from "../generators/settling-graphs.ts";
 import { type NaiveStaysAfter, staysAfterIn, staysAfterNaively } from "../naive/stays-after.ts";
 
-/** How many random examples are tried; INTERREGNUM_RUNS in the environment asks for more. */
-const runs = Number(process.env["INTERREGNUM_RUNS"] ?? 500);
+const runs = countRuns(500);
 
 function rounded({ mean, ...rest }: NaiveStaysAfter): NaiveStaysAfter {
   return { ...rest, mean: mean === null ? null : Number(mean.toPrecision(7)) };

@@ -5,6 +5,7 @@
 
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
+import { countRuns } from "../../../../.config/runs.ts";
 import { raftModel } from "../../../../impl/algorithms/raft/model.ts";
 import { always, everyStep } from "../../../../spec/claim.ts";
 import type { History } from "../../../../spec/history.ts";
@@ -29,8 +30,7 @@ import { arbitrarySensibleScenario } from "../generators/random-protocol.ts";
 import { exploreNaively } from "../naive/explore.ts";
 import { judgeNaively } from "../naive/liveness.ts";
 
-/** How many random protocols are tried; INTERREGNUM_RUNS in the environment asks for more. */
-const runs = Number(process.env["INTERREGNUM_RUNS"] ?? 500);
+const runs = countRuns(500);
 
 /** No process forgets its epoch, and epochs are at most 2 apart. */
 const arbitraryEpochScenario: fc.Arbitrary<Scenario> = arbitrarySensibleScenario.map(({ bounds, ...scenario }) => {

@@ -5,6 +5,7 @@
 
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
+import { countRuns } from "../../../../.config/runs.ts";
 import type { Model } from "../../../../spec/model.ts";
 import raftElection from "../../../catalogue/known/raft-election.ts";
 import { calmScenario, type Exploration, explore, InputError, type Scenario } from "../../index.ts";
@@ -15,8 +16,7 @@ import type { NaiveScenario } from "../naive/scenario.ts";
 import { diamondsOf } from "../support/diamonds.ts";
 import { expectWalk } from "../support/expect-walk.ts";
 
-/** How many random protocols are tried; INTERREGNUM_RUNS in the environment asks for more. */
-const runs = Number(process.env["INTERREGNUM_RUNS"] ?? 500);
+const runs = countRuns(500);
 
 const conditions = ["visibility", "commutation", "environment"] as const;
 

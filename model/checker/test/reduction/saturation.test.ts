@@ -5,6 +5,7 @@
 
 import fc from "fast-check";
 import { expect, test } from "vitest";
+import { countRuns } from "../../../../.config/runs.ts";
 import { alwaysEventually, eventually, eventuallyAlways, type LivenessClaim, leadsTo } from "../../../../spec/claim.ts";
 import type { Model } from "../../../../spec/model.ts";
 import type { World } from "../../../../spec/world.ts";
@@ -17,8 +18,7 @@ import {
 } from "../generators/epoch-protocol.ts";
 import { judgeNaively } from "../naive/liveness.ts";
 
-/** How many random protocols are tried; INTERREGNUM_RUNS in the environment asks for more. */
-const runs = Number(process.env["INTERREGNUM_RUNS"] ?? 500);
+const runs = countRuns(500);
 
 /** Protocols that never stop: every answer sets a timer, so epochs rise forever and may drift apart. */
 const arbitraryRestless: fc.Arbitrary<EpochTable> = arbitraryEpochTable.map((table) => ({

@@ -1,6 +1,7 @@
 /** Each reduction must show claims the values of the naive explorer, as far as it promises. See `probes.ts`. */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
+import { countRuns } from "../../../../.config/runs.ts";
 import { livenessKinds } from "../../../../spec/claim.ts";
 import type { Model } from "../../../../spec/model.ts";
 import type { Vocabulary } from "../../../../spec/vocabulary.ts";
@@ -25,7 +26,7 @@ import {
   stepKinds,
 } from "../support/probes.ts";
 
-const runs = Math.ceil(Number(process.env["INTERREGNUM_RUNS"] ?? 500) / 2);
+const runs = Math.ceil(countRuns(500) / 2);
 
 const safetyKinds = [...stateKinds, ...stepKinds];
 

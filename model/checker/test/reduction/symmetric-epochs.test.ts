@@ -5,6 +5,7 @@
 
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
+import { countRuns } from "../../../../.config/runs.ts";
 import { raftModel } from "../../../../impl/algorithms/raft/model.ts";
 import { leadersAreUpToDate } from "../../../../spec/algorithms/raft/claims.ts";
 import type { Raft } from "../../../../spec/algorithms/raft/vocabulary.ts";
@@ -27,8 +28,7 @@ import { judgeNaively } from "../naive/liveness.ts";
 import { orbitsNaively } from "../naive/orbits.ts";
 import { judgedBeside } from "../support/judged-beside.ts";
 
-/** How many random protocols are tried; INTERREGNUM_RUNS in the environment asks for more. */
-const runs = Number(process.env["INTERREGNUM_RUNS"] ?? 500);
+const runs = countRuns(500);
 
 /** No process forgets its epoch, and no bound reads a local state. */
 const arbitraryReignScenario: fc.Arbitrary<Scenario> = arbitrarySymmetricScenario.map(({ bounds, ...scenario }) => {

@@ -5,6 +5,7 @@
 
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
+import { countRuns } from "../../../../.config/runs.ts";
 import { never } from "../../../../spec/claim.ts";
 import type { Model } from "../../../../spec/model.ts";
 import type { Rename } from "../../../../spec/symmetry.ts";
@@ -17,8 +18,7 @@ import { arbitrarySymmetricModel } from "../generators/symmetric-protocol.ts";
 import { exploreNaively } from "../naive/explore.ts";
 import { type NaiveOrbits, orbitsNaively } from "../naive/orbits.ts";
 
-/** How many random protocols are tried; INTERREGNUM_RUNS in the environment asks for more. */
-const runs = Number(process.env["INTERREGNUM_RUNS"] ?? 500);
+const runs = countRuns(500);
 
 const election: Scenario = { ...calmScenario, network: "set", timing: "asynchronous" };
 

@@ -5,6 +5,7 @@
 
 import fc from "fast-check";
 import { expect, test } from "vitest";
+import { countRuns } from "../../../../.config/runs.ts";
 import type { World } from "../../../../spec/world.ts";
 import { type Cost, type Costs, calmScenario, costs, InputError, type Trace } from "../../index.ts";
 import { arbitraryGame, type Game } from "../generators/dice.ts";
@@ -14,8 +15,7 @@ import { type NaiveCost, reckonNaively } from "../naive/costs.ts";
 import type { NaiveScenario } from "../naive/scenario.ts";
 import { expectWalk } from "../support/expect-walk.ts";
 
-/** How many random protocols are tried; INTERREGNUM_RUNS in the environment asks for more. */
-const runs = Number(process.env["INTERREGNUM_RUNS"] ?? 400);
+const runs = countRuns(400);
 
 const arbitraryOptions = fc.record({
   from: fc.constantFrom("beginning" as const, "beginning" as const, "crash" as const, "crash at rest" as const),

@@ -5,6 +5,7 @@
 
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
+import { countRuns } from "../../../../.config/runs.ts";
 import { eventually, isLiveness, never } from "../../../../spec/claim.ts";
 import { atMostOneLeads } from "../../../../spec/claims/election.ts";
 import type { Model } from "../../../../spec/model.ts";
@@ -27,8 +28,7 @@ import { exploreNaively } from "../naive/explore.ts";
 import { expectWalk } from "../support/expect-walk.ts";
 import { memoryDisk } from "../support/memory-disk.ts";
 
-/** How many random protocols are tried; INTERREGNUM_RUNS in the environment asks for more. */
-const runs = Math.ceil(Number(process.env["INTERREGNUM_RUNS"] ?? 500) / 2);
+const runs = Math.ceil(countRuns(500) / 2);
 
 /** Claims of the catalogue that read messages in flight. Diagrams refuse them. */
 const aboutMessages = ["they draw again", "the highest stays in play", "a token travels"];

@@ -4,6 +4,7 @@
  */
 import fc from "fast-check";
 import { describe, expect, onTestFinished, test, vi } from "vitest";
+import { countRuns } from "../../../../.config/runs.ts";
 import { everyStep, monotone } from "../../../../spec/claim.ts";
 import type { Model } from "../../../../spec/model.ts";
 import { Layout } from "../../explicit/visited/packing.ts";
@@ -32,7 +33,7 @@ import {
   stepKinds,
 } from "../support/probes.ts";
 
-const runs = Number(process.env["INTERREGNUM_RUNS"] ?? 500);
+const runs = countRuns(500);
 
 type Search = (model: Model, scenario: Scenario) => Counts;
 

@@ -6,6 +6,7 @@
 
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
+import { countRuns } from "../../../../.config/runs.ts";
 import type { Model } from "../../../../spec/model.ts";
 import { calmScenario, type Exploration, type ExploreOptions, explore, exploring, type Scenario } from "../../index.ts";
 import type { Budgets } from "../../semantics/scenario.ts";
@@ -14,8 +15,8 @@ import type { NaiveScenario, SlowMessages } from "../naive/scenario.ts";
 import { diamondsOf } from "../support/diamonds.ts";
 import { Interleaved } from "../support/interleaved.ts";
 
-/** How many random protocols are tried with each fault; INTERREGNUM_RUNS in the environment asks for more. */
-const runs = Math.ceil(Number(process.env["INTERREGNUM_RUNS"] ?? 500) / 20);
+/** How many random protocols are tried with each fault. */
+const runs = Math.ceil(countRuns(500) / 20);
 
 /** Each kind of fault, with the crashes and restarts that it needs. */
 const faults: Readonly<Record<keyof Budgets | keyof SlowMessages, Partial<NaiveScenario>>> = {

@@ -5,6 +5,7 @@
 
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
+import { countRuns } from "../../../../.config/runs.ts";
 import { alwaysEventually, recoverable } from "../../../../spec/claim.ts";
 import type { Model } from "../../../../spec/model.ts";
 import { leads, type World } from "../../../../spec/world.ts";
@@ -26,7 +27,7 @@ import { arbitraryModel, arbitrarySensibleScenario } from "../generators/random-
 import { exploreNaively } from "../naive/explore.ts";
 import { expectWalk } from "../support/expect-walk.ts";
 
-const runs = Math.ceil(Number(process.env["INTERREGNUM_RUNS"] ?? 500) / 2);
+const runs = Math.ceil(countRuns(500) / 2);
 
 const arbitrarySample = fc.tuple(
   arbitraryModel,

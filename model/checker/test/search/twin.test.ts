@@ -8,6 +8,7 @@
 
 import fc from "fast-check";
 import { expect, test } from "vitest";
+import { countRuns } from "../../../../.config/runs.ts";
 import { changRobertsModel } from "../../../../impl/algorithms/chang-roberts/model.ts";
 import { calmScenario, type Exploration, type ExploreOptions, explore, type Scenario } from "../../index.ts";
 import { arbitraryRace } from "../generators/racing-protocol.ts";
@@ -15,8 +16,7 @@ import { arbitraryModel, arbitrarySensibleScenario, arbitrarySlowScenario } from
 import { exploreNaively, type NaiveResult } from "../naive/explore.ts";
 import { expectWalk } from "../support/expect-walk.ts";
 
-/** How many random protocols are tried; INTERREGNUM_RUNS in the environment asks for more. */
-const runs = Number(process.env["INTERREGNUM_RUNS"] ?? 500);
+const runs = countRuns(500);
 
 /** With compiled code, and without. */
 const modes: readonly ExploreOptions[] = [{ generate: true }, { generate: false }];

@@ -2,6 +2,7 @@
 
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
+import { countRuns } from "../../../../.config/runs.ts";
 import raftElection from "../../../catalogue/known/raft-election.ts";
 import { calmScenario, type ExploreOptions, explore, InputError, type Scenario } from "../../index.ts";
 import {
@@ -15,8 +16,7 @@ import { exploreNaively } from "../naive/explore.ts";
 import { breakOff, inChunks, inPieces, joined, numbersOf } from "../support/broken-off.ts";
 import { expectWalk } from "../support/expect-walk.ts";
 
-/** How many random protocols are tried; INTERREGNUM_RUNS in the environment asks for more. */
-const runs = Math.ceil(Number(process.env["INTERREGNUM_RUNS"] ?? 500) / 5);
+const runs = Math.ceil(countRuns(500) / 5);
 
 /** The number of checks of the limits before each interruption. Small models check them at the end of each level. */
 const arbitraryPieces = fc.array(fc.integer({ min: 0, max: 12 }), { minLength: 1, maxLength: 3 });

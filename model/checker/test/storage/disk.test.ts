@@ -3,6 +3,7 @@
 
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
+import { countRuns } from "../../../../.config/runs.ts";
 import raftElection from "../../../catalogue/known/raft-election.ts";
 import { calmScenario, type ExploreOptions, explore, type Scenario } from "../../index.ts";
 import { arbitraryModel, arbitrarySensibleScenario } from "../generators/random-protocol.ts";
@@ -11,8 +12,7 @@ import { inPieces, numbersOf } from "../support/broken-off.ts";
 import { expectWalk } from "../support/expect-walk.ts";
 import { memoryDisk } from "../support/memory-disk.ts";
 
-/** How many random protocols are tried; INTERREGNUM_RUNS in the environment asks for more. */
-const runs = Math.ceil(Number(process.env["INTERREGNUM_RUNS"] ?? 500) / 10);
+const runs = Math.ceil(countRuns(500) / 10);
 
 /** With compiled code, and without. */
 const modes: readonly ExploreOptions[] = [

@@ -5,6 +5,7 @@
 
 import fc from "fast-check";
 import { expect, test } from "vitest";
+import { countRuns } from "../../../../.config/runs.ts";
 import type { Model } from "../../../../spec/model.ts";
 import { anyModel } from "../../../catalogue/registry.ts";
 import { type Action, canonical, explore, type Scenario, type Trace } from "../../index.ts";
@@ -13,7 +14,7 @@ import { isBeyondBounds, isDecidedByState, settingOf } from "../naive/explore.ts
 import type { NaiveState } from "../naive/state.ts";
 import { initialStates, successors } from "../naive/successors.ts";
 
-const numRuns = Number(process.env["INTERREGNUM_RUNS"] ?? 500);
+const numRuns = countRuns(500);
 
 /** How hard a run is to follow: how many processes take part, and how often the next step is another process's. */
 type Effort = readonly [involved: number, switches: number];

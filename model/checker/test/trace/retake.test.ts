@@ -2,10 +2,11 @@
 
 import fc from "fast-check";
 import { expect, test } from "vitest";
+import { countRuns } from "../../../../.config/runs.ts";
 import { canonical, explore, retake, type StrategyOptions, scheduleOf } from "../../index.ts";
 import { arbitraryModel, arbitrarySensibleScenario } from "../generators/random-protocol.ts";
 
-const numRuns = Math.ceil(Number(process.env["INTERREGNUM_RUNS"] ?? 500) / 4);
+const numRuns = Math.ceil(countRuns(500) / 4);
 
 const strategies: readonly (readonly [string, StrategyOptions])[] = [
   ["breadth first", {}],

@@ -2,6 +2,7 @@
 
 import fc from "fast-check";
 import { expect, test } from "vitest";
+import { countRuns } from "../../../../.config/runs.ts";
 import type { Model } from "../../../../spec/model.ts";
 import type { Vocabulary } from "../../../../spec/vocabulary.ts";
 import { calmScenario, explore, exploring, type Scenario } from "../../index.ts";
@@ -9,7 +10,7 @@ import { arbitraryEpochTable, epochModelOf } from "../generators/epoch-protocol.
 import { arbitraryReignTable, reignModelOf } from "../generators/reign-protocol.ts";
 import { Interleaved } from "../support/interleaved.ts";
 
-const runs = Math.ceil(Number(process.env["INTERREGNUM_RUNS"] ?? 500) / 5);
+const runs = Math.ceil(countRuns(500) / 5);
 
 const arbitraryPair: fc.Arbitrary<Scenario> = fc
   .record({ network: fc.constantFrom("set" as const, "fifo" as const), requests: fc.nat({ max: 1 }) })

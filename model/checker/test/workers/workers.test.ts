@@ -5,6 +5,7 @@
 
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
+import { countRuns } from "../../../../.config/runs.ts";
 import { raftModel } from "../../../../impl/algorithms/raft/model.ts";
 import type { Model } from "../../../../spec/model.ts";
 import type { Vocabulary } from "../../../../spec/vocabulary.ts";
@@ -25,7 +26,7 @@ import { Interleaved } from "../support/interleaved.ts";
 
 const asynchronous: Scenario = { ...calmScenario, network: "set", timing: "asynchronous" };
 
-const runs = Math.ceil(Number(process.env["INTERREGNUM_RUNS"] ?? 500) / 4);
+const runs = Math.ceil(countRuns(500) / 4);
 
 /** With compiled code, without it, and until all claims are decided. */
 const modes: readonly ExploreOptions[] = [

@@ -1,6 +1,7 @@
 import { XmlElement } from "@rgrove/parse-xml";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
+import { countRuns } from "../../../../.config/runs.ts";
 import { calmScenario, explore, type Trace } from "../../../checker/index.ts";
 import { arbitraryModel, arbitrarySensibleScenario } from "../../../checker/test/generators/random-protocol.ts";
 import { elementsOf, readXml } from "../../../checker/test/support/well-formed.ts";
@@ -8,7 +9,7 @@ import hasty from "../../../cli/test/fixtures/hasty.ts";
 import { diagramOf, type Shown } from "./diagram.ts";
 
 const shown: Shown = { heading: "what is shown", about: ["how"], end: { is: "violated", words: "what was claimed" } };
-const numRuns = Math.ceil(Number(process.env["INTERREGNUM_RUNS"] ?? 500) / 4);
+const numRuns = Math.ceil(countRuns(500) / 4);
 
 /** The numbers that give the position of a path or a rectangle. */
 function coordinatesOf({ attributes }: XmlElement): readonly number[] {
