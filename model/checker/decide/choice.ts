@@ -64,7 +64,7 @@ class Choice {
   /** The results of the other searches. */
   readonly #found: Exploration[] = [];
   readonly #unmarked = new Set<string>();
-  #claims: readonly Claim[] = [];
+  readonly #claims: readonly Claim[];
   /** The time that is left for other searches. */
   #patience: number;
   #seed = 0;
@@ -76,53 +76,121 @@ class Choice {
     this.#options = options;
     this.#choice = choice;
     this.#first = new Attempt(model, scenario, options, choice.now);
+    this.#claims = selectedClaims(model, options.claims);
     this.#patience = choice.patience ?? (options.maxStates === undefined ? 180_000 : Number.POSITIVE_INFINITY);
   }
 
+  /** The stages in their order. A stage that returns a decision is the last one. */
   *running(): Generator<Progress, Decision> {
+    const onDiagrams = yield* this.#tryingDiagramsBriefly();
+    if (onDiagrams !== null) return onDiagrams;
+    const small = yield* this.#searchingUntilMany();
+    if (small !== null) return small;
+    const hadRival = this.#isFirstAlive;
+    const counted = yield* this.#tryingOthersEarly();
+    if (counted !== null) return counted;
+    yield* this.#continuingFirst();
+    if (this.#first.result !== null && !this.#isAtLimit) return yield* this.#concluding();
+    yield* this.#tryingOthersLate(hadRival);
+    return yield* this.#concludingWithinGrowth();
+  }
+
+  /** After the first levels, gives diagrams a short turn where they mostly end in it; `null` unless they have. */
+  *#tryingDiagramsBriefly(): Generator<Progress, Decision | null> {
+    const many = this.#manyStates;
+    yield* this.#runningFirstTo(this.#scenario.nodes > 3 ? many : Math.min(many, statesOfFirstLevels));
+    const { result, growing, progress } = this.#first;
+    const way = chooseGlance(this.#model, this.#claims, this.#scenario, progress, this.#isCounting);
+    if (result !== null || growing !== null || way === null || this.#patience <= 0) return null;
+    const attempt = this.#begin(this.#model, way);
+    try {
+      yield* this.#forwardingProgress(attempt.running(() => attempt.milliseconds > (this.#choice.grace ?? 1_000)));
+    } catch (error) {
+      if (!isRefusal(error)) throw error;
+    }
+    if (attempt.result === null || !isFinished(attempt.result)) return null;
+    this.#found.push(attempt.result);
+    return way.rounds === true ? yield* this.#concluding() : attempt.result;
+  }
+
+  /** Goes on breadth first until there are many states; `null` if other searches are needed then. */
+  *#searchingUntilMany(): Generator<Progress, Decision | null> {
     const first = this.#first;
-    const { nodes, timing } = this.#scenario;
-    this.#claims = selectedClaims(this.#model, this.#options.claims);
-    const hasRuns = timing === "timely" && this.#claims.some(isForSets) && !("inflight" in this.#scenario.bounds);
-    const { from = hasRuns ? manyStatesInAGraph : countManyStates(this.#scenario) } = this.#choice;
-    const runningTo = (states: number): Generator<Progress, void> =>
-      first.running(() => (first.progress.states >= states || first.growing !== null) && !this.#isInterrupted);
-    const isCounting = this.#options.toTheEnd === true || this.#claims.length === 0;
-    yield* runningTo(nodes > 3 ? from : Math.min(from, statesOfFirstLevels));
-    const glanced = yield* this.#glancing(isCounting);
-    if (glanced !== null) return glanced;
-    yield* runningTo(from);
+    yield* this.#runningFirstTo(this.#manyStates);
     if (first.result !== null && !this.#isAtLimit) return endAlone(first);
     first.lookForGrowth();
-    const hadRival = this.#isFirstAlive;
-    if (hasRuns && !isCounting) yield* this.#decidingRuns();
+    return null;
+  }
+
+  /** Tries the searches that may be faster than the first; `null` unless diagrams by levels have replaced it. */
+  *#tryingOthersEarly(): Generator<Progress, Decision | null> {
+    const first = this.#first;
+    const { nodes, timing } = this.#scenario;
+    if (this.#hasRunsForSets && !this.#isCounting) yield* this.#decidingRuns();
     // Open claims about infinite runs need the first search anyway.
-    const isEarly = first.result === null && (!this.#open.some(isLiveness) || first.growing !== null);
-    if (isEarly && first.growing === null && (nodes > 3 ? isCounting : timing === "asynchronous")) {
+    const needsFirst = this.#open.some(isLiveness) && first.growing === null;
+    if (first.result !== null || needsFirst) return null;
+    const suitsLevels = nodes > 3 ? this.#isCounting : timing === "asynchronous";
+    if (first.growing === null && suitsLevels) {
       const found = yield* this.#counting();
       const isFurther = found !== null && found.stopped !== "interrupted" && found.states > usualMostStates;
       if (found !== null && (isFinished(found) || isFurther)) return found;
     }
-    if (isEarly && !isCounting) yield* this.#tryingOthers(fewWalks, nodes > 3);
+    if (!this.#isCounting) yield* this.#tryingOthers(fewWalks, nodes > 3);
+    return null;
+  }
+
+  /** Lets the first search go on while claims are open, until it ends or is hopeless. */
+  *#continuingFirst(): Generator<Progress, void> {
+    const first = this.#first;
     if (!this.#isOver) yield* first.running(() => this.#isHopeless(first) && !this.#isInterrupted);
     if (first.result !== null && !isFinished(first.result)) first.lookForGrowth();
-    const isStuck = first.result === null || this.#isAtLimit;
-    if (isStuck && !isCounting && (hadRival || !hasRuns)) yield* this.#decidingRuns();
-    if (isStuck && !isCounting) yield* this.#tryingOthers((first.growing === null ? 10 : 3) * fewWalks, true);
-    if (!isStuck || first.growing === null || this.#isOver || this.#options.toTheEnd === true)
-      return yield* this.#concluding();
-    const { growth } = first.growing;
-    const bounded = searchWithinGrowth(
-      this.#select(this.#open),
-      this.#scenario,
-      growth,
-      this.#shared,
-      this.#choice.now,
-    );
-    const { found, covered } = yield* this.#showing(bounded);
+  }
+
+  /**
+   * Gives the slower searches their turn, since the first one has not ended.
+   *
+   * @param hadRival - whether the first search could still end when the others were tried early
+   */
+  *#tryingOthersLate(hadRival: boolean): Generator<Progress, void> {
+    if (this.#isCounting) return;
+    if (hadRival || !this.#hasRunsForSets) yield* this.#decidingRuns();
+    const walks = (this.#first.growing === null ? 10 : 3) * fewWalks;
+    yield* this.#tryingOthers(walks, true);
+  }
+
+  /** If something grows without end, searches within a bound on it. Then combines all verdicts. */
+  *#concludingWithinGrowth(): Generator<Progress, Decision> {
+    const { growing } = this.#first;
+    if (growing === null || this.#isOver || this.#options.toTheEnd === true) return yield* this.#concluding();
+    const model = this.#select(this.#open);
+    const bounded = searchWithinGrowth(model, this.#scenario, growing.growth, this.#shared, this.#choice.now);
+    const { found, covered } = yield* this.#forwardingProgress(bounded);
     this.#found.push(...found);
     const decision = yield* this.#concluding();
     return isFinished(decision) || covered === undefined ? decision : { ...decision, covered };
+  }
+
+  /** Runs the first search until it has so many states, or something grows without end. */
+  #runningFirstTo(states: number): Generator<Progress, void> {
+    const first = this.#first;
+    return first.running(() => (first.progress.states >= states || first.growing !== null) && !this.#isInterrupted);
+  }
+
+  /** Whether there are claims about infinite runs that diagrams can decide. */
+  get #hasRunsForSets(): boolean {
+    const { timing, bounds } = this.#scenario;
+    return timing === "timely" && this.#claims.some(isForSets) && !("inflight" in bounds);
+  }
+
+  /** The number of states from which other searches are tried. */
+  get #manyStates(): number {
+    return this.#choice.from ?? (this.#hasRunsForSets ? manyStatesInAGraph : countManyStates(this.#scenario));
+  }
+
+  /** Whether the number of all states is wanted, and not only the verdicts. */
+  get #isCounting(): boolean {
+    return this.#options.toTheEnd === true || this.#claims.length === 0;
   }
 
   /** Whether to give up a search because it has no end. A limit of the caller is the end instead. */
@@ -130,22 +198,6 @@ class Choice {
     const { maxStates, toTheEnd } = this.#options;
     const isLimited = maxStates !== undefined && this.#choice.goesOnAtLimit !== true;
     return growing !== null && milliseconds > timeDespiteGrowth && !isLimited && toTheEnd !== true;
-  }
-
-  /** Gives diagrams a short turn before all else, where they mostly end in it; `null` unless they have. */
-  *#glancing(isCounting: boolean): Generator<Progress, Decision | null> {
-    const { result, growing, progress } = this.#first;
-    const way = chooseGlance(this.#model, this.#claims, this.#scenario, progress, isCounting);
-    if (result !== null || growing !== null || way === null || this.#patience <= 0) return null;
-    const attempt = this.#begin(this.#model, way);
-    try {
-      yield* this.#showing(attempt.running(() => attempt.milliseconds > (this.#choice.grace ?? 1_000)));
-    } catch (error) {
-      if (!isRefusal(error)) throw error;
-    }
-    if (attempt.result === null || !isFinished(attempt.result)) return null;
-    this.#found.push(attempt.result);
-    return way.rounds === true ? yield* this.#concluding() : attempt.result;
   }
 
   /** Claims about infinite runs on diagrams. A graph has shorter traces and says how soon a leader stays, if it fits. */
@@ -157,7 +209,9 @@ class Choice {
       yield* this.#deciding(this.#open.filter(isForSets), small, Number.POSITIVE_INFINITY);
     const claims = this.#open.filter(isForSets);
     const effort = { now: this.#choice.now, patience: this.#patience, hasRival: this.#isFirstAlive };
-    const found = yield* this.#showing(decideInSets(this.#model, claims, this.#scenario, this.#shared, effort));
+    const found = yield* this.#forwardingProgress(
+      decideInSets(this.#model, claims, this.#scenario, this.#shared, effort),
+    );
     const isLarge = found !== null && (found.states > mostGraphStates || found.saturation !== undefined);
     const isPlain = found?.verdicts.every(({ verdict }) => verdict === "holds") && this.#options.staysAfter !== true;
     if (found === null || !(isLarge || isPlain || this.#first.result !== null)) return;
@@ -215,7 +269,7 @@ class Choice {
     const steps = countWalkSteps(this.#scenario);
     const options = { strategy: "walk", aimed: true, walks, steps, seed: ++this.#seed } as const;
     const attempt = this.#begin(this.#select(open()), options);
-    yield* this.#showing(attempt.running());
+    yield* this.#forwardingProgress(attempt.running());
     const result = attempt.result!;
     this.#found.push(result);
     const trace = this.#seed === 1 ? this.#first.growing?.trace?.() : undefined;
@@ -267,10 +321,12 @@ class Choice {
     const isWanted = (): boolean => !this.#isOver && model.claims.some(({ name }) => !this.#isDecided(name));
     try {
       for (let times = 1; attempt.result === null && !isSlow() && (!isSelection || isWanted()); times *= 4) {
-        yield* this.#showing(attempt.running(() => isSlow() || attempt.milliseconds > times * timeBeforeMoreWalks));
+        yield* this.#forwardingProgress(
+          attempt.running(() => isSlow() || attempt.milliseconds > times * timeBeforeMoreWalks),
+        );
         if (attempt.result === null && !isSlow() && isSelection) yield* this.#walking(2 * fewWalks);
       }
-      this.#found.push(yield* this.#showing(attempt.ending()));
+      this.#found.push(yield* this.#forwardingProgress(attempt.ending()));
       return attempt.result;
     } finally {
       this.#patience -= attempt.milliseconds;
@@ -299,7 +355,7 @@ class Choice {
   }
 
   /** Yields the progress of another search with the violations and the growth of the first. */
-  *#showing<R>(search: Generator<Progress, R>): Generator<Progress, R> {
+  *#forwardingProgress<R>(search: Generator<Progress, R>): Generator<Progress, R> {
     const {
       progress: { violations },
       growing,
