@@ -60,18 +60,19 @@ describe.each(cases)("$name, $host.name, seed $seed:", ({ name, algorithm, host,
     expect(reports.join()).not.toContain("tickMs");
   }
 
-  test.runIf(host.isStaggered).for([ids, ids.toReversed()])(
-    "a staggered start, %i first, gives one leader and no error",
-    { tags },
-    async (order) => {
-      for (const id of order) {
-        await trial.start(id);
-        await trial.pass(45 + seed);
-      }
-      expect(await trial.settle()).toBe(true);
-      expect(trial.errors).toEqual([]);
-    },
-  );
+  if (host.isStaggered)
+    test.for([ids, ids.toReversed()])(
+      "a staggered start, %i first, gives one leader and no error",
+      { tags },
+      async (order) => {
+        for (const id of order) {
+          await trial.start(id);
+          await trial.pass(45 + seed);
+        }
+        expect(await trial.settle()).toBe(true);
+        expect(trial.errors).toEqual([]);
+      },
+    );
 
   test("a killed leader is replaced, and returns; or the host says why not", { tags }, async () => {
     await begin();
@@ -85,15 +86,16 @@ describe.each(cases)("$name, $host.name, seed $seed:", ({ name, algorithm, host,
     expect(await trial.settle()).toBe(true);
   });
 
-  test.runIf(gives("failover"))("a rolling restart keeps a leader", { tags }, async () => {
-    await begin();
-    for (const id of ids) {
-      await trial.close(trial.find(id));
-      await trial.pass(seed);
-      await trial.start(id);
-      expect(await trial.settle()).toBe(true);
-    }
-  });
+  if (gives("failover"))
+    test("a rolling restart keeps a leader", { tags }, async () => {
+      await begin();
+      for (const id of ids) {
+        await trial.close(trial.find(id));
+        await trial.pass(seed);
+        await trial.start(id);
+        expect(await trial.settle()).toBe(true);
+      }
+    });
 
   test("after a restart of all one leads, or the host says why not", { tags }, async () => {
     await begin();
@@ -103,21 +105,22 @@ describe.each(cases)("$name, $host.name, seed $seed:", ({ name, algorithm, host,
     else await expectNamedCause(/never elects again after half of the processes were down/);
   });
 
-  test.runIf(host.allowsOverlap)("new programs replace old ones that go on electing", { tags }, async () => {
-    await begin();
-    // An algorithm that needs the memory of a majority is replaced one process at a time.
-    for (const some of gives("restart of all") ? [ids] : ids.map((id) => [id])) {
-      const old = some.map((id) => trial.find(id));
-      await trial.start(...some);
-      for (let i = 0; i < 2; i++) {
-        await trial.pass(8);
-        trial.leaders[0]?.elector.resign();
+  if (host.allowsOverlap)
+    test("new programs replace old ones that go on electing", { tags }, async () => {
+      await begin();
+      // An algorithm that needs the memory of a majority is replaced one process at a time.
+      for (const some of gives("restart of all") ? [ids] : ids.map((id) => [id])) {
+        const old = some.map((id) => trial.find(id));
+        await trial.start(...some);
+        for (let i = 0; i < 2; i++) {
+          await trial.pass(8);
+          trial.leaders[0]?.elector.resign();
+          expect(await trial.settle()).toBe(true);
+        }
+        await trial.close(...old);
         expect(await trial.settle()).toBe(true);
       }
-      await trial.close(...old);
-      expect(await trial.settle()).toBe(true);
-    }
-  });
+    });
 
   test("after each resignation one leads", { tags }, async () => {
     await begin();

@@ -94,7 +94,7 @@ describe("The reducers that were built take every step of the golden traces", ()
   let expected: Report | undefined;
   for (const { name, userAgent, missing, run } of runtimes) {
     if (missing !== null && !mustBeThere) {
-      test.skip(`in ${name}: passed over, since ${missing}`, () => {});
+      test.skip(`in ${name}: passed over, since ${missing}`, { tags: "long" }, () => {});
       continue;
     }
     test(`in ${name}`, { tags: name === "Node" ? [] : ["long"] }, async () => {

@@ -1,0 +1,54 @@
+/**
+ * The reporter of `npm test`. Vitest calls the long tests "skipped", as if something were missing. This reporter counts
+ * them in a line of their own. A short test that is skipped is still reported as skipped.
+ */
+import type { RunnerTask, RunnerTestFile } from "vitest";
+import { DefaultReporter, type TestModule } from "vitest/node";
+
+type Counts = Parameters<DefaultReporter["getModuleLog"]>[1];
+
+const isLong = (task: RunnerTask): boolean => task.mode === "skip" && task.tags?.includes("long") === true;
+
+function listTests(task: RunnerTask): RunnerTask[] {
+  return "tasks" in task ? task.tasks.flatMap(listTests) : [task];
+}
+
+function countLongTests(file: RunnerTestFile): number {
+  return listTests(file).filter(isLong).length;
+}
+
+/** A file that failed is always shown, also if it could not define a test. */
+function isShown(file: RunnerTestFile): boolean {
+  return file.result?.state === "fail" || !listTests(file).every(isLong);
+}
+
+export default class ShortReporter extends DefaultReporter {
+  constructor() {
+    // The summary that a terminal shows during the run would count the long tests as skipped.
+    super({ summary: false });
+  }
+
+  override printTestModule(module: TestModule): void {
+    if (isShown(this.#fileOf(module))) super.printTestModule(module);
+  }
+
+  override getModuleLog(module: TestModule, counts: Counts): string {
+    const long = countLongTests(this.#fileOf(module));
+    return super.getModuleLog(module, { ...counts, tests: counts.tests - long, skipped: counts.skipped - long });
+  }
+
+  override reportTestSummary(files: RunnerTestFile[], errors: unknown[], leakCount: number): void {
+    const withoutLongTests = (file: RunnerTestFile): RunnerTestFile => ({
+      ...file,
+      tasks: listTests(file).filter((test) => !isLong(test)),
+    });
+    super.reportTestSummary(files.filter(isShown).map(withoutLongTests), errors, leakCount);
+    const long = files.reduce((sum, file) => sum + countLongTests(file), 0);
+    if (long > 0)
+      this.log(`Longer tests that were not run: ${long.toLocaleString("en")}. Run them with: npm run test:long\n`);
+  }
+
+  #fileOf({ id }: TestModule): RunnerTestFile {
+    return this.ctx.state.idMap.get(id)!.file;
+  }
+}
