@@ -7,13 +7,23 @@ import { BaseSequencer, type TestSpecification } from "vitest/node";
  * processors idle.
  */
 const longest =
-  /\/test\/packages\/|\/(catalogue|matrix|earned|damaged-files|pins|pages|schedules|tabs|stores|watchdog|run|symmetric-epochs|liveness|symmetry|reduction|workers|checkpoint|diagrams|retake|costs|museum|recorded|main|weakened|link|portable)\.test\.ts$/;
+  /\/(catalogue|matrix|earned|damaged-files|pins|pages|schedules|tabs|stores|watchdog|run|symmetric-epochs|liveness|symmetry|reduction|workers|checkpoint|diagrams|retake|costs|museum|recorded|main|weakened|link|portable)\.test\.ts$/;
 
-class LongestFirst extends BaseSequencer {
+/**
+ * The test files that use the scheduler. Each of its checks starts a debugger, which reads all modules that the worker
+ * has loaded. So these files start before all others: at the end of `npm test` they would take four times as long.
+ */
+const scheduled = /\/(scheduler\/test|test\/schedules|test\/packages)\/|\/stored\/third\.test\.ts$/;
+
+function rankOf({ moduleId }: TestSpecification): number {
+  if (scheduled.test(moduleId)) return 0;
+  return longest.test(moduleId) ? 1 : 2;
+}
+
+class CostlyFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
     const sorted = await super.sort(files);
-    const isLong = ({ moduleId }: TestSpecification): boolean => longest.test(moduleId);
-    return [...sorted.filter(isLong), ...sorted.filter((file) => !isLong(file))];
+    return sorted.toSorted((a, b) => rankOf(a) - rankOf(b));
   }
 }
 
@@ -24,7 +34,7 @@ export default defineConfig({
     setupFiles: [".config/seed.ts"],
     // A missing expected file fails its test. Only `npm run record` writes them.
     update: "none",
-    sequence: { sequencer: LongestFirst },
+    sequence: { sequencer: CostlyFirst },
     // With `npm test`, the test files of a worker share their modules (`--no-isolate`), which saves two
     // fifths of the time, and the long tests are left out.
     //
@@ -32,7 +42,7 @@ export default defineConfig({
     tags: [
       {
         name: "long",
-        description: "takes about three seconds of a processor, or belongs to a file that takes about ten",
+        description: "takes a third of a second of a processor, or is one of many cases that take seconds together",
       },
       { name: "random", description: "tries INTERREGNUM_RUNS random cases, or a share of them" },
     ],

@@ -28,5 +28,5 @@ describe("the examples in docstrings", () => {
     expect(names.filter((name) => !own.some(({ code }) => code.includes(`${name}(`)))).toEqual([]);
   });
 
-  testSnippets(snippets, "examples");
+  testSnippets(snippets, "examples", ["model/checker/decide/decide.ts"]);
 });

@@ -12,7 +12,7 @@ const [vector = "", log = ""] = [...page.matchAll(/^```json\n([^`]*)```/gm)].map
 const directory = mkdtempSync(join(tmpdir(), "interregnum-ports-"));
 afterAll(() => rmSync(directory, { recursive: true }));
 
-test("The command writes the line of the page, as many as it says, and no other fields", async () => {
+test("The command writes the line of the page, as many as it says, and no other fields", { tags: "long" }, async () => {
   const args = /^npx interregnum (.*)$/m.exec(page)![1]!.split(" ");
   const { out } = await recorded([...args, "--json"], { algorithms: registry, directory });
   const lines = readFileSync(join(directory, "raft.jsonl"), "utf8").trimEnd().split("\n");

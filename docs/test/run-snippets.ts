@@ -8,18 +8,20 @@ import { type Snippet, written } from "./snippets.ts";
  * declares what it needs from outside, such as a database, is only compiled.
  *
  * @param name - the name of the files into which they are written
+ * @param slowFiles - the files whose programs run only with the long tests
  */
-export function testSnippets(snippets: readonly Snippet[], name: string): void {
+export function testSnippets(snippets: readonly Snippet[], name: string, slowFiles: readonly string[] = []): void {
   const files = written(snippets, name);
 
   test("compile under the rules of the repository", { tags: "long" }, () => {
     expect(complaintsAbout(files)).toEqual([]);
   });
 
-  test.each(snippets.flatMap(({ where, code }, index) => (/^declare /m.test(code) ? [] : [[where, files[index]!]])))(
-    "run with the promised results: %s",
-    async (_where, file) => {
-      await import(pathToFileURL(file).href);
-    },
-  );
+  for (const [index, { where, code }] of snippets.entries()) {
+    if (/^declare /m.test(code)) continue;
+    const tags = slowFiles.some((file) => where.startsWith(`${file}:`)) ? ["long"] : [];
+    test(`run with the promised results: ${where}`, { tags }, async () => {
+      await import(pathToFileURL(files[index]!).href);
+    });
+  }
 }

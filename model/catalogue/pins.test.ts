@@ -50,6 +50,6 @@ describe("the naive explorer finds the same", () => {
       const all = { ...Object.fromEntries(told), ...Object.fromEntries(endless) };
       expect({ states, transitions, depth, cut, verdicts: all }).toEqual(pinned[id]);
     },
-    300,
+    200,
   );
 });

@@ -16,6 +16,7 @@ test("bad input ends with status 2 and a message on standard error", async () =>
 
 test.each(["breadth", "depth", "walk", "diagrams"])(
   "the first Ctrl-C prints the results so far, and ends the program with status 3: %s",
+  { tags: "long" },
   async (strategy) => {
     // The protocol reports when the exploration is well under way. Before that, a Ctrl-C simply ends the program.
     const source = `export default {
@@ -35,7 +36,9 @@ test.each(["breadth", "depth", "walk", "diagrams"])(
   },
 );
 
-test("after a Ctrl-C the exploration is kept, and resuming it gives the same result as an unbroken run", async () => {
+test("after a Ctrl-C the exploration is kept, and resuming it gives the same result as an unbroken run", {
+  tags: "long",
+}, async () => {
   const source = `export default {
     protocol: {
       name: "talkative",
@@ -65,7 +68,9 @@ test("after a Ctrl-C the exploration is kept, and resuming it gives the same res
   });
 });
 
-test("at its memory limit the program ends with the results so far: status 3, and the rest undecided", async () => {
+test("at its memory limit the program ends with the results so far: status 3, and the rest undecided", {
+  tags: "long",
+}, async () => {
   const args = [
     "check",
     "model/cli/test/fixtures/endless.ts",
@@ -91,7 +96,7 @@ test("a reader that closes the pipe early causes no crash", async () => {
   expect({ status, err }).toEqual({ status: 0, err: "" });
 });
 
-test("an error in a file is shown at its place in the source, not in the compiled code", async () => {
+test("an error in a file is shown at its place in the source, not in the compiled code", { tags: "long" }, async () => {
   await withFile("throws.mts", 'interface Long {\n  a: 1;\n}\n\nthrow new RangeError("no luck");', async (file) => {
     const { status, err } = await interregnum(["check", file]);
     expect(status).toBe(2);
@@ -100,7 +105,7 @@ test("an error in a file is shown at its place in the source, not in the compile
   });
 });
 
-test("a file that waits forever ends the program with status 2 and a message", async () => {
+test("a file that waits forever ends the program with status 2 and a message", { tags: "long" }, async () => {
   await withFile("endless.mts", "await new Promise(() => {});", async (file) => {
     const { status, err } = await interregnum(["check", file]);
     expect(status).toBe(2);
@@ -124,17 +129,21 @@ test.each([
     "[unexpected]",
   ],
   ["an end of the program", "protocol.step = () => process.exit(0);", "ended the program while it was explored"],
-])("%s in a file ends the program with status 2 and a message, without a stack trace", async (_what, text, words) => {
-  await withFile("late.mjs", quiet + text, async (file) => {
-    const { status, out, err } = await interregnum(["check", file]);
-    expect({ status, out }).toEqual({ status: 2, out: "" });
-    expect(err).toContain(words);
-    expect(err).toContain("late.mjs");
-    expect(err).not.toMatch(/^\s+at |node:internal/m);
-  });
-});
+])(
+  "%s in a file ends the program with status 2 and a message, without a stack trace",
+  { tags: "long" },
+  async (_what, text, words) => {
+    await withFile("late.mjs", quiet + text, async (file) => {
+      const { status, out, err } = await interregnum(["check", file]);
+      expect({ status, out }).toEqual({ status: 2, out: "" });
+      expect(err).toContain(words);
+      expect(err).toContain("late.mjs");
+      expect(err).not.toMatch(/^\s+at |node:internal/m);
+    });
+  },
+);
 
-test("what a file prints does not mix with the result", async () => {
+test("what a file prints does not mix with the result", { tags: "long" }, async () => {
   await withFile("loud.mjs", `${quiet} console.log("hello"); console.table([1]);`, async (file) => {
     const { out, err } = await interregnum(["check", file, "--json"]);
     expect(JSON.parse(out)).toMatchObject({ algorithm: "quiet" });
@@ -142,7 +151,7 @@ test("what a file prints does not mix with the result", async () => {
   });
 });
 
-test("a first step that never returns can be ended with Ctrl-C", async () => {
+test("a first step that never returns can be ended with Ctrl-C", { tags: "long" }, async () => {
   const text = `${quiet} protocol.step = () => { console.log("begun"); for (;;); };`;
   await withFile("hang.mjs", text, async (file) => {
     const { status } = await interregnum(["check", file], (child) => {
@@ -153,7 +162,7 @@ test("a first step that never returns can be ended with Ctrl-C", async () => {
   });
 });
 
-test("a timer that a file leaves running does not keep the program alive", async () => {
+test("a timer that a file leaves running does not keep the program alive", { tags: "long" }, async () => {
   await withFile("open.mts", "setInterval(() => {}, 1000); export const a = 1;", async (file) => {
     const { status, err } = await interregnum(["check", file]);
     expect(status).toBe(2);

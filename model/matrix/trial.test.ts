@@ -47,12 +47,12 @@ function decide(model: Model, crisis: string, bounds: Scenario["bounds"], nodes 
   return foundIn([{ entry, answer }])[0]!;
 }
 
-test("bounds rise until a leader is replaced within them", () => {
+test("bounds rise until a leader is replaced within them", { tags: "long" }, () => {
   const found = decide(shifts(2, 4), "reordered messages", { beats: 2 });
   expect([marksOf(found)[0], found.entry.scenario.bounds]).toEqual(["one ≤", { beats: 4 }]);
 });
 
-test("the answer is undecided if no leader is replaced within bounds that cut off states", () => {
+test("the answer is undecided if no leader is replaced within bounds that cut off states", { tags: "long" }, () => {
   expect(marksOf(decide(shifts(900, 902), "reordered messages", { beats: 2 }))[0]).toBe("undecided");
 });
 
@@ -68,7 +68,7 @@ test("a pause is made longer if the protocol counts its timeout in its state", (
   expect(found.entry.scenario.missedTicks).toBeGreaterThan(3);
 });
 
-test("relative epochs replace a bound where they end; the store has a crash of its own", () => {
+test("relative epochs replace a bound where they end; the store has a crash of its own", { tags: "long" }, () => {
   const lease = anyModel({ ...leaseModel, claims: [] });
   expect(marksOf(decide(lease, "leader crash", { epoch: 1 }, 3))).toEqual(["one", "recovers"]);
   expect(marksOf(decide(lease, "store crash", {}, 3))).toEqual(["one", "stuck"]);

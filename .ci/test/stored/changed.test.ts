@@ -85,7 +85,9 @@ test.each(["late.trace.json", "lease-logs"])("The page plays %s to its end", asy
 
 const check = "check lease --nodes 2 --crashes 1 --restarts 1 --to-the-end --workers 1 --json".split(" ");
 
-test("A search starts again, with the result of a new one, and keeps the old checkpoint", async () => {
+test("A search starts again, with the result of a new one, and keeps the old checkpoint", {
+  tags: "long",
+}, async () => {
   cpSync(join(released, "lease.checkpoint"), join(directory, "kept"));
   const resume = [...check, "--resume", "kept", "--checkpoint", "kept"];
   const { status, err } = await run(...resume, "--max-states", "40");

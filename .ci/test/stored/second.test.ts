@@ -54,6 +54,7 @@ test.each([
   ["store-crash", "leader-crash", { states: 887, transitions: 1_400 }],
 ])(
   "The checkpoint “%s” resumes in the scenario that %s had, with the counts of that release",
+  { tags: "long" },
   async (name, crisis, counts) => {
     const check = [
       "check",

@@ -145,19 +145,23 @@ test.each(["partition", "endless"])("the trace file “%s” is replayed to the 
 test.each([
   ["restart", "--crashes 1 --restarts 1 --bound term=2", 200],
   ["orbits", "--losses 1 --symmetry --relative-epochs --bound spread=1 --requests 0", 100],
-])("the checkpoint “%s” is resumed, and ends as an exploration without a break", async (name, options, states) => {
-  const check = ["check", "raft", "--nodes", "2", ...options.split(" ")];
-  const resume = ["--resume", join(released, `${name}.checkpoint`)];
-  const unbroken = (await jsonOf(...check)) as Exploration;
-  expect(unbroken.stopped).toBeNull();
-  expect(unbroken.states).toBeGreaterThan(states);
-  // The first release asked one claim more often, and its checkpoint has the cells on which it checked the reductions then.
-  const cells = unbroken.cells + (name === "orbits" ? 2 : 0);
-  expect(await jsonOf(...check, ...resume)).toEqual({ ...unbroken, cells, seconds: expect.any(Number) });
-  // It goes on from where it stood: with the lowest limit, it stops there and not at the beginning.
-  const stopped = (await jsonOf(...check, ...resume, "--max-states", "1")) as Exploration;
-  expect(stopped.depth).toBeGreaterThan(5);
-});
+])(
+  "the checkpoint “%s” is resumed, and ends as an exploration without a break",
+  { tags: "long" },
+  async (name, options, states) => {
+    const check = ["check", "raft", "--nodes", "2", ...options.split(" ")];
+    const resume = ["--resume", join(released, `${name}.checkpoint`)];
+    const unbroken = (await jsonOf(...check)) as Exploration;
+    expect(unbroken.stopped).toBeNull();
+    expect(unbroken.states).toBeGreaterThan(states);
+    // The first release asked one claim more often, and its checkpoint has the cells on which it checked the reductions then.
+    const cells = unbroken.cells + (name === "orbits" ? 2 : 0);
+    expect(await jsonOf(...check, ...resume)).toEqual({ ...unbroken, cells, seconds: expect.any(Number) });
+    // It goes on from where it stood: with the lowest limit, it stops there and not at the beginning.
+    const stopped = (await jsonOf(...check, ...resume, "--max-states", "1")) as Exploration;
+    expect(stopped.depth).toBeGreaterThan(5);
+  },
+);
 
 test("A resumed search shows its claims the steps that only send, which the third release left out", async () => {
   const check = ["check", join(import.meta.dirname, "refusing.ts"), "--nodes", "2"];
@@ -169,7 +173,7 @@ test("A resumed search shows its claims the steps that only send, which the thir
   expect({ states, ...verdicts[0] }).toMatchObject({ states: 15, verdict: "violated", steps: 1 });
 });
 
-test("An authority signs more certificates", async () => {
+test("An authority signs more certificates", { tags: "long" }, async () => {
   const directory = mkdtempSync(join(tmpdir(), "interregnum-stored-"));
   cleanups.push(() => rmSync(directory, { recursive: true }), vi.useRealTimers);
   cpSync(join(released, "tls"), directory, { recursive: true });
@@ -187,32 +191,36 @@ test.each([
   ["connectivity", 0],
   ["matrix", 0],
   ["soak", 0],
-])("the parts of “%s” are merged to the same report, with a remark about their version", (name, status) => {
-  const parts = join(released, "parts");
-  const files = readdirSync(parts).filter((file) => file.startsWith(name) && file.endsWith(".json"));
-  // A process of its own: `merge` would notice the protocol files that other tests have imported.
-  const program = [join(import.meta.dirname, "../../../model/cli/bin.js"), "merge", ...files];
-  const env = { PATH: process.env["PATH"] };
-  const merged = spawnSync(process.execPath, program, { cwd: parts, env, encoding: "utf8" });
-  // Words, legends and the layout have changed since. Compare the answers, the numbers and the commands.
-  const results = (text: string): readonly string[] => {
-    const plain = text.replace(/, the slowest of (\d+ ms)/, " (the slowest took $1)").replaceAll(/ +/g, " ");
-    const found = {
-      walks: () =>
-        plain.replaceAll("\n ", " ").match(/[✓✗] [^:]+|\d+ (seeds?|steps?|random walks)|seed \d+|--claim \S+/g),
-      matrix: () => [
-        ...[...plain.matchAll(/^([a-z ]+) \(?(one|two)\b[ \d()]*(hold|violated)/gm)].map((cell) =>
-          cell.slice(1).join(),
-        ),
-        ...plain.match(/^npx .*/gm)!,
-      ],
-    }[name as "walks"]?.();
-    expect(found?.length ?? 17).toBeGreaterThan(16);
-    return (found ?? plain.replace(/^(\?2|undecided) .*\n/m, "").split("\n")).sort();
-  };
-  expect({ ...merged, stdout: results(merged.stdout) }).toMatchObject({
-    status,
-    stdout: results(readFileSync(join(parts, `${name}.txt`), "utf8")),
-    stderr: expect.stringMatching(/^These results are from interregnum 0\.1\.0-4b421688\./),
-  });
-});
+])(
+  "the parts of “%s” are merged to the same report, with a remark about their version",
+  { tags: "long" },
+  (name, status) => {
+    const parts = join(released, "parts");
+    const files = readdirSync(parts).filter((file) => file.startsWith(name) && file.endsWith(".json"));
+    // A process of its own: `merge` would notice the protocol files that other tests have imported.
+    const program = [join(import.meta.dirname, "../../../model/cli/bin.js"), "merge", ...files];
+    const env = { PATH: process.env["PATH"] };
+    const merged = spawnSync(process.execPath, program, { cwd: parts, env, encoding: "utf8" });
+    // Words, legends and the layout have changed since. Compare the answers, the numbers and the commands.
+    const results = (text: string): readonly string[] => {
+      const plain = text.replace(/, the slowest of (\d+ ms)/, " (the slowest took $1)").replaceAll(/ +/g, " ");
+      const found = {
+        walks: () =>
+          plain.replaceAll("\n ", " ").match(/[✓✗] [^:]+|\d+ (seeds?|steps?|random walks)|seed \d+|--claim \S+/g),
+        matrix: () => [
+          ...[...plain.matchAll(/^([a-z ]+) \(?(one|two)\b[ \d()]*(hold|violated)/gm)].map((cell) =>
+            cell.slice(1).join(),
+          ),
+          ...plain.match(/^npx .*/gm)!,
+        ],
+      }[name as "walks"]?.();
+      expect(found?.length ?? 17).toBeGreaterThan(16);
+      return (found ?? plain.replace(/^(\?2|undecided) .*\n/m, "").split("\n")).sort();
+    };
+    expect({ ...merged, stdout: results(merged.stdout) }).toMatchObject({
+      status,
+      stdout: results(readFileSync(join(parts, `${name}.txt`), "utf8")),
+      stderr: expect.stringMatching(/^These results are from interregnum 0\.1\.0-4b421688\./),
+    });
+  },
+);

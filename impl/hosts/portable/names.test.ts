@@ -7,7 +7,7 @@ import { createMemoryCluster } from "../memory/index.ts";
 import { bargains } from "../needs.ts";
 import { numberOf } from "./names.ts";
 
-test("The number of a name comes from SHA-256, as in the files of earlier releases", () => {
+test("The number of a name comes from SHA-256, as in the files of earlier releases", { tags: "long" }, () => {
   const names = fc.string({ unit: "binary", maxLength: 150, size: "max" }).map((text) => `n${text}`);
   fc.assert(
     fc.property(names, (name) => {
@@ -39,7 +39,9 @@ function findsOrderInSteps(name: string): boolean {
   return differs;
 }
 
-test("The algorithms that may list their processes in any order are those whose steps do not depend on it", () => {
+test("The algorithms that may list their processes in any order are those whose steps do not depend on it", {
+  tags: "long",
+}, () => {
   expect(
     Object.keys(registry)
       .filter((name) => !findsOrderInSteps(name))

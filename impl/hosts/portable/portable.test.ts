@@ -60,7 +60,9 @@ afterEach(async () => {
 });
 
 describe("an election over messages", () => {
-  test("runs the work of one leader, hands over at close, and writes logs that are valid", async () => {
+  test("runs the work of one leader, hands over at close, and writes logs that are valid", {
+    tags: "long",
+  }, async () => {
     const logs = new Map<string, string>();
     const appendLog = (name: string, line: string): unknown => logs.set(name, (logs.get(name) ?? "") + line);
     const seen: string[] = [];
@@ -82,23 +84,27 @@ describe("an election over messages", () => {
     expect(leaders.length).toBeGreaterThanOrEqual(2);
   });
 
-  test.each([1, 2, 3, 4, 5])("survives loss, repetition, reordering and restarts: seed %d", async (seed) => {
-    reset(seed);
-    const copies = (): number => (Math.random() < 0.1 ? 0 : Math.random() < 0.1 ? 2 : 1);
-    bus.delays = () => Array.from({ length: copies() }, () => Math.random() * (Math.random() < 0.1 ? 400 : 3));
-    const storages = new Map(names.map((id) => [id, createMemoryStorage()]));
-    for (const [id, storage] of storages) await start(id, { storage });
-    for (const [i, id] of names.entries()) {
-      await advance(8_000);
-      await close(open[i]!);
-      await start(id, { storage: storages.get(id) });
-    }
-    expect(reigns.length).toBeGreaterThan(1);
-    bus.delays = () => [1];
-    await advance(10_000);
-    expect(findLeaders()).toHaveLength(1);
-    expectOneLeaderPerEpoch();
-  });
+  test.each([1, 2, 3, 4, 5])(
+    "survives loss, repetition, reordering and restarts: seed %d",
+    { tags: "long" },
+    async (seed) => {
+      reset(seed);
+      const copies = (): number => (Math.random() < 0.1 ? 0 : Math.random() < 0.1 ? 2 : 1);
+      bus.delays = () => Array.from({ length: copies() }, () => Math.random() * (Math.random() < 0.1 ? 400 : 3));
+      const storages = new Map(names.map((id) => [id, createMemoryStorage()]));
+      for (const [id, storage] of storages) await start(id, { storage });
+      for (const [i, id] of names.entries()) {
+        await advance(8_000);
+        await close(open[i]!);
+        await start(id, { storage: storages.get(id) });
+      }
+      expect(reigns.length).toBeGreaterThan(1);
+      bus.delays = () => [1];
+      await advance(10_000);
+      expect(findLeaders()).toHaveLength(1);
+      expectOneLeaderPerEpoch();
+    },
+  );
 
   test("writes at the first start, so a primary of Viewstamped Replication that returns does not lead its view again", async () => {
     const options = { ...pickAlgorithm("viewstamped"), processes: [1, 2, 3] };
@@ -114,7 +120,7 @@ describe("an election over messages", () => {
     expectOneLeaderPerEpoch();
   });
 
-  test("ignores whatever else the network carries", async () => {
+  test("ignores whatever else the network carries", { tags: "long" }, async () => {
     for (const id of names) await start(id);
     await advance(5_000);
     const [leader] = findLeaders();
@@ -156,16 +162,20 @@ describe("an election over messages", () => {
 });
 
 describe("two processes with one id that start together", () => {
-  test.each([1, 2, 3, 4, 5, 6, 7, 8])("never take part together, and one of them stays: seed %d", async (seed) => {
-    reset(seed);
-    bus.delays = () => [Math.random() * 2];
-    const [, one, other] = await Promise.all(["a", "b", "b", "c"].map((id) => start(id)));
-    await advance(20_000);
-    expect(listErrors("duplicate")[0]).toMatch(/^another program answers at the address of process b\n/);
-    expect([one!.counters.sent > 0, other!.counters.sent > 0].sort()).toEqual([false, true]);
-    expect(findLeaders()).toHaveLength(1);
-    expectOneLeaderPerEpoch();
-  });
+  test.each([1, 2, 3, 4, 5, 6, 7, 8])(
+    "never take part together, and one of them stays: seed %d",
+    { tags: "long" },
+    async (seed) => {
+      reset(seed);
+      bus.delays = () => [Math.random() * 2];
+      const [, one, other] = await Promise.all(["a", "b", "b", "c"].map((id) => start(id)));
+      await advance(20_000);
+      expect(listErrors("duplicate")[0]).toMatch(/^another program answers at the address of process b\n/);
+      expect([one!.counters.sent > 0, other!.counters.sent > 0].sort()).toEqual([false, true]);
+      expect(findLeaders()).toHaveLength(1);
+      expectOneLeaderPerEpoch();
+    },
+  );
 
   test("are told apart by a third one, even with the same incarnation", async () => {
     const begin = (id: number) => start(id, { processes: [1, 2], transport: { ...bus.connect(), mayHaveTwin: false } });
@@ -218,41 +228,47 @@ describe("the order of names", () => {
 });
 
 describe("from five processes to three", () => {
-  test.each([1, 2, 3, 4])("there is one leader after each restart, and the logs are valid: seed %d", async (seed) => {
-    reset(seed);
-    const logs = new Map<string, string>();
-    const appendLog = (name: string, line: string): unknown => logs.set(name, (logs.get(name) ?? "") + line);
-    const storages = new Map([...names, "d", "e"].map((id) => [id, { ...createMemoryStorage(), appendLog }]));
-    for (const [id, storage] of storages) await start(id, { storage, processes: [...storages.keys()] });
-    await advance(5_000);
-    await close(...open.slice(3));
-    for (const [i, id] of names.entries()) {
-      await close(open[i]!);
-      await start(id, { storage: storages.get(id) });
-      await advance(6_000);
-      expect(findLeaders()).toHaveLength(1);
-    }
-    // Two of three are a majority now.
-    await close(findLeaders()[0]!);
-    await advance(5_000);
-    expect([findLeaders().length, errors]).toEqual([1, []]);
-    const epochs = reigns.map(({ epoch }) => epoch);
-    expect(epochs).toEqual([...new Set(epochs)].sort((a, b) => a - b));
+  test.each([1, 2, 3, 4])(
+    "there is one leader after each restart, and the logs are valid: seed %d",
+    { tags: "long" },
+    async (seed) => {
+      reset(seed);
+      const logs = new Map<string, string>();
+      const appendLog = (name: string, line: string): unknown => logs.set(name, (logs.get(name) ?? "") + line);
+      const storages = new Map([...names, "d", "e"].map((id) => [id, { ...createMemoryStorage(), appendLog }]));
+      for (const [id, storage] of storages) await start(id, { storage, processes: [...storages.keys()] });
+      await advance(5_000);
+      await close(...open.slice(3));
+      for (const [i, id] of names.entries()) {
+        await close(open[i]!);
+        await start(id, { storage: storages.get(id) });
+        await advance(6_000);
+        expect(findLeaders()).toHaveLength(1);
+      }
+      // Two of three are a majority now.
+      await close(findLeaders()[0]!);
+      await advance(5_000);
+      expect([findLeaders().length, errors]).toEqual([1, []]);
+      const epochs = reigns.map(({ epoch }) => epoch);
+      expect(epochs).toEqual([...new Set(epochs)].sort((a, b) => a - b));
 
-    await close(...open);
-    const { model } = registry["raft-production"]!;
-    const journals = journalsOf([...logs].map(([name, text]) => journalOf(name, text, false)));
-    const { deviation, judgements } = validated(model, journals);
-    expect([deviation, judgements.filter(({ isKept }) => isKept === false)]).toEqual([null, []]);
-    expect(judgements).toContainEqual(expect.objectContaining({ claim: "one leader per epoch", isKept: true }));
-    // If all leaders had the same epoch, the check across the lists would fail.
-    const leadership: typeof model.protocol.leadership = (cluster, state) => ({
-      ...model.protocol.leadership(cluster, state),
-      epoch: 1,
-    });
-    const broken = validated({ ...model, protocol: { ...model.protocol, leadership } }, journals);
-    expect(broken.judgements).toContainEqual(expect.objectContaining({ claim: "one leader per epoch", isKept: false }));
-  });
+      await close(...open);
+      const { model } = registry["raft-production"]!;
+      const journals = journalsOf([...logs].map(([name, text]) => journalOf(name, text, false)));
+      const { deviation, judgements } = validated(model, journals);
+      expect([deviation, judgements.filter(({ isKept }) => isKept === false)]).toEqual([null, []]);
+      expect(judgements).toContainEqual(expect.objectContaining({ claim: "one leader per epoch", isKept: true }));
+      // If all leaders had the same epoch, the check across the lists would fail.
+      const leadership: typeof model.protocol.leadership = (cluster, state) => ({
+        ...model.protocol.leadership(cluster, state),
+        epoch: 1,
+      });
+      const broken = validated({ ...model, protocol: { ...model.protocol, leadership } }, journals);
+      expect(broken.judgements).toContainEqual(
+        expect.objectContaining({ claim: "one leader per epoch", isKept: false }),
+      );
+    },
+  );
 });
 
 test.each(["raft", "paxos", "omni-paxos", "lease"])(

@@ -87,37 +87,41 @@ describe("a call that never returns has a limit and a named error:", () => {
     expect(errors).toMatchObject([{ code, message: expect.stringContaining("close has not returned after 10000 ms") }]);
   });
 
-  test.each([true, false])("save; the process takes part again if it returns: %s", async (returns) => {
-    let [hangs, saves, resume] = ["", 0, (): void => {}];
-    for (const id of names) {
-      const save = (): unknown => (id === hangs && saves++ === 0 ? new Promise<void>((go) => (resume = go)) : null);
-      await start(id, { storage: { load: () => null, save } });
-    }
-    await advance(5_000);
-    const first = findLeader();
-    hangs = first.nameOf(first.id);
-    first.resign();
-    await advance(30_000);
-    const stall = errors.find(({ code }) => code === "disk-unwritable");
-    expect(stall).toMatchObject({
-      isFatal: false,
-      message: expect.stringContaining("save has not returned after 10000 ms"),
-    });
-    expect(errors.join()).not.toContain("tickMs");
-    // A later write could be overwritten by this one.
-    expect(saves).toBe(1);
-    if (!returns) return expect((await settle(first.close())).ms).toBe(0);
-    resume();
-    await advance(10_000);
-    expect(first.leaderName).toBe(findLeader().leaderName);
-  });
+  test.each([true, false])(
+    "save; the process takes part again if it returns: %s",
+    { tags: "long" },
+    async (returns) => {
+      let [hangs, saves, resume] = ["", 0, (): void => {}];
+      for (const id of names) {
+        const save = (): unknown => (id === hangs && saves++ === 0 ? new Promise<void>((go) => (resume = go)) : null);
+        await start(id, { storage: { load: () => null, save } });
+      }
+      await advance(5_000);
+      const first = findLeader();
+      hangs = first.nameOf(first.id);
+      first.resign();
+      await advance(30_000);
+      const stall = errors.find(({ code }) => code === "disk-unwritable");
+      expect(stall).toMatchObject({
+        isFatal: false,
+        message: expect.stringContaining("save has not returned after 10000 ms"),
+      });
+      expect(errors.join()).not.toContain("tickMs");
+      // A later write could be overwritten by this one.
+      expect(saves).toBe(1);
+      if (!returns) return expect((await settle(first.close())).ms).toBe(0);
+      resume();
+      await advance(10_000);
+      expect(first.leaderName).toBe(findLeader().leaderName);
+    },
+  );
 });
 
 describe("a program that replaces another", () => {
   test.each([
     ["without close", {}],
     ["with close", { close() {} }],
-  ])("goes on from its last votes, in a storage %s", async (_, more) => {
+  ])("goes on from its last votes, in a storage %s", { tags: "long" }, async (_, more) => {
     const disks = names.map(() => createMemoryStorage());
     const loads = names.map(() => 0);
     const begin = (id: string, i: number): Promise<Elector> => {

@@ -120,6 +120,7 @@ const takers = ["bully", "garcia-molina", "stoller", "paxos"];
 
 test.each(takers.flatMap((name) => ["throws", "is stuck"].map((how) => [name, how] as const)))(
   "With %s, a process whose work %s leaves the lead to the others",
+  { tags: "long" },
   async (name, how) => {
     const electors = await startAll(name);
     const { elector: first } = open.get(listLeaders()[0]!)!;
@@ -131,12 +132,16 @@ test.each(takers.flatMap((name) => ["throws", "is stuck"].map((how) => [name, ho
   },
 );
 
-test.each(["paxos", "token-ring"])("With %s, one leads most of the time if the work of all is stuck", async (name) => {
-  const electors = await startAll(name);
-  for (const elector of electors) void elector.lead(() => new Promise(() => {}));
-  for (let i = 0; i < 3; i++) {
-    for (const elector of electors) elector.resign();
-    await advance(12_000);
-  }
-  expect(await measureShare(electors)).toBeGreaterThan(0.6);
-});
+test.each(["paxos", "token-ring"])(
+  "With %s, one leads most of the time if the work of all is stuck",
+  { tags: "long" },
+  async (name) => {
+    const electors = await startAll(name);
+    for (const elector of electors) void elector.lead(() => new Promise(() => {}));
+    for (let i = 0; i < 3; i++) {
+      for (const elector of electors) elector.resign();
+      await advance(12_000);
+    }
+    expect(await measureShare(electors)).toBeGreaterThan(0.6);
+  },
+);

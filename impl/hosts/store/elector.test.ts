@@ -132,7 +132,7 @@ describe("an elector over a store", () => {
     expect(second.reign).not.toBeNull();
   });
 
-  test("of a hundred, one leads, and after a crash another one within eight ticks", async () => {
+  test("of a hundred, one leads, and after a crash another one within eight ticks", { tags: "long" }, async () => {
     const store = new Memory();
     for (let i = 0; i < 100; i++) await join(store);
     await pass(5);

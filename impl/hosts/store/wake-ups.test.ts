@@ -51,7 +51,9 @@ async function closeAll(electors: readonly StoreElector[]): Promise<void> {
   expect(vi.getTimerCount()).toBe(0);
 }
 
-test("a handover costs each of 100 candidates 3 requests at most, and a series of them far fewer", async () => {
+test("a handover costs each of 100 candidates 3 requests at most, and a series of them far fewer", {
+  tags: "long",
+}, async () => {
   const store = makeStore();
   const electors = await join(store, 100);
   const costs: number[] = [];

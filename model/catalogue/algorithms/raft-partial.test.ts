@@ -10,7 +10,9 @@ import { across, afterElectionOf, oneArm, succession, twoArms } from "./raft-par
 
 const both: Partial<ProductionParameters> = { preVote: true, checkQuorum: true };
 
-test("with pre-votes alone, a leader that reaches one of four others stays forever and blocks elections", () => {
+test("with pre-votes alone, a leader that reaches one of four others stays forever and blocks elections", {
+  tags: "long",
+}, () => {
   const another = succession(4);
   const claims = [another, aLeaderStays, recoverable("another can lead", another.holds)];
   const model = anyModel({ ...afterElectionOf(4, { preVote: true }), claims });
@@ -23,7 +25,7 @@ test("with pre-votes alone, a leader that reaches one of four others stays forev
   ]);
 });
 
-test("with check-quorum as well, it steps down, and a majority elects another leader", () => {
+test("with check-quorum as well, it steps down, and a majority elects another leader", { tags: "long" }, () => {
   const model = anyModel({ ...afterElectionOf(4, { ...both, priority: { 1: 1 } }), claims: [succession(4)] });
   const [verdict] = explore(model, across(oneArm, { term: 2 }), { maxStates: 1_000_000 }).verdicts;
   expect(verdict).toMatchObject({ verdict: "holds" });

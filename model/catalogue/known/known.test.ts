@@ -41,18 +41,22 @@ describe("the election of Raft", () => {
     { nodes: 2, term: 1, states: 16, transitions: 20, depth: 6 },
     { nodes: 2, term: 3, states: 4_079, transitions: 16_058, depth: 14 },
     { nodes: 3, term: 1, states: 1_111, transitions: 3_900, depth: 15 },
-  ])("of $nodes processes in $term terms has $states states", ({ nodes, term, states, transitions, depth }) => {
-    expect(exploreNaively(raftElection, { ...election, nodes, bounds: { term } })).toMatchObject({
-      states,
-      transitions,
-      depth,
-      verdicts: [
-        { claim: "one leader per term", verdict: "holds within bounds" },
-        { claim: "votes stand", verdict: "holds within bounds" },
-        { claim: "somebody leads", verdict: "holds", steps: 3 },
-      ],
-    });
-  });
+  ])(
+    "of $nodes processes in $term terms has $states states",
+    { tags: "long" },
+    ({ nodes, term, states, transitions, depth }) => {
+      expect(exploreNaively(raftElection, { ...election, nodes, bounds: { term } })).toMatchObject({
+        states,
+        transitions,
+        depth,
+        verdicts: [
+          { claim: "one leader per term", verdict: "holds within bounds" },
+          { claim: "votes stand", verdict: "holds within bounds" },
+          { claim: "somebody leads", verdict: "holds", steps: 3 },
+        ],
+      });
+    },
+  );
 
   test("forgets votes only if a disk is wiped", () => {
     const crash = { ...election, nodes: 2, crashes: 1, bounds: { term: 1 } };

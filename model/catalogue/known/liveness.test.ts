@@ -98,7 +98,7 @@ test.each([
 });
 
 /** Fischer, Lynch and Paterson, 1985: without timing, no protocol is sure to elect a leader. */
-test("Raft can fail to elect a leader forever if timers run out at any moment, in all terms", () => {
+test("Raft can fail to elect a leader forever if timers run out at any moment, in all terms", { tags: "long" }, () => {
   const asynchronous: Partial<Scenario> = { nodes: 2, timing: "asynchronous", bounds: { inflight: 3 } };
   const near = raftRoundTheClock(12, []).claims;
   const model = anyModel({ ...raftRoundTheClock(12, []), claims: [] });
@@ -138,7 +138,7 @@ test("and the naive implementation agrees that a leader can be elected from ever
   }
 });
 
-test("Raft elects almost surely with random timeouts, but not if an adversary chooses them", () => {
+test("Raft elects almost surely with random timeouts, but not if an adversary chooses them", { tags: "long" }, () => {
   const clock = anyModel({ ...raftRoundTheClock(6, []), claims: [] });
   const [drawn] = verdictsOn(clock, {}, [elects]);
   expect(drawn).toMatchObject({ verdict: "holds", liveness: { almostSurely: true } });

@@ -80,7 +80,7 @@ describe("Itai and Rodeh's election (Fokkink and Pang, 2006: probability one, in
     expect(judged(somebodyIsElected, { timing: "asynchronous" }).verdict).toBe("violated");
   });
 
-  test("has the same verdicts in the naive implementation, in a ring of two", () => {
+  test("has the same verdicts in the naive implementation, in a ring of two", { tags: "long" }, () => {
     const model = anyModel({ ...withoutRounds, claims: [somebodyIsElected] });
     const scenario = { ...calmScenario, nodes: 2 };
     expect(judgeNaively(model, scenario, { limit: 130 })).toMatchObject([{ verdict: "holds", almostSurely: true }]);

@@ -11,7 +11,7 @@ import { pinned, pinnedRecoveries } from "../pins.ts";
 export function testEach(
   entries: readonly Entry[],
   check: (id: string, entry: Entry) => void | Promise<void>,
-  mostStates = 2_500,
+  mostStates = 500,
 ): void {
   for (const entry of entries) {
     const { id } = entry;

@@ -48,13 +48,13 @@ describe("the result is that of a plain search", () => {
     },
   );
 
-  test("if diagrams refuse a claim about messages in flight", () => {
+  test("if diagrams refuse a claim about messages in flight", { tags: "long" }, () => {
     const scenario: Scenario = { ...anytime, nodes: 4, start: "staggered" };
     const options = { toTheEnd: true };
     expect(choose(dolevKlaweRodehModel, scenario, options)).toEqual(explore(dolevKlaweRodehModel, scenario, options));
   });
 
-  test("if it is wanted how soon a leader stays, and the graph has room", () => {
+  test("if it is wanted how soon a leader stays, and the graph has room", { tags: "long" }, () => {
     const model = { ...bullyModel, claims: [atMostOneLeads(), oneLeadsForGood()] } as unknown as Model;
     expect(choose(model, four, { staysAfter: true })).toEqual(explore(model, four, { staysAfter: true }));
   });
@@ -66,6 +66,7 @@ describe("the result is that of a plain search", () => {
 
 test.for<Partial<Scenario>>([{}, { crashes: 1 }, { losses: 1 }, { crashes: 1, bounds: { inflight: 10 } }])(
   "all claims of Bully get the verdicts of a plain search with %j",
+  { tags: "long" },
   (faults) => {
     const found = choose(bullyModel, { ...four, ...faults });
     expect(listVerdicts(found)).toEqual(listVerdicts(explore(bullyModel, { ...four, ...faults })));
@@ -73,7 +74,7 @@ test.for<Partial<Scenario>>([{}, { crashes: 1 }, { losses: 1 }, { crashes: 1, bo
   },
 );
 
-test("walks find two leaders among five processes, and the trace is a run", () => {
+test("walks find two leaders among five processes, and the trace is a run", { tags: "long" }, () => {
   const scenario = { ...calmScenario, nodes: 5, partitions: 1, bounds: { term: 2 } };
   let time = 0;
   const { stopped, verdicts } = choose(raftModel, scenario, alone, { now: () => (time += 200), from: 20 });
@@ -88,7 +89,7 @@ test("diagrams decide in rounds, with the counts of a plain search", () => {
   expect(found.verdicts[0]).toMatchObject({ verdict: "holds", decidedBy: "rounds" });
 });
 
-test("diagrams come early where the first levels widen fast", () => {
+test("diagrams come early where the first levels widen fast", { tags: "long" }, () => {
   const run = choosing(raftElection as unknown as Model, { ...anytime, bounds: { term: 2 } }, {}, { now: () => 0 });
   let [next, most] = [run.next(), 0];
   for (; next.done !== true; next = run.next()) if (next.value.transitions > 0) most = next.value.states;
@@ -128,7 +129,7 @@ describe("if epochs rise without a tick, so that no round ends,", () => {
   };
   const scenario = { ...calmScenario, nodes: 2 };
 
-  test("a small graph decides before diagrams begin", () => {
+  test("a small graph decides before diagrams begin", { tags: "long" }, () => {
     const { verdicts } = choose(model, scenario, {}, {});
     expect(verdicts).toMatchObject([{ verdict: "violated", decidedBy: "representatives" }]);
   });
@@ -140,14 +141,14 @@ describe("if epochs rise without a tick, so that no round ends,", () => {
   });
 });
 
-test("relative epochs decide a model that has no bound", () => {
+test("relative epochs decide a model that has no bound", { tags: "long" }, () => {
   const scenario = { ...calmScenario, crashes: 1 };
   const found = choose(raftModel, scenario, alone);
   expect(found).toMatchObject({ relativeEpochs: true, symmetry: true, exhaustive: true });
   expect(found.verdicts[0]).toMatchObject({ verdict: "holds", decidedBy: "representatives" });
 });
 
-test("symmetry decides what diagrams refuse, and a wrong declaration is not used", () => {
+test("symmetry decides what diagrams refuse, and a wrong declaration is not used", { tags: "long" }, () => {
   const claims = [always("inboxes are short", ({ processes }) => processes.every(({ inbox }) => inbox.length < 9))];
   const model = { ...raftElection, claims } as unknown as Model;
   const scenario = { ...anytime, nodes: 4, bounds: { term: 1, inflight: 5 } };
@@ -156,13 +157,13 @@ test("symmetry decides what diagrams refuse, and a wrong declaration is not used
   expect(choose(wrong, scenario)).toEqual(explore(wrong, scenario));
 });
 
-test("to the end, diagrams by levels count billions of states", () => {
+test("to the end, diagrams by levels count billions of states", { tags: "long" }, () => {
   const found = choose(raftElection, { ...anytime, nodes: 5, bounds: { term: 1 } }, { toTheEnd: true });
   expect(found).toMatchObject({ strategy: "diagrams", states: 4_085_658_097, stopped: null });
   expect(found.rounds).toBeUndefined();
 });
 
-test("a search that is slower than the first is given up", () => {
+test("a search that is slower than the first is given up", { tags: "long" }, () => {
   let time = 0;
   let pace = 0;
   const run = choosing(bullyModel as unknown as Model, { ...four, crashes: 1 }, alone, {
@@ -174,7 +175,7 @@ test("a search that is slower than the first is given up", () => {
   expect(next.value).toMatchObject({ strategy: "breadth", exhaustive: true });
 });
 
-test("an interruption reports the search that has seen most, and nothing holds", () => {
+test("an interruption reports the search that has seen most, and nothing holds", { tags: "long" }, () => {
   const signal = { aborted: false };
   const run = choosing(
     raftModel as unknown as Model,

@@ -40,7 +40,7 @@ function progressOf(options: ExploreOptions): readonly Progress[] {
 }
 
 describe.each(["breadth", "depth", "diagrams"] as const)("%s", (strategy) => {
-  test("names what is violated while it goes on, and whether it is claimed", () => {
+  test("names what is violated while it goes on, and whether it is claimed", { tags: "long" }, () => {
     const last = progressOf({ strategy, maxStates: 2_000 }).at(-1)!.violations!;
     expect(last.map(({ claim, claimed }) => [claim, claimed])).toEqual([
       ["below two", false],
@@ -49,7 +49,7 @@ describe.each(["breadth", "depth", "diagrams"] as const)("%s", (strategy) => {
   });
 });
 
-test("breadth first, the trace can be had at once, and is that of the end", () => {
+test("breadth first, the trace can be had at once, and is that of the end", { tags: "long" }, () => {
   const run = exploring(counting, scenario, { maxStates: 20_000 });
   for (;;) {
     const { done, value } = run.next();

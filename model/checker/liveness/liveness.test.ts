@@ -108,7 +108,7 @@ describe("a bound or a limit:", () => {
     expect(idle).toMatchObject({ verdict: "violated", trace: { repeatsFrom: 0, steps: [] } });
   });
 
-  test("a limit leaves claims undecided", () => {
+  test("a limit leaves claims undecided", { tags: "long" }, () => {
     const { verdicts, stopped } = explore(
       counter(20_000, true, [alwaysEventually("none", at(0))]),
       { ...calmScenario, ...asynchronous },

@@ -36,7 +36,7 @@ const logging: Model<Toy>["protocol"]["step"] = (_cluster, { log }, event) => [
 const found = (result: Exploration): Exploration["growth"] => result.growth;
 const alone = { ...calmScenario, nodes: 2 };
 
-test("a list that becomes longer and longer is named, with the step that does it", () => {
+test("a list that becomes longer and longer is named, with the step that does it", { tags: "long" }, () => {
   const result = explore(toy(logging), alone, { maxStates: 5_000 });
   expect(found(result)).toMatchObject({ field: "log.length", step: { type: "timeout", timer: "beat" }, bound: null });
   expect(found(result)!.most).toBeGreaterThan(1_000);
@@ -70,19 +70,25 @@ test("nothing is said to grow where the states have an end, whether it was reach
   ).toBeUndefined();
 });
 
-test.each([500, 5_000, 30_000])("a finite model does not grow, however early it ends: %i states", (maxStates) => {
-  const scenario = { ...calmScenario, nodes: 8, network: "duplicating", timing: "asynchronous" } as const;
-  expect(explore(twoPhaseCommit, scenario, { maxStates })).not.toHaveProperty("growth");
-});
+test.each([500, 5_000, 30_000])(
+  "a finite model does not grow, however early it ends: %i states",
+  { tags: "long" },
+  (maxStates) => {
+    const scenario = { ...calmScenario, nodes: 8, network: "duplicating", timing: "asynchronous" } as const;
+    expect(explore(twoPhaseCommit, scenario, { maxStates })).not.toHaveProperty("growth");
+  },
+);
 
-test("a list that ends at a limit of its own does not grow, although the exploration has not reached the limit", () => {
+test("a list that ends at a limit of its own does not grow, although the exploration has not reached the limit", {
+  tags: "long",
+}, () => {
   const limited = toy((cluster, state, event) => (state.log.length < 100 ? logging(cluster, state, event) : [state]));
   expect(explore(limited, alone, { maxStates: 300 })).toMatchObject({ stopped: "states" });
   expect(found(explore(limited, alone, { maxStates: 300 }))).toBeUndefined();
   expect(found(explore(toy(logging), alone, { maxStates: 300 }))?.field).toBe("log.length");
 });
 
-test("it can be asked for on the way", () => {
+test("it can be asked for on the way", { tags: "long" }, () => {
   const run = exploring(toy(logging), alone, { maxStates: 5_000 });
   for (let next = run.next(); next.done !== true; next = run.next()) {
     if (next.value.states > 4_000) return expect(next.value.growth?.()?.field).toBe("log.length");

@@ -38,17 +38,21 @@ function sentBy(name: string): readonly object[] {
 
 describe.each(Object.keys(messageTests))("the messages of %s", (name) => {
   const isMessage = messageTests[name]!;
-  const sent = sentBy(name);
+  const tags = name === "raft" ? [] : ["long"];
+  let walked: readonly object[] | undefined;
+  // The walks take up to seconds, so only a test that runs may start them.
+  const listSent = (): readonly object[] => (walked ??= sentBy(name));
 
-  test("are all accepted", () => {
+  test("are all accepted", { tags }, () => {
+    const sent = listSent();
     expect(sent.length).toBeGreaterThan(1);
     expect(sent.filter((message) => !isMessage(cluster, message))).toEqual([]);
   });
 
-  test("are refused with an additional field, a missing field, or a field of another type", () => {
+  test("are refused with an additional field, a missing field, or a field of another type", { tags }, () => {
     fc.assert(
       fc.property(
-        fc.constantFrom(...sent),
+        fc.constantFrom(...listSent()),
         fc.nat(),
         fc.constantFrom(-1, 0.5, "x", null, [], {}, 2 ** 53),
         (message, n, odd) => {

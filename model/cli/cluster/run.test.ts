@@ -119,7 +119,7 @@ describe("interregnum run", () => {
     });
   });
 
-  test("shows the leader on a terminal, and reacts to keys", async () => {
+  test("shows the leader on a terminal, and reacts to keys", { tags: "long" }, async () => {
     const screens: string[] = [];
     const isSeen = (what: RegExp): Promise<boolean> => until(() => what.test(screens.at(-1) ?? ""), 20_000);
     async function* keys(): AsyncIterable<string> {

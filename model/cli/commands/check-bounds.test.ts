@@ -13,7 +13,9 @@ async function checking(line: string, bounds: Readonly<Record<string, number>>) 
   return { status, out, text: out.replace(/\s+/g, " ") };
 }
 
-test("all epochs are explored if that ends, and the counts stay those within the bounds", async () => {
+test("all epochs are explored if that ends, and the counts stay those within the bounds", {
+  tags: "long",
+}, async () => {
   const line = "raft --nodes 2 --claim at-most-one-leads --json";
   const resultOf = async (rest: string): Promise<Exploration & { readonly trial?: Trial }> =>
     JSON.parse((await checking(line + rest, { term: 1 })).out);

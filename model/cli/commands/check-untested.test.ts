@@ -17,7 +17,7 @@ async function checking(line: string): Promise<Recording> {
 const lease = "raft-production --nodes 2 --bound term=1 --claim a-lease-read-is-never-stale";
 
 describe("a claim is not tested", () => {
-  test("if its option is off, and holds if it is on", async () => {
+  test("if its option is off, and holds if it is on", { tags: "long" }, async () => {
     const off = await checking(lease);
     expect(off.out).toContain(" a lease read is never stale: not tested: it needs leaderLease=true");
     expect(off.out).not.toContain("✓");
@@ -60,7 +60,7 @@ describe("a claim is not tested", () => {
   });
 });
 
-test("with saturation, a witness counts if a real run reaches it", async () => {
+test("with saturation, a witness counts if a real run reaches it", { tags: "long" }, async () => {
   const { out, status } = await checking("raft --nodes 2 --saturation 2 --claim followers-agree");
   expect(out).toContain("✓ followers agree: holds");
   expect(out).toContain("Witnesses reached: “two agree”");

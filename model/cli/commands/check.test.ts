@@ -84,7 +84,7 @@ test("--claimed ignores claims that are not made in the scenario, also in the ex
   expect((await recorded(["check", "./hasty.ts", "--crashes", "1", "--claimed"])).status).toBe(1);
 });
 
-test("--max-states ends an endless exploration with status 3", async () => {
+test("--max-states ends an endless exploration with status 3", { tags: "long" }, async () => {
   const { status, out } = await recorded(["check", "./endless.ts", "--timing", "asynchronous", "--max-states", "5000"]);
   expect(status).toBe(3);
   expect(out).toContain("counts are not negative: undecided");
@@ -98,7 +98,7 @@ test("a bound makes the model finite, and the verdict says so", async () => {
   expect(out).toContain("holds within bounds");
 });
 
-test("an interruption reports the results so far", async () => {
+test("an interruption reports the results so far", { tags: "long" }, async () => {
   const { status, out } = await recorded(["check", "./endless.ts", "--timing", "asynchronous"], {
     interruptible: (work) => work({ aborted: true }),
   });
@@ -127,7 +127,7 @@ test.each([
   expect(err).not.toMatch(/^\s+at /m);
 });
 
-test("--symmetry counts orbits, says so, and gives the same verdicts", async () => {
+test("--symmetry counts orbits, says so, and gives the same verdicts", { tags: "long" }, async () => {
   const args = ["check", "raft", "--nodes", "2", "--bound", "term=1", "--to-the-end"];
   const json = async (...more: readonly string[]): Promise<Exploration> =>
     JSON.parse((await recorded([...args, "--json", ...more], { algorithms: registry })).out) as Exploration;

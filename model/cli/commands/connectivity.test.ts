@@ -5,7 +5,7 @@ import { recorded } from "../test/fixtures/recorder.ts";
 
 const algorithms = registry;
 
-test("has a line for every algorithm on every graph, and a command for each violation", async () => {
+test("has a line for every algorithm on every graph, and a command for each violation", { tags: "long" }, async () => {
   const { out, err, status } = await recorded(["connectivity"], { algorithms });
   const [table] = out.split("\nelects ");
   // If bounds on rounds, logs or ballots cut states off, the end of some elections is undecided.

@@ -88,7 +88,7 @@ test("uses a reduction if there are too many states without it, and then shows n
   expect(out).toMatch(/a leader is elected +always\n {2}states +348 r\n/);
 });
 
-test("says what is not finished, tries no larger clusters, and ends with status 3", async () => {
+test("says what is not finished, tries no larger clusters, and ends with status 3", { tags: "long" }, async () => {
   const args = ["costs", "bully", "--from", "beginning", "--max-states", "300"];
   const { out, status } = await recorded(args, { algorithms });
   expect(status).toBe(3);

@@ -27,7 +27,7 @@ test("with a name it shows the story, the changed lines, both verdicts and the t
   expect(out).toMatch(/\nlower-id-passed-on .*\n.*The claim “.*”:\n.*corrected.*\n.*as shipped.*\nNext, .*\n.*$/);
 });
 
-test("changes that prepare the reducer for the bug are shown apart from the bug", async () => {
+test("changes that prepare the reducer for the bug are shown apart from the bug", { tags: "long" }, async () => {
   const { out } = await recorded(["museum", "forgetful-leader"]);
   const [, taught, bug] = out.split(/^(?:Changed first, without the bug|The bug): impl\/algorithms\/raft\/raft\.ts$/m);
   expect(taught).toContain("+ function giveUp(");

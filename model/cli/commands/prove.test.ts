@@ -36,7 +36,7 @@ test("a file without a proof is refused", () =>
 describe("without a part of the proof", () => {
   const args = ["prove", "raft", "--without", "vote: condition 2"];
 
-  test("the smallest counterexample is shown in words and as a picture", async () => {
+  test("the smallest counterexample is shown in words and as a picture", { tags: "long" }, async () => {
     const { status, out } = await recorded(args);
     expect(status).toBe(1);
     expect(out).toContain("✗ “vote” does not preserve “one vote per term”\n");

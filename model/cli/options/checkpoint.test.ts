@@ -34,7 +34,7 @@ function resultOf(out: string): unknown {
 }
 
 describe("a checkpoint", () => {
-  test("can be resumed twice, with the same result as an unbroken run", async () => {
+  test("can be resumed twice, with the same result as an unbroken run", { tags: "long" }, async () => {
     const file = join(directory, "kept");
     const first = await recorded([...endless, "--checkpoint", file], interruptedAfter(20));
     expect(first.status).toBe(3);
@@ -51,13 +51,17 @@ describe("a checkpoint", () => {
     expect(readdirSync(directory)).toEqual(["kept"]);
   });
 
-  test.each(["--max-states", "--max-cells"])("is also written when %s ends the exploration", async (limit) => {
-    const file = join(directory, "kept");
-    const { status } = await recorded([...endless, "--checkpoint", file, limit, "60"]);
-    expect(status).toBe(3);
-    const { out } = await recorded([...endless, "--resume", file]);
-    expect(JSON.parse(out)).toMatchObject({ states: 31 ** 3, stopped: null });
-  });
+  test.each(["--max-states", "--max-cells"])(
+    "is also written when %s ends the exploration",
+    { tags: "long" },
+    async (limit) => {
+      const file = join(directory, "kept");
+      const { status } = await recorded([...endless, "--checkpoint", file, limit, "60"]);
+      expect(status).toBe(3);
+      const { out } = await recorded([...endless, "--resume", file]);
+      expect(JSON.parse(out)).toMatchObject({ states: 31 ** 3, stopped: null });
+    },
+  );
 
   test("is due after half a minute, and then after thirty times the duration of the last one", () => {
     let now = 0;

@@ -10,7 +10,7 @@ async function recovering(line: string): Promise<Exploration> {
   return JSON.parse(out) as Exploration;
 }
 
-test("if processes must return, the ticks to a lasting leader count from the return", async () => {
+test("if processes must return, the ticks to a lasting leader count from the return", { tags: "long" }, async () => {
   const line = "synod --crisis crash-and-return";
   const forGood = ({ verdicts }: Exploration) => verdicts.find(({ claim }) => claim === "one leads for good")!;
   expect(forGood(await recovering(line)).verdict).toBe("violated");
@@ -23,7 +23,7 @@ test("if processes must return, the ticks to a lasting leader count from the ret
 const obligations = ["deliveries", "timers", "starts", "processes", "time", "healing", "returns"];
 const choices = obligations.flatMap((name) => ["none", "weak", "strong"].map((value) => `${name}=${value}`));
 
-test.each([...choices, "durations=none"])("--fairness %s has verdicts", async (choice) => {
+test.each([...choices, "durations=none"])("--fairness %s has verdicts", { tags: "long" }, async (choice) => {
   for (const line of ["synod --crisis crash-and-return", "bully --nodes 2 --crisis partition --start staggered"]) {
     const { verdicts } = await recovering(`${line} --fairness ${choice}`);
     expect(verdicts.map(({ verdict }) => verdict)).not.toContain("undecided");

@@ -53,6 +53,7 @@ test("a container may have less memory than the machine, and this limit applies 
 
 test.each(["breadth", "depth", "walk", "diagrams"])(
   "the strategy %s ends at --memory with the results so far and status 3",
+  { tags: "long" },
   async (strategy) => {
     // The test itself already uses more memory than this.
     const { status, out } = await recorded([...endless, "--strategy", strategy, "--memory", "64m"]);
@@ -64,6 +65,7 @@ test.each(["breadth", "depth", "walk", "diagrams"])(
 
 test.each(["breadth", "depth", "walk", "diagrams"])(
   "the strategy %s ends at --max-cells with the results so far and status 3",
+  { tags: "long" },
   async (strategy) => {
     const { status, out } = await recorded([...endless, "--strategy", strategy, "--max-cells", "40"]);
     expect(status).toBe(3);
@@ -77,7 +79,9 @@ test("an invalid size is bad input", async () => {
   expect(err).toContain("[option-memory]");
 });
 
-test("diagrams are recommended if there are too many states and the scenario suits them", async () => {
+test("diagrams are recommended if there are too many states and the scenario suits them", {
+  tags: "long",
+}, async () => {
   const limited = ["check", "./endless.ts", "--max-states", "100"];
   expect((await recorded([...limited, "--timing", "asynchronous"])).out).toMatch(/try\s--strategy diagrams/);
   expect((await recorded([...limited, "--timing", "asynchronous", "--strategy", "depth"])).out).not.toContain(

@@ -27,7 +27,7 @@ describe("depth first", () => {
     expect(out).not.toContain("(shortest)");
   });
 
-  test("ends with status 3 if there are states deeper than --max-depth", async () => {
+  test("ends with status 3 if there are states deeper than --max-depth", { tags: "long" }, async () => {
     const { status, out } = await recorded([...endless, "--strategy", "depth", "--max-depth", "20"]);
     expect(status).toBe(3);
     expect(out).toContain("counts are not negative: undecided");
@@ -52,7 +52,7 @@ describe("walks", () => {
     expect(out).not.toContain("holds");
   });
 
-  test("are the same for the same seed", async () => {
+  test("are the same for the same seed", { tags: "long" }, async () => {
     const json = async (seed: string): Promise<unknown> => {
       const { out } = await recorded([...endless, "--strategy", "walk", "--walks", "9", "--seed", seed, "--json"]);
       return { ...(JSON.parse(out) as object), seconds: 0 };
@@ -89,7 +89,7 @@ describe("diagrams", () => {
     expect(out).toContain("Counterexample to “at most one leads”, 3 steps (shortest)");
   });
 
-  test("end with the results so far at --max-states, with status 3", async () => {
+  test("end with the results so far at --max-states, with status 3", { tags: "long" }, async () => {
     const { status, out } = await recorded([...endless, "--strategy", "diagrams", "--max-states", "500"]);
     expect(status).toBe(3);
     expect(out).toContain("counts are not negative: undecided");

@@ -6,7 +6,7 @@ import { interregnum, withFile } from "../test/fixtures/program.ts";
 import { recorded } from "../test/fixtures/recorder.ts";
 import { modelOf } from "./worker-model.ts";
 
-test("Ctrl-C ends all workers, with the results so far and status 3", async () => {
+test("Ctrl-C ends all workers, with the results so far and status 3", { tags: "long" }, async () => {
   // The other thread reports when it starts to take part. Before that, there is one worker.
   const source = `
     import { isMainThread } from "node:worker_threads";

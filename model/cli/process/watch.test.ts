@@ -14,7 +14,10 @@ export default {
   step: (cluster, state) => [state],
 };`;
 
-test("with --watch, the check is repeated when an imported file is saved, until Ctrl-C", async () => {
+test("with --watch, the check is repeated when an imported file is saved, until Ctrl-C", {
+  tags: "long",
+  timeout: 60_000,
+}, async () => {
   await withFile("mine.ts", protocol, async (file) => {
     const other = join(dirname(file), "name.ts");
     writeFileSync(other, 'export const name = "first";');
@@ -33,7 +36,7 @@ test("with --watch, the check is repeated when an imported file is saved, until 
     expect(ended).toMatchObject({ status: 0, out: expect.stringMatching(/^first[\s\S]*^second/m) as string });
     expect(ended.err).toContain("name.ts was saved.");
   });
-}, 60_000);
+});
 
 test("--watch is refused for a built-in algorithm", async () => {
   expect(await recorded(["check", "raft", "--watch"])).toMatchObject({

@@ -109,7 +109,7 @@ test("a step shows the messages sent, the timers, the changes, and the leader", 
   );
 });
 
-test("exactly the messages to processes without a link are marked as lost", () => {
+test("exactly the messages to processes without a link are marked as lost", { tags: "long" }, () => {
   const oneWay = explore(hasty, { ...calmScenario, links: [[1, 2]] }, { examples: true });
   const stories = oneWay.verdicts.map(({ trace }) => traceLines(trace!, page).join("\n"));
   expect(stories[0]).toContain("sends   Proclamation {not urgent} to 2 and 3 (no link to 3)");
@@ -233,7 +233,7 @@ test.each([40, 80, 120])("no line is wider than a page of %i columns, even with 
   expect(Math.max(...lines.map(columns))).toBeLessThanOrEqual(width);
 });
 
-test("only the first and the last of thousands of steps are shown, and the trace says so", () => {
+test("only the first and the last of thousands of steps are shown, and the trace says so", { tags: "long" }, () => {
   const counting: Model<Vocabulary & { State: number; Timer: "beat" }> = {
     protocol: {
       name: "count",

@@ -94,7 +94,7 @@ test.for(["partition", "endless", "late"])("the trace “%s”", { tags: "long" 
 
 const walks = ["walks", "bully", "--seeds", "2", "--walks", "1", "--steps", "9", "--shard", "1/1"];
 
-test("a part", async () => {
+test("a part", { tags: "long" }, async () => {
   expect(await findWrongOutcomes(JSON.parse((await run(...walks)).out), openWith("merge"))).toEqual([]);
 });
 

@@ -59,14 +59,14 @@ describe.each(["replay", "merge"])("%s refuses JSON", (command) => {
     expect(await run(command, write("bad.json", text))).toEqual(refusal(why));
   });
 
-  test("that is small, and would fill the heap", () => {
+  test("that is small, and would fill the heap", { tags: "long" }, () => {
     const file = write("dense.json", `[${"{},".repeat(3e6)}{}]`);
     expect(runWithHeap(128, command, file)).toEqual(refusal("[input-memory]"));
   });
 });
 
 describe.skipIf(process.platform === "win32")("A pipe", () => {
-  test("is read like a file", async () => {
+  test("is read like a file", { tags: "long" }, async () => {
     const trace = join(released, "partition.trace.json");
     const line = '(sleep 1; cat "$0") | "$1" "$2" replay /dev/stdin --json';
     const out = execFileSync("sh", ["-c", line, trace, process.execPath, join(root, "model/cli/bin.js")]);

@@ -72,7 +72,7 @@ test("Escaping keeps the meaning of JSON, and the colours of a terminal", () => 
   expect(escapeCommands("\u001b[1mbold", { isTTY: true })).toBe("\u001b[1mbold");
 });
 
-test("The program prints no command for GitHub but its own annotations", async () => {
+test("The program prints no command for GitHub but its own annotations", { tags: "long" }, async () => {
   const text = `import { always } from "interregnum";
     export const claims = [always("::notice::claim ##[error]", () => false)];
     export const protocol = { name: "::notice::protocol", init: () => 0, step: () => [0], durable: () => 0,

@@ -80,7 +80,7 @@ async function askEveryWay(name: string): Promise<void> {
 
 const isEndless = (name: string): boolean => name.startsWith("terms");
 
-test.for(Object.keys(smallModels).filter((name) => !isEndless(name)))("%s", askEveryWay);
+test.for(Object.keys(smallModels).filter((name) => !isEndless(name)))("%s", { tags: "long" }, askEveryWay);
 test.for(Object.keys(smallModels).filter(isEndless))("%s", { tags: "long" }, askEveryWay);
 
 describe("what was left out is named:", () => {
@@ -91,7 +91,7 @@ describe("what was left out is named:", () => {
     expect((await run(`matrix ./${file}.mjs --crisis calm`)).out).toContain("The model declares requests.");
   });
 
-  test("the requests that a violation needs, in a command that shows it", async () => {
+  test("the requests that a violation needs, in a command that shows it", { tags: "long" }, async () => {
     const file = save("two requests that promote");
     expect((await run(`check ./${file}.mjs`)).out).toContain("is violated with --requests 2.");
     expect((await run(`check ./${file}.mjs --requests 0`)).status).toBe(0);
@@ -138,7 +138,7 @@ describe("what was left out is named:", () => {
   });
 });
 
-test("the run to an exception is printed, written and replayed", async () => {
+test("the run to an exception is printed, written and replayed", { tags: "long" }, async () => {
   const file = save("an assertion");
   const { status, err } = await run(`check ./${file}.mjs --trace json --trace-out thrown.json`);
   expect([status, err]).toEqual([

@@ -40,7 +40,7 @@ describe("A program that keeps the rules", () => {
     expect(decide(reducer, tiny).foreign).toBeUndefined();
   });
 
-  test("passes the tests of reducers, and fails them with a planted bug", () => {
+  test("passes the tests of reducers, and fails them with a planted bug", { tags: "long" }, () => {
     const options = { faults, bounds: { term: 1 } };
     const good = modelWith("none");
     expect(checkAllStates(good, { ...options, nodes: 2 }).stopped).toBeNull();
@@ -48,7 +48,7 @@ describe("A program that keeps the rules", () => {
     expect(() => checkAllStates(modelWith("forgets-vote"), options)).toThrow(/Violated: .*one leader per epoch/);
   });
 
-  test("may have symmetry and relative epochs only if it sets its state", () => {
+  test("may have symmetry and relative epochs only if it sets its state", { tags: "long" }, () => {
     const reduced = { symmetry: true, relativeEpochs: true };
     const scenario = { ...calmScenario, nodes: 2, bounds: { spread: 1 } };
     const { states } = explore({ ...reducer, symmetry, epochs }, scenario, reduced);
@@ -59,7 +59,7 @@ describe("A program that keeps the rules", () => {
       expect(catchError(() => decide({ ...modelWith("none"), ...part }, small)).code).toBe("program-state");
   });
 
-  test("refuses a state that it has not reached, and no verdict follows", () => {
+  test("refuses a state that it has not reached, and no verdict follows", { tags: "long" }, () => {
     const model = modelWith("none");
     expect(decide(model, tiny).stopped).toBeNull();
     expect(catchError(() => model.protocol.durable({ term: 9 })).code).toBe("program-state");
@@ -74,14 +74,14 @@ describe("An incomplete dump is refused with two runs", () => {
     ["counts-ticks", {}, /"timer":"heartbeat","type":"timeout"\}, 300 times/],
     ["skips-a-beat", {}, /"timer":"heartbeat","type":"timeout"\}, 23 times/],
     ["remembers", { bounds: { term: 2 } }, /"from":3,"message":\{"term":1,"type":"AppendEntries"/],
-  ])("%s", (fault, scenario, shown) => {
+  ])("%s", { tags: "long" }, (fault, scenario, shown) => {
     const { code, message } = catchError(() => decide(modelWith(fault), { ...small, ...scenario }));
     expect(code).toBe("program-dump");
     expect(message).toMatch(shown);
     expect(message.match(/^ {2}boot with /gm)).toHaveLength(2);
   });
 
-  test("and so is one that only the events of a counterexample show", () => {
+  test("and so is one that only the events of a counterexample show", { tags: "long" }, () => {
     // Process 1 leads until it has counted 100 rounds of two timers, which its dump leaves out. Process 2 waits longer.
     const source = `require("node:readline").createInterface({ input: process.stdin }).on("line", (line) => {
       const { id, cluster: { self }, events } = JSON.parse(line);
@@ -95,7 +95,7 @@ describe("An incomplete dump is refused with two runs", () => {
     expect(catchError(() => decide(model, { ...calmScenario, nodes: 2 })).code).toBe("program-dump");
   });
 
-  test("and so is a dump that is not restored", () => {
+  test("and so is a dump that is not restored", { tags: "long" }, () => {
     const model = modelWith("restores-less", { setsState: true });
     expect(catchError(() => decide(model, { ...calmScenario, nodes: 5, bounds: { term: 1 } })).code).toBe(
       "program-dump",
@@ -103,13 +103,17 @@ describe("An incomplete dump is refused with two runs", () => {
   });
 });
 
-test.each(["panics", "panics-and-ends"])("A program that %s gives a shortest run to the panic", (fault) => {
-  const error = catchError(() => decide(modelWith(fault), small));
-  const somebodyLeads = explore(reducer, small).verdicts.find(({ kind }) => kind === "sometimes")!;
-  expect(error).toBeInstanceOf(StepError);
-  expect(error.message).toContain("I cannot lead");
-  expect((error as StepError).exploration.verdicts[0]!.steps).toBe(somebodyLeads.steps);
-});
+test.each(["panics", "panics-and-ends"])(
+  "A program that %s gives a shortest run to the panic",
+  { tags: "long" },
+  (fault) => {
+    const error = catchError(() => decide(modelWith(fault), small));
+    const somebodyLeads = explore(reducer, small).verdicts.find(({ kind }) => kind === "sometimes")!;
+    expect(error).toBeInstanceOf(StepError);
+    expect(error.message).toContain("I cannot lead");
+    expect((error as StepError).exploration.verdicts[0]!.steps).toBe(somebodyLeads.steps);
+  },
+);
 
 test.each([
   ["ends-at-once", "program-ended", "no such library"],
@@ -122,7 +126,7 @@ test.each([
   ["random", "program-impure", "about to lead"],
   ["orders-by-start", "program-impure", "second answer"],
   ["backs-off", "program-answer", "changed its timers"],
-])("A program that %s is ended with %s", (fault, code, shown) => {
+])("A program that %s is ended with %s", { tags: "long" }, (fault, code, shown) => {
   const file = join(makeDirectory(), "notes");
   const error = catchError(() => decide(modelWith([fault, file]), small));
   expect([error.code, error.message]).toEqual([code, expect.stringContaining(shown)]);
@@ -130,7 +134,7 @@ test.each([
   expect(listRunning(file)).toEqual([]);
 });
 
-test("A program that never answers is ended with program-silent", () => {
+test("A program that never answers is ended with program-silent", { tags: "long" }, () => {
   const protocol = open([process.execPath, "-e", "setInterval(() => {}, 1000)"], { timeoutSeconds: 0.3 });
   expect(catchError(() => decide({ protocol, claims: [] }, calmScenario)).code).toBe("program-silent");
 });
@@ -152,7 +156,7 @@ describe("checkPort", () => {
   const compare = (fault: string, more = {}): unknown =>
     checkPort(raftModel, open(commandWith(fault)), { ...options, ...more });
 
-  test("passes a port that is right, but not if states are left", () => {
+  test("passes a port that is right, but not if states are left", { tags: "long" }, () => {
     expect(compare("none", { nodes: 2 })).toMatchObject({
       stopped: null,
       states: explore({ ...reducer, claims: [] }, tiny).states,
@@ -166,7 +170,7 @@ describe("checkPort", () => {
     ["wrong-leadership", "the leadership", 6],
     ["wrong-timers", "the durations", undefined],
     ["omits-log", "the state", undefined],
-  ])("finds %s", (fault, part, steps) => {
+  ])("finds %s", { tags: "long" }, (fault, part, steps) => {
     const error = catchError(() => compare(fault));
     expect(error.message).toContain(`differs from the port in ${part}`);
     expect((error as Partial<StepError>).exploration?.verdicts[0]?.steps).toBe(steps);

@@ -56,7 +56,7 @@ describe("every recorded counterexample is replayed:", () => {
     if (isRecording()) writeFileSync(file, lines.join(""));
   });
 
-  test.for(rows)("$id", async (row) => {
+  test.for(rows)("$id", { tags: "long" }, async (row) => {
     const replayed: StoredRun[] = [];
     for (const run of listRuns(points[row.id]!)) {
       const key = canonical([run.claim, run.scenario]);

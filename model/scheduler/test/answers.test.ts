@@ -23,7 +23,11 @@ test.each([
   await expect(explore(() => ({ isBusy: () => answer as never }))).rejects.toMatchObject(refusal("isBusy()"));
 });
 
-test.each([true, 1, "yes", {}, false, 0, "", null, undefined])("A claim reads %o as a truth value", async (answer) => {
-  const { counterexample } = await explore((self) => void self.claim("x", answer as never));
-  expect(counterexample?.claim).toBe(answer ? undefined : "x");
-});
+test.each([true, 1, "yes", {}, false, 0, "", null, undefined])(
+  "A claim reads %o as a truth value",
+  { tags: "long" },
+  async (answer) => {
+    const { counterexample } = await explore((self) => void self.claim("x", answer as never));
+    expect(counterexample?.claim).toBe(answer ? undefined : "x");
+  },
+);

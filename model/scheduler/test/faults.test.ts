@@ -192,21 +192,25 @@ test("Each process has its own process id and host name", async () => {
 test.each([
   ["fenced", (id: number) => id],
   ["two", (id: number) => (performance.now() > 60 ? 7 : id)],
-])("After two leaders with different epochs, the search goes on and answers %s", async (safety, epochOf) => {
-  const report = await exploreElection({
-    leaseMs: 100,
-    processes: 2,
-    deviations: 0,
-    walks: 0,
-    process(_, { id }) {
-      setTimeout(() => {}, 70);
-      return { leads: () => (id === 1 || performance.now() < 100) && epochOf(id) };
-    },
-  });
-  expect([report.safety, report.counterexample?.claim]).toEqual([safety, "at most one leads"]);
-});
+])(
+  "After two leaders with different epochs, the search goes on and answers %s",
+  { tags: "long" },
+  async (safety, epochOf) => {
+    const report = await exploreElection({
+      leaseMs: 100,
+      processes: 2,
+      deviations: 0,
+      walks: 0,
+      process(_, { id }) {
+        setTimeout(() => {}, 70);
+        return { leads: () => (id === 1 || performance.now() < 100) && epochOf(id) };
+      },
+    });
+    expect([report.safety, report.counterexample?.claim]).toEqual([safety, "at most one leads"]);
+  },
+);
 
-test("A stop may throw because of a fault, but not without one", async () => {
+test("A stop may throw because of a fault, but not without one", { tags: "long" }, async () => {
   const findClaim = async (stop: (counter: ReturnType<typeof createCounter>) => Promise<unknown>): Promise<unknown> => {
     const { counterexample } = await exploreElection({
       leaseMs: 100,
@@ -289,7 +293,7 @@ test.each([
   ["two", (id: number) => performance.now() < 50 * id ** 9, "epochs tell leaders apart"],
   ["fenced", (id: number) => id, "only one leader remains"],
   ["one", () => false, "a leader returns"],
-])("The verdict is %s for these leaders: %s", async (safety, leads, claim) => {
+])("The verdict is %s for these leaders: %s", { tags: "long" }, async (safety, leads, claim) => {
   const report = await exploreElection({
     leaseMs: 100,
     processes: 2,
@@ -316,7 +320,7 @@ test("Walks vary the seed, and a claim of the user can fail", async () => {
   expect(counterexample?.schedule.seed).not.toBe(1);
 });
 
-test("A stop that never returns is a violation", async () => {
+test("A stop that never returns is a violation", { tags: "long" }, async () => {
   const { counterexample } = await exploreElection({
     leaseMs: 100,
     processes: 1,
@@ -351,7 +355,9 @@ test("In a replacement two programs have one id, one disk and the same messages,
   expect(said).toEqual(["old 1 gets 20", "new 1 gets 20", "old stops", "new 1 gets 60"]);
 });
 
-test("A replacement is found to break a lock that tells processes apart by their id, and is drawn", async () => {
+test("A replacement is found to break a lock that tells processes apart by their id, and is drawn", {
+  tags: "long",
+}, async () => {
   const election: Election<{ take(id: number): boolean }> & SearchOptions = {
     leaseMs: 100,
     walks: 0,

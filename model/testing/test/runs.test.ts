@@ -34,7 +34,9 @@ test("A pass says what was tried, and which claims were not tested", () => {
   expect(checkRuns(votes, { runs: 3, steps: 1 }).notTested["at most one leads"]).toMatch(/witness|not made/);
 });
 
-test("A failure shrinks to fewer processes, keeps only the fault that it needs, and is a run of the explorer", () => {
+test("A failure shrinks to fewer processes, keeps only the fault that it needs, and is a run of the explorer", {
+  tags: "long",
+}, () => {
   const faults = { duplicates: 12, losses: 2 };
   const { message, cause } = catchError(() => checkRuns(votes, { nodes: 6, faults, claims, runs: 2000 }));
   // With fewer than four, one vote is enough to lead, and counting it twice changes nothing.

@@ -59,7 +59,7 @@ test.each<readonly [number, Faults]>([
   expect([...expected].filter((step) => !taken.has(step)).slice(0, 3)).toEqual([]);
 });
 
-test("Among 100 processes, no message crosses a partition or a missing link", () => {
+test("Among 100 processes, no message crosses a partition or a missing link", { tags: "long" }, () => {
   const processes = Array.from({ length: 100 }, (_, i) => i + 1);
   const links = processes
     .slice(1)

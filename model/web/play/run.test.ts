@@ -39,7 +39,7 @@ test("An invalid address opens the start page, or the possible part of the run, 
   expect(open("bully/none/77").run.game.setting).toEqual({ algorithm: "bully", faults: [], nodes: 3 });
 });
 
-test("The worker finds the recorded shortest counterexamples", () => {
+test("The worker finds the recorded shortest counterexamples", { tags: "long" }, () => {
   const map = mapOf(pinned, pinnedRecoveries);
   const found = ["bully", "lelann"].flatMap((algorithm) =>
     Object.entries(map[algorithm]!)

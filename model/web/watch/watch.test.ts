@@ -53,7 +53,9 @@ describe.each(Object.keys(registry))("%s", (algorithm) => {
     expect(notes.map(({ kind }) => kind)).toContain("leader");
   });
 
-  test("With requests, crashes, restarts, a pause and cut links, each beat is a run of the checker from the moment before", () => {
+  test("With requests, crashes, restarts, a pause and cut links, each beat is a run of the checker from the moment before", {
+    tags: "long",
+  }, () => {
     const plan: Readonly<Record<number, Intervention>> = {
       8: { type: "request", process: 2 },
       10: { type: "crash", process: 3 },
@@ -195,7 +197,9 @@ test("Candidates, voters and votes are read from the states", () => {
   expect(looks).toContainEqual(expect.objectContaining({ role: "voter", votedFor: candidate }));
 });
 
-test("An hour with a paused process and many crashes needs no more room than its first minutes", () => {
+test("An hour with a paused process and many crashes needs no more room than its first minutes", {
+  tags: "long",
+}, () => {
   const choose = choosingBy(1);
   let film = act(startFilm("raft", 5), { type: "pause", process: 1 });
   const sizes = Array.from({ length: 14 }, () => {

@@ -76,7 +76,7 @@ describe("a mistake in Raft's reducer is found", () => {
   const term = { bounds: { term: 1 } };
   const source = ["impl/algorithms/raft/raft.ts", "raft"] as const;
 
-  test("two votes as a quorum: not with three processes, but with four", async () => {
+  test("two votes as a quorum: not with three processes, but with four", { tags: "long" }, async () => {
     const wrong = await changed(raftLink, source, [
       `tally(cluster.processes, votes) !== "won"`,
       `votes.length < 2 || tally([1], [1]) !== "won"`,
@@ -201,7 +201,7 @@ describe("a mistake that small clusters hide is found from generated states", ()
     expect(find(wrong)).toMatchObject({ happening: { letter: { message: { type: "granted" } } } });
   });
 
-  test("four votes as a quorum, which takes eight processes", async () => {
+  test("four votes as a quorum, which takes eight processes", { tags: "long" }, async () => {
     const wrong = await changed(
       raftLink,
       ["impl/algorithms/raft/raft.ts", "raft"],

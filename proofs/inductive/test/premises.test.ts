@@ -39,7 +39,9 @@ test.each(["record-lease", "garcia-molina"])("%s is proved only where its premis
   expect(listProvedPoints(algorithm)).toEqual([]);
 });
 
-test("walks in a larger cluster find a reducer of garcia-molina that asks only two of the higher processes", () => {
+test("walks in a larger cluster find a reducer of garcia-molina that asks only two of the higher processes", {
+  tags: "long",
+}, () => {
   const proof = proofs["garcia-molina"]!;
   const { model } = proof.link;
   const step: typeof model.protocol.step = (cluster, state, event) => {

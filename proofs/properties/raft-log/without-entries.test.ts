@@ -41,7 +41,7 @@ function compared(effects: readonly (Effect<Raft> | Effect<RaftLog>)[]): readonl
 
 const faults = { timing: "asynchronous", network: "unordered", duplicates: 3, partitions: 1 } as const;
 
-test("if nothing is written, every step is the same as in Raft, with the same effects", () => {
+test("if nothing is written, every step is the same as in Raft, with the same effects", { tags: "long" }, () => {
   let led = 0;
   fc.assert(
     fc.property(

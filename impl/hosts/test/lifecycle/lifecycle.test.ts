@@ -255,22 +255,26 @@ describe.each(hosts)("an election $name", (host) => {
     expect(findLeader()).toBe(leader);
   });
 
-  test.each([0, 300, 2_500])("finds the one of five whose work does not throw after %i ms", async (ms) => {
-    await start(5);
-    const healthy = election.members.at(-1)!;
-    await crown(election.members[0]!);
-    let failures = 0;
-    for (const member of election.members.slice(0, -1)) {
-      void member.lead(async () => {
-        await sleep(ms);
-        failures += 1;
-        throw new Error("bad password");
-      });
-    }
-    await until(() => healthy.reign);
-    // In memory, the timers of Raft choose at random. Elsewhere no process gets a second turn.
-    expect(failures).toBeLessThanOrEqual(host.name === "in memory" ? 20 : 4);
-  });
+  test.each([0, 300, 2_500])(
+    "finds the one of five whose work does not throw after %i ms",
+    { tags: "long" },
+    async (ms) => {
+      await start(5);
+      const healthy = election.members.at(-1)!;
+      await crown(election.members[0]!);
+      let failures = 0;
+      for (const member of election.members.slice(0, -1)) {
+        void member.lead(async () => {
+          await sleep(ms);
+          failures += 1;
+          throw new Error("bad password");
+        });
+      }
+      await until(() => healthy.reign);
+      // In memory, the timers of Raft choose at random. Elsewhere no process gets a second turn.
+      expect(failures).toBeLessThanOrEqual(host.name === "in memory" ? 20 : 4);
+    },
+  );
 
   test("reports a time without a leader once, with its cause, and a later one again", async () => {
     const first = await start();

@@ -26,7 +26,7 @@ function expectAllClaims(works: number, counts: { readonly states: number; reado
 }
 
 describe("every claim holds and has its witness, and the naive explorer counts the same states", () => {
-  test("with one work", () => expectAllClaims(1, { states: 307, transitions: 5_526 }));
+  test("with one work", { tags: "long" }, () => expectAllClaims(1, { states: 307, transitions: 5_526 }));
   test("with two works", { tags: "long" }, () => expectAllClaims(2, { states: 2_136, transitions: 44_856 }));
 });
 

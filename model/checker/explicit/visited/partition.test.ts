@@ -12,6 +12,7 @@ test.each([
   [2, false],
 ])(
   "states of %i words keep their order and their sleep sets, however many come at once (compiled: %s)",
+  { tags: "long" },
   (stride, mayCompile) => {
     const property = fc.property(fc.array(level, { minLength: 3, maxLength: 4 }), fc.integer(), (levels, seed) => {
       let random = seed;

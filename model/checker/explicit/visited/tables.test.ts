@@ -102,6 +102,7 @@ describe("the visited set", () => {
     ["usual sizes, and nothing stays in memory", usual, () => diskInMemory(0)],
   ])(
     "finds the same new states as a Set of texts, level by level, through every change of its layout: %s",
+    { tags: "long" },
     (_, sizes, disk) => {
       fc.assert(
         fc.property(

@@ -39,7 +39,7 @@ test.each([1, 2, 3, 5])("%i workers store each state once, although each of them
   for (const one of workers) expect(found(one).length).toBeGreaterThan(2000 / count);
 });
 
-test("states without room in a ring buffer are sent later", () => {
+test("states without room in a ring buffer are sent later", { tags: "long" }, () => {
   const memory = sharedMemory(2, fields);
   const [sender, receiver] = [workerOf(0, memory), workerOf(1, memory)];
   // Each takes three or four integers, and half of them belong to the receiver: more than a ring buffer holds.
@@ -77,7 +77,7 @@ test.each([
 test.each([
   ["sender", 0],
   ["receiver", 1],
-])("states arrive unchanged if the %s has more partitions", (_name, ahead) => {
+])("states arrive unchanged if the %s has more partitions", { tags: "long" }, (_name, ahead) => {
   const memory = sharedMemory(2, fields);
   const workers = [workerOf(0, memory), workerOf(1, memory)];
   workers[ahead]!.visited.prepare(1e8);

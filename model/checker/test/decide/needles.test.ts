@@ -76,7 +76,7 @@ function lookWith(needle: Needle, options: ExploreOptions): string {
 }
 
 describe("a needle", { tags: "random" }, () => {
-  test("is there: the simple checker finds it", () => {
+  test("is there: the simple checker finds it", { tags: "long" }, () => {
     fc.assert(
       fc.property(arbitraryNeedle, (needle) => {
         fc.pre(needle.shape !== "trap");
@@ -87,7 +87,7 @@ describe("a needle", { tags: "random" }, () => {
     );
   });
 
-  test.for(Object.entries(searches))("is found or refused with %s", ([, options]) => {
+  test.for(Object.entries(searches))("is found or refused with %s", { tags: "long" }, ([, options]) => {
     // Merged gaps report no violation.
     const answers = options.saturation === undefined ? /^(violated|refused)/ : /^(undecided|refused)/;
     fc.assert(
@@ -98,7 +98,7 @@ describe("a needle", { tags: "random" }, () => {
     );
   });
 
-  test("is found with shared checks of calls, and in every search that decide chooses", () => {
+  test("is found with shared checks of calls, and in every search that decide chooses", { tags: "long" }, () => {
     fc.assert(
       fc.property(arbitraryNeedle, fc.boolean(), (needle, isBounded) => {
         expect(look(needle, (model, scenario) => explore(sharingChecks(model), addBound(scenario, needle)))).toBe(

@@ -34,7 +34,7 @@ function doubtOf<V extends Vocabulary>(
 }
 
 test("every counterexample still violates its claim when it is replayed, and is fair", {
-  tags: "random",
+  tags: ["random", "long"],
 }, () => {
   let doubted = 0;
   fc.assert(
@@ -52,7 +52,7 @@ test("every counterexample still violates its claim when it is replayed, and is 
 });
 
 test("a run that was found without fairness is doubted under a fairness exactly if the naive rules call it unfair", {
-  tags: "random",
+  tags: ["random", "long"],
 }, () => {
   const came = { paid: 0, owed: 0 };
   fc.assert(

@@ -18,7 +18,7 @@ import {
 const runs = Math.max(500, countRuns(500)) * 8;
 
 test("fair runs can stay exactly in the sets of states that are fair by the definition", {
-  tags: "random",
+  tags: ["random", "long"],
 }, () => {
   const came = { all: 0, some: 0, none: 0, rising: 0 };
   fc.assert(
@@ -43,7 +43,7 @@ test("fair runs can stay exactly in the sets of states that are fair by the defi
 });
 
 test("each component is fair as a whole, and its dead edges are those of random steps that could leave it", {
-  tags: "random",
+  tags: ["random", "long"],
 }, () => {
   fc.assert(
     fc.property(arbitrarySmallGraph, (small) => {

@@ -89,7 +89,7 @@ const arbitraryTimely: fc.Arbitrary<Scenario> = fc
 const arbitrarySome = fc.shuffledSubarray(aboutModes, { minLength: 1, maxLength: 3 });
 
 describe("diagrams and the graph agree", { tags: "random" }, () => {
-  test("on random protocols, scenarios and fairness, in rounds and by levels", () => {
+  test("on random protocols, scenarios and fairness, in rounds and by levels", { tags: "long" }, () => {
     const inputs = [arbitraryModel, arbitraryLivenessClaims, arbitrarySensibleScenario, fc.boolean()] as const;
     fc.assert(
       fc.property(...inputs, (model, claims, { bounds: { depth: _, ...bounds }, ...scenario }, rounds) => {
@@ -100,7 +100,7 @@ describe("diagrams and the graph agree", { tags: "random" }, () => {
     );
   });
 
-  test("on games of chance", () => {
+  test("on games of chance", { tags: "long" }, () => {
     fc.assert(
       fc.property(arbitraryGame, fc.boolean(), (game, rounds) =>
         expectSame(game, { ...calmScenario, nodes: 1 }, { rounds }),
@@ -109,7 +109,7 @@ describe("diagrams and the graph agree", { tags: "random" }, () => {
     );
   });
 
-  test("on protocols that never stop", () => {
+  test("on protocols that never stop", { tags: "long" }, () => {
     fc.assert(
       fc.property(arbitraryRestless, arbitrarySome, arbitraryTimely, (table, claims, scenario) => {
         const { epochs: _, ...model } = epochModelOf(table, clockOf(3));
@@ -119,7 +119,7 @@ describe("diagrams and the graph agree", { tags: "random" }, () => {
     );
   });
 
-  test("with relative epochs, also in a history variable", () => {
+  test("with relative epochs, also in a history variable", { tags: "long" }, () => {
     fc.assert(
       fc.property(arbitraryRestless, arbitrarySome, arbitraryTimely, (table, some, scenario) => {
         const claims = [...some, noRefusedLeaderStays(0) as Claim<EpochVocabulary>];

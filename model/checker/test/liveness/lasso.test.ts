@@ -20,7 +20,7 @@ const runs = Math.max(500, countRuns(500)) * 8;
 const mostSteps = 200;
 
 test("a cycle leads back to its start, stays within its states, is fair, and has every random outcome", {
-  tags: "random",
+  tags: ["random", "long"],
 }, () => {
   const came = { still: 0, short: 0, long: 0, rising: 0, passing: 0 };
   fc.assert(

@@ -52,7 +52,7 @@ test("the explorer and the naive implementation agree on every verdict and on th
 const isOver = (world: World<Waiting>): boolean => isTimedOut(world) || !world.partitioned;
 
 test("they agree if messages are late or wait out a partition, which is rare in random scenarios", {
-  tags: "random",
+  tags: ["random", "long"],
 }, () => {
   fc.assert(
     fc.property(arbitraryFairness, arbitrarySlowScenario, (fairness, scenario) => {

@@ -55,7 +55,7 @@ const verdictsOf = ({ verdicts }: Pick<Exploration, "verdicts">): unknown =>
 
 describe("random protocols of epochs", () => {
   test("have the same states, transitions and verdicts as in the naive explorer that subtracts the lowest epoch", {
-    tags: "random",
+    tags: ["random", "long"],
   }, () => {
     const seen = { endless: 0, violated: 0, cut: 0 };
     fc.assert(
@@ -139,7 +139,7 @@ describe("Raft in all terms", () => {
     { name: "calm", scenario: {}, states: 8_590 },
     { name: "a crash", scenario: { crashes: 1 }, states: 27_217 },
     { name: "a lost message", scenario: { losses: 1 }, states: 27_777 },
-  ])("has finitely many states: $name", ({ scenario, states }) => {
+  ])("has finitely many states: $name", { tags: "long" }, ({ scenario, states }) => {
     const found = explore(raftModel, { ...calmScenario, ...scenario }, relative);
     expect(found).toMatchObject({ states, cut: 0, exhaustive: true });
     expect(new Set(found.verdicts.map(({ verdict }) => verdict))).toEqual(new Set(["holds"]));

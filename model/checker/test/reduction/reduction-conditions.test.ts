@@ -158,7 +158,7 @@ test("a cycle of silent transitions is one state", () => {
   expect(found.verdicts[0]?.verdict).toBe("violated");
 });
 
-test("a protocol that would be infinite if messages were repeated is refused without a bound", () => {
+test("a protocol that would be infinite if messages were repeated is refused without a bound", { tags: "long" }, () => {
   const endless = counting(["a"], (count) => count + 1, [somebodyLeads], { answer: (word) => word });
   const explored = (bounds: Scenario["bounds"]) => () =>
     explore(endless, { ...unordered, bounds }, { reduction: true });

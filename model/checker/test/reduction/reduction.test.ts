@@ -55,7 +55,7 @@ const verdictsOf = ({ verdicts }: Pick<Exploration, "verdicts"> | Pick<NaiveResu
 
 describe("random protocols", () => {
   test("have the verdicts and the terminal states of the naive explorer, and its runs as traces", {
-    tags: "random",
+    tags: ["random", "long"],
   }, () => {
     let smaller = 0;
     fc.assert(
@@ -171,14 +171,22 @@ describe("the election of Raft", () => {
     { nodes: 4, term: 1, most: 300 },
     { nodes: 5, term: 1, most: 2_200 },
     { nodes: 3, term: 2, most: 20_000 },
-  ])("of $nodes processes in term $term is decided by at most $most states", ({ nodes, term, most }) => {
-    const found = explore(raftElection, { ...election, nodes, bounds: { term } }, { reduction: true, toTheEnd: true });
-    expect(found.states).toBeLessThanOrEqual(most);
-    expect(found).toMatchObject({ stopped: null, terminal: 0 });
-    expect(found.verdicts.map(({ verdict }) => verdict)).toEqual([
-      "holds within bounds",
-      "holds within bounds",
-      "holds",
-    ]);
-  });
+  ])(
+    "of $nodes processes in term $term is decided by at most $most states",
+    { tags: "long" },
+    ({ nodes, term, most }) => {
+      const found = explore(
+        raftElection,
+        { ...election, nodes, bounds: { term } },
+        { reduction: true, toTheEnd: true },
+      );
+      expect(found.states).toBeLessThanOrEqual(most);
+      expect(found).toMatchObject({ stopped: null, terminal: 0 });
+      expect(found.verdicts.map(({ verdict }) => verdict)).toEqual([
+        "holds within bounds",
+        "holds within bounds",
+        "holds",
+      ]);
+    },
+  );
 });

@@ -36,7 +36,9 @@ function countedNaively(model: Model, scenario: Scenario): number {
 describe("Raft of two processes", () => {
   const returning: Scenario = { ...pair, crashes: 1, restarts: 1 };
 
-  test("has as many states as in the naive explorer, and a wider saturation adds as many as a further term", () => {
+  test("has as many states as in the naive explorer, and a wider saturation adds as many as a further term", {
+    tags: "long",
+  }, () => {
     const widths = [2, 3, 4];
     const found = widths.map((width) => explore(raft, returning, saturatedAt(width)).states);
     expect(countedNaively(raft, returning)).toBe(found[0]);
@@ -47,7 +49,7 @@ describe("Raft of two processes", () => {
     expect([second! - first!, last! - second!]).toEqual([fourth! - third!, fourth! - third!]);
   });
 
-  test("recovers almost surely from a partition, in which terms drift apart without end", () => {
+  test("recovers almost surely from a partition, in which terms drift apart without end", { tags: "long" }, () => {
     const apart: Scenario = { ...pair, partitions: 1 };
     const { verdicts, exhaustive, states } = explore(raft, apart, saturatedAt(2));
     expect(exhaustive).toBe(true);

@@ -80,7 +80,7 @@ function saturatedAt(saturation: number, more: ExploreOptions = {}): ExploreOpti
 const arbitraryWidth = fc.integer({ min: 2, max: 3 });
 
 test("random protocols have the same states and verdicts as in the naive implementation that widens and narrows gaps", {
-  tags: "random",
+  tags: ["random", "long"],
 }, () => {
   fc.assert(
     fc.property(arbitraryModel, arbitraryPair, arbitraryWidth, (model, scenario, saturation) => {

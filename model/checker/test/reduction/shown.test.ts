@@ -90,7 +90,7 @@ const findMissing = (all: readonly string[], shown: readonly string[]): readonly
   all.filter((value) => !shown.includes(value));
 
 describe("random protocols", { tags: "random" }, () => {
-  test("show the same values under symmetry, up to the names of processes", () => {
+  test("show the same values under symmetry, up to the names of processes", { tags: "long" }, () => {
     let smaller = 0;
     const someProbes = arbitraryProbes([...safetyKinds, "recoverable"], allParts);
     fc.assert(
@@ -105,7 +105,7 @@ describe("random protocols", { tags: "random" }, () => {
     expect(smaller).toBeGreaterThan(runs / 4);
   });
 
-  test("show the same values with relative epochs, up to a shift of all epochs", () => {
+  test("show the same values with relative epochs, up to a shift of all epochs", { tags: "long" }, () => {
     let smaller = 0;
     const someProbes = arbitraryProbes(safetyKinds, allParts);
     fc.assert(
@@ -157,7 +157,7 @@ describe("random protocols", { tags: "random" }, () => {
     );
   });
 
-  test("show the same states under partial-order reduction, and at least the same steps", () => {
+  test("show the same states under partial-order reduction, and at least the same steps", { tags: "long" }, () => {
     let smaller = 0;
     const someProbes = arbitraryProbes(safetyKinds, [...partsWithoutInbox, "step"]);
     fc.assert(
@@ -183,29 +183,33 @@ test.for<readonly [string, Partial<Scenario>]>([
   ["raft, calm", { nodes: 2, lateTicks: 1, duplicates: 1 }],
   ["itai-rodeh, calm", { crashes: 1 }],
   ["token-ring, paused process", { nodes: 2, missedTicks: 5 }],
-])("%s with %j shows the same values with relative epochs in rounds as breadth first", ([name, faults]) => {
-  const { model, scenario: usual, parameters } = catalogue.find(({ id }) => id === name)!;
-  const scenario = { ...usual, ...faults };
-  const describe: Describe<Vocabulary> = (_, views) =>
-    canonical(
-      views.map(({ status, state, leadership: { epoch = null } }) => [
-        status,
-        state === undefined ? null : model.epochs!.state(state, () => 0, scenario.nodes),
-        epoch === null || state === undefined
-          ? null
-          : epoch - (views.find((view) => view.state)!.leadership.epoch ?? 0),
-      ]),
+])(
+  "%s with %j shows the same values with relative epochs in rounds as breadth first",
+  { tags: "long" },
+  ([name, faults]) => {
+    const { model, scenario: usual, parameters } = catalogue.find(({ id }) => id === name)!;
+    const scenario = { ...usual, ...faults };
+    const describe: Describe<Vocabulary> = (_, views) =>
+      canonical(
+        views.map(({ status, state, leadership: { epoch = null } }) => [
+          status,
+          state === undefined ? null : model.epochs!.state(state, () => 0, scenario.nodes),
+          epoch === null || state === undefined
+            ? null
+            : epoch - (views.find((view) => view.state)!.leadership.epoch ?? 0),
+        ]),
+      );
+    const probes = (["always", "everyStep"] as const).map(
+      (kind): Probe => ({ kind, parts: ["state"], follows: "state" }),
     );
-  const probes = (["always", "everyStep"] as const).map(
-    (kind): Probe => ({ kind, parts: ["state"], follows: "state" }),
-  );
-  const [expected, shown] = [{}, inRounds].map((options) => {
-    const all = { ...options, parameters, relativeEpochs: true, toTheEnd: true, maxStates: 50_000 };
-    const search = (probed: Model): void => expect(explore(probed, scenario, all).exhaustive).toBe(true);
-    return collectShown(model, probes, search, { describe });
-  });
-  expect(shown).toEqual(expected);
-  const count = (relativeEpochs: boolean): number =>
-    explore(model, scenario, { parameters, claims: [], relativeEpochs, maxStates: 3_000 }).states;
-  expect(count(true)).toBeLessThan(count(false));
-});
+    const [expected, shown] = [{}, inRounds].map((options) => {
+      const all = { ...options, parameters, relativeEpochs: true, toTheEnd: true, maxStates: 50_000 };
+      const search = (probed: Model): void => expect(explore(probed, scenario, all).exhaustive).toBe(true);
+      return collectShown(model, probes, search, { describe });
+    });
+    expect(shown).toEqual(expected);
+    const count = (relativeEpochs: boolean): number =>
+      explore(model, scenario, { parameters, claims: [], relativeEpochs, maxStates: 3_000 }).states;
+    expect(count(true)).toBeLessThan(count(false));
+  },
+);

@@ -97,7 +97,7 @@ describe("random protocols of names and epochs", () => {
     ["an epoch in a message is not shifted", "epochs-protocol"],
     ["a message is shifted for one name only", "symmetry-epochs"],
     ["a state is renamed in one epoch only", "symmetry-epochs"],
-  ] as const)("are refused or get the right verdicts if %s", { tags: "random" }, (flaw, usual) => {
+  ] as const)("are refused or get the right verdicts if %s", { tags: ["random", "long"] }, (flaw, usual) => {
     const refused = new Set<string>();
     fc.assert(
       fc.property(arbitraryReignTable, arbitraryReignScenario, (table, scenario) => {
@@ -158,7 +158,7 @@ describe("whether something can be reached from every state", () => {
     found.verdict === "holds within bounds" ? comparable({ ...found, verdict: "undecided" }) : comparable(found);
 
   test("has the same verdict with symmetry and naively, and with relative epochs with and without symmetry", {
-    tags: "random",
+    tags: ["random", "long"],
   }, () => {
     const seen = { violated: 0, holds: 0 };
     fc.assert(
@@ -221,7 +221,7 @@ describe("Raft in all terms, with symmetry", () => {
   test.each<[string, ExploreOptions]>([
     ["relative epochs", { relativeEpochs: true }],
     ["symmetry as well", both],
-  ])('has declarations that fit "leaders are up to date" with every history: %s', (_, options) => {
+  ])('has declarations that fit "leaders are up to date" with every history: %s', { tags: "long" }, (_, options) => {
     const callsOf = (alwaysReadsHistory: boolean): number => {
       let calls = 0;
       const claim: StepClaim<Raft> = {

@@ -44,9 +44,13 @@ describe("the orbits of Raft's election", () => {
   test.each([
     { nodes: 2, term: 2 },
     { nodes: 3, term: 1 },
-  ])("of $nodes processes in $term terms are as many as the naive explorer counts", ({ nodes, term }) => {
-    expectOrbits(raftElection, { ...election, nodes, bounds: { term } });
-  });
+  ])(
+    "of $nodes processes in $term terms are as many as the naive explorer counts",
+    { tags: "long" },
+    ({ nodes, term }) => {
+      expectOrbits(raftElection, { ...election, nodes, bounds: { term } });
+    },
+  );
 
   // Counted once from all states, by the least text of all renamings. A second explorer, which stores states
   // as bits, also found 30,026.
@@ -55,6 +59,7 @@ describe("the orbits of Raft's election", () => {
     { nodes: 4, term: 1, orbits: 30_026, depth: 28 },
   ])(
     "of $nodes processes in term $term are $orbits, at the same depth as its states",
+    { tags: "long" },
     ({ nodes, term, orbits, depth }) => {
       const scenario = { ...election, nodes, bounds: { term } };
       const found = explore(raftElection, scenario, { symmetry: true, toTheEnd: true });

@@ -27,7 +27,7 @@ const arbitraryOptions = fc.record({
 const currencies = ["messages", "ticks"] as const;
 
 test("the explorer and the naive implementation agree on the highest and lowest cost, and on whether it is bounded", {
-  tags: "random",
+  tags: ["random", "long"],
 }, () => {
   const seen = new Map<string, number>();
   fc.assert(
@@ -108,7 +108,7 @@ test("with a reduction they agree on the highest cost, on whether it is bounded,
   for (const kind of ["exact", "unbounded", "open"]) expect(seen.get(kind) ?? 0, kind).toBeGreaterThan(runs / 80);
 });
 
-test("they agree on games that cost time only", { tags: "random" }, () => {
+test("they agree on games that cost time only", { tags: ["random", "long"] }, () => {
   const seen = new Map<string, number>();
   fc.assert(
     fc.property(arbitraryGame, fc.nat({ max: 3 }), (game, goal) => {

@@ -39,7 +39,7 @@ const mostStates = Number(process.env["INTERREGNUM_TWIN"] ?? 2500);
 const arbitrarySample = fc.tuple(arbitraryModel.map(withoutInboxes), arbitrarySensibleScenario);
 
 describe("diagrams, the engine and the naive explorer", () => {
-  test("agree on every count, verdict and length of trace", { tags: "random" }, () => {
+  test("agree on every count, verdict and length of trace", { tags: ["random", "long"] }, () => {
     fc.assert(
       fc.property(arbitrarySample, ([model, scenario]) => {
         const naive = exploreNaively(model, scenario, { limit: 1000 });
@@ -62,7 +62,7 @@ describe("diagrams, the engine and the naive explorer", () => {
     );
   });
 
-  test("agree in rounds on all but distances, and each trace is a run", { tags: "random" }, () => {
+  test("agree in rounds on all but distances, and each trace is a run", { tags: ["random", "long"] }, () => {
     fc.assert(
       fc.property(
         arbitrarySample,
@@ -137,7 +137,7 @@ describe("rounds with symmetry and relative epochs", () => {
   const options = { strategy: "diagrams", rounds: true, symmetry: true, relativeEpochs: true } as const;
   const ask = (claim: Model["claims"][number]): Model => ({ ...model, claims: [claim] });
 
-  test("give a trace that is a run, with its real epochs", () => {
+  test("give a trace that is a run, with its real epochs", { tags: "long" }, () => {
     const [asked, scenario] = [ask(atMostOneLeads()), { ...calmScenario, partitions: 1 }];
     const { verdict, trace } = explore(asked, scenario, options).verdicts[0]!;
     expect(verdict).toBe("violated");
@@ -156,7 +156,9 @@ describe("rounds with symmetry and relative epochs", () => {
   });
 });
 
-test("three processes up to term 2 have the known number of states, and every claim is decided", () => {
+test("three processes up to term 2 have the known number of states, and every claim is decided", {
+  tags: "long",
+}, () => {
   const scenario: Scenario = { ...calmScenario, timing: "asynchronous", network: "set", bounds: { term: 2 } };
   const found = explore(raftElection, scenario, { strategy: "diagrams", toTheEnd: true });
   expect(found).toMatchObject({ states: 2_255_243, transitions: 16_946_124, depth: 24, stopped: null });

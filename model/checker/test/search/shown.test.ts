@@ -114,22 +114,22 @@ function expectShownAlike(
 describe("random protocols show the values of the naive explorer", { tags: "random" }, () => {
   const safetyKinds = [...stateKinds, ...stepKinds];
 
-  test("to every kind of claim, with and without compiled code", () => {
+  test("to every kind of claim, with and without compiled code", { tags: "long" }, () => {
     const names = ["interpreted", "compiled", "without traces"] as const;
     expectShownAlike(names, arbitrarySpace, arbitraryProbes(allKinds, [...allParts, "step"]), runs / 2);
   });
 
-  test("to claims that let steps sleep", () => {
+  test("to claims that let steps sleep", { tags: "long" }, () => {
     const someProbes = arbitraryProbes(stepKinds, ["state", "state", "state", "leadership", "history"]);
     expectShownAlike(["compiled"], arbitraryRumourSpace, someProbes, runs);
   });
 
-  test("with workers, depth first, after a checkpoint, and on disk", () => {
+  test("with workers, depth first, after a checkpoint, and on disk", { tags: "long" }, () => {
     const names = ["three workers", "depth first", "resumed", "on disk"] as const;
     expectShownAlike(names, arbitrarySpace, arbitraryProbes(safetyKinds, [...allParts, "step"]), runs / 4);
   });
 
-  test("in diagrams", () => {
+  test("in diagrams", { tags: "long" }, () => {
     expectShownAlike(
       ["diagrams"],
       arbitrarySpace,
@@ -138,7 +138,7 @@ describe("random protocols show the values of the naive explorer", { tags: "rand
     );
   });
 
-  test("in diagrams that take rounds", () => {
+  test("in diagrams that take rounds", { tags: "long" }, () => {
     expectShownAlike(
       ["rounds"],
       arbitrarySpace,

@@ -37,7 +37,7 @@ const historyAndLeader = [1, 2].flatMap((leader) =>
   ]),
 );
 
-test("claims that read different parts of a state are decided as if no answer were stored", () => {
+test("claims that read different parts of a state are decided as if no answer were stored", { tags: "long" }, () => {
   const depths = new Set<unknown>();
   fc.assert(
     fc.property(fc.array(someConditions, { minLength: 6, maxLength: 10 }), (all) => {

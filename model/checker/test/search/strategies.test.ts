@@ -46,7 +46,7 @@ function verdicts({ verdicts: all }: Exploration): unknown {
 
 describe("without traces", () => {
   test("claims about states and infinite runs are decided in one pass, with the counts, verdicts and lengths of two", {
-    tags: "random",
+    tags: ["random", "long"],
   }, () => {
     const leader = ({ processes }: World): boolean => processes.some(leads);
     const endless = [alwaysEventually("one leads again and again", leader), recoverable("one can lead again", leader)];
@@ -73,7 +73,7 @@ describe("without traces", () => {
 
 describe("depth first", () => {
   test("has the counts and verdicts of breadth-first search, and valid traces that are not shorter", {
-    tags: "random",
+    tags: ["random", "long"],
   }, () => {
     fc.assert(
       fc.property(arbitrarySample, ([model, scenario]) => {
@@ -121,7 +121,7 @@ describe("depth first", () => {
 
 describe("walks", () => {
   test("can reach exactly the states that the explorer finds", {
-    tags: "random",
+    tags: ["random", "long"],
   }, () => {
     fc.assert(
       fc.property(arbitrarySample, ([model, scenario]) => {
@@ -145,7 +145,7 @@ describe("walks", () => {
   });
 
   test("report no false violation, never say that a claim holds, and count no more states than there are", {
-    tags: "random",
+    tags: ["random", "long"],
   }, () => {
     fc.assert(
       fc.property(arbitrarySample, fc.nat(), ([model, scenario], seed) => {
@@ -172,7 +172,7 @@ describe("walks", () => {
 
 describe("a profile", () => {
   test("adds up to the counts of the exploration and of the naive explorer, also depth first", {
-    tags: "random",
+    tags: ["random", "long"],
   }, () => {
     fc.assert(
       fc.property(arbitraryModel, arbitrarySensibleScenario, (model, scenario) => {

@@ -28,7 +28,9 @@ const modes: readonly ExploreOptions[] = [
   { generate: false, toTheEnd: true },
 ];
 
-test("an exploration in pieces finds the same as an unbroken one and the naive explorer", { tags: "random" }, () => {
+test("an exploration in pieces finds the same as an unbroken one and the naive explorer", {
+  tags: ["random", "long"],
+}, () => {
   fc.assert(
     fc.property(arbitraryModel, arbitrarySensibleScenario, arbitraryPieces, (model, scenario, pieces) => {
       const naive = exploreNaively(model, scenario, { limit: 1000 });
@@ -69,23 +71,27 @@ test("an exploration in pieces with symmetry finds the same as an uninterrupted 
 test.each([
   ["by the differences of epochs", { relativeEpochs: true }],
   ["by the differences of epochs and without names", { relativeEpochs: true, symmetry: true }],
-])("%s, an exploration in pieces finds the same as an uninterrupted one", { tags: "random" }, (_name, quotient) => {
-  fc.assert(
-    fc.property(arbitraryReignTable, arbitrarySymmetricScenario, arbitraryPieces, (table, wish, pieces) => {
-      const crashes = Math.min(wish.crashes, wish.nodes + wish.restarts);
-      const scenario = { ...wish, amnesia: 0, crashes, bounds: { spread: 2, inflight: 4 } };
-      const options = { ...quotient, toTheEnd: true, examples: true, maxStates: 1000 };
-      const model = reignModelOf(table);
-      const unbroken = explore(model, scenario, options);
-      fc.pre(unbroken.stopped === null);
-      const found = inPieces(model, scenario, options, pieces);
-      // A checkpoint has no answers for steps that change nothing. Testing them again renames further cells.
-      const cells = "symmetry" in quotient ? Math.max(found.cells, unbroken.cells) : unbroken.cells;
-      expect(numbersOf(found)).toEqual(numbersOf({ ...unbroken, cells }));
-    }),
-    { numRuns: Math.ceil(runs / 2) },
-  );
-});
+])(
+  "%s, an exploration in pieces finds the same as an uninterrupted one",
+  { tags: ["random", "long"] },
+  (_name, quotient) => {
+    fc.assert(
+      fc.property(arbitraryReignTable, arbitrarySymmetricScenario, arbitraryPieces, (table, wish, pieces) => {
+        const crashes = Math.min(wish.crashes, wish.nodes + wish.restarts);
+        const scenario = { ...wish, amnesia: 0, crashes, bounds: { spread: 2, inflight: 4 } };
+        const options = { ...quotient, toTheEnd: true, examples: true, maxStates: 1000 };
+        const model = reignModelOf(table);
+        const unbroken = explore(model, scenario, options);
+        fc.pre(unbroken.stopped === null);
+        const found = inPieces(model, scenario, options, pieces);
+        // A checkpoint has no answers for steps that change nothing. Testing them again renames further cells.
+        const cells = "symmetry" in quotient ? Math.max(found.cells, unbroken.cells) : unbroken.cells;
+        expect(numbersOf(found)).toEqual(numbersOf({ ...unbroken, cells }));
+      }),
+      { numRuns: Math.ceil(runs / 2) },
+    );
+  },
+);
 
 test("an exploration that is resumed from the end of any level finds the same", { tags: "random" }, () => {
   fc.assert(
@@ -109,7 +115,7 @@ test("an exploration that is resumed from the end of any level finds the same", 
 describe("Raft's election, interrupted in the middle of levels", () => {
   const election: Scenario = { ...calmScenario, network: "set", timing: "asynchronous", bounds: { term: 1 } };
 
-  test("has the same counts", () => {
+  test("has the same counts", { tags: "long" }, () => {
     const scenario = { ...election, nodes: 4 };
     const options = { generate: true, toTheEnd: true };
     const found = inPieces(raftElection, scenario, options, [40, 37, 60]);
@@ -117,7 +123,7 @@ describe("Raft's election, interrupted in the middle of levels", () => {
     expect(numbersOf(found)).toEqual(numbersOf(explore(raftElection, scenario, options)));
   });
 
-  test("has the same counts with symmetry", () => {
+  test("has the same counts with symmetry", { tags: "long" }, () => {
     const scenario = { ...election, nodes: 4 };
     const options = { generate: true, toTheEnd: true, symmetry: true };
     const found = inPieces(raftElection, scenario, options, [20, 11]);
@@ -127,7 +133,7 @@ describe("Raft's election, interrupted in the middle of levels", () => {
   });
 });
 
-test("an interruption in the middle of a level loses that level only", () => {
+test("an interruption in the middle of a level loses that level only", { tags: "long" }, () => {
   const scenario: Scenario = { ...calmScenario, nodes: 4, network: "set", timing: "asynchronous", bounds: { term: 1 } };
   const { result, checkpoint } = breakOff(raftElection, scenario, {}, 40);
   const depths: number[] = [];

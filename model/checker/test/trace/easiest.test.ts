@@ -68,7 +68,7 @@ function leastEffort(model: Model, scenario: Scenario, claim: string, length: nu
 }
 
 test("no other shortest run has fewer processes, or as many with fewer switches between them", {
-  tags: "random",
+  tags: ["random", "long"],
 }, () => {
   let compared = 0;
   let chosen = 0;

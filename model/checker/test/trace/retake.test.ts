@@ -14,24 +14,28 @@ const strategies: readonly (readonly [string, StrategyOptions])[] = [
   ["walks", { strategy: "walk", walks: 20, steps: 60 }],
 ];
 
-test.each(strategies)("a trace found %s can be replayed step by step", { tags: "random" }, (_name, strategy) => {
-  fc.assert(
-    fc.property(arbitraryModel, arbitrarySensibleScenario, (model, drawn) => {
-      const { depth: _, ...bounds } = drawn.bounds;
-      const scenario = strategy.strategy === "depth" ? { ...drawn, bounds } : drawn;
-      const found = explore(model, scenario, { ...strategy, maxStates: 2000, examples: true });
-      const claims = found.verdicts.map(({ claim }) => claim);
-      for (const { claim, trace } of found.verdicts) {
-        if (trace === undefined) continue;
-        const again = retake(model, scenario, scheduleOf(trace), { claims });
-        expect(again.refused).toBeNull();
-        expect(canonical(again.trace)).toBe(canonical(trace));
-        expect(again.decided).toContainEqual({ claim, step: trace.steps.length });
-      }
-    }),
-    { numRuns },
-  );
-});
+test.each(strategies)(
+  "a trace found %s can be replayed step by step",
+  { tags: ["random", "long"] },
+  (_name, strategy) => {
+    fc.assert(
+      fc.property(arbitraryModel, arbitrarySensibleScenario, (model, drawn) => {
+        const { depth: _, ...bounds } = drawn.bounds;
+        const scenario = strategy.strategy === "depth" ? { ...drawn, bounds } : drawn;
+        const found = explore(model, scenario, { ...strategy, maxStates: 2000, examples: true });
+        const claims = found.verdicts.map(({ claim }) => claim);
+        for (const { claim, trace } of found.verdicts) {
+          if (trace === undefined) continue;
+          const again = retake(model, scenario, scheduleOf(trace), { claims });
+          expect(again.refused).toBeNull();
+          expect(canonical(again.trace)).toBe(canonical(trace));
+          expect(again.decided).toContainEqual({ claim, step: trace.steps.length });
+        }
+      }),
+      { numRuns },
+    );
+  },
+);
 
 test("an impossible step is refused, with its number", { tags: "random" }, () => {
   let refused = 0;
@@ -54,25 +58,29 @@ test("an impossible step is refused, with its number", { tags: "random" }, () =>
   expect(refused).toBeGreaterThan(0);
 });
 
-test.each(strategies.slice(1))("no step of a trace found %s can be left out", { tags: "random" }, (_name, strategy) => {
-  let left = 0;
-  fc.assert(
-    fc.property(arbitraryModel, arbitrarySensibleScenario, (model, drawn) => {
-      const { depth: _, ...bounds } = drawn.bounds;
-      const scenario = { ...drawn, bounds };
-      const found = explore(model, scenario, { ...strategy, maxStates: 2000 });
-      for (const { claim, trace } of found.verdicts) {
-        if (trace === undefined) continue;
-        const schedule = scheduleOf(trace);
-        for (const i of schedule.steps.keys()) {
-          const steps = schedule.steps.toSpliced(i, 1);
-          const { refused, decided } = retake(model, scenario, { ...schedule, steps });
-          expect([refused === null, decided.some((decision) => decision.claim === claim)]).not.toEqual([true, true]);
-          left++;
+test.each(strategies.slice(1))(
+  "no step of a trace found %s can be left out",
+  { tags: ["random", "long"] },
+  (_name, strategy) => {
+    let left = 0;
+    fc.assert(
+      fc.property(arbitraryModel, arbitrarySensibleScenario, (model, drawn) => {
+        const { depth: _, ...bounds } = drawn.bounds;
+        const scenario = { ...drawn, bounds };
+        const found = explore(model, scenario, { ...strategy, maxStates: 2000 });
+        for (const { claim, trace } of found.verdicts) {
+          if (trace === undefined) continue;
+          const schedule = scheduleOf(trace);
+          for (const i of schedule.steps.keys()) {
+            const steps = schedule.steps.toSpliced(i, 1);
+            const { refused, decided } = retake(model, scenario, { ...schedule, steps });
+            expect([refused === null, decided.some((decision) => decision.claim === claim)]).not.toEqual([true, true]);
+            left++;
+          }
         }
-      }
-    }),
-    { numRuns },
-  );
-  expect(left).toBeGreaterThan(0);
-});
+      }),
+      { numRuns },
+    );
+    expect(left).toBeGreaterThan(0);
+  },
+);

@@ -31,10 +31,10 @@ function expectSameCount<V extends Vocabulary>(arbitraryModel: fc.Arbitrary<Mode
   );
 }
 
-test("with relative epochs, several workers count as many messages as one", () => {
+test("with relative epochs, several workers count as many messages as one", { tags: "long" }, () => {
   expectSameCount(arbitraryEpochTable.map((table) => epochModelOf(table)));
 });
 
-test("with relative epochs and symmetry, several workers count as many messages as one", () => {
+test("with relative epochs and symmetry, several workers count as many messages as one", { tags: "long" }, () => {
   expectSameCount(arbitraryReignTable.map((table) => reignModelOf(table)));
 });

@@ -36,7 +36,7 @@ const modes: readonly ExploreOptions[] = [
 ];
 
 test("two or three workers have the same counts, verdicts and traces as one", {
-  tags: "random",
+  tags: ["random", "long"],
 }, () => {
   fc.assert(
     fc.property(
@@ -62,7 +62,7 @@ test("two or three workers have the same counts, verdicts and traces as one", {
 });
 
 test("with relative epochs, several workers have the same counts and verdicts as one and as the naive explorer", {
-  tags: "random",
+  tags: ["random", "long"],
 }, () => {
   fc.assert(
     fc.property(
@@ -130,11 +130,11 @@ describe("three workers find the same orbits as one", () => {
   test.each([
     [3, 1],
     [4, 1],
-  ])("of the election of %i processes in term %i", (nodes, term) => {
+  ])("of the election of %i processes in term %i", { tags: "long" }, (nodes, term) => {
     expectSameOrbits(raftElection, { ...asynchronous, nodes, bounds: { term } });
   });
 
-  test("of Raft with a crash, in all terms", () => {
+  test("of Raft with a crash, in all terms", { tags: "long" }, () => {
     expectSameOrbits(raftModel, { ...calmScenario, crashes: 1 }, true);
   });
 });

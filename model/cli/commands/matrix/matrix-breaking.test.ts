@@ -75,7 +75,7 @@ describe("matrix --breaking-points", () => {
     expect(out).toContain("Interrupted");
   });
 
-  test("is named below the matrix of one protocol", async () => {
+  test("is named below the matrix of one protocol", { tags: "long" }, async () => {
     const { out } = await recorded(["matrix", "lelann", "--nodes", "2"], surroundings);
     expect(out).toContain("--breaking-points");
   });

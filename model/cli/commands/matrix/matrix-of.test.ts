@@ -30,7 +30,9 @@ describe("the matrix of one protocol", () => {
     expect(out).toMatch(/^calm +two +stuck +✗ at most one leads/m);
   });
 
-  test("of a protocol without leaders shows only the results of its claims, with a command for each violation", async () => {
+  test("of a protocol without leaders shows only the results of its claims, with a command for each violation", {
+    tags: "long",
+  }, async () => {
     const { out, status } = await recorded(["matrix", "./lock.ts", "--nodes", "2"], surroundings);
     expect(status).toBe(1);
     expect(out).toMatch(/^crisis +its claims$/m);
@@ -42,7 +44,7 @@ describe("the matrix of one protocol", () => {
     expect(shown).toMatchObject({ status: 1, out: expect.stringContaining("violated in 5 steps") as string });
   });
 
-  test("tries relative epochs for recovery, even if safety was refuted without them", async () => {
+  test("tries relative epochs for recovery, even if safety was refuted without them", { tags: "long" }, async () => {
     const args = ["matrix", "./usurpers.ts", "--nodes", "2", "--crisis", "partition", "--max-states", "3000"];
     expect((await recorded(args, surroundings)).out).toMatch(/^partition +two +recovers/m);
   });
