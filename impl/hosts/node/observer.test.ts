@@ -85,10 +85,10 @@ describe("an observer of processes", () => {
   });
 
   test.each([
-    [{}, "processes names nobody"],
-    [{ processes: { "web-0": "here" } }, "the address of process web-0"],
-    [{ processes: { "web-0": "10.0.0.1:7000" } }, "there are no credentials"],
-  ])("refuses wrong options: %o", async (options, message) => {
-    await expect(createObserver(options as ObserverOptions)).rejects.toThrow(message);
+    [{}, { message: expect.stringContaining("processes names nobody") }],
+    [{ processes: { "web-0": "here" } }, { code: "address", message: expect.stringContaining("web-0") }],
+    [{ processes: { "web-0": "10.0.0.1:7000" } }, { code: "insecure" }],
+  ])("refuses wrong options: %o", async (options, error) => {
+    await expect(createObserver(options as ObserverOptions)).rejects.toMatchObject(error);
   });
 });

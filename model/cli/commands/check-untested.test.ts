@@ -7,12 +7,15 @@ import { atMostOneLeads } from "../../../spec/claims/election.ts";
 import { registry } from "../../catalogue/registry.ts";
 import type { Exploration } from "../../checker/index.ts";
 import hasty from "../test/fixtures/hasty.ts";
-import { type Recording, recorded } from "../test/fixtures/recorder.ts";
+import { type Checked, type Recording, recorded, recordedAsJson } from "../test/fixtures/recorder.ts";
 
 async function checking(line: string): Promise<Recording> {
   const { out, ...rest } = await recorded(["check", ...line.split(" ")], { algorithms: registry });
   return { ...rest, out: out.replace(/\s+/g, " ") };
 }
+
+const checkingAsJson = (line: string): Promise<Checked> =>
+  recordedAsJson(["check", ...line.split(" ")], { algorithms: registry });
 
 const lease = "raft-production --nodes 2 --bound term=1 --claim a-lease-read-is-never-stale";
 
@@ -37,10 +40,11 @@ describe("a claim is not tested", () => {
 
   test("if it is about epochs, and the protocol has none", async () => {
     const line = "token-ring --claim one-leader-per-epoch";
-    expect((await checking(`${line} --set generations=false`)).out).toContain(
-      "not tested: it needs a leadership with an epoch",
-    );
-    expect((await checking(line)).out).toContain("✓ one leader per epoch");
+    const [off] = (await checkingAsJson(`${line} --set generations=false`)).verdicts;
+    expect(off!.notTested).toEqual({ needs: "a leadership with an epoch" });
+    const [on] = (await checkingAsJson(line)).verdicts;
+    expect(on).toMatchObject({ claim: "one leader per epoch", verdict: expect.stringMatching(/^holds/) });
+    expect(on).not.toHaveProperty("notTested");
   });
 
   test("without a change of the exit status, if it was not asked for by name", async () => {
@@ -61,9 +65,9 @@ describe("a claim is not tested", () => {
 });
 
 test("with saturation, a witness counts if a real run reaches it", { tags: "long" }, async () => {
-  const { out, status } = await checking("raft --nodes 2 --saturation 2 --claim followers-agree");
-  expect(out).toContain("✓ followers agree: holds");
-  expect(out).toContain("Witnesses reached: “two agree”");
+  const { byClaim, status } = await checkingAsJson("raft --nodes 2 --saturation 2 --claim followers-agree");
+  expect(byClaim).toMatchObject({ "followers agree": { verdict: "holds" }, "two agree": { verdict: "holds" } });
+  expect(byClaim["followers agree"]).not.toHaveProperty("notTested");
   expect(status).toBe(0);
 });
 

@@ -3,7 +3,7 @@ import { eventuallyAlways } from "../../../spec/claim.ts";
 import { leads } from "../../../spec/world.ts";
 import { registry } from "../../catalogue/registry.ts";
 import type { Exploration } from "../../checker/index.ts";
-import { recorded } from "../test/fixtures/recorder.ts";
+import { recorded, recordedAsJson } from "../test/fixtures/recorder.ts";
 
 test("a violated claim is shown with its shortest trace", async () => {
   const { status, out, err } = await recorded(["check", "./hasty.ts"]);
@@ -85,10 +85,13 @@ test("--claimed ignores claims that are not made in the scenario, also in the ex
 });
 
 test("--max-states ends an endless exploration with status 3", { tags: "long" }, async () => {
-  const { status, out } = await recorded(["check", "./endless.ts", "--timing", "asynchronous", "--max-states", "5000"]);
-  expect(status).toBe(3);
-  expect(out).toContain("counts are not negative: undecided");
-  expect(out).toContain("Not finished: --max-states was reached after");
+  expect(
+    await recordedAsJson(["check", "./endless.ts", "--timing", "asynchronous", "--max-states", "5000"]),
+  ).toMatchObject({
+    status: 3,
+    stopped: "states",
+    byClaim: { "counts are not negative": { verdict: "undecided" } },
+  });
 });
 
 test("a bound makes the model finite, and the verdict says so", async () => {

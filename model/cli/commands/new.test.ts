@@ -2,7 +2,7 @@ import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, describe, expect, test } from "vitest";
-import { recorded } from "../test/fixtures/recorder.ts";
+import { recorded, recordedAsJson } from "../test/fixtures/recorder.ts";
 
 const directory = mkdtempSync(join(tmpdir(), "interregnum-new-"));
 afterAll(() => rmSync(directory, { recursive: true }));
@@ -14,10 +14,16 @@ describe("a new protocol", () => {
       const { out, status } = await recorded(["new", file], { directory });
       expect(status).toBe(0);
       expect(out).toContain(`npx interregnum check ./${file}`);
-      const checked = await recorded(["check", `./${file}`], { directory });
-      expect({ err: checked.err, status: checked.status }).toEqual({ err: "", status: 1 });
-      expect(checked.out).toMatch(/✗ at most one leads: +violated in \d steps/);
-      expect(checked.out).toMatch(/✓ all follow one/);
+      const checked = await recordedAsJson(["check", `./${file}`], { directory });
+      expect(checked).toMatchObject({
+        err: "",
+        status: 1,
+        byClaim: {
+          "at most one leads": { verdict: "violated" },
+          "all follow one": { verdict: "holds", claimed: true },
+        },
+      });
+      expect(checked.byClaim["at most one leads"]!.steps).toBeLessThan(10);
     },
   );
 

@@ -97,7 +97,7 @@ describe("check --disk", () => {
   test.each<[string, string, readonly string[], string]>([
     ["missing", "missing", [], "there is no such file or directory"],
     ["a file", "letters", [], "it is not a directory"],
-    ["of another strategy", "", ["--strategy", "walk"], "a disk and the strategy walk do not go together"],
+    ["of another strategy", "", ["--strategy", "walk"], "[disk-strategy]"],
     ["taken", "", [], "is left over from another run"],
   ])("is bad input if it is %s", async (what, place, more, why) => {
     writeFileSync(join(directory, "letters"), "letters");

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { fair, unfair } from "../../../spec/fairness.ts";
-import { recorded } from "../test/fixtures/recorder.ts";
+import { recorded, recordedAsJson } from "../test/fixtures/recorder.ts";
 import { breachInWords, fairnessFrom, fairnessInWords } from "./fairness.ts";
 
 test("a claim over infinite runs is shown with the steps that repeat and the fairness assumptions", async () => {
@@ -37,9 +37,8 @@ test("a vacuous claim is reported as vacuous", async () => {
 });
 
 test("a claim that depends on states beyond a bound is undecided, and the exit status is 3", async () => {
-  const { status, out } = await recorded(["check", "./patient.ts", "--claim", "nobody-is-lost", "--bound", "depth=1"]);
-  expect(status).toBe(3);
-  expect(out).toContain("nobody is lost: undecided");
+  const found = await recordedAsJson(["check", "./patient.ts", "--claim", "nobody-is-lost", "--bound", "depth=1"]);
+  expect(found).toMatchObject({ status: 3, byClaim: { "nobody is lost": { verdict: "undecided" } } });
 });
 
 test.each([

@@ -1,7 +1,7 @@
 import { setTimeout } from "node:timers/promises";
 import { describe, expect, test, vi } from "vitest";
 import { memoryTaken } from "../process/memory.ts";
-import { recorded } from "../test/fixtures/recorder.ts";
+import { recorded, recordedAsJson } from "../test/fixtures/recorder.ts";
 import { bytesOf } from "./limits.ts";
 
 const endless = ["check", "./endless.ts", "--timing", "asynchronous"];
@@ -56,10 +56,11 @@ test.each(["breadth", "depth", "walk", "diagrams"])(
   { tags: "long" },
   async (strategy) => {
     // The test itself already uses more memory than this.
-    const { status, out } = await recorded([...endless, "--strategy", strategy, "--memory", "64m"]);
-    expect(status).toBe(3);
-    expect(out).toMatch(/Not finished: the memory was used up after [\d,]+ states?, depth [\d,]+\.\s+Raise\s+--memory/);
-    expect(out).toContain("counts are not negative: undecided");
+    expect(await recordedAsJson([...endless, "--strategy", strategy, "--memory", "64m"])).toMatchObject({
+      status: 3,
+      stopped: "memory",
+      byClaim: { "counts are not negative": { verdict: "undecided" } },
+    });
   },
 );
 
@@ -67,9 +68,8 @@ test.each(["breadth", "depth", "walk", "diagrams"])(
   "the strategy %s ends at --max-cells with the results so far and status 3",
   { tags: "long" },
   async (strategy) => {
-    const { status, out } = await recorded([...endless, "--strategy", strategy, "--max-cells", "40"]);
-    expect(status).toBe(3);
-    expect(out).toContain("Not finished: --max-cells was reached");
+    const found = await recordedAsJson([...endless, "--strategy", strategy, "--max-cells", "40"]);
+    expect(found).toMatchObject({ status: 3, stopped: "cells" });
   },
 );
 

@@ -1,17 +1,22 @@
 import { describe, expect, test } from "vitest";
 import { registry } from "../../catalogue/registry.ts";
 import { interregnum, withFile } from "../test/fixtures/program.ts";
-import { recorded } from "../test/fixtures/recorder.ts";
+import { recorded, recordedAsJson } from "../test/fixtures/recorder.ts";
 
 const checking = (...args: readonly string[]) => recorded(["check", ...args], { algorithms: registry });
 
 describe("check --recovers", () => {
   test("shows an infinite run without a lasting leader, and ends with status 1", async () => {
-    const { out, status } = await checking("bully", "--crisis", "missing-link", "--recovers");
+    const args = ["check", "bully", "--crisis", "missing-link", "--recovers"];
+    const { byClaim, status } = await recordedAsJson(args, { algorithms: registry });
     expect(status).toBe(1);
-    expect(out).toMatch(/✗ one leads again and again: +violated: a loop of 5 steps after 7 steps/);
-    expect(out).toMatch(/✗ one can lead again: +violated/);
-    expect(out).not.toContain("leaders outrank followers");
+    expect(byClaim["one leads again and again"]).toMatchObject({
+      verdict: "violated",
+      steps: 12,
+      trace: { repeatsFrom: 7 },
+    });
+    expect(byClaim["one can lead again"]).toMatchObject({ verdict: "violated" });
+    expect(Object.keys(byClaim)).not.toContain("leaders outrank followers");
   });
 
   test("also decides the algorithm's own claims if they are named", async () => {

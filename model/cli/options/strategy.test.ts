@@ -2,7 +2,7 @@ import { describe, expect, test } from "vitest";
 import { registry } from "../../catalogue/registry.ts";
 import type { Exploration } from "../../checker/index.ts";
 import { columns } from "../../output/text/layout.ts";
-import { recorded } from "../test/fixtures/recorder.ts";
+import { recorded, recordedAsJson } from "../test/fixtures/recorder.ts";
 
 const endless = ["check", "./endless.ts", "--timing", "asynchronous"];
 
@@ -28,10 +28,13 @@ describe("depth first", () => {
   });
 
   test("ends with status 3 if there are states deeper than --max-depth", { tags: "long" }, async () => {
-    const { status, out } = await recorded([...endless, "--strategy", "depth", "--max-depth", "20"]);
-    expect(status).toBe(3);
-    expect(out).toContain("counts are not negative: undecided");
-    expect(out).toMatch(/Not finished: 1,771 states, and no path was followed for more than 20 steps\./);
+    expect(await recordedAsJson([...endless, "--strategy", "depth", "--max-depth", "20"])).toMatchObject({
+      status: 3,
+      stopped: "depth",
+      states: 1_771,
+      depth: 20,
+      byClaim: { "counts are not negative": { verdict: "undecided" } },
+    });
   });
 });
 
@@ -44,11 +47,15 @@ describe("walks", () => {
   });
 
   test("leave a claim undecided if they find no violation, and end with status 3", async () => {
-    const { status, out } = await recorded([...endless, "--strategy", "walk", "--walks", "5", "--steps", "40"]);
+    const args = [...endless, "--strategy", "walk", "--walks", "5", "--steps", "40"];
+    const { status, out } = await recorded(args);
     expect(status).toBe(3);
     expect(out).toContain("5 random walks of at most 40 steps, seed 1; not all states");
-    expect(out).toContain("counts are not negative: undecided");
-    expect(out).toContain("Random walks explored only a part of the states");
+    expect(await recordedAsJson(args)).toMatchObject({
+      status: 3,
+      stopped: "walks",
+      byClaim: { "counts are not negative": { verdict: "undecided" } },
+    });
     expect(out).not.toContain("holds");
   });
 
@@ -90,10 +97,11 @@ describe("diagrams", () => {
   });
 
   test("end with the results so far at --max-states, with status 3", { tags: "long" }, async () => {
-    const { status, out } = await recorded([...endless, "--strategy", "diagrams", "--max-states", "500"]);
-    expect(status).toBe(3);
-    expect(out).toContain("counts are not negative: undecided");
-    expect(out).toContain("Not finished");
+    expect(await recordedAsJson([...endless, "--strategy", "diagrams", "--max-states", "500"])).toMatchObject({
+      status: 3,
+      stopped: "states",
+      byClaim: { "counts are not negative": { verdict: "undecided" } },
+    });
   });
 
   test("report the results so far after an interruption, and end with status 3", async () => {

@@ -194,7 +194,10 @@ test.each<[Partial<Exploration>, string]>([
   [{ exhaustive: false, stopped: "interrupted" }, "Not finished: interrupted after 2,255,243 states, depth 24."],
   [{ exhaustive: false, stopped: "memory" }, "Not finished: the memory was used up after 2,255,243 states, depth 24."],
   [{ exhaustive: false, stopped: "walks" }, "Random walks explored only a part of the states: 2,255,243 states."],
-  [{ exhaustive: false, stopped: "depth" }, "Not finished: 2,255,243 states, and no path was followed for more than"],
+  [
+    { exhaustive: false, stopped: "depth" },
+    "Not finished: 2,255,243 states, and no path was followed for more than 24 steps.",
+  ],
   [{ exhaustive: false, stopped: "cells" }, "Not finished: --max-cells was reached after 2,255,243 states, depth 24."],
   [
     { exhaustive: false, stopped: "states" },
@@ -202,6 +205,10 @@ test.each<[Partial<Exploration>, string]>([
   ],
 ])("the report says how much was explored: %j", (result, words) => {
   expect(report(result)).toContain(words);
+});
+
+test("the report names the option that allows more memory", () => {
+  expect(report({ exhaustive: false, stopped: "memory" })).toMatch(/depth 24\.\s+Raise\s+--memory/);
 });
 
 test("after the memory is used up, only options that give more of it are recommended", () => {

@@ -73,7 +73,7 @@ describe.skipIf(isPassedOver(azureBlobKinds[0]!))("Azure Blob Storage", () => {
   test("leaves another blob alone, and takes a lease on the blob for no lost race", async () => {
     const store = azureBlob(container, { prefix: "" });
     await container.getBlockBlobClient("other.lease").upload("text", 4, {});
-    await expect(store.read("other", never())).rejects.toThrow(/other data in its place/);
+    await expect(store.read("other", never())).rejects.toMatchObject({ code: "record" });
     expect(await store.write("other", record, null, never())).toBeNull();
 
     const version = await store.write("leased", record, null, never());

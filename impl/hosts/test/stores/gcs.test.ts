@@ -30,7 +30,7 @@ describe.skipIf(isPassedOver(gcsKinds[0]!))("Google Cloud Storage", () => {
     expect(await gcs(bucket).write("cron", record, found!.version, never())).not.toBeNull();
     expect(server.requests).toEqual(["POST 200", "GET 200", "PATCH 200"]);
     await save("other", {});
-    await expect(gcs(bucket).read("other", never())).rejects.toThrow(/other data in its place/);
+    await expect(gcs(bucket).read("other", never())).rejects.toMatchObject({ code: "record" });
   });
 
   test("repeats a write that comes within a second of the last one, without an error", async () => {

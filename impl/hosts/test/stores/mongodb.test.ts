@@ -125,8 +125,8 @@ describe.skipIf(isPassedOver(mongodbKinds[0]!))("MongoDB", () => {
     const writeConcern = { w: "majority" };
     await client.db().command({ insert: "users", documents: [{ _id: "cron", password: "secret" }], writeConcern });
     const users = open(client, { collection: "users" });
-    await expect(users.read("cron", never())).rejects.toThrow(/other data in its place/);
-    await expect(users.write("cron", record, null, never())).rejects.toThrow(/other data in its place/);
+    await expect(users.read("cron", never())).rejects.toMatchObject({ code: "record" });
+    await expect(users.write("cron", record, null, never())).rejects.toMatchObject({ code: "record" });
     const unchanged = { count: "users", query: { password: "secret", epoch: { $exists: false } } };
     expect(await client.db().command(unchanged)).toMatchObject({ n: 1 });
 

@@ -98,7 +98,7 @@ describe.skipIf(isPassedOver(s3Kinds[0]!))("S3", () => {
 
   test.each([2, 100_000])("takes another object of %i bytes for no record", async (size) => {
     await own.putObject({ Bucket: "test", Key: "interregnum/other.json", Body: "{}".padEnd(size) });
-    await expect(s3(own, { bucket: "test" }).read("other", never())).rejects.toThrow(/other data in its place/);
+    await expect(s3(own, { bucket: "test" }).read("other", never())).rejects.toMatchObject({ code: "record" });
   });
 
   test("names the remedy for a missing bucket and a wrong key, without the request", async () => {
