@@ -1,11 +1,19 @@
 /** The page on the crisis matrix has the pinned answers, and the built command finds the same by its shortcuts. */
 import { execFile } from "node:child_process";
-import { readFileSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test } from "vitest";
 import { allCrises } from "../../model/catalogue/crises.ts";
 import { catalogue } from "../../model/catalogue/index.ts";
+import { pinnedRecoveries } from "../../model/catalogue/pins.ts";
+import { isLeftToCommand, recoveryPinOf } from "../../model/catalogue/test/recovery-pin.ts";
+import { entriesOfTheMatrix } from "../../model/cli/commands/matrix/matrix-runs.ts";
+import type { Found } from "../../model/cli/sweep/part.ts";
+import type { Answer } from "../../model/matrix/answer.ts";
+import { foundIn } from "../../model/matrix/cell-result.ts";
 import { plainName } from "../../model/output/text/words.ts";
 import { findCell, withMatrix } from "../generator/cells.ts";
 
@@ -26,12 +34,38 @@ function readCells(printed: string): ReadonlyMap<string, readonly string[]> {
   return cells;
 }
 
+/** The output of the built command, which must end with status 0. */
+async function runCommand(args: readonly string[], signal: AbortSignal): Promise<string> {
+  const bin = fileURLToPath(new URL("../../model/cli/bin.js", import.meta.url));
+  const env = { ...process.env, FORCE_COLOR: undefined };
+  const { stdout } = await promisify(execFile)(process.execPath, [bin, ...args], { env, signal, maxBuffer: 1 << 28 });
+  return stdout;
+}
+
+/** Compares the counts and verdicts on recovery that `catalogue.test.ts` leaves to the command. */
+function expectPinnedRecoveries(part: string): void {
+  const { found } = JSON.parse(part) as { readonly found: readonly Found<Answer>[] };
+  const answers = new Map(found);
+  const entries = entriesOfTheMatrix.filter(isLeftToCommand);
+  expect(entries).not.toEqual([]);
+  for (const entry of entries) {
+    const answer = answers.get(entriesOfTheMatrix.indexOf(entry))!;
+    const cell = foundIn([{ entry, answer }])[0]!;
+    expect(recoveryPinOf(cell, cell.recovery!), entry.id).toEqual(pinnedRecoveries[entry.id]);
+  }
+}
+
 test("`interregnum --all` prints the pinned matrix, and commands for its failures", { tags: "long" }, async ({
   signal,
 }) => {
-  const bin = fileURLToPath(new URL("../../model/cli/bin.js", import.meta.url));
-  const env = { ...process.env, FORCE_COLOR: undefined };
-  const { stdout } = await promisify(execFile)(process.execPath, [bin, "--all"], { env, signal });
+  // A part has the results as data, and `merge` prints them. So one computation serves both comparisons.
+  const part = await runCommand(["--all", "--shard", "1/1"], signal);
+  expectPinnedRecoveries(part);
+  const directory = mkdtempSync(join(tmpdir(), "interregnum-matrix-"));
+  onTestFinished(() => rmSync(directory, { recursive: true }));
+  const file = join(directory, "part.json");
+  writeFileSync(file, part);
+  const stdout = await runCommand(["merge", file], signal);
   expect(stdout).toContain("npx interregnum check bully --crisis lost-message --claim epochs-tell-leaders-apart");
   expect(stdout).toContain("npx interregnum check bully --crisis missing-link --recovers");
   expect(stdout).toContain(

@@ -4,26 +4,24 @@
  */
 import { describe, expect } from "vitest";
 import { finish } from "../checker/explore/explore.ts";
-import { type Exploration, exploring, type Verdict } from "../checker/index.ts";
+import { type Exploration, exploring } from "../checker/index.ts";
 import { plainly } from "../cli/process/terminal.ts";
-import { type CellResult, countStepsToTwo, leadersOf, shownOf } from "../matrix/cell-result.ts";
-import { gatherVerdicts, testAnswer } from "../matrix/trial.ts";
+import { type CellResult, leadersOf, shownOf } from "../matrix/cell-result.ts";
+import { testAnswer } from "../matrix/trial.ts";
 import { plainName } from "../output/text/words.ts";
 import { traceLines } from "../output/trace/lines.ts";
 import type { NonClaim } from "./entry.ts";
 import { exploringOnFifo, optionsOf } from "./explore-entry.ts";
 import { catalogue, type Entry, pinOf } from "./index.ts";
 import { nonClaims } from "./non-claims.ts";
-import { pinnedFile, pinnedRecoveries, type RecoveryPin, recoveriesFile } from "./pins.ts";
-import { type RecoveryEvidence, recovering } from "./recoveries.ts";
+import { pinnedFile, recoveriesFile } from "./pins.ts";
+import { recovering } from "./recoveries.ts";
 import { testEach } from "./test/each-entry.ts";
 import { expectRecorded, isRecording } from "./test/recording.ts";
+import { isLeftToCommand, recoveryPinOf } from "./test/recovery-pin.ts";
 
 const pins = { file: pinnedFile, keys: catalogue.map(({ id }) => id) };
 const recoveries = { file: recoveriesFile, keys: catalogue.filter(({ row }) => row !== null).map(({ id }) => id) };
-
-/** Diagrams take up to a minute for more states. */
-const mostStatesTwice = 12_000_000;
 
 describe("the results are the recorded ones, and no claim is violated:", () => {
   testEach(catalogue, async (id, entry) => {
@@ -37,8 +35,7 @@ describe("the results are the recorded ones, and no claim is violated:", () => {
     const found = addTracesOnFifo(entry, exploration, failures);
     for (const failure of failures) await expectTrace(found, failure);
     if (entry.row === null) return;
-    // `docs/test/matrix.test.ts` makes the very same search, and compares its answer. `npm run record` has its counts.
-    if (!isRecording() && pinnedRecoveries[id]!.states > mostStatesTwice) return;
+    if (!isRecording() && isLeftToCommand(entry)) return;
 
     const recovery = finish(recovering(entry));
     const trial = finish(testAnswer(found, {}));
@@ -62,24 +59,4 @@ async function expectTrace(found: CellResult, { entry, claim, story }: NonClaim)
   expect(trace!.steps).toHaveLength(steps!);
   const lines = [`${entry}: not “${claim}”`, story, "", ...traceLines(trace!, { width: 100, paint: plainly })];
   await expect(`${lines.join("\n")}\n`).toMatchFileSnapshot(`traces/${plainName(`${entry} ${claim}`)}.txt`);
-}
-
-function recoveryPinOf(found: CellResult, { recovery, exploration }: RecoveryEvidence): RecoveryPin {
-  const { states, cut, verdicts } = exploration;
-  const { isWhole, isUnearned } = gatherVerdicts(found, exploration, found.trial);
-  const tried = [...(found.trial?.refutations ?? []), ...(found.trial?.runs ?? [])].flatMap((one) => one.verdicts);
-  const stepsToTwo = countStepsToTwo(found);
-  return {
-    ...{ recovery, states, cut, verdicts: Object.fromEntries(verdicts.map(describeVerdict)) },
-    ...(tried.length > 0 && { trial: Object.fromEntries(tried.map(({ claim, verdict }) => [claim, verdict])) }),
-    ...(isUnearned && { isUnearned }),
-    ...(!isWhole && { isCutShort: true }),
-    ...(stepsToTwo !== undefined && { stepsToTwo }),
-  };
-}
-
-function describeVerdict({ claim, verdict, steps, trace, liveness }: Verdict): readonly [string, string] {
-  const stem = trace?.repeatsFrom ?? steps;
-  const surely = liveness?.almostSurely === true ? " almost surely" : "";
-  return [claim, `${verdict}${surely}${stem === undefined ? "" : `, stem of ${stem}`}`];
 }
