@@ -5,16 +5,10 @@
 import type { RunnerTask, RunnerTestFile } from "vitest";
 import { DefaultReporter, type TestModule } from "vitest/node";
 
-type Counts = Parameters<DefaultReporter["getModuleLog"]>[1];
-
 const isLong = (task: RunnerTask): boolean => task.mode === "skip" && task.tags?.includes("long") === true;
 
 function listTests(task: RunnerTask): RunnerTask[] {
   return "tasks" in task ? task.tasks.flatMap(listTests) : [task];
-}
-
-function countLongTests(file: RunnerTestFile): number {
-  return listTests(file).filter(isLong).length;
 }
 
 /** A file that failed is always shown, also if it could not define a test. */
@@ -29,12 +23,11 @@ export default class ShortReporter extends DefaultReporter {
   }
 
   override printTestModule(module: TestModule): void {
-    if (isShown(this.#fileOf(module))) super.printTestModule(module);
-  }
-
-  override getModuleLog(module: TestModule, counts: Counts): string {
-    const long = countLongTests(this.#fileOf(module));
-    return super.getModuleLog(module, { ...counts, tests: counts.tests - long, skipped: counts.skipped - long });
+    const { file } = this.ctx.state.idMap.get(module.id)!;
+    const short = listTests(file).filter((test) => !isLong(test));
+    const hasPassed = module.state() === "passed" && short.every(({ result }) => result?.state === "pass");
+    if (hasPassed) this.log(` ✓ ${file.name} (${short.length} passed)`);
+    else if (isShown(file)) super.printTestModule(module);
   }
 
   override reportTestSummary(files: RunnerTestFile[], errors: unknown[], leakCount: number): void {
@@ -43,12 +36,8 @@ export default class ShortReporter extends DefaultReporter {
       tasks: listTests(file).filter((test) => !isLong(test)),
     });
     super.reportTestSummary(files.filter(isShown).map(withoutLongTests), errors, leakCount);
-    const long = files.reduce((sum, file) => sum + countLongTests(file), 0);
+    const long = files.flatMap(listTests).filter(isLong).length;
     if (long > 0)
       this.log(`Longer tests that were not run: ${long.toLocaleString("en")}. Run them with: npm run test:long\n`);
-  }
-
-  #fileOf({ id }: TestModule): RunnerTestFile {
-    return this.ctx.state.idMap.get(id)!.file;
   }
 }
