@@ -119,7 +119,7 @@ describe("interregnum run", () => {
     });
   });
 
-  test("shows the leader on a terminal, and reacts to keys", { tags: "long" }, async () => {
+  test("shows the leader on a terminal, and reacts to keys", async () => {
     const screens: string[] = [];
     const isSeen = (what: RegExp): Promise<boolean> => until(() => what.test(screens.at(-1) ?? ""), 20_000);
     async function* keys(): AsyncIterable<string> {
@@ -189,6 +189,13 @@ describe("interregnum run", () => {
 });
 
 describe("a soak", () => {
+  test("of the command line prints the result of its seed", async () => {
+    const args = ["soak", "raft", "--nodes", "3", "--crises", "1", "--json"];
+    const { status, out } = await recorded(args, { algorithms: registry });
+    expect(JSON.parse(out)).toMatchObject([{ algorithm: "raft", nodes: 3, seed: 1, complaints: [] }]);
+    expect(status).toBe(0);
+  });
+
   test("has a leader after each random fault, and no violated claim", { tags: "long" }, async () => {
     const { complaints, crises, steps, electionMs } = await soaked({
       algorithm: "raft",

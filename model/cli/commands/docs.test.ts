@@ -1,4 +1,3 @@
-// @module-tag long
 import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -24,7 +23,9 @@ async function document(name: string, code: string, ...options: readonly string[
   return read(`invariants/${name}.md`);
 }
 
-test("The page of the guide's protocol explains each claim, and its command finds the counterexample", async () => {
+test("The page of the guide's protocol explains each claim, and its command finds the counterexample", {
+  tags: "long",
+}, async () => {
   const page = await document("appointment", guide);
   expect(page).toContain("**Why it holds.** There is one judge, and [leaders are chosen](#leaders-are-chosen).");
   expect(page).toContain("**What depends on it.** The reason for [at most one leads](#at-most-one-leads).");
@@ -44,7 +45,9 @@ test("The page of the guide's protocol explains each claim, and its command find
   expect(read("invariants/appointment.md")).toBe(page);
 });
 
-test("A claim that is made and false is bold, and one beyond the limit of states is undecided", async () => {
+test("A claim that is made and false is bold, and one beyond the limit of states is undecided", {
+  tags: "long",
+}, async () => {
   const page = await document("bold", guide.replace('everythingBut("amnesia", "lost write")', "everythingBut()"));
   expect(page).toMatch(/\| amnesia \| \*\*✗\*\*/);
   expect(page).toContain("**Why it should hold.**");
@@ -56,7 +59,7 @@ test("A claim that is made and false is bold, and one beyond the limit of states
   expect(limited).toContain("| calm | ✓ | ✓ |");
 });
 
-test("The user's text stays text, in the page and in its pictures", async () => {
+test("The user's text stays text, in the page and in its pictures", { tags: "long" }, async () => {
   const text = "<img src=x> [a](b) *c* `|` {@link d} &lt; $e$ \\";
   const code = guide
     .replaceAll(/"(leaders are chosen|appointment|asking|granted|Only the.*?|□.*?|Design.*?)"/g, (_, old: string) =>
@@ -75,7 +78,7 @@ test("The user's text stays text, in the page and in its pictures", async () => 
     expect(JSON.stringify(parseXml(read(`invariants/odd/${file}`)))).not.toContain('"name":"img"');
 });
 
-test("A counterexample of hundreds of steps is named, and not drawn", async () => {
+test("A counterexample of hundreds of steps is named, and not drawn", { tags: "long" }, async () => {
   const code = `import { always, send } from "interregnum";
 const step = (_: unknown, count: number) => [Math.min(count + 1, 400), ...(count < 400 ? [send(1, "on")] : [])];
 const protocol = { name: "counter", init: () => 0, step, durable: () => null, leadership: () => ({ leader: null }), timers: () => ({}) };
@@ -85,7 +88,7 @@ export default { protocol, claims: [always("small", ({ processes }) => processes
   expect(readdirSync(join(directory, "invariants/counter"))).toEqual(["roles.svg"]);
 });
 
-test("It removes its own outdated pictures, and touches nothing else", async () => {
+test("It removes its own outdated pictures, and touches nothing else", { tags: "long" }, async () => {
   await document("again", guide);
   writeFileSync(join(directory, "invariants/again/mine.svg"), "mine");
   await run("docs", "./again.ts", "--max-states", "2");
@@ -106,7 +109,7 @@ test("A built-in algorithm has its reasons", async () => {
   expect(read("invariants/chang-roberts.md")).toContain("**Why it holds.** Only [the highest is elected]");
 });
 
-test("Bad input is explained, and no page is written", async () => {
+test("Bad input is explained, and no page is written", { tags: "long" }, async () => {
   writeFileSync(join(directory, "wrong.ts"), atHome(guide.replace('"Design note 7, section 2"', "7"), directory));
   const errors = [
     ["docs"],

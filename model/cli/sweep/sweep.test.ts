@@ -32,7 +32,7 @@ describe("The merged parts of a sweep, in any order, give the output and the sta
     ["more parts than runs", ["walks", "./hasty.ts", "--seeds", "2", "--walks", "1"]],
     ["the matrix of a protocol", ["matrix", "./hasty.ts", "--safe", "--nodes", "2"]],
     ["missing links", ["connectivity", "bully"]],
-  ])("%s", { tags: "long" }, async (name, args) => {
+  ])("%s", async (name, args) => {
     const [first, ...rest] = await partsOf(args, 3, name);
     expect(await recorded(["merge", ...rest, first!])).toEqual(await recorded(args));
   });

@@ -1,3 +1,4 @@
+// @module-tag long
 /**
  * Runs the reducers of the built package in Node, Bun, Deno, workerd, QuickJS and a browser page. They must
  * take the same steps as their sources did in the explorer. If a runtime is missing, its test is skipped with
@@ -19,14 +20,15 @@ const { exports } = JSON.parse(readFileSync(`${root}/package.json`, "utf8")) as 
 const mustBeThere = process.env["INTERREGNUM_RUNTIMES"] === "all";
 
 const algorithms = Object.entries(registry);
-const golden = algorithms.flatMap(([name, { model }]) => goldenOf(name, model));
 const sources: Readonly<Record<string, Protocol>> = Object.fromEntries(
   algorithms.map(([name, { model }]) => [name, model.protocol]),
 );
+let golden: readonly Golden[];
 let script: string;
 
 /** One script with the player, the golden traces and the exported reducers. It leaves its `result`. */
 beforeAll(async () => {
+  golden = algorithms.flatMap(([name, { model }]) => goldenOf(name, model));
   const imports = algorithms.map(([, { exported }], index) => {
     return `import { ${exported!.protocol} as protocol${index} } from "${exported!.from}";`;
   });
@@ -94,10 +96,10 @@ describe("The reducers that were built take every step of the golden traces", ()
   let expected: Report | undefined;
   for (const { name, userAgent, missing, run } of runtimes) {
     if (missing !== null && !mustBeThere) {
-      test.skip(`in ${name}: passed over, since ${missing}`, { tags: "long" }, () => {});
+      test.skip(`in ${name}: passed over, since ${missing}`, () => {});
       continue;
     }
-    test(`in ${name}`, { tags: name === "Node" ? [] : ["long"] }, async () => {
+    test(`in ${name}`, async () => {
       expect(missing).toBeNull();
       const result = JSON.parse(await run(script)) as Report & { readonly userAgent: string | null };
       expect(result.differs).toBeNull();
