@@ -11,7 +11,7 @@ export interface Database {
   /**
    * Commits if `body` returns, and rolls back if it throws. The client refuses statements once `body` has ended.
    *
-   * @param isolation - the words of SQL for a level; by default, the session's level applies
+   * @param isolation - the words of SQL for a level; by default, the connection's level applies
    */
   transact<Value>(isolation: string | undefined, body: Body<Value>): Promise<Value>;
   /** Takes the function for a transaction of the user's own. The result throws if that cannot be protected. */

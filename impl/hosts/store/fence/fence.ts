@@ -1,4 +1,5 @@
 /** The transactions of a leader that has raised a fence. */
+import { isPromise } from "../../duty.ts";
 import { type Kind, readOptions } from "../../known-options.ts";
 import { describeCaller, HostError } from "../../portable/error.ts";
 import type { Database } from "./database.ts";
@@ -17,7 +18,7 @@ export interface Fence<Client> {
    * The transaction is committed if `work` returns, and rolled back if it throws. `work` must not end it itself. By
    * default it has the isolation level of the connection.
    *
-   * @returns what `work` returns
+   * @returns what `work` returns. A list of statements is awaited, and gives their results
    * @throws HostError `fenced` if the fence has another epoch; `commit-unknown` if the commit has got no answer;
    * `transaction` if `work` has ended the transaction; or the error of `work` or of the client. Unless `work` has ended
    * the transaction, only `commit-unknown` can mean that something was committed
@@ -31,7 +32,7 @@ export interface Fence<Client> {
    * all of the transaction's statements into `work`, and let an error roll the transaction back.
    *
    * @param run - runs a statement in that transaction and returns the answer, as in `(statement) => trx.raw(statement)`
-   * @returns what `work` returns
+   * @returns what `work` returns. A list of statements is awaited, and gives their results
    * @throws HostError `fenced` if the fence has another epoch; `transaction` if `run` uses no transaction, or if that
    * has ended during `work`; or the error of `work` or of `run`
    */
@@ -75,7 +76,7 @@ export function createFence<Client>(database: Database, row: FenceRow, name: str
       try {
         return await database.transact(isolation, async (client, run) => {
           const held = await lock(run);
-          const value = await work(client as Client);
+          const value = await awaitList(await work(client as Client));
           hasEndedEarly = !(await held.isHeld("last"));
           if (hasEndedEarly) throw new HostError("transaction", endedEarly);
           committing = held;
@@ -102,11 +103,16 @@ export function createFence<Client>(database: Database, row: FenceRow, name: str
       }
       const held = await lock(database.adopt(run));
       if (!(await held.isHeld("first"))) throw new HostError("transaction", noTransaction);
-      const value = await work();
+      const value = await awaitList(await work());
       if (!(await held.isHeld("last"))) throw new HostError("transaction", endedEarly);
       return value;
     },
   };
+}
+
+/** Work may return a list of statements, as for `sql.begin`. postgres.js sends them only when they are awaited. */
+async function awaitList<Value>(value: Value): Promise<Value> {
+  return Array.isArray(value) && value.some(isPromise) ? (Promise.all(value) as Promise<Value>) : value;
 }
 
 /** After a connection has ended, the first request to a pool can fail, too. postgres.js 3 repeats the old error. */

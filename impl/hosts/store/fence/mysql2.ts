@@ -13,10 +13,8 @@ export function overMysql2(pool: Mysql2Pool): Database {
     use: (connection: Connection, discard: () => void) => Promise<Value>,
   ): Promise<Value> {
     const names = Object.keys(variables);
-    const change = names.map(
-      (name) => `@interregnum_${name} = @@session.${name}, session ${name} = ${variables[name]}`,
-    );
-    const restore = names.map((name) => `session ${name} = @interregnum_${name}`);
+    const change = names.map((name) => `@interregnum_${name} = @@local.${name}, local ${name} = ${variables[name]}`);
+    const restore = names.map((name) => `local ${name} = @interregnum_${name}`);
     const connection = await pool.getConnection();
     let isBroken = false;
     const discard = (): void => {

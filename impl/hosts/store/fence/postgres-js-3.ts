@@ -6,6 +6,7 @@
  * A successor causes just that. The guard sits where a statement is sent, which is only when somebody awaits it.
  */
 import { randomUUID } from "node:crypto";
+import { readFile } from "node:fs";
 import { HostError } from "../../portable/error.ts";
 import { hostTime } from "../../portable/time.ts";
 import { codeOf } from "../adapter.ts";
@@ -14,11 +15,12 @@ import type { Run } from "./row.ts";
 
 /** `begin` or `savepoint`. One of its arguments is the work. */
 type Open = (...values: unknown[]) => Promise<unknown>;
+type Build = (...values: unknown[]) => Query;
 type Work = (sql: object) => unknown;
 
 /** The private fields of a statement that are used. */
 interface Query {
-  readonly strings: readonly string[];
+  strings: readonly string[];
   /** Sends the statement. */
   handler(query: Query): void;
   reject(error: unknown): void;
@@ -108,10 +110,12 @@ class Transaction {
   #guardScope(sql: object): object {
     const savepoint: Open = Reflect.get(sql, "savepoint");
     Reflect.set(sql, "savepoint", (...values: unknown[]) => this.#openSavepoint(savepoint, values));
-    for (const name of ["unsafe", "file"]) {
-      const build: Open = Reflect.get(sql, name);
-      Reflect.set(sql, name, (...values: unknown[]) => this.#guardQuery(build(...values)));
-    }
+    const unsafe: Build = Reflect.get(sql, "unsafe");
+    Reflect.set(sql, "unsafe", (...values: unknown[]) => this.#guardQuery(unsafe(...values)));
+    const file: Build = Reflect.get(sql, "file");
+    Reflect.set(sql, "file", (path: string, ...values: unknown[]) =>
+      this.#guardFile(file(path, ...values), path, unsafe("").handler),
+    );
     return new Proxy(sql as Open, { apply: (build, _self, values) => this.#guardQuery(build(...values)) });
   }
 
@@ -124,6 +128,20 @@ class Transaction {
       const given = isTemplate ? [(sql: Open) => sql(...values)] : values;
       savepoint(...this.#adapt(given, false)).then(resolve, reject);
     });
+  }
+
+  /** The handler of `sql.file` reads the file and then sends it. The guard must come between the two. */
+  #guardFile(query: Query, path: string, send: Query["handler"]): Query {
+    query.handler = send;
+    this.#guardQuery(query);
+    const sendGuarded = query.handler;
+    query.handler = () =>
+      readFile(path, "utf8", (error, text) => {
+        if (error !== null) return query.reject(error);
+        query.strings = [text];
+        sendGuarded(query);
+      });
+    return query;
   }
 
   /** `sql` also builds names and lists, which are no promises. */

@@ -77,7 +77,7 @@ class PostgresRow implements FenceRow {
       and database = (select oid from pg_database where datname = current_database())
       and classid = ${this.#key >> 32n} and objid = ${this.#key & 0xffff_ffffn} and objsubid = 1
       and exists (select from ${this.#table} where name = ${this.#name} and epoch < ${epoch})`;
-    // After `set role`, a session may not end the other sessions of its own login.
+    // After `set role`, a connection may not end the other connections of its own login.
     for (const first of [[end], ["set local role none", end]]) {
       try {
         return await this.#raise(epoch, first);

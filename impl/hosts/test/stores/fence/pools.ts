@@ -50,7 +50,7 @@ export function mysql2(name: "mysql2" | "mysql2/promise"): Driver {
     async open(port, { user = "root", size = 4, isolation } = {}) {
       const { createPool } = await client<{ createPool(options: object): never }>(name);
       const pool = createPool({ host: "127.0.0.1", port, user, database: "test", connectionLimit: size });
-      const setLevel = `set session transaction isolation level ${isolation}`;
+      const setLevel = `set local transaction isolation level ${isolation}`;
       if (isolation) Object(pool).on("connection", (each: object) => Object(each).query(setLevel));
       return pool;
     },

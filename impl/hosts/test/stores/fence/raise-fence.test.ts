@@ -1,10 +1,12 @@
 // @module-tag long
 /** `raiseFence` over each of its clients, with real servers. The programs of the pages run in `page.test.ts`. */
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import { createStoreElector, type Fence, type Isolation, raiseFence, runOnce } from "../../../store/index.ts";
 import { findMissing } from "../servers/installed.ts";
-import { client as load } from "../servers/kind.ts";
+import { client as load, testDirectory } from "../servers/kind.ts";
 import { missingPostgres } from "../servers/kinds.ts";
 import { Memory } from "../servers/memory.ts";
 import { startMariadb, startMysql } from "../servers/mysql.ts";
@@ -340,6 +342,40 @@ describe.skipIf(isPassedOver)("raiseFence", () => {
         expect(() => prepared.execute([])).toThrow(expect.objectContaining({ code: "transaction" }));
         expect(await read()).toBe(0);
       });
+
+    if (driver.name.startsWith("postgres")) {
+      test("runs a list of statements that the work returns", async () => {
+        const { ask, pool, name, read } = await setUp(place, driver);
+        const fence = await raiseFence(pool, name, { epoch: 1 });
+        const list = (sql: Client) => [1, 2].map(() => Object(sql).unsafe(`update ${name} set total = total + 1`));
+        await fence.transaction(list);
+        await Object(pool).begin((sql: Client) =>
+          fence.protect(
+            (statement) => ask(sql, statement),
+            () => list(sql),
+          ),
+        );
+        expect(await read()).toBe(4);
+      });
+
+      test("runs a file, but not if the transaction ends while the file is read", async () => {
+        const { pool, name, read } = await setUp(place, driver);
+        const directory = testDirectory();
+        onTestFinished(directory.remove);
+        const file = join(directory.path, "add.sql");
+        writeFileSync(file, `update ${name} set total = total + 1`);
+        const fence = await raiseFence(pool, name, { epoch: 1 });
+        await fence.transaction((sql) => Object(sql).file(file));
+        let late: Promise<unknown> | undefined;
+        const failing = fence.transaction((sql) => {
+          late = findCode(Object(sql).file(file));
+          return Promise.resolve().then(() => Promise.reject(new Error("no stock")));
+        });
+        await expect(failing).rejects.toThrow("no stock");
+        await late;
+        expect(await read()).toBe(1);
+      });
+    }
 
     test("says that the outcome is unknown if the server is gone at the commit", async () => {
       const { open, name, add } = await setUp(place, driver);
