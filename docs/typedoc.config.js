@@ -35,6 +35,14 @@ const config = {
   excludePrivate: true,
   // The name and type of a property usually suffice.
   requiredToBeDocumented: OptionDefaults.requiredToBeDocumented.filter((kind) => kind !== "Property"),
+  // The method for `await using` comes from a mapped type, whose members have no comments.
+  intentionallyNotDocumented: [
+    "browser.TabElector",
+    "memory.MemoryProcess",
+    "memory.Observer",
+    "node.Elector",
+    "store.StoreElector",
+  ].map((name) => `interregnum/hosts/${name}.[asyncDispose]`),
   validation: {
     notExported: true,
     invalidLink: true,

@@ -11,10 +11,30 @@ import { overPostgresJs, type Sql } from "./postgres-js.ts";
  * runs the statements of one transaction there.
  */
 export type FencePool<Client> =
-  | { connect(): Promise<Client>; connect(callback: never): void; readonly totalCount: number }
-  | { begin(work: never): unknown; begin(options: string, work: (sql: Client) => never): unknown }
-  | { getConnection(): Promise<Client> }
-  | { promise(): { getConnection(): Promise<Client> } };
+  | {
+      /** Lends a client of `pg`. */
+      connect(): Promise<Client>;
+      /** Is not called. TypeScript needs both overloads to infer `Client`. */
+      connect(callback: never): void;
+      readonly totalCount: number;
+    }
+  | {
+      /** Is not called. TypeScript needs both overloads to infer `Client`. */
+      begin(work: never): unknown;
+      /** Runs a transaction of postgres.js. */
+      begin(options: string, work: (sql: Client) => never): unknown;
+    }
+  | {
+      /** Lends a connection of `mysql2`. */
+      getConnection(): Promise<Client>;
+    }
+  | {
+      /** Turns a pool of `mysql2` with callbacks into one with promises. */
+      promise(): {
+        /** Lends a connection. */
+        getConnection(): Promise<Client>;
+      };
+    };
 
 /** @throws HostError `option` if this is no known pool */
 export function recognisePool(pool: unknown): Database {
