@@ -63,7 +63,9 @@ const files = projectReferences
   // Tests run from their sources.
   .filter((file) => !file.endsWith("tsconfig.test.json"))
   .flatMap((file) => projectOf(file).fileNames);
-const isCommand = (file) => !/^(spec|impl|model.(checker|foreign|scheduler|testing))\b/.test(relative(root, file));
+/** What the entries are made of. The declarations of `interregnum/testing` also import the rules for options. */
+const imported = /^(spec|impl|model.(checker|foreign|scheduler|testing|output.text.option-rules))\b/;
+const isCommand = (file) => !imported.test(relative(root, file));
 const programs = [
   programOf(
     files.filter((file) => !isCommand(file)),
