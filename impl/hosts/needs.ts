@@ -100,7 +100,7 @@ export function findBargain({ protocol, epochs }: Pick<Model, "protocol" | "epoc
 
 const limits: Readonly<Record<Gift, string>> = {
   failover: "elects no other leader after a process has stopped",
-  "rising epochs": "has no rising epochs, so a store cannot refuse the writes of an earlier leader",
+  "rising epochs": "has no rising epochs, so your data cannot refuse the writes of an earlier leader",
   "restart of all": "never elects again after half of the processes were down or recovering at once",
 };
 

@@ -31,6 +31,19 @@ test("An algorithm that throws ends the reign, is reported, and the tab joins ag
   expect(vi.getTimerCount()).toBe(0);
 });
 
+test("await using closes the elector of a tab", async () => {
+  vi.useFakeTimers({ now: Date.UTC(2026, 0, 1), toFake: ["Date", "performance", "setTimeout", "clearTimeout"] });
+  for (const [name, value] of Object.entries(pageWith(new Map<string, Records>()))) vi.stubGlobal(name, value);
+  let signal: AbortSignal;
+  {
+    await using tab = createTabElector({ name: "e", tickMs: 1000, locks: false });
+    await vi.advanceTimersByTimeAsync(500);
+    signal = tab.reign!.signal;
+    expect(signal.aborted).toBe(false);
+  }
+  expect([signal.aborted, vi.getTimerCount()]).toEqual([true, 0]);
+});
+
 test("A worker is elected, and a second one once it is gone", async () => {
   vi.useFakeTimers({ now: Date.UTC(2026, 0, 1), toFake: ["Date", "performance", "setTimeout", "clearTimeout"] });
   const { document: _, ...worker } = pageWith(new Map<string, Records>());

@@ -1,6 +1,6 @@
-/** Wrong arguments are refused before any statement. The tests with real servers are in `test/stores/fence`. */
+/** Wrong arguments, and the limit of time. The tests with real servers are in `test/stores/fence`. */
 import { EventEmitter } from "node:events";
-import { expect, test } from "vitest";
+import { expect, onTestFinished, test, vi } from "vitest";
 import { raiseFence } from "./raise-fence.ts";
 import { findMarked, mark } from "./row.ts";
 
@@ -32,6 +32,38 @@ test.each([
 ])("raiseFence refuses %s", async (_what, values, cause) => {
   const raising = Reflect.apply(raiseFence, null, values);
   await expect(raising).rejects.toMatchObject({ code: "option", message: expect.stringContaining(cause) });
+});
+
+/** A pool of `pg` that has the table, and answers each attempt to raise the fence with this function. */
+function answerRaising(raise: () => string): typeof pool {
+  const query = async (statement: string) => ({
+    rows: [[mark + (statement.includes("pg_class") ? "fences" : raise())]],
+  });
+  return Object.assign(new EventEmitter(), { totalCount: 0, connect: unreachable, query: query as never });
+}
+
+test("raiseFence gives up after 30 seconds if the fence stays locked", async () => {
+  vi.useFakeTimers({ toFake: ["performance"] });
+  onTestFinished(() => void vi.useRealTimers());
+  const locked = answerRaising(() => {
+    vi.advanceTimersByTime(100);
+    throw Object.assign(new Error("canceling statement due to lock timeout"), { code: "55P03" });
+  });
+  await expect(raiseFence(locked, "a", reign)).rejects.toMatchObject({ code: "transaction" });
+  expect(performance.now()).toBe(30_000);
+});
+
+test.each([
+  ["an unknown isolation level", [unreachable, { isolation: "serializable; commit" }], "isolation is"],
+  ["work that is no function", ["select 1"], "no function"],
+])("fence.transaction refuses %s", async (_what, values, cause) => {
+  const fence = await raiseFence(
+    answerRaising(() => "1"),
+    "a",
+    reign,
+  );
+  const running = Reflect.apply(fence.transaction, fence, values);
+  await expect(running).rejects.toMatchObject({ code: "option", message: expect.stringContaining(cause) });
 });
 
 test("A selected text is found in each form that clients give to rows", () => {

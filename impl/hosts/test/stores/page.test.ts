@@ -8,18 +8,28 @@ import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { promisify } from "node:util";
-import { afterAll, beforeAll, beforeEach, describe, expect, test, vi } from "vitest";
+import { runInNewContext } from "node:vm";
+import { afterAll, beforeAll, beforeEach, describe, expect, onTestFinished, test, vi } from "vitest";
 import { complaintsAbout } from "../../../../.ci/test/compiled.ts";
 import { snippetsOfPage, written } from "../../../../docs/test/snippets.ts";
 import { readReleasedRecipe, releasedPages } from "./recipes/released.ts";
 import { runAsTwoLeaders } from "./recipes/two-leaders.ts";
 import { azuriteAccount } from "./servers/azurite.ts";
 import { describeGcsClient } from "./servers/gcs.ts";
+import { client } from "./servers/kind.ts";
 import { askPostgres } from "./servers/kinds/postgres.ts";
 import { clientsFolder, storeKinds, testDirectory } from "./servers/kinds.ts";
 import { describeCluster } from "./servers/kubernetes.ts";
 import { minioCredentials } from "./servers/minio.ts";
+import { startPausingProxy } from "./servers/pausing-proxy.ts";
 import type { Server } from "./servers/servers.ts";
+
+/** The parts of a client of `ioredis` that are used. */
+interface Counter {
+  get(key: string): Promise<string | null>;
+  incr(key: string): Promise<number>;
+  disconnect(): void;
+}
 
 const isPassedOver =
   process.env["INTERREGNUM_RUNTIMES"] !== "all" &&
@@ -113,6 +123,24 @@ describe.skipIf(isPassedOver)("the programs of the pages on stores and locks", (
       await import(pathToFileURL(file).href);
     },
   );
+
+  test("the options on the page of Redis keep a command whose answer is lost from being sent twice", async () => {
+    const { code } = recipes.find(({ where }) => where.includes("redis.md"))!;
+    const optionsOfPage: object = runInNewContext(`(${/new Redis\(.*, (\{.*\})\);/.exec(code)![1]})`);
+    const { Redis } = await client<{ Redis: new (port: number, host: string, options: object) => Counter }>("ioredis");
+    const proxy = await startPausingProxy(Number(new URL(process.env["REDIS_URL"]!).port));
+    onTestFinished(() => proxy.close());
+    const addOne = async (key: string, options: object): Promise<unknown> => {
+      const redis = new Redis(proxy.port, "127.0.0.1", options);
+      onTestFinished(() => redis.disconnect());
+      await redis.get(key);
+      proxy.loseAnswer();
+      const outcome = await redis.incr(key).catch(() => "failed");
+      return [outcome, await redis.get(key)];
+    };
+    expect(await addOne("by default", {})).toEqual([2, "2"]);
+    expect(await addOne("as on the page", optionsOfPage)).toEqual(["failed", "1"]);
+  });
 
   describe("as two leaders, of which the old one is held back at each statement", () => {
     test("each page of a store has such a program", () => {

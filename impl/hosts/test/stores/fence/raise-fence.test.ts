@@ -173,7 +173,7 @@ describe.skipIf(isPassedOver)("raiseFence", () => {
       expect(await Promise.all(levels)).toEqual([isolation, isolation, isolation]);
     });
 
-    test("leaves the transaction of the current leader alone, whoever else raises a fence", async () => {
+    test("leaves the transaction of the current leader alone, also while other fences are raised", async () => {
       const { pool, name, read, stall } = await setUp(place, driver);
       const stalled = await stall(await raiseFence(pool, name, { epoch: 5 }));
       expect(await findCode(raiseFence(pool, name, { epoch: 4 }))).toBe("fenced");

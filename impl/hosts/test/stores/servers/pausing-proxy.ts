@@ -13,6 +13,8 @@ export interface PausingProxy {
   pauseAfter(requests: number): Promise<void>;
   /** Ends the pause, or cancels one that has not begun. */
   resume(): void;
+  /** Ends a connection instead of passing on the server's next answer. */
+  loseAnswer(): void;
   close(): Promise<void>;
 }
 
@@ -20,6 +22,7 @@ export interface PausingProxy {
 export async function startPausingProxy(target: number): Promise<PausingProxy> {
   const sockets = new Set<Socket>();
   let requestsLeft = Number.POSITIVE_INFINITY;
+  let losesAnswer = false;
   let notePause = (): void => {};
   /** What waits for the end of the pause; `null` if there is none. */
   let waiting: (() => unknown)[] | null = null;
@@ -32,6 +35,10 @@ export async function startPausingProxy(target: number): Promise<PausingProxy> {
       if (requestsLeft !== -1) return;
       waiting = [];
       notePause();
+    });
+    far.on("data", () => {
+      if (losesAnswer) near.destroy();
+      losesAnswer = false;
     });
     for (const [from, to] of [
       [near, far],
@@ -56,6 +63,9 @@ export async function startPausingProxy(target: number): Promise<PausingProxy> {
       waiting = null;
       requestsLeft = Number.POSITIVE_INFINITY;
       for (const deed of deeds) deed();
+    },
+    loseAnswer() {
+      losesAnswer = true;
     },
     async close() {
       for (const socket of sockets) socket.destroy();
