@@ -21,6 +21,7 @@ const kinds: Readonly<Record<string, Kind>> = {
   tickMs: "number",
   name: "string",
   locks: "boolean",
+  insecure: "risk",
   log: "function",
   store: "object",
 };
@@ -46,6 +47,33 @@ test.each([
   [Object.create({ tickMs: 5 }), { tickMs: 5 }],
 ])("%j is read as %j", (given, options) => {
   expect(read(given)).toStrictEqual({ options, warnings: [] });
+});
+
+test.each([true, 1, "true", "Yes", "y", " on ", "enabled", "1"])(
+  "%j turns on an option that gives up safety",
+  (insecure) => {
+    expect(read({ insecure })).toStrictEqual({ options: { insecure: true }, warnings: [] });
+  },
+);
+
+test.each([false, null, 0, "", "false", "no", "off", "0"])("%j leaves such an option off", (insecure) => {
+  expect(read({ insecure })).toStrictEqual({ options: { insecure: false }, warnings: [] });
+});
+
+test.each(["undefined", "null", "disabled", "n", '"false"', -1, {}])("%j leaves it off, with a warning", (insecure) => {
+  const warnings = [expect.stringContaining("ignores the option insecure")];
+  expect(read({ insecure })).toStrictEqual({ options: { insecure: false }, warnings });
+});
+
+test("An unknown word for insecure allows no connection without TLS", async () => {
+  const options = {
+    processes: { a: "127.0.0.1:7000" },
+    listen: "0.0.0.0:7000",
+    insecure: "undefined" as never,
+    onWarning() {},
+  };
+  const refusal = { code: "insecure" };
+  await expect(createElector({ ...options, id: "a", dataDir: "unused" })).rejects.toMatchObject(refusal);
 });
 
 test.each([

@@ -7,8 +7,11 @@ import { editDistance } from "../../spec/spelling.ts";
 import { HostError } from "./error.ts";
 import { type WarningOptions, warn } from "./warnings.ts";
 
-/** The type of an option, as in `typeof`. A list, an object or a buffer is an `object`. */
-export type Kind = "string" | "number" | "boolean" | "function" | "object" | "unknown";
+/**
+ * The type of an option, as in `typeof`. A list, an object or a buffer is an `object`. A `risk` is a boolean that gives
+ * up safety, so only a value that clearly means yes turns it on.
+ */
+export type Kind = "string" | "number" | "boolean" | "risk" | "function" | "object" | "unknown";
 
 /** The function whose options are read. */
 export interface Caller {
@@ -44,6 +47,8 @@ export function readOptions<Options extends object>(
   for (const [name, kind] of Object.entries(known)) {
     const value = (given as Readonly<Record<string, unknown>>)[name];
     const converted = convert(value, kind);
+    if (kind === "risk" && converted === false && convert(value, "boolean"))
+      ignore(`the option ${name}, which is ${shown(value)}. To turn it on, give true.`);
     if (converted !== undefined) options[name] = converted;
     else if (value === undefined || value === null || (value === false && kind === "function")) continue;
     // A configuration may have a key of its own with this name, such as `log: "info"`.
@@ -56,6 +61,10 @@ export function readOptions<Options extends object>(
 /** A value as the given type; `undefined` if it has no such meaning. */
 function convert(value: unknown, kind: Kind): unknown {
   if (value === undefined) return undefined;
+  if (kind === "risk")
+    return typeof value === "string"
+      ? /^(true|t|yes|y|on|enabled?|1)$/i.test(value.trim())
+      : value === true || value === 1;
   if (kind === "boolean")
     return typeof value === "string" ? !/^(false|no|off|0|)$/i.test(value.trim()) : Boolean(value);
   if (value === null) return undefined;

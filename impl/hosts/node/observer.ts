@@ -32,7 +32,7 @@ const kinds: Readonly<Record<keyof ObserverOptions, Kind>> = {
   processes: "object",
   cluster: "string",
   credentials: "object",
-  insecure: "boolean",
+  insecure: "risk",
   onError: "function",
   onWarning: "function",
 };

@@ -92,7 +92,7 @@ export const kinds: Readonly<Record<keyof ElectorOptions<Vocabulary>, Kind>> = {
   dataDir: "string",
   listen: "string",
   credentials: "object",
-  insecure: "boolean",
+  insecure: "risk",
   logDir: "string",
   logBytesMost: "number",
 };

@@ -44,7 +44,7 @@ const kinds = {
   store: "object",
   name: "string",
   at: "unknown",
-  takeOver: "boolean",
+  takeOver: "risk",
   toleranceMs: "number",
   tickMs: "number",
   signal: "object",

@@ -53,7 +53,7 @@ export const tableKinds = {
   table: "string",
   create: "boolean",
   timeoutMs: "number",
-  allowTwoLeadersOnDisconnect: "boolean",
+  allowTwoLeadersOnDisconnect: "risk",
 } as const;
 
 /** The statement that creates the table, in case your program has no permission to do so. */
