@@ -1,4 +1,4 @@
-/** Processes behind proxies, whose ports a test closes. */
+/** `allowTwoLeadersOnDisconnect` with processes behind proxies, whose ports a test closes. */
 import { mkdtempSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -11,6 +11,8 @@ import { createElector, type Elector } from "./index.ts";
 
 /** With this tick no timeout runs out in a test, but the first follower stands within a second. */
 const tickMs = 40_000;
+
+const common = { allowTwoLeadersOnDisconnect: true, firstEpoch: 0, onError() {} };
 
 interface Three {
   readonly electors: readonly Elector[];
@@ -38,9 +40,7 @@ async function begin(options: object = {}, length = tickMs): Promise<Three> {
       if (to !== id) proxies.set(`${id} ${to}`, await startProxy(ports[to - 1]!));
       processes[to] = `127.0.0.1:${proxies.get(`${id} ${to}`)?.port ?? ports[to - 1]}`;
     }
-    electors.push(
-      await createElector({ id, processes, dataDir, tickMs: length, parameters, firstEpoch: 0, onError() {} }),
-    );
+    electors.push(await createElector({ id, processes, dataDir, tickMs: length, parameters, ...common }));
   }
   closeAtTheEnd([...electors, ...proxies.values()]);
   await until("all are connected", () => electors.every(({ connected }) => connected.length === 2));
@@ -76,15 +76,17 @@ test("with a lease, the followers wait", { tags: "long" }, async () => {
 });
 
 /** The leader is the process that both others connect to. Each process is behind one proxy. */
-async function beginBehindOne(): Promise<{ readonly electors: readonly Elector[]; readonly proxy: TestProxy }> {
+async function beginBehindOne(
+  more: object = {},
+): Promise<{ readonly electors: readonly Elector[]; readonly proxy: TestProxy }> {
   const ports = await freePorts(3);
   const proxies = await Promise.all(ports.map((port) => startProxy(port)));
   const processes = Object.fromEntries(proxies.map(({ port }, i) => [i + 1, `127.0.0.1:${port}`]));
   const dataDir = mkdtempSync(join(tmpdir(), "interregnum-ports-"));
   const parameters = { ...hostParameters, campaign: true, transfer: false };
-  const common = { processes, dataDir, tickMs, parameters, firstEpoch: 0, onError() {} };
+  const options = { ...common, processes, dataDir, tickMs, parameters, ...more };
   const electors = await Promise.all(
-    ports.map((port, i) => createElector({ ...common, id: i + 1, listen: `127.0.0.1:${port}` })),
+    ports.map((port, i) => createElector({ ...options, id: i + 1, listen: `127.0.0.1:${port}` })),
   );
   closeAtTheEnd([...electors, ...proxies]);
   await until("all are connected", () => electors.every(({ connected }) => connected.length === 2));
@@ -98,4 +100,14 @@ test("a leader whose own proxy stops steps down before another one leads", { tag
   await proxy.close();
   await until("another one leads", () => electors.slice(0, 2).some(({ reign }) => reign !== null));
   expect(electors[2]!.reign).toBeNull();
+});
+
+test("by default, a closed port deposes nobody", { tags: "long" }, async () => {
+  const { electors, proxy } = await beginBehindOne({ allowTwoLeadersOnDisconnect: undefined });
+  const { reign } = electors[2]!;
+  await proxy.close();
+  await until("the leader is cut off", () => electors[2]!.connected.length === 0);
+  // With the option, the first follower stands after 0.8 seconds.
+  await later(2_000);
+  expect(electors.map((elector) => elector.reign)).toEqual([null, null, reign]);
 });

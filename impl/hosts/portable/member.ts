@@ -129,7 +129,7 @@ export class Member {
         queueMost,
         news: () => ({ reigns: this.lifecycle.announcer.reign !== null, highestEpoch: this.#premises.highestEpoch }),
         takesOld: bargain.needs.includes("every message"),
-        checksPorts: hasPreVotes(this.#protocol.name, first),
+        checksPorts: options.allowTwoLeadersOnDisconnect === true && hasPreVotes(this.#protocol.name, first),
         terms: () => ({ ...this.#admission.terms(this.#epoch()), tickMs, ...this.#highest }),
       },
       {

@@ -58,7 +58,7 @@ export interface NetworkOptions {
   readonly queueMost: number;
   /** Whether messages are delivered however old they are. */
   readonly takesOld: boolean;
-  /** Whether the algorithm can use `foundClosed`. */
+  /** Whether `foundClosed` is wanted. */
   readonly checksPorts: boolean;
 }
 
@@ -106,6 +106,7 @@ export class Network {
       }),
     );
     this.#ports = new ClosedPorts(
+      self,
       (other) => (options.checksPorts ? options.transport.isRefused?.(names.of(other)) : undefined),
       (refusing, ms) => reports.foundClosed({ refusing, connected: this.connected, roundTripTicks: ms / tickMs }),
     );
@@ -332,8 +333,7 @@ export class Network {
         const stood = link?.connection === connection;
         link?.lost(connection);
         if (stood && !this.#cutOff.has(other)) this.#ports.check(other);
-        // The others may find that the port of this leader refuses them, as when its proxy has stopped.
-        if (stood && this.#options.news().reigns) this.#ports.check(this.#options.self);
+        if (stood && this.#options.news().reigns) this.#ports.checkOwn();
         if (stood) this.#reports.changed(other, false);
       },
     });
@@ -374,7 +374,7 @@ export class Network {
       connection.showLife();
       if (connection.isClosed) return;
       this.#reports.meeting(other.id, other.incarnation);
-      this.#ports.forget(other.id);
+      this.#ports.noteConnected(other.id);
       link.adopt(connection, other.incarnation);
       this.#reports.changed(other.id, true);
     };

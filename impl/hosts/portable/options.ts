@@ -51,6 +51,16 @@ export interface CommonOptions<V extends Vocabulary> extends WarningOptions {
    * `epochs` of its model. Their epochs start again if all stored data are lost.
    */
   readonly firstEpoch?: number;
+  /**
+   * Whether a leader counts as gone as soon as its connection has ended and its port refuses a new one, as after
+   * `kill -9`. `false` by default: a proxy or a firewall can refuse for a leader that still runs. Two processes then
+   * lead for up to 3 ticks, in different epochs.
+   *
+   * @remarks
+   * It needs the default algorithm without `leaderLease`, and TCP or a transport with `isRefused`. Processes may differ
+   * in it, so it can change in a rolling restart.
+   */
+  readonly allowTwoLeadersOnDisconnect?: boolean;
   /** The name of the cluster, "interregnum" by default. Processes of other clusters are refused. */
   readonly cluster?: string;
   /** Gets a line of text when the leader or a connection changes, and for the first refusal of each kind. */
@@ -79,6 +89,7 @@ export const commonKinds: Readonly<Record<keyof CommonOptions<Vocabulary> | "id"
   graceMs: "number",
   parameters: "unknown",
   firstEpoch: "number",
+  allowTwoLeadersOnDisconnect: "risk",
   cluster: "string",
   log: "function",
   queueMost: "number",

@@ -10,8 +10,8 @@ export interface Transport {
   /** Opens a channel to the process with this name. If that fails, the channel ends. */
   connect(to: string): Channel;
   /**
-   * Whether a new channel to this process is refused, as by a closed port. Silence is no refusal. The host asks after
-   * a channel has ended, and Raft with pre-votes then need not wait for its timeout.
+   * Whether a new channel to this process is refused, as by a closed port. Silence is no refusal. The host only asks
+   * with the option `allowTwoLeadersOnDisconnect`, also for its own name.
    */
   isRefused?(to: string): Promise<boolean>;
   /** Releases everything. The host has closed its channels before. */

@@ -58,7 +58,7 @@ class Disk implements portable.Storage {
 
 /**
  * @param hasFaults - if not, processes only resign and close, and their work misbehaves
- * @param algorithm - the options that choose another algorithm than the default
+ * @param algorithm - further options, such as those that choose another algorithm
  * @param mayResume - whether that lets a process lead again in its last epoch
  * @param isPlain - whether the storage has no `close`, so that the host may read it at any time
  */

@@ -31,7 +31,7 @@ const elections = {
       ...host.overMessages(given),
       isRefused: async () => true,
     });
-    return createPortableElection({ ...host, overMessages }, true);
+    return createPortableElection({ ...host, overMessages }, true, { allowTwoLeadersOnDisconnect: true });
   },
   // The default algorithm is only fenced. A lease has one leader, but only if the host keeps its timers.
   lease: (host: Host) =>

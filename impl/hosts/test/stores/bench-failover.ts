@@ -58,7 +58,10 @@ const rows: Readonly<Record<string, readonly Row[]>> = {
     ["interregnum, Kubernetes", "close"],
     ["client-go", "close"],
   ],
-  none: [["interregnum, TCP", "kill -9"]],
+  none: [
+    ["interregnum, TCP", "kill -9"],
+    ["interregnum, TCP, allowTwoLeadersOnDisconnect", "kill -9"],
+  ],
 };
 
 async function measure([way, deed]: Row, port: number): Promise<readonly number[]> {

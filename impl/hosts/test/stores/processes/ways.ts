@@ -110,12 +110,18 @@ export const ways = {
   "interregnum, ZooKeeper": (setup, leads) => elect(zookeeper({ addresses: `127.0.0.1:${setup.port}` }), setup, leads),
   "interregnum, Kubernetes": async (setup, leads) =>
     elect((await kubernetesKinds[0]!.open(setup.port, "")).store, setup, leads),
-  "interregnum, TCP": async ({ id, cluster }, leads) => {
-    const elector = await createElector({ ...cluster!, id: id!, onError: () => {}, onWarning: () => {} });
-    elector.on("leader", ({ epoch }) => leads(epoch ?? null));
-    return () => elector.close();
-  },
+  "interregnum, TCP": overTcp(false),
+  "interregnum, TCP, allowTwoLeadersOnDisconnect": overTcp(true),
 } satisfies Readonly<Record<string, Join>>;
+
+function overTcp(allowTwoLeadersOnDisconnect: boolean): Join {
+  return async ({ id, cluster }, leads) => {
+    const quiet = { onError: () => {}, onWarning: () => {} };
+    const elector = await createElector({ ...cluster!, id: id!, allowTwoLeadersOnDisconnect, ...quiet });
+    elector.on("leader", ({ epoch }) => leads(epoch));
+    return () => elector.close();
+  };
+}
 
 export type Way = keyof typeof ways;
 
