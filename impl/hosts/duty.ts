@@ -15,7 +15,7 @@ export class Duty<Reign> {
   #isClosed = false;
 
   constructor(work: (reign: Reign) => unknown) {
-    this.#work = work;
+    this.#work = keepContext(work);
     this.over = new Promise((resolve) => {
       this.#end = resolve;
     });
@@ -69,6 +69,22 @@ export class Duty<Reign> {
     this.#isClosed = true;
     if (this.#state === "idle") this.#end();
   }
+}
+
+/** The parts of `node:async_hooks` that are used. */
+interface AsyncHooks {
+  readonly AsyncResource: { bind<Call>(call: Call): Call };
+}
+
+/**
+ * The same function, but it always runs in the current asynchronous context. Otherwise the work would inherit the
+ * context of whatever has caused the election, such as a request. Browsers have no such contexts.
+ */
+function keepContext<Reign>(work: (reign: Reign) => unknown): (reign: Reign) => unknown {
+  const { process } = globalThis as { process?: { getBuiltinModule?(name: string): unknown } };
+  const hooks = process?.getBuiltinModule?.("node:async_hooks") as AsyncHooks | undefined;
+  const call = (reign: Reign): unknown => work(reign);
+  return hooks?.AsyncResource.bind(call) ?? call;
 }
 
 export function isPromise(value: unknown): value is PromiseLike<unknown> {

@@ -85,6 +85,7 @@ export interface Participant<Signal> {
    *   lead for 1 second, and for twice as long after each further failure, up to 30 seconds. An
    *   `AbortError` after the signal has aborted does not count as an error.
    * - If `work` returns, this process continues to lead.
+   * - Each run has the context of `AsyncLocalStorage` in which `lead` was called.
    *
    * A process with stuck work that leads offers the lead again every 30 seconds, with a warning. The work is not
    * started a second time. So a loop that never ends and reads `reign` before each job goes on, with a gap at each
