@@ -14,8 +14,18 @@ export interface Database {
    * @param isolation - the words of SQL for a level; by default, the connection's level applies
    */
   transact<Value>(isolation: string | undefined, body: Body<Value>): Promise<Value>;
-  /** Takes the function for a transaction of the user's own. The result throws if that cannot be protected. */
-  adopt(run: Run): Run;
+  /** Takes the function for a transaction of the user's own. */
+  adopt(run: Run): Adopted;
+}
+
+/** A transaction of the user's own, during one call of `protect`. */
+export interface Adopted {
+  /** Throws if the transaction cannot be protected. */
+  readonly run: Run;
+  /** Whether the transaction is known to have ended. */
+  hasEnded?(): boolean;
+  /** The work has succeeded inside the transaction. */
+  succeed?(): void;
 }
 
 /** The error for a statement whose transaction is over. */

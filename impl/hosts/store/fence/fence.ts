@@ -101,18 +101,31 @@ export function createFence<Client>(database: Database, row: FenceRow, name: str
           `fence.protect: it takes two functions, and not the transaction itself\n${remedy}`,
         );
       }
-      const held = await lock(database.adopt(run));
+      const adopted = database.adopt(run);
+      const held = await lock(adopted.run);
       if (!(await held.isHeld("first"))) throw new HostError("transaction", noTransaction);
       const value = await awaitList(await work());
-      if (!(await held.isHeld("last"))) throw new HostError("transaction", endedEarly);
+      if (adopted.hasEnded?.() || !(await held.isHeld("last"))) throw new HostError("transaction", endedEarly);
+      adopted.succeed?.();
       return value;
     },
   };
 }
 
-/** Work may return a list of statements, as for `sql.begin`. postgres.js sends them only when they are awaited. */
+/**
+ * Work may return a list of statements, as for `sql.begin`. postgres.js and query builders send a statement only when it
+ * is awaited, so none follows one that has failed. Plain promises have begun already, and must end before the rollback.
+ */
 async function awaitList<Value>(value: Value): Promise<Value> {
-  return Array.isArray(value) && value.some(isPromise) ? (Promise.all(value) as Promise<Value>) : value;
+  if (!Array.isArray(value) || !value.some(isPromise)) return value;
+  const begun = Promise.allSettled(value.filter((each) => each?.constructor === Promise));
+  const results: unknown[] = [];
+  try {
+    for (const each of value) results.push(await each);
+  } finally {
+    await begun;
+  }
+  return results as Value;
 }
 
 /** After a connection has ended, the first request to a pool can fail, too. postgres.js 3 repeats the old error. */

@@ -24,7 +24,15 @@ import {
 export const mostNameBytes = 750;
 
 /** From the "Server Error Message Reference" of MySQL. MariaDB has the same numbers. */
-const errors = { noThread: 1094, notOwner: 1095, noTable: 1146, lockWait: 1205, deadlock: 1213, noSavepoint: 1305 };
+const errors = {
+  noThread: 1094,
+  notOwner: 1095,
+  noTable: 1146,
+  lockWait: 1205,
+  deadlock: 1213,
+  noSavepoint: 1305,
+  inTransaction: 1568,
+};
 
 /** Lends a connection of the pool, on which each statement commits at once and waits at most a second for a row. */
 export type Lend = <Value>(use: (run: Run) => Promise<Value>) => Promise<Value>;
@@ -37,6 +45,11 @@ interface Entry {
 
 /** Counts savepoints, so that one transaction can be inside several fences. */
 let savepoints = 0;
+
+/** After a deadlock, the server has rolled back the whole transaction. */
+export function isDeadlock(error: unknown): boolean {
+  return numberOfError(error) === errors.deadlock;
+}
 
 export function openMysqlRow(lend: Lend, place: RowPlace): Promise<FenceRow> {
   return lend(async (run) => new MysqlRow(lend, await findOrCreateTable(run, place), place.name));
@@ -73,7 +86,17 @@ class MysqlRow implements FenceRow {
     this.#name = bytes(name);
   }
 
-  tryToRaise(epoch: number, endsTransactions: boolean): Promise<number | "blocked" | "forbidden"> {
+  async tryToRaise(epoch: number, endsTransactions: boolean): Promise<number | "blocked" | "forbidden"> {
+    try {
+      return await this.#raise(epoch, endsTransactions);
+    } catch (error) {
+      // The pool has lent a connection with an open transaction. That connection is closed now.
+      if (numberOfError(error) === errors.inTransaction) return "blocked";
+      throw error;
+    }
+  }
+
+  #raise(epoch: number, endsTransactions: boolean): Promise<number | "blocked" | "forbidden"> {
     return this.#lend(async (run) => {
       await run("set transaction isolation level read uncommitted");
       const uncommitted = await this.#readEntries(run);
@@ -117,7 +140,7 @@ class MysqlRow implements FenceRow {
           throw error;
         }
       },
-      wasRolledBack: async (error) => numberOfError(error) === errors.deadlock,
+      wasRolledBack: async (error) => isDeadlock(error),
     };
   }
 

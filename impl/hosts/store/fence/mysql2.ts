@@ -1,12 +1,21 @@
 /** The transactions of a fence over a pool of `mysql2`. */
+import type { EventEmitter } from "node:events";
 import { type Connection, type Database, transactOn } from "./database.ts";
-import { type Lend, openMysqlRow } from "./mysql-row.ts";
+import { isDeadlock, type Lend, openMysqlRow } from "./mysql-row.ts";
+import { adoptWatched, watchPool } from "./watched-pool.ts";
 
 export interface Mysql2Pool {
+  /** The pool with callbacks behind this one. */
+  readonly pool: Pick<EventEmitter, "on">;
   getConnection(): Promise<Connection & { release(): void; destroy(): void }>;
 }
 
 export function overMysql2(pool: Mysql2Pool): Database {
+  watchPool(pool.pool, {
+    senders: ["query", "execute"],
+    discard: (connection) => Object(connection).destroy(),
+    endsTransaction: isDeadlock,
+  });
   /** Lends a connection with these variables, and restores them afterwards. */
   async function lend<Value>(
     variables: Readonly<Record<string, number>>,
@@ -42,7 +51,7 @@ export function overMysql2(pool: Mysql2Pool): Database {
     });
   return {
     openRow: (place) => openMysqlRow(lendForRaising, place),
-    adopt: (run) => run,
+    adopt: adoptWatched,
     transact(isolation, body) {
       // If a pool has autocommit off, a read may have left a transaction open, in which the level cannot change.
       const level = isolation === undefined ? [] : ["commit", `set transaction isolation level ${isolation}`];

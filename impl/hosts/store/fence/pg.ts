@@ -4,6 +4,7 @@ import { outliveConnection } from "../adapters/postgres/postgres-connection.ts";
 import { type Connection, type Database, transactOn } from "./database.ts";
 import { describeUnguarded } from "./postgres-js-3.ts";
 import { openPostgresRow } from "./postgres-row.ts";
+import { adoptWatched, watchPool } from "./watched-pool.ts";
 
 /** The parts of a pool that are used. */
 export interface PgPool extends Connection, Pick<EventEmitter, "on" | "listeners"> {
@@ -13,14 +14,16 @@ export interface PgPool extends Connection, Pick<EventEmitter, "on" | "listeners
 export function overPg(pool: PgPool): Database {
   // A successor ends the connection of a paused leader, also in a transaction of Knex or Drizzle.
   if (!pool.listeners("acquire").includes(outliveConnection)) pool.on("acquire", outliveConnection);
+  watchPool(pool, { senders: ["query"], discard: (_client, release) => release(true) });
   return {
     openRow: (place) => openPostgresRow((statement) => pool.query(statement), place),
-    adopt: (run) => async (statement) => {
-      const answer = await run(statement);
-      const isOfPostgresJs = Array.isArray(answer) && "command" in answer && "state" in answer;
-      if (isOfPostgresJs) throw describeUnguarded();
-      return answer;
-    },
+    adopt: (run) =>
+      adoptWatched(async (statement) => {
+        const answer = await run(statement);
+        const isOfPostgresJs = Array.isArray(answer) && "command" in answer && "state" in answer;
+        if (isOfPostgresJs) throw describeUnguarded();
+        return answer;
+      }),
     async transact(isolation, body) {
       const client = await pool.connect();
       let isBroken = false;

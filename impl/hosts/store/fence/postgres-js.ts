@@ -21,6 +21,6 @@ export function overPostgresJs(pool: Sql): Database {
       const result = await pool.begin(isolation === undefined ? "" : `isolation level ${isolation}`, work);
       return (result as Awaited<ReturnType<typeof work>>).value;
     },
-    adopt: (run) => (isVersion3 ? requireGuarded(run) : run),
+    adopt: (run) => ({ run: isVersion3 ? requireGuarded(run) : run }),
   };
 }

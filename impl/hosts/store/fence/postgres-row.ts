@@ -23,6 +23,16 @@ import {
 /** From the appendix "PostgreSQL Error Codes" of the manual. */
 const lockNotAvailable = "55P03";
 const insufficientPrivilege = "42501";
+/** As the server, PgBouncer and postgres.js 3 report it. */
+const connectionEnded = ["57P01", "08P01", "CONNECTION_CLOSED"];
+
+/**
+ * A pool can lend a connection on which a transaction was left open, as after a rollback that has timed out. Nothing
+ * that we write there would be committed, so this statement ends such a connection. The two times are equal only in the
+ * first request of a transaction: see "Current Date/Time" in the manual.
+ */
+const endIfInTransaction =
+  "select pg_terminate_backend(pg_backend_pid()) where transaction_timestamp() <> statement_timestamp()";
 
 /** @param ask - sends statements over any connection of the pool. Those in one text are one transaction */
 export async function openPostgresRow(ask: Run, place: RowPlace): Promise<FenceRow> {
@@ -43,7 +53,7 @@ async function findOrCreateTable(ask: Run, { table, create }: RowPlace): Promise
   if (!create) throw describeMissingTable(table, statement);
   let failure: unknown;
   try {
-    await ask(statement);
+    await ask(`${endIfInTransaction};\n${statement}`);
   } catch (error) {
     // It also fails if another process creates the table at the same moment.
     failure = error;
@@ -101,10 +111,11 @@ class PostgresRow implements FenceRow {
   }
 
   /** All statements go in one request, which the server commits without waiting for this process. */
-  async #raise(epoch: number, first: readonly string[]): Promise<number | "blocked"> {
+  async #raise(epoch: number, first: readonly string[], retries = 3): Promise<number | "blocked"> {
     const isLower = `name = ${this.#name} and epoch < ${epoch}`;
     const statements = [
       "set transaction isolation level read committed",
+      endIfInTransaction,
       `set local lock_timeout = ${patienceMs}`,
       "set local statement_timeout = 0",
       ...first,
@@ -119,6 +130,7 @@ class PostgresRow implements FenceRow {
       return Number(stored);
     } catch (error) {
       if (codeOf(error) === lockNotAvailable) return "blocked";
+      if (retries > 0 && connectionEnded.includes(codeOf(error))) return this.#raise(epoch, first, retries - 1);
       throw error;
     }
   }

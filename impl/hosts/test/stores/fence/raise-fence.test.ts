@@ -7,6 +7,7 @@ import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vit
 import { createStoreElector, type Fence, type Isolation, raiseFence, runOnce } from "../../../store/index.ts";
 import { findMissing } from "../servers/installed.ts";
 import { client as load, testDirectory } from "../servers/kind.ts";
+import { openPool } from "../servers/kinds/postgres.ts";
 import { missingPostgres } from "../servers/kinds.ts";
 import { Memory } from "../servers/memory.ts";
 import { startMariadb, startMysql } from "../servers/mysql.ts";
@@ -389,6 +390,29 @@ describe.skipIf(isPassedOver)("raiseFence", () => {
       expect(await findCode(outcome)).toBe("commit-unknown");
     });
 
+    test("does not raise the fence in a transaction that was left open in the pool", async () => {
+      const { ask, open, pool, name, read, write, add } = await setUp(place, driver);
+      const old = await raiseFence(pool, name, { epoch: 1 });
+      const single = await open({ size: 1 });
+      await findCode(ask(single, "begin"));
+      await write(single, 100);
+      const fence = await raiseFence(single, name, { epoch: 2 });
+      expect(await findCode(old.transaction(() => {}))).toBe("fenced");
+      await fence.transaction(add);
+      expect(await read()).toBe(1);
+    });
+
+    test("lets all of a returned list end before the rollback, and starts nothing after a failure", async () => {
+      const { pool, name } = await setUp(place, driver);
+      const fence = await raiseFence(pool, name, { epoch: 1 });
+      const log: string[] = [];
+      // biome-ignore lint/suspicious/noThenProperty: it stands for a statement that is sent when it is awaited
+      const lazy = { then: (resolve: (value: unknown) => void) => resolve(log.push("sent")) };
+      const list = () => [Promise.reject(new Error("no stock")), lazy, sleep(50).then(() => log.push("ended"))];
+      await expect(fence.transaction(list)).rejects.toThrow("no stock");
+      expect(log).toEqual(["ended"]);
+    });
+
     test("refuses a leader whose row is lost, and the next one raises the fence again", async () => {
       const { ask, pool, name, read, add } = await setUp(place, driver);
       const fence = await raiseFence(pool, name, { epoch: 9 });
@@ -520,14 +544,19 @@ describe.skipIf(isPassedOver)("raiseFence", () => {
     ["Drizzle", "MariaDB", mysql2("mysql2"), "mysql2"],
   ] as const;
 
-  test.each(builders)("protect fences a transaction of %s in %s (%#)", async (builder, place, driver, dialect) => {
-    const { ask, open, pool: other, name, read } = await setUp(place, driver);
-    const pool = await open({ size: 1 });
+  async function openBuilder(builder: "Knex" | "Drizzle", dialect: string, pool: object) {
     const db =
       builder === "Knex"
         ? Object(await load("knex")).default({ client: dialect, connectionPool: pool })
         : Object(await load(`drizzle-orm/${dialect}`)).drizzle(pool);
     const runIn = (tx: object) => (statement: string) => Object(tx)[builder === "Knex" ? "raw" : "execute"](statement);
+    return { db, runIn };
+  }
+
+  test.each(builders)("protect fences a transaction of %s in %s (%#)", async (builder, place, driver, dialect) => {
+    const { ask, open, pool: other, name, read } = await setUp(place, driver);
+    const pool = await open({ size: 1 });
+    const { db, runIn } = await openBuilder(builder, dialect, pool);
     let statements = 0;
     /** postgres.js rejects a transaction before its work has ended. */
     let working: Promise<void> = Promise.resolve();
@@ -560,5 +589,88 @@ describe.skipIf(isPassedOver)("raiseFence", () => {
     expect(statements).toBe(1);
     expect(await findCode(add(old))).toBe("fenced");
     expect(await read()).toBe(1);
+  });
+
+  test.each(builders)(
+    "protect refuses a step of %s in %s that goes on after the rollback (%#)",
+    async (builder, place, driver, dialect) => {
+      const { ask, open, name, read } = await setUp(place, driver);
+      const pool = await open({ size: 1 });
+      const { db, runIn } = await openBuilder(builder, dialect, pool);
+      const fence = await raiseFence(pool, name, { epoch: 1 });
+      const add = `update ${name} set total = total + 1`;
+      const rolledBack = createLatch();
+      let late: Promise<unknown> | undefined;
+      const failing = (tx: object): Promise<unknown> => {
+        late = findCode(rolledBack.opened.then(() => runIn(tx)(add)));
+        return Promise.all([late, Promise.reject(new Error("no stock"))]);
+      };
+      const transact = (work: (tx: object) => unknown): Promise<unknown> =>
+        db.transaction((tx: object) => fence.protect(runIn(tx), () => work(tx)));
+      await expect(transact(failing)).rejects.toThrow("no stock");
+      rolledBack.open();
+      expect(await late).not.toBe("done");
+      await transact((tx) => runIn(tx)(add));
+      await ask(pool, add);
+      expect(await read()).toBe(2);
+    },
+  );
+
+  test.each(builders.filter(([, place]) => place !== "PostgreSQL"))(
+    "protect refuses the statements of %s in %s after a deadlock that the work has caught (%#)",
+    async (builder, place, driver, dialect) => {
+      const { ask, pool, name, read } = await setUp(place, driver);
+      await ask(pool, `insert into ${name} values (2, 0)`);
+      const { db, runIn } = await openBuilder(builder, dialect, pool);
+      const fence = await raiseFence(pool, name, { epoch: 1 });
+      const latches = [createLatch(), createLatch()];
+      const cross = async (tx: object, own: number): Promise<void> => {
+        const write = async (id: number, total: number) =>
+          runIn(tx)(`update ${name} set total = ${total} where id = ${id}`);
+        await write(own + 1, 1);
+        latches[own]!.open();
+        await latches[1 - own]!.opened;
+        await write(2 - own, 1).catch(() => findCode(write(1, 99)));
+      };
+      const outcomes = [0, 1].map((own) =>
+        findCode(db.transaction((tx: object) => fence.protect(runIn(tx), () => cross(tx, own)))),
+      );
+      expect((await Promise.all(outcomes)).sort()).toEqual(["done", "transaction"]);
+      expect(await read()).toBe(1);
+    },
+  );
+
+  // Prisma does this at its timeout, and in `$disconnect`.
+  test("protect refuses statements if the transaction is rolled back while the work runs", async () => {
+    const { ask, pool, name, read, write } = await setUp("PostgreSQL", pg);
+    const fence = await raiseFence(pool, name, { epoch: 1 });
+    const client = await Object(pool).connect();
+    const protect = (work: () => unknown) => findCode(fence.protect((statement) => ask(client, statement), work));
+    await ask(client, "begin");
+    const interrupted = () => Promise.all([ask(client, "ROLLBACK"), write(client, 100)]);
+    expect([await protect(interrupted), await read()]).toEqual(["transaction", 0]);
+    // The same connection can try again.
+    await ask(client, "begin");
+    expect(await protect(() => write(client, 1))).toBe("done");
+    await ask(client, "commit");
+    client.release();
+    expect(await read()).toBe(1);
+  });
+
+  test("a failed transaction whose rollback has timed out is not committed by the next one", async () => {
+    const { ask, pool: other, name, read } = await setUp("PostgreSQL", pg);
+    const pool = await openPool(servers.get("PostgreSQL")!.port, { max: 1, query_timeout: 1_000 });
+    onTestFinished(() => void pool.end());
+    const { db, runIn } = await openBuilder("Drizzle", "node-postgres", pool);
+    const fence = await raiseFence(pool as never, name, { epoch: 1 });
+    const blocker = await Object(other).connect();
+    await ask(blocker, "select pg_advisory_lock(1)");
+    const failing = db.transaction((tx: object) =>
+      fence.protect(runIn(tx), () => runIn(tx)(`update ${name} set total = 100; select pg_advisory_xact_lock(1)`)),
+    );
+    await expect(failing).rejects.toThrow();
+    blocker.release(true);
+    await db.transaction(async () => {});
+    expect(await read()).toBe(0);
   });
 });
