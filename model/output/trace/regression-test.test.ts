@@ -13,7 +13,8 @@ const root = fileURLToPath(new URL("../../..", import.meta.url));
 /** A directory in the repository, where the package and the tools are found. */
 const directory = join(root, "docs/generated/regressions");
 
-const buggy = readFileSync(join(root, "model/cli/test/fixtures/hasty.ts"), "utf8");
+const fixture = readFileSync(join(root, "model/cli/test/fixtures/hasty.ts"), "utf8");
+const buggy = atHome(fixture.replaceAll(/from "(\.\.\/)+spec\//g, 'from "/spec/'), directory);
 /** The corrected protocol: only the first process times out. */
 const mended = buggy.replace('state.role === "leader" ||', 'self !== processes[0] || state.role === "leader" ||');
 /** The same model in parts, each exported under its own name. */
