@@ -41,8 +41,8 @@ const bans: readonly Ban[] = [
     what: /\b(globalThis|eval)\b|\bnew Function\b/,
     instead:
       "take what you need as an argument; fast code is compiled to WebAssembly, in model/checker/util/webassembly",
-    // Two packages in one program have no other place to meet.
-    within: pure.filter((file) => file !== "impl/hosts/copies.ts"),
+    // Two packages in one program have no other place to meet, and only some runtimes have asynchronous contexts.
+    within: pure.filter((file) => !/^impl\/hosts\/(copies|async-context)\.ts$/.test(file)),
   },
   {
     // Biome finds every `any`, except where it is told to ignore them.

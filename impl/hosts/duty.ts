@@ -1,4 +1,5 @@
 /** One function that was given to `lead`. It runs this function, and tells how each run has ended. */
+import { keepContext } from "./async-context.ts";
 import { shareWithCopies } from "./copies.ts";
 
 /** Counts the duties of this program, so that each has a name of its own. */
@@ -69,22 +70,6 @@ export class Duty<Reign> {
     this.#isClosed = true;
     if (this.#state === "idle") this.#end();
   }
-}
-
-/** The parts of `node:async_hooks` that are used. */
-interface AsyncHooks {
-  readonly AsyncResource: { bind<Call>(call: Call): Call };
-}
-
-/**
- * The same function, but it always runs in the current asynchronous context. Otherwise the work would inherit the
- * context of whatever has caused the election, such as a request. Browsers have no such contexts.
- */
-function keepContext<Reign>(work: (reign: Reign) => unknown): (reign: Reign) => unknown {
-  const { process } = globalThis as { process?: { getBuiltinModule?(name: string): unknown } };
-  const hooks = process?.getBuiltinModule?.("node:async_hooks") as AsyncHooks | undefined;
-  const call = (reign: Reign): unknown => work(reign);
-  return hooks?.AsyncResource.bind(call) ?? call;
 }
 
 export function isPromise(value: unknown): value is PromiseLike<unknown> {
