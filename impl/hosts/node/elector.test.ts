@@ -64,6 +64,8 @@ describe("an election between processes", () => {
     old.on("lost", () => heard.push(`lost, signal ${old.reign === null}`));
     old.resign();
     expect(heard).toEqual(["lost, signal true"]);
+    // On a busy machine its successor may lose the lead again, and then anybody may win.
+    old.on("leader", () => old.resign());
     expect(
       await until(() => leaderOf(electors) !== undefined && leaderOf(electors) !== old && followed(electors), 20_000),
     ).toBe(true);

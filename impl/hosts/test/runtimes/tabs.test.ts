@@ -118,11 +118,14 @@ describe.skipIf(isPassedOver)(`Tabs of a browser${why}`, () => {
   test("with a leader that was blocked: it no longer leads, even in the task in which it continues", async () => {
     const pages = await opened(3, hasty);
     const first = await tabs.leaderAmong(pages);
-    const stuck = first.evaluate(() => {
-      const { elector, deeds } = globalThis as unknown as {
+    const stuck = first.evaluate(async () => {
+      const { elector, deeds, afterTransaction } = globalThis as unknown as {
         elector: { reign: { signal: AbortSignal } | null };
         deeds: { what: string }[];
+        afterTransaction(): Promise<void>;
       };
+      // A tab that is blocked during a transaction holds up all others. So this one is blocked just after a renewal.
+      await afterTransaction();
       const { signal } = elector.reign!;
       // Long enough for another tab to lead on a busy machine, before this one can stand for election again.
       const until = Date.now() + 12_000;

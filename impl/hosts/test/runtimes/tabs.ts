@@ -74,7 +74,15 @@ const program = `
     if (reign !== null) note("act", reign.epoch);
   }, 20);
   addEventListener("pageshow", ({ persisted }) => { globalThis.persisted = persisted; });
-  Object.assign(globalThis, { elector, deeds, failures });
+  const afterTransaction = () => new Promise((resolve) => {
+    const { transaction } = IDBDatabase.prototype;
+    IDBDatabase.prototype.transaction = function (...given) {
+      const begun = transaction.apply(this, given);
+      begun.addEventListener("complete", () => setTimeout(resolve));
+      return begun;
+    };
+  });
+  Object.assign(globalThis, { elector, deeds, failures, afterTransaction });
 `;
 
 /** The script of a page, including the built package. */
