@@ -11,6 +11,7 @@ export const releases = {
   first: "79de08ad8df822cd58ade6a2d3452d84510a21cd",
   second: "6bd138828269c3d9c02c536a2f36d83f330f8c08",
   third: "e04b141de60ccf11855b652209d2950ea8c65cb9",
+  fourth: "02314f0ae1ee6782d59edd25ac0db7d9cfa32fb3",
 } as const;
 
 export type Release = keyof typeof releases;

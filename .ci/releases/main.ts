@@ -2,5 +2,6 @@
 import "./programs.ts";
 import "./manuals.ts";
 import "./reducers.ts";
+import "./operations.ts";
 import "./processes.ts";
 import "./stores.ts";

@@ -40,7 +40,7 @@ async function createCluster(context: TestContext, name: "raft" | "lease", optio
   return { start, close, agree, findLeaders, running, errors, epochs, logDir };
 }
 
-for (const release of ["first", "second", "third"] as const) {
+for (const release of ["first", "second", "third", "fourth"] as const) {
   for (const [name, options] of [
     ["raft", {}],
     ["lease", { tickMs: 50 }],

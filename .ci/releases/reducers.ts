@@ -65,7 +65,7 @@ function compareWith(released: Protocol, kept: Protocol, differences: string[]):
   return { ...released, init, step, durable, leadership: check("leadership"), timers: check("timers") };
 }
 
-for (const release of ["first", "second", "third"] as const) {
+for (const release of ["first", "second", "third", "fourth"] as const) {
   const { exports } = JSON.parse(readFileSync(join(findPackage(release), "package.json"), "utf8"));
   for (const [name, { model, exported }] of Object.entries(registry)) {
     if (!(`./${name}/model` in exports)) continue;
