@@ -22,6 +22,8 @@ export interface Database {
 export interface Adopted {
   /** Throws if the transaction cannot be protected. */
   readonly run: Run;
+  /** Is called before the work, once it is certain that `run` uses a transaction. */
+  prepare?(): Promise<void>;
   /** Whether the transaction is known to have ended. */
   hasEnded?(): boolean;
   /** The work has succeeded inside the transaction. */

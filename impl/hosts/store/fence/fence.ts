@@ -104,6 +104,7 @@ export function createFence<Client>(database: Database, row: FenceRow, name: str
       const adopted = database.adopt(run);
       const held = await lock(adopted.run);
       if (!(await held.isHeld("first"))) throw new HostError("transaction", noTransaction);
+      await adopted.prepare?.();
       const value = await awaitList(await work());
       if (adopted.hasEnded?.() || !(await held.isHeld("last"))) throw new HostError("transaction", endedEarly);
       adopted.succeed?.();
@@ -140,7 +141,7 @@ const endedEarly =
 const commitUnknown =
   "fence.transaction: the commit has got no answer, so the transaction may or may not be committed\nDo not repeat it unseen. Let the work fail: the next leader reads what is there.";
 const noTransaction =
-  "fence.protect: the statement has run outside of a transaction, so nothing is protected\nRun it with the transaction's own object, such as trx, and not with the pool.";
+  "fence.protect: the statement has run outside of a transaction, so nothing is protected\nRun it with the transaction's own object, such as trx, and not with the pool. With MySQL, do not start two calls at once in one transaction.";
 
 /** The error `fenced`. @param stored - the epoch of the fence; `null` if it has no row */
 export function describeRefusal(name: string, epoch: number, stored: number | null, options?: ErrorOptions): HostError {

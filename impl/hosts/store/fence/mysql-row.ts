@@ -47,7 +47,7 @@ interface Entry {
 let savepoints = 0;
 
 /** After a deadlock, the server has rolled back the whole transaction. */
-export function isDeadlock(error: unknown): boolean {
+function isDeadlock(error: unknown): boolean {
   return numberOfError(error) === errors.deadlock;
 }
 

@@ -1,7 +1,7 @@
 /** The transactions of a fence over a pool of `mysql2`. */
 import type { EventEmitter } from "node:events";
 import { type Connection, type Database, transactOn } from "./database.ts";
-import { isDeadlock, type Lend, openMysqlRow } from "./mysql-row.ts";
+import { type Lend, openMysqlRow } from "./mysql-row.ts";
 import { adoptWatched, watchPool } from "./watched-pool.ts";
 
 export interface Mysql2Pool {
@@ -14,7 +14,10 @@ export function overMysql2(pool: Mysql2Pool): Database {
   watchPool(pool.pool, {
     senders: ["query", "execute"],
     discard: (connection) => Object(connection).destroy(),
-    endsTransaction: isDeadlock,
+    autocommit: {
+      off: "set @interregnum_protect = @@local.autocommit, local autocommit = 0",
+      restore: "set local autocommit = @interregnum_protect",
+    },
   });
   /** Lends a connection with these variables, and restores them afterwards. */
   async function lend<Value>(

@@ -1,12 +1,16 @@
 /**
  * Keeps the statements of a query builder inside the transaction that `protect` has checked, over `pg` and `mysql2`.
  *
- * A query builder can end a transaction while its work still sends statements: after a timeout, a deadlock, or the
- * failure of one step in a `Promise.all`. Those statements would commit alone, outside of the fence. So a connection
- * whose protected work has not succeeded refuses statements after the end of the transaction, and is not lent again.
+ * A query builder can end a transaction while its work still sends statements: after a timeout, or the failure of one
+ * step in a `Promise.all`. Those statements would commit alone, outside of the fence. So a connection whose protected
+ * work has not succeeded refuses statements after the end of the transaction, and is not lent again.
+ *
+ * MySQL also ends a transaction itself at some errors, and then runs the statements that wait in the client's queue. So
+ * there autocommit is off during the transaction, and only work that has succeeded may commit.
  */
 import { randomUUID } from "node:crypto";
 import type { EventEmitter } from "node:events";
+import { HostError } from "../../portable/error.ts";
 import { type Adopted, describeLateStatement } from "./database.ts";
 import type { Run } from "./row.ts";
 
@@ -18,12 +22,14 @@ export interface Driver {
   readonly senders: readonly string[];
   /** Closes a connection, instead of giving it back with its `release`. */
   discard(connection: object, release: Method): void;
-  /** Whether the server has rolled back the whole transaction with this error. */
-  endsTransaction?(error: unknown): boolean;
+  /** For a server that ends transactions itself: the statements that turn autocommit off, and restore it. */
+  readonly autocommit?: { readonly off: string; readonly restore: string };
 }
 
 const beginning = /^\s*(begin|start\s+transaction)\b/i;
-const ending = /^\s*(commit|rollback)\s*;?\s*$/i;
+const ending = /^\s*(commit|rollback)(\s+work)?\s*;?\s*$/i;
+/** In MySQL, the beginning of a transaction commits the one before. */
+const committing = /^\s*(commit|begin|start\s+transaction)\b/i;
 
 const watchedPools = new WeakSet<object>();
 const watchedConnections = new WeakSet<object>();
@@ -58,6 +64,7 @@ export function adoptWatched(run: Run): Adopted {
         expected.delete(unique);
       }
     },
+    prepare: async () => connection?.turnAutocommitOff(run),
     hasEnded: () => connection?.isShut === true,
     succeed: () => connection?.noteSuccess(),
   };
@@ -70,6 +77,9 @@ class WatchedConnection {
   readonly #driver: Driver;
   /** The calls of `protect` that still run or have failed. */
   #unfinished = 0;
+  /** Those of them that belong to the current transaction. */
+  #unfinishedNow = 0;
+  #isAutocommitOff = false;
   #watchesRelease = false;
 
   constructor(connection: object, driver: Driver) {
@@ -78,14 +88,25 @@ class WatchedConnection {
   }
 
   watch(): void {
+    const connection = this.#connection;
     for (const name of this.#driver.senders) {
-      const send: Method = Reflect.get(this.#connection, name);
-      Reflect.set(this.#connection, name, (...values: unknown[]) => this.#send(send, values));
+      const own: Method | undefined = Object.getOwnPropertyDescriptor(connection, name)?.value;
+      // A tracer may replace the method of the class later.
+      const find = (): Method => own ?? Reflect.get(Object.getPrototypeOf(connection), name);
+      Reflect.set(connection, name, (...values: unknown[]) => this.#send(find(), values));
     }
+  }
+
+  async turnAutocommitOff(run: Run): Promise<void> {
+    const { autocommit } = this.#driver;
+    if (autocommit === undefined || this.#isAutocommitOff) return;
+    this.#isAutocommitOff = true;
+    await run(autocommit.off);
   }
 
   noteSuccess(): void {
     this.#unfinished -= 1;
+    this.#unfinishedNow -= 1;
   }
 
   #send(send: Method, values: readonly unknown[]): unknown {
@@ -93,21 +114,35 @@ class WatchedConnection {
     const text: unknown = typeof statement === "string" ? statement : (Object(statement).text ?? Object(statement).sql);
     const found = expected.get(text);
     if (found !== undefined) this.#noteProtection(found);
-    if (this.#unfinished === 0) return Reflect.apply(send, this.#connection, values);
+    if (this.#unfinished > 0) this.#admit(String(text));
+    const result = Reflect.apply(send, this.#connection, values);
+    if (this.#isAutocommitOff && this.#unfinished === 0 && ending.test(String(text))) this.#restoreAutocommit();
+    return result;
+  }
 
-    if (ending.test(String(text))) this.isShut = true;
-    else if (beginning.test(String(text))) this.isShut = false;
+  /** Throws if the statement could be committed outside of the fence, or could commit such a one. */
+  #admit(text: string): void {
+    if (this.#isAutocommitOff && this.#unfinishedNow > 0 && committing.test(text)) throw describeEarlyCommit();
+    if (ending.test(text)) {
+      this.isShut = true;
+      this.#unfinishedNow = 0;
+    } else if (beginning.test(text)) this.isShut = false;
     else if (this.isShut) throw describeLateStatement();
-    return Reflect.apply(
-      send,
-      this.#connection,
-      values.map((value) => this.#watchCallback(value)),
-    );
+  }
+
+  /** The statement follows the end of the transaction in the client's queue, and so precedes those of the next user. */
+  #restoreAutocommit(): void {
+    this.#isAutocommitOff = false;
+    const connection = Object(this.#connection);
+    connection.query(this.#driver.autocommit!.restore, (error: unknown) => {
+      if (error) this.#driver.discard(connection, connection.release);
+    });
   }
 
   #noteProtection(found: (connection: WatchedConnection) => void): void {
     found(this);
     this.#unfinished += 1;
+    this.#unfinishedNow += 1;
     if (this.#watchesRelease) return;
     this.#watchesRelease = true;
     const connection = this.#connection;
@@ -115,18 +150,14 @@ class WatchedConnection {
     Reflect.set(connection, "release", (...values: unknown[]) => {
       this.#watchesRelease = false;
       Reflect.set(connection, "release", release);
-      if (this.#unfinished === 0) return Reflect.apply(release, connection, values);
+      if (this.#unfinished === 0 && !this.#isAutocommitOff) return Reflect.apply(release, connection, values);
       this.isShut = true;
       return this.#driver.discard(connection, release);
     });
   }
+}
 
-  #watchCallback(value: unknown): unknown {
-    const { endsTransaction } = this.#driver;
-    if (typeof value !== "function" || endsTransaction === undefined) return value;
-    return (error: unknown, ...results: unknown[]): unknown => {
-      this.isShut ||= endsTransaction(error);
-      return value(error, ...results);
-    };
-  }
+function describeEarlyCommit(): HostError {
+  const cause = "a commit was refused, since the work of fence.protect has failed or still runs";
+  return new HostError("transaction", `${cause}\nAwait fence.protect, and let its error roll the transaction back.`);
 }

@@ -616,29 +616,78 @@ describe.skipIf(isPassedOver)("raiseFence", () => {
     },
   );
 
-  test.each(builders.filter(([, place]) => place !== "PostgreSQL"))(
-    "protect refuses the statements of %s in %s after a deadlock that the work has caught (%#)",
-    async (builder, place, driver, dialect) => {
+  describe.each(builders.filter(([, place]) => place !== "PostgreSQL"))("protect for %s in %s (%#)", (...way) => {
+    const [builder, place, driver, dialect] = way;
+    type Send = () => Promise<unknown>;
+    /** What the work does with a statement that may lose a deadlock, and with the statement after it. */
+    const works: Readonly<Record<string, (risky: Send, next: Send) => Promise<unknown>>> = {
+      "has caught it": (risky, next) => risky().catch(next),
+      "has queued the next statement": (risky, next) => Promise.all([risky(), next()]),
+    };
+    const cases = Object.keys(works).flatMap((what) => [false, true].map((isCaught) => [what, isCaught] as const));
+
+    test.each(cases)("commits nothing after a deadlock if the work %s (error caught: %s)", async (what, isCaught) => {
       const { ask, pool, name, read } = await setUp(place, driver);
-      await ask(pool, `insert into ${name} values (2, 0)`);
+      await ask(pool, `insert into ${name} values (2, 0), (3, 0), (4, 0)`);
       const { db, runIn } = await openBuilder(builder, dialect, pool);
       const fence = await raiseFence(pool, name, { epoch: 1 });
       const latches = [createLatch(), createLatch()];
       const cross = async (tx: object, own: number): Promise<void> => {
-        const write = async (id: number, total: number) =>
-          runIn(tx)(`update ${name} set total = ${total} where id = ${id}`);
-        await write(own + 1, 1);
+        const add = async (id: number) => runIn(tx)(`update ${name} set total = total + 1 where id = ${id}`);
+        await add(own + 1);
         latches[own]!.open();
         await latches[1 - own]!.opened;
-        await write(2 - own, 1).catch(() => findCode(write(1, 99)));
+        await works[what]!(
+          () => add(2 - own),
+          () => add(3 + own),
+        );
       };
-      const outcomes = [0, 1].map((own) =>
-        findCode(db.transaction((tx: object) => fence.protect(runIn(tx), () => cross(tx, own)))),
+      const transact = (tx: object, own: number): Promise<unknown> => {
+        const protecting = fence.protect(runIn(tx), () => cross(tx, own));
+        return isCaught ? findCode(protecting) : protecting;
+      };
+      const outcomes = await Promise.all(
+        [0, 1].map((own) => findCode(db.transaction((tx: object) => transact(tx, own)))),
       );
-      expect((await Promise.all(outcomes)).sort()).toEqual(["done", "transaction"]);
+      expect(outcomes.filter((outcome) => outcome === "done")).toHaveLength(1);
+      const loser = 1 - outcomes.indexOf("done");
+      expect(await ask(pool, `select total from ${name} where id = ${3 + loser}`)).toEqual([{ total: 0 }]);
       expect(await read()).toBe(1);
-    },
-  );
+    });
+
+    test.each([0, 1])("leaves autocommit at %d, after a commit and after a rollback", async (autocommit) => {
+      const { ask, open, name, read } = await setUp(place, driver);
+      const pool = await open({ size: 1 });
+      const { db, runIn } = await openBuilder(builder, dialect, pool);
+      const fence = await raiseFence(pool, name, { epoch: 1 });
+      await ask(pool, `set autocommit = ${autocommit}`);
+      const describeConnection = () => ask(pool, "select connection_id(), @@autocommit");
+      const before = await describeConnection();
+      const add = (tx: object) => fence.protect(runIn(tx), () => runIn(tx)(`update ${name} set total = total + 1`));
+      await db.transaction((tx: object) => fence.protect(runIn(tx), () => add(tx)));
+      expect(await describeConnection()).toEqual(before);
+      const regretted = db.transaction((tx: object) => add(tx).then(() => Promise.reject(new Error("no stock"))));
+      await expect(regretted).rejects.toThrow("no stock");
+      expect(await describeConnection()).toEqual(before);
+      expect(await read()).toBe(1);
+    });
+  });
+
+  test("protect keeps an old leader out after MariaDB has rolled back at a conflict that is no deadlock", async () => {
+    const { ask, pool, name, read, add } = await setUp("MariaDB", mysql2("mysql2"));
+    const { db, runIn } = await openBuilder("Drizzle", "mysql2", pool);
+    const old = await raiseFence(pool, name, { epoch: 1 });
+    const work = async (run: (statement: string) => Promise<unknown>): Promise<void> => {
+      await run("set innodb_snapshot_isolation = 1");
+      await run(`select total from ${name}`);
+      await ask(pool, `update ${name} set total = 10`);
+      await expect(run(`update ${name} set total = 1`)).rejects.toMatchObject({ cause: { code: "ER_CHECKREAD" } });
+      await (await raiseFence(pool, name, { epoch: 2 })).transaction(add);
+      await run(`update ${name} set total = 1`);
+    };
+    const outcome = await findCode(db.transaction((tx: object) => old.protect(runIn(tx), () => work(runIn(tx)))));
+    expect([outcome, await read()]).toEqual(["transaction", 11]);
+  });
 
   // Prisma does this at its timeout, and in `$disconnect`.
   test("protect refuses statements if the transaction is rolled back while the work runs", async () => {
