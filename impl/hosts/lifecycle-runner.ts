@@ -96,6 +96,16 @@ export class Lifecycle<Signal, Own extends Reign<Signal> = Reign<Signal>> {
     return this.#life.lead === "draining" || this.#life.stage === "closing";
   }
 
+  /** Whether the process has a reign, or keeps the lead until its work has stopped. */
+  get holdsLead(): boolean {
+    return this.#life.lead === "reigning" || this.#life.lead === "draining";
+  }
+
+  /** Whether a work runs that the process would wait for. */
+  get isWorking(): boolean {
+    return this.#life.runs.some((run) => run === "running" || run === "stopping");
+  }
+
   /** Whether the process takes part, has no stuck work, and has not reported a vacancy that still lasts. */
   get isHealthy(): boolean {
     return this.#life.stage === "open" && !this.#isAbsent && !isStuck(this.#life) && this.#life.vacancy !== "reported";

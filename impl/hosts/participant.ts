@@ -92,7 +92,7 @@ export interface Participant<Signal> {
    * offer: 3 seconds with the default Raft, and up to 10 with other algorithms.
    *
    * A reign of 30 seconds resets the delay after failures. A process that has failed asks a store one tick later than
-   * the others, and a tab asks 0.1 to 0.2 seconds later. Between processes, the next connected one in the list leads,
+   * the others, and a tab asks 0.1 to 0.2 seconds later. Between processes, the lead goes to each of the others in turn,
    * if the algorithm can transfer the lead. There and in memory, a process that may not lead still votes, and can be
    * elected. It then has no `reign`, and passes the lead on after 1 to 4 seconds. Until then the others see it as the
    * leader.

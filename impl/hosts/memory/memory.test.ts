@@ -4,6 +4,8 @@ import type { Protocol } from "../../../spec/protocol.ts";
 import { bullyModel } from "../../algorithms/bully/model.ts";
 import { changRobertsModel } from "../../algorithms/chang-roberts/model.ts";
 import { raftModel } from "../../algorithms/raft/model.ts";
+import { hostParameters } from "../../algorithms/raft-production/cluster.ts";
+import { raftProductionModel } from "../../algorithms/raft-production/model.ts";
 import { tokenRingModel } from "../../algorithms/token-ring/model.ts";
 import { createMemoryCluster, type MemoryCluster } from "./index.ts";
 
@@ -161,4 +163,22 @@ describe("a cluster in memory", () => {
   test("throws for an unknown process", () => {
     expect(() => createMemoryCluster({ algorithm: raftModel, size: 2 }).process(3)).toThrow(/no process 3.*1, 2/);
   });
+});
+
+test.each([false, true])("A transfer waits for the work, and the lead is given up (heir down: %s)", async (isDown) => {
+  const cluster = createMemoryCluster({ algorithm: raftProductionModel, parameters: hostParameters, size: 5 });
+  cluster.advance(10);
+  const leader = cluster.leaders[0]!;
+  const heir = cluster.process((leader.id % 5) + 1);
+  let finish = (): void => {};
+  void leader.lead(() => new Promise<void>((resolve) => (finish = resolve)));
+  if (isDown) heir.crash();
+  leader.ask({ type: "transfer", to: heir.id });
+  cluster.advance(1);
+  expect(leadersOf(cluster)).toEqual([]);
+  finish();
+  await new Promise((resolve) => setTimeout(resolve));
+  cluster.advance(isDown ? 12 : 1);
+  expect(leadersOf(cluster)).toEqual([isDown ? expect.any(Number) : heir.id]);
+  expect(leader.reign).toBeNull();
 });

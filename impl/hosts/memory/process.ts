@@ -13,6 +13,7 @@ import { type Bargain, explainLack, findBargain } from "../needs.ts";
 import { pace } from "../pacing.ts";
 import type { ElectionEvents, Participant, Reign, Work } from "../participant.ts";
 import { Premises } from "../premises.ts";
+import { givesUpLead, transferTicks } from "../requests.ts";
 import { drawnTicks, Runner, restTicks, type Surroundings } from "../runner.ts";
 import type { Agenda } from "./agenda.ts";
 import { guardProtocol } from "./guard.ts";
@@ -78,6 +79,8 @@ export class MemoryProcess extends Closable implements Participant<AbortSignal> 
   /** The inputs that arrived during a pause; `null` if the process is not paused. */
   #missed: (() => void)[] | null = null;
   #refused = 0;
+  /** A request that gives up the lead, while it waits for the end of the work. */
+  #wish: unknown;
   /** The timers of `close` on the real clock. */
   readonly #timeouts: ReturnType<typeof setTimeout>[] = [];
 
@@ -192,9 +195,15 @@ export class MemoryProcess extends Closable implements Participant<AbortSignal> 
     return this.#announcer.whenLeader();
   }
 
-  /** Sends a request of the protocol to the process. */
+  /** Sends a request of the protocol to the process. One that gives up the lead first waits for work that runs. */
   ask(request: unknown): void {
-    this.#happens(() => this.#runner?.feed({ type: "ask", request }));
+    this.#happens(() => {
+      const leading = { protocol: this.#protocol, cluster: this.#cluster, state: this.#runner?.hosted?.state };
+      const mustWait = this.#lifecycle.holdsLead && this.#lifecycle.isWorking && givesUpLead(leading, request);
+      if (!mustWait) return this.#runner?.feed({ type: "ask", request });
+      this.#wish = request;
+      this.#lifecycle.resign();
+    });
   }
 
   /** Crashes the process. Only the content of its disk is left. */
@@ -202,6 +211,7 @@ export class MemoryProcess extends Closable implements Participant<AbortSignal> 
     this.#runner?.stop();
     this.#runner = null;
     this.#missed = null;
+    this.#wish = undefined;
     this.#premises.stop();
     this.#leadership = { leader: null };
     this.#isLeaderGone = false;
@@ -282,15 +292,29 @@ export class MemoryProcess extends Closable implements Participant<AbortSignal> 
   }
 
   #tell(leadership: Leadership): void {
-    [this.#leadership, this.#isLeaderGone] = [leadership, false];
+    this.#leadership = leadership;
+    this.#isLeaderGone = false;
+    this.#wish = undefined;
     this.#lifecycle.tell(leadership);
     this.#shared.changed();
   }
 
   #release(): void {
-    if (this.#premises.standAside()) return;
-    this.#bootAfterRest();
-    this.crash();
+    if (this.#wish !== undefined) this.#passOnWish();
+    else if (!this.#premises.standAside()) {
+      this.#bootAfterRest();
+      this.crash();
+    }
+  }
+
+  /** If the request has no effect in time, the process gives up the lead as it does without one. */
+  #passOnWish(): void {
+    const request = this.#wish;
+    const before = this.#leadership;
+    this.#wish = undefined;
+    const giveUp = (): void => (this.#leadership === before ? this.#release() : undefined);
+    this.#shared.agenda.after(transferTicks, () => this.#happens(giveUp));
+    this.#happens(() => this.#runner?.feed({ type: "ask", request }));
   }
 
   #bootAfterRest(): void {

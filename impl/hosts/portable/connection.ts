@@ -89,7 +89,7 @@ export class Connection {
   readonly #party: Party;
   readonly #reports: ConnectionReports;
   /** How long the other end may be silent, and how old a message may be, in milliseconds. */
-  #silenceMs: number;
+  #mostSilenceMs: number;
   readonly #pulse = new Pulse();
   readonly #patience: ReturnType<typeof setTimeout>;
   #token: string | undefined;
@@ -107,7 +107,7 @@ export class Connection {
   constructor(channel: Channel, party: Party, reports: ConnectionReports) {
     this.#channel = channel;
     this.#party = party;
-    this.#silenceMs = silentBeats * party.beatMs;
+    this.#mostSilenceMs = silentBeats * party.beatMs;
     this.#reports = reports;
     this.#patience = setTimeout(() => this.refuse("no hello"), patienceMs);
   }
@@ -149,6 +149,11 @@ export class Connection {
     this.#send("hello", to, this.#party.protocol, greeting);
   }
 
+  /** How long nothing has arrived, in milliseconds. */
+  get silenceMs(): number {
+    return this.#pulse.silenceMs;
+  }
+
   /** Sends the text of a frame. Returns whether more may follow at once. */
   write(text: string): boolean {
     return !this.#isClosed && this.#callChannel(() => this.#channel.send(text)) !== false;
@@ -156,7 +161,7 @@ export class Connection {
 
   /** Closes the connection if the other end is silent. Otherwise sends a sign of life. Called every beat. */
   beat(): void {
-    if (this.#other?.hasPulse === true && this.#pulse.silenceMs > this.#silenceMs) this.refuse("silent");
+    if (this.#other?.hasPulse === true && this.#pulse.silenceMs > this.#mostSilenceMs) this.refuse("silent");
     else this.showLife();
   }
 
@@ -281,7 +286,7 @@ export class Connection {
         this.#reports.turnedAway(String(frame.content));
         return null;
       default:
-        if (other.hasPulse && !this.#party.takesOld && this.#pulse.ageMs > this.#silenceMs)
+        if (other.hasPulse && !this.#party.takesOld && this.#pulse.ageMs > this.#mostSilenceMs)
           this.#reports.refused("too old");
         else this.#reports.message(frame);
         return null;
@@ -306,7 +311,7 @@ export class Connection {
     // The other end sends messages only after it has read our terms. Our hello may have waited for it for seconds.
     this.#pulse.take({ at: 0, echo: this.#termsAt });
     // A process with longer ticks sends signs of life less often.
-    this.#silenceMs = silentBeats * Math.max(this.#party.beatMs, terms?.beatMs ?? 0);
+    this.#mostSilenceMs = silentBeats * Math.max(this.#party.beatMs, terms?.beatMs ?? 0);
     return this.#isClosed ? null : this.#reports.agreed(this, other, terms);
   }
 

@@ -119,7 +119,13 @@ export class Elector<Own extends Reign<AbortSignal> = Reign<AbortSignal>>
     return this.#announcer.whenLeader();
   }
 
-  /** Sends a request of the protocol to the process. */
+  /**
+   * Sends a request of the protocol to the process.
+   *
+   * @remarks
+   * A request that gives up the lead, such as `{ type: "transfer", to }`, acts as `resign` does: the signal aborts, and
+   * the algorithm gets the request when the work has ended. A transfer to a process that is not connected is ignored.
+   */
   ask(request: unknown): void {
     this.#member.ask(request);
   }
@@ -128,11 +134,14 @@ export class Elector<Own extends Reign<AbortSignal> = Reign<AbortSignal>>
    * Gives up the lead if this process leads, once its work has ended: see `Participant`.
    *
    * @remarks
-   * If the algorithm can transfer the lead, another process leads within a tick or two. Otherwise
-   * this process behaves as if it had crashed and restarted, which was explored for every algorithm
-   * of the kit. It stops at once and stays silent for three times its longest timer, so that the
-   * others elect another leader. Then it boots again. If a restart would harm the algorithm, the
-   * process keeps its state, and leads again unless another one has taken over.
+   * If the algorithm can transfer the lead, it is offered to the process with the highest priority among those that may
+   * lead and answer. That one leads within a tick or two. If it does not, the next one gets the offer after 3 ticks.
+   * This process keeps voting.
+   *
+   * Without a transfer, this process behaves as if it had crashed and restarted, which was explored for every algorithm
+   * of the kit. It stops at once and stays silent for three times its longest timer, so that the others elect another
+   * leader. Then it boots again. If a restart would harm the algorithm, the process keeps its state, and leads again
+   * unless another one has taken over.
    */
   resign(): void {
     if (this.reign !== null) this.#member.lifecycle.resign();

@@ -8,6 +8,7 @@ import { findResumption } from "../log.ts";
 import { type Bargain, describeLacks, findBargain } from "../needs.ts";
 import { hasPreVotes, type Paced, pace } from "../pacing.ts";
 import { Premises } from "../premises.ts";
+import { findHeir, givesUpLead, type Leading } from "../requests.ts";
 import { drawnTicks, Runner, restTicks, type Surroundings } from "../runner.ts";
 import { Admission } from "./admission.ts";
 import type { ConnectionRefusal, Other } from "./connection.ts";
@@ -26,7 +27,7 @@ import type { Services } from "./services.ts";
 import type { Terms } from "./terms.ts";
 import { Ticks } from "./ticks.ts";
 import { hostTime, runSoon } from "./time.ts";
-import { Transfer, transferTo } from "./transfer.ts";
+import { Transfer } from "./transfer.ts";
 
 /** The core of an elector: it boots the algorithm, and connects it to files, network and clock. */
 export class Member {
@@ -44,7 +45,7 @@ export class Member {
   readonly #clock = new Clock(hostTime);
   readonly #admission: Admission;
   readonly #ticks: Ticks;
-  readonly #transfer = new Transfer();
+  readonly #transfer: Transfer;
   readonly #bargain: Bargain;
   readonly #premises: Premises;
   readonly #herald: Herald;
@@ -160,6 +161,18 @@ export class Member {
         refused: (why) => this.#reporter.refuse(why),
       },
     );
+    this.#transfer = new Transfer({
+      algorithm,
+      tickMs,
+      clock: this.#clock,
+      network: this.#network,
+      findLeading: () => this.#findLeading(),
+      hasFailed: () => this.lifecycle.hasFailed,
+      isClosed: () => this.#gate.isClosed,
+      feed: (request) => this.#guarded(() => this.#runner?.feed({ type: "ask", request })),
+      // The others may need its vote, so it does not rest.
+      stepBack: () => this.#gate.reboot(),
+    });
     const parts = {
       ...{ algorithm, bargain, mayLoadAgain, admission: this.#admission, clock: this.#clock, files: this.#files },
       ...{ lifecycle: this.lifecycle, network: this.#network, premises: this.#premises, ticks: this.#ticks },
@@ -192,8 +205,15 @@ export class Member {
     return this.#reporter.count.all(this.#network.dropped);
   }
 
+  /** A request that gives up the lead waits for the end of the work, as a resignation does. */
   ask(request: unknown): void {
-    this.#runner?.feed({ type: "ask", request });
+    const leading = this.lifecycle.holdsLead ? this.#findLeading() : null;
+    const heir = findHeir(request);
+    if (leading === null || !givesUpLead(leading, request)) this.#runner?.feed({ type: "ask", request });
+    else if (heir === undefined || this.connected.includes(heir)) {
+      this.#transfer.wish = request;
+      this.lifecycle.resign();
+    }
   }
 
   cutOff(processes: readonly ProcessId[]): void {
@@ -254,16 +274,19 @@ export class Member {
     await this.#files.close();
   }
 
-  /** Transfers the lead if this process has it. If that is impossible or takes 3 ticks, the process steps back. */
+  /** Transfers the lead if this process has it. If that is impossible, the process steps back. */
   #handOver(): void {
     if (this.#leadership.leader !== this.id || this.#transfer.over !== null) return;
     this.#guarded(() => {
-      const request = transferTo(this.#options.algorithm, this.#cluster, this.connected);
-      if (request === undefined)
-        return this.#gate.isClosed || this.#premises.standAside() ? undefined : this.#gate.pause();
-      this.#transfer.begin(this.#clock, 3 * this.#tickMs, () => this.#gate.pause());
-      this.ask(request);
+      if (this.#transfer.begin() || this.#gate.isClosed) return;
+      if (!this.#premises.standAside()) this.#gate.pause();
     });
+  }
+
+  #findLeading(): Leading | null {
+    const hosted = this.#runner?.hosted;
+    if (!hosted || this.#leadership.leader !== this.id) return null;
+    return { protocol: this.#protocol, cluster: this.#cluster, state: hosted.state };
   }
 
   /** The latest epoch that this process knows; `null` if its algorithm has none. */
@@ -323,9 +346,10 @@ export class Member {
 
   #tell(leadership: Leadership): void {
     this.#leadership = leadership;
+    this.#transfer.wish = undefined;
     this.#network.inform(leadership);
     this.#reporter.logLeader(leadership);
-    if (leadership.leader !== null && leadership.leader !== this.id) this.#transfer.end(true);
+    if (leadership.leader !== null && leadership.leader !== this.id) this.#transfer.end();
     this.#herald.update();
   }
 
@@ -383,7 +407,7 @@ export class Member {
     this.#network.rest();
     this.#network.inform(this.#leadership);
     this.#herald.update(true);
-    this.#transfer.end(false);
+    this.#transfer.end();
   }
 
   /** The process cannot continue: the content of the disk is unknown, or the protocol has thrown. */

@@ -131,6 +131,12 @@ export class Network {
     return this.#links.get(other)?.connection?.isWelcome === true;
   }
 
+  /** Whether a process has sent the sign of life that was due last. */
+  isAnswering(other: ProcessId): boolean {
+    const connection = this.#links.get(other)?.connection;
+    return connection != null && connection.silenceMs <= 1.5 * this.#beatMs;
+  }
+
   /** Sends the news now, so that they arrive before any later message. */
   spreadNews(): void {
     for (const { connection } of this.#links.values()) connection?.showLife();
