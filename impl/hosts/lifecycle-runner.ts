@@ -111,6 +111,11 @@ export class Lifecycle<Signal, Own extends Reign<Signal> = Reign<Signal>> {
     return this.#life.stage === "open" && !this.#isAbsent && !isStuck(this.#life) && this.#life.vacancy !== "reported";
   }
 
+  /** Whether the process is healthy, and knows a leader. */
+  get isReady(): boolean {
+    return this.isHealthy && this.#leadership.leader !== null;
+  }
+
   /** The metrics that all hosts have. */
   listMetrics(): readonly Family[] {
     if (this.#life.stage === "closed") this.#office.meter.noteLeader({ leader: null });

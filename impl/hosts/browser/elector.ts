@@ -158,6 +158,12 @@ export class TabElector extends Closable implements Participant<AbortSignal> {
     return this.#lifecycle.isHealthy;
   }
 
+  /** For a rolling restart: `true` while this process is healthy and knows the leader, which may be itself. */
+  get isReady(): boolean {
+    this.#tab?.catchUp();
+    return this.#lifecycle.isReady;
+  }
+
   /**
    * Calls `listener` on every event of this name, and at once if it already applies, until you call
    * the returned function.

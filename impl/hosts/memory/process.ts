@@ -156,6 +156,11 @@ export class MemoryProcess extends Closable implements Participant<AbortSignal> 
     return this.#lifecycle.isHealthy;
   }
 
+  /** For a rolling restart: `true` while this process is healthy and knows the leader, which may be itself. */
+  get isReady(): boolean {
+    return this.#lifecycle.isReady;
+  }
+
   /** Whether the process runs: it has not crashed, and it is not closed. */
   get isUp(): boolean {
     return this.#runner !== null;

@@ -89,6 +89,12 @@ export class Elector<Own extends Reign<AbortSignal> = Reign<AbortSignal>>
     return this.#member.lifecycle.isHealthy;
   }
 
+  /** For a rolling restart: `true` while this process is healthy and knows the leader, which may be itself. */
+  get isReady(): boolean {
+    this.#catchUp();
+    return this.#member.lifecycle.isReady;
+  }
+
   /**
    * Calls `listener` on every event of this name, and at once if it already applies, until you call
    * the returned function.

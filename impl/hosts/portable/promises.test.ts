@@ -266,3 +266,21 @@ test.each([
   expect((await settle(elector.whenLeader())).outcome).toBeNull();
   expect(errors.map(({ isFatal }) => isFatal)).toEqual([true]);
 });
+
+test("A leader keeps its reign if each follower restarts as soon as the one before is ready", async () => {
+  const disks = new Map(names.map((id) => [id, createMemoryStorage()]));
+  for (const [id, storage] of disks) await start(id, { storage });
+  await advance(3_000);
+  const leader = findLeader();
+  const { reign } = leader;
+  for (const follower of open.filter((elector) => elector !== leader)) {
+    const id = follower.nameOf(follower.id);
+    await settle(follower.close());
+    await advance(1_000);
+    const restarted = await start(id, { storage: disks.get(id) });
+    expect([restarted.isHealthy, restarted.isReady]).toEqual([true, false]);
+    while (!restarted.isReady) await advance(10);
+  }
+  await advance(3_000);
+  expect(leader.reign).toBe(reign);
+});

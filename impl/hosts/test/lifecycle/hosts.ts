@@ -13,7 +13,11 @@ import { createStoreElector } from "../../store/index.ts";
 import { pageWith } from "../page.ts";
 import { Memory } from "../stores/servers/memory.ts";
 
-export type Member = Participant<AbortSignal> & { readonly metrics: string; readonly isHealthy: boolean };
+export type Member = Participant<AbortSignal> & {
+  readonly metrics: string;
+  readonly isHealthy: boolean;
+  readonly isReady: boolean;
+};
 
 export interface Settings {
   readonly size: number;

@@ -276,6 +276,19 @@ describe.each(hosts)("an election $name", (host) => {
     },
   );
 
+  test("is ready only while it knows a leader, and healthy before that", async () => {
+    const first = await start();
+    await until(() => election.members.every(({ isReady }) => isReady));
+    election.setBroken(true);
+    await until(() => first.leaderName === null);
+    expect([first.isHealthy, first.isReady]).toEqual([true, false]);
+    election.setBroken(false);
+    await until(() => first.isReady);
+    expect(first.leaderName).not.toBeNull();
+    await settle(first.close());
+    expect(first.isReady).toBe(false);
+  });
+
   test("reports a time without a leader once, with its cause, and a later one again", async () => {
     const first = await start();
     for (const round of [1, 2]) {
