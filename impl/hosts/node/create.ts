@@ -5,6 +5,7 @@ import type { ReignWithEpoch } from "../participant.ts";
 import { Elector } from "../portable/elector.ts";
 import { describeCaller } from "../portable/error.ts";
 import { checkOption, checkOptions, type GivenOptions } from "../portable/options.ts";
+import type { DefaultParameters } from "../portable/parameters.ts";
 import { createFileStorage } from "./file-storage.ts";
 import { LogFile } from "./log-file.ts";
 import { checkTcpOptions, type ElectorOptions, kinds } from "./options.ts";
@@ -25,7 +26,10 @@ export interface NamedElectorOptions<V extends Vocabulary> extends Omit<ElectorO
  * The options without an algorithm. The default is Raft with pre-votes, the check of the quorum,
  * and transfer of the lead.
  */
-export interface DefaultElectorOptions extends Omit<NamedElectorOptions<RaftProduction>, "algorithm" | "isMessage"> {
+export interface DefaultElectorOptions
+  extends Omit<NamedElectorOptions<RaftProduction>, "algorithm" | "isMessage" | "parameters"> {
+  /** The parameters that differ from the defaults, such as `{ leaderLease: true }`. All processes need the same. */
+  readonly parameters?: DefaultParameters;
   readonly algorithm?: undefined;
   readonly isMessage?: undefined;
 }

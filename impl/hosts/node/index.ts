@@ -14,6 +14,7 @@ export { Elector } from "../portable/elector.ts";
 export { HostError } from "../portable/error.ts";
 export type { FrameRefusal } from "../portable/frames.ts";
 export type { CommonOptions } from "../portable/options.ts";
+export type { DefaultParameters } from "../portable/parameters.ts";
 export type { WarningOptions } from "../warnings.ts";
 export { createElector, type DefaultElectorOptions, type NamedElectorOptions } from "./create.ts";
 export type { Credentials } from "./credentials.ts";

@@ -5,6 +5,7 @@ import type { ReignWithEpoch } from "../participant.ts";
 import { Elector } from "./elector.ts";
 import { describeCaller } from "./error.ts";
 import { type CommonOptions, checkOption, checkOptions, commonKinds, type GivenOptions } from "./options.ts";
+import type { DefaultParameters } from "./parameters.ts";
 import type { Storage } from "./storage.ts";
 import { StoredLog } from "./stored-log.ts";
 import type { Transport } from "./transport.ts";
@@ -22,7 +23,10 @@ export interface PortableOptions<V extends Vocabulary> extends CommonOptions<V> 
 }
 
 /** The options without an algorithm. The default is Raft with pre-votes, check-quorum and leader transfer. */
-export interface DefaultPortableOptions extends Omit<PortableOptions<RaftProduction>, "algorithm" | "isMessage"> {
+export interface DefaultPortableOptions
+  extends Omit<PortableOptions<RaftProduction>, "algorithm" | "isMessage" | "parameters"> {
+  /** The parameters that differ from the defaults, such as `{ leaderLease: true }`. All processes need the same. */
+  readonly parameters?: DefaultParameters;
   readonly algorithm?: undefined;
   readonly isMessage?: undefined;
 }

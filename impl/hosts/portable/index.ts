@@ -13,6 +13,7 @@ export { Elector } from "./elector.ts";
 export { HostError } from "./error.ts";
 export type { CommonOptions } from "./options.ts";
 export { type Messages, overMessages } from "./over-messages.ts";
+export type { DefaultParameters } from "./parameters.ts";
 export { overPorts, type Port } from "./ports.ts";
 export type { Storage } from "./storage.ts";
 export type { Channel, ChannelListener, Transport, TransportHost } from "./transport.ts";

@@ -10,6 +10,7 @@ import { restTicks } from "../runner.ts";
 import type { WarningOptions } from "../warnings.ts";
 import { HostError } from "./error.ts";
 import { Names, numberOf } from "./names.ts";
+import { completeParameters } from "./parameters.ts";
 import { standard } from "./standard.ts";
 
 /** The options of one process of an election that do not depend on its transport and storage. */
@@ -39,7 +40,7 @@ export interface CommonOptions<V extends Vocabulary> extends WarningOptions {
    * 5,000 by default. `resign` and `close` keep the lead for this long.
    */
   readonly graceMs?: number;
-  /** The parameters; those of the algorithm by default. */
+  /** All parameters of the algorithm; those of its model by default. */
   readonly parameters?: V["Parameters"];
   /**
    * The lowest epoch: a whole number of at least 0. By default, a process that has stored nothing
@@ -130,8 +131,6 @@ export function checkOptions(given: GivenOptions, listed: readonly string[]): Ch
   const check = checkOption;
   const isStandard = algorithm.protocol?.name === standard.protocol.name;
   const isMessage = given.isMessage ?? (isStandard ? isRaftProductionMessage : undefined);
-  // The types are lost here, but values of a vocabulary only go to the protocol that they come from.
-  const options = { ...given, algorithm: hostAlgorithm(algorithm as Model), isMessage } as CommonOptions<Vocabulary>;
   const numbers = listed.map(numberOf);
   const twice = listed.find((_, i) => numbers.indexOf(numbers[i]!) < i);
   check(twice === undefined, `processes names ${twice} twice\nGive each process a name of its own.`);
@@ -144,7 +143,12 @@ export function checkOptions(given: GivenOptions, listed: readonly string[]): Ch
   const names = new Names([...listed, String(given.id)]);
   const all = ids.map((each) => names.of(each)).join(", ") || "nobody";
   check(ids.includes(id), `id is ${names.of(id)}, and processes names ${all}\nName this process, too.`);
-  const parameters = options.parameters ?? algorithm.parameters ?? null;
+  const chosen = given.parameters ?? algorithm.parameters ?? null;
+  const isOurs = algorithm.protocol === standard.protocol;
+  const parameters = isOurs ? completeParameters(chosen, algorithm.parameters, listed) : chosen;
+  // The types are lost here, but values of a vocabulary only go to the protocol that they come from.
+  const hosted = hostAlgorithm(algorithm as Model);
+  const options = { ...given, algorithm: hosted, isMessage, parameters } as CommonOptions<Vocabulary>;
   const mostMs = Math.floor(
     mostWaitMs / restTicks(options.algorithm.protocol, { self: id, processes: ids, parameters }),
   );

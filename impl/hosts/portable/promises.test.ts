@@ -3,6 +3,7 @@ import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
 import { registry } from "../../../model/catalogue/registry.ts";
 import { send } from "../../../spec/effect.ts";
 import type { Protocol } from "../../../spec/protocol.ts";
+import { hostParameters } from "../../algorithms/raft-production/cluster.ts";
 import { Bus, createMemoryStorage, seedRandom } from "../test/bus.ts";
 import { createElector, type DefaultPortableOptions, type Elector, type HostError, overMessages } from "./index.ts";
 
@@ -283,4 +284,31 @@ test("A leader keeps its reign if each follower restarts as soon as the one befo
   }
   await advance(3_000);
   expect(leader.reign).toBe(reign);
+});
+
+describe("parameters", () => {
+  test("are completed from the defaults, and a process that spells them out takes part, too", async () => {
+    await start("a", { parameters: { leaderLease: true, preVote: undefined } });
+    await start("b", { parameters: { ...hostParameters, leaderLease: true } });
+    await advance(5_000);
+    expect([epochs.length, errors]).toEqual([1, []]);
+  });
+
+  test.each([
+    [{ priority: { c: 1 } }, "c"],
+    [{ learners: ["a"], witnesses: ["c"] }, "b"],
+  ])("name processes: with %j, %s leads", async (parameters, leader) => {
+    for (const id of names) await start(id, { parameters });
+    await advance(5_000);
+    expect(open.map(({ leaderName }) => leaderName)).toEqual([leader, leader, leader]);
+  });
+
+  test.each([
+    [{ priority: { d: 1 } }, 'parameters.priority names "d", which is no process\nGive one of a, b, c.'],
+    [{ witnesses: ["A"] }, 'parameters.witnesses names "A"'],
+    ["leaderLease", "parameters is no object"],
+    [{ lease: true }, "there is no option lease"],
+  ])("%j are refused", async (parameters, message) => {
+    await expect(start("a", { parameters })).rejects.toThrow(message);
+  });
 });
