@@ -2,6 +2,7 @@
 import "./programs.ts";
 import "./manuals.ts";
 import "./reducers.ts";
+import "./memory.ts";
 import "./operations.ts";
 import "./processes.ts";
 import "./stores.ts";
