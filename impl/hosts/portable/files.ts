@@ -3,7 +3,7 @@ import type { Cluster } from "../../../spec/vocabulary.ts";
 import { type BootEntry, bootEntry, type LogEntry, type Resumption } from "../log.ts";
 import { HostError } from "./error.ts";
 import { formatKept, type Kept, type Owner, parseKept } from "./kept.ts";
-import { mostCallMs, mostStartMs, waitAtMost } from "./limits.ts";
+import { mostCallMs, mostLoadMs, mostStartMs, waitAtMost } from "./limits.ts";
 import type { Storage } from "./storage.ts";
 
 /** An entry of a log without its time. */
@@ -26,6 +26,7 @@ export interface FilesReports {
   resumed(): void;
   /** A write has failed, so the content of the storage is unknown. */
   failed(error: unknown): void;
+  warn(warning: HostError): void;
 }
 
 const calls = {
@@ -47,6 +48,7 @@ export class Files {
   /** What the storage has once all writes have ended. */
   #latest: Kept | null = null;
   #hasLoaded = false;
+  #hasWarned = false;
   #loaded: string | null = null;
   /** Is fulfilled when the last call has ended. */
   #idle: Promise<void> = Promise.resolve();
@@ -88,9 +90,13 @@ export class Files {
    *
    * @throws HostError
    */
-  open(): Promise<void> {
-    return waitAtMost(mostStartMs, this.#read(), () => {
-      throw this.#describeStall("load", mostStartMs, "Check that it can be reached, and start again.");
+  async open(): Promise<void> {
+    const reading = this.#read();
+    await waitAtMost(mostStartMs, reading, () => {
+      this.#reports.warn(this.#describeStall("load", mostStartMs, `createElector waits for up to ${mostLoadMs} ms.`));
+    });
+    await waitAtMost(mostLoadMs - mostStartMs, reading, () => {
+      throw this.#describeStall("load", mostLoadMs, "Check that it can be reached, and start again.");
     });
   }
 
@@ -101,6 +107,24 @@ export class Files {
    */
   read(): Promise<void> {
     return this.#inTurn("load", () => this.#read());
+  }
+
+  /**
+   * Reads the storage as a precaution, although no other program with this id has been seen. If `load` throws, the
+   * process goes on with what it knows: early releases called it only once, and some storages rely on that.
+   *
+   * @throws HostError if the text is damaged or foreign
+   */
+  async reread(): Promise<void> {
+    try {
+      await this.read();
+    } catch (cause) {
+      if (!(cause instanceof HostError) || cause.code !== "disk-unreadable") throw cause;
+      const remedy =
+        "This process goes on with what it knows. Let load work more than once, or it misses the votes of a program with the same id.";
+      if (!this.#hasWarned) this.#reports.warn(new HostError(cause.code, `${cause.message}\n${remedy}`, { cause }));
+      this.#hasWarned = true;
+    }
   }
 
   /** Writes to the disk, and then calls `done`. */

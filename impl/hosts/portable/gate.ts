@@ -171,10 +171,13 @@ export class Gate {
     await files.idle;
     if (isOutdated()) return;
     await network.whenAlone();
-    // Even if no other program has answered, one may have saved and left since the last read.
-    if (!isOutdated() && (this.mustRead || (mayLoadAgain && network.mayHaveTwin))) {
+    if (isOutdated()) return;
+    if (this.mustRead) {
       this.mustRead = false;
       await files.read();
+    } else if (mayLoadAgain && network.mayHaveTwin) {
+      // Even if no other program has answered, one may have saved and left since the last read.
+      await files.reread();
     }
     if (isOutdated()) return;
     const { kept } = files;

@@ -4,8 +4,11 @@ import { hostTime } from "./time.ts";
 /** The limit for a call, in milliseconds. */
 export const mostCallMs = 10_000;
 
-/** The limit for the first `listen` and `load`, in milliseconds. They may have to wait for a database that starts. */
+/** The limit for `listen`, in milliseconds. A first `load` that takes this long causes a warning. */
 export const mostStartMs = 25_000;
+
+/** The limit for the first `load`, in milliseconds. It may have to wait for a database that starts. */
+export const mostLoadMs = 120_000;
 
 /**
  * Waits for a call, but at most `ms` milliseconds. The call may still end after that.

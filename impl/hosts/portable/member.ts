@@ -80,6 +80,7 @@ export class Member {
       // The algorithm first gets what has waited for the storage.
       resumed: () => runSoon(() => this.#herald.update()),
       failed: (error) => this.#end(error),
+      warn: errors.warn,
     });
     this.#premises = new Premises(id, bargain, {
       rest: (then) => this.#clock.arm(this.#restMs, then),

@@ -27,7 +27,7 @@ async function settle(promise: Promise<unknown>): Promise<{ readonly outcome: un
   promise.then(note, note);
   await advance(0);
   let ms = 0;
-  for (; found.length === 0 && ms < 60_000; ms += 50) await advance(50);
+  for (; found.length === 0 && ms < 150_000; ms += 50) await advance(50);
   return { outcome: found[0], ms };
 }
 
@@ -59,15 +59,15 @@ afterEach(async () => {
 
 describe("a call that never returns has a limit and a named error:", () => {
   test.each([
-    ["load", "disk-unreadable", () => ({ storage: { load: () => never, save() {} } })],
-    ["listen", "transport", () => ({ transport: overMessages({ send() {}, listen: () => never }) })],
-  ])("%s at the start", async (call, code, options) => {
+    ["load", "disk-unreadable", 120_000, () => ({ storage: { load: () => never, save() {} } })],
+    ["listen", "transport", 25_000, () => ({ transport: overMessages({ send() {}, listen: () => never }) })],
+  ])("%s at the start", async (call, code, mostMs, options) => {
     const { outcome, ms } = await settle(start("a", options()));
     expect(outcome).toMatchObject({
       code,
-      message: expect.stringContaining(`${call} has not returned after 25000 ms`),
+      message: expect.stringContaining(`${call} has not returned after ${mostMs} ms`),
     });
-    expect(ms).toBeLessThan(25_200);
+    expect(ms).toBeLessThan(mostMs + 200);
   });
 
   test("send", async () => {
@@ -181,6 +181,26 @@ test("A load that always gives the text from the start, as earlier releases allo
     second.resign();
   }
   expect(epochs.map((epoch) => epoch - epochs[0]!)).toEqual([0, 1, 2, 3]);
+});
+
+test("A first load that takes 27 seconds works, with a warning", async () => {
+  const load = vi.fn(async () => null).mockImplementationOnce(() => sleep(27_000).then(() => null));
+  await settle(start("a", { processes: ["a"], storage: { load, save() {} } }));
+  await advance(3_000);
+  expect([epochs.length, errors, listCodes(warnings)]).toEqual([1, [], ["disk-unreadable"]]);
+});
+
+test("A load that works only once causes one warning, and loses no votes", async () => {
+  const load = vi.fn<() => Promise<null>>().mockRejectedValue(new Error("read twice")).mockResolvedValueOnce(null);
+  const elector = await start("a", { processes: ["a"], storage: { load, save() {} } });
+  await advance(3_000);
+  elector.resign();
+  await advance(6_000);
+  expect(epochs).toEqual([epochs[0], epochs[0]! + 1]);
+  expect([listCodes(errors).filter((code) => code !== "no-leader"), listCodes(warnings)]).toEqual([
+    [],
+    ["disk-unreadable"],
+  ]);
 });
 
 describe("without a fault no message is lost:", () => {

@@ -15,8 +15,9 @@ export interface Storage {
   readonly name?: string;
   /**
    * The text that was saved last, also by another program; `null` if there is none. If it throws at the start, or takes
-   * 25 seconds, `createElector` throws. It is called again if a program with the same id may have saved since; with a
-   * `close`, only if this process has taken part and then met such a program.
+   * two minutes, `createElector` throws. It is called again if a program with the same id may have saved since; with a
+   * `close`, only if this process has taken part and then met such a program. If it throws then, the process stops if it
+   * has met one, and otherwise goes on with a warning.
    */
   load(): string | null | Promise<string | null>;
   /**
