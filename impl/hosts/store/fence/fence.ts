@@ -105,7 +105,13 @@ export function createFence<Client>(database: Database, row: FenceRow, name: str
       const held = await lock(adopted.run);
       if (!(await held.isHeld("first"))) throw new HostError("transaction", noTransaction);
       await adopted.prepare?.();
-      const value = await awaitList(await work());
+      let value: Awaited<ReturnType<typeof work>>;
+      try {
+        value = await awaitList(await work());
+      } catch (error) {
+        await adopted.fail?.(() => held.isHeld("last"));
+        throw error;
+      }
       if (adopted.hasEnded?.() || !(await held.isHeld("last"))) throw new HostError("transaction", endedEarly);
       adopted.succeed?.();
       return value;

@@ -60,7 +60,8 @@ async function findOrCreateTable(run: Run, { table, create }: RowPlace): Promise
   const columns = `name varbinary(${mostNameBytes}) not null, connection_id bigint unsigned not null, epoch bigint not null, transactions bigint not null default 0`;
   const statement = `create table if not exists ${quote(table)} (${columns}, primary key (name, connection_id)) engine = InnoDB`;
   try {
-    await run(`select 1 from ${quote(table)} limit 0`);
+    // A table that is locked exists.
+    await runUnlessLocked(run, `select 1 from ${quote(table)} limit 0`);
   } catch (error) {
     if (numberOfError(error) !== errors.noTable) throw error;
     if (!create) throw describeMissingTable(table, statement);
@@ -90,8 +91,8 @@ class MysqlRow implements FenceRow {
     try {
       return await this.#raise(epoch, endsTransactions);
     } catch (error) {
-      // The pool has lent a connection with an open transaction. That connection is closed now.
-      if (numberOfError(error) === errors.inTransaction) return "blocked";
+      // The whole table is locked, or the pool has lent a connection with an open transaction, which is closed now.
+      if ([errors.lockWait, errors.inTransaction].includes(numberOfError(error))) return "blocked";
       throw error;
     }
   }

@@ -6,7 +6,7 @@
  * work has not succeeded refuses statements after the end of the transaction, and is not lent again.
  *
  * MySQL also ends a transaction itself at some errors, and then runs the statements that wait in the client's queue. So
- * there autocommit is off during the transaction, and only work that has succeeded may commit.
+ * there autocommit is off during the transaction, and a commit is refused unless the work has ended inside it.
  */
 import { randomUUID } from "node:crypto";
 import type { EventEmitter } from "node:events";
@@ -26,8 +26,10 @@ export interface Driver {
   readonly autocommit?: { readonly off: string; readonly restore: string };
 }
 
+/** Tracers and proxies put comments before statements. */
+const leadingComments = /^(\s*(\/\*[^*]*\*+([^/*][^*]*\*+)*\/|(--|#)[^\n]*\n))+/;
 const beginning = /^\s*(begin|start\s+transaction)\b/i;
-const ending = /^\s*(commit|rollback)(\s+work)?\s*;?\s*$/i;
+const ending = /^\s*(commit|rollback)(\s+work)?\s*;?\s*($|\/\*|--|#)/i;
 /** In MySQL, the beginning of a transaction commits the one before. */
 const committing = /^\s*(commit|begin|start\s+transaction)\b/i;
 
@@ -67,6 +69,7 @@ export function adoptWatched(run: Run): Adopted {
     prepare: async () => connection?.turnAutocommitOff(run),
     hasEnded: () => connection?.isShut === true,
     succeed: () => connection?.noteSuccess(),
+    fail: async (isOpen) => connection?.noteFailure(isOpen),
   };
 }
 
@@ -77,7 +80,7 @@ class WatchedConnection {
   readonly #driver: Driver;
   /** The calls of `protect` that still run or have failed. */
   #unfinished = 0;
-  /** Those of them that belong to the current transaction. */
+  /** Those of them after which the current transaction must not commit. */
   #unfinishedNow = 0;
   #isAutocommitOff = false;
   #watchesRelease = false;
@@ -109,14 +112,22 @@ class WatchedConnection {
     this.#unfinishedNow -= 1;
   }
 
+  /** If the transaction has outlived the work, it may commit: the program may roll back only to a savepoint. */
+  async noteFailure(isOpen: () => Promise<boolean>): Promise<void> {
+    if (!this.#isAutocommitOff || this.isShut) return;
+    if ((await isOpen().catch(() => false)) && !this.isShut) this.#unfinishedNow -= 1;
+  }
+
   #send(send: Method, values: readonly unknown[]): unknown {
     const [statement] = values;
     const text: unknown = typeof statement === "string" ? statement : (Object(statement).text ?? Object(statement).sql);
     const found = expected.get(text);
     if (found !== undefined) this.#noteProtection(found);
-    if (this.#unfinished > 0) this.#admit(String(text));
+    if (this.#unfinished === 0 && !this.#isAutocommitOff) return Reflect.apply(send, this.#connection, values);
+    const bare = String(text).replace(leadingComments, "");
+    if (this.#unfinished > 0) this.#admit(bare);
     const result = Reflect.apply(send, this.#connection, values);
-    if (this.#isAutocommitOff && this.#unfinished === 0 && ending.test(String(text))) this.#restoreAutocommit();
+    if (this.#unfinished === 0 && ending.test(bare)) this.#restoreAutocommit();
     return result;
   }
 
@@ -158,6 +169,6 @@ class WatchedConnection {
 }
 
 function describeEarlyCommit(): HostError {
-  const cause = "a commit was refused, since the work of fence.protect has failed or still runs";
+  const cause = "a commit was refused, since the work of fence.protect still runs, or the server has rolled it back";
   return new HostError("transaction", `${cause}\nAwait fence.protect, and let its error roll the transaction back.`);
 }

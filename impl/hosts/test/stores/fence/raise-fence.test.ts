@@ -655,6 +655,21 @@ describe.skipIf(isPassedOver)("raiseFence", () => {
       expect(await read()).toBe(1);
     });
 
+    test("commits the other parts of a transaction after a rollback to the savepoint of one that has failed", async () => {
+      const { pool, name, read } = await setUp(place, driver);
+      const { db, runIn } = await openBuilder(builder, dialect, pool);
+      const fence = await raiseFence(pool, name, { epoch: 1 });
+      const add = (tx: object, amount: number): Promise<void> =>
+        fence.protect(runIn(tx), async () => {
+          await runIn(tx)(`update ${name} set total = total + ${amount}`);
+          if (amount === 10) throw new Error("no stock");
+        });
+      await db.transaction(async (tx: object) => {
+        for (const amount of [1, 10, 100]) await findCode(Object(tx).transaction((part: object) => add(part, amount)));
+      });
+      expect(await read()).toBe(101);
+    });
+
     test.each([0, 1])("leaves autocommit at %d, after a commit and after a rollback", async (autocommit) => {
       const { ask, open, name, read } = await setUp(place, driver);
       const pool = await open({ size: 1 });
@@ -687,6 +702,37 @@ describe.skipIf(isPassedOver)("raiseFence", () => {
     };
     const outcome = await findCode(db.transaction((tx: object) => old.protect(runIn(tx), () => work(runIn(tx)))));
     expect([outcome, await read()]).toEqual(["transaction", 11]);
+  });
+
+  test.each([
+    ["PostgreSQL", "/* a * b */ -- c\n", pg],
+    ["MySQL", "# a\n/** b **/", mysql2("mysql2/promise")],
+  ] as const)("protect sees the end of a transaction in %s behind the comment %j", async (place, comment, driver) => {
+    const { ask, pool, name, read, write } = await setUp(place, driver);
+    const fence = await raiseFence(pool, name, { epoch: 1 });
+    const client = await (Object(pool).getConnection?.() ?? Object(pool).connect());
+    const protect = (work: () => unknown) => findCode(fence.protect((statement) => ask(client, statement), work));
+    await ask(client, "begin");
+    await protect(() => write(client, 1));
+    await ask(client, `${comment} commit /* d */`);
+    await write(client, 2);
+    expect(await read()).toBe(2);
+    await ask(client, "begin");
+    await protect(() => Promise.reject(new Error("no stock")));
+    await ask(client, `${comment} rollback`);
+    expect(await findCode(write(client, 3))).toBe("transaction");
+    client.release();
+  });
+
+  test.each(["MySQL", "MariaDB"] as const)("waits for a lock on the whole table in %s", async (place) => {
+    const { ask, pool, name } = await setUp(place, mysql2("mysql2/promise"));
+    await raiseFence(pool, name, { epoch: 1 });
+    const locker = await Object(pool).getConnection();
+    await ask(locker, "lock tables interregnum_fences write");
+    const raising = findCode(raiseFence(pool, name, { epoch: 2 }));
+    await sleep(2_500);
+    locker.destroy();
+    expect(await raising).toBe("done");
   });
 
   // Prisma does this at its timeout, and in `$disconnect`.
