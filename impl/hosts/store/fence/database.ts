@@ -28,8 +28,6 @@ export interface Adopted {
   hasEnded?(): boolean;
   /** The work has succeeded inside the transaction. */
   succeed?(): void;
-  /** The work has thrown. `isOpen` asks the server whether the transaction is still the same. */
-  fail?(isOpen: () => Promise<boolean>): Promise<void>;
 }
 
 /** The error for a statement whose transaction is over. */

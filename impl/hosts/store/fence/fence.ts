@@ -29,7 +29,7 @@ export interface Fence<Client> {
   ): Promise<Value>;
   /**
    * Protects a transaction of your own, such as one of Knex, Drizzle or Prisma. Call it inside that transaction, put
-   * all of the transaction's statements into `work`, and let an error roll the transaction back.
+   * all of the transaction's statements into `work`, and let an error roll the whole transaction back.
    *
    * @param run - runs a statement in that transaction and returns the answer, as in `(statement) => trx.raw(statement)`
    * @returns what `work` returns. A list of statements is awaited, and gives their results
@@ -105,13 +105,7 @@ export function createFence<Client>(database: Database, row: FenceRow, name: str
       const held = await lock(adopted.run);
       if (!(await held.isHeld("first"))) throw new HostError("transaction", noTransaction);
       await adopted.prepare?.();
-      let value: Awaited<ReturnType<typeof work>>;
-      try {
-        value = await awaitList(await work());
-      } catch (error) {
-        await adopted.fail?.(() => held.isHeld("last"));
-        throw error;
-      }
+      const value = await awaitList(await work());
       if (adopted.hasEnded?.() || !(await held.isHeld("last"))) throw new HostError("transaction", endedEarly);
       adopted.succeed?.();
       return value;

@@ -5,8 +5,9 @@
  * step in a `Promise.all`. Those statements would commit alone, outside of the fence. So a connection whose protected
  * work has not succeeded refuses statements after the end of the transaction, and is not lent again.
  *
- * MySQL also ends a transaction itself at some errors, and then runs the statements that wait in the client's queue. So
- * there autocommit is off during the transaction, and a commit is refused unless the work has ended inside it.
+ * The fence's lock can also end without the query builder's rollback: in PostgreSQL with a rollback to an earlier
+ * savepoint, and in MySQL at some errors, after which the statements in the client's queue still run. So a commit is
+ * refused unless the work has succeeded, and in MySQL autocommit is off during the transaction.
  */
 import { randomUUID } from "node:crypto";
 import type { EventEmitter } from "node:events";
@@ -26,12 +27,11 @@ export interface Driver {
   readonly autocommit?: { readonly off: string; readonly restore: string };
 }
 
-/** Tracers and proxies put comments before statements. */
-const leadingComments = /^(\s*(\/\*[^*]*\*+([^/*][^*]*\*+)*\/|(--|#)[^\n]*\n))+/;
+/** Tracers and proxies add comments to statements. */
+const comments = /\/\*[\s\S]*?(\*\/|$)|(--|#).*/g;
 const beginning = /^\s*(begin|start\s+transaction)\b/i;
-const ending = /^\s*(commit|rollback)(\s+work)?\s*;?\s*($|\/\*|--|#)/i;
-/** In MySQL, the beginning of a transaction commits the one before. */
-const committing = /^\s*(commit|begin|start\s+transaction)\b/i;
+const ending = /^\s*(commit|rollback)(\s+work)?[\s;]*$/i;
+const committing = /^\s*commit\b/i;
 
 const watchedPools = new WeakSet<object>();
 const watchedConnections = new WeakSet<object>();
@@ -69,7 +69,6 @@ export function adoptWatched(run: Run): Adopted {
     prepare: async () => connection?.turnAutocommitOff(run),
     hasEnded: () => connection?.isShut === true,
     succeed: () => connection?.noteSuccess(),
-    fail: async (isOpen) => connection?.noteFailure(isOpen),
   };
 }
 
@@ -80,7 +79,7 @@ class WatchedConnection {
   readonly #driver: Driver;
   /** The calls of `protect` that still run or have failed. */
   #unfinished = 0;
-  /** Those of them after which the current transaction must not commit. */
+  /** Those of them that belong to the current transaction. */
   #unfinishedNow = 0;
   #isAutocommitOff = false;
   #watchesRelease = false;
@@ -112,19 +111,13 @@ class WatchedConnection {
     this.#unfinishedNow -= 1;
   }
 
-  /** If the transaction has outlived the work, it may commit: the program may roll back only to a savepoint. */
-  async noteFailure(isOpen: () => Promise<boolean>): Promise<void> {
-    if (!this.#isAutocommitOff || this.isShut) return;
-    if ((await isOpen().catch(() => false)) && !this.isShut) this.#unfinishedNow -= 1;
-  }
-
   #send(send: Method, values: readonly unknown[]): unknown {
     const [statement] = values;
     const text: unknown = typeof statement === "string" ? statement : (Object(statement).text ?? Object(statement).sql);
     const found = expected.get(text);
     if (found !== undefined) this.#noteProtection(found);
     if (this.#unfinished === 0 && !this.#isAutocommitOff) return Reflect.apply(send, this.#connection, values);
-    const bare = String(text).replace(leadingComments, "");
+    const bare = String(text).replace(comments, " ");
     if (this.#unfinished > 0) this.#admit(bare);
     const result = Reflect.apply(send, this.#connection, values);
     if (this.#unfinished === 0 && ending.test(bare)) this.#restoreAutocommit();
@@ -133,12 +126,14 @@ class WatchedConnection {
 
   /** Throws if the statement could be committed outside of the fence, or could commit such a one. */
   #admit(text: string): void {
-    if (this.#isAutocommitOff && this.#unfinishedNow > 0 && committing.test(text)) throw describeEarlyCommit();
-    if (ending.test(text)) {
-      this.isShut = true;
+    const isBeginning = beginning.test(text);
+    // In MySQL, the beginning of a transaction commits the one before.
+    const commits = committing.test(text) || (isBeginning && this.#isAutocommitOff);
+    if (commits && this.#unfinishedNow > 0) throw describeEarlyCommit();
+    if (isBeginning || ending.test(text)) {
+      this.isShut = !isBeginning;
       this.#unfinishedNow = 0;
-    } else if (beginning.test(text)) this.isShut = false;
-    else if (this.isShut) throw describeLateStatement();
+    } else if (this.isShut) throw describeLateStatement();
   }
 
   /** The statement follows the end of the transaction in the client's queue, and so precedes those of the next user. */
@@ -169,6 +164,9 @@ class WatchedConnection {
 }
 
 function describeEarlyCommit(): HostError {
-  const cause = "a commit was refused, since the work of fence.protect still runs, or the server has rolled it back";
-  return new HostError("transaction", `${cause}\nAwait fence.protect, and let its error roll the transaction back.`);
+  const cause = "a commit was refused, since the work of fence.protect has failed or still runs";
+  return new HostError(
+    "transaction",
+    `${cause}\nAwait fence.protect, and let its error roll the whole transaction back. To skip a part that fails, use a savepoint inside the work.`,
+  );
 }

@@ -616,6 +616,41 @@ describe.skipIf(isPassedOver)("raiseFence", () => {
     },
   );
 
+  test.each(builders)(
+    "protect lets %s in %s skip a part in a savepoint (%#)",
+    async (builder, place, driver, dialect) => {
+      const { pool, name, read } = await setUp(place, driver);
+      const { db, runIn } = await openBuilder(builder, dialect, pool);
+      const fence = await raiseFence(pool, name, { epoch: 1 });
+      const add = async (tx: object, amount: number): Promise<void> => {
+        await runIn(tx)(`update ${name} set total = total + ${amount}`);
+        if (amount === 10) throw new Error("no stock");
+      };
+      const addAll = async (tx: object): Promise<void> => {
+        for (const amount of [1, 10, 100]) await findCode(Object(tx).transaction((part: object) => add(part, amount)));
+      };
+      await db.transaction((tx: object) => fence.protect(runIn(tx), () => addAll(tx)));
+      expect(await read()).toBe(101);
+    },
+  );
+
+  // PostgreSQL gives up the fence's lock at a rollback to an earlier savepoint.
+  test.each(builders.filter(([, , , dialect]) => dialect !== "postgres-js"))(
+    "protect refuses a commit of %s in %s after work that has failed in a savepoint (%#)",
+    async (builder, place, driver, dialect) => {
+      const { pool, name, read } = await setUp(place, driver);
+      const { db, runIn } = await openBuilder(builder, dialect, pool);
+      const fence = await raiseFence(pool, name, { epoch: 1 });
+      const fail = (part: object) => fence.protect(runIn(part), () => Promise.reject(new Error("no stock")));
+      const outcome = db.transaction(async (tx: object) => {
+        await findCode(Object(tx).transaction(fail));
+        await runIn(tx)(`update ${name} set total = 1`);
+      });
+      const error = await outcome.catch((thrown: Error) => thrown.cause ?? thrown);
+      expect([error?.code, await read()]).toEqual(["transaction", 0]);
+    },
+  );
+
   describe.each(builders.filter(([, place]) => place !== "PostgreSQL"))("protect for %s in %s (%#)", (...way) => {
     const [builder, place, driver, dialect] = way;
     type Send = () => Promise<unknown>;
@@ -653,21 +688,6 @@ describe.skipIf(isPassedOver)("raiseFence", () => {
       const loser = 1 - outcomes.indexOf("done");
       expect(await ask(pool, `select total from ${name} where id = ${3 + loser}`)).toEqual([{ total: 0 }]);
       expect(await read()).toBe(1);
-    });
-
-    test("commits the other parts of a transaction after a rollback to the savepoint of one that has failed", async () => {
-      const { pool, name, read } = await setUp(place, driver);
-      const { db, runIn } = await openBuilder(builder, dialect, pool);
-      const fence = await raiseFence(pool, name, { epoch: 1 });
-      const add = (tx: object, amount: number): Promise<void> =>
-        fence.protect(runIn(tx), async () => {
-          await runIn(tx)(`update ${name} set total = total + ${amount}`);
-          if (amount === 10) throw new Error("no stock");
-        });
-      await db.transaction(async (tx: object) => {
-        for (const amount of [1, 10, 100]) await findCode(Object(tx).transaction((part: object) => add(part, amount)));
-      });
-      expect(await read()).toBe(101);
     });
 
     test.each([0, 1])("leaves autocommit at %d, after a commit and after a rollback", async (autocommit) => {
@@ -713,7 +733,11 @@ describe.skipIf(isPassedOver)("raiseFence", () => {
     const client = await (Object(pool).getConnection?.() ?? Object(pool).connect());
     const protect = (work: () => unknown) => findCode(fence.protect((statement) => ask(client, statement), work));
     await ask(client, "begin");
-    await protect(() => write(client, 1));
+    const work = async (): Promise<void> => {
+      for (const statement of ["savepoint a", "rollback /* e */ to a"]) await ask(client, statement);
+      await write(client, 1);
+    };
+    expect(await protect(work)).toBe("done");
     await ask(client, `${comment} commit /* d */`);
     await write(client, 2);
     expect(await read()).toBe(2);
