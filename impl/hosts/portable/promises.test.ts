@@ -203,6 +203,18 @@ test("A load that works only once causes one warning, and loses no votes", async
   ]);
 });
 
+test("A load that has worked twice and then fails stops the process, which may have missed votes", async () => {
+  const load = vi.fn(async () => null);
+  const elector = await start("a", { processes: ["a"], storage: { load, save() {} } });
+  await advance(3_000);
+  expect(load).toHaveBeenCalledTimes(2);
+  load.mockRejectedValue(new Error("the database is away"));
+  elector.resign();
+  await advance(6_000);
+  expect(errors).toMatchObject([{ code: "disk-unreadable", isFatal: true }]);
+  expect(epochs).toHaveLength(1);
+});
+
 describe("without a fault no message is lost:", () => {
   test.each([0, 700, 3_000, 12_000])("if its receiver starts %i ms later", async (ms) => {
     const arrived: unknown[] = [];

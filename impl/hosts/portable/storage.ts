@@ -16,8 +16,8 @@ export interface Storage {
   /**
    * The text that was saved last, also by another program; `null` if there is none. If it throws at the start, or takes
    * two minutes, `createElector` throws. It is called again if a program with the same id may have saved since; with a
-   * `close`, only if this process has taken part and then met such a program. If it throws then, the process stops if it
-   * has met one, and otherwise goes on with a warning.
+   * `close`, only if this process has taken part and then met such a program. If it throws then, the process stops.
+   * A `load` that has only ever worked once causes a warning instead, unless such a program was met.
    */
   load(): string | null | Promise<string | null>;
   /**
