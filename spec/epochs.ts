@@ -53,4 +53,9 @@ export interface Epochs<V extends Vocabulary = Vocabulary> {
    * @param size - the number of processes
    */
   period?(size: number): number;
+  /**
+   * Whether only the first process makes epochs, as the grantor of a lease does. A host then lets only this process
+   * begin with a later epoch: any other would ignore all that it is granted.
+   */
+  readonly areMadeByFirst?: boolean;
 }

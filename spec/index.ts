@@ -82,6 +82,7 @@ export type { Epochs, Shift } from "./epochs.ts";
 export type { Asked, Event, Receive, Start, Timeout } from "./event.ts";
 export { type Fairness, fair, type Obligation, unfair } from "./fairness.ts";
 export type { History } from "./history.ts";
+export type { Capability, HostNeed, HostRequirements } from "./host-requirements.ts";
 export {
   type Field,
   type MessageTest,

@@ -48,6 +48,7 @@ export function encodeProtocol(protocol: Protocol, plain: PlainState): Protocol 
     durable: (data) => protocol.durable(plain.decode(data)),
     leadership: (cluster, data) => protocol.leadership(cluster, plain.decode(data)),
     timers: (cluster) => protocol.timers(cluster),
+    ...(protocol.hostRequirements && { hostRequirements: protocol.hostRequirements.bind(protocol) }),
   };
 }
 

@@ -1,5 +1,6 @@
 import type { Effect } from "./effect.ts";
 import type { Event } from "./event.ts";
+import type { HostRequirements } from "./host-requirements.ts";
 import type { Cluster, ProcessId, Ticks, Vocabulary } from "./vocabulary.ts";
 
 /** The result of a step: the next state, followed by the effects in the order in which they apply. */
@@ -41,4 +42,9 @@ export interface Protocol<V extends Vocabulary = Vocabulary> {
   leadership(cluster: Cluster<V>, state: V["State"]): Leadership;
   /** The duration of each timer in ticks, at least 1. Only these timers may be set. */
   timers(cluster: Cluster<V>): Readonly<Record<V["Timer"], Ticks>>;
+  /**
+   * What the protocol needs from a host. Without this function, a host assumes that it relies on
+   * time and on the order of the processes. The model checker does not read it.
+   */
+  hostRequirements?(cluster: Cluster<V>): HostRequirements;
 }

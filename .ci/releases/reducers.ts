@@ -9,7 +9,7 @@ import { test } from "node:test";
 import { plainParameters } from "../../impl/algorithms/raft-production/index.ts";
 import { chances } from "../../impl/hosts/memory/agenda.ts";
 import { createMemoryCluster } from "../../impl/hosts/memory/index.ts";
-import { earlierVersions } from "../../model/catalogue/earlier/index.ts";
+import { listEarlier } from "../../model/catalogue/earlier/index.ts";
 import { registry } from "../../model/catalogue/registry.ts";
 import { canonical } from "../../model/checker/index.ts";
 import type { Model } from "../../spec/model.ts";
@@ -18,12 +18,15 @@ import { findPackage, importEntry } from "./packages.ts";
 
 const all = { preVote: true, checkQuorum: true, leaderLease: true, transfer: true, resign: true };
 
+const longLog = Array.from({ length: 66 }, () => ({ type: "command", term: 1, command: "" }));
+
 /** Parameters that reach the steps that were corrected. */
 const variants: Readonly<Record<string, readonly object[]>> = {
   "raft-production": [{ ...plainParameters, ...all }],
   "raft-log": [
     { membership: "single", voters: [1, 2] },
     { membership: "joint", voters: [1, 2] },
+    { logs: { 1: longLog, 2: longLog } },
   ],
 };
 
@@ -52,6 +55,14 @@ function runWithFaults(model: Model, parameters: unknown, seed: number): void {
   }
 }
 
+/** A leader hears another leader of its own term, which takes a forgotten vote and much luck in a run. */
+function meetRival(protocol: Protocol, parameters: unknown): void {
+  const alone = { self: 1, processes: [1], parameters };
+  const [leader] = protocol.step(alone, protocol.init(alone), { type: "timeout", timer: "election" });
+  const message = { type: "AppendEntries", term: protocol.leadership(alone, leader).epoch };
+  protocol.step({ ...alone, processes: [1, 2, 3] }, leader, { type: "receive", from: 2, message });
+}
+
 /** A protocol that takes the steps of `released`, and records each answer of `kept` that differs. */
 function compareWith(released: Protocol, kept: Protocol, differences: string[]): Protocol {
   const check =
@@ -65,15 +76,13 @@ function compareWith(released: Protocol, kept: Protocol, differences: string[]):
   return { ...released, init, step, durable, leadership: check("leadership"), timers: check("timers") };
 }
 
-for (const release of ["first", "second", "third", "fourth"] as const) {
+for (const [i, release] of (["first", "second", "third", "fourth"] as const).entries()) {
   const { exports } = JSON.parse(readFileSync(join(findPackage(release), "package.json"), "utf8"));
   for (const [name, { model, exported }] of Object.entries(registry)) {
     if (!(`./${name}/model` in exports)) continue;
     test(`${name} of the ${release} release takes the steps that files are checked against`, async () => {
       const released = (await importEntry<Record<string, Model>>(release, `${name}/model`))[exported.model]!;
-      const earlier = earlierVersions[name];
-      const kept =
-        earlier !== undefined && release === (earlier.release ?? "first") ? earlier.protocol : model.protocol;
+      const kept = listEarlier(name).findLast(({ until }) => until > i)?.protocol ?? model.protocol;
       const differences: string[] = [];
       const corrections: string[] = [];
       const protocol = compareWith(compareWith(released.protocol, kept, differences), model.protocol, corrections);
@@ -82,6 +91,7 @@ for (const release of ["first", "second", "third", "fourth"] as const) {
         const parameters = variant ? { ...(released.parameters as object), ...variant } : (released.parameters ?? null);
         for (let seed = 0; seed < seeds; seed++) runWithFaults({ ...released, protocol }, parameters, seed);
       }
+      if (name === "raft-production") meetRival(protocol, released.parameters);
       assert.equal(differences[0], undefined);
       // The runs have reached the steps that were corrected.
       assert.equal(

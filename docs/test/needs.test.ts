@@ -1,22 +1,24 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { type Bargain, bargains, type Gift } from "../../impl/hosts/needs.ts";
+import type { Requirements } from "../../impl/hosts/needs.ts";
+import { requirementsByName } from "../../impl/hosts/test/algorithms/requirements.ts";
 import { registry } from "../../model/catalogue/registry.ts";
+import type { Capability } from "../../spec/host-requirements.ts";
 
 const page = "../elect/processes.md";
-const gifts: readonly Gift[] = ["failover", "rising epochs", "restart of all"];
+const capabilities: readonly Capability[] = ["failover", "rising epochs", "restart of all"];
 
-const describeBargain = ({ needs, lacks }: Bargain): string =>
-  `${gifts.map((gift) => (lacks.includes(gift) ? "**no**" : "yes")).join(" | ")} | ${needs.join(", ")}`;
+const describeRequirements = ({ needs, lacks }: Requirements): string =>
+  `${capabilities.map((capability) => (lacks.includes(capability) ? "**no**" : "yes")).join(" | ")} | ${needs.join(", ")}`;
 
 test("The table of what each algorithm gives and needs is that of the hosts", async () => {
   const rows = new Map<string, string[]>();
-  for (const [name, bargain] of Object.entries(bargains)) {
-    const cells = describeBargain(bargain);
+  for (const [name, requirements] of Object.entries(requirementsByName)) {
+    const cells = describeRequirements(requirements);
     if (registry[name]!.isMessage !== null) rows.set(cells, [...(rows.get(cells) ?? []), name]);
   }
   const table = [
-    `| algorithm | ${gifts.join(" | ")} | it needs |`,
+    `| algorithm | ${capabilities.join(" | ")} | it needs |`,
     "|---|---|---|---|---|",
     ...[...rows].map(([cells, names]) => `| ${names.join(", ")} | ${cells} |`),
   ];

@@ -33,5 +33,6 @@ export function dropUndefinedIn(protocol: Protocol): Protocol {
     durable: (state) => dropUndefined(protocol.durable(state), clean),
     leadership: (cluster, state) => protocol.leadership(cluster, state),
     timers: (cluster) => protocol.timers(cluster),
+    ...(protocol.hostRequirements && { hostRequirements: protocol.hostRequirements.bind(protocol) }),
   };
 }

@@ -39,8 +39,7 @@ export function raised<V extends Vocabulary>(
 ): V["Durable"] | undefined {
   const state = durable === undefined ? protocol.init(cluster) : protocol.init(cluster, durable);
   if (epochs?.durable === undefined) return durable;
-  // Only the grantor of a lease makes epochs. A candidate with a later one would ignore all grants.
-  if (protocol.name === "lease" && cluster.self !== cluster.processes[0]) return durable;
+  if (epochs.areMadeByFirst === true && cluster.self !== cluster.processes[0]) return durable;
   const size = cluster.processes.length;
   const found: number[] = [];
   epochs.durable(protocol.durable(state), (each) => found.push(each) && each, size);

@@ -4,6 +4,7 @@
  */
 import type { ProductionState, RaftProduction } from "../../spec/algorithms/raft-production/vocabulary.ts";
 import type { Event } from "../../spec/event.ts";
+import type { HostRequirements } from "../../spec/host-requirements.ts";
 import { isQuorum } from "../../spec/quorum.ts";
 import type { Cluster, ProcessId, Vocabulary } from "../../spec/vocabulary.ts";
 import type { Surroundings } from "./runner.ts";
@@ -19,8 +20,8 @@ const whole: Share = [0, 1];
 const randomShare = 0.01;
 
 /** Whether a protocol is Raft with pre-votes. A process then cannot begin a term without a majority. */
-export function hasPreVotes(protocol: string, { parameters }: Pick<Cluster, "parameters">): boolean {
-  return protocol === "raft-production" && Object(parameters).preVote === true;
+export function hasPreVotes({ of }: HostRequirements, { parameters }: Pick<Cluster, "parameters">): boolean {
+  return of === "raft-production" && Object(parameters).preVote === true;
 }
 
 /** The draws of one process. */
@@ -132,12 +133,12 @@ export interface Paced extends Surroundings<Vocabulary> {
  */
 export function pace(
   given: Surroundings<Vocabulary>,
-  protocol: string,
+  requirements: HostRequirements,
   cluster: Cluster,
   findState: () => unknown,
   chance: () => number,
 ): Paced {
-  if (!hasPreVotes(protocol, cluster)) return given;
+  if (!hasPreVotes(requirements, cluster)) return given;
   const [pacing, state] = [new Pacing(cluster as Raft, chance), findState as () => ProductionState];
   /** The latest setting of each timer. Whichever of its alarms rings first counts. */
   const settings = new Map<string, { readonly ring: () => void; readonly stops: (() => void)[] }>();

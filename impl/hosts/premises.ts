@@ -1,10 +1,10 @@
 /**
- * Stands between an algorithm and the lifecycle of one process, and keeps the premises of `needs.ts` that concern the
+ * Stands between an algorithm and the lifecycle of one process, and keeps the premises of `HostNeed` that concern the
  * lead. The host between processes and the host in memory use it.
  */
 import type { Leadership } from "../../spec/protocol.ts";
 import type { ProcessId } from "../../spec/vocabulary.ts";
-import type { Bargain } from "./needs.ts";
+import type { Requirements } from "./needs.ts";
 
 /** What it needs from the host. */
 export interface PremisesHost {
@@ -20,7 +20,7 @@ export interface PremisesHost {
 
 export class Premises {
   readonly #self: ProcessId;
-  readonly #bargain: Bargain;
+  readonly #requirements: Requirements;
   readonly #host: PremisesHost;
   /** What the algorithm has said last. */
   #leadership: Leadership = { leader: null };
@@ -30,9 +30,9 @@ export class Premises {
   /** Ends the time for which this process stands aside; `null` if it does not. */
   #cancelRest: (() => void) | null = null;
 
-  constructor(self: ProcessId, bargain: Bargain, host: PremisesHost) {
+  constructor(self: ProcessId, requirements: Requirements, host: PremisesHost) {
     this.#self = self;
-    this.#bargain = bargain;
+    this.#requirements = requirements;
     this.#host = host;
   }
 
@@ -43,7 +43,7 @@ export class Premises {
 
   /** Whether the messages of this process are to be lost, so that the others replace it. */
   get isSilent(): boolean {
-    return this.#cancelRest !== null && !this.#bargain.lacks.includes("failover");
+    return this.#cancelRest !== null && !this.#requirements.lacks.includes("failover");
   }
 
   /** The algorithm says who leads. */
@@ -61,7 +61,7 @@ export class Premises {
 
   /** Another process, or the disk, knows that this epoch has had a leader. */
   hear(epoch: number): void {
-    if (epoch <= this.#highest || !this.#bargain.needs.includes("highest epoch")) return;
+    if (epoch <= this.#highest || !this.#requirements.needs.includes("highest epoch")) return;
     this.#highest = epoch;
     this.#host.remember(epoch);
     if (this.#isOutdated()) this.#host.reboot();
@@ -69,7 +69,7 @@ export class Premises {
 
   /** Another process has connected, and is in this epoch. */
   meet(epoch: number): void {
-    if (!this.#bargain.needs.includes("no later epoch")) return;
+    if (!this.#requirements.needs.includes("no later epoch")) return;
     this.#latestMet = Math.max(this.#latestMet, epoch);
     if (this.#isOutdated()) this.#host.reboot();
   }
@@ -81,7 +81,7 @@ export class Premises {
    * @returns false if the algorithm allows a restart, which the caller then makes
    */
   standAside(): boolean {
-    if (!this.#bargain.needs.includes("no restarts")) return false;
+    if (!this.#requirements.needs.includes("no restarts")) return false;
     this.#cancelRest ??= this.#host.rest(() => {
       this.#cancelRest = null;
       this.tell(this.#leadership);

@@ -97,14 +97,15 @@ export const recoveryLooks: Readonly<Record<string, Readonly<Record<string, Reco
     calm: quickerInSets,
     "leader crash": quickerInSets,
     "crash and return": { ...inSets, ...driftingApart },
-    amnesia: { ...inTheFirstTerm, inSets: "always" },
+    // A wiped disk forgets its term, so terms must be bounded. No run is stuck up to there, which decides nothing.
+    amnesia: { bounds: { term: 3 }, inSets: "always" },
     "lost message": quickerInSets,
     "duplicated message": inSets,
     "reordered messages": inSets,
     "slow network": { relativeEpochs: true, bounds: { inflight: 3, spread: 1 } },
     partition: { ...inSets, ...driftingApart },
     "torn step": { ...inSets, ...driftingApart },
-    "lost write": { ...inTheFirstTerm, inSets: "always" },
+    "lost write": { ...inSets, ...driftingApart },
     "paused process": inSets,
     "fast clock": inSets,
     // Two late ticks give 52 million states. With three, one round takes more than three minutes and 3 GB.

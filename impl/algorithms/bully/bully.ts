@@ -25,6 +25,7 @@ import { broadcast, cancelTimer, send, setTimer } from "../../../spec/effect.ts"
 import type { Event } from "../../../spec/event.ts";
 import type { Protocol, Step } from "../../../spec/protocol.ts";
 import type { Cluster, ProcessId } from "../../../spec/vocabulary.ts";
+import * as requirements from "../requirements.ts";
 
 /** The Bully algorithm as a pure reducer. */
 export const bully: Protocol<Bully> = {
@@ -37,6 +38,7 @@ export const bully: Protocol<Bully> = {
     leader: state.role === "leader" ? self : state.role === "follower" ? state.leader : null,
   }),
   timers: () => ({ heartbeat: 1, answer: 1, coordinator: 2, silence: 3 }),
+  hostRequirements: requirements.bully,
 };
 
 /** The timer of each role. A follower has `silence`. */

@@ -25,6 +25,7 @@ import { send } from "../../../spec/effect.ts";
 import type { Event } from "../../../spec/event.ts";
 import type { Protocol, Step } from "../../../spec/protocol.ts";
 import type { Cluster, ProcessId } from "../../../spec/vocabulary.ts";
+import * as requirements from "../requirements.ts";
 import { hearOfTheElected } from "../ring/news.ts";
 import { successor } from "../ring/ring.ts";
 
@@ -48,6 +49,7 @@ export const changRoberts: Protocol<ChangRoberts> = {
   durable: () => null,
   leadership: (cluster, state) => ({ leader: leaderOf(cluster, state) }),
   timers: () => ({}),
+  hostRequirements: requirements.changRoberts,
 };
 
 /** A candidate, or the elected process: it drops lower ids. */

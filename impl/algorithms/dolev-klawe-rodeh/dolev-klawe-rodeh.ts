@@ -26,6 +26,7 @@ import { send } from "../../../spec/effect.ts";
 import type { Event } from "../../../spec/event.ts";
 import type { Protocol, Step } from "../../../spec/protocol.ts";
 import type { Cluster, ProcessId } from "../../../spec/vocabulary.ts";
+import * as requirements from "../requirements.ts";
 import { successor } from "../ring/ring.ts";
 
 type Ring = Cluster<DolevKlaweRodeh>;
@@ -50,6 +51,7 @@ export const dolevKlaweRodeh: Protocol<DolevKlaweRodeh> = {
   durable: () => null,
   leadership: ({ self }, state) => ({ leader: leaderOf(self, state) }),
   timers: () => ({}),
+  hostRequirements: requirements.dolevKlaweRodeh,
 };
 
 const active = { role: "active" } as const;

@@ -32,6 +32,7 @@ import { broadcast, cancelTimer, type Effect, send, setTimer } from "../../../sp
 import type { Event } from "../../../spec/event.ts";
 import type { Leadership, Protocol, Step } from "../../../spec/protocol.ts";
 import type { Cluster, ProcessId } from "../../../spec/vocabulary.ts";
+import * as requirements from "../requirements.ts";
 
 /** Garcia-Molina's Bully algorithm as a pure reducer. */
 export const garciaMolina: Protocol<GarciaMolina> = {
@@ -43,6 +44,7 @@ export const garciaMolina: Protocol<GarciaMolina> = {
   leadership: leadershipOf,
   // An election takes one tick for each process that is down.
   timers: ({ processes: { length } }) => ({ answer: 1, check: 1, silence: Math.max(3, length) }),
+  hostRequirements: requirements.garciaMolina,
 };
 
 /**

@@ -26,6 +26,7 @@ import { send } from "../../../spec/effect.ts";
 import type { Event } from "../../../spec/event.ts";
 import type { Protocol, Step } from "../../../spec/protocol.ts";
 import type { Cluster, ProcessId } from "../../../spec/vocabulary.ts";
+import * as requirements from "../requirements.ts";
 import { hearOfTheElected } from "../ring/news.ts";
 import { predecessor, successor } from "../ring/ring.ts";
 
@@ -54,6 +55,7 @@ export const hirschbergSinclair: Protocol<HirschbergSinclair> = {
   durable: () => null,
   leadership: ({ self }, state) => ({ leader: leaderOf(self, state) }),
   timers: () => ({}),
+  hostRequirements: requirements.hirschbergSinclair,
 };
 
 const candidate = { role: "candidate" } as const;

@@ -33,6 +33,7 @@ import { broadcast, cancelTimer, type Effect, send, setTimer } from "../../../sp
 import type { Event } from "../../../spec/event.ts";
 import type { Leadership, Protocol, Step } from "../../../spec/protocol.ts";
 import type { Cluster, ProcessId } from "../../../spec/vocabulary.ts";
+import * as requirements from "../requirements.ts";
 
 /** The Invitation algorithm as a pure reducer. */
 export const invitation: Protocol<Invitation> = {
@@ -43,6 +44,7 @@ export const invitation: Protocol<Invitation> = {
   leadership: leadershipOf,
   // Higher processes look for others more often. The answer to an invitation takes one tick.
   timers: ({ processes, self }) => ({ check: processes.length - processes.indexOf(self), answer: 1, ready: 2 }),
+  hostRequirements: requirements.invitation,
 };
 
 /** The timer of each role. A member also has `answer` while it waits for its coordinator's answer. */

@@ -33,6 +33,7 @@ import { cancelTimer, type Effect, send, setTimer } from "../../../spec/effect.t
 import type { Event } from "../../../spec/event.ts";
 import type { Protocol, Step } from "../../../spec/protocol.ts";
 import type { Cluster, ProcessId } from "../../../spec/vocabulary.ts";
+import * as requirements from "../requirements.ts";
 import { place, successor } from "../ring/ring.ts";
 
 type Ring = Cluster<ItaiRodeh>;
@@ -62,6 +63,7 @@ export const itaiRodeh: Protocol<ItaiRodeh> = {
   durable: () => null,
   leadership: (ring, state) => ({ leader: leaderOf(ring, state) }),
   timers: (ring) => Object.fromEntries(identities(ring).map((identity) => [identity, [1, 2]])),
+  hostRequirements: requirements.itaiRodeh,
 };
 
 const arrival = <const T>(type: T) => ({ type: "receive", message: { type } }) as const;

@@ -6,6 +6,7 @@ export const leaseEpochs: Epochs<Lease> = {
   state: shifted,
   message: (message, shift): LeaseMessage => (message.type === "ask" ? message : shifted(message, shift)),
   durable: (durable, shift) => (durable === null ? null : shifted(durable, shift)),
+  areMadeByFirst: true,
 };
 
 function shifted<T extends { readonly epoch: number; readonly question?: number }>(value: T, shift: Shift): T {

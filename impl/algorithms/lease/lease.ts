@@ -29,6 +29,7 @@ import type { Lease, LeaseState } from "../../../spec/algorithms/lease/vocabular
 import type { Event } from "../../../spec/event.ts";
 import type { Leadership, Protocol, Step } from "../../../spec/protocol.ts";
 import type { ProcessId } from "../../../spec/vocabulary.ts";
+import * as requirements from "../requirements.ts";
 import { ask, claim, claimAgain, giveWay, lead, resign, succeed, wait } from "./candidate.ts";
 import { decide, extend, honour, runOut, takeBack } from "./grantor.ts";
 import { keep, renew, renewAgain } from "./leader.ts";
@@ -75,6 +76,7 @@ export const lease: Protocol<Lease> = {
   leadership: ({ self }, state) => leadershipOf(self, state),
   // A tenure outlasts two lost renewals, and ends two ticks before the lease.
   timers: () => ({ renewal: 1, answer: 1, patience: 2, tenure: 4, extension: 4, lease: 6 }),
+  hostRequirements: requirements.lease,
 };
 
 const grantor = { role: "grantor" } as const;

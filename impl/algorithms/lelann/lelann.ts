@@ -18,6 +18,7 @@ import { send } from "../../../spec/effect.ts";
 import type { Event } from "../../../spec/event.ts";
 import type { Protocol, Step } from "../../../spec/protocol.ts";
 import type { Cluster, ProcessId } from "../../../spec/vocabulary.ts";
+import * as requirements from "../requirements.ts";
 import { successor } from "../ring/ring.ts";
 
 type Ring = Cluster<LeLann>;
@@ -39,6 +40,7 @@ export const leLann: Protocol<LeLann> = {
   durable: () => null,
   leadership: ({ self }, state) => ({ leader: leaderOf(self, state) }),
   timers: () => ({}),
+  hostRequirements: requirements.lelann,
 };
 
 /** The arrival of an id. */

@@ -36,6 +36,7 @@ import type { Event } from "../../../spec/event.ts";
 import type { Leadership, Protocol, Step } from "../../../spec/protocol.ts";
 import { isQuorum } from "../../../spec/quorum.ts";
 import type { Cluster, ProcessId } from "../../../spec/vocabulary.ts";
+import * as requirements from "../requirements.ts";
 import { ballotAfter, ownerOf } from "./ballots.ts";
 
 type Cell = Cluster<OmniPaxos>;
@@ -61,6 +62,7 @@ export const omniPaxos: Protocol<OmniPaxos> = {
   durable: ({ ballot }) => ballot,
   leadership,
   timers: () => ({ heartbeat: 1, round: 2 }),
+  hostRequirements: requirements.omniPaxos,
 };
 
 /** A process knows the leader if it leads itself, or hears from a leader that is happy. */

@@ -23,6 +23,7 @@ import { broadcast, cancelTimer, type Effect, send, setTimer } from "../../../sp
 import type { Event, Receive } from "../../../spec/event.ts";
 import type { Protocol, Step } from "../../../spec/protocol.ts";
 import type { Cluster, ProcessId } from "../../../spec/vocabulary.ts";
+import * as requirements from "../requirements.ts";
 import { rank, synod } from "../synod/synod.ts";
 
 /** Election by Paxos as a pure reducer. */
@@ -34,6 +35,7 @@ export const paxos: Protocol<Paxos> = {
   leadership: (cluster, { epoch, synod: instance }) => ({ ...synod.leadership(asSynod(cluster), instance), epoch }),
   // `silence` outlasts a lost heartbeat, and differs between processes, so that they do not all time out at once.
   timers: (cluster) => ({ ...synod.timers(asSynod(cluster)), heartbeat: 1, silence: 3 + rank(cluster) }),
+  hostRequirements: requirements.paxos,
 };
 
 function step(cluster: Cluster<Paxos>, state: PaxosState, event: Event<Paxos>): Step<Paxos> {

@@ -13,8 +13,9 @@ import type { ProcessId } from "../../../spec/vocabulary.ts";
  */
 export function commit(self: ProcessId, leader: LogLeader): LogLeader {
   const { log, term, commitIndex } = leader;
+  const voters = votersOf(log);
   for (let index = endOf(log).index; index > commitIndex; index--) {
-    if (termAt(log, index) === term && decide(votersOf(log), whoHas(self, leader, index)))
+    if (termAt(log, index) === term && decide(voters, whoHas(self, leader, index)))
       return { ...leader, commitIndex: index };
   }
   return leader;

@@ -21,6 +21,14 @@ export const raftLogEpochs: Epochs<RaftLog> = {
         const prevLogTerm = termAt(message.prevLogIndex, message.prevLogTerm, shift);
         return { ...message, term, prevLogTerm, entries: message.entries.map((entry) => shiftedEntry(entry, shift)) };
       }
+      case "AppendEntriesResponse": {
+        const last = message.lastPossible;
+        return {
+          ...message,
+          term,
+          ...(last && { lastPossible: { ...last, term: termAt(last.index, last.term, shift) } }),
+        };
+      }
       case "InstallSnapshot":
         return { ...message, term, snapshot: shiftedSnapshot(message.snapshot, shift) };
       default:

@@ -43,7 +43,9 @@ function namedIn(entry: Entry): readonly ProcessId[] {
 }
 
 /** Throws if the parameters are invalid. */
-function validate(processes: readonly ProcessId[], { voters, membership, logs }: RaftLogParameters): void {
+function validate(processes: readonly ProcessId[], { voters, membership, logs, maxEntries }: RaftLogParameters): void {
+  if (maxEntries !== undefined && !(Number.isSafeInteger(maxEntries) && maxEntries >= 1))
+    refuse(`maxEntries ${maxEntries}; give an integer from 1, or leave it out`);
   const inLogs = Object.values(logs).flatMap((entries) => entries.flatMap(namedIn));
   const strangers = [...(voters ?? []), ...inLogs].filter((voter) => !processes.includes(voter));
   if (strangers.length > 0)

@@ -17,6 +17,7 @@
  *
  * - The response to AppendEntries says how far the logs agree, since nothing else links it to its
  *   request.
+ * - Entries are sent in batches, and a refusal says how far the leader may go back: see `batches.ts`.
  * - A snapshot is sent in one piece.
  * - The host applies committed entries: it compares the commit index before and after a step.
  */
@@ -35,6 +36,7 @@ import { cancelTimer, send, setTimer } from "../../../spec/effect.ts";
 import type { Event, Receive } from "../../../spec/event.ts";
 import type { Protocol, Step } from "../../../spec/protocol.ts";
 import type { Cluster, ProcessId } from "../../../spec/vocabulary.ts";
+import * as requirements from "../requirements.ts";
 import { countVote, standForElection, vote } from "./elections.ts";
 import { countHeartbeat, reconfigure } from "./membership.ts";
 import { boot } from "./parameters.ts";
@@ -52,6 +54,7 @@ export const raftLog: Protocol<RaftLog> = {
     epoch: state.term,
   }),
   timers: () => ({ election: [3, 4], heartbeat: 1 }),
+  hostRequirements: requirements.raftLog,
 };
 
 function step(cluster: Cluster<RaftLog>, state: RaftLogState, event: Event<RaftLog>): Step<RaftLog> {
@@ -75,7 +78,7 @@ function step(cluster: Cluster<RaftLog>, state: RaftLogState, event: Event<RaftL
       )
 
       .with([notLeading, receive("AppendEntries")], ([process, { from, message }]) =>
-        appendEntries(follow(process, from), message, from),
+        appendEntries(cluster, follow(process, from), message, from),
       )
       .with([notLeading, receive("InstallSnapshot")], ([process, { from, message }]) =>
         installSnapshot(follow(process, from), message, from),

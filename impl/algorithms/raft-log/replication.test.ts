@@ -6,6 +6,10 @@ import type { Entry, Log, LogFollower, LogLeader } from "../../../spec/algorithm
 import { appendEntries, learn } from "./replication.ts";
 import { compact, installSnapshot } from "./snapshot.ts";
 
+const cluster = {
+  ...{ self: 1, processes: [1, 2, 3] },
+  parameters: { voters: null, membership: "fixed", emptyEntry: true, logs: {} },
+} as const;
 const written = (terms: readonly number[]): readonly Entry[] =>
   terms.map((term) => ({ type: "command", term, command: "x" }));
 const ascending = fc
@@ -48,7 +52,7 @@ test("figure 2, receiver of AppendEntries: the log and the answer are the same a
         log: log(written(mine)),
       };
       const message = { type: "AppendEntries", term: 4, prevLogIndex, prevLogTerm, leaderCommit: 0 } as const;
-      const [after, answer] = appendEntries(before, { ...message, entries: written(theirs) }, 2);
+      const [after, answer] = appendEntries(cluster, before, { ...message, entries: written(theirs) }, 2);
       const expected = byFigure2(mine, prevLogIndex, prevLogTerm, theirs);
       expect(after.log.entries.map(({ term }) => term)).toEqual(expected ?? mine);
       const matchIndex = expected === null ? 0 : leaders.length;
@@ -89,10 +93,6 @@ test("section 5.3: an answer without news does not change the leader's state", (
     ...{ role: "leader", term: 4, votedFor: 1, commitIndex: 1, log: log(written([4, 4])) },
     ...{ nextIndex: { 2: 2, 3: 1 }, matchIndex: { 2: 1, 3: 0 } },
   };
-  const cluster = {
-    ...{ self: 1, processes: [1, 2, 3] },
-    parameters: { voters: null, membership: "fixed", emptyEntry: true, logs: {} },
-  } as const;
   const answer = { type: "AppendEntriesResponse", term: 4, success: true, matchIndex: 1 } as const;
   const [after, ...effects] = learn(cluster, leader, answer, 2);
   expect(after).toBe(leader);

@@ -190,3 +190,13 @@ describe("section 3.10: a leader transfers its leadership", () => {
     { name: "and ignores the transfer timer if there is no transfer", before: leader(), event: timeout("transfer") },
   ])("$name", check);
 });
+
+test("A leader that hears another leader of its own term steps down, and does not answer it", () => {
+  check({
+    options: { checkQuorum: true },
+    before: leader(),
+    event: receive(2, { type: "AppendEntries", term: 1 }),
+    after: follower(1),
+    effects: [cancelTimer("heartbeat"), cancelTimer("quorum"), setTimer("election")],
+  });
+});

@@ -69,8 +69,8 @@ export function acknowledge(
 }
 
 /**
- * Sections 6.2 and 3.10: a leader that reaches no majority, or is asked to resign, becomes a
- * follower in the same term.
+ * Sections 6.2 and 3.10: a leader that reaches no majority, is asked to resign, or hears another
+ * leader of its term, becomes a follower in the same term.
  */
 export function stepDown(cluster: Cluster<RaftProduction>, leader: ProductionLeader): Step<RaftProduction> {
   return [following(leader), ...atRest(cluster, leader), setTimer("election")];

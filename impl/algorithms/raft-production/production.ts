@@ -10,7 +10,7 @@
  *
  * Premises: those of Raft for one leader per term, whatever the options. Only the lease depends on
  * clocks: within three ticks, the messages of a heartbeat, or one clock, may be late by at most one
- * tick. With every option off, each step is the same as in Raft.
+ * tick. With every option off, each step is the same as in Raft, until a process forgets its vote.
  *
  * Source: Diego Ongaro, "Consensus: Bridging Theory and Practice", PhD thesis, Stanford 2014,
  * sections 3.10, 4.2.1, 4.2.3, 6.2, 6.4.1 and 9.6. Differences:
@@ -18,6 +18,8 @@
  * - A pre-vote request contains the sender's current term, not the next one. So one rule about
  *   terms is enough for all messages.
  * - After a leader has told another process to stand, it has no lease for the rest of the term.
+ * - A leader that hears another leader of its own term steps down. The thesis leaves this case
+ *   open, since it can only happen after a process has forgotten its vote.
  */
 import { match, P } from "ts-pattern";
 import { type Appended, emptyLog, isUpToDate, type RaftCandidate } from "../../../spec/algorithms/raft/vocabulary.ts";
@@ -33,6 +35,7 @@ import { send, setTimer } from "../../../spec/effect.ts";
 import type { Event, Receive } from "../../../spec/event.ts";
 import type { Protocol, Step } from "../../../spec/protocol.ts";
 import type { Cluster, ProcessId } from "../../../spec/vocabulary.ts";
+import * as requirements from "../requirements.ts";
 import { electionTicks, isVoter, mayLead } from "./cluster.ts";
 import { acknowledge, atRest, following, heartbeat, stepDown } from "./leading.ts";
 import { checkSetup } from "./setup.ts";
@@ -64,6 +67,7 @@ export const raftProduction: Protocol<RaftProduction> = {
     lease: 1,
     transfer: 3,
   }),
+  hostRequirements: requirements.raftProduction,
 };
 
 type Voting = Receive<RaftProduction> & {
@@ -112,6 +116,7 @@ function step(
         message.voteGranted ? countPreVote(cluster, asking, from) : [state],
       )
       .with([notLeading, receive("AppendEntries")], ([follower, { from }]) => follow(cluster, follower, from))
+      .with([leading, receive("AppendEntries")], ([leader]) => stepDown(cluster, leader))
       .with([leading, receive("AppendEntriesResponse")], ([leader, { from }]) => acknowledge(cluster, leader, from))
       .with([notLeading, receive("TimeoutNow")], isEligible, () => standForElection(cluster, state, true))
 

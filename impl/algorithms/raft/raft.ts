@@ -33,6 +33,7 @@ import type { Event, Receive } from "../../../spec/event.ts";
 import type { Protocol, Step } from "../../../spec/protocol.ts";
 import { tally } from "../../../spec/quorum.ts";
 import type { Cluster, ProcessId } from "../../../spec/vocabulary.ts";
+import * as requirements from "../requirements.ts";
 
 /** Raft's election as a pure reducer. */
 export const raft: Protocol<Raft> = {
@@ -50,6 +51,7 @@ export const raft: Protocol<Raft> = {
     epoch: state.term,
   }),
   timers: () => ({ election: [3, 4], heartbeat: 1 }),
+  hostRequirements: requirements.raft,
 };
 
 function step(cluster: Cluster<Raft>, state: RaftState, event: Event<Raft>): Step<Raft> {

@@ -42,6 +42,7 @@ import type { RecordLease, RecordLeaseState } from "../../../spec/algorithms/rec
 import type { Event } from "../../../spec/event.ts";
 import type { Leadership, Protocol, Step } from "../../../spec/protocol.ts";
 import type { ProcessId } from "../../../spec/vocabulary.ts";
+import * as requirements from "../requirements.ts";
 import { consider, forget, lead, read, returnFrom, runOut, takeAgain, yieldTo } from "./candidate.ts";
 import { keep, leave, release, renew, renewAgain, resign, rest, stop, yieldLead } from "./leader.ts";
 import { recordOf, show, write } from "./store.ts";
@@ -98,6 +99,7 @@ export const recordLease: Protocol<RecordLease> = {
   leadership: ({ self }, state) => leadershipOf(self, state),
   // A tenure outlasts two lost renewals, and ends two ticks before the lease.
   timers: () => ({ beat: 1, tenure: 4, extension: 4, lease: 6, memory: 4, rest: 3 }),
+  hostRequirements: requirements.recordLease,
 };
 
 const store = { role: "store" } as const;

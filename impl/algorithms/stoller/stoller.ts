@@ -41,6 +41,7 @@ import { broadcast, cancelTimer, type Effect, send, setTimer } from "../../../sp
 import type { Event } from "../../../spec/event.ts";
 import type { Leadership, Protocol, Step } from "../../../spec/protocol.ts";
 import type { Cluster, ProcessId } from "../../../spec/vocabulary.ts";
+import * as requirements from "../requirements.ts";
 
 /** Stoller's Bully as a pure reducer. */
 export const stoller: Protocol<Stoller> = {
@@ -57,6 +58,7 @@ export const stoller: Protocol<Stoller> = {
     coordinator: length,
     silence: Math.max(3, length),
   }),
+  hostRequirements: requirements.stoller,
 };
 
 /** The timer of each role. */

@@ -38,6 +38,7 @@ import type { Event } from "../../../spec/event.ts";
 import type { Protocol, Step } from "../../../spec/protocol.ts";
 import { checkQuorumSystem, includesQuorum } from "../../../spec/quorum-system.ts";
 import type { Cluster, ProcessId } from "../../../spec/vocabulary.ts";
+import * as requirements from "../requirements.ts";
 
 type Undecided = Exclude<SynodState, { readonly role: "learner" }>;
 
@@ -54,6 +55,7 @@ export const synod: Protocol<Synod> = {
     state.role === "learner" ? { chosen: state.chosen } : { promised: state.promised, accepted: state.accepted },
   leadership: (_cluster, state) => ({ leader: state.role === "learner" ? state.chosen.value : null }),
   timers: (cluster) => ({ proposal: 1 + rank(cluster) }),
+  hostRequirements: requirements.synod,
 };
 
 function step(cluster: Cluster<Synod>, state: SynodState, event: Event<Synod>): Step<Synod> {

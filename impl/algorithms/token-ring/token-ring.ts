@@ -33,6 +33,7 @@ import { broadcast, cancelTimer, type Effect, send, setTimer } from "../../../sp
 import type { Event } from "../../../spec/event.ts";
 import type { Leadership, Protocol, Step } from "../../../spec/protocol.ts";
 import type { Cluster, ProcessId, Ticks } from "../../../spec/vocabulary.ts";
+import * as requirements from "../requirements.ts";
 import { distance, successor } from "../ring/ring.ts";
 
 type Ring = Cluster<TokenRing>;
@@ -57,6 +58,7 @@ export const tokenRing: Protocol<TokenRing> = {
   leadership: (ring, state) => leadershipOf(ring, state),
   // An acknowledgement may take two ticks. So if the first heartbeat is lost, the second one still arrives in time.
   timers: ({ processes }) => ({ heartbeat: 1, acknowledgement: 2, ...silences(processes.length) }),
+  hostRequirements: requirements.tokenRing,
 };
 
 const arrival = <const T>(type: T) => ({ type: "receive", message: { type } }) as const;

@@ -36,6 +36,7 @@ import { setTimer } from "../../../spec/effect.ts";
 import type { Event } from "../../../spec/event.ts";
 import type { Protocol, Step } from "../../../spec/protocol.ts";
 import type { ProcessId } from "../../../spec/vocabulary.ts";
+import * as requirements from "../requirements.ts";
 import { type Cell, count, follow, isPrimary, lead, primaryOf, propose, tell } from "./normal.ts";
 import { answer, ask, recover } from "./recovery.ts";
 import { join, loseHope } from "./view-change.ts";
@@ -63,6 +64,7 @@ export const viewstamped: Protocol<Viewstamped> = {
     epoch: view,
   }),
   timers: () => ({ heartbeat: 1, progress: 3 }),
+  hostRequirements: requirements.viewstamped,
 };
 
 /** All processes begin in the first view, except those that restart. */

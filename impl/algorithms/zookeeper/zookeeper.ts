@@ -35,6 +35,7 @@ import type { Event } from "../../../spec/event.ts";
 import type { Protocol, Step } from "../../../spec/protocol.ts";
 import { isQuorum } from "../../../spec/quorum.ts";
 import type { Cluster, ProcessId } from "../../../spec/vocabulary.ts";
+import * as requirements from "../requirements.ts";
 import {
   acceptEpoch,
   connect,
@@ -63,6 +64,7 @@ export const zookeeper: Protocol<Zookeeper> = {
     return { leader, epoch: state.acceptedEpoch };
   },
   timers: () => ({ notification: 3, finalize: 1, heartbeat: 1, patience: 3 }),
+  hostRequirements: requirements.zookeeper,
 };
 
 function step(cluster: Cluster<Zookeeper>, state: ZookeeperState, event: Event<Zookeeper>): Step<Zookeeper> {

@@ -6,7 +6,7 @@ import { recogniseCopies } from "../copies.ts";
 import type { HostError } from "../error.ts";
 import { checkFirstEpoch } from "../first-epoch.ts";
 import { type Caller, type Kind, readOptions } from "../known-options.ts";
-import { describeLacks, findBargain } from "../needs.ts";
+import { describeLacks, findRequirements } from "../needs.ts";
 import { latest, Observer } from "../observer.ts";
 import { type WarningOptions, warn } from "../warnings.ts";
 import { Agenda, chances } from "./agenda.ts";
@@ -260,8 +260,8 @@ export function createMemoryCluster<V extends Vocabulary>(given: MemoryOptions<V
   const configuration = anyAlgorithm.configurations?.(size, parameters)[0] ?? { processes, parameters };
   const cluster = { ...configuration, self: configuration.processes[0]! };
   checkFirstEpoch(anyAlgorithm, cluster, options, caller.name);
-  const bargain = findBargain(anyAlgorithm, cluster);
-  const lacks = describeLacks(anyAlgorithm.protocol.name, bargain);
+  const requirements = findRequirements(anyAlgorithm, cluster);
+  const lacks = describeLacks(anyAlgorithm.protocol.name, requirements);
   if (lacks !== null) warn(options.onWarning, lacks);
   return new MemoryCluster(anyAlgorithm, configuration, anyOptions);
 }

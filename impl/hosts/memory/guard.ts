@@ -18,5 +18,6 @@ export function guardProtocol(protocol: Protocol, broke: (error: unknown) => voi
     durable: protocol.durable.bind(protocol),
     leadership: protocol.leadership.bind(protocol),
     timers: protocol.timers.bind(protocol),
+    ...(protocol.hostRequirements && { hostRequirements: protocol.hostRequirements.bind(protocol) }),
   };
 }

@@ -9,7 +9,7 @@ import { raised, startsFromDisk } from "../first-epoch.ts";
 import { Lifecycle } from "../lifecycle-runner.ts";
 import { type BootEntry, bootEntry, type EndEntry, LogWriter, type StepEntry, type WrittenEntry } from "../log.ts";
 import { formatMetrics, Meter } from "../metrics.ts";
-import { type Bargain, explainLack, findBargain } from "../needs.ts";
+import { explainLack, findRequirements, type Requirements } from "../needs.ts";
 import { pace } from "../pacing.ts";
 import type { ElectionEvents, Participant, Reign, Work } from "../participant.ts";
 import { Premises } from "../premises.ts";
@@ -61,7 +61,7 @@ export class MemoryProcess extends Closable implements Participant<AbortSignal> 
   readonly #shared: Shared;
   readonly #announcer: Announcer<AbortSignal>;
   readonly #lifecycle: Lifecycle<AbortSignal>;
-  readonly #bargain: Bargain;
+  readonly #requirements: Requirements;
   readonly #premises: Premises;
   readonly #meter: Meter;
   /** Whether the lifecycle was told that the known leader is down. */
@@ -92,8 +92,8 @@ export class MemoryProcess extends Closable implements Participant<AbortSignal> 
     this.#protocol = algorithm.protocol;
     this.#cluster = cluster;
     this.#shared = shared;
-    this.#bargain = findBargain(algorithm, cluster);
-    this.#premises = new Premises(this.id, this.#bargain, {
+    this.#requirements = findRequirements(algorithm, cluster);
+    this.#premises = new Premises(this.id, this.#requirements, {
       rest: (then) => this.#wait(restTicks(this.#protocol, cluster), then, () => true),
       tell: (leadership) => this.#tell(leadership),
       reboot: () => {
@@ -116,7 +116,7 @@ export class MemoryProcess extends Closable implements Participant<AbortSignal> 
       release: () => this.#release(),
       leave: () => this.#leave(),
       explainVacancy: () =>
-        explainLack(this.#protocol.name, this.#bargain) ??
+        explainLack(this.#protocol.name, this.#requirements) ??
         "too many processes are down, paused or cut off, or too many messages are lost\nRestart or resume processes, or heal the cluster.",
       fail: this.#meter.count(shared.fail),
       report: this.#meter.count(shared.fail),
@@ -290,7 +290,7 @@ export class MemoryProcess extends Closable implements Participant<AbortSignal> 
     const found = leader === null ? undefined : this.#shared.find(leader);
     if (found !== this && found?.reign) this.#lifecycle.noteOtherReign();
     // An algorithm without failover does not notice that by itself.
-    const isGone = leader !== null && this.#bargain.lacks.includes("failover") && found?.isUp === false;
+    const isGone = leader !== null && this.#requirements.lacks.includes("failover") && found?.isUp === false;
     if (isGone === this.#isLeaderGone) return;
     this.#isLeaderGone = isGone;
     this.#lifecycle.tell(isGone ? { leader: null } : this.#leadership);
@@ -326,7 +326,7 @@ export class MemoryProcess extends Closable implements Participant<AbortSignal> 
     const { agenda, find } = this.#shared;
     this.#cancelBoot = agenda.after(restTicks(this.#protocol, this.#cluster), () => {
       const isServed =
-        this.#bargain.needs.includes("fit to lead") && this.#cluster.processes.some((id) => find(id)?.reign);
+        this.#requirements.needs.includes("fit to lead") && this.#cluster.processes.some((id) => find(id)?.reign);
       if (isServed) this.#lifecycle.noteOtherReign();
       if (isServed && this.#lifecycle.abstains) this.#bootAfterRest();
       else this.#boot();
@@ -378,7 +378,13 @@ export class MemoryProcess extends Closable implements Participant<AbortSignal> 
       this.#meter.count(this.#shared.fail)(markFatal(error));
     });
     const findState = (): unknown => this.#runner?.hosted?.state;
-    const paced = pace(this.#surroundings(incarnation), names.protocol, this.#cluster, findState, this.#shared.chance);
+    const paced = pace(
+      this.#surroundings(incarnation),
+      this.#requirements,
+      this.#cluster,
+      findState,
+      this.#shared.chance,
+    );
     this.#runner = new Runner(guarded, this.#cluster, paced);
     if (durable === undefined) this.#runner.boot(incarnation);
     else this.#runner.boot(incarnation, durable);

@@ -12,9 +12,10 @@ import { isBullyMessage } from "../../algorithms/bully/index.ts";
 import { bullyModel } from "../../algorithms/bully/model.ts";
 import { isLeaseMessage } from "../../algorithms/lease/index.ts";
 import { leaseModel } from "../../algorithms/lease/model.ts";
-import { bargains, findBargain } from "../needs.ts";
+import { findRequirements } from "../needs.ts";
 import { Names } from "../portable/names.ts";
 import { chooseTickPolicy, Ticks } from "../portable/ticks.ts";
+import { requirementsByName } from "../test/algorithms/requirements.ts";
 import { createElector, type DefaultElectorOptions, type Elector, type HostError } from "./index.ts";
 
 const open: Elector[] = [];
@@ -42,7 +43,7 @@ test.each(Object.values(registry).map(({ model }) => [model.protocol.name, model
     const main = claims.filter((claim) => [atMostOneLeads().name, oneLeaderPerEpoch().name].includes(claim.name));
     const isSafe = (...hazards: readonly ("asynchrony" | "fast clock" | "partition")[]): boolean =>
       main.some((claim) => isClaimed(claim, { hazards, times: 2 }));
-    const policy = chooseTickPolicy(bargains[name]!);
+    const policy = chooseTickPolicy(requirementsByName[name]!);
     if (policy === "together") expect(isSafe("asynchrony", "fast clock")).toBe(true);
     else if (policy === "refuse")
       expect(main.every((claim) => isClaimed(claim, { hazards: ["partition"], times: 1 }))).toBe(true);
@@ -56,8 +57,8 @@ test.each(Object.values(registry).map(({ model }) => [model.protocol.name, model
 test("Raft with lease reads relies on time, and so may a user's protocol", () => {
   const { protocol } = registry["raft-production"]!.model;
   const cluster = { self: 1, processes: [1], parameters: { priority: {}, leaderLease: true } };
-  expect(chooseTickPolicy(findBargain({ protocol }, cluster))).toBe("refuse");
-  expect(chooseTickPolicy(findBargain({ protocol: { ...protocol, name: "mine" } }, cluster))).toBe("withdraw");
+  expect(chooseTickPolicy(findRequirements({ protocol }, cluster))).toBe("refuse");
+  expect(chooseTickPolicy(findRequirements({ protocol: { ...protocol, name: "mine" } }, cluster))).toBe("withdraw");
 });
 
 test.each([
@@ -71,7 +72,7 @@ test.each([
 ])("A lease with a tick of %d ms (default: %s) meets the terms %j", (tickMs, isDefault, sent, said) => {
   const cluster = { self: 1, processes: [1, 2], parameters: null };
   const terms = sent && { members: [1, 2], parameters: null, epoch: 1, ...sent };
-  const ticks = new Ticks("lease", bargains["lease"]!, cluster.self, { tickMs, isDefault }, new Names([]));
+  const ticks = new Ticks("lease", requirementsByName["lease"]!, cluster.self, { tickMs, isDefault }, new Names([]));
   const mismatch = ticks.judge(1, { id: 2, incarnation: 1, hasPulse: sent !== null }, terms);
   expect(mismatch?.error?.message ?? null).toEqual(said && expect.stringContaining(said));
 });

@@ -5,6 +5,7 @@
  */
 import type { ProcessId } from "../../../spec/vocabulary.ts";
 import { epochAt } from "../first-epoch.ts";
+import type { Requirements } from "../needs.ts";
 import type { Other } from "./connection.ts";
 import { HostError } from "./error.ts";
 import type { Kept } from "./kept.ts";
@@ -28,8 +29,7 @@ export class Admission {
   readonly #wanted: readonly ProcessId[];
   readonly #names: Names;
   readonly #parameters: unknown;
-  /** The name of the protocol. */
-  readonly #protocol: string;
+  readonly #requirements: Requirements;
   /** The processes with which this one takes part, as listed. */
   #order: readonly ProcessId[];
   /** Whether the disk or another process had the same list of processes. */
@@ -39,14 +39,20 @@ export class Admission {
   /** At the first start, the wait for a majority with the same order. */
   #agreement: Change | null = null;
 
-  constructor(self: ProcessId, members: readonly ProcessId[], parameters: unknown, names: Names, protocol = "") {
+  constructor(
+    self: ProcessId,
+    members: readonly ProcessId[],
+    parameters: unknown,
+    names: Names,
+    requirements: Requirements,
+  ) {
     this.#names = names;
     this.#self = self;
     this.#listed = members;
     this.#order = members;
     this.#wanted = sortList(members);
     this.#parameters = parameters;
-    this.#protocol = protocol;
+    this.#requirements = requirements;
   }
 
   /** The processes with which this one takes part, as listed. */
@@ -57,7 +63,7 @@ export class Admission {
   /** The list in use, as the terms and the disk have it. */
   get lists(): Pick<Terms, "members" | "order"> {
     const order = this.#order;
-    return { members: sortList(order), ...(dependsOnOrder(this.#protocol, order) ? { order } : {}) };
+    return { members: sortList(order), ...(dependsOnOrder(this.#requirements, order) ? { order } : {}) };
   }
 
   /** The change of the list of processes that must end before this process takes part; `null` if there is none. */
@@ -88,13 +94,13 @@ export class Admission {
     this.#isKnown ||= kept?.members !== undefined;
     if (hasEpochs) this.#shrink ??= Shrink.of(self, kept, wanted);
     // The files of earlier releases do not have the order of the old list.
-    const former = dependsOnOrder(this.#protocol, kept?.members ?? []) ? kept?.order : this.#shrink?.former;
+    const former = dependsOnOrder(this.#requirements, kept?.members ?? []) ? kept?.order : this.#shrink?.former;
     const stays = this.#shrink?.isOver === false && former !== undefined;
     if (!stays) this.#shrink = null;
     this.#order = stays ? former : this.#listed;
     this.#change = hasEpochs && !stays ? Change.of(self, kept, wanted) : null;
     this.#agreement = null;
-    if (!dependsOnOrder(this.#protocol, wanted) || !mayHaveEpochs || stays) return;
+    if (!dependsOnOrder(this.#requirements, wanted) || !mayHaveEpochs || stays) return;
     // Some algorithms let a process lead before it has heard of any other.
     if (kept === null) this.#agreement = Change.ofOrder(self, wanted);
     else if (

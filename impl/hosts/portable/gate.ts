@@ -3,7 +3,7 @@ import type { Model } from "../../../spec/model.ts";
 import type { Cluster, ProcessId } from "../../../spec/vocabulary.ts";
 import type { Clock } from "../clock.ts";
 import type { Lifecycle } from "../lifecycle-runner.ts";
-import { type Bargain, findBuiltIn } from "../needs.ts";
+import type { Requirements } from "../needs.ts";
 import type { Premises } from "../premises.ts";
 import type { Admission } from "./admission.ts";
 import type { Files } from "./files.ts";
@@ -18,7 +18,7 @@ export const mostWaiting = 10_000;
 /** The other parts of the process. */
 export interface Parts {
   readonly algorithm: Pick<Model, "protocol" | "epochs" | "configurations">;
-  readonly bargain: Bargain;
+  readonly requirements: Requirements;
   /** Whether `load` may be called more than once without a reason. */
   readonly mayLoadAgain: boolean;
   readonly admission: Admission;
@@ -124,8 +124,8 @@ export class Gate {
 
   /** Another process has a reign. One that could not work must not take the lead from it. */
   stayOutIfUnfit(): void {
-    const { bargain, lifecycle } = this.#parts;
-    if (this.#early === null || !bargain.needs.includes("fit to lead") || !lifecycle.abstains) return;
+    const { requirements, lifecycle } = this.#parts;
+    if (this.#early === null || !requirements.needs.includes("fit to lead") || !lifecycle.abstains) return;
     this.pause();
     // There is a leader, so the time without one counts anew.
     lifecycle.suspend();
@@ -163,7 +163,7 @@ export class Gate {
   }
 
   async #boot(awaited: readonly ProcessId[] = this.cluster.processes): Promise<void> {
-    const { algorithm, bargain, mayLoadAgain, admission, clock, files, lifecycle, network, premises, ticks } =
+    const { algorithm, requirements, mayLoadAgain, admission, clock, files, lifecycle, network, premises, ticks } =
       this.#parts;
     const boot = ++this.#boots;
     // It may pause in the meantime.
@@ -192,9 +192,9 @@ export class Gate {
     admission.boot(kept, hasEpochs, hasEpochs || algorithm.epochs?.durable !== undefined);
     const { change, lists, order, mustWait } = admission;
     this.cluster = arrangeCluster(algorithm, { ...this.cluster, processes: order });
-    // A user's protocol starts at once, as programs of earlier releases expect.
-    const needsAnswers = findBuiltIn(algorithm.protocol.name)?.needs.includes("answers in time") === true;
-    const mayBeUnfit = bargain.needs.includes("fit to lead") && lifecycle.hasFailed;
+    // A protocol that declares nothing starts at once, as programs of earlier releases expect.
+    const needsAnswers = requirements.needs.includes("answers in time") && requirements.isAssumed !== true;
+    const mayBeUnfit = requirements.needs.includes("fit to lead") && lifecycle.hasFailed;
     this.#awaited = needsAnswers || mayBeUnfit ? awaited.filter((other) => other !== this.cluster.self) : [];
     if (change === null && !mustWait && this.#awaited.length === 0) return this.#process.start([]);
     if (change !== null || mustWait) {

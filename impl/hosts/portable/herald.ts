@@ -37,12 +37,15 @@ export class Herald {
    */
   update(hasStopped = false): void {
     const now = this.#look();
-    const { leadership, files, bargain, cluster, connected } = now;
+    const { leadership, files, requirements, cluster, connected } = now;
     const { leader } = leadership;
     if (leader === cluster.self && now.isLeaving) return;
     // An algorithm without failover does not notice that its leader is gone.
     const isGone =
-      bargain.lacks.includes("failover") && leader !== null && leader !== cluster.self && !connected.includes(leader);
+      requirements.lacks.includes("failover") &&
+      leader !== null &&
+      leader !== cluster.self &&
+      !connected.includes(leader);
     const [before, after] = [this.#told, isGone || files.isStalled ? { leader: null } : leadership];
     const isMeeting = !this.#hasMet && ((leader !== null && connected.length > 0) || describeMissing(now) === null);
     this.#hasMet ||= isMeeting;

@@ -16,7 +16,7 @@ export interface Kept {
   readonly order?: readonly ProcessId[];
   /** The length of the tick in milliseconds; absent in files of the first two releases. */
   readonly tickMs?: number;
-  /** The highest epoch that has had a leader, if the algorithm needs it: see `needs.ts`. */
+  /** The highest epoch that has had a leader, if the algorithm needs it: see `HostNeed`. */
   readonly highestEpoch?: number;
   /** A `firstEpoch` that was ignored at the first start. To use it at a restart would put this process far above the others. */
   readonly ignoredEpoch?: number;

@@ -5,7 +5,7 @@ import { markFatal } from "../error.ts";
 import { checkFirstEpoch, raised, startsFromDisk } from "../first-epoch.ts";
 import { defaultGraceMs, Lifecycle } from "../lifecycle-runner.ts";
 import { findResumption } from "../log.ts";
-import { type Bargain, describeLacks, findBargain } from "../needs.ts";
+import { describeLacks, findRequirements, type Requirements } from "../needs.ts";
 import { hasPreVotes, type Paced, pace } from "../pacing.ts";
 import { Premises } from "../premises.ts";
 import { findHeir, givesUpLead, type Leading } from "../requests.ts";
@@ -46,7 +46,7 @@ export class Member {
   readonly #admission: Admission;
   readonly #ticks: Ticks;
   readonly #transfer: Transfer;
-  readonly #bargain: Bargain;
+  readonly #requirements: Requirements;
   readonly #premises: Premises;
   readonly #herald: Herald;
   readonly #errors: CountedErrors;
@@ -65,12 +65,12 @@ export class Member {
     this.#protocol = algorithm.protocol;
     this.#reporter = new Reporter(names, options.log, errors.report);
     const first = arrangeCluster(algorithm, { self: id, processes: ids, parameters });
-    this.#admission = new Admission(id, ids, parameters, names, this.#protocol.name);
+    const requirements = findRequirements(algorithm, first);
+    this.#admission = new Admission(id, ids, parameters, names, requirements);
     this.#tickMs = tickMs;
     const tick = { tickMs, isDefault: options.tickMs === undefined };
-    const bargain = findBargain(algorithm, first);
-    this.#bargain = bargain;
-    this.#ticks = new Ticks(this.#protocol.name, bargain, id, tick, names);
+    this.#requirements = requirements;
+    this.#ticks = new Ticks(this.#protocol.name, requirements, id, tick, names);
     const owner = { cluster, process: id, protocol: this.#protocol.name };
     this.#files = new Files(storage, createLog(errors.report), owner, names.of(id), {
       stalled: (error) => {
@@ -82,7 +82,7 @@ export class Member {
       failed: (error) => this.#end(error),
       warn: errors.warn,
     });
-    this.#premises = new Premises(id, bargain, {
+    this.#premises = new Premises(id, requirements, {
       rest: (then) => this.#clock.arm(this.#restMs, then),
       tell: (leadership) => this.#tell(leadership),
       reboot: () => this.#gate.reboot(),
@@ -95,7 +95,7 @@ export class Member {
       () => this.lifecycle,
       () => ({
         protocol: this.#protocol.name,
-        bargain,
+        requirements,
         names,
         cluster: this.#cluster,
         connected: this.connected,
@@ -130,8 +130,8 @@ export class Member {
         tickMs,
         queueMost,
         news: () => ({ reigns: this.lifecycle.announcer.reign !== null, highestEpoch: this.#premises.highestEpoch }),
-        takesOld: bargain.needs.includes("every message"),
-        checksPorts: options.allowTwoLeadersOnDisconnect === true && hasPreVotes(this.#protocol.name, first),
+        takesOld: requirements.needs.includes("every message"),
+        checksPorts: options.allowTwoLeadersOnDisconnect === true && hasPreVotes(requirements, first),
         terms: () => ({ ...this.#admission.terms(this.#epoch()), tickMs, ...this.#highest }),
       },
       {
@@ -175,7 +175,7 @@ export class Member {
       stepBack: () => this.#gate.reboot(),
     });
     const parts = {
-      ...{ algorithm, bargain, mayLoadAgain, admission: this.#admission, clock: this.#clock, files: this.#files },
+      ...{ algorithm, requirements, mayLoadAgain, admission: this.#admission, clock: this.#clock, files: this.#files },
       ...{ lifecycle: this.lifecycle, network: this.#network, premises: this.#premises, ticks: this.#ticks },
     };
     this.#gate = new Gate(first, parts, {
@@ -225,7 +225,7 @@ export class Member {
     await this.#gate.open();
     const isFirst = !this.#gate.mustRead && this.#files.kept?.durable === undefined;
     if (isFirst) checkFirstEpoch(this.#options.algorithm, this.#cluster, this.#options, "createElector");
-    const lacks = describeLacks(this.#protocol.name, this.#bargain);
+    const lacks = describeLacks(this.#protocol.name, this.#requirements);
     if (lacks !== null) this.#errors.warn(lacks);
     this.#herald.update();
     // Boot later, so that the caller can add its listeners first.
@@ -256,7 +256,7 @@ export class Member {
     const durable = raised(algorithm, this.#cluster, kept?.durable, first);
     const fixed = { incarnation, tickMs: this.#tickMs, ...(isIgnored ? { ignoredEpoch: firstEpoch } : {}) };
     const findState = (): unknown => runner.hosted?.state;
-    this.#paced = pace(this.#surroundings(fixed), this.#protocol.name, this.#cluster, findState, () => Math.random());
+    this.#paced = pace(this.#surroundings(fixed), this.#requirements, this.#cluster, findState, () => Math.random());
     const runner: Runner<Vocabulary> = new Runner(this.#protocol, this.#cluster, this.#paced);
     this.#runner = runner;
     this.#files.beginLog(this.#cluster, incarnation, durable, () => findResumption(this.#protocol, runner.hosted));

@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import { registry } from "../../../model/catalogue/registry.ts";
 import type { Protocol } from "../../../spec/protocol.ts";
 import { createMemoryCluster } from "../memory/index.ts";
-import { bargains } from "../needs.ts";
+import { requirementsByName } from "../test/algorithms/requirements.ts";
 import { numberOf } from "./names.ts";
 
 test("The number of a name comes from SHA-256, as in the files of earlier releases", { tags: "long" }, () => {
@@ -47,8 +47,8 @@ test("The algorithms that may list their processes in any order are those whose 
       .filter((name) => !findsOrderInSteps(name))
       .sort(),
   ).toEqual(
-    Object.keys(bargains)
-      .filter((name) => !bargains[name]!.needs.includes("one order"))
+    Object.keys(requirementsByName)
+      .filter((name) => !requirementsByName[name]!.needs.includes("one order"))
       .sort(),
   );
 });

@@ -6,14 +6,11 @@
  */
 import type { Model } from "../../../spec/model.ts";
 import type { Cluster, ProcessId } from "../../../spec/vocabulary.ts";
-import { findBuiltIn } from "../needs.ts";
+import type { Requirements } from "../needs.ts";
 
 /** Whether two processes could list these processes differently, and then disagree about their parts. */
-export function dependsOnOrder(protocol: string, processes: readonly ProcessId[]): boolean {
-  return (
-    (findBuiltIn(protocol)?.needs.includes("one order") ?? true) &&
-    processes.filter((process) => process >= 2 ** 32 - 1).length > 1
-  );
+export function dependsOnOrder({ needs }: Requirements, processes: readonly ProcessId[]): boolean {
+  return needs.includes("one order") && processes.filter((process) => process >= 2 ** 32 - 1).length > 1;
 }
 
 /** The cluster in the order of the model, if it has its own, such as that of a ring. */

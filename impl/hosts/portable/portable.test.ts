@@ -210,6 +210,29 @@ describe("the order of names", () => {
     expect(open[2]!.counters.sent).toBe(0);
   });
 
+  test.each([
+    ["is called raft, and declares nothing", { hostRequirements: undefined }, 6],
+    ["is a renamed copy of Raft", { name: "mine" }, 6],
+    ["declares that it needs nothing", { name: "mine", hostRequirements: () => ({ needs: [], lacks: [] }) }, 0],
+    ["declares that it needs one order", { hostRequirements: () => ({ needs: ["one order"], lacks: [] }) }, 6],
+    ["is a copy of Raft with its name", {}, 0],
+  ])("is checked or not for a protocol that %s", async (_, changes, refusals) => {
+    const algorithm = { ...registry["raft"]!.model, protocol: { ...registry["raft"]!.model.protocol, ...changes } };
+    for (const id of names) await start(id, { ...pickAlgorithm("raft"), algorithm, processes: listSelfFirst(id) });
+    await advance(5_000);
+    expect([listErrors("order").length, findLeaders().length]).toEqual([refusals, refusals === 0 ? 1 : 0]);
+  });
+
+  test.each([{ needs: ["one-order"], lacks: [] }, { needs: [] }, null])(
+    "cannot be declared as %j",
+    async (declared) => {
+      const protocol = { ...registry["raft"]!.model.protocol, hostRequirements: () => declared };
+      await expect(start("a", { ...pickAlgorithm("raft"), algorithm: { protocol } })).rejects.toThrow(
+        /hostRequirements of raft returns (needs|lacks): .*\nGive a list/,
+      );
+    },
+  );
+
   test("does not matter to the default algorithm", async () => {
     for (const id of names) await start(id, { processes: listSelfFirst(id) });
     await advance(5_000);

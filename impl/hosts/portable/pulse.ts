@@ -70,7 +70,7 @@ export function beatOf(content: unknown): Beat | null {
 export interface News {
   /** Whether it has a reign. */
   readonly reigns: boolean;
-  /** See `highest epoch` in `needs.ts`; 0 if the algorithm does not need it. */
+  /** See `highest epoch` in `HostNeed`; 0 if the algorithm does not need it. */
   readonly highestEpoch: number;
 }
 

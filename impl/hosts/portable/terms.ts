@@ -17,7 +17,7 @@ export interface Terms {
   readonly order?: readonly ProcessId[];
   /** The shorter list to which the sender changes once enough others can follow: see `Shrink`. */
   readonly next?: readonly ProcessId[];
-  /** The highest epoch that has had a leader, if the algorithm needs it: see `needs.ts`. */
+  /** The highest epoch that has had a leader, if the algorithm needs it: see `HostNeed`. */
   readonly highestEpoch?: number;
   /** Tells two programs apart that have the same number and the same incarnation. */
   readonly token?: string;

@@ -3,7 +3,7 @@
  * a shorter tick is a fast clock, so this depends on whether its safety relies on time.
  */
 import type { ProcessId } from "../../../spec/vocabulary.ts";
-import type { Bargain } from "../needs.ts";
+import type { Requirements } from "../needs.ts";
 import type { Other } from "./connection.ts";
 import { HostError } from "./error.ts";
 import type { Names } from "./names.ts";
@@ -16,7 +16,7 @@ const firstDefaultMs = 50;
  * What processes with different ticks do. They work together, or they refuse each other. If each side
  * could then elect a leader, one of them also withdraws. That includes the protocols of users.
  */
-export function chooseTickPolicy({ needs }: Bargain): "together" | "refuse" | "withdraw" {
+export function chooseTickPolicy({ needs }: Requirements): "together" | "refuse" | "withdraw" {
   if (needs.includes("answers in time")) return "withdraw";
   return needs.includes("equal ticks") ? "refuse" : "together";
 }
@@ -49,9 +49,9 @@ export class Ticks {
   /** The last message about each other process. */
   readonly #reported: Map<number, string> = new Map();
 
-  constructor(protocol: string, bargain: Bargain, self: ProcessId, own: Tick, names: Names) {
+  constructor(protocol: string, requirements: Requirements, self: ProcessId, own: Tick, names: Names) {
     this.#protocol = protocol;
-    this.#policy = chooseTickPolicy(bargain);
+    this.#policy = chooseTickPolicy(requirements);
     this.#self = names.of(self);
     this.#own = own;
     this.#names = names;

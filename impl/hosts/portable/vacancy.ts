@@ -1,19 +1,19 @@
 /** Why a process knows no leader. */
 import type { Cluster, ProcessId } from "../../../spec/vocabulary.ts";
-import { type Bargain, explainLack } from "../needs.ts";
+import { explainLack, type Requirements } from "../needs.ts";
 import type { Names } from "./names.ts";
 
 /** What a process knows of its election. */
 export interface Outlook {
   readonly protocol: string;
-  readonly bargain: Bargain;
+  readonly requirements: Requirements;
   readonly cluster: Cluster;
   readonly connected: readonly ProcessId[];
   readonly names: Names;
 }
 
 /** The processes without which nobody can be elected, in words; `null` if enough are connected. */
-export function describeMissing({ bargain: { needs }, cluster, connected, names }: Outlook): string | null {
+export function describeMissing({ requirements: { needs }, cluster, connected, names }: Outlook): string | null {
   const { self, processes } = cluster;
   const missing = processes.filter((other) => other !== self && !connected.includes(other));
   if (missing.length === 0) return null;
@@ -33,9 +33,9 @@ export function describeMissing({ bargain: { needs }, cluster, connected, names 
  */
 export function explainVacancy(outlook: Outlook, hasMet: boolean, refusal: string): string {
   const missing = describeMissing(outlook);
-  const { protocol, bargain } = outlook;
-  const isLack = missing === null || (hasMet && bargain.lacks.includes("failover"));
-  const lack = isLack ? explainLack(protocol, bargain) : null;
+  const { protocol, requirements } = outlook;
+  const isLack = missing === null || (hasMet && requirements.lacks.includes("failover"));
+  const lack = isLack ? explainLack(protocol, requirements) : null;
   if (lack !== null) return lack;
   if (missing === null) {
     return "it reaches a majority, but elections do not succeed\nRaise tickMs if the network, the disks or the programs are slow, and check that the others reach each other.";

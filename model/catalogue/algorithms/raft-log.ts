@@ -29,6 +29,11 @@ export const raftLogEntries: readonly Entry[] = [
     scenario: { nodes: 2, requests: 1, bounds: { term: 2, log: 2, inflight: 2 } },
     why: "small enough for the naive twin",
   }),
+  entry("raft-log, batches of one entry", ["propose"], {
+    scenario: { nodes: 2, requests: 1, bounds: { term: 2, log: 3, inflight: 2 } },
+    parameters: { maxEntries: 1 },
+    why: "each entry is a message of its own, and a refusal says how far the leader may go back",
+  }),
   entry("raft-log, joint consensus of one and two", ["reconfigure"], {
     scenario: { nodes: 2, requests: 2, bounds: { term: 2, log: 3, inflight: 2 } },
     parameters: { membership: "joint", voters: [1] },

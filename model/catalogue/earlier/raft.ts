@@ -1,4 +1,4 @@
-/** Two variants of Raft in the first release, as their differences from today's reducers. */
+/** Two variants of Raft in earlier releases, as their differences from today's reducers. */
 import { admit, reconfigure } from "../../../impl/algorithms/raft-log/membership.ts";
 import { raftLog } from "../../../impl/algorithms/raft-log/raft-log.ts";
 import { proceed } from "../../../impl/algorithms/raft-log/replication.ts";
@@ -7,14 +7,25 @@ import type { RaftLog } from "../../../spec/algorithms/raft-log/vocabulary.ts";
 import type { RaftProduction } from "../../../spec/algorithms/raft-production/vocabulary.ts";
 import { cancelTimer, type Effect, setTimer } from "../../../spec/effect.ts";
 import type { Protocol } from "../../../spec/protocol.ts";
+import type { Cluster } from "../../../spec/vocabulary.ts";
 
-/** A leader's lease had a timer of its own, which began with the answers of a majority. */
-export const earlierRaftProduction: Protocol<RaftProduction> = {
+/** A leader ignored another leader of its own term. */
+export const laterRaftProduction: Protocol<RaftProduction> = {
+  ...raftProduction,
+  step(cluster, state, event) {
+    const isRival =
+      event.type === "receive" && event.message.type === "AppendEntries" && event.message.term === state.term;
+    return isRival && state.role === "leader" ? [state] : raftProduction.step(cluster, state, event);
+  },
+};
+
+/** In the first release, a leader's lease also had a timer of its own, which began with the answers of a majority. */
+export const firstRaftProduction: Protocol<RaftProduction> = {
   ...raftProduction,
   step(cluster, state, event) {
     const wasHeld = state.role === "leader" && state.lease === "held";
     if (wasHeld && event.type === "timeout" && event.timer === "lease") return [{ ...state, lease: "lapsed" }];
-    const [next, ...today] = raftProduction.step(cluster, state, event);
+    const [next, ...today] = laterRaftProduction.step(cluster, state, event);
     const endsLease = (effect: Effect<RaftProduction>): boolean =>
       wasHeld && (concerns(effect, "cancelTimer", "quorum") || concerns(effect, "setTimer", "transfer"));
     const effects = today.flatMap((effect) => (endsLease(effect) ? [effect, cancelTimer("lease")] : [effect]));
@@ -34,15 +45,25 @@ function concerns(
   return effect?.type === type && effect.timer === timer;
 }
 
-/** A leader changed the voters at once, as if the new ones had nothing to catch up on. */
-export const earlierRaftLog: Protocol<RaftLog> = {
+/** The whole log was one batch. */
+export const laterRaftLog: Protocol<RaftLog> = {
+  ...raftLog,
+  step: (cluster, state, event) => raftLog.step(removeLimit(cluster), state, event),
+};
+
+function removeLimit(cluster: Cluster<RaftLog>): Cluster<RaftLog> {
+  return { ...cluster, parameters: { ...cluster.parameters, maxEntries: Number.MAX_SAFE_INTEGER } };
+}
+
+/** In the first release, a leader also changed the voters at once, as if the new ones had nothing to catch up on. */
+export const firstRaftLog: Protocol<RaftLog> = {
   ...raftLog,
   step(cluster, state, event) {
     if (state.role !== "leader" || event.type !== "request" || event.request.type !== "reconfigure")
-      return raftLog.step(cluster, state, event);
+      return laterRaftLog.step(cluster, state, event);
     const leader = reconfigure(cluster, state, event.request);
     const { catchingUp } = leader;
     const changed = catchingUp && admit(cluster, { ...leader, catchingUp: { ...catchingUp, upTo: 0 } });
-    return proceed(cluster, state, changed ?? leader);
+    return proceed(removeLimit(cluster), state, changed ?? leader);
   },
 };

@@ -1,24 +1,33 @@
 /** Finds the logs that were written before their algorithm was corrected. */
 import type { Protocol } from "../../../spec/protocol.ts";
-import type { Earlier } from "../../catalogue/earlier/index.ts";
+import { type Earlier, listEarlier } from "../../catalogue/earlier/index.ts";
 import type { Journal, Journals } from "./logs.ts";
 import { replayed } from "./replay-log.ts";
 
 /**
- * Marks each log that the earlier version of the protocol follows further than today's. During a rolling upgrade,
- * each boot may have run either one.
+ * Marks each log that an earlier version of a built-in protocol follows further than today's. During a rolling upgrade,
+ * each boot may have run another one.
  *
- * @returns `null` if there is no such log
+ * @returns the logs and the oldest version that one of them needs; `null` if there is no such log
  */
-export function markEarlierLogs(today: Protocol, earlier: Earlier | undefined, journals: Journals): Journals | null {
-  if (earlier === undefined) return null;
+export function markEarlierLogs(
+  today: Protocol,
+  journals: Journals,
+): { readonly journals: Journals; readonly earlier: Earlier } | null {
+  const versions = listEarlier(today.name);
+  if (versions.length === 0) return null;
   const mark = (journal: Journal): Journal => {
-    const wrong = findWrongLine(today, journal);
-    const isEarlier = Number.isFinite(wrong) && findWrongLine(earlier.protocol, journal) > wrong;
-    return isEarlier ? { ...journal, writtenBy: earlier.protocol } : journal;
+    let [marked, wrong] = [journal, findWrongLine(today, journal)];
+    for (const { protocol } of versions) {
+      const line = Number.isFinite(wrong) ? findWrongLine(protocol, journal) : wrong;
+      if (line > wrong) [marked, wrong] = [{ ...journal, writtenBy: protocol }, line];
+    }
+    return marked;
   };
   const marked = new Map([...journals].map(([process, logs]) => [process, logs.map(mark)]));
-  return [...marked.values()].flat().some(({ writtenBy }) => writtenBy !== undefined) ? marked : null;
+  const used = new Set([...marked.values()].flat().map(({ writtenBy }) => writtenBy));
+  const earlier = versions.findLast(({ protocol }) => used.has(protocol));
+  return earlier === undefined ? null : { journals: marked, earlier };
 }
 
 /** The first line of a log that a protocol does not follow; infinite if there is none. */

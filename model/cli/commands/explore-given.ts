@@ -3,7 +3,7 @@
 import { basename, resolve } from "node:path";
 import { toJson } from "../../../spec/values.ts";
 import { scenarioOf } from "../../catalogue/crises.ts";
-import { describeChange, findEarlier, nameEarlier } from "../../catalogue/earlier/index.ts";
+import { describeChange, nameEarlier } from "../../catalogue/earlier/index.ts";
 import { noStepThrows } from "../../checker/explore/exception.ts";
 import { calmScenario, checkScenario, InputError } from "../../checker/index.ts";
 import { findForeign } from "../../checker/semantics/foreign.ts";
@@ -127,7 +127,7 @@ function ownScript(loaded: Loaded, terminal: Terminal): Pick<GivenToPage, "scrip
 
 /** A trace from a file, with its protocol. */
 async function traceIn(path: string, context: Context): Promise<GivenToPage> {
-  const { file, subject, trace, changed } = await openedTrace(path, undefined, context);
+  const { file, subject, trace, earlier } = await openedTrace(path, undefined, context);
   if (file.claim === noStepThrows) {
     throw new InputError(
       "trace-throws",
@@ -135,8 +135,8 @@ async function traceIn(path: string, context: Context): Promise<GivenToPage> {
     );
   }
   const { loaded } = subject;
-  const name = changed === undefined ? subject.name : nameEarlier(subject.name);
-  if (changed !== undefined) context.terminal.err(changed);
+  const name = earlier === undefined ? subject.name : nameEarlier(earlier);
+  if (earlier !== undefined) context.terminal.err(describeChange(earlier));
   const own = loaded === undefined ? null : ownScript(loaded, context.terminal);
   const { scenario, parameters } = file;
   const { initial, steps } = trace;
@@ -162,10 +162,9 @@ async function logsIn(path: string, context: Context): Promise<GivenToPage> {
       `${path} cannot be played: its list of processes changes: ${lists.join(" and ")}\nCheck it with interregnum validate ${path}`,
     );
   }
-  const earlier = findEarlier(model);
-  const marked = markEarlierLogs(model.protocol, earlier, journals);
-  if (marked !== null) context.terminal.err(describeChange(earlier!));
-  const order = ordered(model, marked ?? journals);
+  const marked = markEarlierLogs(model.protocol, journals);
+  if (marked !== null) context.terminal.err(describeChange(marked.earlier));
+  const order = ordered(model, marked?.journals ?? journals);
   if ("why" in order) {
     throw new InputError(
       "log-deviation",
@@ -182,7 +181,7 @@ async function logsIn(path: string, context: Context): Promise<GivenToPage> {
     );
   }
   checkHeap(path, 4 * length);
-  const run = runScript({ algorithm: marked === null ? name : nameEarlier(name), ...logged });
+  const run = runScript({ algorithm: marked === null ? name : nameEarlier(marked.earlier), ...logged });
   return { scripts: new Map([run]), hash: "#trace", watch: nothingToWatch };
 }
 

@@ -1,31 +1,30 @@
 /** Opens the trace of a built-in algorithm, which an earlier release may have written. */
 import type { Model } from "../../../spec/model.ts";
-import { describeChange, findEarlier } from "../../catalogue/earlier/index.ts";
+import { type Earlier, listEarlier } from "../../catalogue/earlier/index.ts";
 import { changed } from "../../catalogue/entry.ts";
 import { InputError, withWitnesses } from "../../checker/index.ts";
 import type { TraceFile } from "../../output/trace/file.ts";
 import { type OpenedTrace, opened } from "../../output/trace/verify-file.ts";
 
 export interface ReplayedTrace extends OpenedTrace {
-  /** How the algorithm has changed, if an earlier version of it takes every step of the trace. */
-  readonly changed?: string;
+  /** The earlier version of the algorithm that takes every step of the trace, if today's does not. */
+  readonly earlier?: Earlier;
 }
 
 /**
- * Replays a trace with today's reducer and, if that differs, with its earlier version.
+ * Replays a trace with today's reducer and, if that differs, with its earlier versions.
  *
- * @throws InputError if a step is impossible in both
+ * @throws InputError if a step is impossible in all
  */
 export function openBuiltInTrace(stored: TraceFile, model: Model, path: string): ReplayedTrace {
   // Witnesses come and go between releases. Only the claim of the trace itself must still exist.
   const names = withWitnesses(model.claims).map(({ name }) => name);
   const file = { ...stored, claims: stored.claims.filter((name) => names.includes(name)) };
   const today = tryToOpen(file, model, path);
-  const earlier = findEarlier(model);
-  if (earlier !== undefined && !isConfirmed(today)) {
+  for (const earlier of isConfirmed(today) ? [] : listEarlier(model.protocol.name)) {
     const then = tryToOpen(file, changed(model, { protocol: earlier.protocol }), path);
     const difference = today instanceof InputError ? null : today.difference;
-    if (isConfirmed(then)) return { trace: then.trace, difference, changed: describeChange(earlier) };
+    if (isConfirmed(then)) return { trace: then.trace, difference, earlier };
   }
   if (today instanceof InputError) throw today;
   return today;

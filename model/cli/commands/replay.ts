@@ -2,6 +2,7 @@
 
 import { dirname, relative, resolve } from "node:path";
 import { livenessKinds } from "../../../spec/claim.ts";
+import { describeChange } from "../../catalogue/earlier/index.ts";
 import { InputError } from "../../checker/index.ts";
 import { mostBytes } from "../../output/input/limits.ts";
 import { claimInWords } from "../../output/text/claims.ts";
@@ -72,7 +73,8 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
       "replay: the trace file is missing\nName a file that check --trace json has written: interregnum replay raft.json",
     );
   }
-  const { file, trace, difference, changed } = await openedTrace(path, given.model, context);
+  const { file, trace, difference, earlier } = await openedTrace(path, given.model, context);
+  const changed = earlier && describeChange(earlier);
   const remark = difference && { ...difference, words: `The protocol has changed: ${difference.words}` };
   const status = difference === null || changed !== undefined ? 0 : 1;
   if (given.json) {

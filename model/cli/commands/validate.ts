@@ -3,7 +3,7 @@
 import { existsSync, readdirSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { toJson } from "../../../spec/values.ts";
-import { describeChange, findEarlier } from "../../catalogue/earlier/index.ts";
+import { describeChange } from "../../catalogue/earlier/index.ts";
 import { InputError } from "../../checker/index.ts";
 import { said } from "../../checker/util/errors.ts";
 import { actionInWords } from "../../output/text/actions.ts";
@@ -64,11 +64,10 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
     if (given.model === undefined && error instanceof InputError) error.message = `${path}, line 1: ${error.message}`;
     throw error;
   });
-  const earlier = isBuiltIn ? findEarlier(model) : undefined;
   const today = validated(model, journals);
-  const marked = today.deviation && markEarlierLogs(model.protocol, earlier, journals);
-  const validation = marked === null ? today : validated(model, marked);
-  const changed = marked === null ? undefined : describeChange(earlier!);
+  const marked = isBuiltIn && today.deviation !== null ? markEarlierLogs(model.protocol, journals) : null;
+  const validation = marked === null ? today : validated(model, marked.journals);
+  const changed = marked === null ? undefined : describeChange(marked.earlier);
   if (given.steps && !given.json) {
     for (const line of journalLines(journals, validation.deviation, terminal)) terminal.out(line);
     terminal.out("");

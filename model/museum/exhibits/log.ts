@@ -116,7 +116,7 @@ export const wrongLogs: readonly Exhibit[] = [
     story: [
       "A heartbeat contains the leader's commit index, and confirms that the beginning of the follower's log matches. The follower commits everything up to this index, as far as its log goes. The entries after the confirmed part may come from a deposed leader.",
       "In this package, a follower commits at most up to the last entry that the message has confirmed.",
-      "This package's leader always sends all entries that follow, so a message that matches also replaces wrong entries. For this exhibit, it is first changed to send entries only when it knows where the logs match, as many systems do.",
+      "This package's leader sends a batch of the entries that follow, so in a short log a message that matches also replaces wrong entries. For this exhibit, it is first changed to send entries only when it knows where the logs match, as many systems do.",
     ],
     seen: [
       {
@@ -138,12 +138,16 @@ export const wrongLogs: readonly Exhibit[] = [
     place: raftLogPlace("replication"),
     ground: [
       [
-        "const entries = entriesFrom(log, prevLogIndex + 1);",
-        "const entries = matchIndex[process] === prevLogIndex ? entriesFrom(log, prevLogIndex + 1) : [];",
+        "const entries = entriesFrom(",
+        "const entries = leader.matchIndex[process] !== prevLogIndex ? [] : entriesFrom(",
       ],
-      ["commitIndex, nextIndex }: LogLeader): Effect", "commitIndex, nextIndex, matchIndex }: LogLeader): Effect"],
     ],
-    bug: [["Math.min(leaderCommit, matchIndex)", "Math.min(leaderCommit, success ? endOf(log).index : 0)"]],
+    bug: [
+      [
+        "Math.min(leaderCommit, matchIndex)",
+        "Math.min(leaderCommit, success ? log.snapshot.lastIncludedIndex + log.entries.length : 0)",
+      ],
+    ],
     scenario: { ...slow, bounds: { term: 2, log: 2, inflight: 3 } },
     parameters: beginningWith({ 1: written(1), 2: written(1), 3: written(1, 1) }),
     claim: "state machines agree",

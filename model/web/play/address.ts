@@ -1,5 +1,6 @@
 /** The address of a run, with its steps as short codes. */
 
+import { listEarlier, nameEarlier } from "../../catalogue/earlier/index.ts";
 import { canonical } from "../../checker/index.ts";
 import type { Place } from "../../checker/simulate/simulation.ts";
 import { plainName } from "../../output/text/words.ts";
@@ -101,8 +102,7 @@ function opened(address: string): Opened {
   if (steps.startsWith("?")) return openedAtClaim(setting, steps.slice(1));
   const [, before = "", after = "", at] = /^([^!@]*)!?([^@]*)(?:@(\d+))?$/.exec(steps) ?? [];
   const codes = [...before.split("."), ...after.split(".")].filter((code) => code !== "");
-  const game = gameOf(setting);
-  const places = placesOf(game, codes);
+  const { game, places } = follow(setting, codes);
   const last = places.length - 1;
   const begun = Math.min(last, before.split(".").length - 1);
   return {
@@ -113,6 +113,17 @@ function opened(address: string): Opened {
         ? `The address has ${codes.length - 1} steps. Step ${places.length} is not possible here, so the run ends before it.`
         : null,
   };
+}
+
+/** The run of the codes. If a step is no longer possible, it is that of an earlier version which takes them all. */
+function follow(setting: Setting, codes: readonly string[]): Pick<Run, "game" | "places"> {
+  const play = (algorithm: string): Pick<Run, "game" | "places"> => {
+    const game = gameOf({ ...setting, algorithm });
+    return { game, places: placesOf(game, codes) };
+  };
+  const isWhole = ({ places }: Pick<Run, "places">): boolean => places.length >= codes.length;
+  const today = play(setting.algorithm);
+  return isWhole(today) ? today : (listEarlier(setting.algorithm).map(nameEarlier).map(play).find(isWhole) ?? today);
 }
 
 function openedAtClaim(setting: Setting, wanted: string): Opened {

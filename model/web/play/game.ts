@@ -48,9 +48,10 @@ export interface Game {
 export const algorithms: Record<string, PlayedAlgorithm> = { ...registry };
 
 // Traces and logs from before a correction are played with the version that wrote them.
-for (const [name, { protocol }] of Object.entries(earlierVersions)) {
-  const { title, model, ...today } = registry[name]!;
-  algorithms[nameEarlier(name)] = {
+for (const earlier of Object.values(earlierVersions).flat()) {
+  const { protocol } = earlier;
+  const { title, model, ...today } = registry[protocol.name]!;
+  algorithms[nameEarlier(earlier)] = {
     ...today,
     title: `Earlier version: ${title}`,
     model: { ...model, protocol },

@@ -19,7 +19,7 @@ export const raftLogLink: Link<RaftLog> = {
   }),
   lasting: ["granted", "leads", "held", "offered", "confirmed", "committed"],
   generate: (processes, dice) => ({
-    parameters: { ...parameters, emptyEntry: dice.choose(2) === 0 },
+    parameters: { ...parameters, emptyEntry: dice.choose(2) === 0, maxEntries: [1, 3, 64, 64][dice.choose(4)]! },
     ...generateLogs(processes, dice),
   }),
   vary: varyLeader,

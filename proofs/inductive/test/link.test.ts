@@ -211,7 +211,7 @@ describe("a mistake that small clusters hide is found from generated states", ()
   });
 
   test.each([
-    ["sends only the last eight entries of a batch", "entriesFrom(log, prevLogIndex + 1)", "$&.slice(-8)"],
+    ["sends only the last eight entries of a batch", "process)), prevLogIndex + 1)", "$&.slice(-8)"],
     [
       "cuts a log too early if it diverges deep in a batch",
       "prevLogIndex + first)",

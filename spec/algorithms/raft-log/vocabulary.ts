@@ -2,6 +2,7 @@ import type { ProcessId, Vocabulary } from "../../vocabulary.ts";
 import type {
   AppendEntries as Heartbeat,
   AppendEntriesResponse as HeartbeatResponse,
+  LogPosition,
   RequestVote,
   RequestVoteResponse,
 } from "../raft/vocabulary.ts";
@@ -149,6 +150,11 @@ export interface AppendEntriesResponse extends HeartbeatResponse {
   readonly success: boolean;
   /** If successful, the index up to which the receiver's log now matches the leader's. Otherwise 0. */
   readonly matchIndex: number;
+  /**
+   * In a refusal: the last entry of the receiver's log that may match the leader's, so that the leader can skip all
+   * after it. It is absent if the refused entry lies in the first batch of the log.
+   */
+  readonly lastPossible?: LogPosition;
 }
 
 /**
@@ -223,6 +229,8 @@ export interface RaftLogParameters {
    * last term in any of them.
    */
   readonly logs: Readonly<Record<ProcessId, readonly Entry[]>>;
+  /** The most entries in one message: an integer from 1, and 64 by default. */
+  readonly maxEntries?: number;
 }
 
 /** The vocabulary of Raft with its log. */

@@ -2,9 +2,10 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
 import { countRuns } from "../../../../.config/runs.ts";
 import { registry } from "../../../../model/catalogue/registry.ts";
-import { bargains, type Gift } from "../../needs.ts";
+import type { Capability } from "../../../../spec/host-requirements.ts";
 import { seedRandom } from "../bus.ts";
 import { hosts } from "./hosts.ts";
+import { requirementsByName } from "./requirements.ts";
 import { ids, Trial } from "./trial.ts";
 
 /** One seed for every 150 random runs. */
@@ -18,7 +19,7 @@ afterEach(() => {
 });
 
 test("Each algorithm says what it needs and gives", () => {
-  expect(Object.keys(bargains).sort()).toEqual(Object.keys(registry).sort());
+  expect(Object.values(requirementsByName).map(({ of }) => of)).toEqual(Object.keys(registry));
 });
 
 const cases = Object.entries(registry).flatMap(([name, algorithm]) =>
@@ -28,8 +29,8 @@ const cases = Object.entries(registry).flatMap(([name, algorithm]) =>
 );
 
 describe.each(cases)("$name, $host.name, seed $seed:", ({ name, algorithm, host, seed }) => {
-  const { lacks, needs } = bargains[name]!;
-  const gives = (gift: Gift): boolean => !lacks.includes(gift);
+  const { lacks, needs } = requirementsByName[name]!;
+  const gives = (capability: Capability): boolean => !lacks.includes(capability);
   const tags = name === "raft-production" || host.name === "in memory" ? [] : ["long"];
   let trial: Trial;
 

@@ -5,9 +5,9 @@ import { snippetsOfPage } from "../../../../docs/test/snippets.ts";
 import { registry } from "../../../../model/catalogue/registry.ts";
 import type { Event } from "../../../../spec/event.ts";
 import { Agenda } from "../../memory/agenda.ts";
-import { bargains } from "../../needs.ts";
 import { arrangeCluster } from "../../portable/order.ts";
 import { seedRandom } from "../bus.ts";
+import { requirementsByName } from "./requirements.ts";
 
 interface Hosted {
   happen(event: Event): void;
@@ -55,13 +55,13 @@ describe.each(Object.keys(registry))("%s", (name) => {
       const { dead, start, pass, listLeaders } = deploy(name);
       for (const id of order) {
         start(id);
-        pass(bargains[name]!.needs.includes("answers in time") ? 0.1 : 10);
+        pass(requirementsByName[name]!.needs.includes("answers in time") ? 0.1 : 10);
       }
       pass(60);
       expect(listLeaders()).toHaveLength(1);
       dead.add(listLeaders()[0]!);
       pass(60);
-      expect(listLeaders()).toHaveLength(bargains[name]!.lacks.includes("failover") ? 0 : 1);
+      expect(listLeaders()).toHaveLength(requirementsByName[name]!.lacks.includes("failover") ? 0 : 1);
     },
   );
 });

@@ -100,7 +100,7 @@ function meet(
 
 /** A waiting process takes part when the host allows it, with the epoch that the host gives it. */
 function takePart({ self, parameters: { mistake } }: Cluster<Resize>, state: ResizeState): Step<Resize> {
-  const admission = new Admission(self, members.new, null, new Names([]));
+  const admission = new Admission(self, members.new, null, new Names([]), { needs: [], lacks: [] });
   const kept: Kept = { incarnation: 1, durable: null, members: members.old };
   admission.boot(kept, true);
   for (const [id, epoch] of Object.entries(state.moved ?? {})) {

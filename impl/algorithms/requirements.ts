@@ -1,0 +1,62 @@
+/**
+ * What each algorithm needs from a host, and what it lacks there. Each protocol carries its own function.
+ * `hosts/test/algorithms` checks them, and the manual shows them.
+ */
+import type { RaftProduction } from "../../spec/algorithms/raft-production/vocabulary.ts";
+import type { TokenRing } from "../../spec/algorithms/token-ring/vocabulary.ts";
+import type { HostRequirements } from "../../spec/host-requirements.ts";
+import type { Cluster } from "../../spec/vocabulary.ts";
+
+const quorum: HostRequirements = { needs: [], lacks: [] };
+const granted: HostRequirements = { needs: ["equal ticks", "first process", "one order"], lacks: [] };
+const highest: HostRequirements = { needs: ["answers in time", "fit to lead"], lacks: ["rising epochs"] };
+const ring: HostRequirements = {
+  needs: ["every message", "no restarts", "one order"],
+  lacks: ["failover", "rising epochs"],
+};
+
+export const raft = (): HostRequirements => ({ of: "raft", ...quorum });
+export const raftLog = (): HostRequirements => ({ of: "raft-log", ...quorum });
+export const omniPaxos = (): HostRequirements => ({ of: "omni-paxos", needs: ["fit to lead"], lacks: [] });
+export const zookeeper = (): HostRequirements => ({ of: "zookeeper", needs: ["no later epoch"], lacks: [] });
+export const paxos = (): HostRequirements => ({ of: "paxos", needs: ["fit to lead", "one order"], lacks: [] });
+export const lease = (): HostRequirements => ({ of: "lease", ...granted });
+export const recordLease = (): HostRequirements => ({ of: "record-lease", ...granted });
+export const stoller = (): HostRequirements => ({
+  of: "stoller",
+  needs: ["answers in time", "fit to lead", "highest epoch", "one order"],
+  lacks: [],
+});
+export const viewstamped = (): HostRequirements => ({
+  of: "viewstamped",
+  needs: ["no restarts", "one order"],
+  lacks: ["restart of all"],
+});
+export const invitation = (): HostRequirements => ({
+  of: "invitation",
+  needs: ["fit to lead", "one order"],
+  lacks: ["rising epochs"],
+});
+export const bully = (): HostRequirements => ({ of: "bully", ...highest });
+export const garciaMolina = (): HostRequirements => ({ of: "garcia-molina", ...highest });
+export const synod = (): HostRequirements => ({
+  of: "synod",
+  needs: ["one order"],
+  lacks: ["failover", "rising epochs"],
+});
+export const lelann = (): HostRequirements => ({ of: "lelann", ...ring });
+export const changRoberts = (): HostRequirements => ({ of: "chang-roberts", ...ring });
+export const hirschbergSinclair = (): HostRequirements => ({ of: "hirschberg-sinclair", ...ring });
+export const dolevKlaweRodeh = (): HostRequirements => ({ of: "dolev-klawe-rodeh", ...ring });
+export const itaiRodeh = (): HostRequirements => ({ of: "itai-rodeh", ...ring });
+
+/** Only the lease relies on time. */
+export function raftProduction({ parameters }: Cluster<RaftProduction>): HostRequirements {
+  return { of: "raft-production", needs: parameters?.leaderLease ? ["equal ticks"] : [], lacks: [] };
+}
+
+export function tokenRing({ parameters }: Cluster<TokenRing>): HostRequirements {
+  const { skip, generations } = parameters ?? {};
+  const lacks = [...(skip ? [] : ["failover" as const]), ...(generations ? [] : ["rising epochs" as const])];
+  return { of: "token-ring", needs: ["answers in time", "one order"], lacks };
+}
