@@ -3,6 +3,7 @@ import "./programs.ts";
 import "./manuals.ts";
 import "./reducers.ts";
 import "./memory.ts";
+import "./jobs.ts";
 import "./operations.ts";
 import "./processes.ts";
 import "./stores.ts";

@@ -4,8 +4,9 @@ import { recogniseCopies } from "./copies.ts";
 export class HostError extends Error {
   /**
    * `address`, `algorithm`, `certificate`, `commit-unknown`, `database`, `disk-damaged`, `disk-foreign`,
-   * `disk-unreadable`, `disk-unwritable`, `duplicate`, `fenced`, `insecure`, `listen`, `locked`, `log`, `members`,
-   * `no-leader`, `option`, `order`, `parameters`, `record`, `store`, `tick`, `transaction`, `transport` or `work-stuck`.
+   * `disk-unreadable`, `disk-unwritable`, `duplicate`, `fenced`, `insecure`, `job`, `listen`, `locked`, `log`,
+   * `members`, `no-leader`, `option`, `order`, `parameters`, `record`, `store`, `tick`, `transaction`, `transport` or
+   * `work-stuck`.
    */
   readonly code: string;
   /** In `onError` and `onWarning`: `true` if this process has left the election for good, `false` if it goes on. */

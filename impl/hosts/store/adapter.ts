@@ -103,6 +103,7 @@ export function shareStore<Shared extends Store>(
     ...store,
     ...(watchReleases && { watchReleases: (election, wake) => watchReleases(locate(election), wake) }),
     ...(watchDisconnects && { watchDisconnects: (election, gone) => watchDisconnects(locate(election), gone) }),
+    checkName: (election) => void locate(election),
     read: async (election, signal) => store.read(locate(election), signal),
     write: async (election, record, over, signal) => store.write(locate(election), record, over, signal),
   };

@@ -7,6 +7,7 @@
  * place is never written, since it may belong to another program.
  */
 import { HostError } from "../portable/error.ts";
+import { isJob } from "./once/job-record.ts";
 import type { Store, StoredRecord } from "./store.ts";
 
 /** The place in which the second release kept its records. */
@@ -35,7 +36,9 @@ export function respectEarlierPlace(store: Store, place: EarlierPlace): Store {
     const earlier = place.open();
     earlier?.retain?.();
     try {
-      return (await earlier?.read(election, signal)) ?? null;
+      const record = (await earlier?.read(election, signal)) ?? null;
+      // That release had no jobs, so this is the job of another program or tenant.
+      return record === null || isJob(election, record) ? null : record;
     } catch (error) {
       if (error instanceof HostError && (error.code === "record" || place.isUnused(error))) return null;
       throw error;

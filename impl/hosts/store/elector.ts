@@ -114,6 +114,7 @@ export class StoreElector extends Closable implements Participant<AbortSignal> {
     return new Promise((resolve) => {
       this.#answered = resolve;
       this.#lifecycle.tell(this.#leadership);
+      this.#wakeUps.listen(this.#options.wakeUps);
       this.#runner.boot(1);
     });
   }
@@ -213,6 +214,7 @@ export class StoreElector extends Closable implements Participant<AbortSignal> {
     const isInDoubt = state.role === "watching" && state.seen.holder === null && this.#questions.hasGoneBack;
     this.#leadership =
       this.#hasPassed || isInDoubt ? { leader: null } : this.#protocol.leadership(this.#cluster, state);
+    this.#wakeUps.listen(this.#options.wakeUps && !this.#abstains && this.#leadership.leader !== this.#id);
     const isOver = state.role === "watching" && state.isOver === true;
     const [before, after] = [this.#told, isOver ? { leader: null } : this.#leadership];
     this.#told = after;

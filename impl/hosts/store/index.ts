@@ -54,6 +54,7 @@ export type { Fence, Isolation } from "./fence/fence.ts";
 export type { FencePool } from "./fence/pools.ts";
 export { type FenceOptions, raiseFence } from "./fence/raise-fence.ts";
 export { createStoreObserver } from "./observer.ts";
+export { type LastRun, readLastRun } from "./once/last-run.ts";
 export type { RunOnceOptions } from "./once/once-options.ts";
 export { type JobRun, type RunOnceResult, runOnce } from "./once/run-once.ts";
 export type { StoreElectorOptions, StoreObserverOptions } from "./options.ts";

@@ -40,6 +40,11 @@ export interface StoreElectorOptions extends WarningOptions {
    */
   readonly firstEpoch?: number;
   /**
+   * Whether this process listens for wake-ups while it waits for the lead, if the store has them: `true` by default.
+   * Without them, it notices within a tick that the lease was given back.
+   */
+  readonly wakeUps?: boolean;
+  /**
    * Gets errors of the store, of listeners and of the leader's work, and also `no-leader` and
    * `work-stuck`. The election continues. By default errors are printed. A repeated error of the store is reported once.
    *
@@ -52,7 +57,7 @@ export interface StoreElectorOptions extends WarningOptions {
 }
 
 /** The options of an observer of an election over a store. */
-export type StoreObserverOptions = Omit<StoreElectorOptions, "label" | "firstEpoch" | "graceMs">;
+export type StoreObserverOptions = Omit<StoreElectorOptions, "label" | "firstEpoch" | "graceMs" | "wakeUps">;
 
 const observerKinds: Readonly<Record<keyof StoreObserverOptions, Kind>> = {
   store: "object",
@@ -67,16 +72,19 @@ const kinds: Readonly<Record<keyof StoreElectorOptions, Kind>> = {
   label: "string",
   graceMs: "number",
   firstEpoch: "number",
+  wakeUps: "boolean",
 };
 
 /**
  * Returns the options of a function with their defaults.
  *
+ * @param locate - the name of the record, if that is not `name` itself
  * @throws HostError `option`
  */
 export function checkedOptions(
   given: StoreElectorOptions,
-  of: "createStoreElector" | "createStoreObserver" | "runOnce" | "askToResign",
+  of: "createStoreElector" | "createStoreObserver" | "runOnce" | "readLastRun" | "askToResign",
+  locate: (name: string) => string = String,
 ): Required<Omit<StoreElectorOptions, "firstEpoch">> & Pick<StoreElectorOptions, "firstEpoch"> {
   const fail = (what: string): HostError => new HostError("option", `${of}: ${what}`);
   const options = readOptions(given, of === "createStoreElector" ? kinds : observerKinds, describeCaller(of));
@@ -87,6 +95,11 @@ export function checkedOptions(
   }
   if (typeof name !== "string" || name === "") {
     throw fail(`name is ${JSON.stringify(name)}\nGive the election a name that is not empty.`);
+  }
+  try {
+    store.checkName?.(locate(name));
+  } catch (error) {
+    throw fail(error instanceof Error ? error.message : String(error));
   }
   if (!(Number.isInteger(tickMs) && tickMs >= 10 && tickMs <= 600_000)) {
     throw fail(`tickMs is ${JSON.stringify(tickMs)}\nGive a whole number of milliseconds from 10 to 600000.`);
@@ -108,6 +121,7 @@ export function checkedOptions(
     tickMs,
     graceMs,
     label,
+    wakeUps: options.wakeUps ?? true,
     onError: report,
     onWarning: warn,
     ...(firstEpoch === undefined ? {} : { firstEpoch }),

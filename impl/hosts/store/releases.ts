@@ -38,6 +38,10 @@ export class Releases {
     return [...this.#watchers.keys()];
   }
 
+  get isWatched(): boolean {
+    return this.#watchers.size > 0;
+  }
+
   has(topic: string): boolean {
     return this.#watchers.has(topic);
   }

@@ -55,6 +55,8 @@ export interface Store {
    * function is called. The lease then ends at once, so **two processes may lead**, in different epochs.
    */
   watchDisconnects?(election: string, gone: (version: string) => void): () => void;
+  /** Throws if the store can never keep a record with this name. The elector or job is then refused at once. */
+  checkName?(election: string): void;
   /** The default of `tickMs`, for a store that is slow or charges for each request. */
   readonly defaultTickMs?: number;
   /**

@@ -100,3 +100,14 @@ test.each([
   expect(findLeader(electors)).toBeDefined();
   await closeAll(electors);
 });
+
+test("only a process that waits for the lead listens, and none with wakeUps: false", async () => {
+  const store = makeStore();
+  const [electors, deaf] = [await join(store, 3), createStoreElector({ store, name: "cron", wakeUps: false })];
+  await vi.advanceTimersByTimeAsync(100);
+  expect(store.wakes.size).toBe(2);
+  findLeader(electors)!.resign();
+  await vi.advanceTimersByTimeAsync(100);
+  expect([store.wakes.size, electors.filter(({ reign }) => reign).length]).toEqual([2, 1]);
+  await closeAll([...electors, await deaf]);
+});

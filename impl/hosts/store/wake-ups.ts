@@ -15,7 +15,10 @@ interface Listeners {
 export class WakeUps {
   readonly #tickMs: number;
   readonly #read: () => void;
-  readonly #stops: unknown[] = [];
+  readonly #watchReleases: () => unknown;
+  readonly #stopDisconnects: unknown;
+  /** What the store has returned for the watch of releases; `null` while there is none. */
+  #releases: { readonly stop: unknown } | null = null;
   /** The number of early reads, less one for each tick since. */
   #recent = { reads: 0, atMs: 0 };
   /** Cancels the early read that is due; `null` if there is none. */
@@ -26,11 +29,17 @@ export class WakeUps {
 
   constructor(store: Store, election: string, tickMs: number, { read, gone }: Listeners) {
     [this.#tickMs, this.#read] = [tickMs, read];
-    const watches = [
-      () => store.watchReleases?.(election, () => this.#wake()),
-      () => store.watchDisconnects?.(election, gone),
-    ];
-    for (const watch of watches) this.#stops.push(callSilently(watch));
+    this.#watchReleases = () => store.watchReleases?.(election, () => this.#wake());
+    this.#stopDisconnects = callSilently(() => store.watchDisconnects?.(election, gone));
+  }
+
+  /** Begins or ends the watch of releases. It costs the store something, so only a process that waits has one. */
+  listen(isWanted: boolean): void {
+    if (isWanted && !this.#isClosed) this.#releases ??= { stop: callSilently(this.#watchReleases) };
+    else {
+      endWatch(this.#releases?.stop);
+      this.#releases = null;
+    }
   }
 
   /** Notes a request. An early read waits for it, since answers that overtake each other can cost a whole lease. */
@@ -44,11 +53,8 @@ export class WakeUps {
   close(): void {
     this.#isClosed = true;
     this.#cancel?.();
-    for (const stop of this.#stops.splice(0)) {
-      // A store may wrongly give a promise of the function.
-      if (stop instanceof Promise) void stop.then(callSilently);
-      else callSilently(stop);
-    }
+    this.listen(false);
+    endWatch(this.#stopDisconnects);
   }
 
   /** After many wake-ups, reads are put off by a random time that grows to two ticks. So a crowd spreads out. */
@@ -72,6 +78,12 @@ export class WakeUps {
     this.#cancel = () => {};
     queueMicrotask(read);
   }
+}
+
+/** A store may wrongly give a promise of the function that ends a watch. */
+function endWatch(stop: unknown): void {
+  if (stop instanceof Promise) void stop.then(callSilently);
+  else callSilently(stop);
 }
 
 /** Calls a function of the store, if it is one. Polling needs none of them. */

@@ -1,9 +1,11 @@
 /** The options of `runOnce`, and the warnings about them. */
 import { readOptions } from "../../known-options.ts";
+import { findGraceMistake } from "../../lifecycle-runner.ts";
 import { describeCaller, HostError } from "../../portable/error.ts";
 import type { WarningOptions } from "../../warnings.ts";
 import { checkedOptions } from "../options.ts";
 import type { Store } from "../store.ts";
+import { formatTime, locateJob } from "./job-record.ts";
 
 /** The options of {@link runOnce}. */
 export interface RunOnceOptions extends WarningOptions {
@@ -11,21 +13,50 @@ export interface RunOnceOptions extends WarningOptions {
   readonly store: Store;
   /** The name of the job, not empty. Its record is that of the name with `.once` appended. */
   readonly name: string;
-  /** The slot: the time for which this run was scheduled, as a date or in milliseconds since 1970. */
+  /**
+   * The slot: the time for which this run was scheduled, or else the present time, as a date or in milliseconds since
+   * 1970. It may be at most one interval and 5 minutes ahead; without `everyMs`, 32 days.
+   */
   readonly at: Date | number;
   /**
+   * The interval of the job in milliseconds; the usual shortest one if it varies, such as 28 days for a monthly job.
+   * The job then runs once per interval, also if processes are late or their timers are out of phase.
+   *
+   * @remarks
+   * It sets the defaults of `toleranceMs` and `maxRunMs`, and how long a run outlasts an outage of the store.
+   */
+  readonly everyMs?: number;
+  /**
    * What happens if the work throws or its process dies. With `false`, the default, the slot is lost. With `true`,
-   * the other calls wait for the run, and one of them repeats it in a higher epoch.
+   * the other calls wait for the run, and one of them repeats it in a higher epoch. One call with `true` also repeats
+   * a failed run of a job that otherwise has `false`.
    */
   readonly takeOver?: boolean;
   /**
-   * Times that differ by at most this many milliseconds are one slot: 30,000 by default. It must be shorter than
-   * the interval of the job.
+   * After how many milliseconds the signal of the work aborts. `graceMs` later, the run is recorded as failed even if
+   * it has not ended, and the next one may begin. By default `everyMs` and 18 ticks; without `everyMs`, `Infinity`.
+   */
+  readonly maxRunMs?: number;
+  /** How long the work may go on after its signal has aborted, until `onError` gets `work-stuck`: 6 ticks by default. */
+  readonly graceMs?: number;
+  /**
+   * Times that differ by at most this many milliseconds are one slot: half of `everyMs`, or else 30,000. It must be
+   * shorter than the interval of the job.
    */
   readonly toleranceMs?: number;
   /**
+   * Runs this slot although the record has one in the future, as after a call with a wrong clock. The epoch still
+   * rises. It does nothing if the record is not in the future.
+   */
+  readonly repair?: boolean;
+  /**
    * The length of a tick in milliseconds: a whole number from 10 to 600,000. By default 1,000, or the
-   * `defaultTickMs` of the store. A run that cannot write for 4 ticks is aborted, and counts as dead after 6.
+   * `defaultTickMs` of the store. In each tick, the runner writes and a call that waits reads.
+   *
+   * @remarks
+   * A run with `takeOver` that cannot write for 4 ticks is aborted, and counts as dead after 6. Without `takeOver`,
+   * both take 12 ticks more. With `everyMs`, they take a quarter of the interval more instead, but at most 10 minutes.
+   * After the next slot is due, that is at most 12 ticks again.
    */
   readonly tickMs?: number;
   /**
@@ -33,10 +64,13 @@ export interface RunOnceOptions extends WarningOptions {
    *
    * @remarks
    * After an abort, the call still tries to record the result, for at most 18 ticks. If it aborts while the call takes
-   * the slot, the run counts as failed.
+   * the slot, the run may count as dead.
    */
   readonly signal?: AbortSignal;
-  /** Gets errors of the store, after which the call tries again. By default they are printed. */
+  /**
+   * Gets errors of the store, after which the call tries again; `job` if the call aborts its work; and `work-stuck`. By
+   * default they are printed.
+   */
   readonly onError?: (error: unknown) => void;
 }
 
@@ -44,8 +78,12 @@ const kinds = {
   store: "object",
   name: "string",
   at: "unknown",
+  everyMs: "number",
   takeOver: "risk",
+  maxRunMs: "number",
+  graceMs: "number",
   toleranceMs: "number",
+  repair: "risk",
   tickMs: "number",
   signal: "object",
   onError: "function",
@@ -55,40 +93,101 @@ const kinds = {
 /** The options with their defaults. */
 export type OnceSettings = ReturnType<typeof checkedOptions> & {
   readonly atMs: number;
+  /** 0 if it was not given. */
+  readonly everyMs: number;
   readonly takeOver: boolean;
+  readonly maxRunMs: number;
   readonly toleranceMs: number;
+  /** Whether the program has said nothing about its interval. */
+  readonly isToleranceDefault: boolean;
+  readonly repair: boolean;
+  /** A slot that is further ahead of the clock is a mistake. */
+  readonly mostAheadMs: number;
   readonly signal: AbortSignal | undefined;
 };
+
+/** For how many ticks a call waits for a store that fails. */
+export const patienceTicks = 18;
+
+const dayMs = 86_400_000;
+
+/** Clocks differ by less. */
+const skewMs = 300_000;
 
 /** The slot of the last call for each name. */
 const lastSlots = new Map<string, number>();
 
+const fail = (what: string): HostError => new HostError("option", `runOnce: ${what}`);
+
 /** @throws HostError `option` */
 export function checkOnceOptions(given: RunOnceOptions, work: unknown): OnceSettings {
-  const fail = (what: string): HostError => new HostError("option", `runOnce: ${what}`);
   const options = readOptions(given, kinds, describeCaller("runOnce"));
-  const { at, takeOver = false, toleranceMs = 30_000, signal, ...common } = options;
-  const checked = checkedOptions({ tickMs: common.store?.defaultTickMs ?? 1_000, ...common }, "runOnce");
-  const isTime = typeof at === "number" || typeof Object(at).getTime === "function";
-  const atMs = isTime ? new Date(Number(at)).getTime() : Number.NaN;
-  if (Number.isNaN(atMs)) {
-    throw fail(`at is ${typeof at === "string" ? "a text" : String(at)}\nGive the time of the slot as a Date.`);
+  const { at, everyMs, takeOver = false, maxRunMs, graceMs, toleranceMs, repair = false, signal, ...common } = options;
+  const checked = checkedOptions({ tickMs: common.store?.defaultTickMs ?? 1_000, ...common }, "runOnce", locateJob);
+  if (everyMs !== undefined && !(everyMs >= 10 && everyMs <= 3_660 * dayMs)) {
+    throw fail(`everyMs is ${everyMs}\nGive the interval of the job in milliseconds, from 10 to ten years.`);
   }
-  if (!(Number.isFinite(toleranceMs) && toleranceMs >= 0)) {
+  if (toleranceMs !== undefined && !(toleranceMs >= 0 && toleranceMs < (everyMs ?? Number.POSITIVE_INFINITY))) {
     throw fail(`toleranceMs is ${toleranceMs}\nGive milliseconds from 0, fewer than the interval of the job.`);
   }
+  if (maxRunMs !== undefined && !(maxRunMs > 0)) {
+    throw fail(`maxRunMs is ${maxRunMs}\nGive milliseconds above 0, or Infinity.`);
+  }
+  const graceMistake = findGraceMistake(graceMs);
+  if (graceMistake !== null) throw fail(graceMistake);
   if (signal !== undefined && typeof signal.addEventListener !== "function") {
     throw fail("signal is no AbortSignal\nGive the signal of an AbortController.");
   }
   if (typeof work !== "function") throw fail("the work is no function\nGive it as the second argument.");
 
-  // A job that is more frequent than its tolerance would lose runs, and nobody would notice.
-  const sinceMs = atMs - (lastSlots.get(checked.name) ?? atMs);
-  if (lastSlots.size >= 10_000) lastSlots.clear();
-  lastSlots.set(checked.name, atMs);
-  if (sinceMs > 0 && sinceMs <= toleranceMs) {
-    const cause = `runOnce takes two calls for ${JSON.stringify(checked.name)} as one slot, since they are within ${toleranceMs} ms`;
-    checked.onWarning(new HostError("option", `${cause}\nIf both should run, set toleranceMs to half the interval.`));
+  // A program may give the next time of its schedule. If the interval is not known, it may be a month.
+  const mostAheadMs = everyMs === undefined ? 32 * dayMs : everyMs + skewMs;
+  const settings: OnceSettings = {
+    ...checked,
+    ...{ takeOver, repair, signal, mostAheadMs },
+    atMs: readSlot(at, mostAheadMs),
+    everyMs: everyMs ?? 0,
+    maxRunMs: maxRunMs ?? (everyMs ?? Number.POSITIVE_INFINITY) + patienceTicks * checked.tickMs,
+    graceMs: graceMs ?? checked.graceMs,
+    toleranceMs: toleranceMs ?? (everyMs === undefined ? 30_000 : everyMs / 2),
+    isToleranceDefault: (toleranceMs ?? everyMs) === undefined,
+  };
+  if (everyMs === undefined) warnOfSlot(settings);
+  return settings;
+}
+
+/** @throws HostError `option` unless `at` is a time that a scheduler can have meant */
+function readSlot(at: unknown, mostAheadMs: number): number {
+  const isTime = typeof at === "number" || typeof Object(at).getTime === "function";
+  const [atMs, nowMs] = [isTime ? new Date(Number(at)).getTime() : Number.NaN, Date.now()];
+  if (Number.isNaN(atMs)) {
+    throw fail(`at is ${typeof at === "string" ? "a text" : String(at)}\nGive the time of the slot as a Date.`);
   }
-  return { ...checked, atMs, takeOver, toleranceMs, signal };
+  if (atMs > nowMs + mostAheadMs) {
+    throw fail(
+      `at is ${formatTime(atMs)}, far in the future, so no slot before that could run\nGive the time of the present slot, and check the clock.`,
+    );
+  }
+  // Other small numbers are fine: a migration may count its slots from 1. So is all on a test's clock that begins at 0.
+  const yearsMs = 5 * 365 * dayMs;
+  if (nowMs > 2 * yearsMs && Math.abs(1_000 * atMs - nowMs) < yearsMs) {
+    throw fail(
+      `at is ${formatTime(atMs)}, which looks like a time in seconds\nGive a Date, or milliseconds since 1970.`,
+    );
+  }
+  return atMs;
+}
+
+/** Warns of a slot that may be a mistake, or not: only the interval could tell. */
+function warnOfSlot({ name, atMs, toleranceMs, onWarning }: OnceSettings): void {
+  const warn = (cause: string): void =>
+    onWarning(new HostError("option", `runOnce ${cause}\nGive everyMs, the interval of the job.`));
+  if (atMs > Date.now() + skewMs)
+    warn(`has a time in the future for ${JSON.stringify(name)}, so no slot before that runs`);
+  const sinceMs = atMs - (lastSlots.get(name) ?? atMs);
+  if (lastSlots.size >= 10_000) lastSlots.clear();
+  lastSlots.set(name, atMs);
+  if (sinceMs > 0 && sinceMs <= toleranceMs) {
+    warn(`takes two calls for ${JSON.stringify(name)} as one slot, since they are within ${toleranceMs} ms`);
+  }
 }

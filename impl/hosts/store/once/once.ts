@@ -6,11 +6,12 @@
  * counts as dead if its record has not changed for a lease, and its signal aborts before that.
  */
 
-/** A run is `failed` if another call may repeat it. */
+import { chooseSlot, placeSlot, type Schedule, type Slot } from "./slots.ts";
+
+/** A run is `done` only if its work has returned before any abort. One whose process has died stays `running`. */
 export type JobStatus = "running" | "done" | "failed";
 
-export interface JobRecord {
-  readonly slot: number;
+export interface JobRecord extends Slot {
   readonly status: JobStatus;
   readonly runner: string;
   readonly epoch: number;
@@ -21,12 +22,9 @@ export interface StoredJob extends JobRecord {
 }
 
 /** What a call is given. */
-export interface Call {
+export interface Call extends Schedule {
   /** No other call has this name. */
   readonly runner: string;
-  readonly slot: number;
-  /** Slots that differ by no more than this are the same. */
-  readonly tolerance: number;
   readonly takesOver: boolean;
   /** The epoch if there is no record. */
   readonly firstEpoch: number;
@@ -39,6 +37,8 @@ export interface Once {
   /** What it writes; `null` while it waits. */
   readonly own: JobRecord | null;
   readonly isAborted: boolean;
+  /** While it is `taking`: the record that it replaces. */
+  readonly previous?: JobRecord;
   /** Set if it has seen the record go back or vanish: the epoch that the record had before. */
   readonly lostEpoch?: number;
 }
@@ -50,8 +50,10 @@ export type OnceEvent =
   | { readonly type: "written"; readonly over: string | null; readonly record: StoredJob; readonly isLate: boolean }
   /** A tick has passed, a lease, or the tenure of the last `extend`. The first tick begins the call. */
   | { readonly type: "tick" | "lease" | "tenure" }
-  /** The program's signal has aborted, or the store has failed for too long. */
+  /** The program's signal has aborted or the run has reached its limit | the store has failed for too long. */
   | { readonly type: "cancel" | "exhausted" }
+  /** The work has ignored the abort at its limit, and is given up. */
+  | { readonly type: "stuck" }
   | { readonly type: "ended"; readonly hasFailed: boolean };
 
 export type OnceEffect =
@@ -60,8 +62,15 @@ export type OnceEffect =
   | { readonly type: "write"; readonly over: string | null; readonly record: JobRecord }
   /** Start the timer `lease` again | let the tenure be that of the write that was just answered | abort the signal. */
   | { readonly type: "watch" | "extend" | "abort" }
-  | { readonly type: "start"; readonly epoch: number }
-  | { readonly type: "return"; readonly outcome: "ran" | "skipped" | "gave up" };
+  /** If the `previous` run is still `running`, it has died, and the program is told. */
+  | { readonly type: "start"; readonly epoch: number; readonly previous: JobRecord | null }
+  | { readonly type: "return"; readonly outcome: Outcome };
+
+/**
+ * Why a call does not run its work: the status of its slot, or that a later slot has begun. Otherwise it has `ran` and
+ * knows that its result is in the store, or is left `unrecorded`, or it `gave up` before the work.
+ */
+export type Outcome = JobStatus | "too-old" | "ran" | "unrecorded" | "gave up";
 
 export type OnceStep = readonly [Once, ...OnceEffect[]];
 
@@ -87,9 +96,12 @@ export function stepOnce(call: Call, state: Once, event: OnceEvent): OnceStep {
     case "cancel":
       return hasNoWork ? finish("gave up") : abort(state);
     case "exhausted":
-      return hasNoWork ? finish("gave up") : phase === "ending" ? finish("ran") : [state];
+      return hasNoWork ? finish("gave up") : phase === "ending" ? finish("unrecorded") : [state];
+    case "stuck":
+      return state.isAborted ? end(state, true) : [state];
     case "ended":
-      return phase === "ousted" ? finish("ran") : end(call, state, event.hasFailed);
+      // Work that was given up may still end.
+      return phase === "ending" ? [state] : end(state, event.hasFailed);
   }
 }
 
@@ -106,7 +118,7 @@ function see(call: Call, state: Once, record: StoredJob | null): OnceStep {
     const [aborted, ...effects] = abort(state);
     return [{ ...aborted, phase: "ousted" }, ...effects];
   }
-  if (phase === "ending") return finish("ran");
+  if (phase === "ending") return finish(record?.runner === call.runner ? "ran" : "unrecorded");
   const before = Math.max(state.seen?.epoch ?? 0, state.lostEpoch ?? 0);
   const step = consider(call, record);
   if ((record?.epoch ?? 0) >= before || step[0].phase === "over") return step;
@@ -117,25 +129,27 @@ function see(call: Call, state: Once, record: StoredJob | null): OnceStep {
 /** Skips a slot that is settled, waits for a run that may be alive, and otherwise takes the record. */
 function consider(call: Call, record: StoredJob | null): OnceStep {
   if (record === null) return take(call, null);
-  if (call.slot < record.slot - call.tolerance) return finish("skipped");
-  if (isSameSlot(call, record) && (record.status === "done" || !call.takesOver)) return finish("skipped");
+  const place = placeSlot(call, record);
+  if (place === "earlier") return finish("too-old");
+  if (place === "same" && (record.status === "done" || !call.takesOver)) return finish(record.status);
   if (record.status !== "running") return take(call, record);
   return [{ ...newOnce, seen: record }, { type: "watch" }];
 }
 
-/** Writes itself into the record, in the next epoch. A slot keeps its first time, so that it cannot drift. */
+/** Writes itself into the record, in the next epoch. */
 function take(call: Call, seen: StoredJob | null, lostEpoch?: number): OnceStep {
-  const slot = seen !== null && isSameSlot(call, seen) ? seen.slot : call.slot;
   const epoch = Math.max(seen === null ? call.firstEpoch : seen.epoch + 1, (lostEpoch ?? 0) + 1);
-  const own = { slot, status: "running", runner: call.runner, epoch } as const;
-  return write({ ...newOnce, phase: "taking", seen, own, ...(lostEpoch !== undefined && { lostEpoch }) });
+  const own = { ...chooseSlot(call, seen), status: "running", runner: call.runner, epoch } as const;
+  const known = { ...(seen !== null && { previous: seen }), ...(lostEpoch !== undefined && { lostEpoch }) };
+  return write({ ...newOnce, phase: "taking", seen, own, ...known });
 }
 
 /** A write was answered in time. The first one starts the work. */
 function confirm(call: Call, state: Once, record: StoredJob): OnceStep {
   if (state.phase !== "taking" && state.phase !== "running") return see(call, state, record);
-  const start = state.phase === "taking" ? [{ type: "start", epoch: record.epoch } as const] : [];
-  return [{ ...state, phase: "running", seen: record }, { type: "extend" }, ...start];
+  const { previous = null, ...rest } = state;
+  const start = state.phase === "taking" ? [{ type: "start", epoch: record.epoch, previous } as const] : [];
+  return [{ ...rest, phase: "running", seen: record }, { type: "extend" }, ...start];
 }
 
 /** Aborts the signal. The record is still renewed, so that no other run begins while this one stops. */
@@ -144,8 +158,9 @@ function abort(state: Once): OnceStep {
 }
 
 /** Writes the result. Work that returns after an abort may have stopped early, so it counts as failed. */
-function end(call: Call, state: Once, hasFailed: boolean): OnceStep {
-  const status = call.takesOver && (hasFailed || state.isAborted) ? "failed" : "done";
+function end(state: Once, hasFailed: boolean): OnceStep {
+  if (state.phase === "ousted") return finish("unrecorded");
+  const status = hasFailed || state.isAborted ? "failed" : "done";
   return write({ ...state, phase: "ending", own: { ...state.own!, status }, isAborted: false });
 }
 
@@ -153,15 +168,11 @@ function write(state: Once): OnceStep {
   return [state, { type: "write", over: versionOf(state.seen), record: state.own! }];
 }
 
-function finish(outcome: "ran" | "skipped" | "gave up"): OnceStep {
+function finish(outcome: Outcome): OnceStep {
   return [
     { ...newOnce, phase: "over" },
     { type: "return", outcome },
   ];
-}
-
-function isSameSlot({ slot, tolerance }: Call, record: JobRecord): boolean {
-  return Math.abs(slot - record.slot) <= tolerance;
 }
 
 function versionOf(record: StoredJob | null): string | null {

@@ -1,7 +1,16 @@
 /** `runOnce` and `askToResign` over a store in memory, on a clock that the test advances. */
+import { hostname } from "node:os";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { Memory } from "../../test/stores/servers/memory.ts";
-import { askToResign, createStoreElector, type JobRun, type RunOnceOptions, runOnce, type Store } from "../index.ts";
+import {
+  askToResign,
+  createStoreElector,
+  type JobRun,
+  type RunOnceOptions,
+  readLastRun,
+  runOnce,
+  type Store,
+} from "../index.ts";
 
 const at = Date.UTC(2026, 0, 1, 3);
 const later = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
@@ -10,8 +19,9 @@ const pass = (seconds: number): Promise<unknown> => vi.advanceTimersByTimeAsync(
 let memory: Memory;
 let log: string[];
 let warnings: string[];
+let errors: string[];
 
-/** A process, which can be cut off from the store. Its result is the value of the work, `false`, or an error as text. */
+/** A process, which can be cut off from the store. Its result is the value of the work, a reason, or an error as text. */
 function call(
   name: string,
   options: Partial<RunOnceOptions> = {},
@@ -23,7 +33,10 @@ function call(
     read: () => (process.isCut ? fail() : memory.read()),
     write: (key, record, over) => (process.isCut ? fail() : memory.write(key, record, over)),
   };
-  const listeners = { onError: () => {}, onWarning: ({ message }: Error) => warnings.push(message) };
+  const listeners = {
+    onError: (error: unknown) => errors.push(String(error)),
+    onWarning: ({ message }: Error) => warnings.push(message),
+  };
   runOnce({ store, name: expect.getState().currentTestName!, at, ...listeners, ...options }, async (run) => {
     process.epoch = run.epoch;
     log.push(`${name} starts`);
@@ -32,14 +45,17 @@ function call(
     log.push(`${name} ends`);
     return name;
   })
-    .then((result) => result.hasRun && result.value, String)
+    .then(
+      (result) => (result.hasRun ? `${result.value}${result.wasAborted ? ", aborted" : ""}` : result.reason),
+      String,
+    )
     .then((result) => Object.assign(process, { result }));
   return process;
 }
 
 beforeEach(() => {
   vi.useFakeTimers({ now: at });
-  [memory, log, warnings] = [new Memory(), [], []];
+  [memory, log, warnings, errors] = [new Memory(), [], [], []];
 });
 afterEach(async () => {
   const timers = vi.getTimerCount();
@@ -52,8 +68,14 @@ test("One call runs a slot, although clocks differ. Neither a later call nor an 
   await pass(60);
   calls.push(call("d"), call("e", { at: at - 3_600_000, takeOver: true }));
   await pass(1);
-  expect(calls.map(({ result }) => result)).toEqual(["a", false, false, false, false]);
-  expect(warnings).toEqual([expect.stringMatching(/as one slot.*\n.*toleranceMs/)]);
+  expect(calls.map(({ result }) => result)).toEqual(["a", "running", "running", "done", "too-old"]);
+  const doubt = expect.stringMatching(/does not run, since .* the default tolerance\nGive everyMs/);
+  expect(warnings).toEqual([
+    expect.stringMatching(/as one slot.*\nGive everyMs/),
+    doubt,
+    doubt,
+    expect.stringMatching(/does not run for 2026-01-01T02:00.*\nUnless another process has run that slot, it is lost/),
+  ]);
 });
 
 test("The next slot waits for a run that lasts many leases, and has the next epoch", async () => {
@@ -63,13 +85,13 @@ test("The next slot waits for a run that lasts many leases, and has the next epo
 });
 
 test.each([
-  [false, ["a starts"], false],
+  [false, ["a starts"], "running"],
   [true, ["a starts", "b starts", "b ends"], "b"],
 ])("If the work throws, its call fails. With takeOver: %s, another one repeats it", async (takeOver, runs, result) => {
   const a = call("a", { takeOver }, () => later(2_000).then(() => Promise.reject(new Error("down"))));
   const [b, c] = [call("b", { takeOver }), call("c", { takeOver })];
   await pass(20);
-  expect([log, a.result, b.result, c.result]).toEqual([runs, "Error: down", result, false]);
+  expect([log, a.result, b.result, c.result]).toEqual([runs, "Error: down", result, takeOver ? "done" : "running"]);
 });
 
 test.each([
@@ -82,7 +104,10 @@ test.each([
   a.isCut = true;
   await pass(40);
   expect(log).toEqual(["a starts", "a aborts", "a ends", "b starts", "b ends"]);
-  expect([a.result, b.epoch]).toEqual(["a", a.epoch! + 1]);
+  expect([a.result, b.epoch]).toEqual(["a, aborted", a.epoch! + 1]);
+  expect(errors).toContainEqual(expect.stringMatching(/is aborted, since this run is no longer confirmed/));
+  expect(warnings).toContainEqual(expect.stringMatching(/has recorded no end, and counts as dead/));
+  expect(warnings).toContainEqual(expect.stringMatching(/its end may not be in the store/));
 });
 
 test("An answer that is lost, or comes after its tenure, starts no work; the next one does", async () => {
@@ -92,7 +117,7 @@ test("An answer that is lost, or comes after its tenure, starts no work; the nex
     await later(delays.shift() ?? 0);
     return answer;
   };
-  const a = call("a");
+  const a = call("a", { takeOver: true });
   await pass(20);
   expect([log, a.result]).toEqual([["a starts", "a ends"], "a"]);
 });
@@ -125,11 +150,112 @@ test("A record in the format of the first version is continued. Other records ar
   memory.record = { ...memory.record!, holder: "web-1" };
   const c = call("c");
   await pass(1);
-  expect([a.result, b.epoch, c.result]).toEqual([false, 8, expect.stringMatching(/other data in its place/)]);
-  memory.record = { ...memory.record, holder: holder.replace("2026", "2062") };
-  call("d");
+  expect([a.result, b.epoch, c.result]).toEqual(["done", 8, expect.stringMatching(/other data in its place/)]);
+});
+
+const [hourMs, dayMs] = [3_600_000, 86_400_000];
+const untilAbort = ({ signal }: JobRun): Promise<unknown> =>
+  new Promise((end) => signal.addEventListener("abort", end));
+
+test("A record in the future fails each call, until one repairs it in the next epoch", async () => {
+  memory.record = { epoch: 7, holder: "done 2062-01-01T02:00:00.000Z web-1", leaseMs: 6_000, version: "old" };
+  const a = call("a");
   await pass(1);
-  expect(warnings).toEqual([expect.stringMatching(/has run for 2062.*\n.*delete its record/)]);
+  const [b, c] = [call("b", { repair: true }), call("c", { repair: true })];
+  await pass(11);
+  const [d, e] = [call("d"), call("e", { at: at - hourMs, repair: true })];
+  await pass(1);
+  expect(a.result).toMatch(/since it has run for 2062.*\n.*repair: true/);
+  expect([b.epoch, c.result, d.result, e.result]).toEqual([8, "running", "done", "too-old"]);
+});
+
+test("Without everyMs, a process that is 31 s late runs the job again and says so. With it, it does not", async () => {
+  call("a");
+  await pass(31);
+  const [b, c] = [call("b", { at: Date.now(), everyMs: dayMs }), call("c", { at: Date.now() })];
+  await pass(11);
+  expect([b.result, c.result]).toEqual(["done", "c"]);
+  expect(warnings).toEqual([expect.stringMatching(/runs again, .* the default tolerance\nGive everyMs/)]);
+});
+
+test("Three hourly timers that are out of phase run a job 24 times a day, without a warning", async () => {
+  const options = { everyMs: hourMs, tickMs: 600_000 };
+  for (let turn = 0; turn < 72; turn++) {
+    call("a", { ...options, at: Date.now() }, () => {});
+    await pass(1_200);
+  }
+  expect([log.filter((line) => line === "a starts").length, warnings]).toEqual([24, []]);
+});
+
+test.each([
+  [{}, 10],
+  [{ everyMs: 60_000 }, 15],
+  [{ everyMs: dayMs }, 590],
+])("With %j, a run outlasts %d s without the store", async (options, seconds) => {
+  const a = call("a", options, () => later((seconds + 10) * 1_000));
+  await pass(2);
+  a.isCut = true;
+  await pass(seconds);
+  a.isCut = false;
+  await pass(10);
+  expect([a.result, warnings, memory.record?.holder?.split(" ")[0]]).toEqual(["a", [], "done"]);
+});
+
+test.each([
+  ["an operator's call", { takeOver: true }],
+  ["the next slot", { at: at + dayMs }],
+])("After a longer outage, it aborts before %s runs", async (_, options) => {
+  const a = call("a", { everyMs: dayMs }, untilAbort);
+  await pass(2);
+  a.isCut = true;
+  call("b", { everyMs: dayMs, ...options });
+  await pass(640);
+  expect(log).toEqual(["a starts", "a aborts", "a ends", "b starts", "b ends"]);
+});
+
+test("A run that throws is recorded as failed, and an operator can repeat it", async () => {
+  const job = { store: memory, name: "invoices" };
+  expect(await readLastRun(job)).toBeNull();
+  const a = call("a", { everyMs: dayMs }, () => Promise.reject(new Error("down")));
+  await pass(1);
+  const failed = { at: new Date(at), status: "failed", epoch: a.epoch, runner: hostname() };
+  expect(await readLastRun(job)).toEqual(failed);
+  await pass(6 * 3_600);
+  const [b, c] = [call("b", { everyMs: dayMs }), call("c", { at: Date.now(), everyMs: dayMs, takeOver: true })];
+  await pass(11);
+  expect([b.result, c.result]).toEqual(["failed", "c"]);
+  expect(await readLastRun(job)).toEqual({ ...failed, status: "done", epoch: a.epoch! + 1 });
+});
+
+test("readLastRun throws if the store fails, or has other data", async () => {
+  memory.record = { epoch: 7, holder: "web-1", leaseMs: 6_000, version: "old" };
+  await expect(readLastRun({ store: memory, name: "a" })).rejects.toThrow(/other data in its place/);
+  memory.deliver = () => Promise.reject(new Error("down"));
+  await expect(readLastRun({ store: memory, name: "a" })).rejects.toThrow("down");
+});
+
+test("A run that hangs is aborted at its limit, given up, and recorded as failed. The next slot runs", async () => {
+  const a = call("a", { everyMs: 60_000 }, () => later(100_000).then(() => Promise.reject(new Error("late"))));
+  await pass(60);
+  const b = call("b", { at: Date.now(), everyMs: 60_000 });
+  await pass(17);
+  expect(log).toEqual(["a starts"]);
+  await pass(30);
+  expect([log, b.result]).toEqual([["a starts", "a aborts", "b starts", "b ends"], "b"]);
+  expect(a.result).toMatch(/still runs 6000 ms after its signal has aborted/);
+  expect(errors).toEqual([expect.stringMatching(/has taken 78000 ms/), a.result, "Error: late"]);
+  expect(warnings).toEqual([expect.stringMatching(/has not ended, so the slot .* waits/)]);
+});
+
+test("Without a limit, work that ignores its signal is reported, and keeps its slot", async () => {
+  const controller = new AbortController();
+  call("a", { signal: controller.signal, takeOver: true }, () => later(60_000));
+  call("b", { takeOver: true });
+  await pass(1);
+  controller.abort();
+  await pass(75);
+  expect(log).toEqual(["a starts", "a aborts", "a ends", "b starts", "b ends"]);
+  expect(errors).toEqual([expect.stringMatching(/still runs 6000 ms after/)]);
 });
 
 test.each([
@@ -137,6 +263,13 @@ test.each([
   [{ at: "03:00" }, /at is a text/],
   [{ at: new Date("never") }, /at is Invalid Date/],
   [{ toleranceMs: -1 }, /toleranceMs is -1/],
+  [{ at: at + 365 * dayMs }, /at is 2027-01-01T03:00:00.000Z, far in the future/],
+  [{ at: at + 2 * hourMs, everyMs: hourMs }, /far in the future/],
+  [{ at: at / 1_000 }, /looks like a time in seconds/],
+  [{ everyMs: 0 }, /everyMs is 0/],
+  [{ everyMs: 1_000, toleranceMs: 1_000 }, /toleranceMs is 1000/],
+  [{ maxRunMs: 0 }, /maxRunMs is 0/],
+  [{ graceMs: -1 }, /graceMs is -1/],
   [{ name: "" }, /runOnce: name is ""/],
   [{ signal: {} }, /no AbortSignal/],
 ])("runOnce refuses %j", async (wrong, message) => {

@@ -1,41 +1,53 @@
 /** Runs the reducer of `once.ts` over a store. */
 import { Clock, mostWaitMs } from "../../clock.ts";
 import { epochAt } from "../../first-epoch.ts";
-import { HostError } from "../../portable/error.ts";
 import { hostTime } from "../../portable/time.ts";
 import { identityOf } from "../identity.ts";
 import { Questions } from "../questions.ts";
-import { describeForeignRecord, type StoredRecord } from "../store.ts";
+import { describeForeignRecord } from "../store.ts";
+import { formatHolder, locateJob, parseJob } from "./job-record.ts";
 import {
   type Call,
-  type JobStatus,
+  type JobRecord,
   newOnce,
   type Once,
   type OnceEffect,
   type OnceEvent,
-  type StoredJob,
+  type Outcome,
   stepOnce,
 } from "./once.ts";
-import { checkOnceOptions, type OnceSettings, type RunOnceOptions } from "./once-options.ts";
+import { checkOnceOptions, type OnceSettings, patienceTicks, type RunOnceOptions } from "./once-options.ts";
+import { Reports } from "./reports.ts";
+import { placeSlot } from "./slots.ts";
 
 /** What the work of {@link runOnce} gets. */
 export interface JobRun {
   /** The fencing token. It is higher than that of every earlier run of this job. */
   readonly epoch: number;
-  /** Aborts when another run may begin soon, or when the option `signal` aborts. */
+  /** Aborts when another run may begin soon, after `maxRunMs`, or when the option `signal` aborts. */
   readonly signal: AbortSignal;
 }
 
-/** Whether this call has run the work, and what that has returned. */
+/** Whether this call has run the work, and what that has returned; or why it has not. */
 export type RunOnceResult<Value> =
-  | { readonly hasRun: true; readonly epoch: number; readonly value: Value }
-  | { readonly hasRun: false };
+  | {
+      readonly hasRun: true;
+      readonly epoch: number;
+      readonly value: Value;
+      /** Present if the signal has aborted before the work returned. The run is then recorded as failed. */
+      readonly wasAborted?: true;
+    }
+  | {
+      readonly hasRun: false;
+      /** How the run of another call for this slot stands; `too-old` if a later slot has begun. */
+      readonly reason: "done" | "running" | "failed" | "too-old";
+    };
 
-/** In ticks. The first two are those of an election. */
-const [tenureTicks, leaseTicks, patienceTicks] = [4, 6, 18];
+/** In ticks, as in an election. */
+const [tenureTicks, leaseTicks] = [4, 6];
 
-/** Clocks differ by less. */
-const mostAheadMs = 300_000;
+/** What a run adds to both if no other call waits to repeat it: in ticks, and at most in milliseconds. */
+const [reserveTicks, mostReserveMs] = [12, 600_000];
 
 /**
  * Runs `work` in one of all processes that call this with the same name and slot. Runs of one name do not overlap:
@@ -43,7 +55,7 @@ const mostAheadMs = 300_000;
  *
  * @returns when the work has ended and the store knows it, or when this call need not run it
  * @throws what `work` throws; the reason of `signal` if that aborts before the work starts; HostError `option`,
- * `record`, or `store` if the store has failed for 18 ticks before the work could start
+ * `record`, `work-stuck` if the work ignores `maxRunMs`, or `store` if the store has failed for 18 ticks before the work could start
  * @example
  * ```ts
  * import { type PostgresPool, postgres, runOnce } from "interregnum/hosts/store";
@@ -51,7 +63,7 @@ const mostAheadMs = 300_000;
  * declare function sendInvoices(epoch: number, signal: AbortSignal): Promise<number>;
  *
  * // Every process calls this at 03:00.
- * const job = { store: postgres(pool), name: "invoices", at: new Date() };
+ * const job = { store: postgres(pool), name: "invoices", at: new Date(), everyMs: 86_400_000 };
  * const result = await runOnce(job, ({ epoch, signal }) => sendInvoices(epoch, signal));
  * if (result.hasRun) console.log(`sent ${result.value} invoices`);
  * ```
@@ -79,6 +91,9 @@ class OnceRunner<Value> {
   readonly #call: Omit<Call, "firstEpoch">;
   readonly #key: string;
   readonly #questions: Questions;
+  readonly #reports: Reports;
+  /** When the next slot is due, by the clock that cannot be set. */
+  readonly #nextSlotMs: number;
   readonly #clock = new Clock(hostTime);
   readonly #controller = new AbortController();
   #state: Once = newOnce;
@@ -86,6 +101,10 @@ class OnceRunner<Value> {
   #cancelLease: () => void = () => {};
   /** How long the runner in the record asks the others to wait, in milliseconds. */
   #leaseMs = 0;
+  /** The record in the last answer to a read. */
+  #last: JobRecord | null = null;
+  #ticks = 0;
+  #isOverLimit = false;
   /** The ticks since the phase has changed, or since the last answer while it waits. */
   #idleTicks = 0;
   /** Ends the call as the work has ended; `null` before that. */
@@ -101,8 +120,11 @@ class OnceRunner<Value> {
   ) {
     [this.#settings, this.#work, this.#resolve, this.#reject] = [settings, work, resolve, reject];
     const { store, name, label, atMs: slot, toleranceMs: tolerance, takeOver: takesOver, tickMs } = settings;
-    this.#call = { runner: identityOf(label), slot, tolerance, takesOver };
-    this.#key = `${name}.once`;
+    const repairsAfter = settings.repair ? Date.now() : Number.POSITIVE_INFINITY;
+    this.#call = { runner: identityOf(label), slot, tolerance, every: settings.everyMs, repairsAfter, takesOver };
+    this.#key = locateJob(name);
+    this.#reports = new Reports(settings);
+    this.#nextSlotMs = hostTime.steadyMs() + slot + settings.everyMs - Date.now();
     this.#questions = new Questions(store, this.#key, tickMs, settings);
   }
 
@@ -116,6 +138,9 @@ class OnceRunner<Value> {
   #tick(): void {
     this.#clock.arm(this.#settings.tickMs, () => this.#tick());
     if (this.#idleTicks++ >= patienceTicks) this.#feed({ type: "exhausted" });
+    const { phase, seen } = this.#state;
+    const isBehind = phase === "waiting" && seen?.status === "running" && placeSlot(this.#call, seen) === "new";
+    if (this.#ticks++ === patienceTicks && isBehind) this.#reports.noteLongWait(seen);
     this.#feed({ type: "tick" });
   }
 
@@ -149,14 +174,12 @@ class OnceRunner<Value> {
         this.#tenure = tenure;
         break;
       case "start":
+        this.#reports.noteStart(effect.previous);
         void this.#run(effect.epoch);
         break;
-      case "abort": {
-        const { signal } = this.#settings;
-        const lost = new DOMException("this run is no longer confirmed by the store", "AbortError");
-        this.#controller.abort(signal?.aborted ? signal.reason : lost);
+      case "abort":
+        this.#abort();
         break;
-      }
       case "return":
         this.#return(effect.outcome);
         break;
@@ -171,10 +194,7 @@ class OnceRunner<Value> {
       this.#failure = describeForeignRecord(this.#key);
       return this.#cancel();
     }
-    if (record !== null && record.slot > Math.max(Date.now(), this.#call.slot) + mostAheadMs) {
-      const cause = `the job ${JSON.stringify(this.#settings.name)} has run for ${new Date(record.slot).toISOString()}, so no slot before that runs`;
-      this.#settings.onWarning(new HostError("record", `${cause}\nIf that was a mistake, delete its record.`));
-    }
+    this.#last = record;
     this.#leaseMs = stored?.leaseMs ?? 0;
     this.#feed({ type: "record", over, record });
   }
@@ -185,9 +205,10 @@ class OnceRunner<Value> {
       tenure.isOver = true;
       if (this.#tenure === tenure) this.#feed({ type: "tenure" });
     };
-    const tenure: Tenure = { isOver: false, cancel: this.#clock.arm(tenureTicks * tickMs, runOut) };
-    const holder = `${record.status} ${new Date(record.slot).toISOString()} ${record.runner}`;
-    const version = await this.#questions.write({ epoch: record.epoch, holder, leaseMs: leaseTicks * tickMs }, over);
+    const reserveMs = this.#measureReserve();
+    const tenure: Tenure = { isOver: false, cancel: this.#clock.arm(tenureTicks * tickMs + reserveMs, runOut) };
+    const [holder, leaseMs] = [formatHolder(record), leaseTicks * tickMs + reserveMs];
+    const version = await this.#questions.write({ epoch: record.epoch, holder, leaseMs }, over);
     // Overdue timers come first, so that a late answer starts no work.
     this.#clock.catchUp();
     if (typeof version === "string") {
@@ -197,40 +218,73 @@ class OnceRunner<Value> {
     if (version === null && (this.#state.seen?.version ?? null) === over) await this.#read(over);
   }
 
+  /**
+   * How much longer than in an election the next write lasts. Every other call waits for the lease in the record, so
+   * the work can go on that long without the store. The price is a later start of the next run after a crash.
+   *
+   * @remarks
+   * It never shrinks faster than time passes. So no later write, whose answer may be lost, ends its lease before the
+   * tenure of an earlier one.
+   */
+  #measureReserve(): number {
+    const { takeOver, everyMs, tickMs } = this.#settings;
+    if (takeOver) return 0;
+    if (everyMs === 0) return reserveTicks * tickMs;
+    const untilNextMs = Math.min(mostReserveMs, this.#nextSlotMs - hostTime.steadyMs());
+    return Math.ceil(Math.min(everyMs / 4, Math.max(reserveTicks * tickMs, untilNextMs)));
+  }
+
   async #run(epoch: number): Promise<void> {
-    const work = this.#work;
+    const [work, { signal }, { maxRunMs, onError }] = [this.#work, this.#controller, this.#settings];
+    const cancelLimit = Number.isFinite(maxRunMs) ? this.#clock.arm(maxRunMs, () => this.#reachLimit()) : null;
     let hasFailed = false;
     try {
-      const value = await work({ epoch, signal: this.#controller.signal });
-      this.#settle = () => this.#resolve({ hasRun: true, epoch, value });
+      const value = await work({ epoch, signal });
+      const result = { hasRun: true, epoch, value, ...(signal.aborted && { wasAborted: true as const }) } as const;
+      this.#settle ??= () => this.#resolve(result);
     } catch (error) {
-      [this.#settle, hasFailed] = [() => this.#reject(error), true];
+      // The call has given this work up, and cannot throw its error any more.
+      if (this.#settle !== null && error !== signal.reason) onError(error);
+      this.#settle ??= () => this.#reject(error);
+      hasFailed = true;
     }
+    cancelLimit?.();
     // No overdue timer runs first: work that has blocked the event loop to its end is complete.
     this.#feed({ type: "ended", hasFailed });
   }
 
-  #return(outcome: "ran" | "skipped" | "gave up"): void {
-    const { signal, name } = this.#settings;
+  #abort(): void {
+    const { signal, graceMs, onError } = this.#settings;
+    const why = this.#isOverLimit ? "limit" : "unconfirmed";
+    this.#controller.abort(signal?.aborted ? signal.reason : this.#reports.noteAbort(why));
+    this.#clock.arm(graceMs, () => this.#settle === null && onError(this.#reports.describeStuck()));
+  }
+
+  #reachLimit(): void {
+    this.#isOverLimit = true;
+    this.#cancel();
+    this.#clock.arm(this.#settings.graceMs, () => {
+      if (this.#settle !== null) return;
+      this.#settle = () => this.#reject(this.#reports.describeStuck());
+      this.#feed({ type: "stuck" });
+    });
+  }
+
+  #return(outcome: Outcome): void {
+    const [{ signal }, reports] = [this.#settings, this.#reports];
     signal?.removeEventListener("abort", this.#cancel);
     this.#cancelLease();
     this.#clock.stop();
     const why = this.#questions.failure ?? "it answers, but writes are refused or come too late";
     this.#questions.close();
-    if (outcome === "ran") this.#settle!();
-    else if (outcome === "skipped") this.#resolve({ hasRun: false });
-    else if (signal?.aborted) this.#reject(signal.reason);
-    else {
-      const cause = `the job ${JSON.stringify(name)} has not run here, since the store has failed for ${patienceTicks} ticks: ${why}`;
-      const remedy = "Check that the store runs, and that this process can reach it and may write; or raise tickMs.";
-      this.#reject(this.#failure ?? new HostError("store", `${cause}\n${remedy}`));
+    if (outcome === "unrecorded") reports.noteUnrecorded();
+    if (outcome === "ran" || outcome === "unrecorded") this.#settle!();
+    else if (outcome === "gave up") {
+      this.#reject(signal?.aborted ? signal.reason : (this.#failure ?? reports.describeOutage(why)));
+    } else {
+      const error = outcome === "too-old" ? reports.noteTooOld(this.#last!) : void reports.noteSkip(this.#last!);
+      if (error) this.#reject(error);
+      else this.#resolve({ hasRun: false, reason: outcome });
     }
   }
-}
-
-/** Every store keeps a holder as text, so that has the status and the slot. `undefined` for another record. */
-function parseJob({ epoch, holder, version }: StoredRecord): StoredJob | undefined {
-  const [, status, time = "", runner] = /^(running|done|failed) (\S+) (.+)$/s.exec(holder ?? "") ?? [];
-  const slot = Date.parse(time);
-  return Number.isNaN(slot) ? undefined : { slot, status: status as JobStatus, runner: runner!, epoch, version };
 }

@@ -5,7 +5,7 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { askToResign, postgres, postgresJs, type Store } from "../../store/index.ts";
 import { Election, later, type Member, until } from "./election.ts";
 import { findServer } from "./servers/installed.ts";
-import { openPool } from "./servers/kinds/postgres.ts";
+import { askPostgres, openPool } from "./servers/kinds/postgres.ts";
 import { openPostgresJs } from "./servers/kinds/postgres-js.ts";
 import { client, missingPostgres } from "./servers/kinds.ts";
 import { startPgBouncer } from "./servers/pgbouncer.ts";
@@ -77,6 +77,37 @@ describe.skipIf(missingPostgres !== null && !mustBeThere)("allowTwoLeadersOnDisc
         leader.proxy.isHanging = false;
       }, never),
     );
+
+    test("keeps the lock while a connection is replaced after a statement has failed", () =>
+      Election.run(async (election) => {
+        const store = await open(election, server.port);
+        const leader = await election.join(store);
+        const reign = await leader.elector.whenLeader();
+        const follower = await election.join(await open(election, server.port));
+        await later(400);
+        // A request that is given up ends its connection, as one that is too slow does.
+        const locking = askPostgres(server.port, "begin; lock interregnum_elections; select pg_sleep(1); commit");
+        await until("a read is given up", () =>
+          store.read("other", AbortSignal.timeout(200)).then(() => false, Boolean),
+        );
+        await locking;
+        await store.read("other", new AbortController().signal);
+        await later(700);
+        expect([leader.elector.reign === reign, follower.elector.reign]).toEqual([true, null]);
+      }, never));
+
+    test("works although the user has a short statement_timeout", () =>
+      Election.run(async (election) => {
+        const leader = await lead(election);
+        await askPostgres(server.port, "alter role postgres set statement_timeout = 150");
+        election.defer(() => askPostgres(server.port, "alter role postgres reset statement_timeout"));
+        const follower = await election.join(await open(election, server.port), { name: leader.name });
+        const waits =
+          "select count(*) from pg_stat_activity where query like 'with recursive%' and state = 'active' and now() - query_start > '200 ms'";
+        await until("it tries the lock for longer", async () => (await askPostgres(server.port, waits)) !== "0");
+        await leader.proxy.close();
+        await election.findLeader([follower]);
+      }, never));
 
     test("does not end a lease with the connection of a process that has asked the leader to resign", () =>
       Election.run(async (election) => {

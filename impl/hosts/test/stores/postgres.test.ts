@@ -1,7 +1,7 @@
 // @module-tag long
 /** Tests that only apply to PostgreSQL: its table, its settings, and the pool or client of the program. */
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { createStoreElector, type PostgresPool, postgres, postgresTable } from "../../store/index.ts";
+import { createStoreElector, type PostgresPool, postgres, postgresTable, runOnce } from "../../store/index.ts";
 import { upgradeTo } from "./earlier-place.ts";
 import { Election, later, type Member, until } from "./election.ts";
 import { askPostgres, openPool } from "./servers/kinds/postgres.ts";
@@ -67,6 +67,38 @@ describe.skipIf(why !== null)(`PostgreSQL${why === null ? "" : `: passed over, s
     process.off("warning", warn);
     expect(warnings.filter(({ name }) => name === "DeprecationWarning")).toEqual([]);
   });
+
+  test("Tenants with a schema each run their own job", async () => {
+    await askPostgres(server.port, "create schema shop");
+    const shop = await openPool(server.port, {
+      onConnect: (each: Pool) => each.query({ text: "set search_path = shop" }),
+    });
+    const runs: string[] = [];
+    for (const [tenant, own] of Object.entries({ pool, shop }))
+      await runOnce({ store: postgres(own), name: "invoices", at: 0, tickMs: 60_000 }, () => runs.push(tenant));
+    await shop.end();
+    expect(runs).toEqual(["pool", "shop"]);
+  });
+
+  test("Only a process that waits for the lead listens", () =>
+    Election.run(async (election) => {
+      const connections: Pool[] = [];
+      const open = async () => {
+        const own = await openPool(server.port, { onConnect: (each: Pool) => connections.push(each) });
+        election.defer(() => own.end());
+        return postgres(own, { table: "public.listeners" });
+      };
+      const listChannels = (): Promise<unknown[]> =>
+        Promise.all(
+          connections.map(async (each) => (await each.query({ text: "select pg_listening_channels()" })).rows.length),
+        );
+      await (await election.join(await open())).elector.whenLeader();
+      await election.join(await open());
+      await election.join(await open(), { wakeUps: false });
+      await runOnce({ store: await open(), name: "job", at: 0, tickMs: 60_000 }, async () => {
+        await until("only the follower listens", async () => (await listChannels()).join() === "0,1,0,0");
+      });
+    }, 3_000));
 
   test("The pool itself can be used", async () => {
     const store = postgres(pool, { ownConnection: false });

@@ -275,6 +275,27 @@ describe.concurrent.each(storeKinds.map((kind) => [kind.name, kind] as const))("
         await election.findLeader();
       });
 
+      rule("opens few connections for a hundred elections while the store pauses", hasServer, async (election) => {
+        const proxy = await makeProxy(election);
+        const [store, slowTickMs] = [await open(election, proxy.port), 600];
+        const join = (index: number): Promise<Member> =>
+          election.join(store, { name: `${election.name}-${index}`, tickMs: slowTickMs });
+        // Without batches, the others join during the pause, since a busy machine could not serve them all.
+        const early = store.gathersRequests ? 100 : 3;
+        await election.findLeader(await Promise.all(Array.from({ length: early }, (_, index) => join(index))));
+        const repair = await kind.block?.(port, directory.path, election.name);
+        proxy.isHanging = repair === undefined;
+        const before = proxy.opened;
+        const joining = Promise.all(Array.from({ length: 100 - early }, (_, index) => join(early + index)));
+        await later(5_000);
+        const opened = proxy.opened - before;
+        console.log(kind.name, opened);
+        await repair?.();
+        await proxy.close();
+        await joining;
+        expect(opened).toBeLessThanOrEqual(store.gathersRequests ? 16 : 64);
+      });
+
       rule("continues in no lower epoch after the server was killed and restarted", hasServer, async (election) => {
         await gather(election, 3);
         await server!.kill();

@@ -12,6 +12,28 @@ const hasStarted = ({ work }: Caller): boolean => work !== "none";
 const isWorking = ({ work }: Caller): boolean => work === "live" || work === "aborted";
 const isSame = (a: { readonly slot: number }, b: { readonly slot: number }): boolean => Math.abs(a.slot - b.slot) <= 1;
 
+const isSkipping = ({ outcome }: Caller): boolean => ["done", "running", "failed", "too-old"].includes(outcome ?? "");
+
+/**
+ * Whether all that a call has said is true, and it has said all that it must.
+ *
+ * @param record - the record in the store, if this call has written it
+ */
+function isTold(call: Slotted, calls: readonly Slotted[], record: Whole["record"]): boolean {
+  const { outcome, work } = call;
+  const others = calls.filter((other) => other !== call && isSame(other, call));
+  return (
+    // Work that was cut short is not recorded as done, and nobody hears that it is.
+    (record?.status !== "done" || work === "complete") &&
+    (outcome !== "done" || others.some((other) => other.work === "complete")) &&
+    (outcome !== "failed" || others.some((other) => other.work === "failed" || other.work === "stuck")) &&
+    // A run whose end is not in the store may be repeated, so its call says so.
+    (outcome !== "ran" || record?.status !== "running") &&
+    // A run that has recorded no end is reported by the next one that starts.
+    !(hasStarted(call) && call.owesReport)
+  );
+}
+
 /** Whether two calls that have both started their work fit a test. The second one has the epoch that is not lower. */
 const somePair =
   (test: (first: Slotted, second: Slotted) => boolean): Test =>
@@ -37,15 +59,21 @@ export function createOnceModel(reducer: Reducer, setting: Setting): Model<V> {
   const claim = (name: string, holds: Test, situation: string, occurs: Test): Claim<V> =>
     always<V>(name, lift(holds), { witness: sometimes<V>(situation, lift(occurs)) });
   const isOneSlot = Math.max(...slots) - Math.min(...slots) <= 1;
-  const skips: Test = (calls) => calls.some(({ outcome }) => outcome === "skipped");
+  const skips: Test = (calls) => calls.some(isSkipping);
 
   const common = [
+    claim(
+      "no slot is lost, repeated or cut short silently",
+      (calls, { record }) => calls.every((call, at) => isTold(call, calls, record?.runner === `${at}` ? record : null)),
+      "a call learns that its slot has failed, or that its run may not be recorded",
+      (calls) => calls.some(({ outcome }) => outcome === "failed" || outcome === "unrecorded"),
+    ),
     claim(
       "a call skips only a slot that is settled, or older than the last one",
       (calls, { record }) =>
         calls.every(
           (call) =>
-            call.outcome !== "skipped" ||
+            !isSkipping(call) ||
             (record !== null && record.slot > call.slot + 1) ||
             (record !== null && isSame(record, call) && (!takesOver || calls.some(({ work }) => work === "complete"))),
         ),
@@ -53,12 +81,13 @@ export function createOnceModel(reducer: Reducer, setting: Setting): Model<V> {
       skips,
     ),
     claim(
-      "a call runs its work at most once, and returns only after it",
+      "a call runs its work at most once, and returns only after it has ended or was given up",
       (calls) =>
         calls.every(
           (call) =>
             call.epoch >= 0 &&
-            (call.outcome === null || (!isWorking(call) && hasStarted(call) === (call.outcome === "ran"))),
+            (call.outcome === null ||
+              (!isWorking(call) && hasStarted(call) === ["ran", "unrecorded"].includes(call.outcome))),
         ),
       "a call returns after its work was aborted or has thrown",
       (calls) => calls.some(({ outcome, work }) => outcome === "ran" && work === "failed"),

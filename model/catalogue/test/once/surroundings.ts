@@ -5,7 +5,15 @@
  * A call has one request or answer in flight. Its next request replaces that, so any of them can be lost. A tenure
  * may run out at any moment. The only premise is that it does so before the lease of the same or a later write.
  */
-import type { Call, Once, OnceEffect, OnceEvent, OnceStep, StoredJob } from "../../../../impl/hosts/store/once/once.ts";
+import type {
+  Call,
+  Once,
+  OnceEffect,
+  OnceEvent,
+  OnceStep,
+  Outcome,
+  StoredJob,
+} from "../../../../impl/hosts/store/once/once.ts";
 import { setTimer } from "../../../../spec/effect.ts";
 import type { Protocol } from "../../../../spec/protocol.ts";
 
@@ -31,13 +39,15 @@ type Flight =
 export interface Caller {
   readonly state: Once;
   readonly flight: Flight | null;
-  /** Work is `complete` if it has returned before any abort. */
-  readonly work: "none" | "live" | "aborted" | "complete" | "failed";
+  /** Work is `complete` if it has returned before any abort, and `stuck` if the call has given it up. */
+  readonly work: "none" | "live" | "aborted" | "stuck" | "complete" | "failed";
+  /** Whether its write has replaced a run that had recorded no end, and it has not said so. */
+  readonly owesReport: boolean;
   /** The epoch of its run, and the versions that its two timers count from; 0 for none. */
   readonly epoch: number;
   readonly tenure: number;
   readonly lease: number;
-  readonly outcome: "ran" | "skipped" | "gave up" | null;
+  readonly outcome: Outcome | null;
 }
 
 export interface Whole {
@@ -62,7 +72,15 @@ export function surround({ newOnce, stepOnce }: Reducer, setting: Setting): Prot
   });
 
   const feed = (whole: Whole, at: number, event: OnceEvent): Whole => {
-    const call = { runner: `${at}`, slot: slots[at]!, tolerance: 1, takesOver, firstEpoch: 1 };
+    const call = {
+      runner: `${at}`,
+      slot: slots[at]!,
+      tolerance: 1,
+      every: 0,
+      repairsAfter: Infinity,
+      takesOver,
+      firstEpoch: 1,
+    };
     const caller = whole.callers[at]!;
     if (caller.outcome !== null) return whole;
     const [state, ...effects] = stepOnce(call, caller.state, event);
@@ -85,7 +103,11 @@ export function surround({ newOnce, stepOnce }: Reducer, setting: Setting): Prot
     }
     if (Number(over ?? 0) >= writes) return whole;
     const next = { ...flight.record, version: `${Number(over ?? 0) + 1}` };
-    return change({ ...whole, record: next }, at, { flight: { type: "written", over, record: next, isLate: false } });
+    const owesReport = whole.callers[at]!.owesReport || (record?.status === "running" && record.runner !== `${at}`);
+    return change({ ...whole, record: next }, at, {
+      owesReport,
+      flight: { type: "written", over, record: next, isLate: false },
+    });
   };
 
   /** The tenures of a call run out, for its writes up to a version. */
@@ -98,10 +120,13 @@ export function surround({ newOnce, stepOnce }: Reducer, setting: Setting): Prot
 
   const end = (whole: Whole, at: number, hasFailed: boolean): Whole => {
     const { work } = whole.callers[at]!;
-    if (work !== "live" && work !== "aborted") return whole;
+    if (work !== "live" && work !== "aborted" && work !== "stuck") return whole;
     const ended = change(whole, at, { work: work === "live" && !hasFailed ? "complete" : "failed" });
     return feed(ended, at, { type: "ended", hasFailed });
   };
+
+  const giveUp = (whole: Whole, at: number): Whole =>
+    whole.callers[at]!.work === "aborted" ? feed(change(whole, at, { work: "stuck" }), at, { type: "stuck" }) : whole;
 
   const endLease = (whole: Whole, at: number): Whole => {
     const { lease } = whole.callers[at]!;
@@ -120,9 +145,19 @@ export function surround({ newOnce, stepOnce }: Reducer, setting: Setting): Prot
     [`lease ${at}`, (whole) => endLease(whole, at)],
     [`work ${at} returns`, (whole) => end(whole, at, false)],
     [`work ${at} throws`, (whole) => end(whole, at, true)],
+    [`work ${at} is given up`, (whole) => giveUp(whole, at)],
   ];
   const actions = new Map(slots.flatMap((_, at) => listActions(at)));
-  const caller: Caller = { state: newOnce, flight: null, work: "none", epoch: 0, tenure: 0, lease: 0, outcome: null };
+  const caller: Caller = {
+    state: newOnce,
+    flight: null,
+    work: "none",
+    owesReport: false,
+    epoch: 0,
+    tenure: 0,
+    lease: 0,
+    outcome: null,
+  };
   return {
     name: "run-once",
     init: () => ({ record: null, callers: slots.map(() => caller) }),
@@ -148,7 +183,12 @@ function carryOut(caller: Caller, effect: OnceEffect, version: number): Caller {
       return { ...caller, tenure: version };
     case "start":
       // A second start of one call shows as an epoch of -1.
-      return { ...caller, work: "live", epoch: caller.work === "none" ? effect.epoch : -1 };
+      return {
+        ...caller,
+        work: "live",
+        owesReport: caller.owesReport && effect.previous?.status !== "running",
+        epoch: caller.work === "none" ? effect.epoch : -1,
+      };
     case "abort":
       return { ...caller, work: caller.work === "live" ? "aborted" : caller.work };
     case "return":

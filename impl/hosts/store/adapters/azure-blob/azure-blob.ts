@@ -11,6 +11,7 @@ import {
   objectTickMs,
   parseMetadata,
 } from "../../objects.ts";
+import { shareWindow } from "../../request-window.ts";
 import type { Store } from "../../store.ts";
 
 /** The fields of an answer of Azure Blob Storage that are used. */
@@ -96,7 +97,8 @@ export function azureBlob(container: AzureContainer, options: AzureBlobOptions =
     }
   };
 
-  return { defaultTickMs: objectTickMs, warnings, read, write };
+  const checkName = (election: string): void => void locate(election);
+  return shareWindow(container, { defaultTickMs: objectTickMs, warnings, checkName, read, write });
 }
 
 /** The answer to `HEAD` has its code only in a header. */

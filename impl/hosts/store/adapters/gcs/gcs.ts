@@ -4,6 +4,7 @@ import { checkClient, codeOf, describeFailure, readAdapterOptions } from "../../
 import { checkLabel } from "../../limits.ts";
 import { checkPrefix, formatMetadata, locateObject, objectTickMs, parseMetadata } from "../../objects.ts";
 import { untilAborted } from "../../own-connection.ts";
+import { shareWindow } from "../../request-window.ts";
 import { type Store, ticksOfRequests } from "../../store.ts";
 
 /** The methods of a `Bucket` of the package `@google-cloud/storage` that are used. */
@@ -60,8 +61,9 @@ export function gcs(bucket: GcsBucket, options: GcsOptions = {}): Store {
   );
   const { prefix = "interregnum/" } = readAdapterOptions("gcs", options, { prefix: "string" });
   checkPrefix("gcs", prefix);
+  const findPath = (election: string): string => locateObject("Google Cloud Storage", prefix, election, ".lease");
   const locate = (election: string, signal: AbortSignal): File =>
-    limitRequests(bucket.file(locateObject("Google Cloud Storage", prefix, election, ".lease")) as File, signal);
+    limitRequests(bucket.file(findPath(election)) as File, signal);
 
   const read: Store["read"] = async (election, signal) => {
     const [found] = await untilAborted(locate(election, signal).getMetadata(), signal).catch((error: unknown) =>
@@ -94,7 +96,7 @@ export function gcs(bucket: GcsBucket, options: GcsOptions = {}): Store {
     }
   };
 
-  return { defaultTickMs: objectTickMs, read, write };
+  return shareWindow(bucket, { defaultTickMs: objectTickMs, checkName: findPath, read, write });
 }
 
 /** The client would repeat a request for minutes. An election asks again by itself. */

@@ -1,5 +1,6 @@
 import { randomUUID } from "node:crypto";
 import { HostError } from "../../../portable/error.ts";
+import { hostTime } from "../../../portable/time.ts";
 import { checkClient, codeOf, describeFailure, endWithClient, readAdapterOptions, shareStore } from "../../adapter.ts";
 import type { BatchStore, StoreWrite } from "../../batch-store.ts";
 import { gatherParts } from "../../batches.ts";
@@ -38,7 +39,7 @@ const mostNameBytes = 2_000;
  *
  * Elections use the pool of the client, and the renewals of up to 2,000 are one command. Once a command is overdue or
  * fails repeatedly, they move to a copy of the client. A command waits for each document that a transaction holds. It
- * is then split into 16, once a tick. With more than 256 elections in a process, up to 1 in 256 can lose its reign
+ * is then split into 16, once a tick, unless the server holds up all writes. With more than 256 elections in a process, up to 1 in 256 can lose its reign
  * once before the held document is alone.
  *
  * @throws HostError `option` if the database or an option is wrong
@@ -83,6 +84,9 @@ interface Database {
 /** Into how many parts a batch of writes is split if it has waited in vain. */
 const splits = 16;
 
+/** Whether the server accepts writes, says that they have to wait, or gives no answer. */
+type Verdict = "free" | "paused" | "silent";
+
 interface Failure {
   readonly code: number;
   readonly errmsg: string;
@@ -119,6 +123,12 @@ class Collection implements BatchStore {
   /** It takes over once the user's client was too busy or has failed. */
   readonly #spare: SpareClient<MongoClient> | null;
   #hasGivenUp = false;
+  #isClosed = false;
+  /** The write to no document that is under way, and what the last one has shown. */
+  #trying: Promise<Verdict> | null = null;
+  #tried: { readonly verdict: Verdict; readonly atMs: number } | null = null;
+  /** How long the last write has taken, in milliseconds. */
+  #writeMs = 0;
 
   constructor(database: MongoDatabase, name: string) {
     [this.#database, this.#name] = [database, name];
@@ -127,17 +137,21 @@ class Collection implements BatchStore {
   }
 
   async reconnect(): Promise<void> {
+    // Another connection would wait too, so the batch goes on.
+    if ((await this.#tryWrite()) === "paused") throw new HostError("store", "MongoDB holds up all writes\nWait.");
     // The batch may wait for a document, so its split must not wait for a login. Until then, the user's client serves.
-    this.#spare?.reconnect().catch(() => {});
+    if (!this.#isClosed) this.#spare?.reconnect().catch(() => {});
   }
 
   close(): void {
+    this.#isClosed = true;
     this.#spare?.close();
     this.parts.clear();
   }
 
   /** A client whose first connection has failed refuses all commands until it is told to connect again. */
   async connect(): Promise<void> {
+    this.#isClosed = false;
     const { client } = this.#database as Partial<Database>;
     if (!this.#hasGivenUp || !client?.topology) return;
     await client.connect().catch((error: unknown) => Promise.reject(describe(error)));
@@ -166,11 +180,19 @@ class Collection implements BatchStore {
   }
 
   async writeMany(writes: readonly StoreWrite[], signal: AbortSignal, limitMs: number): Promise<Written[]> {
-    const split = (): void => {
+    const begunMs = hostTime.steadyMs();
+    const splitAfter = (verdict: Verdict): void => {
+      // Each part needs a connection. So without proof that only some documents are held, there is one split at most.
+      if (verdict === "paused" || (verdict === "silent" && this.parts.has(writes[0]!.election))) return;
       // A part has the name of one of its elections.
       for (const [index, { election }] of writes.entries()) {
         this.parts.set(election, `${writes.length} ${writes[index % splits]!.election}`);
       }
+    };
+    const split = (): void => {
+      if (this.#tried !== null && this.#tried.atMs > begunMs) splitAfter(this.#tried.verdict);
+      else if (this.#isClosed) return;
+      else void this.#tryWrite().then(splitAfter);
     };
     signal.addEventListener("abort", split);
     const answers = await this.#write(writes, signal, limitMs).catch((error: Error) => {
@@ -179,8 +201,38 @@ class Collection implements BatchStore {
       throw error;
     });
     if (answers.some((answer) => answer instanceof Error && codeOf(answer.cause) === "50")) split();
-    else if (!signal.aborted) for (const { election } of writes) this.parts.delete(election);
+    else if (!signal.aborted) {
+      for (const { election } of writes) this.parts.delete(election);
+      this.#writeMs = hostTime.steadyMs() - begunMs;
+    }
     return answers;
+  }
+
+  /** Updates a document that does not exist. That waits for all that a write waits for, except a held document. */
+  #tryWrite(): Promise<Verdict> {
+    // A closed client would connect again.
+    if (hasEnded((this.#database as Partial<Database>).client)) return Promise.resolve("paused");
+    this.#trying ??= new Promise<Verdict>((resolve) => {
+      const limitMs = Math.ceil(Math.min(1_000, Math.max(100, 2 * this.#writeMs)));
+      const updates = [{ q: { _id: randomUUID() }, u: { $set: { version: "" } } }];
+      const command = { update: this.#name, updates, writeConcern: { w: "majority", j: true, wtimeout: limitMs } };
+      const cancel = hostTime.wait(2 * limitMs, () => resolve("silent"));
+      // It goes on after that, so that the client keeps its connection.
+      this.#run<UpdateAnswer>(command, AbortSignal.timeout(2_000 + limitMs), limitMs)
+        .then(
+          ({ writeErrors = [], writeConcernError }) => {
+            // 64: `wtimeout` has run out.
+            const isLate = [...writeErrors, writeConcernError].some((each) => each?.code === 50 || each?.code === 64);
+            resolve(isLate ? "paused" : "free");
+          },
+          (error: Error) => resolve(codeOf(error.cause) === "50" ? "paused" : "silent"),
+        )
+        .finally(cancel);
+    }).then((verdict) => {
+      [this.#trying, this.#tried] = [null, { verdict, atMs: hostTime.steadyMs() }];
+      return verdict;
+    });
+    return this.#trying;
   }
 
   async #write(writes: readonly StoreWrite[], signal: AbortSignal, limitMs: number): Promise<Written[]> {

@@ -101,18 +101,19 @@ export function findConnector(pool: object, marker: string, runsHooks: boolean, 
       });
       client.on("error", lost);
       client.on("end", lost);
-      const logIn = async (): Promise<void> => {
-        await client.connect();
+      const replace = async (): Promise<void> => {
         // This comes before the hooks, which may change to a role that cannot see the backend.
         const backend = overdue === null ? leftover : (overdue.processID ?? 0);
         if (backend !== null) await terminate(client, backend, marker);
         signal.throwIfAborted();
         leftover = null;
         if (runsHooks) await recipe.prepare(client);
-        if (news === undefined) return;
+      };
+      const logIn = async (): Promise<void> => {
+        await client.connect();
+        if (news === undefined) return replace();
         client.on("notification", ({ channel, payload }) => news.hear(channel, payload));
-        const run = async (text: string): Promise<readonly unknown[]> => (await client.query({ text })).rows;
-        void ended.then(await news.prepare(run, client.processID));
+        await news.prepare(async (text) => (await client.query({ text })).rows, client.processID, ended, replace);
       };
       try {
         await untilAborted(logIn(), signal);
@@ -128,7 +129,8 @@ export function findConnector(pool: object, marker: string, runsHooks: boolean, 
         leftover = client.processID ?? 0;
         cancel(client, recipe);
       }
-      end(client, isBusy ? 0 : mostEndingMs);
+      if (isBusy && news !== undefined) news.retire(() => end(client, 0));
+      else end(client, isBusy ? 0 : mostEndingMs);
     },
   };
 }
@@ -154,11 +156,28 @@ function copyPool(pool: Pool): Recipe | null {
   };
 }
 
+const passwordFunctions = new WeakMap<Client, unknown>();
+
+/** Whether a client's function for its password is known, since the adapter has got the client before its login. */
+export function hasPasswordFunction(pool: object): boolean {
+  return passwordFunctions.has(pool as Client);
+}
+
+/** Whether this is a single client that has logged in, and that tells when it is in a transaction. */
+export function isUsableClient(pool: object): boolean {
+  const { processID, getTransactionStatus } = pool as Client;
+  return typeof processID === "number" && getTransactionStatus !== undefined;
+}
+
 /** A single client has no hooks. Its schema and role are asked once, and set in each connection. */
 function copyClient(original: Client): Recipe | null {
   const { connectionParameters } = original;
   if (connectionParameters === undefined) return null;
   const Client = original.constructor as ClientClass;
+  // At its login, a client replaces a function for the password by its result.
+  if (typeof original.password === "function") passwordFunctions.set(original, original.password);
+  const findPassword = (): unknown =>
+    passwordFunctions.get(original) ?? original.password ?? connectionParameters.password;
   let asking: Promise<Place> | null = null;
   const ask = async (client: Client): Promise<Place> => {
     const [place, usual] = [await readPlace(original), await readPlace(client)];
@@ -169,7 +188,7 @@ function copyClient(original: Client): Recipe | null {
     );
   };
   return {
-    create: () => new Client({ ...connectionParameters, password: original.password ?? connectionParameters.password }),
+    create: () => new Client({ ...connectionParameters, password: findPassword() }),
     async prepare(client) {
       asking ??= ask(client);
       const { path, role } = await asking.catch((error: unknown) => {

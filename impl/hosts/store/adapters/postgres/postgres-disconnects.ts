@@ -8,7 +8,7 @@
  */
 import { randomBytes } from "node:crypto";
 import { withoutMark } from "../../identity.ts";
-import { Releases } from "../../releases.ts";
+import { type Listen, Releases } from "../../releases.ts";
 import type { ElectionRecord } from "../../store.ts";
 
 /** Runs a statement over one connection, and returns its rows. */
@@ -40,8 +40,12 @@ export class Disconnects {
   /** Is called when a record has a key. */
   #noted: () => void = () => {};
 
-  constructor(open: OpenBeside, hasEnded: () => boolean) {
-    this.#watchers = new Releases(async (signal, ready) => {
+  /** The functions that end connections which only keep the lock. */
+  readonly #retired: (() => void)[] = [];
+
+  /** @param failed - gets each error of the connection that tries the locks of others */
+  constructor(open: OpenBeside, hasEnded: () => boolean, failed: (error: unknown) => void) {
+    const watch: Listen = async (signal, ready) => {
       ready();
       let run: RunDirectly | undefined;
       for (let sinceAnEnd = Number.POSITIVE_INFINITY; !hasEnded(); sinceAnEnd++) {
@@ -53,14 +57,29 @@ export class Disconnects {
           });
           continue;
         }
-        run ??= await open(signal);
+        if (run === undefined) {
+          run = await open(signal);
+          // Each statement takes a third of a second, which may be more than the program allows its own.
+          await run("set statement_timeout = 0", []);
+        }
         const rows = await run(describeWait(sinceAnEnd < 5 ? triesAfterAnEnd : mostTries), [JSON.stringify(keys)]);
         for (const { free } of rows as readonly { readonly free: string }[]) {
           this.#end(free.split(","));
           sinceAnEnd = 0;
         }
       }
-    });
+    };
+    this.#watchers = new Releases((signal, ready) => watch(signal, ready).catch(failed));
+  }
+
+  /** Ends a connection at once if another one holds the lock, and otherwise after the next login. */
+  retire(end: () => void): void {
+    if (this.#holders === 1) this.#retired.push(end);
+    else end();
+  }
+
+  endRetired(): void {
+    for (const end of this.#retired.splice(0)) end();
   }
 
   watch(election: string, gone: (version: string) => void): () => void {

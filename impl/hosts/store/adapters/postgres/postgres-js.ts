@@ -165,7 +165,7 @@ function createConnector(
       const logIn = async (): Promise<void> => {
         const backend: unknown = Object(await sql.unsafe("select 1", [])).state?.pid;
         isOpen = true;
-        if (news !== undefined) void ended.then(await news.prepare(async (text) => sql.unsafe(text, []), backend));
+        await news?.prepare(async (text) => sql.unsafe(text, []), backend, ended);
       };
       try {
         await untilAborted(logIn(), signal);
@@ -178,7 +178,8 @@ function createConnector(
     end({ end }, isBusy) {
       // Nothing is wrong with its host, so the next login begins there again.
       if (!isBusy) logins += given.host.length - 1;
-      end(isBusy ? 0 : 2_000);
+      if (isBusy && news !== undefined) news.retire(() => end(0));
+      else end(isBusy ? 0 : 2_000);
     },
   };
 }

@@ -91,16 +91,25 @@ export function createPostgresStore(
           "postgres: allowTwoLeadersOnDisconnect needs a connection of its own\nGive a Pool or Client of the package pg, and leave out ownConnection: false.",
         );
       }
-      news.disconnects = new Disconnects(link.openBeside, link.hasEnded!);
+      news.disconnects = new Disconnects(link.openBeside, link.hasEnded!, (error) => {
+        // Other errors end with the next connection.
+        if (!isPostgresAnswer(error) && !/^(53300|57014)$/.test(codeOf(error))) return;
+        const [cause] = describeFailure("PostgreSQL", error, "", link.secrets).message.split("\n");
+        news.warn(
+          `allowTwoLeadersOnDisconnect has no effect while this process cannot try the locks of others: ${cause}\nAllow it a second connection, pg_sleep, and the functions for advisory locks.`,
+        );
+      });
     }
     const { releases, disconnects, warnings } = news;
     const store: Store = {
-      ...gatherRequests(new Tables(link, marker, disconnects), { timeoutMs }),
+      ...gatherRequests(new Tables(link, marker, news), { timeoutMs }),
       ...(link.openBeside && { watchReleases: (key, wake) => releases.watch(findTopic(key), wake) }),
-      ...(disconnects && { warnings, watchDisconnects: (key, gone) => disconnects.watch(key, gone) }),
+      warnings,
+      ...(disconnects && { watchDisconnects: (key, gone) => disconnects.watch(key, gone) }),
     };
     const disconnect = (): void => {
       link.close!();
+      disconnects?.endRetired();
       disconnects?.close();
     };
     return link.hasEnded === undefined ? store : endWithClient(store, "PostgreSQL", link.hasEnded, disconnect);
@@ -142,14 +151,15 @@ type Run = <Row>(text: string, value?: unknown) => Promise<readonly Row[]>;
 class Tables implements BatchStore {
   readonly #link: PostgresLink;
   readonly #marker: string;
+  readonly #news: News;
   readonly #disconnects: Disconnects | undefined;
   /** Whether the server may still work on a statement that was given up. */
   #hasLeftover = false;
   /** The tables whose last statement got no answer, or that were found locked. */
   readonly #doubtful = new Set<string>();
 
-  constructor(link: PostgresLink, marker: string, disconnects: Disconnects | undefined) {
-    [this.#link, this.#marker, this.#disconnects] = [link, marker, disconnects];
+  constructor(link: PostgresLink, marker: string, news: News) {
+    [this.#link, this.#marker, this.#news, this.#disconnects] = [link, marker, news, news.disconnects];
   }
 
   async connect(): Promise<void> {
@@ -191,6 +201,7 @@ class Tables implements BatchStore {
   close(): void {
     this.#endLeftover(new AbortController().signal, 1_000).catch(() => {});
     this.#link.close?.();
+    this.#disconnects?.endRetired();
   }
 
   /** Runs one statement for all items of the same table and kind. */
@@ -210,6 +221,9 @@ class Tables implements BatchStore {
     }
     const run: Run = (text, value) => this.#run(text, value, signal, limitMs);
     const blame = (error: unknown): Error | null => (/^(22|23|54)/.test(codeOf(error)) ? this.#describe(error) : null);
+    // A connection of the program must not listen. If the statement is refused, polling goes on.
+    const change = this.#link.endsStatements?.() === false ? null : this.#news.takeChange();
+    if (change !== null) await run(change).catch(() => {});
     const answers: (Answer | Error)[] = [];
     for (const [key, group] of groups) {
       const table = key.slice(1, key.indexOf("\0"));

@@ -3,7 +3,14 @@ import { checkClient, codeOf, readAdapterOptions } from "../../adapter.ts";
 import { respectEarlierPlace } from "../../earlier-place.ts";
 import { OwnConnection, onAbort } from "../../own-connection.ts";
 import type { Store } from "../../store.ts";
-import { findConnector, hasEnded, hasHooks, listSecrets } from "./postgres-connection.ts";
+import {
+  findConnector,
+  hasEnded,
+  hasHooks,
+  hasPasswordFunction,
+  isUsableClient,
+  listSecrets,
+} from "./postgres-connection.ts";
 import type { News } from "./postgres-news.ts";
 import { createPostgresStore, type PostgresLink, type PostgresTableOptions, tableKinds } from "./postgres-sql.ts";
 
@@ -41,6 +48,9 @@ export interface PostgresOptions extends PostgresTableOptions {
 
 const kinds = { ...tableKinds, ownConnection: "boolean" } as const;
 
+/** Functions of clients whose `query` takes other arguments: mysql2, Sequelize, TypeORM and PGlite. */
+const foreignFunctions = ["escapeId", "getDialect", "createQueryRunner", "execProtocol"];
+
 /**
  * A table of PostgreSQL as the store of an election. Many elections share one table.
  *
@@ -52,7 +62,8 @@ const kinds = { ...tableKinds, ownConnection: "boolean" } as const;
  * With a `Pool`, that connection has its settings. `onConnect`, `verify` and the listeners of `connect` and `acquire`
  * run on it once. With a `Client`, it has the connection parameters, and the `search_path` and role of the first
  * request. If the client is in a transaction then and has changed them, requests fail until that ends. A custom
- * `stream` is not copied: use a pool then.
+ * `stream` is not copied: use a pool then. Nor is a function for the password, if the client has logged in before you
+ * call this function. Once the password is refused, the client itself is used, with a warning.
  *
  * Any other object with `query` is used directly: keep it out of transactions. So is a `Client` with `ownConnection:
  * false`. Its requests fail during a transaction, if your version of `pg` has `getTransactionStatus`.
@@ -60,7 +71,11 @@ const kinds = { ...tableKinds, ownConnection: "boolean" } as const;
  * @throws HostError `option` if the pool or an option is wrong
  */
 export function postgres(pool: PostgresPool, options: PostgresOptions = {}): Store {
-  checkClient("postgres", pool, ["query"], "Give a Pool of the package pg.");
+  const remedy = "Give a Pool of the package pg. If your library has no such pool, create one for the elections.";
+  checkClient("postgres", pool, ["query"], remedy);
+  if (foreignFunctions.some((name) => typeof Reflect.get(pool, name) === "function")) {
+    throw new HostError("option", `postgres: the client belongs to another package\n${remedy}`);
+  }
   const { ownConnection = true, ...others } = readAdapterOptions("postgres", options, kinds);
   const open = (runsHooks: boolean, more: PostgresTableOptions = {}): Store => {
     const makeLink = (marker: string, news: News): PostgresLink =>
@@ -111,13 +126,21 @@ function linkBeside(
   const [own, through] = [new OwnConnection(connector, timeoutMs), linkThrough(pool)];
   /** Whether the database accepts no more connections. The pool may still have one. */
   let isFull = false;
+  /** Whether the password with which a client has logged in is no longer valid, as a token after its time. */
+  let hasExpired = false;
+  const fallBack = (error: unknown): true => {
+    if (codeOf(error) === "53300") return true;
+    if (!/^28/.test(codeOf(error)) || !isUsableClient(pool) || hasPasswordFunction(pool)) throw error;
+    hasExpired = true;
+    news.warn(
+      "PostgreSQL refuses the password with which the client has logged in, so elections use the client itself, and fail during its transactions\nGive a Pool: a Client forgets a function for its password at its login.",
+    );
+    return true;
+  };
   return {
     secrets: listSecrets(pool),
     async connect() {
-      isFull = await own.connect().then(
-        () => false,
-        (error: unknown) => codeOf(error) === "53300" || Promise.reject(error),
-      );
+      isFull = hasExpired || (await own.connect().then(() => false, fallBack));
     },
     reconnect: async (signal) => isFull || own.reconnect(signal),
     hasEnded: () => hasEnded(pool),

@@ -1,4 +1,5 @@
 import { randomUUID } from "node:crypto";
+import { HostError } from "../../../portable/error.ts";
 import { checkClient, describeFailure, endWithClient, readAdapterOptions, shareStore } from "../../adapter.ts";
 import type { BatchStore } from "../../batch-store.ts";
 import { gatherParts } from "../../batches.ts";
@@ -50,35 +51,26 @@ export interface RedisOptions {
   readonly timeoutMs?: number;
 }
 
-/** Gives four texts for each key: the fields of its record, all empty if there is none, or `?` for other data. */
-const readScript = `
-local records = {}
-for i, key in ipairs(KEYS) do
-  local record = redis.pcall('HMGET', key, 'version', 'epoch', 'holder', 'leaseMs')
-  if record.err and not string.find(record.err, 'WRONGTYPE') then return record end
-  if record.err or (not record[1] and redis.call('HLEN', key) > 0) then record = { '?' } end
-  records[i] = { record[1] or '', record[2] or '', record[3] or '', record[4] or '' }
-end
-return records`;
+// Each script has one key. A proxy such as twemproxy sends a script to the shard of its first key without a check, and
+// no client can tell for sure that there is none. So a batch is a pipeline of scripts.
+
+/** Gives the four fields of a record, all empty if there is none, or `?` for other data. */
+const readScript = `local r = redis.pcall('HMGET', KEYS[1], 'version', 'epoch', 'holder', 'leaseMs')
+if r.err and not string.find(r.err, 'WRONGTYPE') then return r end
+if r.err or (not r[1] and redis.call('HLEN', KEYS[1]) > 0) then r = { '?' } end
+return { r[1] or '', r[2] or '', r[3] or '', r[4] or '' }`;
 
 /**
- * Takes six arguments for each key, and writes it if it has the expected version. Clients repeat a
- * command after a lost connection, so a record that has the new version already counts as written. A release is published, if the user may.
+ * Writes a record if it has the expected version. Clients repeat a command after a lost connection, so a record that
+ * has the new version already counts as written. A release is published, if the user may.
  */
-const writeScript = `
-local written = {}
-for i, key in ipairs(KEYS) do
-  local over, version, epoch, holder, lease, topic = unpack(ARGV, 6 * i - 5, 6 * i)
-  local found = redis.pcall('HGET', key, 'version')
-  if type(found) == 'table' and not string.find(found.err, 'WRONGTYPE') then return found end
-  if found == over or (over == '' and not found and redis.call('HLEN', key) == 0) then
-    redis.call('HSET', key, 'version', version, 'epoch', epoch, 'holder', holder, 'leaseMs', lease)
-    if topic ~= '' then redis.pcall('PUBLISH', '${releaseChannel}', topic) end
-    found = version
-  end
-  written[i] = found == version and 1 or 0
-end
-return written`;
+const writeScript = `local key, over, new, epoch, holder, lease, topic = KEYS[1], unpack(ARGV)
+local v = redis.pcall('HGET', key, 'version')
+if type(v) == 'table' and not string.find(v.err, 'WRONGTYPE') then return v end
+if v ~= over and (over ~= '' or v or redis.call('HLEN', key) > 0) then return v == new and 1 or 0 end
+redis.call('HSET', key, 'version', new, 'epoch', epoch, 'holder', holder, 'leaseMs', lease)
+if topic ~= '' then redis.pcall('PUBLISH', '${releaseChannel}', topic) end
+return 1`;
 
 const remedies: readonly (readonly [RegExp, string])[] = [
   [/^(NOAUTH|WRONGPASS)|AUTH|password/, "Check the user and the password of the client."],
@@ -103,8 +95,8 @@ const kinds = { prefix: "string", ownConnection: "boolean", timeoutMs: "number" 
  * listeners. With `ioredis`, requests use the database that is selected when you call this function. A key with other
  * data is left alone, and reported.
  *
- * In a cluster, elections use a copy of the client, and each has its own script, so a node that hangs holds up only
- * its own. Behind a proxy for a cluster, all share one connection and its delays.
+ * In a cluster, elections use a copy of the client, and a node that hangs holds up only
+ * its own. Behind a proxy for several shards, all share one connection and its delays.
  *
  * With `sentinels` of `ioredis`, a further connection asks a sentinel for the primary in each tick. While none
  * answers, elections stay with their primary. A client from `createSentinel` of `redis` is used directly, without
@@ -113,13 +105,15 @@ const kinds = { prefix: "string", ownConnection: "boolean", timeoutMs: "number" 
  * @throws HostError `option` if the client or an option is wrong
  */
 export function redis(client: IoRedisClient | NodeRedisClient, options: RedisOptions = {}): Store {
-  checkClient("redis", client, ["eval"], "Give a client of the package ioredis or redis.");
+  const remedy = "Give a client of the package ioredis, or of redis from version 4 and without its legacy mode.";
+  checkClient("redis", client, ["eval"], remedy);
+  if (isForeign(client)) throw new HostError("option", `redis: the client belongs to another package\n${remedy}`);
   const { prefix = "interregnum:", ownConnection = true, timeoutMs } = readAdapterOptions("redis", options, kinds);
   const open = (database: number | undefined): Store => {
     const make = (): Store => {
       const own = ownConnection ? linkBeside(client, database, timeoutMs) : null;
       const batches = makeBatches(client, own ?? { ask: (use) => use(client) });
-      // In a cluster, no key waits for the node of another. A script holds up the server, by some milliseconds at this size.
+      // In a cluster, no key waits for the node of another.
       const store = gatherParts(isCluster(client) ? (key) => key : () => "", () => [
         batches,
         { timeoutMs, size: 1_000 },
@@ -149,26 +143,15 @@ function makeBatches(client: object, link: RedisLink<IoRedisClient | NodeRedisCl
     const remedy = remedies.find(([pattern]) => pattern.test(String((error as Error | null)?.message)))?.[1];
     return describeFailure("Redis", error, remedy, listSecrets(client));
   };
-  /** Whether a script may have only one key, as behind the proxy of a cluster. The scripts of a batch are then pipelined. */
-  let isSharded = false;
-  /** Runs a script. Each item is a key and its arguments. */
+  /** Runs a script once for each item: a key and its arguments. */
   const run = (script: string, items: readonly (readonly string[])[], signal: AbortSignal): Promise<unknown[]> =>
     link
       .ask(async (connection) => {
-        if (!isSharded) {
-          try {
-            return await evaluate(connection, script, items);
-          } catch (error) {
-            isSharded = /CROSSSLOT|same (slot|node|shard)/i.test(String(error));
-            // A user may lack the permission for only some keys.
-            if (!isSharded && !/NOPERM.* key/.test(String(error))) throw error;
-          }
-        }
-        const blame = (error: unknown): Error[] => {
-          if (link.close === undefined || isReply(error)) return [describe(error)];
+        const blame = (error: unknown): Error => {
+          if (link.close === undefined || isReply(error)) return describe(error);
           throw error;
         };
-        return (await Promise.all(items.map((item) => evaluate(connection, script, [item]).catch(blame)))).flat();
+        return Promise.all(items.map((item) => evaluate(connection, script, item).catch(blame)));
       }, signal)
       .catch((error: unknown) => Promise.reject(describe(error)));
   return {
@@ -201,10 +184,17 @@ function makeBatches(client: object, link: RedisLink<IoRedisClient | NodeRedisCl
 async function evaluate(
   connection: IoRedisClient | NodeRedisClient,
   script: string,
-  items: readonly (readonly string[])[],
-): Promise<unknown[]> {
-  const [keys, values] = [items.map(([key]) => key!), items.flatMap((item) => item.slice(1))];
-  return (await ("defineCommand" in connection
-    ? connection.eval(script, keys.length, ...keys, ...values)
-    : connection.eval(script, { keys, arguments: values }))) as unknown[];
+  [key, ...values]: readonly string[],
+): Promise<unknown> {
+  return "defineCommand" in connection
+    ? connection.eval(script, 1, key!, ...values)
+    : connection.eval(script, { keys: [key!], arguments: values });
+}
+
+/**
+ * Whether a client belongs to another package, whose `eval` takes other arguments. Of ours, only `ioredis` has its
+ * commands in lower case. An object that has only `eval` may be a wrapper of ours.
+ */
+function isForeign(client: IoRedisClient | NodeRedisClient): boolean {
+  return !("defineCommand" in client) && (typeof Object(client).hgetall === "function" || client.eval.length > 2);
 }

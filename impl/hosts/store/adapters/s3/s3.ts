@@ -3,6 +3,7 @@ import { HostError } from "../../../portable/error.ts";
 import { checkClient, describeFailure, readAdapterOptions } from "../../adapter.ts";
 import { checkLabel } from "../../limits.ts";
 import { checkPrefix, describeVersions, locateObject, objectTickMs } from "../../objects.ts";
+import { shareWindow } from "../../request-window.ts";
 import { describeForeignRecord, type ElectionRecord, parseRecord, type Store, type StoredRecord } from "../../store.ts";
 import { S3Sockets } from "./s3-sockets.ts";
 
@@ -103,8 +104,9 @@ export function s3(client: S3Objects, options: S3Options): Store {
     return answer === null ? null : (answer.ETag ?? "");
   };
 
-  return {
+  return shareWindow(client, {
     defaultTickMs: objectTickMs,
+    checkName: (election) => void locate(election),
     warnings,
     close: () => sockets.close(),
     async read(election, abortSignal) {
@@ -132,7 +134,7 @@ export function s3(client: S3Objects, options: S3Options): Store {
       proven.add(condition);
       return version;
     },
-  };
+  });
 }
 
 function describeIgnoredCondition(): HostError {

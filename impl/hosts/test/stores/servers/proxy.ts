@@ -21,6 +21,8 @@ export interface TestProxy {
   isHanging: boolean;
   /** The number of open connections. */
   readonly connections: number;
+  /** The number of connections that were ever opened. */
+  readonly opened: number;
   /** How often a client has begun to send after an answer, or on a new connection. */
   readonly roundTrips: number;
   close(): Promise<void>;
@@ -34,7 +36,7 @@ export async function startProxy(
   const pairs = new Set<readonly [Socket, Socket]>();
   let port = target;
   let left = Number.POSITIVE_INFINITY;
-  let roundTrips = 0;
+  let [opened, roundTrips] = [0, 0];
   const server = createServer({ noDelay: true }, (near) => {
     const far = connect({ port, host: "127.0.0.1", noDelay: true });
     const [up, down] = [makeLine(), makeLine()];
@@ -42,6 +44,7 @@ export async function startProxy(
     let isAnswered = true;
     const pair = [near, far] as const;
     pairs.add(pair);
+    opened += 1;
     const end = (): void => {
       pairs.delete(pair);
       for (const socket of pair) socket.destroy();
@@ -77,6 +80,9 @@ export async function startProxy(
     isHanging: false,
     get connections() {
       return pairs.size;
+    },
+    get opened() {
+      return opened;
     },
     get roundTrips() {
       return roundTrips;

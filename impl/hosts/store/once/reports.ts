@@ -1,0 +1,130 @@
+/** What a call of `runOnce` tells the program about slots that are lost, repeated or cut short. */
+import { HostError } from "../../portable/error.ts";
+import { labelOf } from "../identity.ts";
+import { formatTime } from "./job-record.ts";
+import type { JobRecord } from "./once.ts";
+import { type OnceSettings, patienceTicks } from "./once-options.ts";
+
+/** Processes that fire for one slot differ by less, in milliseconds. */
+const jitterMs = 1_000;
+
+/** A longer gap between two runs is no late process. It is the shortest day. */
+const dayMs = 23 * 3_600_000;
+
+const repairRemedy =
+  "If that time was a mistake, correct the clock or `at` of its caller, and call once with repair: true.";
+
+export class Reports {
+  readonly #settings: OnceSettings;
+  /** The job in words. */
+  readonly #job: string;
+
+  constructor(settings: OnceSettings) {
+    [this.#settings, this.#job] = [settings, `the job ${JSON.stringify(settings.name)}`];
+  }
+
+  /** The work starts in the place of this record. */
+  noteStart(previous: JobRecord | null): void {
+    if (previous === null) return;
+    const { atMs, toleranceMs } = this.#settings;
+    if (previous.status === "running") {
+      const cause = `${this.#describeRun(previous)} has recorded no end, and counts as dead`;
+      this.#warn(
+        "job",
+        cause,
+        "Find out whether its work was completed. With takeOver: true, another process repeats such a run.",
+      );
+    }
+    const gapMs = atMs - previous.slot;
+    if (gapMs > toleranceMs && gapMs < dayMs)
+      this.#doubtTolerance("runs again, since the last run was for a time more than");
+  }
+
+  /** The call is for the slot of this record, and does not run. */
+  noteSkip(record: JobRecord): void {
+    if (Math.abs(this.#settings.atMs - record.slot) < jitterMs) return;
+    this.#doubtTolerance("does not run, since it has run for a time at most");
+  }
+
+  /**
+   * The call is for a slot before that of this record.
+   *
+   * @returns the error for the call, if no call with a right time can run
+   */
+  noteTooOld(record: JobRecord): HostError | null {
+    const { atMs, mostAheadMs } = this.#settings;
+    const cause = `${this.#job} does not run for ${formatTime(atMs)}, since it has run for ${formatTime(record.slot)}`;
+    if (record.slot > Date.now() + mostAheadMs) return new HostError("record", `${cause}\n${repairRemedy}`);
+    const late = "Unless another process has run that slot, it is lost. Check the clock, and how long runs take.";
+    this.#warn("job", cause, record.slot > Date.now() ? repairRemedy : late);
+    return null;
+  }
+
+  /** The call has waited long for the run of an earlier slot. */
+  noteLongWait(record: JobRecord): void {
+    const cause = `${this.#describeRun(record)} has not ended, so the slot ${formatTime(this.#settings.atMs)} waits`;
+    this.#warn(
+      "job",
+      cause,
+      "If that run hangs, end its process, and set maxRunMs. If it has died, this call runs soon.",
+    );
+  }
+
+  /** Reports that the work is cut short, and returns the reason for its signal. */
+  noteAbort(why: "limit" | "unconfirmed"): DOMException {
+    const { maxRunMs, everyMs } = this.#settings;
+    const [cause, remedy] =
+      why === "limit"
+        ? [`this run has taken ${maxRunMs} ms`, "Find what holds up the work, or raise maxRunMs."]
+        : [
+            "this run is no longer confirmed by the store",
+            `Check the store, and that the work does not block the event loop; or ${everyMs === 0 ? "give everyMs" : "raise tickMs"}.`,
+          ];
+    this.#settings.onError(new HostError("job", `${this.#job} is aborted, since ${cause}\n${remedy}`));
+    return new DOMException(cause, "AbortError");
+  }
+
+  /** The store may not have the result of this call's work. */
+  noteUnrecorded(): void {
+    const cause = `${this.#job} has run for ${formatTime(this.#settings.atMs)}, but its end may not be in the store`;
+    this.#warn(
+      "job",
+      cause,
+      "Check the store. Others may take this run for dead, and repeat it if they have takeOver.",
+    );
+  }
+
+  describeStuck(): HostError {
+    const cause = `the work of ${this.#job} still runs ${this.#settings.graceMs} ms after its signal has aborted`;
+    return new HostError(
+      "work-stuck",
+      `${cause}\nLet it stop on the signal, or raise graceMs. It holds up later slots until maxRunMs.`,
+    );
+  }
+
+  describeOutage(why: string): HostError {
+    const cause = `${this.#job} has not run here, since the store has failed for ${patienceTicks} ticks: ${why}`;
+    const remedy = "Check that the store runs, and that this process can reach it and may write; or raise tickMs.";
+    return new HostError("store", `${cause}\n${remedy}`);
+  }
+
+  /** The text has no times, so that it is printed once by default. */
+  #doubtTolerance(what: string): void {
+    const { isToleranceDefault, toleranceMs } = this.#settings;
+    if (!isToleranceDefault) return;
+    const cause = `${this.#job} ${what} ${toleranceMs} ms away, which is the default tolerance`;
+    this.#warn(
+      "option",
+      cause,
+      "Give everyMs, the interval of the job. Without it, a late process runs a slot again, and close slots are lost.",
+    );
+  }
+
+  #describeRun({ slot, runner }: JobRecord): string {
+    return `the run of ${this.#job} for ${formatTime(slot)} on ${labelOf(runner)}`;
+  }
+
+  #warn(code: string, cause: string, remedy: string): void {
+    this.#settings.onWarning(new HostError(code, `${cause}\n${remedy}`));
+  }
+}

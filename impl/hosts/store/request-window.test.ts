@@ -1,0 +1,59 @@
+/** Many elections over a store without batches, on a clock that the test advances. */
+import { afterEach, beforeEach, expect, test, vi } from "vitest";
+import { Memory } from "../test/stores/servers/memory.ts";
+import { createStoreElector, type Store, type StoreElector } from "./index.ts";
+import { untilAborted } from "./own-connection.ts";
+import { shareWindow } from "./request-window.ts";
+
+const tickMs = 350;
+let network: { latencyMs: number; sent: number /** How many of the next requests get no answer. */; silent: number };
+
+beforeEach(() => {
+  vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout", "setImmediate", "clearImmediate", "performance", "Date"] });
+  network = { latencyMs: 10, sent: 0, silent: 0 };
+});
+afterEach(() => {
+  vi.clearAllTimers();
+  vi.useRealTimers();
+});
+
+/** Starts elections with one process each, and waits until all lead. Each has an adapter of its own. */
+async function lead(count: number): Promise<readonly StoreElector[]> {
+  const travel = (signal: AbortSignal): Promise<unknown> => {
+    network.sent += 1;
+    const isLost = network.silent-- > 0;
+    return untilAborted(new Promise((resolve) => isLost || setTimeout(resolve, network.latencyMs)), signal);
+  };
+  const electors = Array.from({ length: count }, () => {
+    const memory: Store = new Memory();
+    const store = shareWindow(network, {
+      read: (...request) => travel(request[1]).then(() => memory.read(...request)),
+      write: (...request) => travel(request[3]).then(() => memory.write(...request)),
+    });
+    return createStoreElector({ store, name: "cron", tickMs, onError() {} });
+  });
+  await vi.advanceTimersByTimeAsync(12 * tickMs);
+  return Promise.all(electors);
+}
+
+const countLeaders = (electors: readonly StoreElector[]): number => electors.filter(({ reign }) => reign).length;
+
+test("A store that is silent for 5 s gets few requests, and all lead again afterwards", async () => {
+  const electors = await lead(100);
+  [network.sent, network.silent] = [0, Number.POSITIVE_INFINITY];
+  await vi.advanceTimersByTimeAsync(5_000);
+  expect(network.sent).toBeLessThanOrEqual(48);
+  network.silent = 0;
+  await vi.advanceTimersByTimeAsync(16 * tickMs);
+  expect(countLeaders(electors)).toBe(100);
+});
+
+test("The window grows to what the elections need, and one silent connection for each place costs no reign", async () => {
+  network.latencyMs = 100;
+  const electors = await lead(150);
+  const reigns = electors.map(({ reign }) => reign);
+  expect(reigns).not.toContain(null);
+  network.silent = 60;
+  await vi.advanceTimersByTimeAsync(12 * tickMs);
+  expect(electors.filter(({ reign }, index) => reign !== reigns[index])).toHaveLength(0);
+});

@@ -1,0 +1,94 @@
+/**
+ * Limits the requests of a store that has no batches. Each request that waits holds a connection, so without a limit
+ * a store that pauses would get new ones from every election.
+ *
+ * The window grows while requests queue and the store answers, and is halved each time that it stays silent.
+ */
+import { hostTime } from "../portable/time.ts";
+import { type Store, ticksOfRequests } from "./store.ts";
+
+const [leastSize, firstSize] = [4, 16];
+/** What each answer adds while requests queue. So the window grows by a quarter in each round trip. */
+const growth = 0.25;
+
+class Window {
+  #size = firstSize;
+  #running = 0;
+  readonly #queue = new Set<() => void>();
+  /** When the first request after the last answer was sent; `null` if there is none. */
+  #silentSinceMs: number | null = null;
+  #shrunkAtMs = Number.NEGATIVE_INFINITY;
+
+  ask<T>(send: () => Promise<T>, signal: AbortSignal | undefined): Promise<T> {
+    if (signal?.aborted) return Promise.reject(signal.reason);
+    const askedAtMs = hostTime.steadyMs();
+    return new Promise((resolve, reject) => {
+      const abort = (): void => {
+        this.#queue.delete(start);
+        reject(signal!.reason);
+      };
+      const start = (): void => {
+        signal?.removeEventListener("abort", abort);
+        this.#send(send, signal, askedAtMs).then(resolve, reject);
+      };
+      signal?.addEventListener("abort", abort);
+      this.#queue.add(start);
+      this.#admit();
+    });
+  }
+
+  #admit(): void {
+    for (const start of this.#queue) {
+      if (this.#running >= this.#size) return;
+      this.#queue.delete(start);
+      start();
+    }
+  }
+
+  async #send<T>(send: () => Promise<T>, signal: AbortSignal | undefined, askedAtMs: number): Promise<T> {
+    const [sentAtMs, tickMs] = [hostTime.steadyMs(), (signal && ticksOfRequests.get(signal)) ?? 1_000];
+    this.#silentSinceMs ??= sentAtMs;
+    this.#running += 1;
+    let isCounted = true;
+    const release = (): void => {
+      clearTimeout(timeout);
+      if (isCounted) this.#running -= 1;
+      isCounted = false;
+      this.#admit();
+    };
+    // Its connection may be the only silent one, so another request gets a turn: soon at first, then once a lease.
+    const turnMs = Math.min(6 * tickMs, Math.max(tickMs, sentAtMs - this.#silentSinceMs));
+    const timeout = setTimeout(() => {
+      const isSilent = this.#silentSinceMs !== null && this.#silentSinceMs <= sentAtMs;
+      if (isSilent && sentAtMs >= this.#shrunkAtMs) {
+        [this.#size, this.#shrunkAtMs] = [Math.max(leastSize, this.#size / 2), hostTime.steadyMs()];
+      }
+      release();
+    }, turnMs);
+    timeout.unref?.();
+    try {
+      const answer = await send();
+      if (sentAtMs - askedAtMs > tickMs / 4 && this.#queue.size > 0) this.#size += growth;
+      return answer;
+    } finally {
+      // A request that was given up keeps its place, or each one in the queue would open a connection and end it.
+      if (signal?.aborted !== true) {
+        this.#silentSinceMs = null;
+        release();
+      }
+    }
+  }
+}
+
+const windows = new WeakMap<object, Window>();
+
+/** The same store, whose requests share one window with all others of this client. */
+export function shareWindow(client: object, store: Store): Store {
+  const window = windows.get(client) ?? new Window();
+  windows.set(client, window);
+  return {
+    ...store,
+    read: (election, signal) => window.ask(() => store.read(election, signal), signal),
+    write: (election, record, over, signal) => window.ask(() => store.write(election, record, over, signal), signal),
+  };
+}
