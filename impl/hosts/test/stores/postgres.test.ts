@@ -100,6 +100,21 @@ describe.skipIf(why !== null)(`PostgreSQL${why === null ? "" : `: passed over, s
       });
     }, 3_000));
 
+  test("A client whose login has expired serves the election itself, with a warning", () =>
+    Election.run(async (election) => {
+      type Client = Pool & { connect(): Promise<void> };
+      const { default: pg } = await client<{ default: { Client: new (options: object) => Client } }>("pg");
+      await askPostgres(server.port, "create role expiring login superuser");
+      const own = new pg.Client({ host: "127.0.0.1", port: server.port, user: "expiring", database: "postgres" });
+      await own.connect();
+      election.defer(() => own.end());
+      await askPostgres(server.port, "alter role expiring nologin");
+      const warnings: string[] = [];
+      await election.join(postgres(own), { onWarning: ({ message }) => warnings.push(message) });
+      await election.findLeader();
+      expect(warnings).toEqual([expect.stringMatching(/use the client itself.*\nGive a Pool/)]);
+    }));
+
   test("The pool itself can be used", async () => {
     const store = postgres(pool, { ownConnection: false });
     const elector = await createStoreElector({ store, name: "pool", tickMs: 100 });

@@ -92,7 +92,7 @@ describe.concurrent.each(storeKinds.map((kind) => [kind.name, kind] as const))("
       rule("runs each slot of a job once, and repeats a run that has thrown", true, async (election) => {
         const stores = [await open(election), await open(election)];
         const runs: { readonly at: number; readonly epoch: number }[] = [];
-        const options = { name: election.name, tickMs: 2_500, onError: () => {} };
+        const options = { name: election.name, tickMs: 2_500, onError() {}, onWarning() {} };
         const call = (store: Store, at: number, takeOver: boolean): Promise<unknown> =>
           runOnce({ ...options, store, at, takeOver }, ({ epoch }) => {
             if (runs.push({ at, epoch }) === 2) throw new Error("down");
@@ -289,7 +289,6 @@ describe.concurrent.each(storeKinds.map((kind) => [kind.name, kind] as const))("
         const joining = Promise.all(Array.from({ length: 100 - early }, (_, index) => join(early + index)));
         await later(5_000);
         const opened = proxy.opened - before;
-        console.log(kind.name, opened);
         await repair?.();
         await proxy.close();
         await joining;

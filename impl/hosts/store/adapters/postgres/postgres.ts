@@ -133,7 +133,7 @@ function linkBeside(
     if (!/^28/.test(codeOf(error)) || !isUsableClient(pool) || hasPasswordFunction(pool)) throw error;
     hasExpired = true;
     news.warn(
-      "PostgreSQL refuses the password with which the client has logged in, so elections use the client itself, and fail during its transactions\nGive a Pool: a Client forgets a function for its password at its login.",
+      "PostgreSQL refuses another login with the user and password of the client, so elections use the client itself, and fail during its transactions\nGive a Pool: a Client forgets a function for its password at its login.",
     );
     return true;
   };
