@@ -6,6 +6,7 @@ import type { WarningOptions } from "../../warnings.ts";
 import { checkedOptions } from "../options.ts";
 import type { Store } from "../store.ts";
 import { formatTime, locateJob } from "./job-record.ts";
+import { mostEarly } from "./slots.ts";
 
 /** The options of {@link runOnce}. */
 export interface RunOnceOptions extends WarningOptions {
@@ -19,11 +20,11 @@ export interface RunOnceOptions extends WarningOptions {
    */
   readonly at: Date | number;
   /**
-   * The interval of the job in milliseconds; the usual shortest one if it varies, such as 28 days for a monthly job.
+   * The interval of the job in milliseconds; the shortest gap between two slots if that varies, such as 28 days for a monthly job.
    * The job then runs once per interval, also if processes are late or their timers are out of phase.
    *
    * @remarks
-   * It sets the defaults of `toleranceMs` and `maxRunMs`, and how long a run outlasts an outage of the store.
+   * It decides which times are one slot, unless you give `toleranceMs`. It also sets the default of `maxRunMs`, and how long a run outlasts an outage of the store.
    */
   readonly everyMs?: number;
   /**
@@ -40,8 +41,8 @@ export interface RunOnceOptions extends WarningOptions {
   /** How long the work may go on after its signal has aborted, until `onError` gets `work-stuck`: 6 ticks by default. */
   readonly graceMs?: number;
   /**
-   * Times that differ by at most this many milliseconds are one slot: half of `everyMs`, or else 30,000. It must be
-   * shorter than the interval of the job.
+   * Times that differ by at most this many milliseconds are one slot, and no others. It must be shorter than
+   * the interval of the job. By default `everyMs` decides, or else it is 30,000.
    */
   readonly toleranceMs?: number;
   /**
@@ -98,6 +99,8 @@ export type OnceSettings = ReturnType<typeof checkedOptions> & {
   readonly takeOver: boolean;
   readonly maxRunMs: number;
   readonly toleranceMs: number;
+  /** The interval that decides which times are one slot; 0 if only the tolerance does. */
+  readonly slotEveryMs: number;
   /** Whether the program has said nothing about its interval. */
   readonly isToleranceDefault: boolean;
   readonly repair: boolean;
@@ -149,7 +152,8 @@ export function checkOnceOptions(given: RunOnceOptions, work: unknown): OnceSett
     everyMs: everyMs ?? 0,
     maxRunMs: maxRunMs ?? (everyMs ?? Number.POSITIVE_INFINITY) + patienceTicks * checked.tickMs,
     graceMs: graceMs ?? checked.graceMs,
-    toleranceMs: toleranceMs ?? (everyMs === undefined ? 30_000 : everyMs / 2),
+    toleranceMs: toleranceMs ?? (everyMs === undefined ? 30_000 : mostEarly * everyMs),
+    slotEveryMs: toleranceMs === undefined ? (everyMs ?? 0) : 0,
     isToleranceDefault: (toleranceMs ?? everyMs) === undefined,
   };
   if (everyMs === undefined) warnOfSlot(settings);

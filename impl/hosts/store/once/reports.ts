@@ -23,8 +23,8 @@ export class Reports {
     [this.#settings, this.#job] = [settings, `the job ${JSON.stringify(settings.name)}`];
   }
 
-  /** The work starts in the place of this record. */
-  noteStart(previous: JobRecord | null): void {
+  /** The work starts and its record replaces the previous one. */
+  noteStart(previous: JobRecord | null, own: JobRecord): void {
     if (previous === null) return;
     const { atMs, toleranceMs } = this.#settings;
     if (previous.status === "running") {
@@ -33,6 +33,13 @@ export class Reports {
         "job",
         cause,
         "Find out whether its work was completed. With takeOver: true, another process repeats such a run.",
+      );
+    }
+    if (previous.status === "failed" && previous.slot === own.slot) {
+      this.#warn(
+        "job",
+        `${this.#describeRun(previous)} has failed, and is repeated`,
+        "A part of its work may be done twice.",
       );
     }
     const gapMs = atMs - previous.slot;
@@ -72,16 +79,22 @@ export class Reports {
 
   /** Reports that the work is cut short, and returns the reason for its signal. */
   noteAbort(why: "limit" | "unconfirmed"): DOMException {
-    const { maxRunMs, everyMs } = this.#settings;
+    const { maxRunMs, everyMs, takeOver } = this.#settings;
     const [cause, remedy] =
       why === "limit"
         ? [`this run has taken ${maxRunMs} ms`, "Find what holds up the work, or raise maxRunMs."]
         : [
             "this run is no longer confirmed by the store",
-            `Check the store, and that the work does not block the event loop; or ${everyMs === 0 ? "give everyMs" : "raise tickMs"}.`,
+            `Check the store, and that the work does not block the event loop; or ${everyMs === 0 && !takeOver ? "give everyMs" : "raise tickMs"}.`,
           ];
     this.#settings.onError(new HostError("job", `${this.#job} is aborted, since ${cause}\n${remedy}`));
     return new DOMException(cause, "AbortError");
+  }
+
+  /** The program's own signal has aborted the work. */
+  noteCancel(): void {
+    const cause = `${this.#job} is aborted by its option signal, so its run for ${formatTime(this.#settings.atMs)} counts as failed`;
+    this.#warn("job", cause, "The slot is lost, unless a call with takeOver repeats it.");
   }
 
   /** The store may not have the result of this call's work. */

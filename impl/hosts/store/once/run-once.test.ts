@@ -139,6 +139,7 @@ test("A signal ends the wait of a call, and aborts its work", async () => {
   controller.abort(new Error("shutdown"));
   await pass(10);
   expect([log, b.result]).toEqual([["a starts", "a aborts", "a ends"], "Error: shutdown"]);
+  expect(warnings).toEqual([expect.stringMatching(/aborted by its option signal, so its run .* counts as failed/)]);
   expect(memory.record?.holder).toMatch(/^failed 2026-01-01T03:00:00.000Z /);
 });
 
@@ -176,6 +177,13 @@ test("Without everyMs, a process that is 31 s late runs the job again and says s
   await pass(11);
   expect([b.result, c.result]).toEqual(["done", "c"]);
   expect(warnings).toEqual([expect.stringMatching(/runs again, .* the default tolerance\nGive everyMs/)]);
+});
+
+test("If toleranceMs is given beside everyMs, it alone says which times are one slot", async () => {
+  const options = { everyMs: dayMs, toleranceMs: 1_000 };
+  const [a, b] = [call("a", options), call("b", { ...options, at: at + 5_000 })];
+  await pass(25);
+  expect([a.result, b.result]).toEqual(["a", "b"]);
 });
 
 test("Three hourly timers that are out of phase run a job 24 times a day, without a warning", async () => {
@@ -224,6 +232,7 @@ test("A run that throws is recorded as failed, and an operator can repeat it", a
   const [b, c] = [call("b", { everyMs: dayMs }), call("c", { at: Date.now(), everyMs: dayMs, takeOver: true })];
   await pass(11);
   expect([b.result, c.result]).toEqual(["failed", "c"]);
+  expect(warnings).toEqual([expect.stringMatching(/has failed, and is repeated/)]);
   expect(await readLastRun(job)).toEqual({ ...failed, status: "done", epoch: a.epoch! + 1 });
 });
 

@@ -121,7 +121,7 @@ class OnceRunner<Value> {
     [this.#settings, this.#work, this.#resolve, this.#reject] = [settings, work, resolve, reject];
     const { store, name, label, atMs: slot, toleranceMs: tolerance, takeOver: takesOver, tickMs } = settings;
     const repairsAfter = settings.repair ? Date.now() : Number.POSITIVE_INFINITY;
-    this.#call = { runner: identityOf(label), slot, tolerance, every: settings.everyMs, repairsAfter, takesOver };
+    this.#call = { runner: identityOf(label), slot, tolerance, every: settings.slotEveryMs, repairsAfter, takesOver };
     this.#key = locateJob(name);
     this.#reports = new Reports(settings);
     this.#nextSlotMs = hostTime.steadyMs() + slot + settings.everyMs - Date.now();
@@ -174,7 +174,7 @@ class OnceRunner<Value> {
         this.#tenure = tenure;
         break;
       case "start":
-        this.#reports.noteStart(effect.previous);
+        this.#reports.noteStart(effect.previous, this.#state.own!);
         void this.#run(effect.epoch);
         break;
       case "abort":
@@ -256,6 +256,7 @@ class OnceRunner<Value> {
   #abort(): void {
     const { signal, graceMs, onError } = this.#settings;
     const why = this.#isOverLimit ? "limit" : "unconfirmed";
+    if (signal?.aborted) this.#reports.noteCancel();
     this.#controller.abort(signal?.aborted ? signal.reason : this.#reports.noteAbort(why));
     this.#clock.arm(graceMs, () => this.#settle === null && onError(this.#reports.describeStuck()));
   }

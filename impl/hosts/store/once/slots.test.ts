@@ -9,7 +9,7 @@ const settings = { seed: 1, numRuns: 200 };
 function listRuns(every: number, times: readonly number[], first: Slot | null = null): readonly number[] {
   let last = first;
   return times.filter((slot) => {
-    const call = { slot, every, tolerance: every / 2, repairsAfter: Number.POSITIVE_INFINITY };
+    const call = { slot, every, tolerance: every / 4, repairsAfter: Number.POSITIVE_INFINITY };
     if (last !== null && placeSlot(call, last) !== "new") return false;
     last = chooseSlot(call, last);
     return true;
@@ -28,8 +28,8 @@ test("Any number of timers with any phases run a job once per interval", () => {
   );
 });
 
-test("After a punctual first run, each slot runs once if its calls are late by less than half an interval", () => {
-  const delays = fc.array(fc.nat(dayMs / 2 - 1), { minLength: 1, maxLength: 3 });
+test("After a punctual first run, each slot runs once if its calls are late by less than three quarters of an interval", () => {
+  const delays = fc.array(fc.nat(0.75 * dayMs - 1), { minLength: 1, maxLength: 3 });
   fc.assert(
     fc.property(fc.array(delays, { maxLength: 30, size: "max" }), (days) => {
       const calls = [[0], ...days].map((all, day) => all.toSorted((a, b) => a - b).map((ms) => day * dayMs + ms));
@@ -59,6 +59,11 @@ test.each([
     "each day, with summer time",
     dayMs,
     count(1_000).map((day) => day * dayMs - (day % 365 > 90 && day % 365 < 300 ? hourMs : 0)),
+  ],
+  [
+    "at the minutes 0, 25 and 50",
+    600_000,
+    count(72).map((turn) => Math.floor(turn / 3) * hourMs + (turn % 3) * 1_500_000),
   ],
   ["on working days", dayMs, count(100).flatMap((day) => (day % 7 < 5 ? day * dayMs : []))],
   ["with a timer that drifts", 10_000, count(5_000).map((turn) => turn * 10_007)],
