@@ -62,8 +62,18 @@ const limits: Readonly<Record<Capability, string>> = {
   "restart of all": "never elects again after half of the processes were down or recovering at once",
 };
 
+/** The names of our algorithms. Earlier releases gave a protocol with such a name the needs of ours. */
+const ourNames =
+  /^(raft(-production|-log)?|(omni-)?paxos|synod|zookeeper|viewstamped|(record-)?lease|token-ring|stoller|invitation|bully|garcia-molina|lelann|chang-roberts|hirschberg-sinclair|dolev-klawe-rodeh|itai-rodeh)$/;
+
 /** The warning at the start; `null` if the algorithm lacks nothing. */
-export function describeLacks(name: string, { lacks }: HostRequirements): HostError | null {
+export function describeLacks(name: string, { lacks, isAssumed }: Requirements): HostError | null {
+  if (isAssumed && ourNames.test(name)) {
+    return new HostError(
+      "option",
+      `the protocol ${name} has no hostRequirements, so the host takes it for your own\nIf it wraps ours, copy that function from this version of the package. Otherwise give it another name.`,
+    );
+  }
   if (lacks.length === 0) return null;
   const what = lacks.map((lack) => limits[lack]).join(", and ");
   return new HostError("algorithm", `${name} ${what}\nUse Raft if you need that.`);

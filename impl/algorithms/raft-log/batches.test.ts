@@ -78,6 +78,12 @@ test.each([
   expect([trio.entries, trio.sent.length, Math.max(...trio.sent)]).toEqual([entries, messages, 64]);
 });
 
+test("A limit above the length of the log does not make the leader go back entry by entry", () => {
+  expect(new Trio({ maxEntries: 2000, logs: { 1: write(1000, 1), 2: write(1000, 1) } }).elect().sent).toEqual([
+    1, 1001,
+  ]);
+});
+
 test("Repeated messages do not make the leader send more", () => {
   const trio = new Trio({ logs: { 1: write(5000, 1), 2: write(5000, 1), 3: write(4000, 1) } });
   trio.copies = 3;

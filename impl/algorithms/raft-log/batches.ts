@@ -12,9 +12,16 @@ import { endOf, termAt } from "../../../spec/algorithms/raft-log/log.ts";
 import type { Log, LogLeader, RaftLog } from "../../../spec/algorithms/raft-log/vocabulary.ts";
 import type { Cluster, ProcessId } from "../../../spec/vocabulary.ts";
 
+const defaultSize = 64;
+
 /** The number of entries in a batch. */
-export function batchSize({ parameters }: Cluster<RaftLog>): number {
-  return parameters.maxEntries ?? 64;
+function batchSize({ parameters }: Cluster<RaftLog>): number {
+  return parameters.maxEntries ?? defaultSize;
+}
+
+/** Whether an entry is so near to the beginning of the log that a leader goes back from it one entry at a time. */
+export function isNearBeginning(cluster: Cluster<RaftLog>, index: number): boolean {
+  return index <= Math.min(defaultSize, batchSize(cluster));
 }
 
 /** The index of the last entry that the leader's next message to a process contains. */

@@ -15,7 +15,7 @@ import type {
 import { cancelTimer, type Effect, send, setTimer } from "../../../spec/effect.ts";
 import type { Step } from "../../../spec/protocol.ts";
 import type { Cluster, ProcessId } from "../../../spec/vocabulary.ts";
-import { batchSize, endOfBatch, findLastPossible } from "./batches.ts";
+import { endOfBatch, findLastPossible, isNearBeginning } from "./batches.ts";
 import { commit } from "./commit.ts";
 import { admit, concludeChange, isRemoved, receiversOf } from "./membership.ts";
 
@@ -53,7 +53,7 @@ export function appendEntries(
   const success = matches(follower.log, prevLogIndex, prevLogTerm);
   const matchIndex = success ? prevLogIndex + entries.length : 0;
   const hint =
-    success || prevLogIndex <= batchSize(cluster) ? {} : { lastPossible: describeGap(follower.log, message) };
+    success || isNearBeginning(cluster, prevLogIndex) ? {} : { lastPossible: describeGap(follower.log, message) };
   const answer = send(leader, { type: "AppendEntriesResponse", term, success, matchIndex, ...hint });
   const log = success ? merged(follower.log, prevLogIndex, entries) : follower.log;
   const committed = Math.max(commitIndex, Math.min(leaderCommit, matchIndex));

@@ -45,11 +45,20 @@ function concerns(
   return effect?.type === type && effect.timer === timer;
 }
 
-/** The whole log was one batch. */
+/** The whole log was one batch, and a refusal did not say how far to go back. */
 export const laterRaftLog: Protocol<RaftLog> = {
   ...raftLog,
-  step: (cluster, state, event) => raftLog.step(removeLimit(cluster), state, event),
+  step(cluster, state, event) {
+    const [next, ...effects] = raftLog.step(removeLimit(cluster), state, event);
+    return [next, ...effects.map(removeHint)];
+  },
 };
+
+function removeHint(effect: Effect<RaftLog>): Effect<RaftLog> {
+  if (effect.type !== "send" || effect.message.type !== "AppendEntriesResponse") return effect;
+  const { lastPossible: _, ...message } = effect.message;
+  return { ...effect, message };
+}
 
 function removeLimit(cluster: Cluster<RaftLog>): Cluster<RaftLog> {
   return { ...cluster, parameters: { ...cluster.parameters, maxEntries: Number.MAX_SAFE_INTEGER } };

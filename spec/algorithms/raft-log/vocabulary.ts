@@ -152,7 +152,7 @@ export interface AppendEntriesResponse extends HeartbeatResponse {
   readonly matchIndex: number;
   /**
    * In a refusal: the last entry of the receiver's log that may match the leader's, so that the leader can skip all
-   * after it. It is absent if the refused entry lies in the first batch of the log.
+   * after it. It is absent if the refused entry is one of the first 64, and in the first batch.
    */
   readonly lastPossible?: LogPosition;
 }

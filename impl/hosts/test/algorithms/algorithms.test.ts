@@ -3,6 +3,7 @@ import { afterEach, beforeEach, describe, expect, test, vi } from "vitest";
 import { countRuns } from "../../../../.config/runs.ts";
 import { registry } from "../../../../model/catalogue/registry.ts";
 import type { Capability } from "../../../../spec/host-requirements.ts";
+import { describeLacks, findRequirements } from "../../needs.ts";
 import { seedRandom } from "../bus.ts";
 import { hosts } from "./hosts.ts";
 import { requirementsByName } from "./requirements.ts";
@@ -20,6 +21,14 @@ afterEach(() => {
 
 test("Each algorithm says what it needs and gives", () => {
   expect(Object.values(requirementsByName).map(({ of }) => of)).toEqual(Object.keys(registry));
+});
+
+test.each(Object.entries(registry))("A wrapper of %s that drops its needs gets a warning", (name, { model }) => {
+  const cluster = { self: 1, processes: [1, 2, 3], parameters: model.parameters ?? null };
+  const { hostRequirements: _, ...protocol } = model.protocol;
+  const assumed = findRequirements({ protocol }, cluster);
+  expect(describeLacks(name, assumed)?.message).toMatch(/has no hostRequirements.*\nIf it wraps ours/);
+  expect(describeLacks(`my-${name}`, assumed)).toBeNull();
 });
 
 const cases = Object.entries(registry).flatMap(([name, algorithm]) =>
