@@ -37,5 +37,5 @@ test.each([
   ["mysql2", () => postgres({ query: ask, escapeId: ask } as never)],
   ["Sequelize", () => postgres({ query: ask, getDialect: ask } as never)],
 ])("A client of another package: %s", (_, open) => {
-  expect(open).toThrow(/the client belongs to another package\nGive a/);
+  expect(open).toThrow(/the client belongs to another package.*\nGive a/);
 });

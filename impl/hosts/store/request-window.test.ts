@@ -1,3 +1,4 @@
+// @module-tag long
 /** Many elections over a store without batches, on a clock that the test advances. */
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { Memory } from "../test/stores/servers/memory.ts";
@@ -24,13 +25,15 @@ async function lead(count: number): Promise<readonly StoreElector[]> {
     const isLost = network.silent-- > 0;
     return untilAborted(new Promise((resolve) => isLost || setTimeout(resolve, network.latencyMs)), signal);
   };
-  const electors = Array.from({ length: count }, () => {
+  const electors = Array.from({ length: count }, (_, index) => {
     const memory: Store = new Memory();
     const store = shareWindow(network, {
       read: (...request) => travel(request[1]).then(() => memory.read(...request)),
       write: (...request) => travel(request[3]).then(() => memory.write(...request)),
     });
-    return createStoreElector({ store, name: "cron", tickMs, onError() {} });
+    // Elections begin at different moments of a tick.
+    const begun = new Promise((resolve) => setTimeout(resolve, (index * tickMs) / count));
+    return begun.then(() => createStoreElector({ store, name: "cron", tickMs, onError() {} }));
   });
   await vi.advanceTimersByTimeAsync(12 * tickMs);
   return Promise.all(electors);
@@ -54,6 +57,19 @@ test("The window grows to what the elections need, and one silent connection for
   const reigns = electors.map(({ reign }) => reign);
   expect(reigns).not.toContain(null);
   network.silent = 60;
+  await vi.advanceTimersByTimeAsync(12 * tickMs);
+  expect(electors.filter(({ reign }, index) => reign !== reigns[index])).toHaveLength(0);
+});
+
+test.each([
+  [1, 0],
+  [1.3, 14],
+])("If answers suddenly take %d ticks, all elections keep their reigns from tick %d on", async (ticks, from) => {
+  const electors = await lead(100);
+  network.latencyMs = ticks * tickMs;
+  await vi.advanceTimersByTimeAsync(from * tickMs);
+  const reigns = electors.map(({ reign }) => reign);
+  expect(reigns).not.toContain(null);
   await vi.advanceTimersByTimeAsync(12 * tickMs);
   expect(electors.filter(({ reign }, index) => reign !== reigns[index])).toHaveLength(0);
 });

@@ -2,7 +2,8 @@
  * Limits the requests of a store that has no batches. Each request that waits holds a connection, so without a limit
  * a store that pauses would get new ones from every election.
  *
- * The window grows while requests queue and the store answers, and is halved each time that it stays silent.
+ * The window is halved each time that the store stays silent. A store that answers in time for a lease, however slowly,
+ * gets as many requests at once as the elections need.
  */
 import { hostTime } from "../portable/time.ts";
 import { type Store, ticksOfRequests } from "./store.ts";
@@ -11,9 +12,14 @@ const [leastSize, firstSize] = [4, 16];
 /** What each answer adds while requests queue. So the window grows by a quarter in each round trip. */
 const growth = 0.25;
 
+/** No lease can be kept with answers that take longer. */
+const mostSlowTicks = 2.5;
+
 class Window {
   #size = firstSize;
   #running = 0;
+  /** The number of requests so far. */
+  #asked = 0;
   readonly #queue = new Set<() => void>();
   /** When the first request after the last answer was sent; `null` if there is none. */
   #silentSinceMs: number | null = null;
@@ -22,6 +28,7 @@ class Window {
   ask<T>(send: () => Promise<T>, signal: AbortSignal | undefined): Promise<T> {
     if (signal?.aborted) return Promise.reject(signal.reason);
     const askedAtMs = hostTime.steadyMs();
+    this.#asked += 1;
     return new Promise((resolve, reject) => {
       const abort = (): void => {
         this.#queue.delete(start);
@@ -49,6 +56,7 @@ class Window {
     const [sentAtMs, tickMs] = [hostTime.steadyMs(), (signal && ticksOfRequests.get(signal)) ?? 1_000];
     this.#silentSinceMs ??= sentAtMs;
     this.#running += 1;
+    const askedBefore = this.#asked;
     let isCounted = true;
     const release = (): void => {
       clearTimeout(timeout);
@@ -69,6 +77,9 @@ class Window {
     try {
       const answer = await send();
       if (sentAtMs - askedAtMs > tickMs / 4 && this.#queue.size > 0) this.#size += growth;
+      // All that were asked for meanwhile would have to fit. After a pause, their number says nothing about the speed.
+      const silentMs = hostTime.steadyMs() - Math.min(sentAtMs, this.#silentSinceMs ?? sentAtMs);
+      if (silentMs < mostSlowTicks * tickMs) this.#size = Math.max(this.#size, 2 * (this.#asked - askedBefore));
       return answer;
     } finally {
       // A request that was given up keeps its place, or each one in the queue would open a connection and end it.

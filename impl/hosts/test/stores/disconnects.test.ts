@@ -96,6 +96,24 @@ describe.skipIf(missingPostgres !== null && !mustBeThere)("allowTwoLeadersOnDisc
         expect([leader.elector.reign === reign, follower.elector.reign]).toEqual([true, null]);
       }, never));
 
+    test("does not repeat a write that the server answers within two ticks", () =>
+      Election.run(async (election) => {
+        const member = await election.join(await open(election, server.port));
+        await member.elector.whenLeader();
+        const stall = `create or replace function stall() returns trigger language plpgsql as $$ begin perform pg_sleep(1.3); return new; end $$; create trigger stall before update on interregnum_elections for each row execute function stall()`;
+        const findBackend = (): Promise<unknown> =>
+          askPostgres(server.port, "select min(pid) from pg_locks where locktype = 'advisory' and mode = 'ShareLock'");
+        // A busy machine may make a write slower still.
+        await until("its connection outlasts slow writes", async () => {
+          const before = await findBackend();
+          await askPostgres(server.port, stall);
+          await later(3_500);
+          await askPostgres(server.port, "drop trigger stall on interregnum_elections");
+          const isKept = (await findBackend()) === before;
+          return isKept || later(2_500);
+        });
+      }, 1_000));
+
     test("works although the user has a short statement_timeout", () =>
       Election.run(async (election) => {
         const leader = await lead(election);

@@ -37,4 +37,13 @@ test.skipIf(isPassedOver({ ...redisKinds[0]!, missing }))("Behind twemproxy, eac
   expect([runs.toSorted(), versions.filter((version) => version !== null).length]).toEqual([names, names.length]);
   const sizes = await Promise.all(shards.map(async ({ port }) => Number(await askRedis(port, "dbsize"))));
   expect([Math.min(...sizes) > 0, sizes[0]! + sizes[1]!]).toEqual([true, 2 * names.length]);
+
+  // A shard that is down fails only its own elections.
+  const alive = await askRedis(shards[0]!.port, "keys", "interregnum:?");
+  await shards[1]!.kill();
+  const store = await open();
+  const answers = await Promise.allSettled(names.map((name) => store.read(name, never())));
+  expect(answers.map(({ status }) => status === "fulfilled")).toEqual(
+    names.map((name) => alive.includes(`interregnum:${name}`)),
+  );
 });

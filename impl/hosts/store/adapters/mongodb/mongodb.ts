@@ -39,8 +39,9 @@ const mostNameBytes = 2_000;
  *
  * Elections use the pool of the client, and the renewals of up to 2,000 are one command. Once a command is overdue or
  * fails repeatedly, they move to a copy of the client. A command waits for each document that a transaction holds. It
- * is then split into 16, once a tick, unless the server holds up all writes. With more than 256 elections in a process, up to 1 in 256 can lose its reign
- * once before the held document is alone.
+ * is then split into 16, once a tick, unless the server holds up all writes. Other elections can
+ * lose their reigns before the held documents are alone: if several are held, if the machine is busy, or if a process
+ * has more than 256 elections. So keep this collection out of your transactions.
  *
  * @throws HostError `option` if the database or an option is wrong
  */

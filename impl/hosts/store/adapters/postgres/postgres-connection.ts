@@ -3,7 +3,7 @@ import type { EventEmitter } from "node:events";
 import { HostError } from "../../../portable/error.ts";
 import { type Connector, untilAborted } from "../../own-connection.ts";
 import type { News } from "./postgres-news.ts";
-import { isPostgresAnswer } from "./postgres-sql.ts";
+import { awaitSlowStatement, isPostgresAnswer } from "./postgres-sql.ts";
 
 /** The parts of a `Client` that are used. The native client has no `connection`. */
 interface Client {
@@ -101,7 +101,10 @@ export function findConnector(pool: object, marker: string, runsHooks: boolean, 
       });
       client.on("error", lost);
       client.on("end", lost);
+      const run = async (text: string): Promise<readonly unknown[]> => (await client.query({ text })).rows;
       const replace = async (): Promise<void> => {
+        if (overdue !== null) await awaitSlowStatement(run, marker, signal);
+        signal.throwIfAborted();
         // This comes before the hooks, which may change to a role that cannot see the backend.
         const backend = overdue === null ? leftover : (overdue.processID ?? 0);
         if (backend !== null) await terminate(client, backend, marker);
@@ -113,7 +116,7 @@ export function findConnector(pool: object, marker: string, runsHooks: boolean, 
         await client.connect();
         if (news === undefined) return replace();
         client.on("notification", ({ channel, payload }) => news.hear(channel, payload));
-        await news.prepare(async (text) => (await client.query({ text })).rows, client.processID, ended, replace);
+        await news.prepare(run, client.processID, ended, replace);
       };
       try {
         await untilAborted(logIn(), signal);

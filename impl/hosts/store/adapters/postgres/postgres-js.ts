@@ -5,6 +5,7 @@ import { type Connector, OwnConnection, onAbort, untilAborted } from "../../own-
 import type { Store } from "../../store.ts";
 import type { News } from "./postgres-news.ts";
 import {
+  awaitSlowStatement,
   createPostgresStore,
   isPostgresAnswer,
   type PostgresLink,
@@ -54,9 +55,13 @@ export function postgresJs(
     throw new HostError("option", `postgresJs: the arguments are not the package and its client\n${remedy}`);
   }
   const known = readAdapterOptions("postgresJs", options, tableKinds);
-  const connect = (news?: News): Connector<Single> =>
-    createConnector(create as (options: object) => PostgresJsClient, sql.options as Settings, news);
-  return createPostgresStore(sql, (_marker, news) => link(connect(news), connect(), sql, known.timeoutMs), known);
+  const connect = (marker: string, news?: News): Connector<Single> =>
+    createConnector(create as (options: object) => PostgresJsClient, sql.options as Settings, marker, news);
+  return createPostgresStore(
+    sql,
+    (marker, news) => link(connect(marker, news), connect(marker), sql, known.timeoutMs),
+    known,
+  );
 }
 
 /** A client tells that it has ended only by refusing a statement, which would need one of its connections. */
@@ -127,13 +132,14 @@ function link(
 function createConnector(
   create: (options: object) => PostgresJsClient,
   given: Settings,
+  marker: string,
   news: News | undefined,
 ): Connector<Single> {
   // A new client begins with its first host, which may be the one that has failed. So each login begins with the next.
   let logins = 0;
   return {
     isAnswer: isPostgresAnswer,
-    async open(signal, lost) {
+    async open(signal, lost, overdue) {
       const first = logins++ % given.host.length;
       const rotate = <T>(list: readonly T[]): T[] => [...list.slice(first), ...list.slice(0, first)];
       const settings = { ...given, host: rotate(given.host), port: rotate(given.port) };
@@ -165,7 +171,9 @@ function createConnector(
       const logIn = async (): Promise<void> => {
         const backend: unknown = Object(await sql.unsafe("select 1", [])).state?.pid;
         isOpen = true;
-        await news?.prepare(async (text) => sql.unsafe(text, []), backend, ended);
+        const run = async (text: string): Promise<readonly unknown[]> => sql.unsafe(text, []);
+        if (overdue !== null) await awaitSlowStatement(run, marker, signal);
+        await news?.prepare(run, backend, ended);
       };
       try {
         await untilAborted(logIn(), signal);

@@ -1,12 +1,14 @@
 /** The statements for PostgreSQL, whichever client sends them. */
 import { randomUUID } from "node:crypto";
 import { HostError } from "../../../portable/error.ts";
+import { hostTime } from "../../../portable/time.ts";
 import { codeOf, describeFailure, endWithClient, shareStore } from "../../adapter.ts";
 import type { BatchStore, StoreWrite } from "../../batch-store.ts";
 import { gatherRequests, isolateErrors } from "../../batches.ts";
+import { untilAborted } from "../../own-connection.ts";
 import { topicOf } from "../../releases.ts";
 import type { Store, StoredRecord } from "../../store.ts";
-import { Disconnects, type OpenBeside } from "./postgres-disconnects.ts";
+import { Disconnects, type OpenBeside, type RunDirectly } from "./postgres-disconnects.ts";
 import { News, notifyText } from "./postgres-news.ts";
 
 /** The way to a database, through some client. */
@@ -128,6 +130,22 @@ function findTopic(key: string): string {
 /** Whether an error is a normal answer. The classes 08, 53 and 57 concern the connection, and 25 means a replica. */
 export function isPostgresAnswer(error: unknown): boolean {
   return /^(?!08|25|53|57|E)[0-9A-Z]{5}$/.test(codeOf(error));
+}
+
+/**
+ * A new connection calls this before it replaces an overdue one. If the server still works on the statement, the old
+ * connection is not silent, and a repeat would be as slow. So this waits for most of that time again. `signal` aborts if
+ * the statement is answered.
+ */
+export async function awaitSlowStatement(run: RunDirectly, marker: string, signal: AbortSignal): Promise<void> {
+  const text = `select (1000 * extract(epoch from clock_timestamp() - query_start))::text as ms from pg_stat_activity where state = 'active' and query like '${marker}%' and coalesce(wait_event_type, '') not in ('Lock', 'Client')`;
+  const [slow] = await run(text, []).catch((error: unknown) => (isPostgresAnswer(error) ? [] : Promise.reject(error)));
+  if (slow === undefined) return;
+  let cancel = (): void => {};
+  const waiting = new Promise<void>((resolve) => {
+    cancel = hostTime.wait(0.7 * Number(Object(slow).ms), resolve);
+  });
+  await untilAborted(waiting, signal).finally(cancel);
 }
 
 /** Remedies by SQLSTATE, from the appendix "PostgreSQL Error Codes" of its manual. */

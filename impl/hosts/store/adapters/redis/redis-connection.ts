@@ -71,9 +71,14 @@ export function watchEnd(original: object): () => boolean {
   };
 }
 
-/** Whether an error is a reply that another connection would get, too. A server that has become a replica is left. */
+/**
+ * Whether an error is a reply that another connection would get, too, such as that of twemproxy for a shard that is
+ * down. A server that has become a replica is left.
+ */
 export function isReply(error: unknown): boolean {
-  return /^(NOPERM|OOM|MISCONF|NOREPLICAS|BUSY|WRONGTYPE)\b/.test(String((error as Error | null)?.message));
+  return /^(NOPERM|OOM|MISCONF|NOREPLICAS|BUSY|WRONGTYPE|ERR Connection)\b/.test(
+    String((error as Error | null)?.message),
+  );
 }
 
 /** A connection with the settings of a client; `null` if this is impossible. */

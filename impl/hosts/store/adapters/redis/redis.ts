@@ -105,9 +105,13 @@ const kinds = { prefix: "string", ownConnection: "boolean", timeoutMs: "number" 
  * @throws HostError `option` if the client or an option is wrong
  */
 export function redis(client: IoRedisClient | NodeRedisClient, options: RedisOptions = {}): Store {
-  const remedy = "Give a client of the package ioredis, or of redis from version 4 and without its legacy mode.";
+  const remedy = "Give a client of the package ioredis, or of redis from version 4.";
   checkClient("redis", client, ["eval"], remedy);
-  if (isForeign(client)) throw new HostError("option", `redis: the client belongs to another package\n${remedy}`);
+  if (isForeign(client))
+    throw new HostError(
+      "option",
+      `redis: the client belongs to another package, or is a pipeline or a legacy client\n${remedy}`,
+    );
   const { prefix = "interregnum:", ownConnection = true, timeoutMs } = readAdapterOptions("redis", options, kinds);
   const open = (database: number | undefined): Store => {
     const make = (): Store => {
@@ -147,11 +151,13 @@ function makeBatches(client: object, link: RedisLink<IoRedisClient | NodeRedisCl
   const run = (script: string, items: readonly (readonly string[])[], signal: AbortSignal): Promise<unknown[]> =>
     link
       .ask(async (connection) => {
-        const blame = (error: unknown): Error => {
-          if (link.close === undefined || isReply(error)) return describe(error);
-          throw error;
-        };
-        return Promise.all(items.map((item) => evaluate(connection, script, item).catch(blame)));
+        const answers = await Promise.allSettled(items.map((item) => evaluate(connection, script, item)));
+        const errors = answers.flatMap((answer) => (answer.status === "rejected" ? [answer.reason as unknown] : []));
+        // Behind a proxy, one shard may fail while the connection serves the others.
+        const isLost = (error: unknown): boolean =>
+          errors.length === answers.length ? !isReply(error) : /READONLY/.test(String(error));
+        if (link.close !== undefined && errors.some(isLost)) throw errors.find(isLost);
+        return answers.map((answer) => (answer.status === "fulfilled" ? answer.value : describe(answer.reason)));
       }, signal)
       .catch((error: unknown) => Promise.reject(describe(error)));
   return {
@@ -192,9 +198,13 @@ async function evaluate(
 }
 
 /**
- * Whether a client belongs to another package, whose `eval` takes other arguments. Of ours, only `ioredis` has its
- * commands in lower case. An object that has only `eval` may be a wrapper of ours.
+ * Whether `eval` takes other arguments, or gives no promise of the answer: that of another package, of a legacy client,
+ * of a pipeline or of a transaction. Of our packages, only `ioredis` has its commands in lower case. An object that has
+ * only `eval` may be a wrapper of ours.
  */
 function isForeign(client: IoRedisClient | NodeRedisClient): boolean {
-  return !("defineCommand" in client) && (typeof Object(client).hgetall === "function" || client.eval.length > 2);
+  const { hgetall, execAsPipeline, _queue: queue } = Object(client);
+  if ("defineCommand" in client) return Array.isArray(queue);
+  const isLegacy = /Legacy/.test(String(client.constructor?.name));
+  return isLegacy || typeof (hgetall ?? execAsPipeline) === "function" || client.eval.length > 2;
 }
