@@ -41,7 +41,7 @@ test("A process of that release waits for the longer lease of today's run", asyn
   let isCut = false;
   const own: Host.Store = {
     read: () => store.read(),
-    write: (...request) => (isCut ? Promise.reject(new Error("cut off")) : store.write(...request)),
+    write: (name, record, over) => (isCut ? Promise.reject(new Error("cut off")) : store.write(name, record, over)),
   };
   const options = { ...quiet, at: Date.now(), tickMs: 50 };
   let next: Promise<unknown> | undefined;
