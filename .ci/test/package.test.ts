@@ -102,10 +102,12 @@ const allowed: Readonly<Record<string, RegExp>> = {
   "interregnum/model/threads": /^(spec|model\/checker)\//,
   "interregnum/testing": /^(spec|model\/(checker|output|scheduler|testing))\/|^node_modules\/(.*ansi.*|.*-width)\//,
   "interregnum/hosts/memory": /^spec\/|^impl\/hosts\//,
-  "interregnum/hosts/node": /^spec\/|^impl\/(hosts|algorithms\/raft-production)\/|^node_modules\/ts-pattern\//,
+  "interregnum/hosts/node":
+    /^spec\/|^impl\/(hosts|algorithms\/raft-production)\/|^impl\/algorithms\/requirements|^node_modules\/ts-pattern\//,
   "interregnum/hosts/portable":
-    /^spec\/|^impl\/(hosts(?!\/node)|algorithms\/raft-production)\/|^node_modules\/ts-pattern\//,
-  "interregnum/hosts/store": /^spec\/|^impl\/(hosts|algorithms\/record-lease)\/|^node_modules\/ts-pattern\//,
+    /^spec\/|^impl\/(hosts(?!\/node)|algorithms\/raft-production)\/|^impl\/algorithms\/requirements|^node_modules\/ts-pattern\//,
+  "interregnum/hosts/store":
+    /^spec\/|^impl\/(hosts|algorithms\/record-lease)\/|^impl\/algorithms\/requirements|^node_modules\/ts-pattern\//,
   "interregnum/hosts/browser": /^(spec|impl)\/|^node_modules\/ts-pattern\//,
 };
 

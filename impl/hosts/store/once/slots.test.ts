@@ -33,6 +33,8 @@ test("After a punctual first run, each slot runs once if its calls are late by l
   fc.assert(
     fc.property(fc.array(delays, { maxLength: 30, size: "max" }), (days) => {
       const calls = [[0], ...days].map((all, day) => all.toSorted((a, b) => a - b).map((ms) => day * dayMs + ms));
+      // Two runs in a row that are equally late move the schedule.
+      fc.pre(calls.slice(1).every(([first], day) => Math.abs(first! - calls[day]![0]! - dayMs) > dayMs / 100));
       expect(listRuns(dayMs, calls.flat())).toEqual(calls.map(([first]) => first));
     }),
     settings,
@@ -74,6 +76,19 @@ test.each([
       times.flatMap((time) => [time, time + every / 100]),
     ),
   ).toEqual(times);
+});
+
+test("Whenever the first run was made by hand, a daily job outlasts summer time, and a process that is late", () => {
+  for (const byHand of count(96).map((quarter) => (quarter * hourMs) / 4)) {
+    const nights = count(20).map((day) => (day + 3) * dayMs - (day >= 10 && day < 15 ? hourMs : 0));
+    const calls = nights.flatMap((night, day) => (day < 2 ? [night] : [night, night + 10 * hourMs]));
+    expect(listRuns(dayMs, [byHand, ...calls])).toEqual([byHand, ...nights]);
+  }
+});
+
+test("A late run after missed nights does not move the slots", () => {
+  const times = [0, 1, 4.5, 5, 6].map((day) => day * dayMs);
+  expect(listRuns(dayMs, [...times, 6.7 * dayMs])).toEqual(times);
 });
 
 test("A job whose interval has become shorter is not held up by the longer one", () => {

@@ -3,7 +3,10 @@
  *
  * Times that differ by at most the tolerance are one slot. That alone would let timers that are out of phase run a
  * job more often than its interval says. So if the interval is known, each run also counts for a time that is
- * one interval after that of the run before. The next slot begins a quarter of an interval before the next such time.
+ * a whole number of intervals after that of the run before. A slot begins a quarter of an interval before such a time.
+ *
+ * The first run may have been made by hand, so a schedule can lie anywhere in its slots, also at their edges. Two more
+ * rules keep it away from those: one in `placeSlot` for the beginning, and one in `chooseSlot` for the end.
  */
 
 /** The times of a slot, in milliseconds since 1970. */
@@ -32,7 +35,9 @@ export const mostEarly = 0.25;
 export function placeSlot(call: Schedule, last: Slot): "earlier" | "same" | "new" {
   if (isEarlier(call, last)) return last.slot > call.repairsAfter ? "new" : "earlier";
   if (call.slot <= last.slot + call.tolerance) return "same";
-  return call.slot < findNextDue(call, last) - mostEarly * call.every ? "same" : "new";
+  // A gap that is only a little short, as with summer time, may reach further.
+  const early = call.slot - last.slot >= 0.9 * call.every ? 2 * mostEarly : mostEarly;
+  return call.slot < findNextDue(call, last) - early * call.every ? "same" : "new";
 }
 
 /** The times that a call writes. A slot keeps its first ones, so that it cannot drift. */
@@ -40,14 +45,17 @@ export function chooseSlot(call: Schedule, last: Slot | null): Slot {
   const { slot, every } = call;
   if (last === null || isEarlier(call, last)) return { slot, due: slot };
   if (placeSlot(call, last) === "same") return { slot: last.slot, due: last.due };
-  const due = findNextDue(call, last);
-  // After a slot without a run, the count begins again.
-  return { slot, due: slot < due + (1 - mostEarly) * every ? Math.ceil(due) : slot };
+  if (every === 0) return { slot, due: slot };
+  const next = findNextDue(call, last);
+  const due = Math.ceil(next + every * Math.max(0, Math.floor((slot - next) / every + mostEarly)));
+  // Two runs in a row that are equally late show where the schedule really is. A later time allows no further run.
+  const isMoved = slot - due > mostEarly * every && Math.abs(slot - last.slot - every) <= every / 100;
+  return { slot, due: isMoved ? slot : due };
 }
 
 /** The record may come from a longer interval, which must not hold up the present one. */
 function findNextDue({ every }: Schedule, { slot, due }: Slot): number {
-  return Math.min(due, slot + mostEarly * every) + every;
+  return Math.min(due, slot + 2 * mostEarly * every) + every;
 }
 
 /** A run that was late still has the slot that it counts for. */
