@@ -19,7 +19,7 @@ afterEach(() => {
 });
 
 /** Starts elections with one process each, and waits until all lead. Each has an adapter of its own. */
-async function lead(count: number): Promise<readonly StoreElector[]> {
+async function lead(count: number, spreadMs = tickMs): Promise<readonly StoreElector[]> {
   const travel = (signal: AbortSignal): Promise<unknown> => {
     network.sent += 1;
     const isLost = network.silent-- > 0;
@@ -32,7 +32,7 @@ async function lead(count: number): Promise<readonly StoreElector[]> {
       write: (...request) => travel(request[3]).then(() => memory.write(...request)),
     });
     // Elections begin at different moments of a tick.
-    const begun = new Promise((resolve) => setTimeout(resolve, (index * tickMs) / count));
+    const begun = new Promise((resolve) => setTimeout(resolve, (index * spreadMs) / count));
     return begun.then(() => createStoreElector({ store, name: "cron", tickMs, onError() {} }));
   });
   await vi.advanceTimersByTimeAsync(12 * tickMs);
@@ -41,15 +41,18 @@ async function lead(count: number): Promise<readonly StoreElector[]> {
 
 const countLeaders = (electors: readonly StoreElector[]): number => electors.filter(({ reign }) => reign).length;
 
-test("A store that is silent for 5 s gets few requests, and all lead again afterwards", async () => {
-  const electors = await lead(100);
-  [network.sent, network.silent] = [0, Number.POSITIVE_INFINITY];
-  await vi.advanceTimersByTimeAsync(5_000);
-  expect(network.sent).toBeLessThanOrEqual(48);
-  network.silent = 0;
-  await vi.advanceTimersByTimeAsync(16 * tickMs);
-  expect(countLeaders(electors)).toBe(100);
-});
+test.each([tickMs, 0])(
+  "A store that is silent for 5 s gets few requests of elections that began within %d ms",
+  async (spreadMs) => {
+    const electors = await lead(100, spreadMs);
+    [network.sent, network.silent] = [0, Number.POSITIVE_INFINITY];
+    await vi.advanceTimersByTimeAsync(5_000);
+    expect(network.sent).toBeLessThanOrEqual(64);
+    network.silent = 0;
+    await vi.advanceTimersByTimeAsync(7 * tickMs);
+    expect(countLeaders(electors)).toBe(100);
+  },
+);
 
 test("The window grows to what the elections need, and one silent connection for each place costs no reign", async () => {
   network.latencyMs = 100;

@@ -21,6 +21,8 @@ class Window {
   /** The number of requests so far. */
   #asked = 0;
   readonly #queue = new Set<() => void>();
+  /** The functions that free the places of requests that were given up. */
+  readonly #abandoned = new Set<() => void>();
   /** When the first request after the last answer was sent; `null` if there is none. */
   #silentSinceMs: number | null = null;
   #shrunkAtMs = Number.NEGATIVE_INFINITY;
@@ -45,7 +47,10 @@ class Window {
   }
 
   #admit(): void {
-    for (const start of this.#queue) {
+    if (this.#running >= this.#size) return;
+    // After a silence, the oldest requests are about to be given up, and would show nothing.
+    const isSilent = this.#silentSinceMs !== null && this.#shrunkAtMs > this.#silentSinceMs;
+    for (const start of isSilent ? [...this.#queue].reverse() : this.#queue) {
       if (this.#running >= this.#size) return;
       this.#queue.delete(start);
       start();
@@ -60,12 +65,13 @@ class Window {
     let isCounted = true;
     const release = (): void => {
       clearTimeout(timeout);
+      this.#abandoned.delete(release);
       if (isCounted) this.#running -= 1;
       isCounted = false;
       this.#admit();
     };
-    // Its connection may be the only silent one, so another request gets a turn: soon at first, then once a lease.
-    const turnMs = Math.min(6 * tickMs, Math.max(tickMs, sentAtMs - this.#silentSinceMs));
+    // Its connection may be the only silent one, so another request gets a turn: after a tick at first, then after two.
+    const turnMs = Math.min(2 * tickMs, Math.max(tickMs, sentAtMs - this.#silentSinceMs));
     const timeout = setTimeout(() => {
       const isSilent = this.#silentSinceMs !== null && this.#silentSinceMs <= sentAtMs;
       if (isSilent && sentAtMs >= this.#shrunkAtMs) {
@@ -77,16 +83,19 @@ class Window {
     try {
       const answer = await send();
       if (sentAtMs - askedAtMs > tickMs / 4 && this.#queue.size > 0) this.#size += growth;
-      // All that were asked for meanwhile would have to fit. After a pause, their number says nothing about the speed.
-      const silentMs = hostTime.steadyMs() - Math.min(sentAtMs, this.#silentSinceMs ?? sentAtMs);
-      if (silentMs < mostSlowTicks * tickMs) this.#size = Math.max(this.#size, 2 * (this.#asked - askedBefore));
+      // If answers are slow, all that were asked for meanwhile must fit. A pause says nothing about the speed.
+      const nowMs = hostTime.steadyMs();
+      const silentMs = nowMs - Math.min(sentAtMs, this.#silentSinceMs ?? sentAtMs);
+      if (nowMs - sentAtMs > tickMs / 4 && silentMs < mostSlowTicks * tickMs) {
+        this.#size = Math.max(this.#size, 2 * (this.#asked - askedBefore));
+      }
       return answer;
     } finally {
-      // A request that was given up keeps its place, or each one in the queue would open a connection and end it.
+      // A request that was given up keeps its place until an answer, or each one in the queue would open a connection.
       if (signal?.aborted !== true) {
         this.#silentSinceMs = null;
-        release();
-      }
+        for (const free of [release, ...this.#abandoned]) free();
+      } else if (isCounted) this.#abandoned.add(release);
     }
   }
 }
