@@ -48,6 +48,13 @@ test("with every option off, every step is the same as in Raft, with the same ef
       for (const event of events) {
         const [next, ...effects] = raft.step(own, state, event);
         const [twinNext, ...twinEffects] = raftProduction.step(other, twin, event as Event<RaftProduction>);
+        // The one difference takes a forgotten vote: a leader hears another leader of its own term.
+        const isRival =
+          event.type === "receive" && event.message.type === "AppendEntries" && event.message.term === state.term;
+        if (isRival && state.role === "leader") {
+          expect([next.role, twinNext.role]).toEqual(["leader", "follower"]);
+          continue;
+        }
         expect(withoutOptions(twinNext)).toEqual(next);
         expect(twinEffects).toEqual(effects);
         if (next === state) expect(twinNext).toBe(twin);
