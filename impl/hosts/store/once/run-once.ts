@@ -55,7 +55,8 @@ const [reserveTicks, mostReserveMs] = [12, 600_000];
  *
  * @returns when the work has ended and the store knows it, or when this call need not run it
  * @throws what `work` throws; the reason of `signal` if that aborts before the work starts; HostError `option`,
- * `record`, `work-stuck` if the work ignores `maxRunMs`, or `store` if the store has failed for 18 ticks before the work could start
+ * `record`, `work-stuck` if the work ignores `maxRunMs`, or `store` if the store has failed for 18 ticks before the
+ * work could start
  * @example
  * ```ts
  * import { type PostgresPool, postgres, runOnce } from "interregnum/hosts/store";
