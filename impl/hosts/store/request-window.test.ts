@@ -76,3 +76,13 @@ test.each([
   await vi.advanceTimersByTimeAsync(12 * tickMs);
   expect(electors.filter(({ reign }, index) => reign !== reigns[index])).toHaveLength(0);
 });
+
+test("After a silence, a renewal that has waited beyond its reign is not sent, and costs no further lease", async () => {
+  const electors = await lead(30, 0);
+  network.silent = Number.POSITIVE_INFINITY;
+  await vi.advanceTimersByTimeAsync(5 * tickMs);
+  expect(countLeaders(electors)).toBe(0);
+  network.silent = 0;
+  await vi.advanceTimersByTimeAsync(4 * tickMs);
+  expect(countLeaders(electors)).toBe(30);
+});

@@ -5,6 +5,7 @@
  * The window is halved each time that the store stays silent. A store that answers in time for a lease, however slowly,
  * gets as many requests at once as the elections need.
  */
+import { HostError } from "../portable/error.ts";
 import { hostTime } from "../portable/time.ts";
 import { type Store, ticksOfRequests } from "./store.ts";
 
@@ -14,6 +15,13 @@ const growth = 0.25;
 
 /** No lease can be kept with answers that take longer. */
 const mostSlowTicks = 2.5;
+
+const staleMessage =
+  "a write was not sent, since the store has not answered earlier requests in time\nCheck that it runs, and that this process can reach it; or raise tickMs.";
+
+function findTick(signal: AbortSignal | undefined): number {
+  return (signal && ticksOfRequests.get(signal)) ?? 1_000;
+}
 
 class Window {
   #size = firstSize;
@@ -27,7 +35,7 @@ class Window {
   #silentSinceMs: number | null = null;
   #shrunkAtMs = Number.NEGATIVE_INFINITY;
 
-  ask<T>(send: () => Promise<T>, signal: AbortSignal | undefined): Promise<T> {
+  ask<T>(send: () => Promise<T>, signal: AbortSignal | undefined, isWrite: boolean): Promise<T> {
     if (signal?.aborted) return Promise.reject(signal.reason);
     const askedAtMs = hostTime.steadyMs();
     this.#asked += 1;
@@ -38,7 +46,10 @@ class Window {
       };
       const start = (): void => {
         signal?.removeEventListener("abort", abort);
-        this.#send(send, signal, askedAtMs).then(resolve, reject);
+        // A renewal that lands after its reign has ended only makes everybody wait for another lease.
+        const isStale = isWrite && hostTime.steadyMs() - askedAtMs > mostSlowTicks * findTick(signal);
+        if (isStale) reject(new HostError("store", staleMessage));
+        else this.#send(send, signal, askedAtMs).then(resolve, reject);
       };
       signal?.addEventListener("abort", abort);
       this.#queue.add(start);
@@ -58,7 +69,7 @@ class Window {
   }
 
   async #send<T>(send: () => Promise<T>, signal: AbortSignal | undefined, askedAtMs: number): Promise<T> {
-    const [sentAtMs, tickMs] = [hostTime.steadyMs(), (signal && ticksOfRequests.get(signal)) ?? 1_000];
+    const [sentAtMs, tickMs] = [hostTime.steadyMs(), findTick(signal)];
     this.#silentSinceMs ??= sentAtMs;
     this.#running += 1;
     const askedBefore = this.#asked;
@@ -108,7 +119,8 @@ export function shareWindow(client: object, store: Store): Store {
   windows.set(client, window);
   return {
     ...store,
-    read: (election, signal) => window.ask(() => store.read(election, signal), signal),
-    write: (election, record, over, signal) => window.ask(() => store.write(election, record, over, signal), signal),
+    read: (election, signal) => window.ask(() => store.read(election, signal), signal, false),
+    write: (election, record, over, signal) =>
+      window.ask(() => store.write(election, record, over, signal), signal, true),
   };
 }
