@@ -44,6 +44,9 @@ async function writeCode() {
     entryPoints: Object.keys(metafile.outputs).map((file) => resolve(root, file)),
     outdir: join(folder, "cjs"),
     format: "cjs",
+    // This copy keeps its names for stack traces, but not its layout, so that the package stays small.
+    minifyWhitespace: true,
+    lineLimit: 120,
     banner: { js: '"use strict";' },
   });
   write("cjs/package.json", `${JSON.stringify({ type: "commonjs", sideEffects: false })}\n`);
