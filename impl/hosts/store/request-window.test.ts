@@ -45,7 +45,8 @@ test.each([tickMs, 0])(
   "A store that is silent for 5 s gets few requests of elections that began within %d ms",
   async (spreadMs) => {
     const electors = await lead(100, spreadMs);
-    [network.sent, network.silent] = [0, Number.POSITIVE_INFINITY];
+    network.sent = 0;
+    network.silent = Number.POSITIVE_INFINITY;
     await vi.advanceTimersByTimeAsync(5_000);
     expect(network.sent).toBeLessThanOrEqual(64);
     network.silent = 0;

@@ -86,7 +86,8 @@ class Window {
     const timeout = setTimeout(() => {
       const isSilent = this.#silentSinceMs !== null && this.#silentSinceMs <= sentAtMs;
       if (isSilent && sentAtMs >= this.#shrunkAtMs) {
-        [this.#size, this.#shrunkAtMs] = [Math.max(leastSize, this.#size / 2), hostTime.steadyMs()];
+        this.#size = Math.max(leastSize, this.#size / 2);
+        this.#shrunkAtMs = hostTime.steadyMs();
       }
       release();
     }, turnMs);

@@ -62,7 +62,7 @@ export type OnceEffect =
   | { readonly type: "write"; readonly over: string | null; readonly record: JobRecord }
   /** Start the timer `lease` again | let the tenure be that of the write that was just answered | abort the signal. */
   | { readonly type: "watch" | "extend" | "abort" }
-  /** If the `previous` run is still `running`, it has died, and the program is told. */
+  /** If the `previous` run is still `running`, it counts as dead, and the call warns of that. */
   | { readonly type: "start"; readonly epoch: number; readonly previous: JobRecord | null }
   | { readonly type: "return"; readonly outcome: Outcome };
 

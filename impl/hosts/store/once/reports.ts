@@ -20,7 +20,8 @@ export class Reports {
   readonly #job: string;
 
   constructor(settings: OnceSettings) {
-    [this.#settings, this.#job] = [settings, `the job ${JSON.stringify(settings.name)}`];
+    this.#settings = settings;
+    this.#job = `the job ${JSON.stringify(settings.name)}`;
   }
 
   /** The work starts and its record replaces the previous one. */

@@ -55,7 +55,10 @@ function call(
 
 beforeEach(() => {
   vi.useFakeTimers({ now: at });
-  [memory, log, warnings, errors] = [new Memory(), [], [], []];
+  memory = new Memory();
+  log = [];
+  warnings = [];
+  errors = [];
 });
 afterEach(async () => {
   const timers = vi.getTimerCount();

@@ -230,7 +230,8 @@ class Collection implements BatchStore {
         )
         .finally(cancel);
     }).then((verdict) => {
-      [this.#trying, this.#tried] = [null, { verdict, atMs: hostTime.steadyMs() }];
+      this.#trying = null;
+      this.#tried = { verdict, atMs: hostTime.steadyMs() };
       return verdict;
     });
     return this.#trying;

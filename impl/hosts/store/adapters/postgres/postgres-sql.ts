@@ -177,7 +177,10 @@ class Tables implements BatchStore {
   readonly #doubtful = new Set<string>();
 
   constructor(link: PostgresLink, marker: string, news: News) {
-    [this.#link, this.#marker, this.#news, this.#disconnects] = [link, marker, news, news.disconnects];
+    this.#link = link;
+    this.#marker = marker;
+    this.#news = news;
+    this.#disconnects = news.disconnects;
   }
 
   async connect(): Promise<void> {
