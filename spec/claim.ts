@@ -1,3 +1,4 @@
+import { isAtLeast, type Measure, readMeasure, readPart } from "./answers.ts";
 import { type Circumstances, type Crisis, calm, covers, everythingBut, include } from "./crisis.ts";
 import { type Fairness, fair } from "./fairness.ts";
 import type { History } from "./history.ts";
@@ -35,6 +36,17 @@ interface AnyClaim<V extends Vocabulary> {
    * mark, the checker shifts epochs for a claim that reads one only if you ask for relative epochs. It tests the mark.
    */
   readonly relativeEpochs?: boolean;
+  /**
+   * Marks that the claim needs nothing of what its history variable forgets in `shift`, as a claim about one epoch at a
+   * time does. Without the mark, relative epochs can only refute a claim whose history variable forgets. A witness
+   * needs a mark of its own. The checker tests the mark.
+   */
+  readonly mayForget?: boolean;
+  /**
+   * Marks that the claim does not distinguish gaps of this width or more between epochs: 2 if it only compares their
+   * order. Without the mark, the checker merges gaps for a claim that reads an epoch only if you ask for it. It tests the mark.
+   */
+  readonly saturation?: number;
   /** Why the claim holds, in two or three sentences. Only `interregnum docs` and `interregnum claims` read it. */
   readonly reason?: string;
   /** The source of the claim: paper and section. */
@@ -107,6 +119,10 @@ export interface About<V extends Vocabulary, H = undefined> {
   readonly needs?: Need<V>;
   /** Set it if the claim depends only on differences between epochs. It can then be decided for all epochs. */
   readonly relativeEpochs?: boolean;
+  /** Set it if the claim needs none of the old epochs that its history variable forgets. */
+  readonly mayForget?: boolean;
+  /** Set it to 2 if the claim only compares the order of epochs. It can then be decided while epochs drift apart. */
+  readonly saturation?: number;
   readonly reason?: string;
   readonly source?: string;
 }
@@ -189,16 +205,17 @@ export function everyStep<V extends Vocabulary, H = undefined>(
  * @remarks
  * For a process that is down, the state in which it would restart is measured. So the claim also
  * compares the values before and after a crash. If `measure` returns `null`, nothing is compared.
+ * A list, such as a ballot `[round, id]`, is compared by its first number, then by its second, and so on.
  */
 export function monotone<V extends Vocabulary>(
   name: string,
-  measure: (view: View<V>) => number | null,
+  measure: (view: View<V>) => Measure | null,
   about: About<V> = {},
 ): StepClaim<V> {
   const holds = (before: View<V>, after: View<V>): boolean => {
-    const was = measure(before);
-    const is = measure(after);
-    return was === null || is === null || is >= was;
+    const was = readMeasure(measure(before));
+    const is = readMeasure(measure(after));
+    return was === null || is === null || isAtLeast(is, was);
   };
   return { kind: "monotone", ...described("□[step]", name, about), holds };
 }
@@ -289,14 +306,11 @@ function predicateOf<Given extends readonly unknown[]>(
   quantifier: "every" | "some",
 ): { holds(...given: Given): boolean; readonly parts?: Readonly<Record<string, (...given: Given) => boolean>> } {
   if (typeof parts === "function") return { holds: parts };
-  const predicates = Object.values(parts);
+  const predicates = Object.entries(parts);
   const holds = (...given: Given): boolean => {
-    for (const isTrue of predicates) {
-      const answer: unknown = isTrue(...given);
-      // These would count as true. The checker refuses them.
-      const isPromise = typeof (answer as PromiseLike<unknown> | null)?.then === "function";
-      if (isPromise || typeof answer === "function") return answer as boolean;
-      if (Boolean(answer) === (quantifier === "some")) return Boolean(answer);
+    for (const [name, isTrue] of predicates) {
+      const answer = readPart(name, isTrue(...given));
+      if (answer === (quantifier === "some")) return answer;
     }
     return quantifier === "every";
   };

@@ -54,6 +54,12 @@ export interface Epochs<V extends Vocabulary = Vocabulary> {
    */
   period?(size: number): number;
   /**
+   * Declares that the protocol treats all gaps of this width or more between epochs alike: an integer of at least 2.
+   * It is 2 if epochs are only compared by their order, copied and raised by 1. The checker can then decide claims
+   * about infinite runs although epochs drift apart without end. It tests the declaration.
+   */
+  readonly saturation?: number;
+  /**
    * Whether only the first process makes epochs, as the grantor of a lease does. A host then lets only this process
    * begin with a later epoch: any other would ignore all that it is granted.
    */

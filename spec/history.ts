@@ -24,7 +24,8 @@ export interface History<V extends Vocabulary, H> {
   /**
    * The value with every epoch in it replaced: see `Epochs`. Required if relative epochs are
    * explored. Remove entries whose epoch becomes negative, or the value grows forever. No process
-   * and no message has such an old epoch any more.
+   * and no message has such an old epoch any more. A claim that needs none of them says so with
+   * `mayForget`.
    */
   shift?(history: H, shift: Shift): H;
 }

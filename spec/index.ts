@@ -3,6 +3,7 @@
  *
  * @module interregnum
  */
+export type { Measure } from "./answers.ts";
 export {
   type About,
   type AboutRuns,

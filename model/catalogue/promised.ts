@@ -1,5 +1,5 @@
 /** Whether a protocol promises safe writes under some faults, or at best has luck there. */
-import { isClaimed } from "../../spec/claim.ts";
+import { isClaimed, isLiveness } from "../../spec/claim.ts";
 import { atMostOneLeads, oneLeaderPerEpoch } from "../../spec/claims/election.ts";
 import { epochsTellLeadersApart } from "../../spec/claims/fencing.ts";
 import { circumstances } from "../checker/index.ts";
@@ -13,10 +13,12 @@ const aboutEpochs = [oneLeaderPerEpoch().name, epochsTellLeadersApart().name];
  *
  * @remarks
  * An algorithm with epochs rests on them. That it also claims one leader after a single wiped disk is no promise. If a
- * model has no claim about leaders, any of its claims counts; one without claims has no premises to leave.
+ * model has no claim about leaders, any of its claims about safety counts; one without claims has no premises to leave.
  */
 export function isPromisedIn({ row, crisis, scenario, model, own = model }: Entry): boolean {
-  const claims = own.claims.filter(({ kind, under }) => kind !== "sometimes" && under.length > 0);
+  const claims = own.claims.filter(
+    (claim) => claim.kind !== "sometimes" && !isLiveness(claim) && claim.under.length > 0,
+  );
   const fencing = claims.filter(({ name }) => aboutEpochs.includes(name));
   const alone = claims.filter(({ name }) => name === atMostOneLeads().name);
   const faults = circumstances(scenario);

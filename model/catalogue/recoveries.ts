@@ -47,6 +47,8 @@ export interface RecoveryEvidence {
   readonly recovery: Recovery;
   readonly stays: Staying;
   readonly exploration: Exploration;
+  /** Set if it recovers here, and requests were tried: the most requests with which it is known to recover. */
+  readonly withRequests?: number;
 }
 
 /** The limit on states if bounds cut off successors. A counterexample may be found, but recovery cannot be shown. */
@@ -156,7 +158,7 @@ export function recoveryClaimsFor(entry: Pick<Entry, "model" | "scenario">): rea
 
 /** The claims about recovery, which are the same for all algorithms. */
 export function recoveryClaims(): readonly LivenessClaim[] {
-  return [oneLeadsForGood(), oneLeadsAgainAndAgain(), oneCanLeadAgain()];
+  return [oneLeadsForGood([]), oneLeadsAgainAndAgain([]), oneCanLeadAgain([])];
 }
 
 type RecoveryVerdict = Pick<Verdict, "claim" | "verdict"> & { readonly liveness?: { readonly almostSurely: boolean } };

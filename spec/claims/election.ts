@@ -1,5 +1,6 @@
 /** Claims about elections in general. They read only leaderships, so they apply to every protocol. */
 
+import { isAtLeast, type Measure, readMeasure } from "../answers.ts";
 import { always, type Claim, monotone, type StateClaim, sometimes } from "../claim.ts";
 import { markAsCopy } from "../copies.ts";
 import { type Crisis, calm, everythingBut, leaderCrash } from "../crisis.ts";
@@ -63,6 +64,7 @@ export function oneLeaderPerEpoch(under: readonly Crisis[] = everythingBut("amne
       needs: { words: "a leadership with an epoch", isMet: (_configuration, _circumstances, hasEpochs) => hasEpochs() },
       witness: somebodyLeads,
       relativeEpochs: true,
+      mayForget: true,
     },
   );
 }
@@ -89,14 +91,20 @@ export function followersAgree(under: readonly Crisis[] = everythingBut("amnesia
   );
 }
 
-/** Claims that a process never goes back to an earlier epoch, not even after a crash. */
+/**
+ * Claims that a process never goes back to an earlier epoch, not even after a crash.
+ *
+ * @remarks
+ * The claim has the mark `relativeEpochs` if `epoch` only reads a field, as `(state) => state.term` does. Any other
+ * function may treat some epoch specially. If yours does not, write `{ ...claim, relativeEpochs: true }`.
+ */
 export function epochsNeverGoBack<V extends Vocabulary>(
-  epoch: (state: V["State"]) => number,
+  epoch: (state: V["State"]) => Measure,
   under: readonly Crisis[] = everythingBut("amnesia", "lost write"),
 ): Claim<V> {
   if (typeof epoch !== "function")
     throw new TypeError("epochsNeverGoBack needs a function, such as (state) => state.term");
-  const measure = (view: View<V>): number | null => (view.state === undefined ? null : epoch(view.state));
+  const measure = (view: View<V>): Measure | null => (view.state === undefined ? null : epoch(view.state));
   return monotone<V>("epochs never go back", measure, {
     words: "The epoch of a process never decreases, not even after a crash.",
     formula: "□ ∀p: epoch′(p) ≥ epoch(p)",
@@ -104,11 +112,23 @@ export function epochsNeverGoBack<V extends Vocabulary>(
     witness: sometimes<V>(
       "an epoch begins",
       ({ processes }) => {
-        const epochs = processes.map(measure).filter((epoch) => epoch !== null);
-        return epochs.some((epoch) => epoch > epochs[0]!) || epochs.some((epoch) => epoch < epochs[0]!);
+        const epochs = processes.map((view) => readMeasure(measure(view))).filter((epoch) => epoch !== null);
+        return epochs.some((epoch) => !isAtLeast(epochs[0]!, epoch) || !isAtLeast(epoch, epochs[0]!));
       },
       { words: "A process is in a later epoch than another.", formula: "EF ∃p, q: epoch(p) > epoch(q)" },
     ),
-    relativeEpochs: true,
+    relativeEpochs: readsOnlyAField(epoch),
   });
+}
+
+/** The ways to write such a function, without white space. Calling it could not show what it does with every epoch. */
+const fieldReaders: readonly RegExp[] = [
+  /^\(?([\w$]+)\)?=>\1(\.[\w$]+)+$/,
+  /^\(\{(?:[\w$]+:)?([\w$]+)\}\)=>\1$/,
+  /^function\(([\w$]+)\)\{return\1(\.[\w$]+)+;?\}$/,
+];
+
+function readsOnlyAField(read: (state: never) => unknown): boolean {
+  const code = String(read).replaceAll(/\s/g, "");
+  return fieldReaders.some((pattern) => pattern.test(code));
 }

@@ -5,10 +5,12 @@
 
 import { always, alwaysEventually, type Claim, type LivenessClaim } from "../claim.ts";
 import { markAsCopy } from "../copies.ts";
+import { type Crisis, everythingBut } from "../crisis.ts";
 import type { History } from "../history.ts";
 import type { Vocabulary } from "../vocabulary.ts";
 import { leads, type View, type World } from "../world.ts";
 import { type LeadersOfEpochs, leadersOfEpochs } from "./election.ts";
+import { usualPremises } from "./recovery.ts";
 
 /**
  * Claims that processes which lead at the same time have epochs, and that no epoch ever has two leaders.
@@ -18,7 +20,7 @@ import { type LeadersOfEpochs, leadersOfEpochs } from "./election.ts";
  * data refuses every write of a lower epoch. Without epochs it means that two processes never lead
  * at the same time.
  */
-export function epochsTellLeadersApart(): Claim {
+export function epochsTellLeadersApart(under: readonly Crisis[] = everythingBut("amnesia", "lost write")): Claim {
   return always<Vocabulary, LeadersOfEpochs>(
     "epochs tell leaders apart",
     ({ processes, history }) => {
@@ -29,9 +31,10 @@ export function epochsTellLeadersApart(): Claim {
     {
       words: "If two processes lead at the same time, they have epochs, and no epoch ever has two leaders.",
       formula: "□ ∀p ≠ q: (leader(p) = p ∧ leader(q) = q ⇒ epoch(p) ≠ ⊥) ∧ ¬∃e: led(p, e) ∧ led(q, e)",
-      under: [],
+      under,
       history: leadersOfEpochs,
       relativeEpochs: true,
+      mayForget: true,
     },
   );
 }
@@ -62,20 +65,24 @@ markAsCopy(epochOfStore, epochOfStore.name);
  * earlier one.
  *
  * @param position - the position of the process in the configuration, from 0
+ * @param under - the crises under which it is claimed; by default without faults, and with one crash
  */
-export function noRefusedLeaderStays(position: number): LivenessClaim {
+export function noRefusedLeaderStays(position: number, under: readonly Crisis[] = usualPremises): LivenessClaim {
   checkPosition(position);
-  return alwaysEventually<Vocabulary, number>(
+  const claim = alwaysEventually<Vocabulary, number>(
     `process ${position + 1} does not stay a refused leader`,
     ({ processes, history }) => !leadsBelow(processes[position], history),
     {
       words: "If your data refuses the writes of this leader, it steps down, or your data accepts it later.",
       formula: `□◇ ¬(leader(${position + 1}) = ${position + 1} ∧ epoch(${position + 1}) < store)`,
       history: epochOfStore,
-      under: [],
+      under,
       relativeEpochs: true,
+      mayForget: true,
     },
   );
+  markAsCopy(claim.holds, claim.name);
+  return claim;
 }
 
 /**
@@ -86,8 +93,9 @@ export function noRefusedLeaderStays(position: number): LivenessClaim {
  * It implies {@link noRefusedLeaderStays} if {@link ledEpochsAreKnown} holds.
  *
  * @param position - the position of the process in the configuration, from 0
+ * @param under - the crises under which it is claimed; by default without faults, and with one crash
  */
-export function noOutdatedLeaderStays(position: number): LivenessClaim {
+export function noOutdatedLeaderStays(position: number, under: readonly Crisis[] = usualPremises): LivenessClaim {
   checkPosition(position);
   return alwaysEventually(
     `process ${position + 1} does not stay an outdated leader`,
@@ -95,21 +103,27 @@ export function noOutdatedLeaderStays(position: number): LivenessClaim {
     {
       words: "If a process knows a later epoch than this leader, the leader steps down, or catches up.",
       formula: `□◇ ¬(leader(${position + 1}) = ${position + 1} ∧ ∃q: epoch(${position + 1}) < epoch(q))`,
-      under: [],
+      under,
       relativeEpochs: true,
+      saturation: 2,
     },
   );
 }
 
-/** Claims that some process knows an epoch at least as late as the latest one that had a leader. */
-export function ledEpochsAreKnown(): Claim {
+/**
+ * Claims that some process knows an epoch at least as late as the latest one that had a leader.
+ *
+ * @remarks
+ * It lacks the mark `mayForget`, which is true of it only if `leadership` gives an epoch in every state.
+ */
+export function ledEpochsAreKnown(under: readonly Crisis[] = everythingBut("amnesia", "lost write")): Claim {
   return always<Vocabulary, LeadersOfEpochs>(
     "led epochs are known",
     (world) => world.history.every(([epoch]) => epoch <= greatestKnown(world)),
     {
       words: "Some process knows the latest epoch that had a leader, or a later one.",
       formula: "□ ∀e, p: led(p, e) ⇒ ∃q: epoch(q) ≥ e",
-      under: [],
+      under,
       history: leadersOfEpochs,
       relativeEpochs: true,
     },
@@ -118,7 +132,8 @@ export function ledEpochsAreKnown(): Claim {
 
 /** Without a position, the claim would be about nobody, and so would hold. */
 function checkPosition(position: number): void {
-  if (!(position >= 0)) throw new TypeError("the claim needs the position of a process, from 0");
+  if (!Number.isInteger(position) || position < 0)
+    throw new TypeError("the claim needs the position of a process, from 0");
 }
 
 function leadsBelow(view: View | undefined, epoch: number): boolean {

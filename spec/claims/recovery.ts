@@ -1,8 +1,12 @@
 /** Claims that an election succeeds in the end. They read only leaderships, so they apply to every protocol. */
 import { alwaysEventually, eventuallyAlways, type LivenessClaim, recoverable } from "../claim.ts";
-import type { Crisis } from "../crisis.ts";
+import { markAsCopy } from "../copies.ts";
+import { type Crisis, calm, leaderCrash } from "../crisis.ts";
 import type { Vocabulary } from "../vocabulary.ts";
 import { leads, type World } from "../world.ts";
+
+/** Every election should recover from these. None can from all faults: on a slow network, timeouts may never stop. */
+export const usualPremises: readonly Crisis[] = [calm, leaderCrash];
 
 /**
  * Claims that after the last fault one process leads for good (Ω, eventual leader election).
@@ -11,9 +15,11 @@ import { leads, type World } from "../world.ts";
  * A step changes the leadership of one process only. So if there is exactly one leader in every
  * state from some moment on, it is the same one.
  *
- * @param under - the crises under which it is claimed; none by default
+ * @param under - the crises under which it is claimed; by default without faults, and with one crash
  */
-export function oneLeadsForGood<V extends Vocabulary = Vocabulary>(under: readonly Crisis[] = []): LivenessClaim<V> {
+export function oneLeadsForGood<V extends Vocabulary = Vocabulary>(
+  under: readonly Crisis[] = usualPremises,
+): LivenessClaim<V> {
   return eventuallyAlways<V>("one leads for good", oneLeads, {
     words: "Some time after the last fault, exactly one process leads for good.",
     formula: "◇□ |{p: leader(p) = p}| = 1",
@@ -29,10 +35,10 @@ export function oneLeadsForGood<V extends Vocabulary = Vocabulary>(under: readon
  * The number of faults is limited, so every run has a last fault. Use this claim if a protocol has
  * moments without a leader, such as a ring while its token travels.
  *
- * @param under - the crises under which it is claimed; none by default
+ * @param under - the crises under which it is claimed; by default without faults, and with one crash
  */
 export function oneLeadsAgainAndAgain<V extends Vocabulary = Vocabulary>(
-  under: readonly Crisis[] = [],
+  under: readonly Crisis[] = usualPremises,
 ): LivenessClaim<V> {
   return alwaysEventually<V>("one leads again and again", oneLeads, {
     words: "After the last fault, exactly one process leads again and again.",
@@ -45,9 +51,11 @@ export function oneLeadsAgainAndAgain<V extends Vocabulary = Vocabulary>(
 /**
  * Claims that exactly one leader can still be reached, whatever happened before.
  *
- * @param under - the crises under which it is claimed; none by default
+ * @param under - the crises under which it is claimed; by default without faults, and with one crash
  */
-export function oneCanLeadAgain<V extends Vocabulary = Vocabulary>(under: readonly Crisis[] = []): LivenessClaim<V> {
+export function oneCanLeadAgain<V extends Vocabulary = Vocabulary>(
+  under: readonly Crisis[] = usualPremises,
+): LivenessClaim<V> {
   return recoverable<V>("one can lead again", oneLeads, {
     words: "From every reachable state, a state in which exactly one process leads can still be reached.",
     formula: "AG EF |{p: leader(p) = p}| = 1",
@@ -59,3 +67,4 @@ export function oneCanLeadAgain<V extends Vocabulary = Vocabulary>(under: readon
 function oneLeads<V extends Vocabulary>({ processes }: World<V>): boolean {
   return processes.filter(leads).length === 1;
 }
+markAsCopy(oneLeads, "exactly one leads");

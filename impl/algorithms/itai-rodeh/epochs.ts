@@ -18,4 +18,5 @@ export const itaiRodehEpochs: Epochs<ItaiRodeh> = {
     }
   },
   message: (message, shift) => (message.type === "identity" ? { ...message, round: shift(message.round) } : message),
+  saturation: 2,
 };

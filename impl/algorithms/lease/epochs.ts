@@ -7,6 +7,7 @@ export const leaseEpochs: Epochs<Lease> = {
   message: (message, shift): LeaseMessage => (message.type === "ask" ? message : shifted(message, shift)),
   durable: (durable, shift) => (durable === null ? null : shifted(durable, shift)),
   areMadeByFirst: true,
+  saturation: 2,
 };
 
 function shifted<T extends { readonly epoch: number; readonly question?: number }>(value: T, shift: Shift): T {

@@ -8,7 +8,7 @@ import type { Epochs, Shift } from "../../../spec/epochs.ts";
  * Ballots are not shifted. Each epoch begins with the first ballots, and the remainder of a ballot,
  * divided by the number of processes, says which process it belongs to.
  */
-export const paxosEpochs: Epochs<Paxos> = { state: inEpoch, message: inEpoch, durable: inEpoch };
+export const paxosEpochs: Epochs<Paxos> = { state: inEpoch, message: inEpoch, durable: inEpoch, saturation: 2 };
 
 function inEpoch<T extends { readonly epoch: number }>(value: T, shift: Shift): T {
   return { ...value, epoch: shift(value.epoch) };

@@ -36,6 +36,7 @@ export const raftLogEpochs: Epochs<RaftLog> = {
     }
   },
   durable: (durable, shift) => ({ ...durable, term: shift(durable.term), log: shiftedLog(durable.log, shift) }),
+  saturation: 2,
 };
 
 function shiftedLog({ snapshot, entries }: Log, shift: Shift): Log {

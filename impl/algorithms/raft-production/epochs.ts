@@ -6,4 +6,5 @@ export const raftProductionEpochs: Epochs<RaftProduction> = {
   state: (state, shift) => ({ ...state, term: shift(state.term) }),
   message: (message, shift) => ({ ...message, term: shift(message.term) }),
   durable: (durable, shift) => ({ ...durable, term: shift(durable.term) }),
+  saturation: 2,
 };

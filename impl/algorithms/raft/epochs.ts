@@ -9,4 +9,5 @@ export const raftEpochs: Epochs<Raft> = {
   state: (state, shift) => ({ ...state, term: shift(state.term) }),
   message: (message, shift) => ({ ...message, term: shift(message.term) }),
   durable: (durable, shift) => ({ ...durable, term: shift(durable.term) }),
+  saturation: 2,
 };

@@ -20,6 +20,7 @@ export const recordLeaseEpochs: Epochs<RecordLease> = {
     return { ...message, ...over, ...record, ...epoch } as RecordLeaseMessage;
   },
   durable: (durable, shift) => (durable === null ? null : shifted(durable, shift)),
+  saturation: 2,
 };
 
 function shifted<T extends { readonly epoch: number }>(value: T, shift: Shift): T {

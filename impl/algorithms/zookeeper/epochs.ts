@@ -46,6 +46,7 @@ export const zookeeperEpochs: Epochs<Zookeeper> = {
     acceptedEpoch: shift(durable.acceptedEpoch),
     currentEpoch: shift(durable.currentEpoch),
   }),
+  saturation: 2,
 };
 
 function ofVote<T extends Pick<ZookeeperVote, "peerEpoch">>(vote: T, shift: (epoch: number) => number): T {

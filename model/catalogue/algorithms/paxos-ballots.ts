@@ -60,5 +60,6 @@ export const paxosWithAllBallots: Model<Anchored> = {
       const counted = countFrom(0, shift);
       return { ...synodEpochs.message(message, inTurns(counted, size), size), epoch: counted(message.epoch) };
     },
+    saturation: 2,
   },
 };

@@ -27,7 +27,7 @@ export const raftAsynchronous: readonly Entry[] = [
     crisis: null,
     scenario: { ...calmScenario, network: "set", timing: "asynchronous", bounds: { spread: 1, inflight: 4 } },
     relativeEpochs: true,
-    model: { ...anyModel(raftModel), claims: [oneLeadsAgainAndAgain(), oneCanLeadAgain()] },
+    model: { ...anyModel(raftModel), claims: [oneLeadsAgainAndAgain([]), oneCanLeadAgain([])] },
     why: "elections can fail forever, and from every state within the bounds one can succeed",
   },
 ];

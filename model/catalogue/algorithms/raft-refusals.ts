@@ -75,7 +75,7 @@ const lagging: Partial<ProductionParameters> = {
 /** Nobody refuses its own leader, and a refusal only causes a delay. */
 const asked: readonly Claim<RaftProduction>[] = [
   leadersAreNotRefused,
-  oneLeadsAgainAndAgain() as unknown as Claim<RaftProduction>,
+  oneLeadsAgainAndAgain([]) as unknown as Claim<RaftProduction>,
 ];
 
 /** Somebody is elected eventually, or at least can be. */

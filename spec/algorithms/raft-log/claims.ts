@@ -86,6 +86,7 @@ export const leaderCompleteness: StateClaim<RaftLog> = always<RaftLog, readonly 
     witness: somethingIsCommitted,
     source: "Ongaro and Ousterhout 2014, figure 3, Leader Completeness",
     relativeEpochs: true,
+    mayForget: true,
   },
 );
 
@@ -103,6 +104,7 @@ export const stateMachineSafety: StateClaim<RaftLog> = always<RaftLog, readonly 
     witness: somethingIsCommitted,
     source: "Ongaro and Ousterhout 2014, figure 3, State Machine Safety",
     relativeEpochs: true,
+    mayForget: true,
   },
 );
 

@@ -53,6 +53,7 @@ export const electedByVoters: StepClaim<RaftProduction> = everyStep<RaftProducti
     witness: somebodyLeads,
     source: "Ongaro 2014, sections 3.4, 3.6.1 and 4.2.1",
     relativeEpochs: true,
+    mayForget: true,
   },
 );
 
@@ -88,6 +89,7 @@ export const preVotesChangeNoTerm: StateClaim<RaftProduction> = always<RaftProdu
     ),
     source: "Ongaro 2014, section 9.6",
     relativeEpochs: true,
+    mayForget: true,
   },
 );
 
@@ -200,6 +202,7 @@ export const leaseReadsAreFresh: StateClaim<RaftProduction> = always<RaftProduct
     }),
     source: "Ongaro 2014, section 6.4.1",
     relativeEpochs: true,
+    mayForget: true,
   },
 );
 

@@ -41,6 +41,7 @@ export const leadersWereElected: StateClaim<Raft> = always<Raft, readonly Vote[]
     witness: somebodyLeads,
     source: "Ongaro and Ousterhout 2014, section 5.2",
     relativeEpochs: true,
+    mayForget: true,
   },
 );
 
@@ -70,6 +71,7 @@ export const leadersAreUpToDate: StepClaim<Raft> = everyStep<Raft, readonly Vote
     witness: somebodyLeads,
     source: "Ongaro and Ousterhout 2014, section 5.4.1",
     relativeEpochs: true,
+    mayForget: true,
   },
 );
 

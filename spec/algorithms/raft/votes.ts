@@ -52,9 +52,11 @@ export const oneVotePerTerm: StateClaim<Raft> = always<Raft, readonly Vote[]>(
         formula: "EF ∃p, t, c ≠ p: voted(p, t, c)",
         history: votes,
         relativeEpochs: true,
+        mayForget: true,
       },
     ),
     source: "Ongaro and Ousterhout 2014, section 5.2",
     relativeEpochs: true,
+    mayForget: true,
   },
 );

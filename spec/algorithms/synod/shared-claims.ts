@@ -55,7 +55,13 @@ function aboutWhatIsChosen<V extends WithSynod>(
   const somethingIsChosen = sometimes<V, readonly Vote[]>(
     "a value is chosen",
     (world) => chosenIn(world.history, anyOf(world)).length > 0,
-    { words: "A quorum accepts a proposal.", formula: "EF ∃e, b, v: chosen(e, b, v)", history, relativeEpochs: true },
+    {
+      words: "A quorum accepts a proposal.",
+      formula: "EF ∃e, b, v: chosen(e, b, v)",
+      history,
+      relativeEpochs: true,
+      mayForget: true,
+    },
   );
   const about = { under: whereDisksAreKept, history, witness: somethingIsChosen };
   return {
@@ -71,6 +77,7 @@ function aboutWhatIsChosen<V extends WithSynod>(
         formula: "□ ∀e, b, c, v, w: chosen(e, b, v) ∧ chosen(e, c, w) ⇒ v = w",
         source: "Lamport 2001, section 2.1",
         relativeEpochs: true,
+        mayForget: true,
       },
     ),
     chosenStaysChosen: always<V, readonly Vote[]>(
@@ -87,6 +94,7 @@ function aboutWhatIsChosen<V extends WithSynod>(
         formula: "□ ∀e, b, c, v, w: chosen(e, b, v) ∧ issued(e, c, w) ∧ c > b ⇒ v = w",
         source: "Lamport 2001, section 2.2, P2b",
         relativeEpochs: true,
+        mayForget: true,
       },
     ),
     onlyChosenIsLearned: always<V, readonly Vote[]>(
@@ -102,6 +110,7 @@ function aboutWhatIsChosen<V extends WithSynod>(
         formula: "□ ∀p, e, b, v: learned(p, e, b, v) ⇒ ∃Q ∈ phase2: ∀q ∈ Q: accepted(q, e, b, v)",
         source: "Lamport 2001, section 2.1",
         relativeEpochs: true,
+        mayForget: true,
       },
     ),
   };
@@ -118,6 +127,7 @@ function aboutProposals<V extends WithSynod>(
       formula: "EF ∃e, b, v: issued(e, b, v)",
       history,
       relativeEpochs: true,
+      mayForget: true,
     },
   );
   const somebodyTakesOver = sometimes<V, readonly Vote[]>(
@@ -129,6 +139,7 @@ function aboutProposals<V extends WithSynod>(
       under: [leaderCrash],
       history,
       relativeEpochs: true,
+      mayForget: true,
     },
   );
   return {
@@ -149,6 +160,7 @@ function aboutProposals<V extends WithSynod>(
         witness: somebodyProposes,
         source: "Lamport 2001, section 2.1",
         relativeEpochs: true,
+        mayForget: true,
       },
     ),
     oneValuePerBallot: always<V, readonly Vote[]>(
@@ -163,6 +175,7 @@ function aboutProposals<V extends WithSynod>(
         witness: somebodyProposes,
         source: "Lamport 1998, section 2.1, B1",
         relativeEpochs: true,
+        mayForget: true,
       },
     ),
     valueRule: always<V, readonly Vote[]>(
@@ -178,6 +191,7 @@ function aboutProposals<V extends WithSynod>(
         witness: somebodyTakesOver,
         source: "Lamport 2001, section 2.2, P2c; Lamport 1998, section 2.1, B3",
         relativeEpochs: true,
+        mayForget: true,
       },
     ),
   };

@@ -50,6 +50,7 @@ export const aTokenIsGivenToOne: Claim<TokenRing> = always<TokenRing, ReceiversO
       { words: "A process has made a token and given it to another.", formula: "EF ∃p: passing(p)" },
     ),
     relativeEpochs: true,
+    mayForget: true,
   },
 );
 

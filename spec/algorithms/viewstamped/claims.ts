@@ -80,6 +80,7 @@ export const committedOperationsStay: StateClaim<Viewstamped> = always<Viewstamp
     witness: aLaterViewHasACommit,
     source: "Liskov and Cowling 2012, section 8.1",
     relativeEpochs: true,
+    mayForget: true,
   },
 );
 
@@ -100,6 +101,7 @@ export const leadersHaveWhatIsCommitted: StateClaim<Viewstamped> = always<Viewst
     witness: aLaterViewHasACommit,
     source: "Liskov and Cowling 2012, section 8.1",
     relativeEpochs: true,
+    mayForget: true,
   },
 );
 
@@ -170,6 +172,7 @@ export const recoveredProcessesAreUpToDate: StepClaim<Viewstamped> = everyStep<
     ),
     source: "Liskov and Cowling 2012, section 4.3",
     relativeEpochs: true,
+    mayForget: true,
   },
 );
 
