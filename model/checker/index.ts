@@ -57,6 +57,7 @@ export type {
 export { type Retaken, type RetakeOptions, retake } from "./explore/retake.ts";
 export type { LivenessResult } from "./liveness/result.ts";
 export type { StaysAfter } from "./liveness/stays-after.ts";
+export type { Declaration } from "./reduction/epochs/allowed.ts";
 export { checkModel, configurationsOf } from "./semantics/check-model.ts";
 export { boundsOf, checkScenario, mostNodes } from "./semantics/check-scenario.ts";
 export {

@@ -12,10 +12,11 @@ import { relativeEpochsOf } from "../reduction/epochs/index.ts";
 import type { Depth } from "../reduction/partial-order/index.ts";
 import { checkModel, configurationsOf } from "../semantics/check-model.ts";
 import { checkScenario } from "../semantics/check-scenario.ts";
+import { readOptions } from "../semantics/known-keys.ts";
 import type { Scenario } from "../semantics/scenario.ts";
 import type { Trace } from "../semantics/trace-types.ts";
 import type { Progress } from "../state-space/limits.ts";
-import { checkLimits, type Limits } from "../state-space/limits.ts";
+import { checkLimits, type Limits, limitKeys } from "../state-space/limits.ts";
 import { StateSpace } from "../state-space/state-space.ts";
 import { retaken, traceOf } from "../trace/trace.ts";
 import { InputError } from "../util/errors.ts";
@@ -78,6 +79,8 @@ export function* costing<V extends Vocabulary>(
   const complete = checkModel<V>(model, "costs");
   checkScenario(complete, scenario);
   checkLimits(options);
+  const own = ["parameters", "from", "until", "relativeEpochs", "reduction", "counts"];
+  readOptions(options, [...limitKeys, ...own], "costs", complete);
   if (options.reduction !== true) return (yield* computed(complete, scenario, options, null))!;
   if (options.relativeEpochs === true) {
     throw new InputError(

@@ -4,12 +4,11 @@ import type { Model } from "../../../spec/model.ts";
 import type { ExploreOptions } from "../explore/options.ts";
 import type { Exploration } from "../explore/result.ts";
 import { mostGraphStates } from "../liveness/state-graph.ts";
-import { isMarked } from "../reduction/epochs/claim-shifts.ts";
+import { allowShortcut, isMarked, type Shortcut } from "../reduction/epochs/allowed.ts";
 import { asymmetryOf } from "../reduction/symmetry/asymmetry.ts";
 import { hazards, type Scenario } from "../semantics/scenario.ts";
 import { selectedClaims, type VerdictName } from "../state-space/claims.ts";
 import { type Progress, usualMostStates } from "../state-space/limits.ts";
-import { ClaimRefusal } from "../util/errors.ts";
 import { Attempt, combineVerdicts, endAlone, isRefusal, markAgain, withOnly } from "./attempt.ts";
 import {
   type ChoiceOptions,
@@ -24,6 +23,7 @@ import type { Decision } from "./decision.ts";
 import { countWalkSteps, mostStatesForAProbe } from "./failover.ts";
 import { decideInSets, isForSets, timeDespiteGrowth } from "./in-sets.ts";
 import { isFinished } from "./judge.ts";
+import { Refusals } from "./refusals.ts";
 import { replayRuns } from "./replay.ts";
 import { searchWithinGrowth } from "./within-growth.ts";
 
@@ -63,7 +63,7 @@ class Choice {
   readonly #first: Attempt;
   /** The results of the other searches. */
   readonly #found: Exploration[] = [];
-  readonly #unmarked = new Set<string>();
+  readonly #refusals = new Refusals();
   readonly #claims: readonly Claim[];
   /** The time that is left for other searches. */
   #patience: number;
@@ -80,8 +80,12 @@ class Choice {
     this.#patience = choice.patience ?? (options.maxStates === undefined ? 180_000 : Number.POSITIVE_INFINITY);
   }
 
-  /** The stages in their order. A stage that returns a decision is the last one. */
   *running(): Generator<Progress, Decision> {
+    return this.#refusals.explain(yield* this.#runningStages());
+  }
+
+  /** The stages in their order. A stage that returns a decision is the last one. */
+  *#runningStages(): Generator<Progress, Decision> {
     const onDiagrams = yield* this.#tryingDiagramsBriefly();
     if (onDiagrams !== null) return onDiagrams;
     const small = yield* this.#searchingUntilMany();
@@ -204,13 +208,12 @@ class Choice {
   *#decidingRuns(): Generator<Progress, void> {
     const { maxStates = mostStatesForAProbe } = this.#options;
     // A small graph ends at once, also where epochs rise without a tick and no round would.
-    const small = { relativeEpochs: true, needsMark: true, maxStates: Math.min(maxStates, mostStatesForAProbe) };
-    if (this.#model.epochs !== undefined && !this.#isFirstAlive)
-      yield* this.#deciding(this.#open.filter(isForSets), small, Number.POSITIVE_INFINITY);
+    const small = { maxStates: Math.min(maxStates, mostStatesForAProbe) };
+    if (!this.#isFirstAlive) yield* this.#decidingInAllEpochs("relative epochs", this.#open.filter(isForSets), small);
     const claims = this.#open.filter(isForSets);
     const effort = { now: this.#choice.now, patience: this.#patience, hasRival: this.#isFirstAlive };
     const found = yield* this.#forwardingProgress(
-      decideInSets(this.#model, claims, this.#scenario, this.#shared, effort),
+      decideInSets(this.#model, claims, this.#scenario, this.#shared, effort, this.#refusals),
     );
     const isLarge = found !== null && (found.states > mostGraphStates || found.saturation !== undefined);
     const isPlain = found?.verdicts.every(({ verdict }) => verdict === "holds") && this.#options.staysAfter !== true;
@@ -232,7 +235,7 @@ class Choice {
 
   /** @param isLarge - whether to try diagrams and symmetry */
   *#tryingOthers(walks: number, isLarge: boolean): Generator<Progress, void> {
-    const { nodes, bounds, timing } = this.#scenario;
+    const { nodes, bounds } = this.#scenario;
     const symmetry = asymmetryOf(this.#model, this.#scenario) === null;
     const orbit = symmetry ? Array.from({ length: nodes }, (_, i) => i + 1).reduce((all, i) => all * i) : 1;
     const { maxStates = 5_000_000 } = this.#options;
@@ -246,13 +249,11 @@ class Choice {
     const finite = (): readonly Claim[] => this.#open.filter((claim) => !isLiveness(claim));
     const having = (name?: string): readonly Claim[] => finite().filter(({ history }) => history?.name === name);
     // A bound on epochs refuses these at once. Without one, no other search may end.
-    if (this.#model.epochs !== undefined && !this.#hasTriedEpochs) {
-      const relative = { relativeEpochs: true, needsMark: true };
-      const always = Number.POSITIVE_INFINITY;
+    if (!this.#hasTriedEpochs) {
       this.#hasTriedEpochs = true;
-      if (nodes > 3 && rounds && timing === "timely") yield* this.#deciding(having(), { ...inSets, ...relative });
-      yield* this.#deciding(finite(), { ...relative, symmetry, maxStates }, always);
-      yield* this.#deciding(this.#open.filter(isLiveness), { ...relative, maxStates }, always);
+      if (nodes > 3 && rounds) yield* this.#decidingInAllEpochs("lowered rounds", having(), inSets, 1);
+      yield* this.#decidingInAllEpochs("relative epochs", finite(), { symmetry, maxStates });
+      yield* this.#decidingInAllEpochs("relative epochs", this.#open.filter(isLiveness), { maxStates });
     }
     if (walks > fewWalks) yield* this.#walking(walks - fewWalks);
     if (!isLarge || this.#first.growing !== null) return;
@@ -277,23 +278,25 @@ class Choice {
       this.#found.push({ ...result, verdicts: replayRuns(this.#model, result, open(), [{ trace }]) });
   }
 
-  /** Searches for some claims. If one is refused, the others go on without it. What symmetry refuses goes on without that. */
+  /** Searches for those claims that allow a shortcut. One of its states may stand for infinitely many. */
+  *#decidingInAllEpochs(
+    shortcut: Shortcut,
+    some: readonly Claim[],
+    options: ExploreOptions,
+    weight = Number.POSITIVE_INFINITY,
+  ): Generator<Progress, void> {
+    const allowed = allowShortcut(shortcut, this.#model, this.#scenario, some);
+    if (allowed !== null) yield* this.#deciding(allowed.claims, { ...options, ...allowed.options }, weight);
+  }
+
+  /** Searches for some claims. What symmetry refuses goes on without that. */
   *#deciding(some: readonly Claim[], options: ExploreOptions, weight = 1): Generator<Progress, void> {
     const asymmetric: Claim[] = [];
-    for (let left = some; left.length > 0; ) {
-      try {
-        yield* this.#trying(this.#select(left), options, weight);
-        break;
-      } catch (error) {
-        if (!isRefusal(error)) throw error;
-        const named = (claim: Claim): boolean =>
-          error instanceof ClaimRefusal && [claim.name, claim.witness?.name].includes(error.claim);
-        const refused = left.some(named) ? left.filter(named) : left;
-        if (error.code.startsWith("symmetry")) asymmetric.push(...refused);
-        if (error.code === "epochs-unmarked") for (const { name } of refused) this.#unmarked.add(name);
-        left = left.filter((claim) => !refused.includes(claim));
-      }
-    }
+    yield* this.#refusals.searching(
+      some,
+      (claims) => this.#trying(this.#select(claims), options, weight),
+      ({ code }, refused) => asymmetric.push(...(code.startsWith("symmetry") ? refused : [])),
+    );
     const isOtherSearch =
       options.symmetry === true && (options.relativeEpochs === true || options.strategy !== undefined);
     const open = this.#open.filter((claim) => asymmetric.includes(claim));
@@ -326,7 +329,7 @@ class Choice {
         );
         if (attempt.result === null && !isSlow() && isSelection) yield* this.#walking(2 * fewWalks);
       }
-      this.#found.push(yield* this.#forwardingProgress(attempt.ending()));
+      this.#found.push(this.#refusals.dropWithheld(yield* this.#forwardingProgress(attempt.ending())));
       return attempt.result;
     } finally {
       this.#patience -= attempt.milliseconds;
@@ -394,9 +397,8 @@ class Choice {
     const whole = this.#found.findLast(({ stopped }) => stopped === null);
     if (!isOver && (whole === undefined || this.#claims.length > 0)) {
       const growth = this.#first.growing?.growth;
-      const unmarked = [...this.#unmarked].filter((name) => !this.#isDecided(name));
       const stopped = isGivenUp ? "states" : first.stopped;
-      return { ...unfinished, stopped, ...(growth && { growth }), ...(unmarked.length > 0 && { unmarked }) };
+      return { ...unfinished, stopped, ...(growth && { growth }) };
     }
     if (this.#open.length > 0) return { ...unfinished, stopped: "violated" };
     return whole === undefined ? { ...unfinished, stopped: "decided" } : { ...whole, ...combined, verdicts };

@@ -2,10 +2,12 @@
 import type { Model } from "../../../spec/model.ts";
 import type { Vocabulary } from "../../../spec/vocabulary.ts";
 import { finish } from "../explore/explore.ts";
+import { exploreKeys, readInput } from "../explore/input.ts";
 import type { ExploreOptions } from "../explore/options.ts";
 import type { Exploration } from "../explore/result.ts";
 import { checkModel } from "../semantics/check-model.ts";
 import { confirmForeign } from "../semantics/foreign.ts";
+import { readKeys } from "../semantics/known-keys.ts";
 import type { Scenario } from "../semantics/scenario.ts";
 import { withWitnesses } from "../state-space/claims.ts";
 import type { Progress } from "../state-space/limits.ts";
@@ -18,7 +20,6 @@ import { isFinished } from "./judge.ts";
 import { fitBounds } from "./refute.ts";
 import { listCounterexamples, replayRuns } from "./replay.ts";
 import { dependsOnBounds, type Shared, testBounds } from "./test-bounds.ts";
-import { listUnused } from "./unused.ts";
 
 /** The options of {@link decide}. Those that name a search, such as `strategy` or `symmetry`, turn the choice off. */
 export interface DecideOptions extends ExploreOptions {
@@ -64,10 +65,19 @@ export function* deciding<V extends Vocabulary>(
   scenario: Scenario,
   options: DecideOptions = {},
 ): Generator<Progress, Decision> {
-  const { testsBounds: _, triesRequests: __, triesLongPause: ___, choice = {}, ...rest } = options;
   const complete = checkModel<Vocabulary>(model, "decide");
-  return yield* tryWhatIsLeftOut(complete, yield* choosing(complete, scenario, rest, choice), options);
+  const ofInput = readInput(complete, scenario, options, "decide", decideKeys);
+  const { testsBounds: _, triesRequests: __, triesLongPause: ___, choice = {}, ...rest } = options;
+  const unknown = [...ofInput, ...readKeys(choice, choiceKeys, "the option choice")];
+  // The searches would report an unknown option again, as one of `explore`.
+  const known = Object.fromEntries(Object.entries(rest).filter(([key]) => exploreKeys.includes(key)));
+  const first = yield* choosing(complete, scenario, known, choice);
+  const unused = [...new Set([...unknown, ...(first.unused ?? [])])];
+  return yield* tryWhatIsLeftOut(complete, { ...first, ...(unused.length > 0 && { unused }) }, options);
 }
+
+const decideKeys: readonly (keyof DecideOptions)[] = ["testsBounds", "triesRequests", "triesLongPause", "choice"];
+const choiceKeys: readonly (keyof ChoiceOptions)[] = ["now", "from", "grace", "patience", "goesOnAtLimit", "hasWalks"];
 
 /** The second half of {@link deciding}: the searches in other scenarios. Yields progress. */
 export function* tryWhatIsLeftOut(
@@ -83,7 +93,7 @@ export function* tryWhatIsLeftOut(
   if (testsBounds && dependsOnBounds(decision)) decision = yield* aside(testBounds(model, decision, shared, choice));
   if (triesLongPause && scenario.missedTicks > 0 && mayGoOn())
     decision = yield* aside(tryLongPause(model, decision, shared));
-  const unused = [...listUnused(model)];
+  const unused = [...(decision.unused ?? [])];
   if (!hasRequests(model, decision)) {
     if (scenario.requests > 0) unused.push("The scenario allows requests, but the model declares none.");
   } else if (scenario.requests === 0) {

@@ -22,13 +22,15 @@ export interface Decision extends Exploration {
   readonly covered?: { readonly bounds: Scenario["bounds"]; readonly states: number };
   /**
    * Set if the model declares requests and the scenario has none. All states with up to `explored` requests were
-   * searched for a counterexample, and some with up to `tried`.
+   * searched for a counterexample to every claim, and some with up to `tried`. Each verdict says what that has decided.
    */
   readonly requests?: { readonly explored: number; readonly tried: number };
   /** The claims that were not decided for all epochs, because they read one and lack the mark `relativeEpochs`. */
   readonly unmarked?: readonly string[];
-  /** Declarations of the model that have no effect, each as a sentence. */
-  readonly unused?: readonly string[];
+  /** Set by `check --recovers` if it has shown only within these bounds that a store accepts the leader that stays. */
+  readonly acceptedWithin?: Scenario["bounds"];
+  /** Set by `checkAllStates`: the claims that it did not check, because they are not made under these faults. */
+  readonly uncounted?: readonly string[];
   /** Set if another program runs the protocol. That its dumps leave nothing out is tested, not proved. */
   readonly foreign?: true;
 }

@@ -4,11 +4,11 @@ import type { Model } from "../../../spec/model.ts";
 import type { ExploreOptions } from "../explore/options.ts";
 import type { Exploration } from "../explore/result.ts";
 import { mostGraphStates } from "../liveness/state-graph.ts";
-import { isMarked } from "../reduction/epochs/claim-shifts.ts";
+import { allowShortcut, type Shortcut, suitsShortcut } from "../reduction/epochs/allowed.ts";
 import type { Scenario } from "../semantics/scenario.ts";
 import type { Progress } from "../state-space/limits.ts";
-import { ClaimRefusal } from "../util/errors.ts";
-import { Attempt, type Clock, isRefusal, withOnly } from "./attempt.ts";
+import { Attempt, type Clock, withOnly } from "./attempt.ts";
+import { Refusals } from "./refusals.ts";
 
 /** How long the searches may take, in milliseconds. */
 export interface SetEffort {
@@ -33,6 +33,11 @@ export function isForSets(claim: Claim): boolean {
   return isLiveness(claim) && claim.kind !== "eventually" && claim.kind !== "leadsTo";
 }
 
+/** Whether epochs are likely to drift apart: a process that is down or cut off keeps its epoch while the others go on. */
+export function mayDrift({ restarts, partitions }: Scenario): boolean {
+  return restarts + partitions > 0;
+}
+
 /**
  * Tries relative epochs with and without merged gaps, or else the epochs as they are. Yields progress.
  *
@@ -45,47 +50,40 @@ export function* decideInSets(
   scenario: Scenario,
   options: ExploreOptions,
   { now, patience = 180_000, hasRival = false }: SetEffort,
+  refusals: Refusals = new Refusals(),
 ): Generator<Progress, Exploration | null> {
   const { claims: _, crew: __, symmetry: ___, ...shared } = options;
-  let claims = some.map((claim): Claim => ({ ...claim, relativeEpochs: isMarked(claim, model.claims) }));
   let best: Exploration | null = null;
   let isTooLarge = false;
-  /** Returns whether the search was possible. */
-  function* trying(way: ExploreOptions): Generator<Progress, boolean> {
-    const isDone = claims.length === 0 || countDecided(best) === claims.length;
-    if (isDone || isTooLarge || options.signal?.aborted === true) return true;
-    const attempt = new Attempt(
-      withOnly(model, claims),
-      scenario,
-      { maxCells, ...shared, ...way, strategy: "diagrams" },
-      now,
-    );
-    try {
-      yield* attempt.running(() => {
-        const { milliseconds, progress, growing } = attempt;
-        if (hasRival && progress.states <= mostGraphStates && milliseconds > timeBesideRival) return true;
-        return milliseconds > (growing === null ? patience : timeDespiteGrowth);
-      });
-      const found = yield* attempt.ending();
-      isTooLarge = found.stopped !== null && attempt.growing === null;
-      if (found.stopped === null && countDecided(found) > countDecided(best)) best = found;
-      return true;
-    } catch (error) {
-      if (!isRefusal(error)) throw error;
-      const isNamed = error instanceof ClaimRefusal && claims.some(({ name }) => name === error.claim);
-      if (!isNamed || error.code !== "diagrams-inbox") return false;
-      claims = claims.filter(({ name }) => name !== error.claim);
-      return yield* trying(way);
-    }
+  let hasNoEnd = false;
+  /** Returns `true`: the search was possible. */
+  function* trying(claims: readonly Claim[], way: ExploreOptions): Generator<Progress, true> {
+    if (countDecided(best) >= claims.length || isTooLarge || options.signal?.aborted === true) return true;
+    const inSets = { maxCells, ...shared, ...way, strategy: "diagrams" } as const;
+    const attempt = new Attempt(withOnly(model, claims), scenario, inSets, now);
+    yield* attempt.running(() => {
+      const { milliseconds, progress, growing } = attempt;
+      if (hasRival && progress.states <= mostGraphStates && milliseconds > timeBesideRival) return true;
+      return milliseconds > (growing === null ? patience : timeDespiteGrowth);
+    });
+    const found = refusals.dropWithheld(yield* attempt.ending());
+    isTooLarge = found.stopped !== null && attempt.growing === null;
+    hasNoEnd ||= found.stopped !== null && attempt.growing !== null;
+    if (found.stopped === null && countDecided(found) > countDecided(best)) best = found;
+    return true;
   }
-  const relative = { relativeEpochs: true, needsMark: true };
-  const merged = { ...relative, saturation: 2 };
-  // A process that is down or cut off keeps its epoch while the others go on.
-  const mayDrift = scenario.restarts + scenario.partitions > 0;
+  const shortcuts: Shortcut[] = ["lowered rounds", "merged gaps"];
   let isRelative = false;
-  const ways = model.epochs === undefined || scenario.timing !== "timely" ? [] : [relative, merged];
-  for (const way of mayDrift ? ways.reverse() : ways) isRelative = (yield* trying(way)) || isRelative;
-  if (!isRelative) yield* trying({});
+  for (const shortcut of mayDrift(scenario) ? shortcuts.reverse() : shortcuts) {
+    const allowed = allowShortcut(shortcut, model, scenario, some);
+    const isPossible = allowed && (yield* refusals.searching(allowed.claims, (left) => trying(left, allowed.options)));
+    isRelative ||= isPossible === true;
+  }
+  if (!isRelative) yield* refusals.searching(some, (left) => trying(left, {}));
+  if (hasNoEnd && model.epochs?.saturation === undefined) {
+    const waiting = some.filter((claim) => suitsShortcut("merged gaps", model, scenario, claim));
+    for (const { name } of waiting) refusals.noteMissing(name, "epochs.saturation");
+  }
   return best;
 }
 

@@ -44,7 +44,9 @@ export function* tryRequests(
   const { symmetry: _, maxStates: limit = mostStatesWithRequests, ...common } = shared;
   const maxStates = Math.min(limit, mostStatesWithRequests, Math.max(mostStatesForAProbe, 10 * given.states));
   let decision = given;
-  let [explored, tried, isSeen] = [0, 0, true];
+  let tried = 0;
+  let isSeen = true;
+  const searches: Exploration[] = [];
   const open = (): readonly string[] =>
     shared.signal?.aborted
       ? []
@@ -59,12 +61,12 @@ export function* tryRequests(
     });
     decision = addSightings(addRefutations(decision, listRefutations(found, claims)), found);
     isSeen = isFinished(found);
-    // Bounds that leave nothing out without requests may do so with them.
-    const isWhole = ({ claim, verdict }: Verdict): boolean =>
-      verdict !== "holds within bounds" ||
-      !given.verdicts.some((one) => one.claim === claim && one.verdict === "holds");
-    if (isSeen && explored === tried - 1 && found.verdicts.every(isWhole)) explored = tried;
+    searches.push(found);
   }
+  const holding = decision.verdicts.filter((one) => isRefutable(one) && one.verdict !== "undecided");
+  const counts = holding.map((verdict) => countDecided(verdict, searches));
+  const finished = searches.filter(isFinished).length;
+  const explored = Math.min(finished, ...counts.map(({ same }) => same));
   if (
     open().length > 0 &&
     decision.verdicts.some(isRefutable) &&
@@ -80,7 +82,24 @@ export function* tryRequests(
     );
     tried = mostRequests;
   }
-  return { ...decision, requests: { explored, tried } };
+  const verdicts = decision.verdicts.map((one) =>
+    isRefutable(one) && one.verdict !== "undecided" ? { ...one, withRequests: countDecided(one, searches) } : one,
+  );
+  return { ...decision, verdicts, requests: { explored, tried } };
+}
+
+/**
+ * With how many requests a claim was decided. A search that has ended may still leave it undecided, and walks decide nothing.
+ *
+ * @param searches - with one request, with two, and so on
+ */
+function countDecided(given: Verdict, searches: readonly Exploration[]): NonNullable<Verdict["withRequests"]> {
+  const found = searches.map(({ verdicts }) => verdicts.find(({ claim }) => claim === given.claim)?.verdict);
+  // More requests include the runs with fewer. Bounds that leave nothing out without requests may do so with them.
+  return {
+    same: found.findLastIndex((verdict) => verdict === "holds" || verdict === given.verdict) + 1,
+    withinBounds: found.findLastIndex((verdict) => verdict?.startsWith("holds")) + 1,
+  };
 }
 
 function isUnseen({ kind, verdict, notTested }: Verdict): boolean {

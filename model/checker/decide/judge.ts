@@ -1,5 +1,7 @@
 /** The one rule for a pass. */
 import type { Exploration, Verdict } from "../explore/result.ts";
+import { findResembling, readKeys } from "../semantics/known-keys.ts";
+import { InputError, shown } from "../util/errors.ts";
 
 /** What a caller asks for. By default, each claim must hold under the faults for which it is made. */
 export interface Policy {
@@ -14,7 +16,7 @@ export interface Policy {
 }
 
 /** The parts of a verdict that {@link judge} reads. */
-export type Judged = Pick<Verdict, "claim" | "kind" | "verdict" | "claimed" | "notTested">;
+export type Judged = Pick<Verdict, "claim" | "kind" | "verdict" | "claimed" | "notTested" | "witnessOf">;
 
 /** The result of {@link judge}. */
 export interface Judgement<T extends Judged = Verdict> {
@@ -24,10 +26,16 @@ export interface Judgement<T extends Judged = Verdict> {
   readonly failed: readonly T[];
   /** The claims that count and have no verdict. */
   readonly open: readonly T[];
+  /** Set if some claims do not count, because they are not made under these faults. Their verdict may be any. */
+  readonly uncounted?: readonly T[];
+  /** Set if a part of the policy has no effect: a sentence for each. A demanded claim without a verdict is open. */
+  readonly unused?: readonly string[];
 }
 
 /**
  * Says whether a result is a pass. Nothing passes without evidence: an undecided claim and an unfinished search are open.
+ *
+ * @throws InputError if a key of the policy, or a name in it, resembles a known one
  *
  * @example
  * ```ts
@@ -41,14 +49,37 @@ export function judge<T extends Judged>(
   result: { readonly verdicts: readonly T[]; readonly stopped: Exploration["stopped"] },
   policy: Policy = {},
 ): Judgement<T> {
-  const { mustBeTested = [], isSmoke = false } = policy;
+  const unknown = readKeys(policy, ["countsUnclaimed", "demanded", "mustBeTested", "isSmoke"], "the policy");
+  const { demanded = [], mustBeTested = [], isSmoke = false } = policy;
+  const absent = [...new Set([demanded, mustBeTested].flatMap((names) => listAbsent(names, result.verdicts)))];
+  const unused = [
+    ...unknown,
+    ...absent.map((name) => `The policy names the claim ${shown(name)}, which has no verdict.`),
+  ];
+  const uncounted = result.verdicts.filter((one) => !isCounted(one, policy) && one.witnessOf === undefined);
   const counted = result.verdicts.filter((verdict) => isCounted(verdict, policy));
   const failed = counted.filter(({ verdict }) => verdict === "violated");
   const isOpen = ({ claim, verdict, notTested }: T): boolean =>
     verdict === "undecided" || (verdict !== "violated" && notTested !== undefined && mustBeTested.includes(claim));
   const open = counted.filter(isOpen);
   const isEnough = isSmoke ? result.stopped !== "interrupted" : open.length === 0 && isFinished(result);
-  return { outcome: failed.length > 0 ? "failed" : isEnough ? "passed" : "open", failed, open };
+  const outcome = failed.length > 0 ? "failed" : isEnough && absent.length === 0 ? "passed" : "open";
+  return { outcome, failed, open, ...(uncounted.length > 0 && { uncounted }), ...(unused.length > 0 && { unused }) };
+}
+
+/** The names that have no verdict. @throws InputError if one resembles the name of a verdict that is not named */
+function listAbsent(names: readonly string[], verdicts: readonly Judged[]): readonly string[] {
+  if (!Array.isArray(names))
+    throw new InputError("options", `the policy names the claims ${shown(names)}\n  Give a list of names.`);
+  const known = verdicts.map(({ claim }) => claim);
+  const absent = names.filter((name) => !known.includes(name));
+  for (const name of absent) {
+    const others = known.filter((claim) => !names.includes(claim));
+    const meant = findResembling(String(name), others);
+    if (meant === undefined) continue;
+    throw new InputError("claim-unknown", `the policy names the claim ${shown(name)}\n  Did you mean ${shown(meant)}?`);
+  }
+  return absent;
 }
 
 /** Whether the verdict on a claim affects the outcome. A `sometimes` need not be seen without what it needs. */

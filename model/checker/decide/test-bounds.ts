@@ -5,17 +5,17 @@ import { exploring } from "../explore/explore.ts";
 import type { ExploreOptions } from "../explore/options.ts";
 import type { Exploration, Verdict } from "../explore/result.ts";
 import { markUntested } from "../explore/tested.ts";
+import { allowShortcut } from "../reduction/epochs/allowed.ts";
 import { configurationsOf } from "../semantics/check-model.ts";
 import { withWitnesses } from "../state-space/claims.ts";
 import type { Progress } from "../state-space/limits.ts";
-import { ClaimRefusal } from "../util/errors.ts";
-import { isRefusal } from "./attempt.ts";
 import { choosing } from "./choice.ts";
 import type { ChoiceOptions } from "./choice-options.ts";
 import { type Decision, listRefutations, type Trial } from "./decision.ts";
 import { countWalkSteps, mostStatesForAProbe, raiseBoundsUntilFailover } from "./failover.ts";
 import { decideInSets, isForSets } from "./in-sets.ts";
 import { isFinished } from "./judge.ts";
+import { Refusals } from "./refusals.ts";
 import { refuteBeyondBounds } from "./refute.ts";
 
 /** The options that the further searches share with the first. */
@@ -63,17 +63,19 @@ export function* testBounds(
     ...found,
     verdicts: found.verdicts.filter(({ claim }) => claims.includes(claim)),
   });
-  const unmarked: string[] = [];
+  const refusals = new Refusals();
   const listRuns = (): readonly Claim[] => model.claims.filter((one) => isForSets(one) && claims.includes(one.name));
   const whole =
-    (yield* exploreAllEpochs(model, first, { ...shared, claims, maxStates: mostStatesInAllEpochs }, unmarked)) ??
-    (yield* decideRunsInAllEpochs(model, listRuns(), first, shared, choice));
+    (yield* exploreAllEpochs(model, first, { ...shared, claims, maxStates: mostStatesInAllEpochs }, refusals)) ??
+    (yield* decideRunsInAllEpochs(model, listRuns(), first, shared, choice, refusals));
   const decided = whole === null ? {} : { inAllEpochs: keepOpen(whole) };
   claims = claims.filter((name) => !whole?.verdicts.some(({ claim }) => claim === name));
   const endless = yield* refuteRuns(model, listRuns(), first, shared, choice);
   claims = claims.filter((name) => !endless.some(({ verdicts }) => verdicts[0]!.claim === name));
   const end = (trial: Trial): Decision =>
-    conclude(model, first, { ...decided, ...trial, refutations: [...endless, ...trial.refutations] }, unmarked, shared);
+    refusals.explain(
+      conclude(model, first, { ...decided, ...trial, refutations: [...endless, ...trial.refutations] }, shared),
+    );
   const isBounded = ({ claim, verdict }: Verdict): boolean =>
     claims.includes(claim) && verdict === "holds within bounds";
   if (!first.verdicts.some(isBounded)) return end({ refutations: [] });
@@ -100,34 +102,24 @@ export function* testBounds(
 /**
  * The exploration with relative epochs and without bounds, of the claims that allow it; `null` if it does not end, or
  * is not possible.
- *
- * @param unmarked - gets the claims that lack only the mark
  */
 function* exploreAllEpochs(
   model: Model,
   { scenario }: Exploration,
   options: ExploreOptions & { readonly claims: readonly string[] },
-  unmarked: string[],
+  refusals: Refusals,
 ): Generator<Progress, Exploration | null> {
-  if (model.epochs === undefined || scenario.network === "duplicating") return null;
-  const all = withWitnesses(model.claims);
-  for (let claims = options.claims; claims.length > 0; ) {
-    try {
-      const relative = { ...options, claims, relativeEpochs: true, needsMark: true, findsGrowth: false };
-      const found = yield* exploring(model, { ...scenario, bounds: {} }, relative);
-      return isFinished(found) ? found : null;
-    } catch (error) {
-      // After amnesia, for example, epochs are not relative. Nobody asked for this search, so that is no error.
-      if (!isRefusal(error)) throw error;
-      if (!(error instanceof ClaimRefusal)) return null;
-      const isRefused = (name: string): boolean =>
-        [name, all.find((claim) => claim.name === name)!.witness?.name].includes(error.claim);
-      if (!claims.some(isRefused)) return null;
-      if (error.code === "epochs-unmarked") unmarked.push(...claims.filter(isRefused));
-      claims = claims.filter((name) => !isRefused(name));
-    }
-  }
-  return null;
+  const allowed = allowShortcut("relative epochs", model, scenario, listNamed(model, options.claims));
+  if (allowed === null) return null;
+  const found = yield* refusals.searching(allowed.claims, (left) => {
+    const relative = { ...options, ...allowed.options, claims: left.map(({ name }) => name), findsGrowth: false };
+    return exploring(model, { ...scenario, bounds: {} }, relative);
+  });
+  return found !== null && isFinished(found) ? refusals.dropWithheld(found) : null;
+}
+
+function listNamed(model: Model, names: readonly string[]): readonly Claim[] {
+  return withWitnesses(model.claims).filter(({ name }) => names.includes(name));
 }
 
 /** The same on diagrams, for claims about infinite runs. It has only the verdicts that are decided. */
@@ -137,9 +129,11 @@ function* decideRunsInAllEpochs(
   { scenario }: Exploration,
   shared: Shared,
   choice: ChoiceOptions,
+  refusals: Refusals,
 ): Generator<Progress, Exploration | null> {
-  if (model.epochs === undefined || scenario.timing !== "timely" || scenario.amnesia > 0) return null;
-  const found = yield* decideInSets(model, claims, { ...scenario, bounds: {} }, shared, choice);
+  const allowed = allowShortcut("lowered rounds", model, scenario, claims);
+  if (allowed === null) return null;
+  const found = yield* decideInSets(model, allowed.claims, { ...scenario, bounds: {} }, shared, choice, refusals);
   const verdicts = found?.verdicts.filter(({ verdict }) => verdict !== "undecided") ?? [];
   return verdicts.length === 0 || !found!.relativeEpochs ? null : { ...found!, verdicts };
 }
@@ -163,21 +157,15 @@ function* refuteRuns(
 function* chooseInAllEpochs(
   model: Model,
   { scenario }: Exploration,
-  options: ExploreOptions,
+  options: ExploreOptions & { readonly claims: readonly string[] },
   choice: ChoiceOptions,
 ): Generator<Progress, Exploration | null> {
-  if (model.epochs === undefined || scenario.timing !== "timely" || scenario.amnesia > 0) return null;
+  if (allowShortcut("lowered rounds", model, scenario, listNamed(model, options.claims)) === null) return null;
   const found = yield* choosing(model, { ...scenario, bounds: {} }, { ...options, symmetry: false }, choice);
   return found.exhaustive ? found : null;
 }
 
-function conclude(
-  model: Model,
-  first: Decision,
-  trial: Trial,
-  unmarked: readonly string[],
-  { signal }: Shared,
-): Decision {
+function conclude(model: Model, first: Decision, trial: Trial, { signal }: Shared): Decision {
   const { scenario, parameters } = first;
   const isInterrupted = signal?.aborted === true;
   const later = [...trial.refutations, trial.inAllEpochs, trial.raised].flatMap((found) => found?.verdicts ?? []);
@@ -197,6 +185,5 @@ function conclude(
   // A later search may reach a witness, but it has the same options and faults.
   const final = first.verdicts.map((verdict, i) => (lacksNeed(verdict) ? verdict : marked[i]!));
   const stopped = isInterrupted ? "interrupted" : first.stopped;
-  const left = unmarked.filter((name) => final.some((one) => one.claim === name && isOpen(one)));
-  return { ...first, stopped, verdicts: final, trial, ...(left.length > 0 && { unmarked: left }) };
+  return { ...first, stopped, verdicts: final, trial };
 }

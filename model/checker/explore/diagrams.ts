@@ -44,7 +44,10 @@ export function* diagrams<V extends Vocabulary>(job: Job<V>): Generator<Progress
   const { symmetry, normalisation } =
     saturation === undefined
       ? representativesOf(job, space)
-      : { symmetry: undefined, normalisation: { check: saturatingGaps(space, job.model, watched, saturation) } };
+      : {
+          symmetry: undefined,
+          normalisation: { check: saturatingGaps(space, job.model, watched, saturation, options.needsMark) },
+        };
   const search: SetSearch<V> = new (rounds ? RoundSearch : DiagramSearch)(space, claims);
   const runs = claims.some(isLiveness) ? new RunsInSets(job, search) : null;
   const { counts, sets } = search;

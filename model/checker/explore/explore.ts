@@ -15,6 +15,8 @@ import { checkCompatible } from "./compatibility.ts";
 import { depthFirst } from "./depth-first.ts";
 import { diagrams } from "./diagrams.ts";
 import { findException, isException } from "./exception.ts";
+import { testForgetting } from "./forgotten.ts";
+import { readInput } from "./input.ts";
 import { checkOptions, type ExploreOptions, type Job } from "./options.ts";
 import { randomWalks } from "./random-walks.ts";
 import type { Exploration } from "./result.ts";
@@ -65,8 +67,9 @@ export function* exploring<V extends Vocabulary>(
   options: ExploreOptions = {},
 ): Generator<Progress, Exploration> {
   const complete = checkModel<V>(model, "explore");
+  const unused = readInput(complete, scenario, options, "explore");
   try {
-    return yield* search(complete, scenario, options);
+    return { ...(yield* search(complete, scenario, options)), ...(unused.length > 0 && { unused }) };
   } catch (error) {
     if (!isException(error)) throw error;
     throw (yield* findException(complete as unknown as Model, scenario, options, search)) ?? error;
@@ -104,5 +107,8 @@ function* search<V extends Vocabulary>(
   if (options.saturation !== undefined && options.rounds !== true)
     return yield* saturated(newJob(), options.saturation);
   if (options.reduction === true) return yield* reduced(newJob);
-  return yield* strategies[options.strategy ?? "breadth"](newJob());
+  const job = newJob();
+  const result = yield* strategies[options.strategy ?? "breadth"](job);
+  if (result.relativeEpochs) testForgetting(job, result, explore);
+  return result;
 }

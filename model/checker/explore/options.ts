@@ -136,7 +136,7 @@ export interface JobOptions extends Limits, LivenessOptions {
    */
   readonly relativeEpochs?: boolean;
   /**
-   * With `relativeEpochs`, for searches that nobody has asked for: refuses a claim that reads an epoch and has no mark.
+   * For searches that nobody has asked for: refuses a claim that reads an epoch and has no mark. See `allowShortcut`.
    *
    * @internal
    */

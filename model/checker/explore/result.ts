@@ -3,6 +3,7 @@ import type { Claim } from "../../../spec/claim.ts";
 import type { Crisis } from "../../../spec/crisis.ts";
 import type { ProcessId } from "../../../spec/vocabulary.ts";
 import type { LivenessResult } from "../liveness/result.ts";
+import type { Declaration } from "../reduction/epochs/allowed.ts";
 import type { Scenario } from "../semantics/scenario.ts";
 import type { Trace } from "../semantics/trace-types.ts";
 import type { VerdictName } from "../state-space/claims.ts";
@@ -30,6 +31,14 @@ export interface Verdict {
    * a `sometimes` that was not seen: what it needs.
    */
   readonly notTested?: NotTested;
+  /** Set if the claim was not decided for all epochs, and this declaration would let the checker try. */
+  readonly undeclared?: Declaration;
+  /**
+   * Set by {@link decide} on a claim that holds, if it has tried requests that the scenario lacks. The verdict is the
+   * same with up to `same` requests, and the claim holds at least within bounds with up to `withinBounds`. With more
+   * requests it is undecided.
+   */
+  readonly withRequests?: { readonly same: number; readonly withinBounds: number };
   /** Whether the model claims it in this scenario: whether the crises of `under` cover the hazards of the scenario. */
   readonly claimed: boolean;
   readonly under: readonly Crisis[];
@@ -125,6 +134,8 @@ export interface Exploration {
   /** Set if there are traces, and no process seems ever to take anybody for the leader: they need not speak of leaders. */
   readonly leaderless?: true;
   readonly verdicts: readonly Verdict[];
+  /** What was given and has no effect, such as an unknown option or a false declaration: a sentence for each. */
+  readonly unused?: readonly string[];
   /** How often what happened, if a profile was chosen. */
   readonly profile?: Profile;
 }

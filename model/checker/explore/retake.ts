@@ -5,6 +5,7 @@ import type { Model } from "../../../spec/model.ts";
 import type { ProcessId, Vocabulary } from "../../../spec/vocabulary.ts";
 import { refutationOf } from "../liveness/check-lasso.ts";
 import { completeFairness } from "../semantics/check-fairness.ts";
+import { readOptions } from "../semantics/known-keys.ts";
 import type { Scenario } from "../semantics/scenario.ts";
 import type { Snapshot, Trace } from "../semantics/trace-types.ts";
 import { questionsOf, selectedClaims, withPredicates } from "../state-space/claims.ts";
@@ -71,6 +72,7 @@ export function retake<V extends Vocabulary>(
   const claimsOf = (complete: Model<V>): readonly Claim<V>[] => selectedClaims(complete, options.claims);
   const watched = (complete: Model<V>): readonly Claim<V>[] => withPredicates(claimsOf(complete));
   const { model: complete, space } = openStateSpace("retake", model, scenario, watched, options.parameters);
+  readOptions(options, ["claims", "parameters", "endless"], "retake", complete);
   const claims = claimsOf(complete);
   const retaking = new Retaking(space, claims);
   const refused = retaking.begin(schedule) ?? retaking.follow(schedule.steps);

@@ -1,8 +1,10 @@
 /** Decides claims about infinite runs after a search on decision diagrams has found all states. */
+import type { Claim } from "../../../spec/claim.ts";
 import { type Fairness, fair } from "../../../spec/fairness.ts";
 import type { Vocabulary } from "../../../spec/vocabulary.ts";
 import { type LivenessFinding, type LivenessFindings, premisesOf } from "../liveness/decide.ts";
 import type { LivenessResult } from "../liveness/result.ts";
+import { isSamePredicate } from "../semantics/same-claim.ts";
 import { type LivenessQuestion, questionsOf } from "../state-space/claims.ts";
 import type { States } from "../symbolic/decision-diagrams.ts";
 import { Recurrence } from "../symbolic/recurrence.ts";
@@ -48,13 +50,13 @@ export class RunsInSets<V extends Vocabulary> {
     const search = this.#search;
     const recurrence = new Recurrence(search.sets, search instanceof RoundSearch ? search : null);
     yield* this.#truth.sampling(search.all);
-    const recurring = new Set<unknown>();
+    const recurring: Claim<V>[] = [];
     for (const question of this.#questions) {
-      const { kind, holds } = question.claim;
+      const { claim } = question;
       // A fair run continues from every state, so what it has again and again can be reached.
-      const isImplied = kind === "recoverable" && recurring.has(holds);
+      const isImplied = claim.kind === "recoverable" && recurring.some((other) => isSamePredicate(other, claim));
       const found = isImplied ? this.#conclude(question, "holds") : yield* this.#decidingOne(recurrence, question);
-      if (found.verdict === "holds") recurring.add(holds);
+      if (found.verdict === "holds") recurring.push(claim);
       this.findings.of.set(question.good, found);
     }
   }

@@ -4,6 +4,7 @@ import type { Vocabulary } from "../../../spec/vocabulary.ts";
 import { decide, type LivenessFinding, premisesOf } from "../liveness/decide.ts";
 import { Graph } from "../liveness/state-graph.ts";
 import { saturatingGaps } from "../reduction/epochs/index.ts";
+import { isSamePredicate } from "../semantics/same-claim.ts";
 import { type LivenessQuestion, questionsOf, withPredicates } from "../state-space/claims.ts";
 import type { Progress } from "../state-space/limits.ts";
 import { StateSpace } from "../state-space/state-space.ts";
@@ -35,7 +36,7 @@ export function* saturated<V extends Vocabulary>(job: Job<V>, widest: number): G
   const { model, space, claims, options } = job;
   const questions = questionsOf(claims);
   const watched = withPredicates(claims);
-  const check = saturatingGaps(space, model, watched, widest);
+  const check = saturatingGaps(space, model, watched, widest, options.needsMark);
   const graph = new Graph(space);
   yield* graph.build(2 ** watched.length - 1, options);
   check();
@@ -78,7 +79,7 @@ function concluded<V extends Vocabulary>(
   options: Job<V>["options"],
 ): readonly (readonly [number, LivenessFinding])[] {
   // Often a `recoverable` and an `alwaysEventually` claim have the same predicate: it is decided once.
-  const known = new Map<string, readonly [LivenessClaim<V>["holds"], LivenessFinding]>();
+  const known = new Map<string, readonly [LivenessClaim<V>, LivenessFinding]>();
   return questions.map((question) => {
     const { claim, good } = question;
     const isAboutReaching = claim.kind === "recoverable";
@@ -87,10 +88,10 @@ function concluded<V extends Vocabulary>(
     const key = canonical([kind, fairness]);
     const before = known.get(key);
     const found =
-      before?.[0] === claim.holds && kind === "alwaysEventually"
+      before !== undefined && isSamePredicate(before[0], claim) && kind === "alwaysEventually"
         ? before[1]
         : decide(graph, { ...question, claim: { ...claim, kind } }, { fairness, isShown: false, isTimed: false });
-    known.set(key, [claim.holds, found]);
+    known.set(key, [claim, found]);
     const about = isAboutReaching ? { ...found.about, fairness: null, almostSurely: false } : found.about;
     return [good, { verdict: found.verdict === "holds" ? "holds" : "undecided", about }];
   });

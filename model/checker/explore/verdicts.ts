@@ -4,13 +4,13 @@ import type { Model } from "../../../spec/model.ts";
 import type { Vocabulary } from "../../../spec/vocabulary.ts";
 import { type LivenessFinding, type LivenessFindings, noFindings } from "../liveness/decide.ts";
 import type { Graph } from "../liveness/state-graph.ts";
-import { mayForget } from "../reduction/index.ts";
 import type { Trace } from "../semantics/trace-types.ts";
 import type { VerdictName } from "../state-space/claims.ts";
 import { growthIn } from "../state-space/growth.ts";
 import type { StateSpace } from "../state-space/state-space.ts";
 import { retaken, traceOf } from "../trace/trace.ts";
 import { failedParts } from "./failed-parts.ts";
+import { withholdForgotten } from "./forgotten.ts";
 import type { Job } from "./options.ts";
 import type { Exploration, Profile, Verdict } from "./result.ts";
 import { isClaimedIn, markUntested } from "./tested.ts";
@@ -58,14 +58,7 @@ export interface Outcome extends Pick<Exploration, "stopped" | "strategy" | "wal
  * @throws ProtocolError if a repeated call of a reducer gives another result than before
  */
 export function resultOf<V extends Vocabulary>(
-  {
-    model,
-    space,
-    claims,
-    parameters,
-    configurations,
-    options: { examples = false, traces = true, findsGrowth = true },
-  }: Job<V>,
+  job: Job<V>,
   counted: Counted,
   deciderOf: (claim: number) => Decider | undefined,
   {
@@ -80,6 +73,8 @@ export function resultOf<V extends Vocabulary>(
     profile,
   }: Outcome,
 ): Exploration {
+  const { model, space, claims, parameters, configurations } = job;
+  const { examples = false, traces = true, findsGrowth = true } = job.options;
   space.protocol.askAgain(mostRepeatedCalls);
   const { states, initial, transitions, cut, terminal, depth } = counted;
   const hasEpochs = (): boolean => space.observations.hasEpochs;
@@ -89,14 +84,13 @@ export function resultOf<V extends Vocabulary>(
     const decider = isLiveness(claim) ? deciderIn(found, space, model) : deciderOf(index);
     const needsTrace = traces && (claim.kind !== "sometimes" || examples);
     const trace = needsTrace ? decider?.trace() : undefined;
-    const isHidden = (): boolean => relativeEpochs && mayForget(space, claim);
     const witnessOf = claims.filter(({ witness }) => witness?.name === claim.name).map(({ name }) => name);
-    return {
+    const verdict: Verdict = {
       claim: claim.name,
       kind: claim.kind,
       verdict: isLiveness(claim)
         ? (found?.verdict ?? "undecided")
-        : verdictName(claim, decider !== undefined, { stopped: stopped !== null, cut: cut > 0, isHidden }),
+        : verdictName(claim, decider !== undefined, { stopped: stopped !== null, cut: cut > 0 }),
       claimed: isClaimedIn(claim, explored),
       under: claim.under,
       ...(witnessOf.length > 0 ? { witnessOf } : {}),
@@ -105,6 +99,7 @@ export function resultOf<V extends Vocabulary>(
       ...(trace === undefined ? {} : failedParts(model, space.scenario, claim, trace)),
       ...(found === undefined ? {} : { liveness: found.about }),
     };
+    return relativeEpochs ? withholdForgotten(job, claim, verdict, () => trace ?? decider?.trace()) : verdict;
   };
   const isEndless = stopped !== null && !["decided", "violated", "walks"].includes(stopped);
   const growth = isEndless && findsGrowth ? growthIn({ space, model, configurations }) : null;
@@ -158,11 +153,11 @@ function deciderIn<V extends Vocabulary>(
 function verdictName<V extends Vocabulary>(
   claim: Claim<V>,
   isDecided: boolean,
-  end: { readonly stopped: boolean; readonly cut: boolean; readonly isHidden: () => boolean },
+  end: { readonly stopped: boolean; readonly cut: boolean },
 ): VerdictName {
   const isSometimes = claim.kind === "sometimes";
   if (isDecided) return isSometimes ? "holds" : "violated";
   if (end.stopped) return "undecided";
   if (end.cut) return isSometimes ? "undecided" : "holds within bounds";
-  return isSometimes ? (end.isHidden() ? "undecided" : "violated") : "holds";
+  return isSometimes ? "violated" : "holds";
 }

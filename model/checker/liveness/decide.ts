@@ -3,6 +3,7 @@ import type { Claim, LivenessClaim } from "../../../spec/claim.ts";
 import type { Fairness } from "../../../spec/fairness.ts";
 import type { Vocabulary } from "../../../spec/vocabulary.ts";
 import { completeFairness } from "../semantics/check-fairness.ts";
+import { isSamePredicate } from "../semantics/same-claim.ts";
 import { type LivenessQuestion, questionsOf, type VerdictName } from "../state-space/claims.ts";
 import type { Limits, Progress, Stopped } from "../state-space/limits.ts";
 import type { StateSpace } from "../state-space/state-space.ts";
@@ -347,19 +348,19 @@ export function* livenessFindings<V extends Vocabulary>(
   const { unfinished } = graph;
   if (unfinished === "interrupted" || unfinished === "memory")
     return { graph, findings: { of: new Map(), unfinished } };
-  const recurring = new Set<LivenessClaim<V>["holds"]>();
+  const recurring: LivenessClaim<V>[] = [];
   const found = new Map(
     questions.map((question) => {
       const { claim, good } = question;
       const conditions: Conditions = {
         fairness: premisesOf(question, options),
-        isRecurring: recurring.has(claim.holds),
+        isRecurring: recurring.some((other) => isSamePredicate(other, claim)),
         isShown: options.lassos !== false,
         isTimed: options.staysAfter === true,
       };
       const finding = decide(graph, question, conditions);
       const isRecurring = claim.kind === "eventuallyAlways" || claim.kind === "alwaysEventually";
-      if (isRecurring && finding.verdict === "holds") recurring.add(claim.holds);
+      if (isRecurring && finding.verdict === "holds") recurring.push(claim);
       return [good, finding] as const;
     }),
   );

@@ -18,4 +18,3 @@ export function checkAll(
     epochs?.check();
   } while (symmetry?.isDue === true);
 }
-export { mayForget } from "./epochs/forgetting.ts";

@@ -1,5 +1,5 @@
 import { type Claim, isLiveness, livenessKinds, type StateClaim } from "../../../spec/claim.ts";
-import { calm, everythingBut } from "../../../spec/crisis.ts";
+import { type Crisis, calm, everythingBut } from "../../../spec/crisis.ts";
 import type { Model } from "../../../spec/model.ts";
 import { copyWith } from "../../../spec/plain-state.ts";
 import type { Configuration, Vocabulary } from "../../../spec/vocabulary.ts";
@@ -7,6 +7,7 @@ import { canonical, NotPlain, writeJson } from "../util/canonical-json.ts";
 import { InputError, said, shown } from "../util/errors.ts";
 import { completeFairness } from "./check-fairness.ts";
 import { checkForeignParts } from "./foreign.ts";
+import { listUnused } from "./known-keys.ts";
 import { encodeModel } from "./plain-model.ts";
 
 const functions = ["init", "step", "durable", "leadership", "timers"] as const;
@@ -18,6 +19,8 @@ const signatures: Readonly<Record<(typeof functions)[number], string>> = {
   leadership: "leadership(cluster, state): { leader, epoch? }, { leader: null } if no process leads",
   timers: "timers(cluster): the duration of each timer in ticks, {} if there are none",
 };
+
+const hazards: readonly string[] = everythingBut()[0]!.hazards;
 
 const claimKinds: readonly string[] = ["always", "never", "sometimes", "everyStep", "monotone", ...livenessKinds];
 
@@ -62,6 +65,11 @@ export function checkModel<V extends Vocabulary>(value: unknown, where: string):
   checkEpochs(epochs, wrong);
   checkForeignParts(value, where);
   const complete = (claims as readonly Claim<V>[]).map(completed);
+  try {
+    listUnused(value as unknown as Model);
+  } catch (error) {
+    throw error instanceof InputError ? new InputError(error.code, `${where}: ${error.message}`) : error;
+  }
   const { plainState } = value;
   if (plainState !== undefined) {
     if (
@@ -102,6 +110,12 @@ function checkEpochs(epochs: unknown, wrong: (what: string) => InputError): void
   if (epochs["period"] !== undefined && typeof epochs["period"] !== "function") {
     throw wrong(`epochs.period must be a function (size): the number by whose multiples epochs may be shifted`);
   }
+  checkSaturation(epochs["saturation"], "epochs.saturation", wrong);
+}
+
+function checkSaturation(width: unknown, what: string, wrong: (what: string) => InputError): void {
+  if (width === undefined || (Number.isInteger(width) && Number(width) >= 2)) return;
+  throw wrong(`${what} is ${shown(width)}: give an integer of at least 2, the width from which on gaps are alike`);
 }
 
 function checkClaim(claim: unknown, index: number, wrong: (what: string) => InputError, what = "claim"): void {
@@ -128,6 +142,16 @@ function checkClaim(claim: unknown, index: number, wrong: (what: string) => Inpu
       `the claim ${shown(name)} is made under ${shown(under)}: give a list of crises, such as [calm, leaderCrash]`,
     );
   }
+  const hazard = ((under ?? []) as readonly Crisis[])
+    .flatMap(({ hazards }) => hazards)
+    .find((one) => !hazards.includes(one));
+  if (hazard !== undefined)
+    throw wrong(`the claim ${shown(name)} is made under the hazard ${shown(hazard)}: there are ${hazards.join(", ")}`);
+  for (const mark of ["relativeEpochs", "mayForget"]) {
+    if (claim[mark] && claim[mark] !== true)
+      throw wrong(`${mark} of the claim ${shown(name)} is ${shown(claim[mark])}: give true or false`);
+  }
+  checkSaturation(claim["saturation"], `saturation of the claim ${shown(name)}`, wrong);
   if (witness !== undefined) {
     checkClaim(witness, index, wrong, "the witness of claim");
     if ((witness as Readonly<Record<string, unknown>>)["kind"] !== "sometimes") {

@@ -1,6 +1,7 @@
 import type { Model } from "../../../spec/model.ts";
 import type { Vocabulary } from "../../../spec/vocabulary.ts";
 import { InputError, shown } from "../util/errors.ts";
+import { readKeys, scenarioKeys } from "./known-keys.ts";
 import { networks } from "./networks.ts";
 import { budgetIn, budgetNames, type Scenario } from "./scenario.ts";
 import { timings } from "./timings.ts";
@@ -25,6 +26,7 @@ export function checkScenario<V extends Vocabulary>(
   scenario: Scenario,
   most: number = mostNodes,
 ): void {
+  readKeys(scenario, scenarioKeys, "the scenario");
   const { nodes, network, timing, start, cutMessages = "lost" } = scenario;
   if (!Number.isInteger(nodes) || nodes < 1 || nodes > most) {
     throw new InputError("scenario-nodes", `nodes is ${shown(nodes)}: give an integer from 1 to ${most}`);

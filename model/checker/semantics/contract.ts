@@ -7,6 +7,7 @@ import { ProtocolError, placeOf, said, shown } from "../util/errors.ts";
 import { Interner } from "../util/interner.ts";
 import { AbsentFields, listCombinations, listUndefined, type Path } from "./absent-fields.ts";
 import { asProgramError, describeForeignStep } from "./foreign.ts";
+import { findResembling, listUnknown } from "./known-keys.ts";
 import { advisePlainState } from "./plain-advice.ts";
 
 /** The input of a call to a function of a protocol, for error messages. */
@@ -97,19 +98,8 @@ export class ContractChecker<V extends Vocabulary> {
     const context = { cluster, state };
     return this.#twice("leadership", context, [cluster, state], (answer) => {
       const text = this.#plain("leadership", context, "the leadership", answer);
-      const { leader, epoch } = (answer ?? {}) as Partial<Leadership>;
-      if (leader !== null && !cluster.processes.includes(leader as number)) {
-        throw this.#error("protocol-leadership", "leadership", context, [
-          `answered ${shown(answer)}: leader must be null or one of the processes ${shown(cluster.processes)}`,
-          "Return { leader } or { leader, epoch }.",
-        ]);
-      }
-      if (epoch !== undefined && !Number.isInteger(epoch)) {
-        throw this.#error("protocol-leadership", "leadership", context, [
-          `answered ${shown(answer)}: epoch must be an integer`,
-          "Leave epoch out if the protocol has none.",
-        ]);
-      }
+      const problem = findLeadershipProblem(answer, cluster.processes);
+      if (problem !== null) throw this.#error("protocol-leadership", "leadership", context, problem);
       return text;
     });
   }
@@ -371,4 +361,23 @@ function turned(value: unknown): unknown {
     else copy[key] = part;
   }
   return copy;
+}
+
+/** What is wrong with an answer of `leadership`, and the remedy; `null` if nothing is. */
+export function findLeadershipProblem(answer: unknown, processes: readonly number[]): readonly string[] | null {
+  const { leader, epoch } = (answer ?? {}) as Partial<Leadership>;
+  const describe = (problem: string, remedy = "Return { leader } or { leader, epoch }."): readonly string[] => [
+    `answered ${shown(answer)}: ${problem}`,
+    remedy,
+  ];
+  if (leader !== null && !processes.includes(leader as number))
+    return describe(`leader must be null or one of the processes ${shown(processes)}`);
+  if (epoch === undefined) {
+    const slip = listUnknown(answer as object, ["leader", "epoch"]).find((key) => findResembling(key, ["epoch"]));
+    return slip === undefined ? null : describe(`the key ${shown(slip)} is unknown`);
+  }
+  if (Number.isInteger(epoch)) return null;
+  const remedy =
+    "Leave epoch out if the protocol has none. For a ballot [round, id], give round * size + the place of id.";
+  return describe("epoch must be an integer", remedy);
 }

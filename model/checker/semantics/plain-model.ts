@@ -8,6 +8,7 @@ import { isPlainObject } from "../../../spec/values.ts";
 import type { View, World } from "../../../spec/world.ts";
 import { isSnapshot } from "../util/canonical-json.ts";
 import { ProtocolError, shown } from "../util/errors.ts";
+import { readsThis } from "./same-claim.ts";
 
 /** The same model with encoded states. Each of its functions decodes the states that it gets. */
 export function encodeModel(model: Model, given: PlainState): Model {
@@ -79,7 +80,7 @@ function decodeInClaims(claims: readonly Claim[], decode: (data: unknown) => unk
   const decodeArgument = (given: View | World): unknown =>
     "status" in given ? decodeView(given) : mapProperty(given, "processes", (views) => views.map(decodeView));
   const wrap = <T extends (...given: never[]) => boolean>(predicate: T, owner: object): T =>
-    remember(copies, identify(predicate), () => {
+    remember(readsThis(predicate) ? new WeakMap() : copies, identify(predicate), () => {
       const decoding = (...given: (View | World)[]): boolean =>
         Reflect.apply(predicate, owner, [...given.slice(0, 3).map(decodeArgument), ...given.slice(3)]);
       // A page of invariants shows the code of a predicate.

@@ -3,6 +3,7 @@ import type { Claim } from "../../../spec/claim.ts";
 import type { Model } from "../../../spec/model.ts";
 import type { Vocabulary } from "../../../spec/vocabulary.ts";
 import { CheckedWalk } from "../explicit/random-walk.ts";
+import { readOptions } from "../semantics/known-keys.ts";
 import type { Scenario } from "../semantics/scenario.ts";
 import type { Trace } from "../semantics/trace-types.ts";
 import { selectedClaims } from "../state-space/claims.ts";
@@ -51,6 +52,7 @@ export function walk<V extends Vocabulary>(
 ): Walk {
   const claimsOf = (complete: Model<V>): readonly Claim<V>[] => selectedClaims(complete, options.claims);
   const { model: complete, space } = openStateSpace("walk", model, scenario, claimsOf, options.parameters);
+  readOptions(options, ["steps", "claims", "parameters"], "walk", complete);
   const claims = claimsOf(complete);
   const checked = new CheckedWalk(space, choose);
   const most = Math.min(options.steps ?? 1000, scenario.bounds["depth"] ?? Number.POSITIVE_INFINITY);

@@ -2,6 +2,7 @@
 import type { Model } from "../../../spec/model.ts";
 import type { Vocabulary } from "../../../spec/vocabulary.ts";
 import { Graph } from "../liveness/state-graph.ts";
+import { readOptions } from "../semantics/known-keys.ts";
 import type { Scenario } from "../semantics/scenario.ts";
 import type { Action, Snapshot, Trace } from "../semantics/trace-types.ts";
 import { selectedClaims } from "../state-space/claims.ts";
@@ -42,10 +43,12 @@ export interface StateGraph {
 export function stateGraph<V extends Vocabulary>(
   model: Model<V>,
   scenario: Scenario,
-  { maxStates = 1_000, claims: chosen, parameters }: StateGraphOptions = {},
+  options: StateGraphOptions = {},
 ): StateGraph {
+  const { maxStates = 1_000, claims: chosen, parameters } = options;
   const claimsOf = (complete: Model<V>): ReturnType<typeof selectedClaims<V>> => selectedClaims(complete, chosen);
   const { model: complete, space } = openStateSpace("stateGraph", model, scenario, claimsOf, parameters);
+  readOptions(options, ["maxStates", "claims", "parameters"], "stateGraph", complete);
   const claims = claimsOf(complete);
   const graph = new Graph(space);
   // One state more than is wanted shows that there are too many.

@@ -3,9 +3,9 @@
  */
 
 import { type Claim, isLiveness, type LivenessClaim } from "../../../spec/claim.ts";
-import { identify } from "../../../spec/copies.ts";
 import type { Model } from "../../../spec/model.ts";
 import type { Vocabulary } from "../../../spec/vocabulary.ts";
+import { isSameClaim } from "../semantics/same-claim.ts";
 import { InputError, ProtocolError, placeOf, said, shown } from "../util/errors.ts";
 
 /** The claims with these names, and their witnesses. Without names: all claims and witnesses. */
@@ -40,7 +40,7 @@ export function withWitnesses<V extends Vocabulary>(claims: readonly Claim<V>[])
   const all = new Map<string, Claim<V>>();
   for (const claim of [...claims, ...claims.flatMap(({ witness }) => (witness === undefined ? [] : [witness]))]) {
     const known = all.get(claim.name);
-    if (known !== undefined && (identify(known.holds) !== identify(claim.holds) || known.kind !== claim.kind)) {
+    if (known !== undefined && !isSameClaim(known, claim)) {
       throw new InputError(
         "claim-name",
         `two different claims or witnesses are called ${shown(claim.name)}\n  Give each a name of its own, or let the claims share one witness. Take the claims of a built-in algorithm all from interregnum or all from interregnum-elect.`,
@@ -64,6 +64,8 @@ export function answered(claim: string, ask: () => unknown): boolean {
   } catch (error) {
     // The state of a process that is down is what `init` returns.
     if (error instanceof ProtocolError) throw error;
+    if (error instanceof TypeError && "code" in error && error.code === "claim-answer")
+      throw new InputError(error.code, `the claim ${shown(claim)}: ${error.message}`);
     throw new InputError(
       "claim-throws",
       `the claim ${shown(claim)} threw ${said(error)}${placeOf(error)}\n  Make it return true or false in every state; a process that is down may have no state.`,

@@ -34,6 +34,9 @@ export interface Limits {
   readonly signal?: { readonly aborted: boolean };
 }
 
+/** The keys of {@link Limits}. */
+export const limitKeys: readonly string[] = ["maxStates", "maxCells", "memory", "signal"];
+
 /** The default limit on stored states. */
 export const usualMostStates = 50_000_000;
 

@@ -55,6 +55,8 @@ export class Observations<V extends Vocabulary> {
   readonly projection: number[] = [];
   /** Whether the leadership of any observation has an epoch. */
   hasEpochs = false;
+  /** The epochs in which a process leads in some observation; `undefined` for a leader without one. */
+  readonly epochsOfLeaders: Set<number | undefined> = new Set();
 
   readonly #protocol: ProtocolCache<V>;
   readonly #readSet: ReadSet;
@@ -81,6 +83,8 @@ export class Observations<V extends Vocabulary> {
     if (observation === this.projection.length) {
       const { leadership } = this.#observations.value(observation);
       this.hasEpochs ||= leadership.epoch !== undefined;
+      if (leadership.leader === this.#protocol.process(configuration, position))
+        this.epochsOfLeaders.add(leadership.epoch);
       const key = `${configuration}/${position}/${status}/${canonical(leadership)}`;
       this.projection.push(this.#projections.number(key, () => null));
     }

@@ -40,7 +40,8 @@ export async function exploreInThreads<V extends Vocabulary>(
   const model = await modelFrom<V>(source);
   const workers = new Threads(source, options);
   try {
-    const exploration = exploring(model, scenario, { ...options, crew: workers });
+    const { workers: _, from: __, isAwaited: ___, ...others } = options;
+    const exploration = exploring(model, scenario, { ...others, crew: workers });
     for (;;) {
       const { done, value } = exploration.next();
       if (done === true) return value;

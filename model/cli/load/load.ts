@@ -4,8 +4,8 @@ import { realpathSync, type Stats, statSync } from "node:fs";
 import { relative, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 import type { Model } from "../../../spec/model.ts";
-import { optionalParts } from "../../checker/decide/unused.ts";
 import { checkModel, InputError, withWitnesses } from "../../checker/index.ts";
+import { findResembling, optionalParts } from "../../checker/semantics/known-keys.ts";
 import { said } from "../../checker/util/errors.ts";
 import { listed } from "../../output/text/words.ts";
 import { isUtf16 } from "../input/read-text.ts";
@@ -79,6 +79,14 @@ function listUnusedExports(exports: Exports, model: Model): readonly string[] {
     ...Object.keys(exports)
       .filter((name) => isLost(exports[name]))
       .map((name) => `The exported claim ${name} is not among the claims of the model.`),
+    ...Object.entries(exports)
+      .filter(([, value]) => Array.isArray(value) && value.some(isLost))
+      .map(([name]) => `The exported list ${name} has claims that are not among those of the model.`),
+    ...Object.keys(exports).flatMap((name) => {
+      const lacking = isObject(main) && "protocol" in main ? [] : optionalParts.filter((part) => !(part in exports));
+      const meant = findResembling(name, lacking);
+      return meant === undefined ? [] : [`The export ${name} is no part of a model. Did you mean ${meant}?`];
+    }),
   ];
 }
 

@@ -3,6 +3,7 @@
 import { resolve } from "node:path";
 import type { Algorithm } from "../../catalogue/registry.ts";
 import { InputError } from "../../checker/index.ts";
+import { listUnused } from "../../checker/semantics/known-keys.ts";
 import { insteadOf, printable } from "../../output/text/words.ts";
 import type { Terminal } from "../process/terminal.ts";
 import { isPath, type Loaded, loadModel, statusOf } from "./load.ts";
@@ -26,15 +27,21 @@ interface Surroundings {
 /**
  * Finds the built-in algorithm, or loads the protocol from the file, that an argument names.
  *
+ * @param hasReport - whether the command's own report says which parts of the model have no effect
  * @throws InputError if there is none
  */
-export async function subjectOf(argument: string, { algorithms, terminal }: Surroundings): Promise<Subject> {
+export async function subjectOf(
+  argument: string,
+  { algorithms, terminal }: Surroundings,
+  hasReport = false,
+): Promise<Subject> {
   const algorithm = Object.hasOwn(algorithms, argument) ? algorithms[argument] : undefined;
   if (algorithm !== undefined) return { name: argument, isBuiltIn: true, ...algorithm };
   if (isPath(argument)) {
     const loaded = await loadModel(argument, terminal.directory);
     const { model } = loaded;
-    for (const sentence of loaded.unused) terminal.err(`Not used: ${printable(sentence)}`);
+    for (const sentence of [...loaded.unused, ...(hasReport ? [] : listUnused(model))])
+      terminal.err(`Not used: ${printable(sentence)}`);
     return { name: model.protocol.name, isBuiltIn: false, loaded, model, title: argument, line: "", bounds: {} };
   }
   const file = statusOf(resolve(terminal.directory, argument), argument);

@@ -6,6 +6,7 @@ import { recoveryClaims } from "../../catalogue/recoveries.ts";
 import { isRefusal } from "../../checker/decide/attempt.ts";
 import { isFinished } from "../../checker/decide/judge.ts";
 import type { Exploration, Progress, Verdict } from "../../checker/index.ts";
+import { allowForAll } from "../../checker/reduction/epochs/allowed.ts";
 import { placesOf } from "./address.ts";
 import { wayAlong } from "./along.ts";
 import { algorithms, boundsFrom, type Game, gameOf, type Setting } from "./game.ts";
@@ -31,17 +32,14 @@ export function isAboutWhatFollows({ kind }: Pick<Claim, "kind">): boolean {
 export function* lookAtRuns({ id, setting, codes, maxStates }: Question): Generator<Report> {
   const game = gameOf(setting);
   const claims = endlessClaims(setting).filter(isAboutWhatFollows);
-  const { amnesia, lostWrites = 0 } = game.scenario;
-  const hasEpochs = game.algorithm.model.epochs !== undefined;
-  // If a process can forget its epoch, the differences between epochs are not enough.
-  const isRelative = hasEpochs && amnesia + lostWrites === 0;
+  const relative = allowForAll(game.algorithm.model, game.scenario, claims);
   const snapshot = game.simulation.snapshot(placesOf(game, codes).at(-1)!);
   const bounds = boundsFrom(game.algorithm, snapshot);
-  const ways = [...(isRelative ? [{ bounds: {}, relativeEpochs: true }] : []), { bounds, relativeEpochs: false }];
+  const ways = [...(relative === null ? [] : [{ bounds: {}, way: relative }]), { bounds, way: null }];
   let report: Report = { id, states: 0, depth: 0, found: [], end: "limit", bounds: {}, endless: [] };
-  for (const { bounds, relativeEpochs } of ways) {
+  for (const { bounds, way } of ways) {
     const asked = gameOf(setting, bounds, claims);
-    const options = { maxStates, generate: false, relativeEpochs, needsMark: true };
+    const options = { maxStates, generate: false, ...way };
     let step: IteratorResult<Progress, Exploration>;
     try {
       const search = asked.simulation.exploringFrom(placesOf(asked, codes).at(-1)!, options);
@@ -50,7 +48,7 @@ export function* lookAtRuns({ id, setting, codes, maxStates }: Question): Genera
       }
     } catch (error) {
       // Nobody has asked for relative epochs. If a claim rules them out, the bounds are left.
-      if (relativeEpochs && isRefusal(error)) continue;
+      if (way !== null && isRefusal(error)) continue;
       throw error;
     }
     const { states, depth, verdicts, cut } = step.value;

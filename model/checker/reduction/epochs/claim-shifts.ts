@@ -5,6 +5,7 @@ import type { ClaimTest, Situation } from "../../state-space/predicates.ts";
 import type { StateSpace } from "../../state-space/state-space.ts";
 import { ClaimRefusal, shown } from "../../util/errors.ts";
 import { showSituation } from "../claim-check.ts";
+import { isMarked, refuseUnmarked } from "./allowed.ts";
 import { listRaises, type Raising } from "./gaps.ts";
 import type { EpochLenses } from "./lenses.ts";
 
@@ -12,23 +13,14 @@ import type { EpochLenses } from "./lenses.ts";
 export interface ShiftTrial {
   /** The other epochs of a situation for a raise by this number. */
   raisingsOf(situation: Situation, by: number): readonly Raising[];
-  /** Whether a claim without the mark `relativeEpochs` is refused as soon as it reads an epoch. */
+  /** Whether a claim without a mark is refused as soon as it reads an epoch. */
   readonly needsMark: boolean;
+  /** The width from which on gaps are merged, if they are. */
+  readonly widest?: number;
   /** Whether the tests of this repository try the small raises, so that a search need not. */
   readonly isBuiltIn: boolean;
   readonly code: string;
   readonly remedy: string;
-}
-
-/** Whether a claim has the mark `relativeEpochs`, or is the witness of one that has it. */
-export function isMarked<V extends Vocabulary>({ name }: Claim<V>, claims: readonly Claim<V>[]): boolean {
-  return claims.some((claim) => claim.relativeEpochs === true && [claim.name, claim.witness?.name].includes(name));
-}
-
-/** The error for a claim that reads an epoch and has no mark. */
-export function refuseUnmarked(name: string): ClaimRefusal {
-  const remedy = "If it depends only on differences between epochs, give it relativeEpochs: true.";
-  return new ClaimRefusal("epochs-unmarked", name, `the claim ${shown(name)} reads an epoch\n  ${remedy}`);
 }
 
 /**
@@ -49,20 +41,20 @@ export class ClaimShifts<V extends Vocabulary> implements ClaimTest {
     this.#claims = claims;
     this.#lenses = lenses;
     this.#trial = trial;
-    this.#isMarked = claims.map((claim) => isMarked(claim, claims));
+    this.#isMarked = claims.map((claim) => isMarked(claim, claims, trial.widest));
     this.#times = claims.map(() => 0);
   }
 
   run(claim: number, answer: boolean, situation: Situation): void {
     const { predicates } = this.#space.evaluator;
-    const { needsMark, isBuiltIn, code, remedy } = this.#trial;
+    const { needsMark, widest, isBuiltIn, code, remedy } = this.#trial;
     const { name } = this.#claims[claim]!;
     const hasMark = this.#isMarked[claim]!;
     let raises = listRaises(isBuiltIn ? Number.POSITIVE_INFINITY : this.#times[claim]! / (hasMark ? 1 : 10));
     if (!hasMark || raises.length > 1) {
       this.#lenses.hasRead = false;
       predicates.call(claim, situation, this.#lenses.watching);
-      if (this.#lenses.hasRead && needsMark && !hasMark) throw refuseUnmarked(name);
+      if (this.#lenses.hasRead && needsMark && !hasMark) throw refuseUnmarked(name, widest);
       // `util.inspect` and property descriptors get past the getters. So the far raise is tried in any case.
       if (!this.#lenses.hasRead) raises = raises.slice(-1);
     }

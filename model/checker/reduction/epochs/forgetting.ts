@@ -1,33 +1,71 @@
 /** Whether relative epochs can hide from a claim what has happened. */
 import type { Claim } from "../../../../spec/claim.ts";
+import type { History } from "../../../../spec/history.ts";
 import type { Vocabulary } from "../../../../spec/vocabulary.ts";
 import { shiftBy } from "../../state-space/epochs.ts";
 import type { StateSpace } from "../../state-space/state-space.ts";
 import { canonical } from "../../util/canonical-json.ts";
-
-/** A shift by so many periods makes the epochs of a stored value negative. */
-const periods = 1000;
+import { ClaimRefusal, shown } from "../../util/errors.ts";
+import { farRaise } from "./gaps.ts";
 
 /**
  * Whether the history variable of a claim loses a part of some value if epochs are lowered and raised again.
  *
  * @remarks
- * It asks the values and not the search, since other threads or an earlier run may have made the shifts. A claim
- * with a mark of its own says that it needs no forgotten epoch.
+ * It asks the values and not the search, since other threads or an earlier run may have made the shifts.
  */
-export function mayForget<V extends Vocabulary>(space: StateSpace<V>, { history, relativeEpochs }: Claim<V>): boolean {
-  if (history === undefined || relativeEpochs === true) return false;
+export function isForgetting<V extends Vocabulary>(space: StateSpace<V>, claim: Claim<V>): boolean {
+  const { period } = space.epochs!;
+  return listValues(space, claim).some((value) =>
+    [period, farRaise * period].some((by) => shiftTwice(claim.history!, value, -by) !== canonical(value)),
+  );
+}
+
+/**
+ * Checks what every claim with the mark `mayForget` relies on: an epoch that was forgotten never comes back.
+ *
+ * @remarks
+ * The least epoch of a stored state is not negative, and only negative ones are forgotten. So it is enough that no leader
+ * has a negative epoch, and that no history variable records one. A leader without an epoch counts as one with the
+ * lowest, if other leaders have epochs.
+ *
+ * @throws ClaimRefusal if this is false
+ */
+export function checkForgetting<V extends Vocabulary>(space: StateSpace<V>, claim: Claim<V>): void {
+  const history = claim.history!;
+  const far = farRaise * space.epochs!.period;
+  const isTooOld = (value: unknown): boolean => shiftTwice(history, value, 0) !== shiftTwice(history, value, far);
+  const epochs = [...space.observations.epochsOfLeaders];
+  const hasOldLeader = epochs.some((epoch) => (epoch === undefined ? epochs.length > 1 : epoch < 0));
+  if (!hasOldLeader && !listValues(space, claim).some(isTooOld)) return;
+  const problem = hasOldLeader
+    ? "a process leads without an epoch, or in one that is lower than all in the states and messages"
+    : "it records an epoch that is lower than all in the states and messages";
+  throw refuseForgetting(claim, problem);
+}
+
+/** The error for a claim that has the mark `mayForget`, and needs an old epoch. */
+export function refuseForgetting<V extends Vocabulary>({ name, history }: Claim<V>, because: string): ClaimRefusal {
+  return new ClaimRefusal(
+    "epochs-forgetting",
+    name,
+    `the claim ${shown(name)} needs epochs that its history variable ${shown(history!.name)} forgets: ${because}\n  Check it with a bound on epochs, without relative epochs.`,
+  );
+}
+
+/** The values that the history variable of a claim has had; none if it has no such variable. */
+function listValues<V extends Vocabulary>(space: StateSpace<V>, { history }: Claim<V>): readonly unknown[] {
+  if (history === undefined) return [];
   const { histories, values } = space.evaluator.historyValues;
-  const by = periods * space.epochs!.period;
-  for (let number = 0; number < values.size; number++) {
-    const { history: which, value } = values.value(number);
-    if (histories[which]!.name !== history.name) continue;
-    try {
-      const back = history.shift!(history.shift!(value, shiftBy(-by)), shiftBy(by));
-      if (canonical(back) !== canonical(value)) return true;
-    } catch {
-      return true;
-    }
+  const all = Array.from({ length: values.size }, (_, number) => values.value(number));
+  return all.filter((one) => histories[one.history]!.name === history.name).map(({ value }) => value);
+}
+
+/** The text of a value after a shift and its reverse; `null` if that throws. */
+function shiftTwice<V extends Vocabulary>(history: History<V, unknown>, value: unknown, by: number): string | null {
+  try {
+    return canonical(history.shift!(history.shift!(value, shiftBy(by)), shiftBy(-by)));
+  } catch {
+    return null;
   }
-  return false;
 }

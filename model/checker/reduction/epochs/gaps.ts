@@ -97,10 +97,10 @@ export interface Trial {
 }
 
 /** A raise beyond 32 bits, and beyond any number that a protocol counts to. */
-const farRaise = 1_000_000_000_007;
+export const farRaise = 1_000_000_000_007;
 
 /** By how much epochs are raised in a test of the protocol. */
-const raises = [1, 1_000] as const;
+const raises = [1, 1_000, farRaise] as const;
 
 /**
  * By how much epochs are raised in a test of a claim or a history variable. The first tests try each raise up to 100,
@@ -132,7 +132,7 @@ export function widenGaps(openings: readonly number[], by: number): Raising {
  * @param period - epochs are raised by multiples of it
  */
 export function alikeInAllEpochs(period: number): Trial {
-  const allHigher = [...raises, farRaise].map((periods) => raiseAll(periods * period));
+  const allHigher = raises.map((periods) => raiseAll(periods * period));
   return {
     raisingsOf: () => allHigher,
     isOfShifts: true,
@@ -148,7 +148,7 @@ export function alikeInAllEpochs(period: number): Trial {
  *
  * @remarks
  * Every call of the protocol whose arguments contain a gap of `widest` or more is repeated with
- * that gap wider by 1 and by 1,000: at the lowest and at the highest place where the gap can be
+ * that gap wider by 1, by 1,000 and by 10^12: at the lowest and at the highest place where the gap can be
  * wider, in all such gaps together, below the least epoch and above the greatest. The answer must
  * be the same with the same wider gaps. A step reads only some of the epochs of a state; the others
  * may lie anywhere between them.

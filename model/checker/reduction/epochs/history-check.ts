@@ -10,7 +10,8 @@ import type { StateSpace } from "../../state-space/state-space.ts";
 import { canonical } from "../../util/canonical-json.ts";
 import { ClaimRefusal, said, shown } from "../../util/errors.ts";
 import { PairMap } from "../../util/int-maps.ts";
-import { isMarked, refuseUnmarked, type ShiftTrial } from "./claim-shifts.ts";
+import { isMarked, refuseUnmarked } from "./allowed.ts";
+import type { ShiftTrial } from "./claim-shifts.ts";
 import { listRaises, raiseAll } from "./gaps.ts";
 import type { EpochLenses } from "./lenses.ts";
 

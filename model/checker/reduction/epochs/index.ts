@@ -7,8 +7,9 @@ import type { Vocabulary } from "../../../../spec/vocabulary.ts";
 import { checkedCallsOf } from "../../semantics/checked-calls.ts";
 import type { EpochNormalisation } from "../../state-space/representatives.ts";
 import type { StateSpace } from "../../state-space/state-space.ts";
-import { ClaimRefusal, InputError, shown } from "../../util/errors.ts";
+import { InputError } from "../../util/errors.ts";
 import { ClaimCheck } from "../claim-check.ts";
+import { findObstacle } from "./allowed.ts";
 import { ClaimShifts, type ShiftTrial } from "./claim-shifts.ts";
 import { alikeAcrossGaps, raiseAll, widenGaps } from "./gaps.ts";
 import { HistoryCheck } from "./history-check.ts";
@@ -42,29 +43,9 @@ export function relativeEpochsOf<V extends Vocabulary>(
   claims: readonly Claim<V>[],
   needsMark = false,
 ): CheckedEpochs {
-  const { name } = model.protocol;
-  const { epochs, scenario } = space;
-  if (epochs === null) {
-    throw new InputError(
-      "epochs-undeclared",
-      `${name} does not declare how epochs occur in its values: it may have none, or more than their differences may matter\n  Explore it without relative epochs, or declare them: { protocol, claims, epochs }.`,
-    );
-  }
-  if (scenario.amnesia > 0) {
-    throw new InputError(
-      "epochs-amnesia",
-      `${name}: a process that has lost its disk starts at the first epoch again, so not only the differences between epochs matter\n  Explore it without relative epochs, or without amnesia.`,
-    );
-  }
-  for (const { name: history, shift } of space.evaluator.historyValues.histories) {
-    if (shift !== undefined) continue;
-    const claim = claims.find((candidate) => candidate.history?.name === history);
-    throw new ClaimRefusal(
-      "epochs-history",
-      claim!.name,
-      `the history variable ${shown(history)} of the claim ${shown(claim?.name)} has no function shift\n  Say how epochs occur in its value: shift: (history, shift) => ...; or leave the claim out, or explore without relative epochs.`,
-    );
-  }
+  const obstacle = findObstacle(model, space.scenario, claims);
+  if (obstacle !== null) throw obstacle;
+  const epochs = space.epochs!;
   const relative = new RelativeEpochs(space, epochs);
   const lenses = new EpochLenses(epochs);
   const check = new EpochsCheck(space, model, relative);
@@ -93,6 +74,7 @@ export function relativeEpochsOf<V extends Vocabulary>(
  * alike.
  *
  * @param widest - an integer of at least 2
+ * @param needsMark - whether a claim that reads an epoch is refused unless it has the marks `relativeEpochs` and `saturation`
  * @returns runs all checks that are still due; call it before a result is returned. It throws
  * InputError or ProtocolError if epochs, or wide gaps, are distinguished
  * @throws InputError if epochs cannot be relative
@@ -102,8 +84,9 @@ export function saturatingGaps<V extends Vocabulary>(
   model: Model<V>,
   claims: readonly Claim<V>[],
   widest: number,
+  needsMark = false,
 ): () => void {
-  const relative = relativeEpochsOf(space, model, claims);
+  const relative = relativeEpochsOf(space, model, claims, needsMark);
   const epochs = space.epochs!;
   if (epochs.period !== 1) {
     throw new InputError(
@@ -117,7 +100,8 @@ export function saturatingGaps<V extends Vocabulary>(
   const trial: ShiftTrial = {
     ...invariance,
     raisingsOf: ({ vector }, by) => saturation.listOpenings(vector).map((opening) => widenGaps([opening], by)),
-    needsMark: false,
+    needsMark,
+    widest,
     isBuiltIn: checkedCallsOf(model) !== null,
   };
   const { evaluator } = space;

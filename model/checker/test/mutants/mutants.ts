@@ -280,7 +280,7 @@ export const livenessMutants: readonly LivenessMutant[] = [
     ["if (durable < 0) return;", "if (durable >= -1) return;"],
   ),
   ...inFile("reduction/epochs/history-check.ts", ["this.#done < moved.length", "false"]),
-  ...inFile("reduction/epochs/gaps.ts", ["[...raises, farRaise].map", "[0].map"]),
+  ...inFile("reduction/epochs/gaps.ts", ["raises.map((periods)", "[0].map((periods)"]),
   ...inFile(
     "reduction/claim-check.ts",
     ["throw new ClaimRefusal(code, name, message);", "continue;"],

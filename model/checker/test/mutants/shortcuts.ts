@@ -226,7 +226,7 @@ export const shortcuts: readonly Shortcut[] = [
     weakened: [
       [
         "reduction/epochs/claim-shifts.ts",
-        "if (this.#lenses.hasRead && needsMark && !hasMark) throw refuseUnmarked(name);",
+        "if (this.#lenses.hasRead && needsMark && !hasMark) throw refuseUnmarked(name, widest);",
         "",
       ],
       ["reduction/epochs/claim-shifts.ts", "raises.flatMap(", "[1].flatMap("],

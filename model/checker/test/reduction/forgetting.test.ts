@@ -39,6 +39,7 @@ const model: Model<Counting> = {
     sometimes("a term twice", ({ history }) => new Set(history).size < history.length, {
       history: terms,
       relativeEpochs: true,
+      mayForget: true,
     }),
   ],
 };

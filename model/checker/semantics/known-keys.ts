@@ -1,0 +1,158 @@
+/**
+ * The gate for keys and names that the checker does not know. Their author believes that they have an effect.
+ *
+ * @remarks
+ * A key that resembles a known one is a slip, and is refused. Any other key is reported.
+ */
+import { type Claim, isLiveness } from "../../../spec/claim.ts";
+import type { Model } from "../../../spec/model.ts";
+import { editDistance } from "../../../spec/spelling.ts";
+import { isPlainObject } from "../../../spec/values.ts";
+import { InputError, shown } from "../util/errors.ts";
+import { budgetNames } from "./scenario.ts";
+
+/** The parts of a model beside its protocol and its claims. */
+export const optionalParts = [
+  "parameters",
+  "bounds",
+  "configurations",
+  "initialStates",
+  "requests",
+  "processName",
+  "store",
+  "symmetry",
+  "epochs",
+  "plainState",
+] as const;
+
+/** The fields of a scenario. */
+export const scenarioKeys: readonly string[] = [
+  ...budgetNames,
+  ...["nodes", "network", "links", "timing", "start", "cutMessages", "crashing", "bounds"],
+];
+
+const ofModels: readonly string[] = ["protocol", "claims", ...optionalParts];
+const ofProtocols = ["name", "init", "step", "durable", "leadership", "timers", "hostRequirements", "foreign"];
+const ofEpochs = ["state", "message", "durable", "period", "saturation", "areMadeByFirst"];
+const ofSymmetries = ["state", "message", "durable", "request", "parameters"];
+const ofHistories = ["name", "words", "initial", "next", "rename", "shift"];
+const ofClaims = [
+  ...["kind", "name", "words", "formula", "under", "holds", "parts", "calls", "fairness", "history", "witness"],
+  ...["needs", "relativeEpochs", "mayForget", "saturation", "reason", "source"],
+];
+
+/** The known name of which `typed` is probably a slip: another spelling, its beginning, or one or two wrong letters. */
+export function findResembling(typed: string, known: readonly string[]): string | undefined {
+  const simplify = (name: string): string => name.toLowerCase().replaceAll(/[^\p{L}\p{N}]/gu, "");
+  const given = simplify(typed);
+  const mostEdits = given.length < 4 ? 0 : given.length < 7 ? 1 : 2;
+  const ranked = known.map((name) => ({ name, edits: editDistance(given, simplify(name)) }));
+  const [nearest] = ranked.toSorted((a, b) => a.edits - b.edits);
+  if (nearest !== undefined && nearest.edits <= mostEdits) return nearest.name;
+  return given.length < 4 ? undefined : known.find((name) => simplify(name).startsWith(given));
+}
+
+/**
+ * Compares the keys of an object with the known ones.
+ *
+ * @param owner - what the object is, to begin a sentence: `the scenario`
+ * @returns a sentence for each unknown key
+ * @throws InputError `key-unknown` for a key that resembles a known one
+ */
+export function readKeys(value: object, known: readonly string[], owner: string): readonly string[] {
+  return listUnknown(value, known).map((key) => {
+    const meant = findResembling(key, known);
+    if (meant === undefined) return `The key ${shown(key)} of ${owner} is unknown.`;
+    throw new InputError(
+      "key-unknown",
+      `the key ${shown(key)} of ${owner} is unknown\n  Did you mean ${shown(meant)}? If not, leave the key out.`,
+    );
+  });
+}
+
+/** The keys of an object that have a value, and are not among the known ones. */
+export function listUnknown(value: object, known: readonly string[]): readonly string[] {
+  const keys: string[] = [];
+  for (const key in value) if (!known.includes(key) && value[key as keyof object] !== undefined) keys.push(key);
+  return keys;
+}
+
+/**
+ * A sentence for each part of a model that the checker does not read.
+ *
+ * @throws InputError `key-unknown` for a key that resembles a known one
+ */
+export function listUnused(model: Model): readonly string[] {
+  const { protocol, claims, epochs = {}, symmetry = {} } = model;
+  const isMisplaced = (name: string): boolean => name in protocol && model[name as keyof Model] === undefined;
+  // A protocol may keep helpers and settings beside its functions. These are all required, so none can be misspelt.
+  const others = isPlainObject(protocol) ? listUnknown(protocol, [...ofProtocols, ...ofModels]) : [];
+  const sentences = [
+    ...readKeys(model, ofModels, "the model"),
+    ...ofModels
+      .filter(isMisplaced)
+      .map((name) => `The protocol has ${shown(name)}: move it to the model, beside the protocol.`),
+    ...others.map((key) => `The key ${shown(key)} of the protocol is unknown.`),
+    ...readKeys(epochs, ofEpochs, "epochs"),
+    ...readKeys(symmetry, ofSymmetries, "symmetry"),
+    ...claims.flatMap(listUnusedIn),
+  ];
+  return [...new Set(sentences)];
+}
+
+function listUnusedIn(claim: Claim): readonly string[] {
+  const { name, history, witness } = claim;
+  return [
+    ...readKeys(claim, ofClaims, `the claim ${shown(name)}`),
+    ...(history === undefined ? [] : readKeys(history, ofHistories, `the history variable ${shown(history.name)}`)),
+    ...(!isLiveness(claim) && "fairness" in claim
+      ? [`The claim ${shown(name)} has fairness, but it is not about infinite runs.`]
+      : []),
+    ...("parts" in claim && isRecord(claim.parts) && Object.keys(claim.parts).length === 0
+      ? [`The claim ${shown(name)} has no predicate, so it says nothing.`]
+      : []),
+    ...(witness === undefined ? [] : listUnusedIn(witness)),
+    ...(witness?.witness === undefined ? [] : [`The witness of ${shown(name)} has a witness of its own.`]),
+  ];
+}
+
+/**
+ * Compares options with the known ones, and their parameters with those of the model.
+ *
+ * @param caller - the function that has these options
+ * @returns a sentence for each unknown key
+ * @throws InputError `key-unknown` for a key that resembles a known one, or belongs into the scenario
+ */
+export function readOptions(
+  options: object,
+  known: readonly string[],
+  caller: string,
+  model: Pick<Model, "parameters">,
+): readonly string[] {
+  if (typeof options !== "object" || options === null || Array.isArray(options))
+    throw new InputError(
+      "options",
+      `the options of ${caller} are ${shown(options)}\n  Give an object, or leave them out.`,
+    );
+  const misplaced = listUnknown(options, known).find((key) => scenarioKeys.includes(key));
+  if (misplaced !== undefined)
+    throw new InputError("key-unknown", `${shown(misplaced)} is no option of ${caller}\n  Move it into the scenario.`);
+  const { claims, parameters } = options as { readonly claims?: unknown; readonly parameters?: unknown };
+  if (claims !== undefined && !Array.isArray(claims))
+    throw new InputError("options", `the option claims is ${shown(claims)}\n  Give a list of names.`);
+  checkParameters(parameters, model);
+  return readKeys(options, known, `the options of ${caller}`);
+}
+
+/**
+ * Refuses a parameter that resembles a default one. Another one is not reported: a protocol may have optional parameters.
+ *
+ * @throws InputError `key-unknown`
+ */
+export function checkParameters(given: unknown, { parameters }: Pick<Model, "parameters">): void {
+  if (isRecord(given) && isRecord(parameters)) readKeys(given, Object.keys(parameters), "the parameters");
+}
+
+function isRecord(value: unknown): value is object {
+  return typeof value === "object" && value !== null && isPlainObject(value);
+}
