@@ -2,7 +2,7 @@
 import { allCrises } from "../../model/catalogue/crises.ts";
 import { pinned, pinnedRecoveries } from "../../model/catalogue/pins.ts";
 import { type MapCell, mapOf } from "../../model/matrix/map.ts";
-import { rateMark } from "../../model/matrix/words.ts";
+import { describeShorterFaults, rateMark } from "../../model/matrix/words.ts";
 import { writeList, writeTable } from "../../model/output/pages/markdown.ts";
 import { explainWords, vocabulary } from "../../model/output/text/vocabulary.ts";
 import { plainName } from "../../model/output/text/words.ts";
@@ -48,7 +48,8 @@ function makeMatrixTables(): string {
     ]);
     return writeTable(["algorithm", ...faults], lines);
   });
-  return tables.join("\n\n");
+  const cells = rowsInOrder.flatMap(({ id }) => Object.values(map[id]!));
+  return [...tables, ...describeShorterFaults(cells)].join("\n\n");
 }
 
 /** The page on the matrix, with its legend and its tables. */

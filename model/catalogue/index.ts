@@ -68,10 +68,23 @@ function ticksOf({ lateTicks, missedTicks, extraTicks }: Row, { hazards }: Crisi
   };
 }
 
-/** Where a long pause needs bounds, a short one is also explored without them. */
-const shortPauses: readonly Entry[] = matrix.flatMap(({ lookForRecovery: look, promise: _, ...cell }) => {
-  if (look?.missedTicks === undefined) return [];
-  const { missedTicks, relativeEpochs = false } = look;
+/** The rows in which a long pause needs bounds for their own claims, and whether a short one needs relative epochs. */
+const boundedPauses: Readonly<Record<string, boolean>> = {
+  invitation: false,
+  raft: true,
+  "raft-production (priorities)": true,
+  paxos: false,
+  "omni-paxos": false,
+  zookeeper: false,
+  lease: false,
+  "record-lease": true,
+};
+
+/** In these rows, a pause of three ticks is also explored without bounds. */
+const shortPauses: readonly Entry[] = matrix.flatMap(({ lookForRecovery: _look, promise: _promise, ...cell }) => {
+  const relativeEpochs = boundedPauses[cell.row!];
+  if (cell.crisis !== "paused process" || relativeEpochs === undefined) return [];
+  const missedTicks = 3;
   return {
     ...cell,
     id: `${cell.row}, a short pause`,

@@ -24,11 +24,10 @@ const inSets: RecoveryLook = { relativeEpochs: true, inSets: "always" };
 /** The same if a graph has room for the states. */
 const quickerInSets: RecoveryLook = { relativeEpochs: true, inSets: "if brief" };
 
-/** A pause of three ticks. With a longer one, all states cannot be explored. */
+/** A pause of three ticks. With the whole pause, a graph has no room for the states, and diagrams take too long. */
 const shortPause: RecoveryLook = { missedTicks: 3 };
-const shortPauseInAllEpochs: RecoveryLook = { ...shortPause, relativeEpochs: true };
 
-/** No bounds are needed, and every state is explored: there are 50,000 to 570,000. */
+/** No bounds are needed, and every state is explored: there are up to three million. */
 const toTheEnd: RecoveryLook = {};
 
 /** The crises with that many states, for algorithms with large elections but finitely many states. */
@@ -38,7 +37,7 @@ const largeToTheEnd: Readonly<Record<string, RecoveryLook>> = {
   partition: toTheEnd,
   "torn step": toTheEnd,
   "lost write": toTheEnd,
-  "paused process": shortPause,
+  "paused process": toTheEnd,
 };
 
 /**
@@ -69,20 +68,17 @@ const slow = {
   "record-lease": { relativeEpochs: true, bounds: { inflight: 2, spread: 1, depth: 30 } },
 } as const satisfies Readonly<Record<string, RecoveryLook>>;
 
-/** Late messages in all epochs. Fewer late ticks than for safety keep the number of states finite. */
-const late = (lateTicks: number): RecoveryLook => ({ relativeEpochs: true, lateTicks });
-
 /** By the id of the row, and then by the name of the crisis. */
 export const recoveryLooks: Readonly<Record<string, Readonly<Record<string, RecoveryLook>>>> = {
   "token-ring (bare)": { "slow network": slow.ring },
   "token-ring (skip)": { "slow network": slow.ring },
   "token-ring (skip, regenerate)": { "slow network": slow.ring },
-  "token-ring": { "slow network": slow["token-ring"], "late messages": late(4) },
+  "token-ring": { "slow network": slow["token-ring"], "late messages": inSets },
   "itai-rodeh": { "slow network": slow["itai-rodeh"] },
   bully: { "slow network": slow.bully },
   "garcia-molina": { "slow network": slow["garcia-molina"] },
-  stoller: { "slow network": slow.stoller, "late messages": { lateTicks: 2 } },
-  invitation: { "slow network": slow.invitation, "paused process": shortPause, "late messages": { lateTicks: 1 } },
+  stoller: { "slow network": slow.stoller, "late messages": { inSets: "if brief" } },
+  invitation: { "slow network": slow.invitation, "paused process": toTheEnd, "late messages": toTheEnd },
   raft: {
     "crash and return": driftingApart,
     amnesia: inTheFirstTerm,
@@ -90,8 +86,8 @@ export const recoveryLooks: Readonly<Record<string, Readonly<Record<string, Reco
     partition: driftingApart,
     "torn step": driftingApart,
     "lost write": inTheFirstTerm,
-    "paused process": shortPauseInAllEpochs,
-    "late messages": late(1),
+    "paused process": inSets,
+    "late messages": inSets,
   },
   "raft-production": {
     calm: quickerInSets,
@@ -117,25 +113,27 @@ export const recoveryLooks: Readonly<Record<string, Readonly<Record<string, Reco
     "slow network": slow["raft-production"],
     partition: inAllTerms,
     "torn step": inAllTerms,
-    "paused process": shortPauseInAllEpochs,
-    "late messages": late(1),
+    "paused process": inSets,
+    "late messages": inSets,
   },
   "raft-log": {
     "leader crash": driftingApart,
     "crash and return": driftingApart,
     "slow network": slow["raft-log"],
-    "late messages": late(1),
+    "late messages": quickerInSets,
   },
-  synod: { "slow network": slow.synod, "late messages": late(2) },
+  synod: { "slow network": slow.synod, "late messages": inAllTerms },
   paxos: {
     "slow network": slow.paxos,
     partition: { ...driftingApart, model: anyModel(paxosWithAllBallots) },
-    "paused process": shortPause,
-    "late messages": late(2),
+    "paused process": toTheEnd,
+    // With all five late ticks, a graph has no room for the states, and diagrams take too long.
+    "late messages": { relativeEpochs: true, lateTicks: 2 },
   },
   "omni-paxos": {
     ...largeToTheEnd,
     "slow network": slow["omni-paxos"],
+    "paused process": shortPause,
     "fast clock": toTheEnd,
     "late messages": toTheEnd,
   },
@@ -143,15 +141,15 @@ export const recoveryLooks: Readonly<Record<string, Readonly<Record<string, Reco
   zookeeper: {
     ...largeToTheEnd,
     "slow network": slow.zookeeper,
-    "late messages": { lateTicks: 1 },
+    "late messages": { inSets: "always" },
   },
-  lease: { "slow network": slow.lease, "paused process": shortPause, "late messages": { lateTicks: 4 } },
+  lease: { "slow network": slow.lease, "paused process": toTheEnd, "late messages": toTheEnd },
   "record-lease": {
     amnesia: toTheEnd,
     "slow network": slow["record-lease"],
     "lost write": toTheEnd,
-    "paused process": shortPauseInAllEpochs,
-    "late messages": late(1),
+    "paused process": { ...shortPause, relativeEpochs: true },
+    "late messages": inAllTerms,
   },
   "record-lease (disconnects)": {
     "slow network": { relativeEpochs: true, bounds: { inflight: 2, spread: 1, depth: 24 } },

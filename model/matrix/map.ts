@@ -6,7 +6,7 @@ import { isSteppingDown } from "../catalogue/leaders.ts";
 import type { RecoveryPin } from "../catalogue/pins.ts";
 import { isPromisedIn } from "../catalogue/promised.ts";
 import { findProvedClaim } from "../catalogue/proved.ts";
-import { isMilderForRecovery } from "../catalogue/recoveries.ts";
+import { isMilderForRecovery, lookedAtForRecovery } from "../catalogue/recoveries.ts";
 import { plainName } from "../output/text/words.ts";
 import { decideRecovery, decideSafety, type RecoveryAnswer, type SafetyAnswer, type SafetyVerdicts } from "./cell.ts";
 import { type Amount, countTicks, markRecovery, markSafety } from "./words.ts";
@@ -53,6 +53,7 @@ export function mapOf(
         row: id,
         crisis: entry.crisis!,
         ticks: countTicks(entry.scenario),
+        ...(isMilderForRecovery(entry) && { recoveryTicks: countTicks(lookedAtForRecovery(entry).scenario) }),
         safety: leaders.word,
         recovery: after.word,
         marks: [markSafety(leaders), markRecovery(after)],

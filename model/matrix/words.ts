@@ -28,6 +28,8 @@ export interface Amount {
   readonly crisis: string;
   /** The most ticks; 0 if the fault is not measured in ticks. */
   readonly ticks: number;
+  /** Set if recovery was only decided for fewer ticks. */
+  readonly recoveryTicks?: number;
 }
 
 /** The ticks that the fault of a scenario of the matrix can last. */
@@ -66,5 +68,13 @@ export function describeAmounts(amounts: readonly Amount[]): readonly string[] {
     const ticks = listTicks(amounts, crisis);
     return ticks === "" ? [] : `${crisis[0]!.toUpperCase()}${crisis.slice(1)}, ${words}: ${ticks}.`;
   });
-  return [onceWords, ...timed];
+  return [onceWords, ...timed, ...describeShorterFaults(amounts)];
+}
+
+/** A sentence on the cells whose recovery was decided for a shorter fault; none if there are no such cells. */
+export function describeShorterFaults(amounts: readonly Amount[]): readonly string[] {
+  const cells = amounts.flatMap(({ row, crisis, ticks, recoveryTicks }) =>
+    recoveryTicks === undefined ? [] : `${row} under ${crisis} (${recoveryTicks} of ${ticks} ticks)`,
+  );
+  return cells.length === 0 ? [] : [`Recovery is decided only for a shorter fault in these cells: ${listed(cells)}.`];
 }
