@@ -11,6 +11,7 @@ import {
   noOutdatedLeaderStays,
   noRefusedLeaderStays,
 } from "../../spec/claims/fencing.ts";
+import { identify } from "../../spec/copies.ts";
 import type { Model } from "../../spec/model.ts";
 import type { Verdict } from "../checker/index.ts";
 import { mostNodes } from "../checker/semantics/check-scenario.ts";
@@ -47,7 +48,9 @@ export interface LeadersFinding {
  * history variables
  */
 export function leadersClaims(isSaturated = false): readonly Claim[] {
-  return [atMostOneLeads([]), epochsTellLeadersApart(), ...(isSaturated ? [ledEpochsAreKnown()] : [])];
+  // The leaderships of the algorithms that are explored with saturation always have an epoch.
+  const known = { ...ledEpochsAreKnown([]), mayForget: true };
+  return [atMostOneLeads([]), epochsTellLeadersApart([]), ...(isSaturated ? [known] : [])];
 }
 
 /**
@@ -57,7 +60,7 @@ export function leadersClaims(isSaturated = false): readonly Claim[] {
  */
 export function steppingDownClaims(nodes: number, hasHistory = true): readonly LivenessClaim[] {
   return Array.from({ length: nodes }, (_, position) =>
-    hasHistory ? noRefusedLeaderStays(position) : noOutdatedLeaderStays(position),
+    hasHistory ? noRefusedLeaderStays(position, []) : noOutdatedLeaderStays(position, []),
   );
 }
 
@@ -72,7 +75,7 @@ const steppingDownNames: ReadonlySet<string> = new Set(
 
 /**
  * The claims of a model and `added`, except those of `added` whose names the model already has. An added claim takes
- * the model's witness and history variable of the same name: a model from a file has its own copies of them.
+ * the model's witness of the same name. Its history variable gets another name, if the model has a different one of that name.
  */
 export function withClaims({ claims }: Pick<Model, "claims">, added: readonly Claim[]): readonly Claim[] {
   const own = [...claims, ...claims.flatMap(({ witness }) => witness ?? [])];
@@ -82,16 +85,20 @@ export function withClaims({ claims }: Pick<Model, "claims">, added: readonly Cl
     const known = ownOf(witness?.name);
     return known === undefined ? claim : known.kind === "sometimes" ? { ...rest, witness: known } : rest;
   };
-  const shareHistory = (claim: Claim): Claim => {
-    const history = own.find((other) => other.history?.name === claim.history?.name)?.history;
-    return history === undefined ? claim : { ...claim, history };
+  const renamed = new Map<string, NonNullable<Claim["history"]>>();
+  const keepHistory = (claim: Claim): Claim => {
+    const { history } = claim;
+    const namesake = own.find((other) => other.history?.name === history?.name)?.history;
+    if (history === undefined || namesake === undefined || identify(namesake) === identify(history)) return claim;
+    if (!renamed.has(history.name)) renamed.set(history.name, { ...history, name: `${history.name} (built in)` });
+    return { ...claim, history: renamed.get(history.name)! };
   };
   return [
     ...claims,
     ...added
       .filter(({ name }) => ownOf(name) === undefined)
       .map(shareWitness)
-      .map(shareHistory),
+      .map(keepHistory),
   ];
 }
 

@@ -18,6 +18,7 @@ import { raiseBounds } from "../checker/decide/failover.ts";
 import { decideInSets } from "../checker/decide/in-sets.ts";
 import { hasRequests } from "../checker/decide/inputs.ts";
 import { type Decision, deciding, type Exploration, exploring, type Limits, type Progress } from "../checker/index.ts";
+import { allowForAll } from "../checker/reduction/epochs/allowed.ts";
 import { type Answer, asExplored, without } from "./answer.ts";
 import { recoveryOf } from "./cell-result.ts";
 import { addRuns, type Trial } from "./trial.ts";
@@ -111,23 +112,32 @@ const mostRequests = 3;
 
 /** Decides whether an entry recovers. If the model declares requests and the user has set no number, a few are tried. */
 function* recoveringWithRequests(entry: Entry, limits: Limits): Generator<Progress, RecoveryEvidence> {
-  let worst = yield* addSets(yield* addRelativeEpochs(yield* recovering(entry, limits), limits), limits);
+  const decideWith = function* (asked: Entry): Generator<Progress, RecoveryEvidence> {
+    return yield* addSets(yield* addRelativeEpochs(yield* recovering(asked, limits), limits), limits);
+  };
+  let worst = yield* decideWith(entry);
   if (entry.given?.includes("requests") || !hasRequests(entry.model, worst.exploration)) return worst;
-  const rank = (recovery: RecoveryEvidence): number =>
-    ["loops", "refused", "stuck"].indexOf(recoveryOf({ recovery }).word);
+  const wordOf = (recovery: RecoveryEvidence): string => recoveryOf({ recovery }).word;
+  const rank = (recovery: RecoveryEvidence): number => ["loops", "refused", "stuck"].indexOf(wordOf(recovery));
   let last = worst;
-  for (let requests = entry.scenario.requests + 1; requests <= mostRequests; requests++) {
+  let withRequests = entry.scenario.requests;
+  for (let requests = withRequests + 1; requests <= mostRequests; requests++) {
     if (last.exploration.stopped !== null || worst.recovery === "never again") break;
-    last = yield* recovering({ ...entry, scenario: { ...entry.scenario, requests } }, limits);
+    const more = { ...entry, scenario: { ...entry.scenario, requests } };
+    // The first request decides whether the cell may say that it recovers, so it gets every search.
+    last = yield* requests === 1 && wordOf(worst) === "recovers" ? decideWith(more) : recovering(more, limits);
     if (rank(last) > rank(worst)) worst = last;
+    if (wordOf(last) === "recovers") withRequests = requests;
   }
-  return worst;
+  return wordOf(worst) === "recovers" ? { ...worst, withRequests } : worst;
 }
 
 /** Tries relative epochs if recovery is undecided. The search for safety may have ended before it came to them. */
 function* addRelativeEpochs(found: RecoveryEvidence, limits: Limits): Generator<Progress, RecoveryEvidence> {
   const { model, scenario, relativeEpochs } = found.entry;
-  const isPossible = model.epochs !== undefined && relativeEpochs !== true && scenario.timing === "timely";
+  // Without ticks, messages pile up, and the search would not end.
+  const mayEnd = relativeEpochs !== true && scenario.timing === "timely";
+  const isPossible = mayEnd && allowForAll(model, scenario, modelOf(found.entry).claims) !== null;
   if (!isPossible || recoveryOf({ recovery: found }).word !== "undecided") return found;
   try {
     const entry = { ...found.entry, relativeEpochs: true, scenario: { ...scenario, bounds: {} } };

@@ -1,11 +1,13 @@
 /** The entries of the crisis matrix for a protocol that is not in the catalogue. */
 
 import { sometimes } from "../../spec/claim.ts";
+import { oneLeaderPerEpoch } from "../../spec/claims/election.ts";
 import type { Crisis, Hazard } from "../../spec/crisis.ts";
 import type { Model } from "../../spec/model.ts";
 import { fitCrisis, linksIn, listCrises, scenarioOf } from "../catalogue/crises.ts";
 import { changed, type Entry } from "../catalogue/entry.ts";
 import { leadersClaims } from "../catalogue/leaders.ts";
+import { recoveryClaims } from "../catalogue/recoveries.ts";
 import { calmScenario, checkScenario, explore, InputError, type Scenario } from "../checker/index.ts";
 import { withinSeconds } from "./any-entry.ts";
 
@@ -84,13 +86,21 @@ function findProblem(model: Model, scenario: Scenario): InputError | null {
 }
 
 /**
- * Whether a protocol elects leaders: whether some process has a leader in some run without faults.
+ * Whether a protocol is meant to elect leaders, even if it never does.
  *
  * @remarks
- * Locks, commits and queues have no leader, so it makes no sense to ask whether one leads again after a
- * fault.
+ * Locks, commits and queues have no leader, so it makes no sense to ask whether one leads again after a fault. Such a
+ * protocol has claims of its own, and its `leadership` takes no argument.
  */
-export function electsSomebody(
+export function isElection(protocol: AnyProtocol, signal: { readonly aborted: boolean }): boolean {
+  const { claims, protocol: functions } = protocol.model;
+  const aboutLeaders = [...leadersClaims(), ...recoveryClaims(), oneLeaderPerEpoch()].map(({ name }) => name);
+  if (claims.length === 0 || claims.some(({ name }) => aboutLeaders.includes(name))) return true;
+  return functions.leadership.length > 0 || electsSomebody(protocol, signal);
+}
+
+/** Whether some process has a leader in some run without faults. */
+function electsSomebody(
   { model, nodes, bounds, parameters, changes }: AnyProtocol,
   signal: { readonly aborted: boolean },
 ): boolean {

@@ -55,15 +55,17 @@ export interface RecoveryResult {
   readonly trial?: Trial | undefined;
 }
 
-/** Whether an entry recovers. */
+/** Whether an entry recovers. It is undecided if that is not known for a single one of the requests that were tried. */
 export function recoveryOf({ recovery, exploration, trial }: RecoveryResult): RecoveryAnswer {
-  return decideRecovery({
+  const answer = decideRecovery({
     recovery: recovery.exploration.verdicts,
     others: [...(trial?.runs ?? []), ...(exploration ? [exploration] : [])].flatMap(({ verdicts }) => verdicts),
     isUnearned: trial?.isUnearned === true,
     hasEpochs: recovery.entry.model.epochs !== undefined,
     isMilder: recovery.entry.isMilder === true,
   });
+  const isOpen = answer.word === "recovers" && recovery.withRequests === 0;
+  return isOpen ? { word: "undecided", isWithinBounds: false, because: null } : answer;
 }
 
 /** Whether the recovery of a cell was explored. */

@@ -132,6 +132,7 @@ class Tally {
       text: [
         `No claim is violated in ${counted(this.#runs, "run")} (${size}, ${counted(this.#steps, "step")}).`,
         ...untested.map(([name, why]) => printable(`Not tested: ${name} (${why}).`)),
+        ...this.#source.unused.map((sentence) => printable(`Not used: ${sentence}`)),
       ].join("\n"),
     };
   }

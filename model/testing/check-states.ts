@@ -13,9 +13,10 @@ import type { Scenario } from "../checker/semantics/scenario.ts";
 import { selectedClaims } from "../checker/state-space/claims.ts";
 import { InputError } from "../checker/util/errors.ts";
 import { claimInWords } from "../output/text/claims.ts";
+import { describeDeclarations } from "../output/text/declarations.ts";
 import { aText } from "../output/text/option-rules.ts";
 import { counted, listed, printable } from "../output/text/words.ts";
-import { createFailure, describeScenario, drawTrace, printTrace } from "./failure.ts";
+import { createFailure, describeScenario, drawTrace, printTrace, warnOfUnused } from "./failure.ts";
 import { aNumberFrom, checkOptions, createScenario, type Faults, isDemanded, type ModelOptions } from "./options.ts";
 
 /** The options of {@link checkAllStates}. */
@@ -67,17 +68,26 @@ export function checkAllStates<V extends Vocabulary>(model: Model<V>, options: C
     const source = findSource(failed.claim, result.trial) ?? result;
     throw createFailure(describeViolation(failed, source, options.diagram), result);
   }
-  if (judgement.outcome === "passed") return result;
+  if (judgement.outcome === "passed") {
+    const listedClaims = options.claims === undefined ? complete.claims.map(({ name }) => name) : [];
+    const uncounted = listedClaims.filter((name) => !claims.includes(name));
+    const nowhere = complete.claims.filter(({ name, under }) => uncounted.includes(name) && under.length === 0);
+    // Few tests read the result.
+    warnOfUnused([
+      ...(result.unused ?? []),
+      ...nowhere.map(({ name }) => `The claim “${name}” is made under no crisis.`),
+    ]);
+    return { ...result, ...(uncounted.length > 0 && { uncounted }) };
+  }
   const open = judgement.open.map(({ claim }) => `“${printable(claim)}”`);
   const measures = Object.keys(complete.bounds ?? {});
   const remedy =
     result.stopped === null
       ? "The answer depends on what the bounds cut. Raise them, or name the other claims in the option claims."
       : `There are too many states. Give fewer nodes or faults${measures.length > 0 ? `, bounds on ${listed(measures, "or")}` : ""}, or a higher maxStates.`;
-  const marks =
-    result.unmarked === undefined
-      ? ""
-      : " A claim that depends only on differences between epochs is decided for all epochs if it has relativeEpochs: true.";
+  const marks = describeDeclarations([result])
+    .map((sentence) => ` ${sentence}`)
+    .join("");
   const message = `no verdict on ${listed(open)} after ${counted(result.states, "state")} (${where})\n${remedy}${marks}`;
   throw new InputError("testing-undecided", message);
 }

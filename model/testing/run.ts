@@ -7,6 +7,7 @@ import type { Scenario } from "../../spec/scenario.ts";
 import type { Vocabulary } from "../../spec/vocabulary.ts";
 import { checkModel } from "../checker/semantics/check-model.ts";
 import { checkScenario } from "../checker/semantics/check-scenario.ts";
+import { checkParameters, listUnused } from "../checker/semantics/known-keys.ts";
 import type { Action, Snapshot, Trace } from "../checker/semantics/trace-types.ts";
 import { selectedClaims } from "../checker/state-space/claims.ts";
 import { snapshotOf } from "../checker/state-space/snapshots.ts";
@@ -16,7 +17,7 @@ import { choosingBy } from "../checker/util/random.ts";
 import { claimInWords } from "../output/text/claims.ts";
 import type { Rules } from "../output/text/option-rules.ts";
 import { counted, printable } from "../output/text/words.ts";
-import { printTrace } from "./failure.ts";
+import { printTrace, warnOfUnused } from "./failure.ts";
 import { aNumberFrom, checkOptions, createScenario, type Faults, isDemanded, type ModelOptions } from "./options.ts";
 import { generateRun } from "./runs/generate.ts";
 import { drawScenario, type Plan } from "./runs/scenarios.ts";
@@ -74,12 +75,17 @@ export class Runs {
   readonly claims: readonly Claim[];
   /** Those that a finite run can decide. */
   readonly watched: readonly Claim[];
+  /** A sentence for each part of the model that has no effect. */
+  readonly unused: readonly string[];
   readonly #names: readonly string[] | undefined;
 
   /** @throws InputError if the model or an option is wrong */
   constructor(caller: string, given: unknown, options: RunOptions, moreRules: Rules = {}) {
     const model: Model = checkModel<Vocabulary>(given, caller);
     checkOptions(options, { ...rules, ...moreRules });
+    checkParameters(options.parameters, model);
+    this.unused = listUnused(model);
+    warnOfUnused(this.unused);
     const { faults, bounds = {}, steps, nodes = [3, 7] } = options;
     const [fewest, most] = typeof nodes === "number" ? [nodes, nodes] : nodes;
     const worst = createScenario(most, faults ?? {}, bounds);

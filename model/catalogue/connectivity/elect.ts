@@ -31,8 +31,8 @@ export const allFollowOne: StateClaim = sometimes(
   { words: "All processes take the same one for the leader.", formula: "EF ∃q: ∀p: leader(p) = q" },
 );
 
-const oneStays: LivenessClaim = oneLeadsForGood();
-const oneLeadsAgain: LivenessClaim = oneLeadsAgainAndAgain();
+const oneStays: LivenessClaim = oneLeadsForGood([]);
+const oneLeadsAgain: LivenessClaim = oneLeadsAgainAndAgain([]);
 
 /**
  * How elections end on a graph:

@@ -9,7 +9,10 @@ import { dropUndefined } from "../../../spec/values.ts";
 import type { Cluster, Configuration, ProcessId } from "../../../spec/vocabulary.ts";
 import type { Faults, StepView, View, World } from "../../../spec/world.ts";
 import { type Action, canonical, type Snapshot, type Trace, type TraceStep } from "../../checker/index.ts";
+import { findLeadershipProblem } from "../../checker/semantics/contract.ts";
 import { eventOf } from "../../checker/semantics/step-action.ts";
+import { answered } from "../../checker/state-space/claims.ts";
+import { InputError, ProtocolError, said } from "../../checker/util/errors.ts";
 import { clusterOf, type Journal, listOf } from "./logs.ts";
 import type { Merged } from "./merge-logs.ts";
 import type { LoggedEvent } from "./replay-log.ts";
@@ -70,8 +73,9 @@ export function judged(
           why: "it is not promised under all the faults that real processes can have",
         };
       }
-      if (claim.needs?.isMet(configuration, circumstances, () => true) === false) {
-        return { ...about, isKept: null, why: `it needs ${claim.needs.words}` };
+      const { needs } = claim;
+      if (needs !== undefined && !answered(claim.name, () => needs.isMet(configuration, circumstances, () => true))) {
+        return { ...about, isKept: null, why: `it needs ${needs.words}` };
       }
       if (claim.history !== undefined && !isWhole) {
         return { ...about, isKept: null, why: "it needs the history since the first epoch, and the logs begin later" };
@@ -145,8 +149,8 @@ function beginsWithNothing({ items }: Merged): boolean {
   return !isRaised && [...firsts.values()].every(({ journal }) => journal.boot.durable === undefined);
 }
 
-/** Thrown if a claim reads an inbox. */
-const looksAtMessages = new Error("a claim looks at messages in flight");
+/** Thrown if a claim reads an inbox. An error of this class is not blamed on the claim. */
+const looksAtMessages = new ProtocolError("claim-inbox", "a claim looks at messages in flight");
 
 const noFaults: Faults = {
   crashes: 0,
@@ -197,7 +201,7 @@ class Court {
     this.#faults = faultsAfter(this.#faults, item);
     const isChange =
       before.status !== after.status || canonical(before.state ?? null) !== canonical(after.state ?? null);
-    if (isChange && claim.history !== undefined) this.#history = claim.history.next(this.#history, before, after);
+    if (isChange && claim.history !== undefined) this.#record(claim.history, before, after);
     const world: World = {
       processes: [...this.#views.values()],
       history: this.#history,
@@ -207,10 +211,25 @@ class Court {
     if (claim.kind === "everyStep" || claim.kind === "monotone") {
       const step =
         item.kind === "taken" ? { event: eventOf(item.action), effects: item.effects } : { event: null, effects: [] };
-      return claim.holds(before, after, world, step as StepView);
+      return answered(claim.name, () => claim.holds(before, after, world, step as StepView));
     }
-    if (claim.kind === "always") return claim.holds(world);
-    return claim.kind === "never" ? !claim.holds(world) : true;
+    if (claim.kind !== "always" && claim.kind !== "never") return true;
+    return answered(claim.name, () => claim.holds(world)) === (claim.kind === "always");
+  }
+
+  /** Moves the history variable on. Its value must be plain data, as in a search. */
+  #record(history: NonNullable<Claim["history"]>, before: View, after: View): void {
+    try {
+      const next = history.next(this.#history, before, after);
+      if (next !== this.#history) canonical(next);
+      this.#history = next;
+    } catch (error) {
+      if (error === looksAtMessages) throw error;
+      throw new InputError(
+        "history-throws",
+        `the history variable “${history.name}” threw ${said(error)}\n  Make it return plain data for every step.`,
+      );
+    }
   }
 
   #waiting(self: ProcessId): View {
@@ -267,7 +286,11 @@ function viewAfter({ protocol }: Model, item: LoggedEvent): View {
   const [process, cluster] = [item.process, clusterOf(item.journal)];
   if (item.kind === "taken") {
     const { state } = item;
-    return withoutInbox({ process, cluster, leadership: protocol.leadership(cluster, state), status: "up", state });
+    const leadership = protocol.leadership(cluster, state);
+    const problem = findLeadershipProblem(leadership, cluster.processes);
+    if (problem !== null)
+      throw new ProtocolError("protocol-leadership", `${protocol.name}: leadership ${problem.join("\n  ")}`);
+    return withoutInbox({ process, cluster, leadership, status: "up", state });
   }
   const { durable } = item;
   const state = dropUndefined(durable === undefined ? protocol.init(cluster) : protocol.init(cluster, durable));

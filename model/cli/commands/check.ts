@@ -3,6 +3,7 @@
 import { resolve } from "node:path";
 import type { Model } from "../../../spec/model.ts";
 import { recoveryScenarioOf, scenarioOf } from "../../catalogue/crises.ts";
+import { changed } from "../../catalogue/entry.ts";
 import { exploringOnFifo } from "../../catalogue/explore-entry.ts";
 import { countKnownRuns } from "../../catalogue/known-runs.ts";
 import { tryWhatIsLeftOut } from "../../checker/decide/decide.ts";
@@ -10,12 +11,14 @@ import { findSource } from "../../checker/decide/decision.ts";
 import { isFinished } from "../../checker/decide/judge.ts";
 import {
   checkScenario,
+  type Decision,
   deciding,
   type Exploration,
   type ExploreOptions,
   exploring,
   InputError,
   judge,
+  type Progress,
   ProtocolError,
   type Scenario,
   StepError,
@@ -25,7 +28,14 @@ import { wrapped } from "../../output/text/layout.ts";
 import { isPath } from "../load/load.ts";
 import { type Subject, subjectOf } from "../load/subject.ts";
 import { checkpointOptions, keepingFrom } from "../options/checkpoint.ts";
-import { claimsAndRecoveries, commonClaimAsked, recoveryOptions, withRecoveryClaims } from "../options/claims.ts";
+import {
+  claimsAndRecoveries,
+  commonClaimAsked,
+  listLeftOut,
+  listRecoveryClaims,
+  recoveryOptions,
+  withRecoveryClaims,
+} from "../options/claims.ts";
 import { type Command, type Context, helpOption } from "../options/command.ts";
 import { diskFrom, diskOptions } from "../options/disk.ts";
 import { fairnessFor, fairnessOptions } from "../options/fairness.ts";
@@ -57,6 +67,7 @@ import {
 import { VectorFile } from "../report/vectors.ts";
 import { writeException } from "./check-exception.ts";
 import { checkHelp } from "./check-help.ts";
+import { decideRecovery } from "./check-recovers.ts";
 
 const claimOptions = {
   claim: {
@@ -174,7 +185,7 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
     const rest = args.filter((word) => word !== "--watch");
     return runOnChange(["check", ...rest], resolve(terminal.directory, argument), terminal);
   }
-  const asked = await subjectOf(argument, context);
+  const asked = await subjectOf(argument, context, true);
   const addsClaim = commonClaimAsked(given, asked);
   const subject = addsClaim === undefined ? asked : withRecoveryClaims(asked);
   const { model } = subject;
@@ -188,7 +199,7 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
   checkedScenario(model, scenario);
   const processes = Array.from({ length: scenario.nodes }, (_, i) => i + 1);
   const parameters = parametersFrom(given.set, model, subject.isBuiltIn ? processes : undefined);
-  const claims = claimsAndRecoveries(given, subject, scenario);
+  const claims = claimsAndRecoveries(given, subject, scenario, asked.model);
   const strategy = strategyFrom(given);
   const limits: ExploreOptions = limitsFrom(given);
   const request = traceRequestFrom(given, terminal.directory);
@@ -248,13 +259,15 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
   };
   const search: Search = function* (scenario, { strategy: name, ...all }) {
     const options = { ...all, ...tries, ...(isChosen && { strategy: name! }) };
-    if (vectors === undefined) return yield* deciding(model, scenario, options);
-    // The vectors are the steps of one plain search: a reduction could leave some out, and other searches add some.
-    return yield* tryWhatIsLeftOut(
-      model,
-      yield* exploring(vectors.model, scenario, { ...all, strategy: name! }),
-      options,
-    );
+    const decideModel = function* (decided: Model): Generator<Progress, Decision> {
+      if (vectors === undefined) return yield* deciding(decided, scenario, options);
+      // The vectors are the steps of one plain search: a reduction could leave some out, and other searches add some.
+      const noting = changed(vectors.model, { claims: decided.claims });
+      return yield* tryWhatIsLeftOut(decided, yield* exploring(noting, scenario, { ...all, strategy: name! }), options);
+    };
+    if (!given.recovers) return yield* decideModel(model);
+    const refused = listRecoveryClaims(asked.model, scenario.nodes).slice(-scenario.nodes);
+    return yield* decideRecovery({ model, scenario, options, refused, bounds: subject.bounds }, decideModel);
   };
   const fallbacks: Fallbacks = {
     mayRestart: (error) => mayRestart(error, given.claim.length > 0),
@@ -301,6 +314,7 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
             ...memory,
             shown: early.shown,
             isNamed: advice.isNamed,
+            ...(given.claimed && { leftOut: listLeftOut(given, subject, scenario, claims) }),
             skipsOwn: given.recovers && given.claim.length === 0 && asked.model.claims.length > 0,
             ...(onFifo && { onFifo }),
             hasLimit: isChosen || chosen.toTheEnd === true || given["max-states"] !== undefined,
@@ -311,7 +325,8 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
   const advice = { ...told(subject, seconds), isNamed: given.claim.length > 0 || given.recovers };
   writeForCi(given, result, advice, subject.isBuiltIn ? undefined : argument, terminal);
   vectors?.finish(result);
-  const status = statusOf(result, given.smoke, given.claim.length === 0 ? [] : claims);
+  const hasVerdict = (name: string): boolean => result.verdicts.some(({ claim }) => claim === name);
+  const status = statusOf(result, given.smoke, given.claim.length === 0 ? [] : claims.filter(hasVerdict));
   if (request === null || isWithinReport(request)) {
     terminal.out(report());
     if (!isFinished(result)) tellStopped();

@@ -78,6 +78,9 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
       ? JSON.stringify(toJson({ ...validation, changed }), null, 2)
       : validationLines(protocol, validation, terminal).join("\n"),
   );
+  const examples = isBuiltIn ? [] : model.claims.filter(({ kind }) => kind === "sometimes");
+  for (const { name } of examples)
+    terminal.err(`Not tested: “${printable(name)}”. Logs need not show everything that can happen.`);
   return validation.deviation !== null || validation.judgements.some(({ isKept }) => isKept === false) ? 1 : 0;
 }
 

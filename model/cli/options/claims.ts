@@ -1,11 +1,14 @@
 /** Selects the claims to decide from the options. */
 
 import { type Claim, isClaimed } from "../../../spec/claim.ts";
+import { oneLeaderPerEpoch } from "../../../spec/claims/election.ts";
+import type { Model } from "../../../spec/model.ts";
 import { changed } from "../../catalogue/entry.ts";
 import { leadersClaims, steppingDownClaims, withClaims } from "../../catalogue/leaders.ts";
 import { recoveryClaims } from "../../catalogue/recoveries.ts";
 import { circumstances, InputError, type Scenario, withWitnesses } from "../../checker/index.ts";
 import { mostNodes } from "../../checker/semantics/check-scenario.ts";
+import { isSameClaim } from "../../checker/semantics/same-claim.ts";
 import { claimInWords } from "../../output/text/claims.ts";
 import { insteadOf, plainName } from "../../output/text/words.ts";
 import type { Subject } from "../load/subject.ts";
@@ -44,16 +47,32 @@ export const recoveryOptions = {
   recovers: {
     takes: "flag",
     words:
-      "Decide whether one process leads again after the last fault, and of the other claims only those that --claim names",
+      "Decide whether one process leads again after the last fault, in an epoch that a store accepts, and of the other claims only those that --claim names",
   },
 } as const;
 
 /** The claims that can be decided for every protocol. The crisis matrix uses them. */
 const commonClaims: readonly Claim[] = [...recoveryClaims(), ...leadersClaims(), ...steppingDownClaims(mostNodes)];
 
+/**
+ * The claims of `--recovers`. One that the model has is taken from there, with its premises and its fairness. If the
+ * model has a different claim of that name, the built-in one gets another name.
+ */
+export function listRecoveryClaims({ claims }: Pick<Model, "claims">, nodes: number): readonly Claim[] {
+  const own = withWitnesses(claims);
+  const refused = steppingDownClaims(nodes).map((claim) => ({ ...claim, needs: oneLeaderPerEpoch().needs! }));
+  return [...recoveryClaims(), ...refused].map((claim) => {
+    const namesake = own.find(({ name }) => name === claim.name);
+    if (namesake === undefined) return claim;
+    return isSameClaim(namesake, claim) ? namesake : { ...claim, name: `${claim.name} (built in)` };
+  });
+}
+
 /** An algorithm with the claims of the crisis matrix added to its own. */
 export function withRecoveryClaims(subject: Subject): Subject {
-  return { ...subject, model: changed(subject.model, { claims: withClaims(subject.model, commonClaims) }) };
+  const { model } = subject;
+  const claims = withClaims(model, [...listRecoveryClaims(model, mostNodes), ...leadersClaims()]);
+  return { ...subject, model: changed(model, { claims }) };
 }
 
 /** The first option that selects one of these added claims, if the model itself does not have it. */
@@ -71,13 +90,28 @@ export function commonClaimAsked(
 /**
  * The names of the selected claims: the named ones and, with `--recovers`, those about recovery.
  *
+ * @param asked - the model without the added claims
  * @throws InputError if there is no such claim
  */
 export function claimsAndRecoveries(
   given: { readonly claim: readonly string[]; readonly claimed: boolean; readonly recovers: boolean },
   { name, model }: Subject,
   scenario: Scenario,
+  asked: Model,
 ): readonly string[] {
   const own = given.recovers && given.claim.length === 0 ? [] : claimsFrom(given, name, model.claims, scenario);
-  return given.recovers ? [...new Set([...own, ...recoveryClaims().map((claim) => claim.name)])] : own;
+  const added = given.recovers ? listRecoveryClaims(asked, scenario.nodes) : [];
+  return [...new Set([...own, ...added.map((claim) => claim.name)])];
+}
+
+/** The names of a user's claims that `--claimed` has left out. */
+export function listLeftOut(
+  given: { readonly claim: readonly string[]; readonly recovers: boolean },
+  { name, model, isBuiltIn }: Subject,
+  scenario: Scenario,
+  selected: readonly string[],
+): readonly string[] {
+  if (isBuiltIn || (given.recovers && given.claim.length === 0)) return [];
+  const wanted = claimsFrom({ ...given, claimed: false }, name, model.claims, scenario);
+  return wanted.filter((claim) => !selected.includes(claim));
 }

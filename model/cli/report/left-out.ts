@@ -1,16 +1,23 @@
 /** What a decision has left out, in words. */
-import type { Decision, Scenario } from "../../checker/index.ts";
+import type { Decision, Scenario, Verdict } from "../../checker/index.ts";
+import { describeDeclarations, quoteAll } from "../../output/text/declarations.ts";
 import { counted, listed, printable } from "../../output/text/words.ts";
 
-/** What stands beside a verdict that holds without the declared requests. */
-export function qualifyRequests({ requests }: Pick<Decision, "requests">): string {
+/** What stands beside a verdict that holds without the declared requests. The end of the report has the details. */
+export function qualifyRequests({ withRequests }: Verdict, { requests }: Pick<Decision, "requests">): string {
   if (requests === undefined) return "";
-  return requests.tried === 0 ? " without requests" : `; up to ${counted(requests.tried, "request")} tried`;
+  if (requests.tried === 0 || withRequests === undefined) return " without requests";
+  if (withRequests.same > 0) return `, also with ${countRequests(withRequests.same)}`;
+  return withRequests.withinBounds > 0 ? " without requests" : " without requests; undecided with them";
+}
+
+function countRequests(most: number): string {
+  return most === 1 ? "1 request" : `up to ${most} requests`;
 }
 
 /** The sentences for the end of a report. */
 export function describeLeftOut(decision: Decision): readonly string[] {
-  const { covered, requests, verdicts } = decision;
+  const { covered, requests, verdicts, acceptedWithin } = decision;
   const isLeft = verdicts.some(({ kind, verdict }) => kind !== "sometimes" && verdict !== "violated");
   const isUnseen = verdicts.some(({ kind, verdict }) => kind === "sometimes" && verdict !== "holds");
   const found = verdicts.some(({ kind, verdict }) => kind !== "sometimes" && verdict === "violated")
@@ -22,20 +29,20 @@ export function describeLeftOut(decision: Decision): readonly string[] {
       : [
           `All ${counted(covered.states, "state")} with ${describeBounds(covered.bounds)} were explored, and have ${found} violation.`,
         ]),
-    ...(requests !== undefined && (isLeft || isUnseen) ? [describeRequests(requests)] : []),
+    ...(acceptedWithin === undefined
+      ? []
+      : [
+          `In all epochs, no leader stays behind an epoch that another process knows. That every epoch with a leader stays known, so that a store accepts the leader, was checked with ${describeBounds(acceptedWithin)}.`,
+        ]),
+    ...(requests !== undefined && (isLeft || isUnseen) ? [describeRequests([decision])] : []),
     ...describeDeclarations([decision]),
   ];
 }
 
 /** The same for the decisions of one protocol under several crises. */
 export function describeRowLeftOut(all: readonly Decision[]): readonly string[] {
-  const tried = all.flatMap(({ requests }) => requests ?? []);
-  const least = (of: "explored" | "tried"): number =>
-    Math.min(...tried.filter((one) => one.tried > 0).map((one) => one[of]));
-  const amounts = tried.some((one) => one.tried > 0)
-    ? { explored: least("explored"), tried: least("tried") }
-    : { explored: 0, tried: 0 };
-  return [...(tried.length === 0 ? [] : [describeRequests(amounts)]), ...describeDeclarations(all)];
+  const withRequests = all.filter(({ requests }) => requests !== undefined);
+  return [...(withRequests.length === 0 ? [] : [describeRequests(withRequests)]), ...describeDeclarations(all)];
 }
 
 /** Bounds, such as `term ≤ 3`. */
@@ -43,30 +50,34 @@ export function describeBounds(bounds: Scenario["bounds"]): string {
   return listed(Object.entries(bounds).map(([name, most]) => `${printable(name)} ≤ ${most}`));
 }
 
-function describeRequests({ explored, tried }: NonNullable<Decision["requests"]>): string {
-  const next = `For a verdict with requests, add --requests ${Math.max(1, Math.min(explored + 1, tried))}.`;
-  if (tried === 0) return `The model declares requests, and none was made. ${next}`;
-  const all = explored === 0 ? [] : [`all runs with up to ${counted(explored, "request")}`];
-  const some = tried === explored ? [] : [`some runs with up to ${counted(tried, "request")}`];
-  return `The model declares requests. A claim that holds here was also tried in ${listed([...all, ...some])}. ${next}`;
-}
-
-function describeDeclarations(all: readonly Decision[]): readonly string[] {
-  const unmarked = [...new Set(all.flatMap((decision) => decision.unmarked ?? []))].map(
-    (name) => `“${printable(name)}”`,
-  );
-  const [reads, it] = unmarked.length === 1 ? ["reads", "it"] : ["read", "each"];
+/** What was decided with the requests that were tried, and what stayed open. Of several decisions, the least counts. */
+function describeRequests(all: readonly Decision[]): string {
+  const trials = all.filter(({ requests }) => requests!.tried > 0);
+  if (trials.length === 0)
+    return "The model declares requests, and none was made. For a verdict with requests, add --requests 1.";
+  const tried = Math.min(...trials.map(({ requests }) => requests!.tried));
+  const holding = trials.flatMap(({ verdicts }) => verdicts).filter(({ withRequests }) => withRequests !== undefined);
+  const claims = [...new Set(holding.map(({ claim }) => claim))];
+  const countLeast = (name: string, of: "same" | "withinBounds"): number =>
+    Math.min(...holding.filter(({ claim }) => claim === name).map(({ withRequests }) => withRequests![of]));
+  const describe = (name: string): string => {
+    const same = countLeast(name, "same");
+    const withinBounds = countLeast(name, "withinBounds");
+    return [
+      ...(same > 0 ? [`the same verdict with ${countRequests(same)}`] : []),
+      ...(withinBounds > same ? [`no violation within bounds with ${countRequests(withinBounds)}`] : []),
+      ...(withinBounds < tried ? [`undecided with ${withinBounds === 0 ? "any request" : "more"}`] : []),
+    ].join("; ");
+  };
+  const results = [...new Set(claims.map(describe))];
+  const sentences = results.map((result) => {
+    const which = results.length === 1 ? "what holds" : quoteAll(claims.filter((name) => describe(name) === result));
+    return `For ${which}: ${result}.`;
+  });
+  const next = Math.min(tried, ...claims.map((name) => countLeast(name, "same") + 1));
   return [
-    ...(unmarked.length === 0
-      ? []
-      : [
-          `${listed(unmarked)} ${reads} epochs, so not all epochs were explored. If ${it} depends only on differences between epochs, mark it with { relativeEpochs: true }.`,
-        ]),
-    ...(all.some(({ foreign }) => foreign)
-      ? [
-          "The verdicts need a dump that leaves nothing out. That is tested, not proved: other runs to the same dumps gave the same answers.",
-        ]
-      : []),
-    ...new Set(all.flatMap(({ unused = [] }) => unused.map((sentence) => `Not used: ${printable(sentence)}`))),
-  ];
+    `The model declares requests, so a violation was also looked for with ${countRequests(tried)}.`,
+    ...sentences,
+    `For a verdict with requests, add --requests ${next}.`,
+  ].join(" ");
 }

@@ -138,7 +138,8 @@ test("if a bound leaves an infinite run undecided, the summary says why, and whi
       { ...page, width: 200 },
     );
   const why = "cut 7 successors. States beyond the bounds could decide the undecided claims.";
-  expect(summary({}, true)).toContain(`${why} --saturation 2 needs no bound on epochs.`);
+  expect(summary({}, true)).toContain(`${why} If the protocol only compares epochs by their order`);
+  expect(summary({}, true)).toContain(`--saturation 2 needs no bound on epochs.`);
   expect(summary({}, false)).toMatch(/undecided claims\.$/);
   expect(summary({ scenario: { ...calmScenario, crashes: 1, amnesia: 1 } }, true)).toMatch(/undecided claims\.$/);
   expect(summary({ verdicts: [verdict({})] }, true)).toMatch(/successors\.$/);

@@ -1,6 +1,8 @@
 /** What a report says about its searches: how much was explored, and what was left out. */
+import { isSteppingDown } from "../../catalogue/leaders.ts";
 import { countManyStates } from "../../checker/decide/choice-options.ts";
 import type { Decision, Exploration } from "../../checker/index.ts";
+import { quoteAll } from "../../output/text/declarations.ts";
 import { wrapped } from "../../output/text/layout.ts";
 import { counted, grouped } from "../../output/text/words.ts";
 import type { Page } from "../../output/trace/lines.ts";
@@ -17,6 +19,8 @@ export interface Advice {
   readonly isOwn?: boolean;
   /** Whether the claims of the model were left out for those about recovery; `false` by default. */
   readonly skipsOwn?: boolean;
+  /** The claims that `--claimed` has left out. */
+  readonly leftOut?: readonly string[];
   /** The text if no claims were explored. */
   readonly noClaims: string;
   /** Whether the model declares its epochs, so that no bound on them is necessary. */
@@ -32,7 +36,10 @@ export interface Advice {
 /** The search that a report describes. One in all epochs replaces that within bounds, if it has left nothing to them. */
 export function findDecidingSearch(result: Decision): Exploration {
   const { verdicts, trial, profile } = result;
-  const isDecided = verdicts.every(({ verdict }) => verdict === "holds" || verdict === "violated");
+  const isDecided = verdicts.every(
+    ({ claim, verdict }) =>
+      verdict === "holds" || verdict === "violated" || (result.acceptedWithin !== undefined && isSteppingDown(claim)),
+  );
   return isDecided && profile === undefined ? (trial?.inAllEpochs ?? result) : result;
 }
 
@@ -45,6 +52,7 @@ export function summaryLines(result: Decision, advice: Advice, { width }: Page):
     result.trial === undefined ? "" : trialInWords(result, search === result ? result.trial : rest),
     result.growth === undefined ? "" : growthInWords(result.growth),
     ...describeLeftOut(result),
+    ...(advice.leftOut?.length ? [`Not checked, since they are not promised here: ${quoteAll(advice.leftOut)}.`] : []),
   ].flatMap((sentence) => (sentence === "" ? [] : wrapped(sentence, width)));
 }
 
@@ -58,7 +66,7 @@ function remedy(
   const why = " States beyond the bounds could decide the undecided claims.";
   // After amnesia, a process starts at the first epoch again. Then the differences between epochs are not enough.
   if (!hasEpochs || relativeEpochs || scenario.amnesia > 0) return why;
-  return `${why} --saturation 2 needs no bound on epochs.`;
+  return `${why} If the protocol only compares epochs by their order and raises them by 1, --saturation 2 needs no bound on epochs.`;
 }
 
 /** The unit of the count: states, or orbits of states. */

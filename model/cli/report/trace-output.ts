@@ -137,7 +137,7 @@ export function renderedTrace(
     case "svg":
       return diagramOf(trace, { heading, about, end });
     case "json": {
-      const claims = verdicts.map((other) => other.claim);
+      const claims = listClaimsOf(trace, verdicts, subject.model);
       const model = subject.loaded === undefined ? subject.name : pathFrom(base, subject.loaded.file);
       const protocol = subject.model.protocol.name;
       const fairness = verdict.liveness?.fairness ?? undefined;
@@ -242,4 +242,19 @@ function importFrom({ name, loaded, exported }: Subject, base: string): ModelImp
 function pathFrom(directory: string, file: string): string {
   const path = relative(directory, file).replaceAll("\\", "/");
   return path.startsWith(".") ? path : `./${path}`;
+}
+
+/**
+ * The claims with which a trace is taken again: they have exactly its history variables. The search that has found it
+ * may have had other claims than the report.
+ */
+function listClaimsOf({ initial }: Trace, verdicts: readonly Verdict[], model: Model): readonly string[] {
+  const all = withWitnesses(model.claims);
+  const recorded = Object.keys(initial.histories ?? {});
+  const findHistory = (name: string): string | undefined => all.find((claim) => claim.name === name)?.history?.name;
+  const fitting = verdicts
+    .map(({ claim }) => claim)
+    .filter((name) => [undefined, ...recorded].includes(findHistory(name)));
+  const missing = recorded.filter((history) => !fitting.some((name) => findHistory(name) === history));
+  return [...fitting, ...missing.flatMap((name) => all.find(({ history }) => history?.name === name)?.name ?? [])];
 }

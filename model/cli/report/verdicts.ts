@@ -98,7 +98,7 @@ function describeClaim(result: Verdict, decision: Decision, { isNamed = false }:
   if (notTested !== undefined) return `not tested: ${reasonInWords(notTested)}`;
   const remark = liveness === undefined ? "" : remarkOn(liveness);
   const soon = remark === "" && liveness?.staysAfter ? soonInWords(liveness.staysAfter) : "";
-  const requests = result.verdict.startsWith("holds") ? qualifyRequests(decision) : "";
+  const requests = result.verdict.startsWith("holds") ? qualifyRequests(result, decision) : "";
   // A claim without premises is only a question.
   const premises = claimed || (isNamed && under.length === 0) ? "" : describeGap(under, circumstances(scenario));
   return [outcomeOf(result) + conditionOf(result, scenario) + requests, remark, soon, premises]
@@ -130,7 +130,7 @@ function describeGap(under: readonly Crisis[], { hazards, times }: Circumstances
 }
 
 function describeExample(example: Verdict, decision: Decision): string {
-  const { saturation, stopped, verdicts, relativeEpochs, exhaustive } = decision;
+  const { saturation, stopped, verdicts } = decision;
   const { verdict, steps = 0, witnessOf = [], claimed, under, notTested } = example;
   if (verdict === "holds") return `holds: it happens after ${counted(steps, "step")}`;
   if (notTested !== undefined) return `not tested: ${reasonInWords(notTested)}`;
@@ -139,7 +139,7 @@ function describeExample(example: Verdict, decision: Decision): string {
   const isMerged = saturation !== undefined && stopped === null;
   const open = isMerged
     ? `it happens only with gaps of ${saturation} or more treated as equal`
-    : relativeEpochs && exhaustive
+    : example.undeclared === "mayForget"
       ? "it was not seen, but its history variable forgets old epochs: check it with a bound on epochs"
       : "it has not happened so far";
   return [

@@ -86,7 +86,7 @@ test.for(Object.keys(smallModels).filter(isEndless))("%s", { tags: "long" }, ask
 describe("what was left out is named:", () => {
   test("the requests that were tried, beside the verdict", async () => {
     const file = save("a harmless request");
-    expect((await run(`check ./${file}.mjs`)).out).toMatch(/✓ at most one leads: +holds; up to 3 requests tried/);
+    expect((await run(`check ./${file}.mjs`)).out).toMatch(/✓ at most one leads: +holds, also with up to 3 requests/);
     expect((await run(`check ./${file}.mjs --requests 0`)).out).toMatch(/✓ at most one leads: +holds without requests/);
     expect((await run(`matrix ./${file}.mjs --crisis calm`)).out).toContain("The model declares requests.");
   });
@@ -123,7 +123,7 @@ describe("what was left out is named:", () => {
   test("declarations that have no effect", async () => {
     const source = smallModels["one leads"]!.source.replace("name:", "requests: () => [1], name:").replace(
       "claims:",
-      "simmetry: {}, claims:",
+      "invariants: [], claims:",
     );
     const file = save(
       "unused",
@@ -131,7 +131,7 @@ describe("what was left out is named:", () => {
     );
     const { status, out, err } = await run(`check ./${file}.mjs`);
     const notes = `${out}\n${err}`.replaceAll(/\s+/g, " ");
-    for (const words of ['model has "simmetry"', 'protocol has "requests"', "export bounds", "claim lost"]) {
+    for (const words of ['key "invariants" of the model', 'protocol has "requests"', "export bounds", "claim lost"]) {
       expect(notes).toContain(words);
     }
     expect(status).toBe(0);

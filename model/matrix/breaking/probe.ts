@@ -19,6 +19,7 @@ import {
   type Progress,
   type Scenario,
 } from "../../checker/index.ts";
+import { allowForAll } from "../../checker/reduction/epochs/allowed.ts";
 import { asymmetryOf } from "../../checker/reduction/symmetry/asymmetry.ts";
 import { budgetIn } from "../../checker/semantics/scenario.ts";
 import { includesRuns, tickBudgets } from "./faults.ts";
@@ -27,7 +28,7 @@ import { includesRuns, tickBudgets } from "./faults.ts";
 export type Guarantee = (nodes: number) => readonly (readonly Claim[])[];
 
 /** That epochs protect a store. */
-export const safeWrites: Guarantee = () => [[epochsTellLeadersApart()]];
+export const safeWrites: Guarantee = () => [[epochsTellLeadersApart([])]];
 
 /** That one leads at most; and that epochs protect a store, and a leader that it refuses steps down. */
 export const leadersGuarantees: readonly Guarantee[] = [
@@ -158,14 +159,15 @@ function* exploreClaims(
   const asked = changed(model, { claims });
   const isAboutStates = claims.every(({ kind }) => kind === "always" || kind === "never");
   const symmetry = isAboutStates && asymmetryOf(model, scenario) === null;
-  const relativeEpochs = model.epochs !== undefined && scenario.amnesia === 0;
+  const relative = allowForAll(model, scenario, claims);
   try {
-    return yield* exploring(asked, scenario, { ...options, traces: false, symmetry, relativeEpochs, needsMark: true });
+    const found = yield* exploring(asked, scenario, { ...options, traces: false, symmetry, ...relative });
+    if (found.verdicts.every(({ kind, undeclared }) => undeclared === undefined || kind === "sometimes")) return found;
   } catch (error) {
     // An error in the protocol itself is thrown again below.
-    if (!(isRefusal(error) && (symmetry || relativeEpochs))) throw error;
-    return yield* exploring(asked, scenario, { ...options, traces: false });
+    if (!(isRefusal(error) && (symmetry || relative !== null))) throw error;
   }
+  return yield* exploring(asked, scenario, { ...options, traces: false });
 }
 
 function readOutcome(exploration: Exploration): Outcome {

@@ -8,9 +8,10 @@ import { findSource } from "../../../checker/decide/decision.ts";
 import { hasRequests } from "../../../checker/decide/inputs.ts";
 import { judge } from "../../../checker/index.ts";
 import { asExplored } from "../../../matrix/answer.ts";
-import { electsSomebody, entriesFor } from "../../../matrix/any-protocol.ts";
+import { entriesFor, isElection } from "../../../matrix/any-protocol.ts";
 import { type CellResult, hasRecovery, recoveryOf, safetyOf, shownOf } from "../../../matrix/cell-result.ts";
 import type { Question } from "../../../matrix/findings.ts";
+import { quoteAll } from "../../../output/text/declarations.ts";
 import { hanging, layOutTable, wrapped } from "../../../output/text/layout.ts";
 import { counted, grouped, listed, plainName, printable } from "../../../output/text/words.ts";
 import { type Subject, subjectOf } from "../../load/subject.ts";
@@ -51,10 +52,16 @@ interface OneProtocol {
 /**
  * The named protocol under every crisis: its rows of the whole matrix, or a new row for it.
  *
+ * @param hasReport - whether the caller's report says which parts of the model have no effect
  * @throws InputError if there is no such protocol, or if an option does not suit it
  */
-export async function protocolFrom(argument: string, given: ProtocolGiven, context: Context): Promise<OneProtocol> {
-  const subject = await subjectOf(argument, context);
+export async function protocolFrom(
+  argument: string,
+  given: ProtocolGiven,
+  context: Context,
+  hasReport = false,
+): Promise<OneProtocol> {
+  const subject = await subjectOf(argument, context, hasReport);
   const question = { safety: true, recovery: !given.safe, mostStates: given["max-states"] ?? usualMostStates };
   const isUsual = findGiven(given) === undefined;
   const known = entriesOfTheMatrix.filter(({ algorithm }) => algorithm === argument);
@@ -68,7 +75,7 @@ export async function protocolFrom(argument: string, given: ProtocolGiven, conte
   const protocol = readAs("matrix", () => readProtocol(argument, subject, given));
   const entries = readAs("matrix", () => entriesFor(protocol));
   // This calls the protocol's functions for the first time. If one never returns, the error must name it.
-  const elects = async (signal: { readonly aborted: boolean }): Promise<boolean> => electsSomebody(protocol, signal);
+  const elects = async (signal: { readonly aborted: boolean }): Promise<boolean> => isElection(protocol, signal);
   const mostSeconds = given["max-call"] ?? usualMostCall;
   const recovery = question.recovery && (await context.terminal.interruptible(elects, mostSeconds));
   return { subject, entries, question: { ...question, recovery }, ...(subject.isBuiltIn ? {} : { mostSeconds }) };
@@ -152,10 +159,29 @@ function describeLeftOut(all: readonly CellResult[]): readonly string[] {
   }
   const isShown = ({ name }: { readonly name: string }): boolean => all.some(({ entry }) => entry.crisis === name);
   const missing = given.length === 0 || all.length === 1 ? [] : listCrises(model).filter((crisis) => !isShown(crisis));
+  const decisions = all.flatMap(({ own }) => own ?? []);
+  const isCounted = (name: string): boolean =>
+    decisions.some(({ verdicts }) => verdicts.some(({ claim, claimed }) => claim === name && claimed));
+  const uncounted = (first.entry.own?.claims ?? []).map(({ name }) => name).filter((name) => !isCounted(name));
   return [
+    ...(isLeaderless(all) ? ["No process ever leads, so there are no columns for leaders and recovery."] : []),
+    ...(uncounted.length === 0 ? [] : [`Promised in none of these rows, so not counted: ${quoteAll(uncounted)}.`]),
     ...describeRowLeftOut(all.map(({ own, exploration }) => own ?? exploration)),
+    ...describeRecoveryWithRequests(all),
     ...(missing.length === 0 ? [] : [`Not explored with these options: ${listed(missing.map(({ name }) => name))}.`]),
   ];
+}
+
+/** With how many of the requests that were tried the rows are known to recover. */
+function describeRecoveryWithRequests(all: readonly CellResult[]): readonly string[] {
+  return [0, 1, 2].flatMap((most) => {
+    const rows = all.filter(({ recovery }) => recovery?.withRequests === most).map(({ entry }) => entry.crisis!);
+    const decided = most === 0 ? "without requests" : `with up to ${counted(most, "request")}`;
+    const open = most === 0 ? "requests" : "more";
+    return rows.length === 0
+      ? []
+      : [`It recovers ${decided}, and is undecided with ${open}, under: ${rows.join(", ")}.`];
+  });
 }
 
 function legendLines(all: readonly CellResult[], terminal: Terminal): readonly string[] {

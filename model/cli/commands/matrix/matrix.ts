@@ -178,7 +178,7 @@ async function runOne(
   context: Context,
 ): Promise<ExitStatus> {
   const { terminal } = context;
-  const { subject, question, ...job } = await protocolFrom(argument, given, context);
+  const { subject, question, ...job } = await protocolFrom(argument, given, context, true);
   const sweep = sweepOf({ ...question, ...job }, (gathered, seconds) => {
     const all = foundIn(gathered);
     terminal.out(

@@ -1,0 +1,121 @@
+/**
+ * The second half of `check --recovers`: whether a store accepts the leader that stays.
+ *
+ * @remarks
+ * These claims have a history variable, which rules out merged gaps between epochs. Where epochs may drift apart, they
+ * follow from two others, as in the matrix: no leader stays behind an epoch that is known, and every epoch that had a
+ * leader is known. The second has a history variable, too, so it is only checked within bounds.
+ */
+
+import type { Claim } from "../../../spec/claim.ts";
+import { ledEpochsAreKnown } from "../../../spec/claims/fencing.ts";
+import type { Model } from "../../../spec/model.ts";
+import { changed } from "../../catalogue/entry.ts";
+import { steppingDownClaims } from "../../catalogue/leaders.ts";
+import { isRefusal } from "../../checker/decide/attempt.ts";
+import { addRefutations, findSource, listRefutations } from "../../checker/decide/decision.ts";
+import { mayDrift } from "../../checker/decide/in-sets.ts";
+import { isClaimedIn } from "../../checker/explore/tested.ts";
+import {
+  configurationsOf,
+  type DecideOptions,
+  type Decision,
+  deciding,
+  type Progress,
+  type Scenario,
+  type Verdict,
+} from "../../checker/index.ts";
+import { allowShortcut } from "../../checker/reduction/epochs/allowed.ts";
+
+/** The search that the user has asked for, of a model with other claims of the same names. */
+type Search = (model: Model) => Generator<Progress, Decision>;
+
+/** What is decided. */
+export interface RecoveryQuestion {
+  readonly model: Model;
+  readonly scenario: Scenario;
+  readonly options: DecideOptions;
+  /** For each process in turn, the claim that it does not stay a refused leader. */
+  readonly refused: readonly Claim[];
+  /** The model's default bounds. */
+  readonly bounds: Scenario["bounds"];
+}
+
+/** The limit of the search for a forgotten epoch, if the model has no bounds. */
+const withoutBounds = { bounds: { spread: 2 }, maxStates: 2_000_000 } as const;
+
+/** Decides the claims of `--recovers`. Yields progress. */
+export function* decideRecovery(question: RecoveryQuestion, search: Search): Generator<Progress, Decision> {
+  const { model, scenario, options, refused } = question;
+  const names = refused.map(({ name }) => name);
+  const outdated = steppingDownClaims(scenario.nodes, false).map((claim, i) => ({
+    ...claim,
+    ...("fairness" in refused[i]! && { fairness: refused[i].fairness }),
+    name: names[i]!,
+  }));
+  const isCutOff = mayDrift(scenario) || scenario.crashes > 0 || scenario.links !== null;
+  const isChosen = options.relativeEpochs === true || options.strategy !== undefined;
+  const mayMerge = !isChosen && isCutOff && allowShortcut("merged gaps", model, scenario, outdated) !== null;
+  if (!mayMerge && options.saturation === undefined) return dropNeedless(yield* search(model), names);
+
+  const claims = model.claims.map((claim) => outdated.find(({ name }) => name === claim.name) ?? claim);
+  const first = yield* search(changed(model, { claims }));
+  const isMerged = ({ claim, verdict }: Verdict): boolean =>
+    verdict === "holds" && (findSource(claim, first.trial) ?? first).saturation !== undefined;
+  const standIns = first.verdicts.filter(({ claim }) => names.includes(claim));
+  const bounds = standIns.every(isMerged) ? yield* findBoundsOfKnown(question) : null;
+  const configurations = configurationsOf(model, scenario.nodes, first.parameters);
+  const weaken = ({ claim, kind, liveness }: Verdict): Verdict => {
+    const asked = refused[names.indexOf(claim)]!;
+    const about = { claim, kind, under: asked.under, claimed: isClaimedIn(asked, { scenario, configurations }) };
+    if (bounds === null) return { ...about, verdict: "undecided" };
+    return { ...about, verdict: "holds within bounds", liveness: { ...liveness!, vacuous: null } };
+  };
+  const refutations = first.trial?.refutations.filter(({ verdicts }) => !names.includes(verdicts[0]!.claim));
+  const weakened = {
+    ...first,
+    verdicts: first.verdicts.map((verdict) => (names.includes(verdict.claim) ? weaken(verdict) : verdict)),
+    ...(refutations && { trial: { ...first.trial, refutations } }),
+  };
+  if (bounds !== null) return { ...weakened, acceptedWithin: bounds };
+  if (options.signal?.aborted === true) return { ...weakened, stopped: "interrupted" };
+
+  const { saturation: _, ...unmerged } = options;
+  const exact = yield* deciding(model, scenario, { ...unmerged, claims: names });
+  const verdicts = weakened.verdicts.map((one) => exact.verdicts.find(({ claim }) => claim === one.claim) ?? one);
+  const violated = names.flatMap((name) => listRefutations(findSource(name, exact.trial) ?? exact, [name]));
+  const stopped = exact.stopped === "interrupted" ? exact.stopped : weakened.stopped;
+  return dropNeedless(addRefutations({ ...weakened, verdicts, stopped }, violated), names);
+}
+
+/** The bounds within which every epoch that had a leader stays known; `null` if that is false or undecided. */
+function* findBoundsOfKnown(question: RecoveryQuestion): Generator<Progress, Scenario["bounds"] | null> {
+  const { model, scenario } = question;
+  const { parameters, signal, memory } = question.options;
+  const { spread: _, ...given } = { ...question.bounds, ...scenario.bounds } as Scenario["bounds"];
+  const hasBounds = Object.keys(given).some((name) => model.bounds?.[name] !== undefined);
+  const bounds = hasBounds ? given : { ...given, ...withoutBounds.bounds };
+  // The mark is tested, and the result is never more than *within bounds*.
+  const asked = changed(model, { claims: [{ ...ledEpochsAreKnown([]), mayForget: true }] });
+  try {
+    const found = yield* deciding(
+      asked,
+      { ...scenario, bounds },
+      {
+        ...{ parameters, triesRequests: false, ...(signal && { signal }), ...(memory && { memory }) },
+        ...(!hasBounds && { relativeEpochs: true, maxStates: withoutBounds.maxStates }),
+      },
+    );
+    return found.verdicts[0]!.verdict.startsWith("holds") ? bounds : null;
+  } catch (error) {
+    if (isRefusal(error)) return null;
+    throw error;
+  }
+}
+
+/** A store cannot refuse the leaders of a protocol without epochs. */
+function dropNeedless(decision: Decision, names: readonly string[]): Decision {
+  const isNeedless = ({ claim, notTested }: Verdict): boolean =>
+    names.includes(claim) && notTested !== undefined && "needs" in notTested;
+  return { ...decision, verdicts: decision.verdicts.filter((verdict) => !isNeedless(verdict)) };
+}

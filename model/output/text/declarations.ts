@@ -1,0 +1,39 @@
+/** What a decision says about the declarations of its model, in words. */
+import type { Decision, Declaration } from "../../checker/index.ts";
+import { listed, printable } from "./words.ts";
+
+/** Names of claims in quotation marks, as a list in words. */
+export function quoteAll(names: readonly string[]): string {
+  return listed(names.map((name) => `“${printable(name)}”`));
+}
+
+/** What to say of claims that lack a declaration. Each sentence gives the condition under which it is true. */
+const advice: Readonly<Record<Declaration, (names: string, isOne: boolean) => string>> = {
+  relativeEpochs: (names, isOne) =>
+    `${names} ${isOne ? "reads" : "read"} epochs, so not all epochs were explored. If ${isOne ? "it" : "each"} depends only on differences between epochs, mark it with { relativeEpochs: true }.`,
+  mayForget: (names) =>
+    `With relative epochs, the history variable of ${names} forgets old epochs. If a claim is about one epoch at a time, and never compares or counts entries of different epochs, mark it with { mayForget: true }. Otherwise check it with a bound on epochs.`,
+  saturation: (names) =>
+    `Gaps between epochs were not merged for ${names}. If a claim only compares epochs by their order, mark it with { saturation: 2 }.`,
+  "epochs.saturation": () =>
+    "Epochs can drift apart without end. If the protocol only compares them by their order, copies them and raises them by 1, declare that: add saturation: 2 to epochs.",
+};
+
+/** The declarations that are missing, that are only tested, or that have no effect. */
+export function describeDeclarations(all: readonly Decision[]): readonly string[] {
+  const verdicts = all.flatMap((decision) => decision.verdicts);
+  return [
+    ...Object.entries(advice).flatMap(([declaration, advise]) => {
+      // A witness that was not seen says itself why.
+      const lacking = verdicts.filter(({ undeclared, witnessOf }) => undeclared === declaration && !witnessOf);
+      const names = [...new Set(lacking.map(({ claim }) => claim))];
+      return names.length === 0 ? [] : [advise(quoteAll(names), names.length === 1)];
+    }),
+    ...(all.some(({ foreign }) => foreign)
+      ? [
+          "The verdicts need a dump that leaves nothing out. That is tested, not proved: other runs to the same dumps gave the same answers.",
+        ]
+      : []),
+    ...new Set(all.flatMap(({ unused = [] }) => unused.map((sentence) => `Not used: ${printable(sentence)}`))),
+  ];
+}
