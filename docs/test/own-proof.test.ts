@@ -84,3 +84,20 @@ test("a quorum for each winner is refused with its quantifiers", () => {
   );
   expectOutput(cyclic, 2, blocksIn("text", read("proofs")).find((text) => text.includes("∀"))!);
 });
+
+test("a link without `ids` may subtract 1 from an id, and is told what that leaves untested", () => {
+  const plain = patched(
+    whole,
+    [
+      ['  ids: "any",\n', ""],
+      ["numberOf(state.vote)", "state.vote - 1"],
+    ],
+    "the guide",
+  );
+  expectOutput(plain, 0, "These clusters had only the ids 1 to n");
+});
+
+test("a disk that keeps 32 bits of an id leaves the proof, and the ids are shown", () => {
+  const cut = patched(whole, [["durable: ({ vote }) => vote", "durable: ({ vote }) => vote && vote | 0"]], "the guide");
+  expectOutput(cut, 1, "✗ The reducer leaves the proof\n(facts number them from 1, in this order)");
+});

@@ -8,8 +8,10 @@ import type { Specification } from "./specification.ts";
 
 /** A process, with the messages that were ever sent to it. */
 export interface Seen<V extends Vocabulary> {
-  /** Its number in the proof, where the first process is 0. It is one less than in the cluster. */
+  /** Its number in the proof, where the first process is 0. Unless the link has `ids`, it is its id minus 1. */
   readonly process: number;
+  /** The number in the proof of the process with an id, such as one in `state`; -1 if no process has this id. */
+  readonly numberOf: (id: ProcessId) => number;
   /** How many processes the cluster has. */
   readonly size: number;
   readonly status: "up" | "down" | "waiting";
@@ -60,7 +62,7 @@ export interface Generated<V extends Vocabulary> {
   /** The processes, in another order. */
   readonly processes?: readonly ProcessId[];
   readonly parameters?: V["Parameters"];
-  /** What each process finds on its disk when it starts. The facts about this state must satisfy the invariants. */
+  /** What each process finds on its disk when it starts, by its number. The facts must satisfy the invariants. */
   readonly disks?: readonly V["Durable"][];
   /** Facts of `lasting` relations about what happened before, if the disks need them to satisfy the invariants. */
   readonly past?: readonly Fact[];
@@ -82,7 +84,17 @@ export interface Reading<V extends Vocabulary> {
   facts(seen: Seen<V>): Iterable<Fact | Denial>;
   /** The relations that record what has happened. Their facts stay true when no process says them any more. */
   readonly lasting?: readonly string[];
-  /** Varies the parameters and disks of a generated cluster. Take epochs from the dice, so that they are far apart. */
+  /**
+   * Lets generated clusters have ids as hosts make them: with gaps, and with up to 16 digits. The link must then read
+   * each id with `numberOf`. Choose `"rising"` if the proof compares processes, so that a higher id has a higher number,
+   * and `"any"` otherwise. Without it, all clusters have the ids 1 to n.
+   */
+  readonly ids?: "any" | "rising";
+  /**
+   * Varies the parameters and disks of a generated cluster. Take epochs from the dice, so that they are far apart.
+   *
+   * @param processes - the ids, by their numbers in the proof
+   */
   generate?(processes: readonly ProcessId[], dice: Dice): Generated<V>;
   /**
    * Another state for a running process of a generated cluster, with values that a short run does not reach. The
@@ -94,7 +106,11 @@ export interface Reading<V extends Vocabulary> {
   /** For the exhaustive comparison: for each sort but processes and quorums, how many things it has, or their numbers. */
   sizes?(scenario: Scenario): Readonly<Record<string, number | readonly number[]>>;
   /** The fixed relations that depend on the configuration, if the usual ones are wrong. */
-  given?(configuration: Configuration<V>, scenario: Pick<Scenario, "timing">): Iterable<Fact>;
+  given?(
+    configuration: Configuration<V>,
+    scenario: Pick<Scenario, "timing">,
+    numberOf: Seen<V>["numberOf"],
+  ): Iterable<Fact>;
 }
 
 /** Joins a proof to the reducer that it is about. */

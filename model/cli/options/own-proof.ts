@@ -3,6 +3,7 @@ import type { Proof } from "../../../proofs/inductive/index.ts";
 import type { OwnProof } from "../../../spec/proof/link.ts";
 import type { Vocabulary } from "../../../spec/vocabulary.ts";
 import { InputError } from "../../checker/index.ts";
+import { shown } from "../../checker/util/errors.ts";
 import { checkSpecification } from "../../prover/check-specification.ts";
 import { loadModel } from "../load/load.ts";
 
@@ -18,6 +19,12 @@ export async function loadProof(path: string, directory: string): Promise<Proof>
   }
   const { specification, explored = [] } = own;
   checkSpecification(specification);
+  if (![undefined, "any", "rising"].includes(own.ids)) {
+    throw new InputError(
+      "proof-invalid",
+      `prove: ${path} has \`ids: ${shown(own.ids)}\`\nGive "any", or "rising" if the proof compares processes.`,
+    );
+  }
   const claims = model.claims.map(({ name }) => name);
   const stranger = specification.invariants.find(({ proves }) => proves !== undefined && !claims.includes(proves));
   if (stranger !== undefined) {

@@ -23,6 +23,9 @@ export interface Linked {
 /** The most changed facts that are printed for a step. */
 const mostChanges = 12;
 
+const onlyPlainIds =
+  'These clusters had only the ids 1 to n, and hosts also give ids with gaps and with 15 digits. To test those, read each id with `numberOf` in `facts`, and add `ids: "any"` to the proof.';
+
 /** Whether the comparisons fail to show that the reducer is the algorithm of the proof. */
 export function hasFailed(linked: Linked): boolean {
   return hasDifference(linked) || linked.gaps.actions.length + linked.gaps.relations.length > 0;
@@ -56,12 +59,13 @@ function describeGaps({ actions, relations }: Gaps): readonly string[] {
   ];
 }
 
-function describeGenerated({ clusters, steps, difference }: ComparedLocally): readonly string[] {
+function describeGenerated({ clusters, steps, difference, hasOnlyPlainIds }: ComparedLocally): readonly string[] {
   if (difference !== undefined) {
     const { configuration, states } = difference;
     const cluster = `a generated cluster of ${counted(configuration.processes.length, "process", "processes")}`;
     return [
       `✗ The reducer leaves the proof in ${cluster}: ${difference.reason}.`,
+      ...describeIds(difference),
       ` event: ${describeEvent(difference)}`,
       ...(states === undefined
         ? []
@@ -74,15 +78,22 @@ function describeGenerated({ clusters, steps, difference }: ComparedLocally): re
   const kinds = Object.keys(steps).sort().join(", ");
   return [
     `✓ The reducer, tested in ${clusters} generated clusters of 1 to 9 processes: all ${grouped(all)} steps (${kinds}) correspond to the actions.`,
+    ...(hasOnlyPlainIds ? [onlyPlainIds] : []),
   ];
 }
 
-function describeEvent({ happening }: LocalDifference): string {
+/** States and events have ids, and facts have the numbers of the proof. They are equal if the ids are 1 to n. */
+function describeIds({ ids }: LocalDifference): readonly string[] {
+  if (ids.every((id, number) => id === number + 1)) return [];
+  return [` ids: ${ids.join(", ")} (facts number them from 1, in this order)`];
+}
+
+function describeEvent({ happening, ids }: LocalDifference): string {
   if (happening === undefined) return "none; this is the first state";
-  const who = `process ${happening.process + 1}`;
+  const who = `process ${ids[happening.process]}`;
   if ("letter" in happening) {
     const { from, message } = happening.letter;
-    return `${who} ${happening.type}s ${JSON.stringify(message)} from process ${from + 1}`;
+    return `${who} ${happening.type}s ${JSON.stringify(message)} from process ${ids[from]}`;
   }
   if ("timer" in happening) return `the timer ${happening.timer} of ${who} runs out`;
   if ("request" in happening) return `${who} gets the request ${JSON.stringify(happening.request)}`;
@@ -129,18 +140,27 @@ function describeBranches(untaken: readonly Branch[] | null): readonly string[] 
 export function convertLinkToJson(linked: Linked | null): object {
   if (linked === null) return { reducer: [] };
   const { generated, explored, untaken } = linked;
-  const { clusters, steps, taken, difference } = generated;
+  const { clusters, steps, taken, difference, hasOnlyPlainIds } = generated;
   const found = difference && {
     reason: difference.reason,
     event: describeEvent(difference),
     states: difference.states,
+    ids: difference.ids,
   };
   return {
     reducer: explored.map(({ conditions: { nodes, bounds, crashes = 0 }, result }) => ({
       ...{ processes: nodes, bounds, crashes, states: result.states, transitions: result.transitions },
       isExplained: result.difference === undefined,
     })),
-    generated: { clusters, steps, actions: taken, isExplained: difference === undefined, difference: found, untaken },
+    generated: {
+      clusters,
+      steps,
+      actions: taken,
+      isExplained: difference === undefined,
+      difference: found,
+      untaken,
+      ...(hasOnlyPlainIds && { hasOnlyPlainIds }),
+    },
     ...(!hasDifference(linked) && { gaps: linked.gaps }),
   };
 }

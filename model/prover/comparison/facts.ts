@@ -15,9 +15,12 @@ export interface Saying {
   readonly impossible?: string;
 }
 
+/** Translates the id of a process to its number in the proof. */
+export type NumberOf = Seen<Vocabulary>["numberOf"];
+
 /** What `leadership` reports, with the leader's number in the proof. */
-export function renumberLeader(leadership: Leadership): Seen<Vocabulary>["leadership"] {
-  return { ...leadership, leader: leadership.leader === null ? null : leadership.leader - 1 };
+export function renumberLeader(leadership: Leadership, numberOf: NumberOf): Seen<Vocabulary>["leadership"] {
+  return { ...leadership, leader: leadership.leader === null ? null : numberOf(leadership.leader) };
 }
 
 /** @throws InputError `proof-link` if there is no such relation among these, or it has another number of things */
@@ -58,6 +61,7 @@ export function readGiven<V extends Vocabulary>(
   universe: Universe,
   configuration: Configuration<V>,
   timing: TimingName,
+  numberOf: NumberOf,
 ): Facts {
   const facts = universe.factsAtTheBeginning();
   if (link.given === undefined) return facts;
@@ -65,6 +69,7 @@ export function readGiven<V extends Vocabulary>(
   for (const { relation, isNumbering } of universe.specification.given) {
     if (!isNumbering) facts.fill(0, ...universe.placesOf(relation.declaration));
   }
-  for (const place of placeFacts(universe, link.given(configuration, { timing })).places) facts[place] = 1;
+  const { places } = placeFacts(universe, link.given(configuration, { timing }, numberOf));
+  for (const place of places) facts[place] = 1;
   return facts;
 }

@@ -1,13 +1,15 @@
 /**
  * Generates states of a reducer that satisfy the invariants of its proof, and applies every kind of event to them.
  *
- * A cluster begins with generated options and disks, whose epochs are far apart. Random steps lead to further states.
+ * A cluster begins with generated ids, options and disks, whose epochs are far apart. Random steps lead to further states.
  * These satisfy the invariants, too, since each step is compared with the proof. Then the runs are continued from
  * their rarest steps, again and again: what hides a bug is usually several rare steps in a row.
  */
+
+import { generateIds, kindsOfIds, replaceIds } from "../../../spec/proof/ids.ts";
 import type { Dice, Fact, Generated, Link, Seen } from "../../../spec/proof/link.ts";
 import type { TimingName } from "../../../spec/scenario.ts";
-import type { Configuration, Vocabulary } from "../../../spec/vocabulary.ts";
+import type { Configuration, ProcessId, Vocabulary } from "../../../spec/vocabulary.ts";
 import { type Choose, choosingBy } from "../../checker/index.ts";
 import { said } from "../../checker/util/errors.ts";
 import { describeStep } from "./kinds.ts";
@@ -39,6 +41,9 @@ const commonCount = 30;
 
 const seed = 1979;
 
+/** The parts of a link that say which runs are generated. */
+export type Source<V extends Vocabulary> = Pick<Link<V>, "model" | "ids" | "generate" | "vary" | "network">;
+
 /** A step of a cluster. */
 export interface Transition<V extends Vocabulary> {
   readonly happening: Happening<V>;
@@ -52,6 +57,8 @@ export interface Transition<V extends Vocabulary> {
 /** A generated cluster and its steps. */
 export interface GeneratedRun<V extends Vocabulary> {
   readonly configuration: Configuration<V>;
+  /** The processes of the configuration, by their numbers in the proof. */
+  readonly ids: readonly ProcessId[];
   readonly timing: TimingName;
   readonly sizes: Readonly<Record<string, number>>;
   readonly first: Processes<V>;
@@ -78,7 +85,7 @@ interface Kind<V extends Vocabulary> {
 }
 
 /** The runs to compare. They are the same every time. */
-export function* generateRuns<V extends Vocabulary>(link: Link<V>, effort: Effort): Generator<GeneratedRun<V>> {
+export function* generateRuns<V extends Vocabulary>(link: Source<V>, effort: Effort): Generator<GeneratedRun<V>> {
   const kinds = new Map<string, Kind<V>>();
   for (let number = 0; number < effort.clusters; number++) {
     const start = generateCluster(link, number, choosingBy(seed, number));
@@ -96,17 +103,21 @@ export function* generateRuns<V extends Vocabulary>(link: Link<V>, effort: Effor
   }
 }
 
-function generateCluster<V extends Vocabulary>(link: Link<V>, number: number, choose: Choose): Start<V> {
+function generateCluster<V extends Vocabulary>(link: Source<V>, number: number, choose: Choose): Start<V> {
   const { model } = link;
   const size = clusterSizes[number % clusterSizes.length]!;
-  const all = Array.from({ length: size }, (_, i) => i + 1);
+  const ids = chooseIds(link, size, number);
   const dice = makeDice(choose);
-  const own = link.generate?.(all, dice) ?? {};
+  const own = link.generate?.(ids, dice) ?? {};
   const parameters = own.parameters ?? model.parameters ?? null;
   const usual = own.processes === undefined ? model.configurations?.(size, parameters) : undefined;
-  const configuration = usual === undefined ? { processes: own.processes ?? all, parameters } : pick(usual, choose);
+  const chosen = usual === undefined ? undefined : pick(usual, choose);
+  const configuration =
+    chosen === undefined
+      ? { processes: own.processes ?? ids, parameters }
+      : { ...chosen, processes: replaceIds(chosen.processes, ids) };
   const timing = own.timing ?? link.network?.timing ?? "asynchronous";
-  const simulation = new Simulation(model, configuration, timing === "timely", choose);
+  const simulation = new Simulation(model, configuration, ids, timing === "timely", choose);
   // Every fifth cluster is new, so that `init` is also called without a disk.
   const { disks = [], past = [] } = number % 5 === 0 ? {} : own;
   const first = simulation.begin(disks);
@@ -115,7 +126,16 @@ function generateCluster<V extends Vocabulary>(link: Link<V>, number: number, ch
   const vary = (seen: Seen<V>): V["State"] =>
     link.vary !== undefined && seen.status === "up" && choose(4) === 0 ? link.vary(seen, dice) : seen.state;
   const sizes = own.sizes ?? {};
-  return { configuration, timing, sizes, first, past, earlier: [], simulation, faults, memory, choose, vary };
+  return { configuration, ids, timing, sizes, first, past, earlier: [], simulation, faults, memory, choose, vary };
+}
+
+/** The ids of a cluster, by their numbers in the proof. Each round of sizes begins with another kind of ids. */
+function chooseIds<V extends Vocabulary>(link: Source<V>, size: number, number: number): readonly ProcessId[] {
+  const round = Math.floor(number / clusterSizes.length);
+  const kind = link.ids === undefined ? "plain" : kindsOfIds[(number + round) % kindsOfIds.length]!;
+  // The ids have their own random numbers, so that they do not change the other choices.
+  const ids = generateIds(size, kind, choosingBy(seed + 1, number));
+  return link.ids === "rising" ? ids.toSorted((a, b) => a - b) : ids;
 }
 
 /**

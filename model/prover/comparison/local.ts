@@ -1,7 +1,7 @@
 /** Compares the steps of a reducer from generated states with the actions of a proof. */
 import type { Denial, Fact, Link, Seen } from "../../../spec/proof/link.ts";
 import { declarationsOf } from "../../../spec/proof/specification.ts";
-import type { Configuration, Vocabulary } from "../../../spec/vocabulary.ts";
+import type { Configuration, ProcessId, Vocabulary } from "../../../spec/vocabulary.ts";
 import { clusterOf, dropHistory } from "../finite/cluster.ts";
 import type { Universe } from "../finite/universe.ts";
 import { Comparison, type Difference, type Taken } from "./comparison.ts";
@@ -19,12 +19,16 @@ export interface ComparedLocally {
   readonly linked: ReadonlySet<string>;
   /** Whether `leadership` said that a process leads, and the link gave no fact `leads` about it. */
   readonly hidesLeader?: boolean;
+  /** Whether all clusters had the ids 1 to n, because the link has no `ids`. */
+  readonly hasOnlyPlainIds?: boolean;
   readonly difference?: LocalDifference;
 }
 
 /** A step from a generated state that is not a step of the proof. */
 export interface LocalDifference extends Difference {
   readonly configuration: Configuration;
+  /** The processes of the configuration, by their numbers in the proof. */
+  readonly ids: readonly ProcessId[];
   /** Absent if the first state is wrong. */
   readonly happening?: Happening<Vocabulary>;
   /** The local state of the process before and after the step. */
@@ -55,7 +59,7 @@ export function compareGenerated<V extends Vocabulary>(
     const difference = compareRun(link, run, readFacts, steps, taken);
     if (difference !== null) return { clusters, steps, taken, linked, difference };
   }
-  return { clusters, steps, taken, linked, hidesLeader };
+  return { clusters, steps, taken, linked, hidesLeader, hasOnlyPlainIds: link.ids === undefined };
 }
 
 function isLeading(fact: Fact | Denial, process: number): boolean {
@@ -69,17 +73,17 @@ function compareRun<V extends Vocabulary>(
   steps: Record<string, number>,
   taken: Taken,
 ): LocalDifference | null {
-  const { configuration, timing, first, past, earlier, transitions } = run;
+  const { configuration, ids, timing, first, past, earlier, transitions } = run;
   const seen = new Set([first, ...[...earlier, ...transitions].map(({ after }) => after)].flat());
   const said = new Map([...seen].map((one) => [one, readFacts(one)]));
   const universe = makeUniverse(link, run, [past, ...said.values()]);
   const placed = new Map<Seen<V>, Saying>([...said].map(([one, facts]) => [one, placeFacts(universe, facts)]));
   const read = (all: Processes<V>): readonly Saying[] => all.map((one) => placed.get(one)!);
   const comparison = new Comparison(link, universe, taken);
-  const given = readGiven(link, universe, configuration, timing);
+  const given = readGiven(link, universe, configuration, timing, (id) => ids.indexOf(id));
   let [state, before] = [first, comparison.join(given, [placeFacts(universe, past), ...read(first)])];
   const wrong = comparison.begin(before, read(first));
-  if (wrong !== null) return { ...wrong, configuration };
+  if (wrong !== null) return { ...wrong, configuration, ids };
   for (const { after } of earlier) [state, before] = [after, comparison.join(given, read(after), before)];
   for (const { happening, after, isKept, thrown } of transitions) {
     const { process, type } = happening;
@@ -93,7 +97,7 @@ function compareRun<V extends Vocabulary>(
         : { universe, before, after: before, reason: `the protocol throws ${thrown}` };
     if (difference !== null) {
       const states = process < 0 ? {} : { states: [state[process]!.state, after[process]!.state] as const };
-      return { ...difference, configuration, happening, ...states };
+      return { ...difference, configuration, ids, happening, ...states };
     }
     if (isKept) [state, before] = [after, facts];
   }

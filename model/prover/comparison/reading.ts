@@ -7,7 +7,7 @@ import type { StateSpace } from "../../checker/state-space/state-space.ts";
 import { VectorMap } from "../../checker/util/int-maps.ts";
 import { Interner } from "../../checker/util/interner.ts";
 import type { Facts, Universe } from "../finite/universe.ts";
-import { placeFacts, readGiven, renumberLeader, type Saying } from "./facts.ts";
+import { type NumberOf, placeFacts, readGiven, renumberLeader, type Saying } from "./facts.ts";
 
 /** A state of the explorer, as a proof sees it. */
 export interface Said {
@@ -29,6 +29,8 @@ export class Reader<V extends Vocabulary> {
   readonly #numbers: VectorMap;
   readonly #said: Int32Array;
   readonly #given: Facts[] = [];
+  /** For each configuration: the numbers of its processes, which rise with their ids. */
+  readonly #numberings: readonly NumberOf[];
   /** The states, by their numbers. */
   readonly states: Said[] = [];
   /** The relations of which the link gave a fact. */
@@ -41,12 +43,16 @@ export class Reader<V extends Vocabulary> {
     this.#cells = Array.from({ length: space.size }, () => []);
     this.#numbers = new VectorMap(space.size + 1);
     this.#said = new Int32Array(space.size + 1);
+    this.#numberings = space.protocol.configurations.map(({ processes }) => {
+      const rising = processes.toSorted((a, b) => a - b);
+      return (id) => rising.indexOf(id);
+    });
   }
 
   /** The number that the process at a position has in the proof. */
   processAt(position: number, environment: number): number {
     const { configuration } = this.#space.environments.faultState(environment);
-    return this.#space.protocol.process(configuration, position) - 1;
+    return this.#numberings[configuration]!(this.#space.protocol.process(configuration, position));
   }
 
   /** Translates a state of the explorer to a state of the proof, and returns its number. */
@@ -61,7 +67,9 @@ export class Reader<V extends Vocabulary> {
     const known = this.#numbers.get(said);
     if (known >= 0) return known;
     const cluster = protocol.configurations[configuration]!;
-    const given = (this.#given[configuration] ??= readGiven(this.#link, this.#universe, cluster, scenario.timing));
+    const numberOf = this.#numberings[configuration]!;
+    this.#given[configuration] ??= readGiven(this.#link, this.#universe, cluster, scenario.timing, numberOf);
+    const given = this.#given[configuration];
     const sayings = Array.from(said.subarray(0, size), (saying) => this.#sayings.value(saying));
     this.#numbers.set(said, this.states.length);
     return this.states.push({ given, sayings }) - 1;
@@ -80,15 +88,18 @@ export class Reader<V extends Vocabulary> {
     const { process, status, state, timers, inbox } = snapshotOf(this.#space, whole).processes[position]!;
     // A process that can never return has no state.
     if (state === undefined) return { places: [], denied: [] };
-    const cluster = { ...protocol.configurations[environments.faultState(environment).configuration]!, self: process };
+    const { configuration } = environments.faultState(environment);
+    const cluster = { ...protocol.configurations[configuration]!, self: process };
+    const numberOf = this.#numberings[configuration]!;
     const facts = this.#link.facts({
-      process: process - 1,
+      process: numberOf(process),
+      numberOf,
       size,
       status,
       state,
-      leadership: renumberLeader(this.#link.model.protocol.leadership(cluster, state)),
+      leadership: renumberLeader(this.#link.model.protocol.leadership(cluster, state), numberOf),
       timers,
-      inbox: inbox.map(({ from, message }) => ({ from: from - 1, message })),
+      inbox: inbox.map(({ from, message }) => ({ from: numberOf(from), message })),
     });
     const said = [...facts];
     for (const fact of said) if (!("not" in fact)) this.linked.add(fact[0]);

@@ -2,9 +2,9 @@
 import type { Event } from "../../../spec/event.ts";
 import type { Model } from "../../../spec/model.ts";
 import type { Seen } from "../../../spec/proof/link.ts";
-import type { Cluster, Configuration, Vocabulary } from "../../../spec/vocabulary.ts";
+import type { Cluster, Configuration, ProcessId, Vocabulary } from "../../../spec/vocabulary.ts";
 import type { Choose } from "../../checker/index.ts";
-import { renumberLeader } from "./facts.ts";
+import { type NumberOf, renumberLeader } from "./facts.ts";
 
 /** All processes, by their numbers in the proof. A step replaces only those that it changes. */
 export type Processes<V extends Vocabulary> = readonly Seen<V>[];
@@ -28,6 +28,7 @@ export class Simulation<V extends Vocabulary> {
   readonly #model: Model<V>;
   readonly #configuration: Configuration<V>;
   readonly #clusters: readonly Cluster<V>[];
+  readonly #numberOf: NumberOf;
   readonly #isTimely: boolean;
   readonly #choose: Choose;
   /** Without clocks an inbox is a set. Equal messages of one sender are the same object. */
@@ -36,10 +37,18 @@ export class Simulation<V extends Vocabulary> {
   /** What the last step has sent, with the receivers. */
   sent: (readonly [number, Letter<V>])[] = [];
 
-  constructor(model: Model<V>, configuration: Configuration<V>, isTimely: boolean, choose: Choose) {
+  /** @param ids - the processes of the configuration, by their numbers in the proof */
+  constructor(
+    model: Model<V>,
+    configuration: Configuration<V>,
+    ids: readonly ProcessId[],
+    isTimely: boolean,
+    choose: Choose,
+  ) {
     this.#model = model;
     this.#configuration = configuration;
-    this.#clusters = configuration.processes.map((_, process) => ({ ...configuration, self: process + 1 }));
+    this.#clusters = ids.map((self) => ({ ...configuration, self }));
+    this.#numberOf = (id) => ids.indexOf(id);
     this.#isTimely = isTimely;
     this.#choose = choose;
   }
@@ -48,6 +57,7 @@ export class Simulation<V extends Vocabulary> {
   begin(disks: readonly V["Durable"][] = []): Processes<V> {
     return this.#clusters.map((cluster, process) => ({
       ...this.#readState(process, this.#model.protocol.init(cluster, disks[process])),
+      numberOf: this.#numberOf,
       size: this.#clusters.length,
       status: "waiting",
       timers: {},
@@ -56,7 +66,7 @@ export class Simulation<V extends Vocabulary> {
   }
 
   listRequests(process: number): readonly Happening<V>[] {
-    const requests = this.#model.requests?.(process + 1, this.#configuration) ?? [];
+    const requests = this.#model.requests?.(this.#clusters[process]!.self, this.#configuration) ?? [];
     return requests.map((request) => ({ type: "request", process, request }));
   }
 
@@ -94,7 +104,8 @@ export class Simulation<V extends Vocabulary> {
         const { letter, stays } = happening;
         const rest = stays ? own : { ...own, inbox: own.inbox.filter((other) => other !== letter) };
         if (happening.type === "lose") return all.with(process, rest);
-        return this.#step(all, rest, { type: "receive", from: letter.from + 1, message: letter.message });
+        const from = this.#clusters[letter.from]!.self;
+        return this.#step(all, rest, { type: "receive", from, message: letter.message });
       }
     }
   }
@@ -113,11 +124,12 @@ export class Simulation<V extends Vocabulary> {
     const next = all.with(process, isSame ? own : { ...own, ...this.#readState(process, state), timers });
     for (const effect of effects) {
       if (effect.type !== "send") continue;
-      const receiver = next[effect.to - 1];
+      const to = this.#numberOf(effect.to);
+      const receiver = next[to];
       if (receiver === undefined) throw new RangeError(`a message is sent to ${effect.to}, which is no process`);
       const letter = this.#makeLetter(process, effect.message);
-      this.sent.push([effect.to - 1, letter]);
-      if (!receiver.inbox.includes(letter)) next[effect.to - 1] = { ...receiver, inbox: [...receiver.inbox, letter] };
+      this.sent.push([to, letter]);
+      if (!receiver.inbox.includes(letter)) next[to] = { ...receiver, inbox: [...receiver.inbox, letter] };
     }
     return next;
   }
@@ -135,7 +147,7 @@ export class Simulation<V extends Vocabulary> {
   }
 
   #readState(process: number, state: V["State"]): Pick<Seen<V>, "process" | "state" | "leadership"> {
-    const leadership = renumberLeader(this.#model.protocol.leadership(this.#clusters[process]!, state));
-    return { process, state, leadership };
+    const reported = this.#model.protocol.leadership(this.#clusters[process]!, state);
+    return { process, state, leadership: renumberLeader(reported, this.#numberOf) };
   }
 }

@@ -1,38 +1,41 @@
 import { changRobertsModel } from "../../../impl/algorithms/chang-roberts/model.ts";
 import type { ChangRoberts } from "../../../spec/algorithms/chang-roberts/vocabulary.ts";
+import { shuffle } from "../../../spec/proof/ids.ts";
 import type { Link } from "../../../spec/proof/link.ts";
 import { changRoberts } from "./proof.ts";
 
 /** Chang and Roberts' ring, as the proof sees it. */
 export const changRobertsLink: Link<ChangRoberts> = {
   specification: changRoberts,
+  ids: "rising",
   model: {
     ...changRobertsModel,
     // Every order of the ring: it may begin with the highest process.
     configurations: (size, parameters) => ordersOf(size).map((processes) => ({ processes, parameters })),
   },
   generate: (all, { choose }) => ({
-    processes: all.reduce<readonly number[]>((ring, one) => ring.toSpliced(choose(ring.length + 1), 0, one), []),
+    processes: shuffle(all, choose),
     parameters: { initiators: null, announce: true },
   }),
-  *given({ processes }) {
+  *given({ processes }, _scenario, numberOf) {
+    const ring = processes.map(numberOf);
     for (const a of processes.keys()) {
       for (const b of processes.keys()) {
         for (const c of processes.keys()) {
           const isOnTheWay = (a < b && b < c) || (b < c && c < a) || (c < a && a < b);
-          if (isOnTheWay) yield ["between", processes[a]! - 1, processes[b]! - 1, processes[c]! - 1];
+          if (isOnTheWay) yield ["between", ring[a]!, ring[b]!, ring[c]!];
         }
       }
     }
   },
-  *facts({ process, state, leadership: { leader }, inbox }) {
+  *facts({ process, numberOf, state, leadership: { leader }, inbox }) {
     if (leader !== null) yield leader === process ? ["leads", process] : ["follows", process, leader];
     if (state.role === "lost" || state.role === "following") yield ["hasLost", process];
-    if (state.role === "following") yield ["follows", process, state.leader - 1];
+    if (state.role === "following") yield ["follows", process, numberOf(state.leader)];
     if (state.role === "elected") yield ["leads", process];
     for (const { message } of inbox) {
-      if (message.type === "id") yield ["sent", message.id - 1, process];
-      else yield ["announced", message.leader - 1, process];
+      if (message.type === "id") yield ["sent", numberOf(message.id), process];
+      else yield ["announced", numberOf(message.leader), process];
     }
   },
 };

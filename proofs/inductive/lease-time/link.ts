@@ -10,6 +10,7 @@ export const forEver = 7;
 /** The lease in time, as the proof sees it: the armed timers say how long everything lasts. */
 export const leaseInTimeLink: Link<Lease> = {
   specification: leaseInTime,
+  ids: "any",
   model: leaseModel,
   network: { network: "fifo", timing: "timely" },
   sizes: () => ({ tick: forEver + 1 }),
@@ -18,12 +19,12 @@ export const leaseInTimeLink: Link<Lease> = {
     sizes: { tick: forEver + 1 },
     messages: ["lost", "reordered", dice.choose(3) === 0 ? "doubled" : "late"],
   }),
-  *facts({ process, status, state, leadership, timers, inbox }) {
+  *facts({ process, numberOf, status, state, leadership, timers, inbox }) {
     const isHolder = state.role === "holding" || state.role === "renewing";
     if (leadership.leader === process && !(isHolder && status === "up")) yield until("leads", process, undefined);
     if (state.role === "grantor") {
       if (state.holder === null) return;
-      yield ["holds", state.holder - 1];
+      yield ["holds", numberOf(state.holder)];
       // While the grantor is down, it does not notice that its lease runs out. When it returns, it starts the
       // lease again.
       const left = status === "up" ? timers["lease"]! : forEver + 1;

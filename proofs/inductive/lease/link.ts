@@ -6,6 +6,7 @@ import { lease } from "./proof.ts";
 /** The lease, as the proof sees it. Epoch 1 is the first. */
 export const leaseLink: Link<Lease> = {
   specification: lease,
+  ids: "any",
   model: leaseModelWithNotices,
   sizes: ({ bounds }) => ({ epoch: bounds["epoch"]! }),
   lasting: ["granted"],
@@ -28,5 +29,5 @@ export function generateDisks(processes: readonly number[], dice: Dice): Generat
 
 /** Any process but the first, or none. Epoch 0 has no holder. */
 export function generateHolder(processes: readonly number[], epoch: number, { choose }: Dice): number | null {
-  return epoch === 0 || processes.length === 1 || choose(2) === 0 ? null : 2 + choose(processes.length - 1);
+  return epoch === 0 || processes.length === 1 || choose(2) === 0 ? null : processes[1 + choose(processes.length - 1)]!;
 }

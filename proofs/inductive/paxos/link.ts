@@ -8,6 +8,7 @@ import { paxos } from "./proof.ts";
 /** Paxos, as the proof sees it: the facts of the synod, each with its epoch. Epoch 1 is the first. */
 export const paxosLink: Link<Paxos> = {
   specification: paxos,
+  ids: "any",
   model: paxosModel,
   sizes: ({ bounds, nodes }) => ({ epoch: bounds["epoch"]!, ballot: bounds["ballot"]!, value: nodes }),
   lasting: ["promised", "proposed", "accepted", "chosen"],
@@ -27,11 +28,11 @@ export const paxosLink: Link<Paxos> = {
     };
   },
   *facts(seen) {
-    const { process, state, leadership, inbox } = seen;
+    const { process, numberOf, state, leadership, inbox } = seen;
     yield ["left", process, below(), below(state.epoch - 1)];
     yield* addEpoch(readState(seen, state.synod), state.epoch);
     if (leadership.leader !== null) yield* addEpoch([readLeader(state.synod, leadership.leader)], leadership.epoch!);
-    for (const { from, message } of inbox) yield* addEpoch(readMessage(from, message), message.epoch);
+    for (const { from, message } of inbox) yield* addEpoch(readMessage(from, message, numberOf), message.epoch);
   },
 };
 

@@ -2,26 +2,31 @@ import { raftLogModel, raftLogModelWith } from "../../../impl/algorithms/raft-lo
 import type { RaftLog } from "../../../spec/algorithms/raft-log/vocabulary.ts";
 import { above, below, type Fact, type Link, type Seen } from "../../../spec/proof/link.ts";
 import { readElection } from "../raft/link.ts";
-import { generateLogs, numberEntries, numberOf, varyLeader } from "./logs.ts";
-import { raftLog } from "./proof.ts";
+import { generateLogs, numberEntry, summarizeEntries, varyLeader } from "./logs.ts";
+import { mostEntries, raftLog } from "./proof.ts";
 
 const parameters = raftLogModel.parameters!;
 
 /** Raft with its log, as the proof sees it: an entry is its term and its index. */
 export const raftLogLink: Link<RaftLog> = {
   specification: raftLog,
+  ids: "any",
   model: raftLogModelWith(parameters, ["propose"]),
   sizes: ({ bounds }) => ({
     term: bounds["term"]! + 1,
     entry: [...Array(bounds["term"]! + 1).keys()].flatMap((term) =>
-      Array.from({ length: bounds["log"]! + 1 }, (_, index) => numberOf(term, index)),
+      Array.from({ length: bounds["log"]! + 1 }, (_, index) => numberEntry(term, index)),
     ),
   }),
   lasting: ["granted", "leads", "held", "offered", "confirmed", "committed"],
-  generate: (processes, dice) => ({
-    parameters: { ...parameters, emptyEntry: dice.choose(2) === 0, maxEntries: [1, 3, 64, 64][dice.choose(4)]! },
-    ...generateLogs(processes, dice),
-  }),
+  generate(processes, dice) {
+    const isLong = dice.choose(3) === 0;
+    const batchSizes = isLong ? [64, 64, 300, mostEntries] : [1, 3, 64, 64];
+    return {
+      parameters: { ...parameters, emptyEntry: dice.choose(2) === 0, maxEntries: batchSizes[dice.choose(4)]! },
+      ...generateLogs(processes, isLong, dice),
+    };
+  },
   vary: varyLeader,
   *facts(seen) {
     yield* readElection(seen);
@@ -30,26 +35,27 @@ export const raftLogLink: Link<RaftLog> = {
   },
 };
 
-function* readLog({ process, state, leadership }: Seen<RaftLog>): Generator<Fact> {
+function* readLog({ process, numberOf, state, leadership }: Seen<RaftLog>): Generator<Fact> {
   const { term, commitIndex } = state;
-  const log = numberEntries(state.log.entries, 0);
+  const { entries } = state.log;
+  const log = summarizeEntries(entries, 0);
   for (const entry of log) yield ["has", process, entry];
-  for (let index = 0; index < commitIndex; index++) yield ["committed", log[index]!, above(term - 1)];
-  if (state.role === "candidate") yield* offer(process, term, log.at(-1) ?? 0);
+  for (const entry of summarizeEntries(entries, 0, commitIndex)) yield ["committed", entry, above(term - 1)];
+  if (state.role === "candidate") yield* offer(process, term, numberEntry(entries.at(-1)?.term ?? 0, entries.length));
   if (leadership.leader === process) for (const entry of log) yield ["held", leadership.epoch!, entry];
   if (state.role !== "leader") return;
-  yield* confirm(process, term, log.length);
-  for (const [other, index] of Object.entries(state.matchIndex)) yield* confirm(Number(other) - 1, term, index);
+  yield* confirm(process, term, entries.length);
+  for (const [other, index] of Object.entries(state.matchIndex)) yield* confirm(numberOf(Number(other)), term, index);
 }
 
 function* readMessages({ inbox }: Seen<RaftLog>): Generator<Fact> {
   for (const { from, message } of inbox) {
     const { type, term } = message;
-    if (type === "RequestVote") yield* offer(from, term, numberOf(message.lastLogTerm, message.lastLogIndex));
+    if (type === "RequestVote") yield* offer(from, term, numberEntry(message.lastLogTerm, message.lastLogIndex));
     if (type === "AppendEntriesResponse" && message.success) yield* confirm(from, term, message.matchIndex);
     if (type !== "AppendEntries") continue;
-    if (message.prevLogIndex > 0) yield ["held", term, numberOf(message.prevLogTerm, message.prevLogIndex)];
-    for (const entry of numberEntries(message.entries, message.prevLogIndex)) yield ["held", term, entry];
+    if (message.prevLogIndex > 0) yield ["held", term, numberEntry(message.prevLogTerm, message.prevLogIndex)];
+    for (const entry of summarizeEntries(message.entries, message.prevLogIndex)) yield ["held", term, entry];
   }
 }
 
@@ -58,8 +64,8 @@ function offer(process: number, term: number, last: number): readonly Fact[] {
 }
 
 function confirm(process: number, term: number, index: number): readonly Fact[] {
-  const last = numberOf(term, index);
+  const last = numberEntry(term, index);
   return index === 0
     ? []
-    : [above(numberOf(term, 0) - 1, last), last].map((entries) => ["confirmed", process, entries]);
+    : [above(numberEntry(term, 0) - 1, last), last].map((entries) => ["confirmed", process, entries]);
 }

@@ -24,8 +24,8 @@ import { type Action, action, type Body, type Specification } from "../../../spe
 import { type TheoryOf, totalOrder } from "../../../spec/proof/theories.ts";
 import { granted, isEarlier, isInTerm, isMember, leads, past, process, quorum, raft, term } from "../raft/proof.ts";
 
-/** In a cluster, the number of an entry is its term times this, plus its index. */
-export const mostEntries = 1024;
+/** In a cluster, the number of an entry is its term times this, plus its index. With terms of 2 ** 40, it is a safe integer. */
+export const mostEntries = 4096;
 
 const entry = sort("entry", "x y z", 0);
 const entries = totalOrder(entry);

@@ -11,6 +11,7 @@ export const hostParameters: ProductionParameters = { ...raftProductionModel.par
 /** Raft with options, as the proof sees it. The quorums are the majorities of the voters. */
 export const raftProductionLink: Link<RaftProduction> = {
   specification: raftProduction,
+  ids: "any",
   model: {
     ...raftProductionModel,
     parameters: hostParameters,
@@ -28,12 +29,12 @@ export const raftProductionLink: Link<RaftProduction> = {
     parameters: dice.choose(4) === 0 ? hostParameters : generateOptions(processes, dice),
     disks: processes.map(() => generateDisk(processes, dice)),
   }),
-  *given({ processes, parameters }) {
+  *given({ processes, parameters }, _scenario, numberOf) {
     const voters = processes.filter((process) => !parameters.learners.includes(process));
     const majorities = majoritiesOf(voters.length);
     // The proof's cluster has a quorum for each majority of all processes. With learners, some of them are equal.
     for (const quorum of majoritiesOf(processes.length).keys()) {
-      for (const place of majorities[quorum % majorities.length]!) yield ["member", voters[place]! - 1, quorum];
+      for (const place of majorities[quorum % majorities.length]!) yield ["member", numberOf(voters[place]!), quorum];
     }
   },
   facts: readElection,
@@ -42,7 +43,9 @@ export const raftProductionLink: Link<RaftProduction> = {
 /** Any options that the algorithm accepts. One process is neither a learner nor a witness. */
 function generateOptions(processes: readonly number[], { choose }: Dice): ProductionParameters {
   const isOn = (): boolean => choose(2) === 0;
-  const [able, checkQuorum, hasParts] = [1 + choose(processes.length), choose(3) > 0, isOn()];
+  const able = processes[choose(processes.length)]!;
+  const checkQuorum = choose(3) > 0;
+  const hasParts = isOn();
   const parts = processes.map((process) => (process === able || !hasParts ? 3 : choose(4)));
   const having = (part: number): readonly number[] => processes.filter((_, i) => parts[i] === part);
   return {

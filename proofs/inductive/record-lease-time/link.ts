@@ -12,12 +12,13 @@ const versions = 1024;
 /** The lease over a record in time, as the proof sees it: the armed timers say how long everything lasts. */
 export const recordLeaseInTimeLink: Link<RecordLease> = {
   specification: recordLeaseInTime,
+  ids: "any",
   model: recordLeaseModel,
   network: { network: "fifo", timing: "timely" },
   sizes: ({ bounds }) => ({
     tick: forEver + 1,
     record: [...Array(bounds["epoch"]! + 1).keys()].flatMap((epoch) =>
-      Array.from({ length: recordLeaseModel.parameters!.versions }, (_, version) => numberOf({ epoch, version })),
+      Array.from({ length: recordLeaseModel.parameters!.versions }, (_, version) => numberRecord({ epoch, version })),
     ),
   }),
   lasting: ["used", "names", "free"],
@@ -34,45 +35,56 @@ export const recordLeaseInTimeLink: Link<RecordLease> = {
   },
 };
 
-function numberOf({ epoch, version }: RecordStamp): number {
+function numberRecord({ epoch, version }: RecordStamp): number {
   return epoch * versions + Number(version);
 }
 
 function* readRecords(seen: Seen<RecordLease>): Generator<Fact> {
-  const { state, inbox } = seen;
-  if (state.role === "store") yield ["stored", numberOf(state)];
+  const { numberOf, state, inbox } = seen;
+  if (state.role === "store") yield ["stored", numberRecord(state)];
   for (const record of listRecords(seen)) {
-    yield ["used", numberOf(record)];
-    yield record.holder === null ? ["free", numberOf(record)] : ["names", numberOf(record), record.holder - 1];
+    yield ["used", numberRecord(record)];
+    yield record.holder === null
+      ? ["free", numberRecord(record)]
+      : ["names", numberRecord(record), numberOf(record.holder)];
   }
   const isTaking = state.role === "taking" && state.epoch !== state.seen.epoch;
-  if (isTaking || (state.role === "watching" && state.isOver === true)) yield ["free", numberOf(state.seen)];
+  if (isTaking || (state.role === "watching" && state.isOver === true)) yield ["free", numberRecord(state.seen)];
   for (const { message } of inbox) {
     if (message.type !== "write") continue;
-    const over = numberOf(message.over);
+    const over = numberRecord(message.over);
     yield ["used", over];
     yield message.holder === null || message.epoch !== message.over.epoch
       ? ["free", over]
-      : ["names", over, message.holder - 1];
+      : ["names", over, numberOf(message.holder)];
   }
 }
 
-function* readTimes({ process, status, state, leadership, timers, inbox }: Seen<RecordLease>): Generator<Fact> {
+function* readTimes({
+  process,
+  numberOf,
+  status,
+  state,
+  leadership,
+  timers,
+  inbox,
+}: Seen<RecordLease>): Generator<Fact> {
   const [own, next] = "until" in state ? ["extension", "tenure"] : ["tenure", "extension"];
   if (state.role === "holding" || state.role === "renewing") yield until("leads", process, timers[own!]);
   else if (leadership.leader === process) yield until("leads", process, undefined);
   if (status !== "up") return;
   if (state.role === "watching" && state.isOver !== true) {
-    yield ["watches", process, numberOf(state.seen)];
+    yield ["watches", process, numberRecord(state.seen)];
     yield ["waits", process, below(timers["lease"] ?? 0)];
   }
   if (state.role !== "taking" && state.role !== "renewing") return;
   yield until("asks", process, timers[state.role === "taking" ? own! : next!]);
+  const isOwn = (holder: number | null): boolean => holder !== null && numberOf(holder) === process;
   const isAnswer = inbox.some(
     ({ message }) =>
       message.type === "written" &&
       isSame(message.over, state.seen) &&
-      (state.role === "renewing" || (message.record.epoch === state.epoch && message.record.holder === process + 1)),
+      (state.role === "renewing" || (message.record.epoch === state.epoch && isOwn(message.record.holder))),
   );
   if (isAnswer) yield ["answered", process];
 }

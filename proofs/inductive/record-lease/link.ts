@@ -7,6 +7,7 @@ import { recordLease } from "./proof.ts";
 /** The lease over a record, as the proof sees it. Two versions keep the exhaustive comparison small. */
 export const recordLeaseLink: Link<RecordLease> = {
   specification: recordLease,
+  ids: "any",
   model: {
     ...recordLeaseModel,
     parameters: { versions: 2 },
@@ -23,15 +24,16 @@ export const recordLeaseLink: Link<RecordLease> = {
     };
   },
   *facts(seen) {
-    const { process, state, leadership, inbox } = seen;
+    const { process, numberOf, state, leadership, inbox } = seen;
     if (state.role === "store") yield ["past", below(state.epoch)];
     if (state.role === "holding" || state.role === "renewing") yield ["leads", process, state.seen.epoch];
     const { leader, epoch } = leadership;
     if (leader !== null) yield [leader === process ? "leads" : "written", leader, epoch!];
-    for (const { holder, epoch: own } of listRecords(seen)) if (holder !== null) yield ["written", holder - 1, own];
+    for (const { holder, epoch: own } of listRecords(seen))
+      if (holder !== null) yield ["written", numberOf(holder), own];
     for (const { from, message } of inbox) {
       if (message.type !== "write") continue;
-      yield ["asked", message.holder === null ? from : message.holder - 1, message.over.epoch, message.epoch];
+      yield ["asked", message.holder === null ? from : numberOf(message.holder), message.over.epoch, message.epoch];
     }
   },
 };

@@ -19,7 +19,7 @@ export function generateBallots(
     while (2 * others.length > size) others.splice(choose(others.length), 1);
     const quorum = [owner, ...others];
     const [latest] = quorum.flatMap((one) => notes[one]!.accepted ?? []).sort((a, b) => b.ballot - a.ballot);
-    const proposal = { ballot, value: latest?.value ?? owner + 1 };
+    const proposal = { ballot, value: latest?.value ?? processes[owner]! };
     const acceptors = quorum.filter((process) => process === owner || choose(3) === 0);
     for (const process of quorum) {
       notes[process] = {
@@ -28,7 +28,7 @@ export function generateBallots(
       };
       past.push(["promised", process, ballot - 1]);
     }
-    past.push(["proposed", ballot - 1, proposal.value - 1]);
+    past.push(["proposed", ballot - 1, processes.indexOf(proposal.value)]);
     for (const process of acceptors) past.push(["accepted", process, ballot - 1]);
     if (acceptors.length === quorum.length) chosen = proposal;
   }

@@ -29,6 +29,10 @@ const compareWholly = <V extends Vocabulary>(link: Link<V>) =>
   compareGenerated(link, generateRuns(link, efforts.whole));
 
 describe.each(Object.entries(proofs))("%s", (_, { link, explored }) => {
+  test("has clusters with the ids that hosts make", () => {
+    expect(link.ids).toBeDefined();
+  });
+
   test("every transition of small clusters is a step of the proof", { tags: "long" }, () => {
     for (const conditions of explored) {
       const { difference, transitions } = compareAll(link, conditions);
@@ -224,6 +228,40 @@ describe("a mistake that small clusters hide is found from generated states", ()
       "impl/algorithms/raft-log/raft-log.ts",
     ] as const;
     expect(find(await changed(raftLogLink, source, [right, mistake.replace("$&", right)]))).toBeDefined();
+  });
+
+  test("token ring: a process takes its id for its place in the ring", async () => {
+    const wrong = await changed(
+      tokenRingLink,
+      ["impl/algorithms/token-ring/token-ring.ts", "tokenRing"],
+      ["distance(processes, owner, self);", "distance(processes, owner, processes[(self - 1) % processes.length]!);"],
+    );
+    expect(find(wrong)).toBeDefined();
+  });
+
+  test("`durable` keeps 32 bits of the vote", () => {
+    const wrong = changeRaft({
+      durable: (state) => ({ ...protocol.durable(state), votedFor: state.votedFor && state.votedFor >>> 0 }),
+    });
+    expect(find(wrong)).toMatchObject({ happening: { type: "crash" } });
+  });
+
+  test.each([
+    [
+      "keeps only 1,024 entries on its disk",
+      "raft-log",
+      "=> ({ term, votedFor, log })",
+      "=> ({ term, votedFor, log: { ...log, entries: log.entries.slice(0, 1024) } })",
+    ],
+    [
+      "compares the terms of only 1,000 entries",
+      "replication",
+      "termAt(log, index) === term",
+      "(index > 1000 ? termAt(log, index) !== undefined : termAt(log, index) === term)",
+    ],
+  ])("raft-log: a process %s", { tags: "long" }, async (_, file, right, mistake) => {
+    const source = [`impl/algorithms/raft-log/${file}.ts`, "raftLog", "impl/algorithms/raft-log/raft-log.ts"] as const;
+    expect(find(await changed(raftLogLink, source, [right, mistake]))).toBeDefined();
   });
 
   test("`durable` keeps 32 bits of the term", () => {

@@ -6,14 +6,15 @@ import { tokenRing } from "./proof.ts";
 /** The token ring with generations, as the proof sees it. Generation 1 is its first. */
 export const tokenRingLink: Link<TokenRing> = {
   specification: tokenRing,
+  ids: "any",
   model: tokenRingModel,
   sizes: ({ bounds }) => ({ generation: bounds["generation"]! }),
   lasting: ["given", "leads"],
   generate: (processes, { epoch }) => ({ disks: processes.map(epoch) }),
-  *facts({ process, state, leadership: { leader, epoch }, inbox }) {
+  *facts({ process, numberOf, state, leadership: { leader, epoch }, inbox }) {
     yield ["knows", process, below(state.generation)];
     if (leader !== null) yield ["leads", leader, epoch! - 1];
-    if (state.role === "passing") yield ["given", state.generation - 1, state.to - 1];
+    if (state.role === "passing") yield ["given", state.generation - 1, numberOf(state.to)];
     if (state.role === "leading") yield ["leads", process, state.generation - 1];
     for (const { from, message } of inbox) {
       if (message.type === "token") yield ["given", message.generation - 1, process];
