@@ -1,6 +1,6 @@
 /**
  * Random runs with random faults on clusters that are too large to explore exhaustively. A run without a violation
- * proves nothing, but thousands of them are evidence.
+ * proves nothing, but thousands of them are evidence. Each run has one of four kinds of ids.
  */
 
 import fc from "fast-check";
@@ -14,6 +14,7 @@ import { somebodyLeads } from "../../spec/claims/election.ts";
 import type { Event } from "../../spec/event.ts";
 import type { Model } from "../../spec/model.ts";
 import type { Cluster } from "../../spec/vocabulary.ts";
+import { withAnyIds } from "./test/hosted.ts";
 import { listEvents, listStates } from "./test/reached.ts";
 
 const runs = Math.ceil(countRuns(400) / 8);
@@ -36,12 +37,14 @@ const isAlwaysMade = (claim: Claim): boolean =>
   claim.needs === undefined && !isLiveness(claim) && isClaimed(claim, { hazards: [], times: 0 });
 
 describe.each(Object.entries(registry))("%s", (name, { model }) => {
+  const hosted = withAnyIds(model, seed);
+
   test("keeps its claims in random runs of 4 to 9 processes with random faults", { tags: "random" }, () => {
-    expect(checkRuns(model, { nodes: [4, 9], runs, steps: 300, seed }).tested).not.toEqual([]);
+    expect(checkRuns(hosted, { nodes: [4, 9], runs, steps: 300, seed }).tested).not.toEqual([]);
   });
 
   test("keeps them with 10 to 100 processes and random faults", { tags: ["random", "long"] }, () => {
-    checkRuns(model, { nodes: [10, 100], runs: Math.ceil(runs / 50), steps: 500, seed: seed + 1 });
+    checkRuns(hosted, { nodes: [10, 100], runs: Math.ceil(runs / 50), steps: 500, seed: seed + 1 });
   });
 
   // A short run of many processes may elect nobody, and then tests no claim about leaders.
@@ -57,7 +60,7 @@ describe.each(Object.entries(registry))("%s", (name, { model }) => {
     tags: ["random", "long"],
   }, () => {
     fc.assert(
-      fc.property(arbitraryRuns(model, { nodes: [4, 9], steps: 120 }), ({ trace }) => {
+      fc.property(arbitraryRuns(hosted, { nodes: [4, 9], steps: 120 }), ({ trace }) => {
         const findEvents = listEvents(model, trace);
         for (const { cluster, state } of listStates(trace)) {
           for (const event of findEvents(cluster)) expectAnswer(model, cluster, state, event);

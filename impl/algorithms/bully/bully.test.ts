@@ -4,6 +4,7 @@ import type { Bully, BullyState } from "../../../spec/algorithms/bully/vocabular
 import { cancelTimer, type Effect, send, setTimer } from "../../../spec/effect.ts";
 import type { Event } from "../../../spec/event.ts";
 import type { Cluster, ProcessId } from "../../../spec/vocabulary.ts";
+import { arbitraryIds } from "../test/arbitrary-ids.ts";
 import { bully } from "./bully.ts";
 
 const candidate: BullyState = { role: "candidate" };
@@ -205,12 +206,12 @@ test("after every step, exactly the timer of the role is set", () => {
   const events = fc.array(
     fc.oneof(
       fc.constantFrom("answer" as const, "coordinator" as const, "silence" as const, "heartbeat" as const),
-      fc.tuple(fc.integer({ min: 1, max: 4 }), fc.constantFrom(election, answer, coordinator)),
+      fc.tuple(fc.nat(3), fc.constantFrom(election, answer, coordinator)),
     ),
   );
   fc.assert(
-    fc.property(fc.integer({ min: 1, max: 4 }), events, (self, happenings) => {
-      const of4: Cluster<Bully> = { self, processes: [1, 2, 3, 4], parameters: null };
+    fc.property(arbitraryIds(4), fc.nat(3), events, (processes, place, happenings) => {
+      const of4: Cluster<Bully> = { self: processes[place]!, processes, parameters: null };
       const armed = new Set<string>();
       let state = bully.init(of4);
       const take = (event: Event<Bully>): void => {
@@ -225,7 +226,7 @@ test("after every step, exactly the timer of the role is set", () => {
       };
       take(start);
       for (const happening of happenings) {
-        if (typeof happening !== "string") take(receive(...happening));
+        if (typeof happening !== "string") take(receive(processes[happening[0]]!, happening[1]));
         else if (armed.has(happening)) take(timeout(happening));
       }
     }),

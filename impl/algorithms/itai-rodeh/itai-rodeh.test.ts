@@ -9,6 +9,7 @@ import type {
 import { cancelTimer, type Effect, send, setTimer } from "../../../spec/effect.ts";
 import type { Event } from "../../../spec/event.ts";
 import type { Cluster, ProcessId } from "../../../spec/vocabulary.ts";
+import { arbitraryIds } from "../test/arbitrary-ids.ts";
 import { itaiRodeh } from "./itai-rodeh.ts";
 
 const { init, step, leadership, timers } = itaiRodeh;
@@ -162,7 +163,7 @@ describe("the ring is anonymous", () => {
     arbitraryMessage.map(receive),
     fc.constantFrom<Event<ItaiRodeh>>({ type: "start" }, timeout(1), timeout(2), timeout(3)),
   );
-  const arbitraryNames = fc.uniqueArray(fc.integer({ min: 1, max: 1000 }), { minLength: 3, maxLength: 3 });
+  const arbitraryNames = arbitraryIds(3);
 
   it("processes with any names and positions do the same, except that they send to different processes", () => {
     fc.assert(

@@ -4,6 +4,7 @@ import type { Heard, OmniPaxos, OmniPaxosState } from "../../../spec/algorithms/
 import { type Effect, send, setTimer } from "../../../spec/effect.ts";
 import type { Event } from "../../../spec/event.ts";
 import type { Cluster, ProcessId } from "../../../spec/vocabulary.ts";
+import { arbitraryIds, renameSender } from "../test/arbitrary-ids.ts";
 import { omniPaxos } from "./omni-paxos.ts";
 
 /** The cluster as a process knows it, by default of three. */
@@ -235,10 +236,12 @@ test("whatever a process hears, its ballot never decreases, and it stands only i
     .map(receive);
   const events = fc.array(fc.oneof({ weight: 3, arbitrary: heartbeat }, fc.constant(endOfRound)), { maxLength: 40 });
   fc.assert(
-    fc.property(events, (happenings) => {
-      let now = omniPaxos.init(cluster(1, 5));
+    fc.property(arbitraryIds(5), events, (processes, happenings) => {
+      const rising = processes.toSorted((a, b) => a - b);
+      const lowest = { ...cluster(rising[0]!), processes };
+      let now = omniPaxos.init(lowest);
       for (const event of happenings) {
-        const [next] = omniPaxos.step(cluster(1, 5), now, event);
+        const [next] = omniPaxos.step(lowest, now, renameSender(event, rising));
         expect(next.ballot).toBeGreaterThanOrEqual(now.ballot);
         if (next.role !== "follower") expect(next.ballot % 5).toBe(0);
         now = next;

@@ -15,6 +15,15 @@ const written = (terms: readonly number[]): readonly Entry[] =>
 const ascending = fc
   .array(fc.integer({ min: 1, max: 4 }), { maxLength: 5 })
   .map((terms) => terms.sort((a, b) => a - b));
+/** How many entries of the first term come before the generated ones. */
+const earlier = fc.oneof(
+  { weight: 7, arbitrary: fc.constant(0) },
+  { weight: 1, arbitrary: fc.constantFrom(62, 254, 998, 1022, 2046) },
+);
+const putAfter = (count: number, terms: readonly number[]): readonly number[] => [
+  ...Array<number>(count).fill(1),
+  ...terms,
+];
 const log = (entries: readonly Entry[]): Log => ({
   snapshot: { lastIncludedIndex: 0, lastIncludedTerm: 0, voters: { current: [1, 2, 3], next: null }, data: "" },
   entries,
@@ -39,8 +48,10 @@ function byFigure2(
 
 test("figure 2, receiver of AppendEntries: the log and the answer are the same as by the steps of the figure", () => {
   fc.assert(
-    fc.property(ascending, ascending, fc.nat(5), (mine, leaders, from) => {
-      const prevLogIndex = Math.min(from, leaders.length);
+    fc.property(ascending, ascending, fc.nat(5), earlier, (myEnd, leadersEnd, from, count) => {
+      const mine = putAfter(count, myEnd);
+      const leaders = putAfter(count, leadersEnd);
+      const prevLogIndex = Math.min(count + from, leaders.length);
       const prevLogTerm = leaders[prevLogIndex - 1] ?? 0;
       const theirs = leaders.slice(prevLogIndex);
       const before: LogFollower = {
@@ -58,14 +69,16 @@ test("figure 2, receiver of AppendEntries: the log and the answer are the same a
       const matchIndex = expected === null ? 0 : leaders.length;
       expect(answer).toMatchObject({ message: { success: expected !== null, matchIndex } });
     }),
-    { numRuns: 300 },
+    { numRuns: 350 },
   );
 });
 
 test("section 7: compaction changes neither the end of a log nor the entries after the snapshot, and includes only committed entries", () => {
   fc.assert(
-    fc.property(ascending, fc.nat(5), fc.nat(6), (terms, committed, lastIncludedIndex) => {
-      const commitIndex = Math.min(committed, terms.length);
+    fc.property(ascending, fc.nat(5), fc.nat(6), earlier, (end, committed, included, count) => {
+      const terms = putAfter(count, end);
+      const lastIncludedIndex = count + included;
+      const commitIndex = Math.min(count + committed, terms.length);
       const before: LogFollower = {
         role: "follower",
         term: 4,
@@ -78,13 +91,14 @@ test("section 7: compaction changes neither the end of a log nor the entries aft
       expect(after !== before).toBe(lastIncludedIndex > 0 && lastIncludedIndex <= commitIndex);
       expect(endOf(after.log)).toEqual(endOf(before.log));
       const first = after.log.snapshot.lastIncludedIndex;
-      for (let index = first; index <= terms.length; index++) {
-        expect(termAt(after.log, index)).toBe(termAt(before.log, index));
-        if (index > first) expect(entryAt(after.log, index)).toEqual(entryAt(before.log, index));
-      }
+      const indices = Array.from({ length: terms.length - first + 1 }, (_, i) => first + i);
+      const readTerms = (from: Log): readonly unknown[] => indices.map((index) => termAt(from, index));
+      const readEntries = (from: Log): readonly unknown[] => indices.slice(1).map((index) => entryAt(from, index));
+      expect(readTerms(after.log)).toEqual(readTerms(before.log));
+      expect(readEntries(after.log)).toEqual(readEntries(before.log));
       expect(entryAt(after.log, first)).toBeUndefined();
     }),
-    { numRuns: 300 },
+    { numRuns: 350 },
   );
 });
 

@@ -12,6 +12,7 @@ import type {
 import { cancelTimer, type Effect, send, setTimer } from "../../../spec/effect.ts";
 import type { Event } from "../../../spec/event.ts";
 import type { Cluster, ProcessId } from "../../../spec/vocabulary.ts";
+import { arbitraryIds, renameSender } from "../test/arbitrary-ids.ts";
 import { raft } from "./raft.ts";
 
 const empty: LogPosition = { term: 0, index: 0 };
@@ -347,7 +348,10 @@ test("a process knows itself, the process that it follows, or no process as the 
 
 test("whatever a process receives, its term never decreases and its vote does not change within a term", () => {
   const term = fc.integer({ min: 0, max: 4 });
-  const position = fc.record({ term: fc.integer({ min: 0, max: 2 }), index: fc.integer({ min: 0, max: 2 }) });
+  const position = fc.record({
+    term: fc.integer({ min: 0, max: 2 }),
+    index: fc.constantFrom(0, 1, 2, 999, 1000, 4096),
+  });
   const message = fc.oneof(
     fc.tuple(term, position).map(([at, end]) => requestVote(at, end)),
     term.chain((at) => fc.constantFrom(granted(at), refused(at), appendEntries(at), appended(at))),
@@ -359,13 +363,14 @@ test("whatever a process receives, its term never decreases and its vote does no
     ),
   );
   fc.assert(
-    fc.property(events, (happenings) => {
-      let state = raft.step(cluster(5), raft.init(cluster(5)), start)[0];
+    fc.property(arbitraryIds(5), events, (processes, happenings) => {
+      const first = { ...cluster(5), self: processes[0]!, processes };
+      let state = raft.step(first, raft.init(first), start)[0];
       for (const event of happenings) {
-        const [next, ...effects] = raft.step(cluster(5), state, event);
+        const [next, ...effects] = raft.step(first, state, renameSender(event, processes));
         expect(next.term).toBeGreaterThanOrEqual(state.term);
         if (next.term === state.term && state.votedFor !== null) expect(next.votedFor).toBe(state.votedFor);
-        expect(effects.filter((effect) => effect.type === "send" && effect.to === 1)).toEqual([]);
+        expect(effects.filter((effect) => effect.type === "send" && effect.to === first.self)).toEqual([]);
         state = next;
       }
     }),

@@ -21,6 +21,7 @@ import { changRoberts } from "../chang-roberts/chang-roberts.ts";
 import { dolevKlaweRodeh } from "../dolev-klawe-rodeh/dolev-klawe-rodeh.ts";
 import { hirschbergSinclair } from "../hirschberg-sinclair/hirschberg-sinclair.ts";
 import { leLann } from "../lelann/lelann.ts";
+import { arbitraryIds } from "../test/arbitrary-ids.ts";
 
 interface Sent {
   readonly from: ProcessId;
@@ -112,12 +113,10 @@ test("Dolev, Klawe and Rodeh's bound is reached if half of the processes stay ac
 });
 
 test("in random rings of up to 40 processes, in random order of deliveries, both stay within their bounds", () => {
-  const arbitraryRing = fc.integer({ min: 1, max: 40 }).chain((size) =>
-    fc.shuffledSubarray(
-      Array.from({ length: size }, (_, i) => i + 1),
-      { minLength: size },
-    ),
-  );
+  const arbitraryRing = fc
+    .integer({ min: 1, max: 40 })
+    .chain(arbitraryIds)
+    .chain((ids) => fc.shuffledSubarray([...ids], { minLength: ids.length }));
   fc.assert(
     fc.property(arbitraryRing, fc.infiniteStream(fc.nat()), (ring, stream) => {
       const pick = (choices: number): number => (stream.next().value as number) % choices;
