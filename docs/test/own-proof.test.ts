@@ -101,3 +101,7 @@ test("a disk that keeps 32 bits of an id leaves the proof, and the ids are shown
   const cut = patched(whole, [["durable: ({ vote }) => vote", "durable: ({ vote }) => vote && vote | 0"]], "the guide");
   expectOutput(cut, 1, "✗ The reducer leaves the proof\n(facts number them from 1, in this order)");
 });
+
+test("another value of `ids` is refused", () => {
+  expectOutput(patched(whole, [['ids: "any"', 'ids: "all" as "any"']], "the guide"), 2, 'Give "any", or "rising"');
+});

@@ -28,9 +28,11 @@ export {
   type Dice,
   type Fact,
   type Generated,
+  type NumberOf,
   type OwnProof,
   type Reading,
   type Seen,
+  type SeenWithIds,
   type Span,
 } from "./link.ts";
 export { type Effect, type Relation, relation } from "./relation.ts";

@@ -10,8 +10,6 @@ import type { Specification } from "./specification.ts";
 export interface Seen<V extends Vocabulary> {
   /** Its number in the proof, where the first process is 0. Unless the link has `ids`, it is its id minus 1. */
   readonly process: number;
-  /** The number in the proof of the process with an id, such as one in `state`; -1 if no process has this id. */
-  readonly numberOf: (id: ProcessId) => number;
   /** How many processes the cluster has. */
   readonly size: number;
   readonly status: "up" | "down" | "waiting";
@@ -23,6 +21,14 @@ export interface Seen<V extends Vocabulary> {
   readonly timers: Readonly<Record<string, number | null>>;
   /** Its inbox. `from` is the sender's number in the proof. With timely clocks, it has only the messages in flight. */
   readonly inbox: readonly { readonly from: number; readonly message: V["Message"] }[];
+}
+
+/** The number in the proof of the process with an id, such as one in a state; -1 if no process has this id. */
+export type NumberOf = (id: ProcessId) => number;
+
+/** What `facts` and `vary` get. Give their parameter this type if the link has `ids`. */
+export interface SeenWithIds<V extends Vocabulary> extends Seen<V> {
+  readonly numberOf: NumberOf;
 }
 
 /** All things of a sort with a number from `from`, and less than `below`. */
@@ -106,16 +112,15 @@ export interface Reading<V extends Vocabulary> {
   /** For the exhaustive comparison: for each sort but processes and quorums, how many things it has, or their numbers. */
   sizes?(scenario: Scenario): Readonly<Record<string, number | readonly number[]>>;
   /** The fixed relations that depend on the configuration, if the usual ones are wrong. */
-  given?(
-    configuration: Configuration<V>,
-    scenario: Pick<Scenario, "timing">,
-    numberOf: Seen<V>["numberOf"],
-  ): Iterable<Fact>;
+  given?(configuration: Configuration<V>, scenario: Pick<Scenario, "timing">, numberOf?: NumberOf): Iterable<Fact>;
 }
 
 /** Joins a proof to the reducer that it is about. */
 export interface Link<V extends Vocabulary> extends Reading<V> {
   readonly model: Model<V>;
+  facts(seen: SeenWithIds<V>): Iterable<Fact | Denial>;
+  vary?(seen: SeenWithIds<V>, dice: Dice): V["State"];
+  given?(configuration: Configuration<V>, scenario: Pick<Scenario, "timing">, numberOf: NumberOf): Iterable<Fact>;
 }
 
 /** What a file exports as `proof`, beside its protocol, for `interregnum prove`. */

@@ -1,6 +1,6 @@
 /** Finds the places of the facts that a link names. */
 import type { Declaration } from "../../../spec/proof/formula.ts";
-import type { Denial, Fact, Reading, Seen } from "../../../spec/proof/link.ts";
+import type { Denial, Fact, NumberOf, Reading, Seen } from "../../../spec/proof/link.ts";
 import type { Leadership } from "../../../spec/protocol.ts";
 import type { TimingName } from "../../../spec/scenario.ts";
 import type { Configuration, Vocabulary } from "../../../spec/vocabulary.ts";
@@ -14,9 +14,6 @@ export interface Saying {
   /** A fact about a thing that does not exist, such as the epoch `undefined`. */
   readonly impossible?: string;
 }
-
-/** Translates the id of a process to its number in the proof. */
-export type NumberOf = Seen<Vocabulary>["numberOf"];
 
 /** What `leadership` reports, with the leader's number in the proof. */
 export function renumberLeader(leadership: Leadership, numberOf: NumberOf): Seen<Vocabulary>["leadership"] {

@@ -7,7 +7,7 @@
  */
 
 import { generateIds, kindsOfIds, replaceIds } from "../../../spec/proof/ids.ts";
-import type { Dice, Fact, Generated, Link, Seen } from "../../../spec/proof/link.ts";
+import type { Dice, Fact, Generated, Link, SeenWithIds } from "../../../spec/proof/link.ts";
 import type { TimingName } from "../../../spec/scenario.ts";
 import type { Configuration, ProcessId, Vocabulary } from "../../../spec/vocabulary.ts";
 import { type Choose, choosingBy } from "../../checker/index.ts";
@@ -75,7 +75,7 @@ interface Start<V extends Vocabulary> extends Omit<GeneratedRun<V>, "transitions
   readonly faults: Generated<V>["messages"] | null;
   readonly memory: Memory<V>;
   readonly choose: Choose;
-  vary(seen: Seen<V>): V["State"];
+  vary(seen: SeenWithIds<V>): V["State"];
 }
 
 /** A kind of step: how often it has occurred, and where a run goes on after one of them. */
@@ -123,7 +123,7 @@ function generateCluster<V extends Vocabulary>(link: Source<V>, number: number, 
   const first = simulation.begin(disks);
   const faults = timing === "timely" ? (own.messages ?? []) : null;
   const memory = { served: first.map(() => new Set<never>()), slow: 0 };
-  const vary = (seen: Seen<V>): V["State"] =>
+  const vary = (seen: SeenWithIds<V>): V["State"] =>
     link.vary !== undefined && seen.status === "up" && choose(4) === 0 ? link.vary(seen, dice) : seen.state;
   const sizes = own.sizes ?? {};
   return { configuration, ids, timing, sizes, first, past, earlier: [], simulation, faults, memory, choose, vary };

@@ -1,5 +1,5 @@
 /** Compares the steps of a reducer from generated states with the actions of a proof. */
-import type { Denial, Fact, Link, Seen } from "../../../spec/proof/link.ts";
+import type { Denial, Fact, Link, SeenWithIds } from "../../../spec/proof/link.ts";
 import { declarationsOf } from "../../../spec/proof/specification.ts";
 import type { Configuration, ProcessId, Vocabulary } from "../../../spec/vocabulary.ts";
 import { clusterOf, dropHistory } from "../finite/cluster.ts";
@@ -42,10 +42,10 @@ export function compareGenerated<V extends Vocabulary>(
 ): ComparedLocally {
   const [steps, taken]: [Record<string, number>, Taken] = [{}, {}];
   // Continuations share the states of their runs.
-  const said = new WeakMap<Seen<V>, readonly (Fact | Denial)[]>();
+  const said = new WeakMap<SeenWithIds<V>, readonly (Fact | Denial)[]>();
   const linked = new Set<string>();
   let hidesLeader = false;
-  const readFacts = (one: Seen<V>): readonly (Fact | Denial)[] => {
+  const readFacts = (one: SeenWithIds<V>): readonly (Fact | Denial)[] => {
     if (said.has(one)) return said.get(one)!;
     const facts = [...link.facts(one)];
     for (const fact of facts) if (!("not" in fact)) linked.add(fact[0]);
@@ -69,7 +69,7 @@ function isLeading(fact: Fact | Denial, process: number): boolean {
 function compareRun<V extends Vocabulary>(
   link: Link<V>,
   run: GeneratedRun<V>,
-  readFacts: (one: Seen<V>) => readonly (Fact | Denial)[],
+  readFacts: (one: SeenWithIds<V>) => readonly (Fact | Denial)[],
   steps: Record<string, number>,
   taken: Taken,
 ): LocalDifference | null {
@@ -77,7 +77,7 @@ function compareRun<V extends Vocabulary>(
   const seen = new Set([first, ...[...earlier, ...transitions].map(({ after }) => after)].flat());
   const said = new Map([...seen].map((one) => [one, readFacts(one)]));
   const universe = makeUniverse(link, run, [past, ...said.values()]);
-  const placed = new Map<Seen<V>, Saying>([...said].map(([one, facts]) => [one, placeFacts(universe, facts)]));
+  const placed = new Map<SeenWithIds<V>, Saying>([...said].map(([one, facts]) => [one, placeFacts(universe, facts)]));
   const read = (all: Processes<V>): readonly Saying[] => all.map((one) => placed.get(one)!);
   const comparison = new Comparison(link, universe, taken);
   const given = readGiven(link, universe, configuration, timing, (id) => ids.indexOf(id));

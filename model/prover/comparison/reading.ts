@@ -1,13 +1,13 @@
 /** Reads states of the explorer as what their processes say in a proof. */
 
-import type { Link } from "../../../spec/proof/link.ts";
+import type { Link, NumberOf } from "../../../spec/proof/link.ts";
 import type { Vocabulary } from "../../../spec/vocabulary.ts";
 import { snapshotOf } from "../../checker/state-space/snapshots.ts";
 import type { StateSpace } from "../../checker/state-space/state-space.ts";
 import { VectorMap } from "../../checker/util/int-maps.ts";
 import { Interner } from "../../checker/util/interner.ts";
 import type { Facts, Universe } from "../finite/universe.ts";
-import { type NumberOf, placeFacts, readGiven, renumberLeader, type Saying } from "./facts.ts";
+import { placeFacts, readGiven, renumberLeader, type Saying } from "./facts.ts";
 
 /** A state of the explorer, as a proof sees it. */
 export interface Said {

@@ -1,5 +1,5 @@
 /** Chooses the steps of a generated cluster. */
-import type { Generated, Seen } from "../../../spec/proof/link.ts";
+import type { Generated, SeenWithIds } from "../../../spec/proof/link.ts";
 import type { Vocabulary } from "../../../spec/vocabulary.ts";
 import type { Choose } from "../../checker/index.ts";
 import type { Happening, Letter, Processes, Simulation } from "./simulation.ts";
@@ -77,7 +77,7 @@ export class Scheduler<V extends Vocabulary> {
   }
 
   /** A crash, each timeout, a request of each kind, and a message of each kind that may arrive. */
-  listOthers(own: Seen<V>): readonly Happening<V>[] {
+  listOthers(own: SeenWithIds<V>): readonly Happening<V>[] {
     const { process, status, inbox } = own;
     if (status !== "up") return [];
     const kinds = new Map<unknown, Happening<V>[]>();
@@ -150,7 +150,7 @@ export class Scheduler<V extends Vocabulary> {
     return (((this.#slow >> to) | (this.#isCutOff ? this.#slow >> from : 0)) & 1) === 1;
   }
 
-  #listDeliverable({ inbox }: Seen<V>): readonly Letter<V>[] {
+  #listDeliverable({ inbox }: SeenWithIds<V>): readonly Letter<V>[] {
     if (this.#faults!.includes("reordered")) return inbox;
     return inbox.filter((letter) => inbox.find(({ from }) => from === letter.from) === letter);
   }

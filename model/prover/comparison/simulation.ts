@@ -1,16 +1,16 @@
 /** A cluster of reducers outside the explorer: what can happen to it, and what follows. */
 import type { Event } from "../../../spec/event.ts";
 import type { Model } from "../../../spec/model.ts";
-import type { Seen } from "../../../spec/proof/link.ts";
+import type { NumberOf, SeenWithIds } from "../../../spec/proof/link.ts";
 import type { Cluster, Configuration, ProcessId, Vocabulary } from "../../../spec/vocabulary.ts";
 import type { Choose } from "../../checker/index.ts";
-import { type NumberOf, renumberLeader } from "./facts.ts";
+import { renumberLeader } from "./facts.ts";
 
 /** All processes, by their numbers in the proof. A step replaces only those that it changes. */
-export type Processes<V extends Vocabulary> = readonly Seen<V>[];
+export type Processes<V extends Vocabulary> = readonly SeenWithIds<V>[];
 
 /** A message in an inbox. */
-export type Letter<V extends Vocabulary> = Seen<V>["inbox"][number];
+export type Letter<V extends Vocabulary> = SeenWithIds<V>["inbox"][number];
 
 /** What happens. `process` is a number in the proof, or -1 for a tick. */
 export type Happening<V extends Vocabulary> = { readonly process: number } & (
@@ -70,7 +70,7 @@ export class Simulation<V extends Vocabulary> {
     return requests.map((request) => ({ type: "request", process, request }));
   }
 
-  listTimeouts({ process, timers }: Seen<V>): readonly Happening<V>[] {
+  listTimeouts({ process, timers }: SeenWithIds<V>): readonly Happening<V>[] {
     return Object.keys(timers).flatMap((timer) =>
       (timers[timer] ?? 0) === 0 ? [{ type: "timeout", process, timer } as const] : [],
     );
@@ -79,7 +79,8 @@ export class Simulation<V extends Vocabulary> {
   apply(all: Processes<V>, happening: Happening<V>): Processes<V> {
     this.sent = [];
     if (happening.type === "tick") {
-      const count = ({ timers }: Seen<V>) => Object.entries(timers).map(([timer, left]) => [timer, left! - 1] as const);
+      const count = ({ timers }: SeenWithIds<V>) =>
+        Object.entries(timers).map(([timer, left]) => [timer, left! - 1] as const);
       return all.map((one) => ({ ...one, timers: Object.fromEntries(count(one)) }));
     }
     const { process } = happening;
@@ -110,7 +111,7 @@ export class Simulation<V extends Vocabulary> {
     }
   }
 
-  #step(all: Processes<V>, own: Seen<V>, event: Event<V>): Processes<V> {
+  #step(all: Processes<V>, own: SeenWithIds<V>, event: Event<V>): Processes<V> {
     const { process } = own;
     const { protocol } = this.#model;
     const cluster = this.#clusters[process]!;
@@ -146,7 +147,7 @@ export class Simulation<V extends Vocabulary> {
     return this.#letters.get(key)!;
   }
 
-  #readState(process: number, state: V["State"]): Pick<Seen<V>, "process" | "state" | "leadership"> {
+  #readState(process: number, state: V["State"]): Pick<SeenWithIds<V>, "process" | "state" | "leadership"> {
     const reported = this.#model.protocol.leadership(this.#clusters[process]!, state);
     return { process, state, leadership: renumberLeader(reported, this.#numberOf) };
   }

@@ -1,6 +1,6 @@
 import { raftLogModel, raftLogModelWith } from "../../../impl/algorithms/raft-log/model.ts";
 import type { RaftLog } from "../../../spec/algorithms/raft-log/vocabulary.ts";
-import { above, below, type Fact, type Link, type Seen } from "../../../spec/proof/link.ts";
+import { above, below, type Fact, type Link, type SeenWithIds } from "../../../spec/proof/link.ts";
 import { readElection } from "../raft/link.ts";
 import { generateLogs, numberEntry, summarizeEntries, varyLeader } from "./logs.ts";
 import { mostEntries, raftLog } from "./proof.ts";
@@ -35,7 +35,7 @@ export const raftLogLink: Link<RaftLog> = {
   },
 };
 
-function* readLog({ process, numberOf, state, leadership }: Seen<RaftLog>): Generator<Fact> {
+function* readLog({ process, numberOf, state, leadership }: SeenWithIds<RaftLog>): Generator<Fact> {
   const { term, commitIndex } = state;
   const { entries } = state.log;
   const log = summarizeEntries(entries, 0);
@@ -48,7 +48,7 @@ function* readLog({ process, numberOf, state, leadership }: Seen<RaftLog>): Gene
   for (const [other, index] of Object.entries(state.matchIndex)) yield* confirm(numberOf(Number(other)), term, index);
 }
 
-function* readMessages({ inbox }: Seen<RaftLog>): Generator<Fact> {
+function* readMessages({ inbox }: SeenWithIds<RaftLog>): Generator<Fact> {
   for (const { from, message } of inbox) {
     const { type, term } = message;
     if (type === "RequestVote") yield* offer(from, term, numberEntry(message.lastLogTerm, message.lastLogIndex));

@@ -3,7 +3,7 @@ import type { LogPosition, Raft, RaftDurable } from "../../../spec/algorithms/ra
 import type { RaftLog } from "../../../spec/algorithms/raft-log/vocabulary.ts";
 import type { RaftProduction } from "../../../spec/algorithms/raft-production/vocabulary.ts";
 import { generateLength } from "../../../spec/proof/ids.ts";
-import { below, type Dice, type Fact, type Link, type Seen } from "../../../spec/proof/link.ts";
+import { below, type Dice, type Fact, type Link, type SeenWithIds } from "../../../spec/proof/link.ts";
 import { raft } from "./proof.ts";
 
 /** Raft's election, as the proof sees it. */
@@ -24,7 +24,7 @@ export function* readElection({
   state,
   leadership,
   inbox,
-}: Seen<Raft> | Seen<RaftProduction> | Seen<RaftLog>): Generator<Fact> {
+}: SeenWithIds<Raft> | SeenWithIds<RaftProduction> | SeenWithIds<RaftLog>): Generator<Fact> {
   yield ["past", process, below(state.term)];
   if (state.votedFor !== null) {
     yield ["votedFor", process, numberOf(state.votedFor)];

@@ -1,7 +1,7 @@
 import { recordLeaseModel } from "../../../impl/algorithms/record-lease/model.ts";
 import { isSame } from "../../../impl/algorithms/record-lease/store.ts";
 import type { RecordLease, RecordStamp } from "../../../spec/algorithms/record-lease/vocabulary.ts";
-import { below, type Fact, type Link, type Seen } from "../../../spec/proof/link.ts";
+import { below, type Fact, type Link, type SeenWithIds } from "../../../spec/proof/link.ts";
 import { forEver, until } from "../lease-time/link.ts";
 import { generateRecord, listRecords } from "../record-lease/link.ts";
 import { recordLeaseInTime } from "./proof.ts";
@@ -39,7 +39,7 @@ function numberRecord({ epoch, version }: RecordStamp): number {
   return epoch * versions + Number(version);
 }
 
-function* readRecords(seen: Seen<RecordLease>): Generator<Fact> {
+function* readRecords(seen: SeenWithIds<RecordLease>): Generator<Fact> {
   const { numberOf, state, inbox } = seen;
   if (state.role === "store") yield ["stored", numberRecord(state)];
   for (const record of listRecords(seen)) {
@@ -68,7 +68,7 @@ function* readTimes({
   leadership,
   timers,
   inbox,
-}: Seen<RecordLease>): Generator<Fact> {
+}: SeenWithIds<RecordLease>): Generator<Fact> {
   const [own, next] = "until" in state ? ["extension", "tenure"] : ["tenure", "extension"];
   if (state.role === "holding" || state.role === "renewing") yield until("leads", process, timers[own!]);
   else if (leadership.leader === process) yield until("leads", process, undefined);

@@ -1,6 +1,6 @@
 import { recordLeaseModel } from "../../../impl/algorithms/record-lease/model.ts";
 import type { LeaseRecord, RecordLease } from "../../../spec/algorithms/record-lease/vocabulary.ts";
-import { below, type Dice, type Link, type Seen } from "../../../spec/proof/link.ts";
+import { below, type Dice, type Link, type SeenWithIds } from "../../../spec/proof/link.ts";
 import { generateHolder } from "../lease/link.ts";
 import { recordLease } from "./proof.ts";
 
@@ -39,7 +39,7 @@ export const recordLeaseLink: Link<RecordLease> = {
 };
 
 /** The records in the state of a process and in its messages. */
-export function listRecords({ state, inbox }: Seen<RecordLease>): readonly LeaseRecord[] {
+export function listRecords({ state, inbox }: SeenWithIds<RecordLease>): readonly LeaseRecord[] {
   return [
     ...(state.role === "store" ? [state] : "seen" in state ? [state.seen] : []),
     ...inbox.flatMap(({ message }) => ("record" in message ? [message.record] : [])),

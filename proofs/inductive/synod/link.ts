@@ -1,10 +1,16 @@
 import { synodModel } from "../../../impl/algorithms/synod/model.ts";
 import type { Proposal, Synod, SynodMessage, SynodState } from "../../../spec/algorithms/synod/vocabulary.ts";
-import { above, below, type Denial, type Fact, type Link, type Seen } from "../../../spec/proof/link.ts";
+import {
+  above,
+  below,
+  type Denial,
+  type Fact,
+  type Link,
+  type NumberOf,
+  type SeenWithIds,
+} from "../../../spec/proof/link.ts";
 import { generateBallots } from "./ballots.ts";
 import { synod } from "./proof.ts";
-
-type NumberOf = Seen<Synod>["numberOf"];
 
 /** The synod, as the proof sees it. The values are the processes, and ballot 1 is the first. */
 export const synodLink: Link<Synod> = {
@@ -32,7 +38,7 @@ export function readLeader(state: SynodState, leader: number): Fact {
 
 /** What the state of a process says. */
 export function* readState(
-  { process, size, numberOf }: Pick<Seen<Synod>, "process" | "size" | "numberOf">,
+  { process, size, numberOf }: Pick<SeenWithIds<Synod>, "process" | "size" | "numberOf">,
   state: SynodState,
 ): Generator<Fact | Denial> {
   if (state.role === "learner") {

@@ -69,6 +69,7 @@ function startCluster(versions: number) {
   const simulation = new Simulation(
     recordLeaseModel,
     { processes: [1, 2, 3], parameters: { versions } },
+    [1, 2, 3],
     true,
     () => 0,
   );
