@@ -18,3 +18,9 @@ export function identify(value: object): object {
   if (!firstCopies.has(name)) firstCopies.set(name, value);
   return firstCopies.get(name)!;
 }
+
+/** Lets a wrapper stand for the same predicate as its original, if that has a name in all packages. */
+export function keepMark<T extends object>(wrapper: T, original: object): T {
+  const found = Object.getOwnPropertyDescriptor(original, mark);
+  return found === undefined ? wrapper : Object.defineProperty(wrapper, mark, found);
+}

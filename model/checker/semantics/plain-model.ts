@@ -1,7 +1,7 @@
 /** Turns a model with `plainState` into one whose states are plain data. The rest of the checker knows only these. */
 
 import type { Claim } from "../../../spec/claim.ts";
-import { identify } from "../../../spec/copies.ts";
+import { identify, keepMark } from "../../../spec/copies.ts";
 import type { Model } from "../../../spec/model.ts";
 import { copyWith, encodeProtocol, type PlainState } from "../../../spec/plain-state.ts";
 import { isPlainObject } from "../../../spec/values.ts";
@@ -84,7 +84,7 @@ function decodeInClaims(claims: readonly Claim[], decode: (data: unknown) => unk
       const decoding = (...given: (View | World)[]): boolean =>
         Reflect.apply(predicate, owner, [...given.slice(0, 3).map(decodeArgument), ...given.slice(3)]);
       // A page of invariants shows the code of a predicate.
-      return Object.assign(decoding, { toString: () => String(predicate) });
+      return Object.assign(keepMark(decoding, predicate), { toString: () => String(predicate) });
     }) as T;
   const copyClaim = (claim: Claim): Claim => {
     const { holds, history, witness } = claim;

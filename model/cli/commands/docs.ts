@@ -48,7 +48,7 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
       "docs: no protocol is named\nName its file: interregnum docs ./my-protocol.ts",
     );
   }
-  const protocol = await subjectOf(argument, context);
+  const protocol = await subjectOf(argument, context, true);
   const target = findTarget(argument, given.out ?? "invariants", terminal.directory);
   checkTarget(target);
   // These bring Graphviz and a parser along, which `--help` must not wait for.

@@ -1,6 +1,7 @@
 /** Records which function of a user's model is running, so that a watchdog can check that it returns. */
 
 import type { Claim } from "../../../spec/claim.ts";
+import { keepMark } from "../../../spec/copies.ts";
 import type { Model } from "../../../spec/model.ts";
 import type { Cluster } from "../../../spec/vocabulary.ts";
 import type { View, World } from "../../../spec/world.ts";
@@ -82,7 +83,9 @@ export function noted(model: Model): Model {
     };
     // A page of invariants shows the code of a predicate.
     wrapper.toString = (): string => String(original);
-    wrapped.set(of, [original, wrapper]);
+    // The matrix asks whether `leadership` takes arguments.
+    Object.defineProperty(wrapper, "length", { value: original.length });
+    wrapped.set(of, [original, keepMark(wrapper, original)]);
     return wrapper;
   };
   /** A copy of a part that includes `others` and keeps what the part inherits. */

@@ -1,7 +1,17 @@
-/** A history variable that forgets old epochs cannot show that something never happens. */
-import { expect, test } from "vitest";
-import { type History, type Model, setTimer, sometimes, type Vocabulary } from "../../../../spec/index.ts";
-import { calmScenario, explore } from "../../index.ts";
+/** A history variable that forgets old epochs hides what a claim may need, unless the claim says that it does not. */
+import { describe, expect, test } from "vitest";
+import {
+  always,
+  type Claim,
+  eventuallyAlways,
+  type History,
+  type Model,
+  oneLeaderPerEpoch,
+  setTimer,
+  sometimes,
+  type Vocabulary,
+} from "../../../../spec/index.ts";
+import { calmScenario, decide, explore } from "../../index.ts";
 
 interface Counting extends Vocabulary {
   readonly State: { readonly term: number };
@@ -44,9 +54,45 @@ const model: Model<Counting> = {
   ],
 };
 
+const alone = { ...calmScenario, nodes: 1 };
+
 test("What was not seen is undecided if its history variable forgets and it has no mark", () => {
-  const alone = { ...calmScenario, nodes: 1 };
   expect(explore(model, { ...alone, bounds: { term: 3 } }).verdicts[0]!.verdict).toBe("holds");
   const { verdicts } = explore(model, alone, { relativeEpochs: true });
   expect(verdicts.map(({ verdict }) => verdict)).toEqual(["undecided", "holds", "violated", "violated"]);
+});
+
+const hasFewTerms = ({ history }: { readonly history: readonly number[] }): boolean => history.length < 6;
+const relative = { history: terms, relativeEpochs: true };
+const withOnly = (claim: Claim<Counting>): Model<Counting> => ({ ...model, claims: [claim] });
+
+describe.each([always, eventuallyAlways])("A false claim of the kind %o that counts terms", (make) => {
+  const claim = make<Counting, readonly number[]>("few terms", hasFewTerms, relative);
+
+  test("is undecided with relative epochs, and names the mark", () => {
+    const { verdicts } = explore(withOnly(claim), alone, { relativeEpochs: true });
+    expect(verdicts).toMatchObject([{ verdict: "undecided", undeclared: "mayForget" }]);
+  });
+
+  test("does not come to hold when its bounds are tested", () => {
+    const options = { testsBounds: true, maxStates: 200 };
+    expect(decide(withOnly(claim), { ...alone, bounds: { term: 2 } }, options).verdicts[0]!.verdict).not.toBe("holds");
+  });
+
+  test("is refused if it has the mark", () => {
+    const marked = withOnly({ ...claim, mayForget: true });
+    expect(() => explore(marked, alone, { relativeEpochs: true })).toThrow("needs epochs that its history variable");
+  });
+});
+
+test("A ready-made claim is refused if a leader's epoch may have been forgotten", () => {
+  const lagging: Model<Counting> = {
+    ...model,
+    protocol: {
+      ...model.protocol,
+      leadership: ({ self }, { term }) => ({ leader: self === 1 ? self : null, epoch: term - 5 }),
+    },
+    claims: [oneLeaderPerEpoch() as Claim<Counting>],
+  };
+  expect(() => explore(lagging, alone, { relativeEpochs: true })).toThrow('the history variable "leaders of epochs"');
 });

@@ -1,0 +1,110 @@
+/** Every function of the checker has the same gate for what it does not know. */
+import { describe, expect, onTestFinished, test, vi } from "vitest";
+import { always, type Model, oneLeadsForGood, sometimes } from "../../../../spec/index.ts";
+import { checkAllStates, checkRuns } from "../../../testing/index.ts";
+import { calmScenario, decide, explore, judge } from "../../index.ts";
+
+const claim = always("all is well", () => true);
+
+/** Nobody ever leads. */
+const idle: Model = {
+  parameters: { patience: 2 },
+  protocol: {
+    name: "idle",
+    init: () => ({}),
+    durable: () => null,
+    leadership: () => ({ leader: null }),
+    timers: () => ({}),
+    step: (_cluster, state) => [state],
+  },
+  claims: [claim],
+};
+
+const change = <T>(value: T, more: object): T => ({ ...value, ...more });
+const withCode = (code: string): Error => expect.objectContaining({ code }) as Error;
+const history = { name: "count", words: "a count", initial: 0, next: () => 0 };
+const same = (value: unknown): unknown => value;
+
+const ways: Readonly<Record<string, (model: Model) => unknown>> = {
+  explore: (model) => explore(model, calmScenario),
+  decide: (model) => decide(model, calmScenario),
+  checkAllStates: (model) => checkAllStates(model),
+  checkRuns: (model) => checkRuns(model, { runs: 1, nodes: 2 }),
+};
+
+describe.each(Object.entries(ways))("%s", (_name, check) => {
+  test.each<readonly [string, object]>([
+    ["bounds", { bound: {} }],
+    ["witness", { claims: [change(claim, { witnes: sometimes("never", () => false) })] }],
+    ["shift", { claims: [change(claim, { history: change(history, { shfit: same }) })] }],
+    ["durable", { epochs: { state: same, message: same, durabel: same } }],
+  ])("refuses a misspelling of %s in the model", (meant, more) => {
+    expect(() => check(change(idle, more))).toThrow(`Did you mean "${meant}"?`);
+  });
+
+  test.each([[undefined], [[false]], ["false"], [Promise.resolve(false)]])("refuses the answer %o", (answer) => {
+    const give = (): boolean => answer as unknown as boolean;
+    for (const predicate of [give, { part: give }])
+      expect(() => check({ ...idle, claims: [always("x", predicate)] })).toThrow(withCode("claim-answer"));
+  });
+
+  test("refuses a leadership whose epoch is misspelt or a list", () => {
+    for (const more of [{ epoc: 1 }, { epoch: [1, 2] }]) {
+      const protocol = { ...idle.protocol, leadership: () => change({ leader: null }, more) };
+      expect(() => check({ ...idle, protocol })).toThrow(withCode("protocol-leadership"));
+    }
+  });
+});
+
+describe.each([explore, decide])("%o", (search) => {
+  test.each<readonly [object, object]>([
+    [{ crashs: 1 }, {}],
+    [{ partition: 1 }, {}],
+    [{ relativeEpochs: true }, {}],
+    [{}, { crashes: 1 }],
+    [{}, { claim: ["all is well"] }],
+    [{}, { parameters: { patiense: 1 } }],
+  ])("refuses the scenario %o with the options %o", (scenario, options) => {
+    expect(() => search(idle, change(calmScenario, scenario), options)).toThrow(withCode("key-unknown"));
+  });
+
+  test("reports the keys that resemble none, and a claim without predicates", () => {
+    const model = change(idle, { invariants: [], claims: [always("empty", {})] });
+    expect(search(model, change(calmScenario, { floods: 1 }), change({}, { colour: true })).unused).toEqual([
+      'The key "invariants" of the model is unknown.',
+      'The claim "empty" has no predicate, so it says nothing.',
+      'The key "floods" of the scenario is unknown.',
+      expect.stringContaining('The key "colour" of the options'),
+    ]);
+  });
+});
+
+describe("judge", () => {
+  const result = decide(idle, calmScenario);
+
+  test("refuses a misspelt key or name", () => {
+    expect(() => judge(result, change({}, { demand: [] }))).toThrow(withCode("key-unknown"));
+    expect(() => judge(result, { demanded: ["all is wel"] })).toThrow(withCode("claim-unknown"));
+  });
+
+  test("does not pass a demanded claim that has no verdict", () => {
+    expect(judge(result, { demanded: ["one leads"] })).toMatchObject({ outcome: "open", unused: [expect.any(String)] });
+  });
+
+  test("counts a ready-made claim about recovery, and names one that is only a question", () => {
+    const ask = (asked: Model["claims"][number]) => judge(decide({ ...idle, claims: [asked] }, calmScenario));
+    expect(ask(oneLeadsForGood()).outcome).toBe("failed");
+    expect(ask(oneLeadsForGood([]))).toMatchObject({ outcome: "passed", uncounted: [{ verdict: "violated" }] });
+  });
+});
+
+test("A test that passes warns of a claim that counts nowhere, and of an unknown key", () => {
+  const warn = vi.spyOn(process, "emitWarning").mockImplementation(() => {});
+  onTestFinished(() => warn.mockRestore());
+  const { uncounted } = checkAllStates(change(idle, { invariants: [], claims: [claim, oneLeadsForGood([])] }));
+  expect(uncounted).toEqual(["one leads for good"]);
+  expect(warn.mock.calls.map(([text]) => text)).toEqual([
+    'Not used: The key "invariants" of the model is unknown.',
+    "Not used: The claim “one leads for good” is made under no crisis.",
+  ]);
+});

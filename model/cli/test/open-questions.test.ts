@@ -1,0 +1,89 @@
+/** What was not decided, or not counted, never reads like a pass. */
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { afterAll, describe, expect, test } from "vitest";
+import { registry } from "../../catalogue/registry.ts";
+import { recorded } from "./fixtures/recorder.ts";
+import { write } from "./small-models.ts";
+
+const directory = mkdtempSync(join(tmpdir(), "interregnum-open-"));
+afterAll(() => rmSync(directory, { recursive: true }));
+let files = 0;
+
+/** Runs a command on the text of a model. Its output is joined into one line. */
+async function run(command: string, source: string, options: string): Promise<{ status: number; text: string }> {
+  const file = `model-${files++}.mjs`;
+  writeFileSync(join(directory, file), source);
+  const { status, out, err } = await recorded([command, `./${file}`, ...options.split(" ")], { directory });
+  return { status, text: `${out} ${err}`.replaceAll(/\s+/g, " ") };
+}
+
+describe("A leader that stands again and again after one request", { tags: "long" }, () => {
+  const source = write(
+    "",
+    `step: ({ self }, state, { type }) => self !== 1 || type === "start" ? [state] : [{ leads: false, term: state.term + 1 }, setTimer("beat")],`,
+    `requests: () => ["elect"], bounds: { term: ({ term }) => term },`,
+  );
+
+  test("is undecided with requests in check", async () => {
+    const { text } = await run("check", source, "--recovers --bound term=3");
+    expect(text).toMatch(/one leads for good: holds without requests; undecided with them/);
+    expect(text).toContain("undecided with any request");
+  });
+
+  test("does not recover in the matrix", async () => {
+    const { text } = await run("matrix", source, "--crisis calm --bound term=3 --max-states 3000");
+    expect(text).toContain("It recovers without requests, and is undecided with requests, under: calm.");
+    expect(text).toMatch(/calm one( ≤)? undecided/);
+  });
+});
+
+describe("An election in which nobody ever leads", () => {
+  const nobody = "init: () => ({ leads: false, term: 0 }),";
+
+  test("fails the matrix with a ready-made claim about recovery, and has both columns", async () => {
+    const { status, text } = await run("matrix", write("oneLeadsForGood()", nobody), "--crisis calm");
+    expect(status).toBe(1);
+    expect(text).toMatch(/calm .*stuck/);
+  });
+
+  test("has both columns with a claim of its own", async () => {
+    const { text } = await run("matrix", write(`always("fine", () => true)`, nobody), "--crisis calm");
+    expect(text).toMatch(/calm .*stuck/);
+  });
+
+  test("names a claim that no row counts", async () => {
+    const { text } = await run("matrix", write("oneLeadsForGood([])", nobody), "--crisis calm");
+    expect(text).toContain("Promised in none of these rows, so not counted: “one leads for good”.");
+  });
+
+  test("has a ready-made claim only once in --recovers", async () => {
+    const { text } = await run("check", write("oneLeadsForGood()", nobody), "--recovers");
+    expect(text).toContain("✗ one leads for good: violated");
+    expect(text).not.toContain("(built in)");
+  });
+
+  test("fails --recovers, although a claim of the model has the name of a built-in one", async () => {
+    const source = write(`always("one leads for good", () => true)`, nobody);
+    const { status, text } = await run("check", source, "--recovers");
+    expect(status).toBe(1);
+    expect(text).toContain("✗ one leads for good (built in): violated");
+  });
+});
+
+test("--recovers fails where the matrix says refused, and its trace can be replayed", { tags: "long" }, async () => {
+  const file = join(directory, "refused.json");
+  const check = ["check", "stoller", "--crisis", "leader-crash", "--recovers", "--trace", "json", "--trace-out", file];
+  const { status, out } = await recorded(check, { directory, algorithms: registry });
+  expect(status).toBe(1);
+  expect(out).toMatch(/✗ process \d does not stay a refused leader/);
+  expect((await recorded(["replay", file], { directory, algorithms: registry })).status).toBe(0);
+});
+
+test.each(["check", "matrix", "docs", "matrix --breaking-points"])("%s reports an unknown key once", async (line) => {
+  const [command, ...flags] = line.split(" ");
+  const options = [...(flags.length > 0 ? flags : ["--crisis", "calm"]), "--nodes", "2"].join(" ");
+  const { text } = await run(command!, write("atMostOneLeads()", "", "invariants: [],"), options);
+  expect(text.split('Not used: The key "invariants" of the model is unknown.')).toHaveLength(2);
+});
