@@ -32,7 +32,8 @@ export const scenarioKeys: readonly string[] = [
 ];
 
 const ofModels: readonly string[] = ["protocol", "claims", ...optionalParts];
-const ofProtocols = ["name", "init", "step", "durable", "leadership", "timers", "hostRequirements", "foreign"];
+const ofProtocols = ["name", "init", "step", "durable", "leadership", "timers", "hostRequirements"];
+const ofPrograms = ["foreign", "close"];
 const ofEpochs = ["state", "message", "durable", "period", "saturation", "areMadeByFirst"];
 const ofSymmetries = ["state", "message", "durable", "request", "parameters"];
 const ofHistories = ["name", "words", "initial", "next", "rename", "shift"];
@@ -86,7 +87,7 @@ export function listUnused(model: Model): readonly string[] {
   const { protocol, claims, epochs = {}, symmetry = {} } = model;
   const isMisplaced = (name: string): boolean => name in protocol && model[name as keyof Model] === undefined;
   // A protocol may keep helpers and settings beside its functions. These are all required, so none can be misspelt.
-  const others = isPlainObject(protocol) ? listUnknown(protocol, [...ofProtocols, ...ofModels]) : [];
+  const others = isPlainObject(protocol) ? listUnknown(protocol, [...ofProtocols, ...ofPrograms, ...ofModels]) : [];
   const sentences = [
     ...readKeys(model, ofModels, "the model"),
     ...ofModels
