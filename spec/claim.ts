@@ -37,8 +37,8 @@ interface AnyClaim<V extends Vocabulary> {
    */
   readonly relativeEpochs?: boolean;
   /**
-   * Marks that the claim needs nothing of what its history variable forgets in `shift`, as a claim about one epoch at a
-   * time does. Without the mark, relative epochs can only refute a claim whose history variable forgets. A witness
+   * Marks that the claim needs nothing of what its history variable forgets in `shift`, as “no epoch has two
+   * leaders” does. Without the mark, relative epochs can only refute a claim whose history variable forgets. A witness
    * needs a mark of its own. The checker tests the mark.
    */
   readonly mayForget?: boolean;
@@ -307,6 +307,9 @@ function predicateOf<Given extends readonly unknown[]>(
 ): { holds(...given: Given): boolean; readonly parts?: Readonly<Record<string, (...given: Given) => boolean>> } {
   if (typeof parts === "function") return { holds: parts };
   const predicates = Object.entries(parts);
+  // Such a claim would hold: a promise, a map and the methods of a class have no entries.
+  if (predicates.length === 0 && Object.getPrototypeOf(parts) !== Object.prototype)
+    throw new TypeError("a claim needs a function, or a plain object of named functions");
   const holds = (...given: Given): boolean => {
     for (const [name, isTrue] of predicates) {
       const answer = readPart(name, isTrue(...given));

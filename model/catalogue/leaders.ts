@@ -48,7 +48,7 @@ export interface LeadersFinding {
  * history variables
  */
 export function leadersClaims(isSaturated = false): readonly Claim[] {
-  // The leaderships of the algorithms that are explored with saturation always have an epoch.
+  // The claim only serves to show that no leader is refused, and a forgotten epoch is below that of every leader.
   const known = { ...ledEpochsAreKnown([]), mayForget: true };
   return [atMostOneLeads([]), epochsTellLeadersApart([]), ...(isSaturated ? [known] : [])];
 }

@@ -62,7 +62,7 @@ export function checkAllStates<V extends Vocabulary>(model: Model<V>, options: C
     // Breadth first has its whole turn, so that a trace is a shortest one.
     choice: { from: Number.POSITIVE_INFINITY, goesOnAtLimit: options.maxStates === undefined },
   });
-  const judgement = judge(result, { demanded: options.claims ?? [] });
+  const judgement = judge(result, { demanded: options.claims ?? [], mustBeTested: options.claims ?? [] });
   const failed = judgement.failed.find(({ trace }) => trace !== undefined) ?? judgement.failed[0];
   if (failed !== undefined) {
     const source = findSource(failed.claim, result.trial) ?? result;
@@ -78,6 +78,16 @@ export function checkAllStates<V extends Vocabulary>(model: Model<V>, options: C
       ...nowhere.map(({ name }) => `The claim “${name}” is made under no crisis.`),
     ]);
     return { ...result, ...(uncounted.length > 0 && { uncounted }) };
+  }
+  const untested = judgement.open.find(({ verdict }) => verdict !== "undecided");
+  if (untested !== undefined) {
+    const reason = untested.notTested!;
+    const why = "needs" in reason ? `it needs ${reason.needs}` : `its witness “${reason.witness}” was not seen`;
+    const problem = printable(`no verdict on “${untested.claim}” (${where}): ${why}`);
+    throw new InputError(
+      "testing-undecided",
+      `${problem}\nGive it what it needs, or leave it out of the option claims.`,
+    );
   }
   const open = judgement.open.map(({ claim }) => `“${printable(claim)}”`);
   const measures = Object.keys(complete.bounds ?? {});

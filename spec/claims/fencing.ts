@@ -3,7 +3,7 @@
  * your data from all of them but one.
  */
 
-import { always, alwaysEventually, type Claim, type LivenessClaim } from "../claim.ts";
+import { always, alwaysEventually, type Claim, type LivenessClaim, type Need } from "../claim.ts";
 import { markAsCopy } from "../copies.ts";
 import { type Crisis, everythingBut } from "../crisis.ts";
 import type { History } from "../history.ts";
@@ -77,6 +77,7 @@ export function noRefusedLeaderStays(position: number, under: readonly Crisis[] 
       formula: `□◇ ¬(leader(${position + 1}) = ${position + 1} ∧ epoch(${position + 1}) < store)`,
       history: epochOfStore,
       under,
+      needs: needEpochsAt(position),
       relativeEpochs: true,
       mayForget: true,
     },
@@ -104,6 +105,7 @@ export function noOutdatedLeaderStays(position: number, under: readonly Crisis[]
       words: "If a process knows a later epoch than this leader, the leader steps down, or catches up.",
       formula: `□◇ ¬(leader(${position + 1}) = ${position + 1} ∧ ∃q: epoch(${position + 1}) < epoch(q))`,
       under,
+      needs: needEpochsAt(position),
       relativeEpochs: true,
       saturation: 2,
     },
@@ -114,7 +116,7 @@ export function noOutdatedLeaderStays(position: number, under: readonly Crisis[]
  * Claims that some process knows an epoch at least as late as the latest one that had a leader.
  *
  * @remarks
- * It lacks the mark `mayForget`, which is true of it only if `leadership` gives an epoch in every state.
+ * It looks back at finished epochs, so it lacks the mark `mayForget`.
  */
 export function ledEpochsAreKnown(under: readonly Crisis[] = everythingBut("amnesia", "lost write")): Claim {
   return always<Vocabulary, LeadersOfEpochs>(
@@ -128,6 +130,13 @@ export function ledEpochsAreKnown(under: readonly Crisis[] = everythingBut("amne
       relativeEpochs: true,
     },
   );
+}
+
+function needEpochsAt(position: number): Need<Vocabulary> {
+  return {
+    words: `a leadership with an epoch, and a process at position ${position}, counted from 0`,
+    isMet: ({ processes }, _circumstances, hasEpochs) => position < processes.length && hasEpochs(),
+  };
 }
 
 /** Without a position, the claim would be about nobody, and so would hold. */

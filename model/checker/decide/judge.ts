@@ -51,6 +51,9 @@ export function judge<T extends Judged>(
 ): Judgement<T> {
   const unknown = readKeys(policy, ["countsUnclaimed", "demanded", "mustBeTested", "isSmoke"], "the policy");
   const { demanded = [], mustBeTested = [], isSmoke = false } = policy;
+  const odd = (["countsUnclaimed", "isSmoke"] as const).find((key) => policy[key] && policy[key] !== true);
+  if (odd !== undefined)
+    throw new InputError("options", `${odd} of the policy is ${shown(policy[odd])}\n  Give true or false.`);
   const absent = [...new Set([demanded, mustBeTested].flatMap((names) => listAbsent(names, result.verdicts)))];
   const unused = [
     ...unknown,

@@ -67,9 +67,10 @@ export function* exploring<V extends Vocabulary>(
   options: ExploreOptions = {},
 ): Generator<Progress, Exploration> {
   const complete = checkModel<V>(model, "explore");
-  const unused = readInput(complete, scenario, options, "explore");
+  const ofInput = readInput(complete, scenario, options, "explore");
   try {
-    return { ...(yield* search(complete, scenario, options)), ...(unused.length > 0 && { unused }) };
+    const result = yield* search(complete, scenario, options);
+    return ofInput.length === 0 ? result : { ...result, unused: [...ofInput, ...(result.unused ?? [])] };
   } catch (error) {
     if (!isException(error)) throw error;
     throw (yield* findException(complete as unknown as Model, scenario, options, search)) ?? error;

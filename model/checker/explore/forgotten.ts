@@ -34,15 +34,15 @@ export function withholdForgotten<V extends Vocabulary>(
 ): Verdict {
   if (found.verdict === "undecided" || !isForgetting(space, claim)) return found;
   const isShownByRun = found.steps !== undefined && !isLiveness(claim);
-  if (claim.mayForget === true) {
-    if (!isShownByRun) checkForgetting(space, claim);
-    return found;
-  }
+  if (claim.mayForget === true && !isShownByRun) checkForgetting(space, claim);
+  // Once a claim is violated, forgetting may change its answer. The run then has to show that the violation is real.
+  if (claim.mayForget === true && !space.normalisation!.changedClaims.has(claim.name)) return found;
   const trace = isShownByRun ? findTrace() : undefined;
   const { witness: _, ...alone } = claim;
   const asked = copyWith(model, { claims: [alone] });
   if (trace !== undefined && retake(asked, space.scenario, scheduleOf(trace), { parameters }).decided.length > 0)
     return found;
+  if (claim.mayForget === true) checkForgetting(space, claim);
   const { trace: _trace, steps: _steps, failed: _failed, liveness: _liveness, ...rest } = found;
   return { ...rest, verdict: "undecided", undeclared: "mayForget" };
 }

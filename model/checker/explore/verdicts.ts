@@ -9,6 +9,7 @@ import type { VerdictName } from "../state-space/claims.ts";
 import { growthIn } from "../state-space/growth.ts";
 import type { StateSpace } from "../state-space/state-space.ts";
 import { retaken, traceOf } from "../trace/trace.ts";
+import { shown } from "../util/errors.ts";
 import { failedParts } from "./failed-parts.ts";
 import { withholdForgotten } from "./forgotten.ts";
 import type { Job } from "./options.ts";
@@ -103,6 +104,8 @@ export function resultOf<V extends Vocabulary>(
   };
   const isEndless = stopped !== null && !["decided", "violated", "walks"].includes(stopped);
   const growth = isEndless && findsGrowth ? growthIn({ space, model, configurations }) : null;
+  const unknown = [...space.observations.keysOfLeaderships].filter((key) => key !== "leader" && key !== "epoch");
+  const unused = unknown.map((key) => `The key ${shown(key)} of a leadership is unknown: it has leader and epoch.`);
   const result: Exploration = {
     algorithm: space.name,
     scenario: space.scenario,
@@ -131,6 +134,7 @@ export function resultOf<V extends Vocabulary>(
     // After the counts: making a trace calls the reducer, too.
     verdicts: markUntested(claims.map(verdictOf), claims, explored),
     ...(profile === undefined ? {} : { profile }),
+    ...(unused.length > 0 && { unused }),
   };
   // Only traces speak of leaders. Of several workers each knows only what it saw itself.
   const hasTraces = result.verdicts.some(({ trace }) => trace !== undefined);

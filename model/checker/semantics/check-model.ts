@@ -7,7 +7,7 @@ import { canonical, NotPlain, writeJson } from "../util/canonical-json.ts";
 import { InputError, said, shown } from "../util/errors.ts";
 import { completeFairness } from "./check-fairness.ts";
 import { checkForeignParts } from "./foreign.ts";
-import { listUnused } from "./known-keys.ts";
+import { listUnused, readKeys } from "./known-keys.ts";
 import { encodeModel } from "./plain-model.ts";
 
 const functions = ["init", "step", "durable", "leadership", "timers"] as const;
@@ -234,6 +234,8 @@ export function configurationsOf<V extends Vocabulary>(
         `${where}: a configuration for ${size} processes names the processes ${shown(ids)}: give ${size} different integers`,
       );
     }
+    // This refuses slips. Other keys are not reported, since `initialStates` and `requests` may read them.
+    readKeys(configuration, ["processes", "parameters"], "a configuration");
     try {
       writeJson(configuration);
     } catch (error) {

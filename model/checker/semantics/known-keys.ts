@@ -5,6 +5,7 @@
  * A key that resembles a known one is a slip, and is refused. Any other key is reported.
  */
 import { type Claim, isLiveness } from "../../../spec/claim.ts";
+import { everythingBut } from "../../../spec/crisis.ts";
 import type { Model } from "../../../spec/model.ts";
 import { editDistance } from "../../../spec/spelling.ts";
 import { isPlainObject } from "../../../spec/values.ts";
@@ -102,9 +103,11 @@ export function listUnused(model: Model): readonly string[] {
 }
 
 function listUnusedIn(claim: Claim): readonly string[] {
-  const { name, history, witness } = claim;
+  const { name, history, witness, needs = {} } = claim;
   return [
     ...readKeys(claim, ofClaims, `the claim ${shown(name)}`),
+    ...listUnknownHazards(claim),
+    ...readKeys(needs, ["words", "isMet"], `needs of the claim ${shown(name)}`),
     ...(history === undefined ? [] : readKeys(history, ofHistories, `the history variable ${shown(history.name)}`)),
     ...(!isLiveness(claim) && "fairness" in claim
       ? [`The claim ${shown(name)} has fairness, but it is not about infinite runs.`]
@@ -115,6 +118,14 @@ function listUnusedIn(claim: Claim): readonly string[] {
     ...(witness === undefined ? [] : listUnusedIn(witness)),
     ...(witness?.witness === undefined ? [] : [`The witness of ${shown(name)} has a witness of its own.`]),
   ];
+}
+
+/** `everythingBut` ignores a hazard that it does not know, and only the name of its crisis still has it. */
+function listUnknownHazards({ name, under = [] }: Claim): readonly string[] {
+  const [everything] = everythingBut();
+  const spared = under.flatMap((crisis) => String(crisis.name).split(`${everything!.name} but `)[1]?.split(", ") ?? []);
+  const given = Object.fromEntries(spared.map((hazard) => [hazard, true]));
+  return readKeys(given, everything!.hazards, `everythingBut in the claim ${shown(name)}`);
 }
 
 /**

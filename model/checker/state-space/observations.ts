@@ -57,6 +57,8 @@ export class Observations<V extends Vocabulary> {
   hasEpochs = false;
   /** The epochs in which a process leads in some observation; `undefined` for a leader without one. */
   readonly epochsOfLeaders: Set<number | undefined> = new Set();
+  /** The keys of the leaderships in all observations. */
+  readonly keysOfLeaderships: Set<string> = new Set();
 
   readonly #protocol: ProtocolCache<V>;
   readonly #readSet: ReadSet;
@@ -83,6 +85,7 @@ export class Observations<V extends Vocabulary> {
     if (observation === this.projection.length) {
       const { leadership } = this.#observations.value(observation);
       this.hasEpochs ||= leadership.epoch !== undefined;
+      for (const key of Object.keys(leadership)) this.keysOfLeaderships.add(key);
       if (leadership.leader === this.#protocol.process(configuration, position))
         this.epochsOfLeaders.add(leadership.epoch);
       const key = `${configuration}/${position}/${status}/${canonical(leadership)}`;

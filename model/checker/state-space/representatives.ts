@@ -38,6 +38,8 @@ export interface EpochNormalisation {
 
 /** Relative epochs as a state space has them. */
 export interface RelativeStates extends EpochNormalisation {
+  /** The claims with the mark `mayForget` whose answer has changed when a state was lowered. */
+  readonly changedClaims: ReadonlySet<string>;
   /** An environment with the epochs of its history variables shifted. */
   shiftEnvironment(environment: number, by: number): number;
 }

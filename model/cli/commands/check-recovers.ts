@@ -95,7 +95,7 @@ function* findBoundsOfKnown(question: RecoveryQuestion): Generator<Progress, Sce
   const { spread: _, ...given } = { ...question.bounds, ...scenario.bounds } as Scenario["bounds"];
   const hasBounds = Object.keys(given).some((name) => model.bounds?.[name] !== undefined);
   const bounds = hasBounds ? given : { ...given, ...withoutBounds.bounds };
-  // The mark is tested, and the result is never more than *within bounds*.
+  // A forgotten epoch is below that of every leader, so a store refuses nobody for it.
   const asked = changed(model, { claims: [{ ...ledEpochsAreKnown([]), mayForget: true }] });
   try {
     const found = yield* deciding(

@@ -4,6 +4,7 @@ import { realpathSync, type Stats, statSync } from "node:fs";
 import { relative, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 import type { Model } from "../../../spec/model.ts";
+import { editDistance } from "../../../spec/spelling.ts";
 import { checkModel, InputError, withWitnesses } from "../../checker/index.ts";
 import { findResembling, optionalParts } from "../../checker/semantics/known-keys.ts";
 import { said } from "../../checker/util/errors.ts";
@@ -44,7 +45,7 @@ export async function loadModel(path: string, directory: string): Promise<Loaded
   return {
     model: noted(model),
     file,
-    unused: listUnusedExports(exports, model),
+    unused: listUnusedExports(exports, model, path),
     ...waysIn(exports),
     ...("proof" in exports ? { proof: exports["proof"] } : {}),
   };
@@ -65,7 +66,8 @@ export interface Loaded {
   readonly proof?: unknown;
 }
 
-function listUnusedExports(exports: Exports, model: Model): readonly string[] {
+/** @throws InputError for an export that misses the name of a part by one letter */
+function listUnusedExports(exports: Exports, model: Model, path: string): readonly string[] {
   const { default: main } = exports;
   const isBeside = (name: string): boolean =>
     isObject(main) && "protocol" in main && name in exports && main[name] === undefined;
@@ -85,7 +87,14 @@ function listUnusedExports(exports: Exports, model: Model): readonly string[] {
     ...Object.keys(exports).flatMap((name) => {
       const lacking = isObject(main) && "protocol" in main ? [] : optionalParts.filter((part) => !(part in exports));
       const meant = findResembling(name, lacking);
-      return meant === undefined ? [] : [`The export ${name} is no part of a model. Did you mean ${meant}?`];
+      if (meant === undefined) return [];
+      const problem = `export ${name} is no part of a model`;
+      // A shorter name, such as `initial`, is more often that of a helper than a slip.
+      if (editDistance(name, meant) > 1) return `The ${problem}. Did you mean ${meant}?`;
+      throw new InputError(
+        "key-unknown",
+        `${path}: the ${problem}\nDid you mean ${meant}? If not, give it another name.`,
+      );
     }),
   ];
 }

@@ -1,7 +1,6 @@
 /** Selects the claims to decide from the options. */
 
 import { type Claim, isClaimed } from "../../../spec/claim.ts";
-import { oneLeaderPerEpoch } from "../../../spec/claims/election.ts";
 import type { Model } from "../../../spec/model.ts";
 import { changed } from "../../catalogue/entry.ts";
 import { leadersClaims, steppingDownClaims, withClaims } from "../../catalogue/leaders.ts";
@@ -60,8 +59,7 @@ const commonClaims: readonly Claim[] = [...recoveryClaims(), ...leadersClaims(),
  */
 export function listRecoveryClaims({ claims }: Pick<Model, "claims">, nodes: number): readonly Claim[] {
   const own = withWitnesses(claims);
-  const refused = steppingDownClaims(nodes).map((claim) => ({ ...claim, needs: oneLeaderPerEpoch().needs! }));
-  return [...recoveryClaims(), ...refused].map((claim) => {
+  return [...recoveryClaims(), ...steppingDownClaims(nodes)].map((claim) => {
     const namesake = own.find(({ name }) => name === claim.name);
     if (namesake === undefined) return claim;
     return isSameClaim(namesake, claim) ? namesake : { ...claim, name: `${claim.name} (built in)` };

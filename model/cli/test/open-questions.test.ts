@@ -87,3 +87,12 @@ test.each(["check", "matrix", "docs", "matrix --breaking-points"])("%s reports a
   const { text } = await run(command!, write("atMostOneLeads()", "", "invariants: [],"), options);
   expect(text.split('Not used: The key "invariants" of the model is unknown.')).toHaveLength(2);
 });
+
+test("An export that misses a part of the model by one letter is refused", async () => {
+  const source = `${write("atMostOneLeads()").replace("export default", "const model =")}
+export const { protocol, claims } = model;
+export const request = () => ["elect"];`;
+  const { status, text } = await run("check", source, "--crisis calm");
+  expect(status).toBe(2);
+  expect(text).toContain("Did you mean requests?");
+});

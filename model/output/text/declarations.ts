@@ -12,7 +12,7 @@ const advice: Readonly<Record<Declaration, (names: string, isOne: boolean) => st
   relativeEpochs: (names, isOne) =>
     `${names} ${isOne ? "reads" : "read"} epochs, so not all epochs were explored. If ${isOne ? "it" : "each"} depends only on differences between epochs, mark it with { relativeEpochs: true }.`,
   mayForget: (names) =>
-    `With relative epochs, the history variable of ${names} forgets old epochs. If a claim is about one epoch at a time, and never compares or counts entries of different epochs, mark it with { mayForget: true }. Otherwise check it with a bound on epochs.`,
+    `With relative epochs, the history variable of ${names} forgets old epochs. If an entry can never again change the answer of a claim once all processes and messages have later epochs, mark the claim with { mayForget: true }. That is false if it compares or counts entries of different epochs, or looks back at a finished one. Otherwise check it with a bound on epochs.`,
   saturation: (names) =>
     `Gaps between epochs were not merged for ${names}. If a claim only compares epochs by their order, mark it with { saturation: 2 }.`,
   "epochs.saturation": () =>

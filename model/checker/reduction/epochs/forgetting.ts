@@ -2,6 +2,7 @@
 import type { Claim } from "../../../../spec/claim.ts";
 import type { History } from "../../../../spec/history.ts";
 import type { Vocabulary } from "../../../../spec/vocabulary.ts";
+import { isAboutSteps } from "../../state-space/claims.ts";
 import { shiftBy } from "../../state-space/epochs.ts";
 import type { StateSpace } from "../../state-space/state-space.ts";
 import { canonical } from "../../util/canonical-json.ts";
@@ -22,7 +23,8 @@ export function isForgetting<V extends Vocabulary>(space: StateSpace<V>, claim: 
 }
 
 /**
- * Checks what every claim with the mark `mayForget` relies on: an epoch that was forgotten never comes back.
+ * Checks what every claim with the mark `mayForget` relies on: forgetting changes no answer, and an epoch that was
+ * forgotten never comes back.
  *
  * @remarks
  * The least epoch of a stored state is not negative, and only negative ones are forgotten. So it is enough that no leader
@@ -32,6 +34,8 @@ export function isForgetting<V extends Vocabulary>(space: StateSpace<V>, claim: 
  * @throws ClaimRefusal if this is false
  */
 export function checkForgetting<V extends Vocabulary>(space: StateSpace<V>, claim: Claim<V>): void {
+  if (space.normalisation!.changedClaims.has(claim.name))
+    throw refuseForgetting(claim, "in some state, its answer changes when they are forgotten");
   const history = claim.history!;
   const far = farRaise * space.epochs!.period;
   const isTooOld = (value: unknown): boolean => shiftTwice(history, value, 0) !== shiftTwice(history, value, far);
@@ -42,6 +46,25 @@ export function checkForgetting<V extends Vocabulary>(space: StateSpace<V>, clai
     ? "a process leads without an epoch, or in one that is lower than all in the states and messages"
     : "it records an epoch that is lower than all in the states and messages";
   throw refuseForgetting(claim, problem);
+}
+
+/**
+ * Makes a function that is called with a state before and after its epochs were lowered, and names the claims with the mark
+ * `mayForget` that answer differently. A step may make a claim false by the very entry that it lets the history forget.
+ */
+export function watchForgetting<V extends Vocabulary>(
+  { evaluator, size }: StateSpace<V>,
+  claims: readonly Claim<V>[],
+): ((before: Int32Array, after: Int32Array) => readonly string[]) | null {
+  const isWatched = (claim: Claim<V>): boolean =>
+    claim.mayForget === true && claim.history !== undefined && !isAboutSteps(claim);
+  const watched = claims.reduce((bits, claim, i) => (isWatched(claim) ? bits | (1 << i) : bits), 0);
+  if (watched === 0) return null;
+  const ask = (state: Int32Array): number => evaluator.decidedByState(watched, state, state[size]!);
+  return (before, after) => {
+    const changed = ask(before) ^ ask(after);
+    return changed === 0 ? [] : claims.filter((_, i) => (changed & (1 << i)) !== 0).map(({ name }) => name);
+  };
 }
 
 /** The error for a claim that has the mark `mayForget`, and needs an old epoch. */

@@ -11,6 +11,7 @@ import { InputError } from "../../util/errors.ts";
 import { ClaimCheck } from "../claim-check.ts";
 import { findObstacle } from "./allowed.ts";
 import { ClaimShifts, type ShiftTrial } from "./claim-shifts.ts";
+import { watchForgetting } from "./forgetting.ts";
 import { alikeAcrossGaps, raiseAll, widenGaps } from "./gaps.ts";
 import { HistoryCheck } from "./history-check.ts";
 import { invariantUnderShifts, invariantUnderWidening } from "./invariance.ts";
@@ -59,6 +60,7 @@ export function relativeEpochsOf<V extends Vocabulary>(
   const trial = { ...invariance, raisingsOf, needsMark, isBuiltIn };
   // Before that of symmetry, so that they get every renaming.
   tests.unshift(new ClaimShifts(space, claims, lenses, trial), new ClaimCheck(space, claims, invariance));
+  if (!isBuiltIn) relative.compare = watchForgetting(space, claims);
   space.normalisation = relative;
   return {
     normalise: (state) => relative.normalise(state),

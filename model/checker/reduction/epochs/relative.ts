@@ -30,7 +30,11 @@ import { PairMap } from "../../util/int-maps.ts";
  */
 export class RelativeEpochs<V extends Vocabulary> implements RelativeStates {
   readonly shifting: Shifting<V>;
+  readonly changedClaims: Set<string> = new Set();
+  /** Names the claims that answer differently before and after a state is lowered. */
+  compare: ((before: Int32Array, after: Int32Array) => readonly string[]) | null = null;
   readonly #space: StateSpace<V>;
+  readonly #before: Int32Array;
   /** The values of all history variables after a shift, by their number and {@link keyOf} the shift. */
   readonly #historyValues = new PairMap();
   /** The value of one history variable after a shift, by its number and {@link keyOf} the shift. */
@@ -39,13 +43,16 @@ export class RelativeEpochs<V extends Vocabulary> implements RelativeStates {
   constructor(space: StateSpace<V>, epochs: Shifting<V>) {
     this.#space = space;
     this.shifting = epochs;
+    this.#before = new Int32Array(space.size + 1);
   }
 
   normalise(state: Int32Array): number {
     const least = this.shifting.least(state);
     if (least < this.shifting.period) return 0;
     const by = least - (least % this.shifting.period);
+    if (this.compare !== null) for (let i = 0; i < this.#before.length; i++) this.#before[i] = state[i]!;
     this.shift(state, -by);
+    for (const name of this.compare?.(this.#before, state) ?? []) this.changedClaims.add(name);
     return by;
   }
 

@@ -1,6 +1,14 @@
 /** Every function of the checker has the same gate for what it does not know. */
 import { describe, expect, onTestFinished, test, vi } from "vitest";
-import { always, type Model, oneLeadsForGood, sometimes } from "../../../../spec/index.ts";
+import {
+  always,
+  everythingBut,
+  type Model,
+  noRefusedLeaderStays,
+  oneLeaderPerEpoch,
+  oneLeadsForGood,
+  sometimes,
+} from "../../../../spec/index.ts";
 import { checkAllStates, checkRuns } from "../../../testing/index.ts";
 import { calmScenario, decide, explore, judge } from "../../index.ts";
 
@@ -29,7 +37,7 @@ const ways: Readonly<Record<string, (model: Model) => unknown>> = {
   explore: (model) => explore(model, calmScenario),
   decide: (model) => decide(model, calmScenario),
   checkAllStates: (model) => checkAllStates(model),
-  checkRuns: (model) => checkRuns(model, { runs: 1, nodes: 2 }),
+  checkRuns: (model) => checkRuns(model, { runs: 1, nodes: 3 }),
 };
 
 describe.each(Object.entries(ways))("%s", (_name, check) => {
@@ -37,6 +45,8 @@ describe.each(Object.entries(ways))("%s", (_name, check) => {
     ["bounds", { bound: {} }],
     ["witness", { claims: [change(claim, { witnes: sometimes("never", () => false) })] }],
     ["shift", { claims: [change(claim, { history: change(history, { shfit: same }) })] }],
+    ["parameters", { configurations: () => [{ processes: [1, 2, 3], paramters: {} }] }],
+    ["partition", { claims: [change(claim, { under: everythingBut("partitions" as never) })] }],
     ["durable", { epochs: { state: same, message: same, durabel: same } }],
   ])("refuses a misspelling of %s in the model", (meant, more) => {
     expect(() => check(change(idle, more))).toThrow(`Did you mean "${meant}"?`);
@@ -84,6 +94,7 @@ describe("judge", () => {
 
   test("refuses a misspelt key or name", () => {
     expect(() => judge(result, change({}, { demand: [] }))).toThrow(withCode("key-unknown"));
+    expect(() => judge(result, change({}, { isSmoke: "false" }))).toThrow(withCode("options"));
     expect(() => judge(result, { demanded: ["all is wel"] })).toThrow(withCode("claim-unknown"));
   });
 
@@ -107,4 +118,33 @@ test("A test that passes warns of a claim that counts nowhere, and of an unknown
     'Not used: The key "invariants" of the model is unknown.',
     "Not used: The claim “one leads for good” is made under no crisis.",
   ]);
+});
+
+test.each([[false], [Promise.resolve(() => false)], [new Map([["part", () => false]])]])(
+  "%o is refused in place of a predicate",
+  (given) => {
+    expect(() => always("x", given as never)).toThrow("a claim needs a function");
+  },
+);
+
+describe("A leadership with a term in place of an epoch", () => {
+  const protocol = { ...idle.protocol, leadership: () => change({ leader: 1 }, { term: 1 }) };
+
+  test("is reported, and claims about epochs are not tested", () => {
+    const { unused, verdicts } = decide({ protocol, claims: [noRefusedLeaderStays(0)] }, calmScenario);
+    expect(unused).toEqual([expect.stringContaining('The key "term" of a leadership is unknown')]);
+    expect(verdicts[0]!.notTested).toEqual({ needs: expect.stringContaining("an epoch") });
+  });
+
+  test("does not pass a test that names such a claim", () => {
+    const run = (): unknown =>
+      checkAllStates({ protocol, claims: [oneLeaderPerEpoch()] }, { claims: ["one leader per epoch"] });
+    expect(run).toThrow("it needs a leadership with an epoch");
+  });
+});
+
+test("A claim about a position without a process is not tested", () => {
+  const protocol = { ...idle.protocol, leadership: () => ({ leader: 1, epoch: 1 }) };
+  const { verdicts } = decide({ protocol, claims: [2, 3].map((at) => noRefusedLeaderStays(at)) }, calmScenario);
+  expect(verdicts.map(({ notTested }) => notTested !== undefined)).toEqual([false, true]);
 });

@@ -96,3 +96,48 @@ test("A ready-made claim is refused if a leader's epoch may have been forgotten"
   };
   expect(() => explore(lagging, alone, { relativeEpochs: true })).toThrow('the history variable "leaders of epochs"');
 });
+
+test("A mark is refused if the step that makes a claim false also lets the entry be forgotten", () => {
+  interface Skipping extends Vocabulary {
+    readonly State: { readonly term: number; readonly streak: number };
+  }
+  // Only one order of twenty timeouts makes a term without a leader. Walks do not find that.
+  const skipping: Model<Skipping> = {
+    protocol: {
+      name: "skipping",
+      init: () => ({ term: 0, streak: 0 }),
+      durable: () => null,
+      leadership: ({ self }, { term, streak }) => ({ leader: streak === 20 ? null : self, epoch: term }),
+      timers: () => ({ one: 1, other: 1 }),
+      step: (_cluster, { term, streak }, event) => {
+        const isRight = event.type === "timeout" && (event.timer === "one") === (streak % 3 === 0);
+        const next =
+          event.type === "start" ? { term, streak } : { term: term + 1, streak: isRight ? (streak + 1) % 21 : 0 };
+        return [next, setTimer("one"), setTimer("other")];
+      },
+    },
+    epochs: { state: (state, shift) => ({ ...state, term: shift(state.term) }), message: (message) => message },
+    claims: [
+      always<Skipping, readonly number[]>(
+        "every finished term had a leader",
+        ({ history, processes }) => history.every((term) => term === processes[0]!.state!.term),
+        {
+          history: {
+            name: "terms without a leader",
+            words: "the terms without a leader",
+            initial: [],
+            next: (past, _before, after) => (after.leadership.leader === null ? [after.state!.term] : past),
+            shift: terms.shift!,
+          },
+          relativeEpochs: true,
+          mayForget: true,
+        },
+      ),
+    ],
+  };
+  const scenario = { ...alone, timing: "asynchronous" } as const;
+  expect(() => explore(skipping, scenario, { relativeEpochs: true })).toThrow(
+    "its answer changes when they are forgotten",
+  );
+  expect(decide(skipping, scenario, { maxStates: 2_000 }).verdicts[0]!.verdict).toBe("violated");
+});
