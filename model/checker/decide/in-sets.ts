@@ -68,7 +68,9 @@ export function* decideInSets(
     });
     const found = refusals.dropWithheld(yield* attempt.ending());
     isTooLarge = found.stopped !== null && attempt.growing === null;
-    hasNoEnd ||= found.stopped !== null && attempt.growing !== null;
+    // Walks can miss the growth: they restart a crashed process long before the others are far ahead.
+    const mayGrow = attempt.growing !== null || (way.relativeEpochs === true && mayDrift(scenario));
+    hasNoEnd ||= found.stopped !== null && mayGrow;
     if (found.stopped === null && countDecided(found) > countDecided(best)) best = found;
     return true;
   }
