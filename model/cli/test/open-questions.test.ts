@@ -96,3 +96,11 @@ export const request = () => ["elect"];`;
   expect(status).toBe(2);
   expect(text).toContain("Did you mean requests?");
 });
+
+test("Breaking points name what they leave out, and search a claim that has the name of a built-in one", async () => {
+  const source = write(`always("at most one leads", () => false), oneLeadsForGood()`, "", `requests: () => ["elect"],`);
+  const { text } = await run("matrix", source, "--breaking-points --nodes 2");
+  expect(text).toContain("were not checked: “one leads for good”.");
+  expect(text).toContain("The model declares requests, and none was made.");
+  expect(text).toMatch(/“at most one leads”.* violated/);
+});

@@ -14,8 +14,10 @@ import {
   type Search,
   usualMostStates,
 } from "../../../matrix/breaking/search.ts";
+import { quoteAll } from "../../../output/text/declarations.ts";
 import { columns, hanging, padded, wrapped } from "../../../output/text/layout.ts";
 import { counted, printable } from "../../../output/text/words.ts";
+import type { Subject } from "../../load/subject.ts";
 import type { Context } from "../../options/command.ts";
 import { findGiven } from "../../options/every-crisis.ts";
 import { boundsFrom } from "../../options/scenario.ts";
@@ -101,10 +103,13 @@ export async function showBreakingPoints(
     }
     return !signal.aborted;
   }, mostSeconds);
+  const leftOut = describeLeftOut(subject);
+  const data = { maxStates, finished: isFinished, tables: tables.map(toJson), ...(leftOut.length > 0 && { leftOut }) };
+  const notes = leftOut.flatMap((sentence) => wrapped(sentence, terminal.width));
   terminal.out(
     given.json
-      ? JSON.stringify({ maxStates, finished: isFinished, tables: tables.map(toJson) }, null, 2)
-      : writeText(tables, { maxStates, isFinished }, terminal),
+      ? JSON.stringify(data, null, 2)
+      : [writeText(tables, { maxStates, isFinished }, terminal), ...notes].join("\n"),
   );
   return isFinished ? 0 : 3;
 }
@@ -114,12 +119,33 @@ function* chooseQuestions(
   { setting, calm }: Search,
   claims: readonly Claim[],
 ): Generator<Progress, readonly (Claim | null)[]> {
-  const common = new Set(leadersClaims().map(({ name }) => name));
-  const own = claims.filter((claim) => !(isLiveness(claim) || claim.kind === "sometimes" || common.has(claim.name)));
-  if (own.length === 0 || claims.some(({ name }) => common.has(name))) return [null, ...own];
+  const own = claims.filter((claim) => canBreak(claim) && !isAboutLeaders(claim));
+  if (own.length === 0 || claims.some(isAboutLeaders)) return [null, ...own];
   const { model, ...options } = setting;
   const { verdicts } = yield* exploring(changed(model, { claims: [somebodyLeads] }), calm, options);
   return verdicts[0]!.verdict === "holds" ? [null, ...own] : own;
+}
+
+function canBreak(claim: Claim): boolean {
+  return !isLiveness(claim) && claim.kind !== "sometimes";
+}
+
+/** Whether the question how many can lead includes a claim. One with other code under the same name gets a search. */
+function isAboutLeaders({ name, holds }: Claim): boolean {
+  return leadersClaims().some((common) => common.name === name && String(common.holds) === String(holds));
+}
+
+/** What the searches leave out of a user's model. */
+function describeLeftOut({ isBuiltIn, model }: Subject): readonly string[] {
+  if (isBuiltIn) return [];
+  const others = model.claims.filter((claim) => !canBreak(claim)).map(({ name }) => name);
+  const remedy = "For them, leave out --breaking-points.";
+  return [
+    ...(others.length === 0
+      ? []
+      : [`Claims about infinite runs and examples were not checked: ${quoteAll(others)}. ${remedy}`]),
+    ...(model.requests === undefined ? [] : [`The model declares requests, and none was made. ${remedy}`]),
+  ];
 }
 
 /** The progress line begins with the name of the running search. */
