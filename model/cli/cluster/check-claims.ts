@@ -23,7 +23,7 @@ export interface ClaimCheck {
   readonly kind: Claim["kind"];
   /** `null` if the claim was not checked. */
   readonly isKept: boolean | null;
-  /** Why it was not checked. */
+  /** Why it was not checked, or why it says nothing although it is kept. */
   readonly why?: string;
   /** The violation, if there is one: the last steps before it, and the step that caused it. */
   readonly trace?: Trace;
@@ -61,6 +61,7 @@ export function judged(
   isWhole: boolean = beginsWithNothing(merged),
 ): readonly ClaimCheck[] {
   const circumstances = circumstancesOf(merged);
+  const hasEpochs = (): boolean => merged.items.some((item) => viewAfter(model, item).leadership.epoch !== undefined);
   return model.claims
     .filter(({ kind }) => kind !== "sometimes")
     .map((claim): ClaimCheck => {
@@ -74,14 +75,16 @@ export function judged(
         };
       }
       const { needs } = claim;
-      if (needs !== undefined && !answered(claim.name, () => needs.isMet(configuration, circumstances, () => true))) {
+      if (needs !== undefined && !answered(claim.name, () => needs.isMet(configuration, circumstances, hasEpochs))) {
         return { ...about, isKept: null, why: `it needs ${needs.words}` };
       }
       if (claim.history !== undefined && !isWhole) {
         return { ...about, isKept: null, why: "it needs the history since the first epoch, and the logs begin later" };
       }
       try {
-        return { ...about, ...new Court(model, configuration, merged, claim).hear() };
+        const found = new Court(model, configuration, merged, claim).hear();
+        const isUnseen = found.isKept === true && isWitnessUnseen(model, configuration, merged, claim);
+        return { ...about, ...found, ...(isUnseen && { why: `its witness “${claim.witness!.name}” was not seen` }) };
       } catch (error) {
         if (error !== looksAtMessages) throw error;
         return {
@@ -91,6 +94,17 @@ export function judged(
         };
       }
     });
+}
+
+/** Whether a claim has a witness that is true at no step of the logs. One that reads messages cannot be evaluated. */
+function isWitnessUnseen(model: Model, configuration: Configuration, merged: Merged, { witness }: Claim): boolean {
+  if (witness === undefined) return false;
+  try {
+    return new Court(model, configuration, merged, { ...witness, kind: "never" }).hear().isKept === true;
+  } catch (error) {
+    if (error !== looksAtMessages) throw error;
+    return false;
+  }
 }
 
 /**

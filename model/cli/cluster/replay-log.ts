@@ -7,7 +7,7 @@ import type { Protocol } from "../../../spec/protocol.ts";
 import type { Cluster, ProcessId } from "../../../spec/vocabulary.ts";
 import { canonical, type StepAction } from "../../checker/index.ts";
 import { stepActionOf } from "../../checker/semantics/step-action.ts";
-import { placeOf, said } from "../../checker/util/errors.ts";
+import { ProtocolError, placeOf, said } from "../../checker/util/errors.ts";
 import { checkHeap } from "../../output/input/limits.ts";
 import { actionInWords } from "../../output/text/actions.ts";
 import { continues, type Journal, listOf, problemAt } from "./logs.ts";
@@ -94,6 +94,7 @@ function callReducer<T>({ path }: Journal, line: number, call: () => T): T {
   try {
     return call();
   } catch (error) {
+    if (error instanceof ProtocolError && error.code === "protocol-mutates") throw error;
     const why = `the protocol fails on it: ${said(error)}${placeOf(error)}`;
     throw problemAt(path, line, why, "Give the log as the host wrote it, and the protocol that the host ran.");
   }
@@ -204,7 +205,13 @@ class Replay {
     if (isFirst !== (event.type === "start")) return "a process starts once, before anything else";
     if (event.type === "timeout" && !this.#armed.delete(event.timer))
       return `the timer ${event.timer} fired, and was not armed`;
+    const before = canonical(this.#state ?? null);
     const [state, ...answered] = this.#protocol.step(this.#cluster, this.#state, event);
+    // The claims would otherwise see the last state in place of every earlier one.
+    if (canonical(this.#state ?? null) !== before) {
+      const problem = `${this.#journal.path}, line ${line}: step has changed the state that it was given`;
+      throw new ProtocolError("protocol-mutates", `${problem}\nReturn a new value, and leave the input unchanged.`);
+    }
     if (canonical(answered) !== canonical(effects)) {
       this.#answers = { reducer: answered, log: effects };
       return `the reducer answers otherwise when ${actionInWords(stepActionOf(this.#cluster.self, event, how))}`;

@@ -7,6 +7,7 @@ import { describe, expect, test } from "vitest";
 import { raft } from "../../../impl/algorithms/raft/raft.ts";
 import { type LogEntry, LogWriter, type StepEntry } from "../../../impl/hosts/log.ts";
 import { createMemoryCluster, type MemoryCluster } from "../../../impl/hosts/memory/index.ts";
+import { always, oneLeaderPerEpoch, sometimes } from "../../../spec/index.ts";
 import { anyModel, registry } from "../../catalogue/registry.ts";
 import { recorded } from "../test/fixtures/recorder.ts";
 import { readLog } from "./read-log.ts";
@@ -85,6 +86,31 @@ describe("logs of a cluster with many faults", () => {
         .map(({ claim }) => claim);
     expect(asked(textsOf(stormy(1)))).toContain("one leader per epoch");
     expect(asked(textsOf(stormy(1, model, true)))).not.toContain("one leader per epoch");
+  });
+});
+
+describe("a model that can hide a failure", () => {
+  const texts = textsOf(stormy(1));
+  const { protocol } = model;
+
+  test("is refused if its reducer changes the state that it gets", () => {
+    const step: typeof protocol.step = (cluster, state, event) => {
+      const [next, ...effects] = protocol.step(cluster, structuredClone(state), event);
+      return [Object.assign(state as object, next), ...effects];
+    };
+    const init: typeof protocol.init = (...given) => structuredClone(protocol.init(...given));
+    const changing = { protocol: { ...protocol, init, step }, claims: [] };
+    expect(() => judgement(texts, changing)).toThrow("step has changed the state that it was given");
+  });
+
+  test("has no tick for a claim that lacks epochs, or whose witness is not seen", () => {
+    const leadership: typeof protocol.leadership = (...given) => ({ leader: protocol.leadership(...given).leader });
+    const claims = [oneLeaderPerEpoch(), always("empty", () => true, { witness: sometimes("never", () => false) })];
+    const { judgements } = judgement(texts, { protocol: { ...protocol, leadership }, claims });
+    expect(judgements.map(({ why }) => why)).toEqual([
+      "it needs a leadership with an epoch",
+      "its witness “never” was not seen",
+    ]);
   });
 });
 

@@ -181,7 +181,7 @@ function deviationLines(protocol: string, deviation: Deviation, { width, paint }
 function judgementLines({ claim, kind, isKept, why, trace, skipped = 0 }: Judgement, page: Page): readonly string[] {
   const { width, paint } = page;
   const name = printable(claimInWords(claim, kind));
-  if (isKept === null) return hanging("  ", `${name}: not tested, since ${why}`, width);
+  if (why !== undefined) return hanging("  ", `${name}: not tested, since ${why}`, width);
   if (isKept) return hanging(`${paint("green", "✓")} `, `${name}: holds at every step of the logs`, width);
   const steps = counted(skipped + (trace?.steps.length ?? 0), "step");
   const rest = skipped > 0 ? ", of which the last are shown" : "";

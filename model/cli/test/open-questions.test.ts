@@ -104,3 +104,16 @@ test("Breaking points name what they leave out, and search a claim that has the 
   expect(text).toContain("The model declares requests, and none was made.");
   expect(text).toMatch(/“at most one leads”.* violated/);
 });
+
+test("A claim about events that was changed after a checkpoint is checked on the stored states", async () => {
+  const count = `step: (_, state) => state.term < 40 ? [{ ...state, term: state.term + 1 }, setTimer("beat")] : [state],`;
+  const model = (isWrong: boolean): string =>
+    write(
+      `everyStep("x", (before, _, __, { event }) => !(${isWrong} && before.state.term === 1 && event?.type === "timeout"))`,
+      count,
+    );
+  expect((await run("check", model(false), "--checkpoint kept --max-states 100")).status).toBe(3);
+  const { status, text } = await run("check", model(true), "--resume kept");
+  expect(text).not.toMatch(/starts again/);
+  expect(status).toBe(1);
+});

@@ -1,4 +1,7 @@
-/** Earlier versions showed claims only the steps that change a process. So their checkpoints have steps that no claim has seen. */
+/**
+ * A checkpoint may have steps that a claim has not seen: earlier versions showed only the steps that change a process, and
+ * a claim about events or effects may have been changed since.
+ */
 import type { Vocabulary } from "../../../../spec/vocabulary.ts";
 import type { StateSpace } from "../../state-space/state-space.ts";
 import { SuccessorEnumerator } from "../../state-space/successors.ts";

@@ -83,7 +83,7 @@ export class Resumption<V extends Vocabulary> {
     this.#claims = claims;
     const stored = JSON.parse(from.text()) as Subject;
     compareSubjects(stored, subject);
-    this.#lacksSteps = stored[allStepsShown] !== subject[allStepsShown];
+    this.#lacksSteps = stored[allStepsShown] !== subject[allStepsShown] || claims.some(mayReadStep);
     readValues(from, space.protocol, space.evaluator.historyValues);
     checkAnswers(from, space.protocol, space.name);
     readCells(from, space);
@@ -110,4 +110,9 @@ export class Resumption<V extends Vocabulary> {
     this.#from.end();
     if (this.#lacksSteps) for (const _ of showEarlierSteps(this.#space, search, pace)) yield { ...search.counts };
   }
+}
+
+/** Whether a predicate takes its fourth argument, or any number. A checkpoint has no answers about events and effects. */
+function mayReadStep<V extends Vocabulary>({ kind, holds }: Claim<V>): boolean {
+  return kind === "everyStep" && (holds.length === 0 || holds.length > 3);
 }
