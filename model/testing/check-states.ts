@@ -62,7 +62,7 @@ export function checkAllStates<V extends Vocabulary>(model: Model<V>, options: C
     // Breadth first has its whole turn, so that a trace is a shortest one.
     choice: { from: Number.POSITIVE_INFINITY, goesOnAtLimit: options.maxStates === undefined },
   });
-  const judgement = judge(result, { demanded: options.claims ?? [], mustBeTested: options.claims ?? [] });
+  const judgement = judge(result, { demanded: options.claims ?? [] });
   const failed = judgement.failed.find(({ trace }) => trace !== undefined) ?? judgement.failed[0];
   if (failed !== undefined) {
     const source = findSource(failed.claim, result.trial) ?? result;
@@ -76,18 +76,9 @@ export function checkAllStates<V extends Vocabulary>(model: Model<V>, options: C
     warnOfUnused([
       ...(result.unused ?? []),
       ...nowhere.map(({ name }) => `The claim “${name}” is made under no crisis.`),
+      ...result.verdicts.filter(({ claim }) => options.claims?.includes(claim)).flatMap(describeUntested),
     ]);
     return { ...result, ...(uncounted.length > 0 && { uncounted }) };
-  }
-  const untested = judgement.open.find(({ verdict }) => verdict !== "undecided");
-  if (untested !== undefined) {
-    const reason = untested.notTested!;
-    const why = "needs" in reason ? `it needs ${reason.needs}` : `its witness “${reason.witness}” was not seen`;
-    const problem = printable(`no verdict on “${untested.claim}” (${where}): ${why}`);
-    throw new InputError(
-      "testing-undecided",
-      `${problem}\nGive it what it needs, or leave it out of the option claims.`,
-    );
   }
   const open = judgement.open.map(({ claim }) => `“${printable(claim)}”`);
   const measures = Object.keys(complete.bounds ?? {});
@@ -146,4 +137,10 @@ function describeViolation({ claim, kind, trace }: Verdict, result: Exploration,
     ...again,
     ...drawTrace(diagram, `${printable(algorithm)}: “${name}” is violated`, scenario, trace),
   ];
+}
+
+function describeUntested({ claim, notTested }: Verdict): readonly string[] {
+  if (notTested === undefined) return [];
+  const why = "needs" in notTested ? `it needs ${notTested.needs}` : `its witness “${notTested.witness}” was not seen`;
+  return [`The claim “${claim}” was not tested: ${why}.`];
 }

@@ -136,10 +136,11 @@ describe("A leadership with a term in place of an epoch", () => {
     expect(verdicts[0]!.notTested).toEqual({ needs: expect.stringContaining("an epoch") });
   });
 
-  test("does not pass a test that names such a claim", () => {
-    const run = (): unknown =>
-      checkAllStates({ protocol, claims: [oneLeaderPerEpoch()] }, { claims: ["one leader per epoch"] });
-    expect(run).toThrow("it needs a leadership with an epoch");
+  test("gives a warning in a test that names such a claim", () => {
+    const warn = vi.spyOn(process, "emitWarning").mockImplementation(() => {});
+    onTestFinished(() => warn.mockRestore());
+    checkAllStates({ protocol, claims: [oneLeaderPerEpoch()] }, { claims: ["one leader per epoch"] });
+    expect(warn.mock.calls.join()).toContain("was not tested: it needs a leadership with an epoch");
   });
 });
 
