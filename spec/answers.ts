@@ -20,7 +20,7 @@ export function readPart(name: string, answer: unknown): boolean {
  * @throws TypeError for any other answer. JavaScript would compare it as a text, in which 9 is greater than 10
  */
 export function readMeasure(answer: Measure | null): Measure | null {
-  if (answer === null || isOrdered(answer) || (Array.isArray(answer) && answer.every(isOrdered))) return answer;
+  if (answer === null || isOrdered(answer) || (Array.isArray(answer) && [...answer].every(isOrdered))) return answer;
   throw refuse(
     `its measure returned ${describe(answer)}`,
     "Make it return a number, a list of numbers such as [round, id], or null if there is nothing to compare.",

@@ -48,7 +48,7 @@ test("Ballots are compared by their numbers, and not as texts", () => {
   expect([isKept(middle, low), isKept(high, middle), isKept(high, [10])]).toEqual([false, false, false]);
 });
 
-test.each([[undefined], ["10"], [Number.NaN], [{ round: 1 }], [[1, undefined]], [Promise.resolve(1)]])(
+test.each([[undefined], ["10"], [Number.NaN], [{ round: 1 }], [[1, undefined]], [new Array(2)], [Promise.resolve(1)]])(
   "A measure that returns %o is refused",
   (answer) => {
     expect(() => isKept(answer, null)).toThrow("its measure returned");

@@ -7,7 +7,7 @@ import type { Scenario } from "../../spec/scenario.ts";
 import type { Vocabulary } from "../../spec/vocabulary.ts";
 import { checkModel } from "../checker/semantics/check-model.ts";
 import { checkScenario } from "../checker/semantics/check-scenario.ts";
-import { checkParameters, listUnused } from "../checker/semantics/known-keys.ts";
+import { listUnused, readParameters } from "../checker/semantics/known-keys.ts";
 import type { Action, Snapshot, Trace } from "../checker/semantics/trace-types.ts";
 import { selectedClaims } from "../checker/state-space/claims.ts";
 import { snapshotOf } from "../checker/state-space/snapshots.ts";
@@ -83,8 +83,7 @@ export class Runs {
   constructor(caller: string, given: unknown, options: RunOptions, moreRules: Rules = {}) {
     const model: Model = checkModel<Vocabulary>(given, caller);
     checkOptions(options, { ...rules, ...moreRules });
-    checkParameters(options.parameters, model);
-    this.unused = listUnused(model);
+    this.unused = [...readParameters(options.parameters, model), ...listUnused(model)];
     warnOfUnused(this.unused);
     const { faults, bounds = {}, steps, nodes = [3, 7] } = options;
     const [fewest, most] = typeof nodes === "number" ? [nodes, nodes] : nodes;

@@ -105,7 +105,7 @@ export function epochsNeverGoBack<V extends Vocabulary>(
   if (typeof epoch !== "function")
     throw new TypeError("epochsNeverGoBack needs a function, such as (state) => state.term");
   const measure = (view: View<V>): Measure | null => (view.state === undefined ? null : epoch(view.state));
-  return monotone<V>("epochs never go back", measure, {
+  const claim = monotone<V>("epochs never go back", measure, {
     words: "The epoch of a process never decreases, not even after a crash.",
     formula: "□ ∀p: epoch′(p) ≥ epoch(p)",
     under,
@@ -119,6 +119,15 @@ export function epochsNeverGoBack<V extends Vocabulary>(
     ),
     relativeEpochs: readsOnlyAField(epoch),
   });
+  return Object.assign(claim, { [epochOfView]: measure });
+}
+
+/** The key under which such a claim has its measure. The checker tests that it rises in step with the model's epochs. */
+export const epochOfView: unique symbol = /* @__PURE__ */ Symbol.for("interregnum.epochOfView");
+
+/** A claim that may measure an epoch. */
+export interface MeasuringEpochs {
+  readonly [epochOfView]?: (view: View) => Measure | null;
 }
 
 /** The ways to write such a function, without white space. Calling it could not show what it does with every epoch. */

@@ -4,7 +4,7 @@ import type { Model } from "../../../spec/model.ts";
 import { copyWith } from "../../../spec/plain-state.ts";
 import type { Vocabulary } from "../../../spec/vocabulary.ts";
 import type { World } from "../../../spec/world.ts";
-import { checkForgetting, isForgetting, refuseForgetting } from "../reduction/epochs/forgetting.ts";
+import { checkForgetting, hasChanged, isForgetting, refuseForgetting } from "../reduction/epochs/forgetting.ts";
 import { checkedCallsOf } from "../semantics/checked-calls.ts";
 import type { Scenario } from "../semantics/scenario.ts";
 import type { Trace } from "../semantics/trace-types.ts";
@@ -36,7 +36,7 @@ export function withholdForgotten<V extends Vocabulary>(
   const isShownByRun = found.steps !== undefined && !isLiveness(claim);
   if (claim.mayForget === true && !isShownByRun) checkForgetting(space, claim);
   // Once a claim is violated, forgetting may change its answer. The run then has to show that the violation is real.
-  if (claim.mayForget === true && !space.normalisation!.changedClaims.has(claim.name)) return found;
+  if (claim.mayForget === true && !hasChanged(space, claim)) return found;
   const trace = isShownByRun ? findTrace() : undefined;
   const { witness: _, ...alone } = claim;
   const asked = copyWith(model, { claims: [alone] });

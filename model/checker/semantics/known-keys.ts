@@ -45,13 +45,16 @@ const ofClaims = [
 
 /** The known name of which `typed` is probably a slip: another spelling, its beginning, or one or two wrong letters. */
 export function findResembling(typed: string, known: readonly string[]): string | undefined {
-  const simplify = (name: string): string => name.toLowerCase().replaceAll(/[^\p{L}\p{N}]/gu, "");
   const given = simplify(typed);
   const mostEdits = given.length < 4 ? 0 : given.length < 7 ? 1 : 2;
   const ranked = known.map((name) => ({ name, edits: editDistance(given, simplify(name)) }));
   const [nearest] = ranked.toSorted((a, b) => a.edits - b.edits);
   if (nearest !== undefined && nearest.edits <= mostEdits) return nearest.name;
   return given.length < 4 ? undefined : known.find((name) => simplify(name).startsWith(given));
+}
+
+function simplify(name: string): string {
+  return name.toLowerCase().replaceAll(/[^\p{L}\p{N}]/gu, "");
 }
 
 /**
@@ -65,11 +68,13 @@ export function readKeys(value: object, known: readonly string[], owner: string)
   return listUnknown(value, known).map((key) => {
     const meant = findResembling(key, known);
     if (meant === undefined) return `The key ${shown(key)} of ${owner} is unknown.`;
-    throw new InputError(
-      "key-unknown",
-      `the key ${shown(key)} of ${owner} is unknown\n  Did you mean ${shown(meant)}? If not, leave the key out.`,
-    );
+    throw refuseKey(key, owner, meant);
   });
+}
+
+function refuseKey(key: string, owner: string, meant: string): InputError {
+  const remedy = `Did you mean ${shown(meant)}? If not, leave the key out.`;
+  return new InputError("key-unknown", `the key ${shown(key)} of ${owner} is unknown\n  ${remedy}`);
 }
 
 /** The keys of an object that have a value, and are not among the known ones. */
@@ -152,17 +157,25 @@ export function readOptions(
   const { claims, parameters } = options as { readonly claims?: unknown; readonly parameters?: unknown };
   if (claims !== undefined && !Array.isArray(claims))
     throw new InputError("options", `the option claims is ${shown(claims)}\n  Give a list of names.`);
-  checkParameters(parameters, model);
-  return readKeys(options, known, `the options of ${caller}`);
+  return [...readParameters(parameters, model), ...readKeys(options, known, `the options of ${caller}`)];
 }
 
 /**
- * Refuses a parameter that resembles a default one. Another one is not reported: a protocol may have optional parameters.
+ * Compares parameters with the default ones. A protocol may have optional parameters, such as `minTimeout` beside
+ * `maxTimeout`. So only one wrong letter counts as a slip.
  *
- * @throws InputError `key-unknown`
+ * @returns a sentence for each other parameter that resembles a default one
+ * @throws InputError `key-unknown` for a slip
  */
-export function checkParameters(given: unknown, { parameters }: Pick<Model, "parameters">): void {
-  if (isRecord(given) && isRecord(parameters)) readKeys(given, Object.keys(parameters), "the parameters");
+export function readParameters(given: unknown, { parameters }: Pick<Model, "parameters">): readonly string[] {
+  if (!isRecord(given) || !isRecord(parameters)) return [];
+  const notGiven = Object.keys(parameters).filter((key) => !(key in given));
+  return listUnknown(given, Object.keys(parameters)).flatMap((key) => {
+    const meant = findResembling(key, notGiven);
+    if (meant === undefined) return [];
+    if (editDistance(simplify(key), simplify(meant)) <= 1) throw refuseKey(key, "the parameters", meant);
+    return [`The parameter ${shown(key)} has no default. If the protocol does not read it, write ${shown(meant)}.`];
+  });
 }
 
 function isRecord(value: unknown): value is object {

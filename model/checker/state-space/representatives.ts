@@ -36,10 +36,19 @@ export interface EpochNormalisation {
   normalise(state: Int32Array): number;
 }
 
+/** Collects the claims with the mark `mayForget` whose answer changes when a state is lowered. */
+export interface ForgettingWatch {
+  /** Their predicates, with a bit for each. A search asks them before and after it lowers a state. */
+  readonly predicates: number;
+  /** The names of the claims whose answer has changed. */
+  readonly changedClaims: ReadonlySet<string>;
+  /** Records that some of the predicates have answered differently. */
+  noteChange(predicates: number): void;
+}
+
 /** Relative epochs as a state space has them. */
 export interface RelativeStates extends EpochNormalisation {
-  /** The claims with the mark `mayForget` whose answer has changed when a state was lowered. */
-  readonly changedClaims: ReadonlySet<string>;
+  readonly forgetting: ForgettingWatch | null;
   /** An environment with the epochs of its history variables shifted. */
   shiftEnvironment(environment: number, by: number): number;
 }

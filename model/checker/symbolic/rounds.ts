@@ -43,7 +43,7 @@ export class RoundSearch<V extends Vocabulary> implements SetSearch<V> {
   constructor(space: StateSpace<V>, claims: readonly Claim<V>[], sizes: SetSizes = {}) {
     const { normalisation, saturation, epochs } = space;
     this.sets = new StateSets(space, claims, new VectorLayout(space, true), sizes);
-    this.#shifts = normalisation === null ? null : new SetShifts(this.sets, epochs!);
+    this.#shifts = normalisation === null ? null : new SetShifts(this.sets, epochs!, claims);
     this.#gaps = saturation === null ? null : new SetGaps(this.sets, this.#shifts!, saturation.widest);
   }
 

@@ -1,9 +1,11 @@
 /** Relative epochs for sets of states. */
+import { type Claim, isLiveness } from "../../../spec/claim.ts";
 import type { Vocabulary } from "../../../spec/vocabulary.ts";
 import type { NumberedValue, Part, Shifting } from "../state-space/epochs.ts";
 import { none, type States } from "./decision-diagrams.ts";
 import type { Relation } from "./relations.ts";
 import type { StateSets } from "./state-sets.ts";
+import { SetTruth } from "./truth.ts";
 
 /** Gives the number of a value with other epochs. */
 type Move = (part: Part, value: number) => number;
@@ -15,12 +17,17 @@ export class SetShifts<V extends Vocabulary> {
   readonly #chains = new Map<string, number>();
   /** By environment: those that were lowered to it by one period. */
   readonly #higher = new Map<number, Set<number>>();
+  /** The predicates about infinite runs that must not need what lowering forgets. Others see each state before it is lowered. */
+  readonly #watched: readonly (readonly [bit: number, truth: SetTruth<V>])[];
   /** The most periods by which a state was lowered. */
   #most = 0;
 
-  constructor(sets: StateSets<V>, epochs: Shifting<V>) {
+  constructor(sets: StateSets<V>, epochs: Shifting<V>, claims: readonly Claim<V>[]) {
     this.#sets = sets;
     this.epochs = epochs;
+    const watched = sets.space.normalisation?.forgetting?.predicates ?? 0;
+    const bits = claims.map((claim, i) => (isLiveness(claim) ? watched & (1 << i) : 0)).filter((bit) => bit !== 0);
+    this.#watched = bits.map((bit) => [bit, new SetTruth(sets, bit)]);
   }
 
   /** The set with each state lowered. */
@@ -42,11 +49,23 @@ export class SetShifts<V extends Vocabulary> {
         root = yield* diagrams.computing(() => relations.image(high, down));
         const lower = space.normalisation!.shiftEnvironment(environment, -period);
         this.#higher.set(lower, (this.#higher.get(lower) ?? new Set()).add(environment));
+        yield* this.#comparing(new Map([[environment, high]]), lower, root, down);
         environment = lower;
         this.#most = Math.max(this.#most, periods);
       }
     }
     return lowered;
+  }
+
+  /** Notes the predicates that are false in other states after lowering than before. */
+  *#comparing(high: States, environment: number, lowered: number, down: number): Generator<false, void> {
+    const { diagrams, relations, space } = this.#sets;
+    for (const [bit, truth] of this.#watched) {
+      const [before = none] = (yield* truth.failing(high, bit)).values();
+      const [after = none] = (yield* truth.failing(new Map([[environment, lowered]]), bit)).values();
+      const expected = yield* diagrams.computing(() => relations.image(before, down));
+      if (after !== expected) space.normalisation!.forgetting!.noteChange(bit);
+    }
   }
 
   /** A state, and those that may have been lowered to it. */

@@ -315,14 +315,18 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
             shown: early.shown,
             isNamed: advice.isNamed,
             ...(given.claimed && { leftOut: listLeftOut(given, subject, scenario, claims) }),
-            skipsOwn: given.recovers && given.claim.length === 0 && asked.model.claims.length > 0,
+            skipsOwn: advice.skipsOwn,
             ...(onFifo && { onFifo }),
             hasLimit: isChosen || chosen.toTheEnd === true || given["max-states"] !== undefined,
             call: { subject: argument, options: typed },
           },
           { ...terminal, isShort: request?.format === "short" },
         );
-  const advice = { ...told(subject, seconds), isNamed: given.claim.length > 0 || given.recovers };
+  const advice = {
+    ...told(subject, seconds),
+    isNamed: given.claim.length > 0 || given.recovers,
+    skipsOwn: given.recovers && given.claim.length === 0 && asked.model.claims.length > 0,
+  };
   writeForCi(given, result, advice, subject.isBuiltIn ? undefined : argument, terminal);
   vectors?.finish(result);
   const hasVerdict = (name: string): boolean => result.verdicts.some(({ claim }) => claim === name);

@@ -10,6 +10,7 @@ import { plainly } from "../process/terminal.ts";
 import { partsInWords } from "./failed-parts.ts";
 import { describeLeftOut } from "./left-out.ts";
 import type { Advice } from "./summary.ts";
+import { describeSkipped } from "./verdicts.ts";
 
 /** The result of a claim as that of a test: a reason if it failed or was not decided. */
 function describeTest(
@@ -51,7 +52,7 @@ export function junitOf(decision: Decision, advice: Advice, seconds: number): st
     skipped: outcomes.filter(({ skipped }) => skipped !== undefined).length,
     time: seconds,
   };
-  const notes = describeLeftOut(decision).join("\n");
+  const notes = [...describeSkipped(advice), ...describeLeftOut(decision)].join("\n");
   const suite = element(
     "testsuite",
     counts,

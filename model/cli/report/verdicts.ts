@@ -50,11 +50,14 @@ export function verdictLines(result: Decision, advice: Advice, page: Page): read
   const notes = [
     ...(reached.length === 0 ? [] : [`Witnesses reached: ${listed(reached.map((one) => `“${nameOf(one)}”`))}.`]),
     ...explainBrackets(shown, advice),
-    ...(advice.skipsOwn === true
-      ? ["The protocol's own claims were not checked. For them, leave out --recovers."]
-      : []),
+    ...describeSkipped(advice),
   ];
   return [...layOut(rows, page), ...notes.flatMap((note) => wrapped(note, width)).map((line) => paint("dim", line))];
+}
+
+/** A sentence if `--recovers` has taken the place of the protocol's claims. */
+export function describeSkipped({ skipsOwn }: Advice): readonly string[] {
+  return skipsOwn === true ? ["The protocol's own claims were not checked. For them, leave out --recovers."] : [];
 }
 
 interface Row {

@@ -1,6 +1,6 @@
 import type { Model } from "../../../../spec/model.ts";
 import type { Vocabulary } from "../../../../spec/vocabulary.ts";
-import { checkForgetting } from "../../reduction/epochs/forgetting.ts";
+import { checkForgetting, hasChanged } from "../../reduction/epochs/forgetting.ts";
 import { relativeEpochsOf } from "../../reduction/epochs/index.ts";
 import { checkAll } from "../../reduction/index.ts";
 import { symmetryOf } from "../../reduction/symmetry/index.ts";
@@ -50,8 +50,8 @@ export function* runWorker<V extends Vocabulary>(
     check();
     // Only this worker knows what it has forgotten.
     for (const [i, claim] of selected.entries()) {
-      const isOpen = (space.evaluator.open & (1 << i)) !== 0;
-      if (isOpen && space.normalisation?.changedClaims.has(claim.name)) checkForgetting(space, claim);
+      const isOpen = !coordinator.decisions.some((decision) => decision.claim === i);
+      if (isOpen && hasChanged(space, claim)) checkForgetting(space, claim);
     }
     // Shared numbers that are full accept no more keys.
     if (!coordinator.isExhausted) space.protocol.shareSteps();

@@ -2,8 +2,9 @@
 import type { Claim } from "../../../../spec/claim.ts";
 import type { History } from "../../../../spec/history.ts";
 import type { Vocabulary } from "../../../../spec/vocabulary.ts";
-import { isAboutSteps } from "../../state-space/claims.ts";
+import { isAboutSteps, withPredicates } from "../../state-space/claims.ts";
 import { shiftBy } from "../../state-space/epochs.ts";
+import type { ForgettingWatch } from "../../state-space/representatives.ts";
 import type { StateSpace } from "../../state-space/state-space.ts";
 import { canonical } from "../../util/canonical-json.ts";
 import { ClaimRefusal, shown } from "../../util/errors.ts";
@@ -34,7 +35,7 @@ export function isForgetting<V extends Vocabulary>(space: StateSpace<V>, claim: 
  * @throws ClaimRefusal if this is false
  */
 export function checkForgetting<V extends Vocabulary>(space: StateSpace<V>, claim: Claim<V>): void {
-  if (space.normalisation!.changedClaims.has(claim.name))
+  if (hasChanged(space, claim))
     throw refuseForgetting(claim, "in some state, its answer changes when they are forgotten");
   const history = claim.history!;
   const far = farRaise * space.epochs!.period;
@@ -49,22 +50,28 @@ export function checkForgetting<V extends Vocabulary>(space: StateSpace<V>, clai
 }
 
 /**
- * Makes a function that is called with a state before and after its epochs were lowered, and names the claims with the mark
- * `mayForget` that answer differently. A step may make a claim false by the very entry that it lets the history forget.
+ * Watches the predicates that must answer alike before and after a state is lowered; `null` if there are none. A step
+ * may make a claim false by the very entry that it lets the history forget.
  */
-export function watchForgetting<V extends Vocabulary>(
-  { evaluator, size }: StateSpace<V>,
-  claims: readonly Claim<V>[],
-): ((before: Int32Array, after: Int32Array) => readonly string[]) | null {
+export function watchForgetting<V extends Vocabulary>(claims: readonly Claim<V>[]): ForgettingWatch | null {
   const isWatched = (claim: Claim<V>): boolean =>
     claim.mayForget === true && claim.history !== undefined && !isAboutSteps(claim);
-  const watched = claims.reduce((bits, claim, i) => (isWatched(claim) ? bits | (1 << i) : bits), 0);
-  if (watched === 0) return null;
-  const ask = (state: Int32Array): number => evaluator.decidedByState(watched, state, state[size]!);
-  return (before, after) => {
-    const changed = ask(before) ^ ask(after);
-    return changed === 0 ? [] : claims.filter((_, i) => (changed & (1 << i)) !== 0).map(({ name }) => name);
+  const predicates = claims.reduce((bits, claim, i) => (isWatched(claim) ? bits | (1 << i) : bits), 0);
+  if (predicates === 0) return null;
+  // The second predicate of a `leadsTo` belongs to that claim.
+  const owners = claims.map(
+    ({ name }) => claims.find((one) => withPredicates([one]).some((part) => part.name === name))!.name,
+  );
+  const changedClaims = new Set<string>();
+  const noteChange = (changed: number): void => {
+    for (const [i, name] of owners.entries()) if ((changed & (1 << i)) !== 0) changedClaims.add(name);
   };
+  return { predicates, changedClaims, noteChange };
+}
+
+/** Whether the answer of a claim with the mark `mayForget` has changed when a state was lowered. */
+export function hasChanged<V extends Vocabulary>({ normalisation }: StateSpace<V>, { name }: Claim<V>): boolean {
+  return normalisation?.forgetting?.changedClaims.has(name) === true;
 }
 
 /** The error for a claim that has the mark `mayForget`, and needs an old epoch. */

@@ -73,9 +73,8 @@ export class HistoryCheck<V extends Vocabulary> {
     const unmarked = this.#trial.needsMark ? readers.find((claim) => !isMarked(claim, this.#claims)) : undefined;
     const raises = listRaises(this.#trial.isBuiltIn ? Number.POSITIVE_INFINITY : this.#times);
     if (unmarked !== undefined || raises.length > 1) {
-      lenses.hasRead = false;
       // The result may contain a part of a view that `next` has not opened.
-      canonical(next(value, lenses.watching));
+      canonical(next(value, lenses.watching()));
       if (!lenses.hasRead && !hasEpochs(value) && !hasEpochs(after)) return;
       if (unmarked !== undefined) throw refuseUnmarked(unmarked.name);
       this.#times++;

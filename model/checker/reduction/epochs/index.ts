@@ -60,7 +60,7 @@ export function relativeEpochsOf<V extends Vocabulary>(
   const trial = { ...invariance, raisingsOf, needsMark, isBuiltIn };
   // Before that of symmetry, so that they get every renaming.
   tests.unshift(new ClaimShifts(space, claims, lenses, trial), new ClaimCheck(space, claims, invariance));
-  if (!isBuiltIn) relative.compare = watchForgetting(space, claims);
+  if (!isBuiltIn) relative.forgetting = watchForgetting(claims);
   space.normalisation = relative;
   return {
     normalise: (state) => relative.normalise(state),

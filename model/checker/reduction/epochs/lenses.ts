@@ -16,12 +16,11 @@ type Kind = Part | "leadership" | NonNullable<Claim["history"]>;
 
 /** Lenses for one state space. They number no value, so they change no count. */
 export class EpochLenses<V extends Vocabulary> {
-  /** Shows all values as they are, and sets {@link hasRead}. */
-  readonly watching: Lens;
-  /** Whether something was read through {@link watching} that a shift changes. The caller resets it. */
+  /** Whether something that a shift changes was read through the last lens of {@link watching}. */
   hasRead = false;
 
   readonly #shifting: Shifting<V>;
+  readonly #readerOf: (kind: Kind, value: unknown) => Reader;
   readonly #raised = new Map<string, Lens>();
 
   constructor(shifting: Shifting<V>) {
@@ -30,8 +29,20 @@ export class EpochLenses<V extends Vocabulary> {
     const onRead = (): void => {
       this.hasRead = true;
     };
-    const readerOf = remember((kind, value) => watch(value, this.#shift(kind, value, higher), onRead));
-    this.watching = createLens((kind, value) => readerOf(kind, value)());
+    this.#readerOf = remember((kind, value) => watch(value, this.#shift(kind, value, higher), onRead));
+  }
+
+  /**
+   * A lens for one call, which shows all values as they are and sets {@link hasRead}.
+   *
+   * @remarks
+   * Its values are new objects. Otherwise a function that keeps its results by state would read an epoch only in its
+   * first call, which may be that of another claim.
+   */
+  watching(): Lens {
+    this.hasRead = false;
+    const copies = new Map<Reader, unknown>();
+    return createLens((kind, value) => this.#readerOf(kind, value)(copies));
   }
 
   /** Shows all values with other epochs. */
@@ -64,8 +75,11 @@ function remember<T>(compute: (kind: Kind, value: unknown) => T): (kind: Kind, v
   };
 }
 
-/** Returns a function that gives the value. It calls `onRead` as soon as a part is read that differs in `shifted`. */
-function watch(value: unknown, shifted: unknown, onRead: () => void): () => unknown {
+/** Gives a value. It makes at most one copy of it for each map of copies. */
+type Reader = (copies: Map<Reader, unknown>) => unknown;
+
+/** Returns a reader of the value. It calls `onRead` as soon as a part is read that differs in `shifted`. */
+function watch(value: unknown, shifted: unknown, onRead: () => void): Reader {
   if (isEqual(value, shifted)) return () => value;
   const isOpen = (one: unknown): one is Readonly<Record<string, unknown>> =>
     typeof one === "object" && one !== null && (Array.isArray(one) || isPlainObject(one));
@@ -75,12 +89,16 @@ function watch(value: unknown, shifted: unknown, onRead: () => void): () => unkn
       return value;
     };
   }
-  const copy = Array.isArray(value) ? [] : {};
-  for (const [key, part] of Object.entries(value)) {
-    Object.defineProperty(copy, key, { enumerable: true, get: watch(part, shifted[key], onRead) });
-  }
-  Object.freeze(copy);
-  return () => copy;
+  const parts = Object.entries(value).map(([key, part]) => [key, watch(part, shifted[key], onRead)] as const);
+  const read: Reader = (copies) => {
+    if (!copies.has(read)) {
+      const copy = Array.isArray(value) ? [] : {};
+      for (const [key, part] of parts) Object.defineProperty(copy, key, { enumerable: true, get: () => part(copies) });
+      copies.set(read, Object.freeze(copy));
+    }
+    return copies.get(read);
+  };
+  return read;
 }
 
 type Changes = Readonly<Record<string, (part: never) => unknown>>;

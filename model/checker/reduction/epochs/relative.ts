@@ -3,7 +3,7 @@
  */
 import type { Vocabulary } from "../../../../spec/vocabulary.ts";
 import { keyOf, type Shifting, shiftBy, shiftedText } from "../../state-space/epochs.ts";
-import type { RelativeStates } from "../../state-space/representatives.ts";
+import type { ForgettingWatch, RelativeStates } from "../../state-space/representatives.ts";
 import type { StateSpace } from "../../state-space/state-space.ts";
 import { PairMap } from "../../util/int-maps.ts";
 
@@ -30,9 +30,7 @@ import { PairMap } from "../../util/int-maps.ts";
  */
 export class RelativeEpochs<V extends Vocabulary> implements RelativeStates {
   readonly shifting: Shifting<V>;
-  readonly changedClaims: Set<string> = new Set();
-  /** Names the claims that answer differently before and after a state is lowered. */
-  compare: ((before: Int32Array, after: Int32Array) => readonly string[]) | null = null;
+  forgetting: ForgettingWatch | null = null;
   readonly #space: StateSpace<V>;
   readonly #before: Int32Array;
   /** The values of all history variables after a shift, by their number and {@link keyOf} the shift. */
@@ -50,10 +48,18 @@ export class RelativeEpochs<V extends Vocabulary> implements RelativeStates {
     const least = this.shifting.least(state);
     if (least < this.shifting.period) return 0;
     const by = least - (least % this.shifting.period);
-    if (this.compare !== null) for (let i = 0; i < this.#before.length; i++) this.#before[i] = state[i]!;
+    const { forgetting } = this;
+    if (forgetting !== null) for (let i = 0; i < this.#before.length; i++) this.#before[i] = state[i]!;
     this.shift(state, -by);
-    for (const name of this.compare?.(this.#before, state) ?? []) this.changedClaims.add(name);
+    if (forgetting !== null) this.#compare(forgetting, state);
     return by;
+  }
+
+  #compare({ predicates, noteChange }: ForgettingWatch, lowered: Int32Array): void {
+    const { evaluator, size } = this.#space;
+    const ask = (state: Int32Array): number => evaluator.decidedByState(predicates, state, state[size]!);
+    const changed = ask(this.#before) ^ ask(lowered);
+    if (changed !== 0) noteChange(changed);
   }
 
   /** Shifts all epochs of a state, in place; what histories remember of epochs that come out below 0 they forget. */

@@ -78,6 +78,13 @@ describe.each([explore, decide])("%o", (search) => {
     expect(() => search(idle, change(calmScenario, scenario), options)).toThrow(withCode("key-unknown"));
   });
 
+  test("takes an optional parameter, and reports it if it resembles one that is not given", () => {
+    expect(search(idle, calmScenario, change({}, { parameters: { patience: 1, patient: 1 } })).unused).toBeUndefined();
+    expect(search(idle, calmScenario, change({}, { parameters: { patient: 1 } })).unused).toEqual([
+      expect.stringContaining('The parameter "patient" has no default'),
+    ]);
+  });
+
   test("reports the keys that resemble none, and a claim without predicates", () => {
     const model = change(idle, { invariants: [], claims: [always("empty", {})] });
     expect(search(model, change(calmScenario, { floods: 1 }), change({}, { colour: true })).unused).toEqual([

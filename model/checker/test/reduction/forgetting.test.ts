@@ -5,6 +5,7 @@ import {
   type Claim,
   eventuallyAlways,
   type History,
+  leadsTo,
   type Model,
   oneLeaderPerEpoch,
   setTimer,
@@ -141,3 +142,19 @@ test("A mark is refused if the step that makes a claim false also lets the entry
   );
   expect(decide(skipping, scenario, { maxStates: 2_000 }).verdicts[0]!.verdict).toBe("violated");
 });
+
+test.each(["breadth", "diagrams"] as const)(
+  "A mark on a claim about infinite runs is refused by the strategy %s if lowering changes its answer",
+  (strategy) => {
+    const options = { relativeEpochs: true, strategy };
+    const marks = { ...relative, mayForget: true };
+    const hasOldTerm = ({ history }: { readonly history: readonly number[] }): boolean => history.length > 1;
+    const claims = [
+      eventuallyAlways<Counting, readonly number[]>("no old term", (world) => !hasOldTerm(world), marks),
+      leadsTo<Counting, readonly number[]>("nothing after an old term", hasOldTerm, () => false, marks),
+    ];
+    // Diagrams take no leadsTo.
+    for (const claim of strategy === "diagrams" ? claims.slice(0, 1) : claims)
+      expect(() => explore(withOnly(claim), alone, options)).toThrow("its answer changes when they are forgotten");
+  },
+);
