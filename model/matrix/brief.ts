@@ -15,9 +15,18 @@ import { asymmetryOf } from "../checker/reduction/symmetry/asymmetry.ts";
 
 type Limits = Pick<ExploreOptions, "signal" | "memory" | "maxStates">;
 
-/** Whether the states of an entry are explored only once for both answers. */
+/**
+ * Whether the states of an entry are explored only once for both answers.
+ *
+ * @remarks
+ * A bound on the depth always cuts runs off. One pass would lift it, and give another answer than the recorded one.
+ */
 export function isOnePass(entry: Entry): boolean {
-  return areEnoughForSafety(entry) && asymmetryOf(entry.model, entry.scenario) !== null;
+  return (
+    !("depth" in entry.scenario.bounds) &&
+    areEnoughForSafety(entry) &&
+    asymmetryOf(entry.model, entry.scenario) !== null
+  );
 }
 
 /** Decides both in one pass. Yields progress. */
