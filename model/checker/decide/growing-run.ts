@@ -59,10 +59,11 @@ const habits: readonly Habit[] = [
 export function findGrowingRun(model: Model, scenario: Scenario, options: ExploreOptions): GrowingRun | null {
   if (scenario.bounds["depth"] !== undefined) return null;
   // The walks evaluate no claim, but its history variable may be what grows.
+  // One that shifts with declared epochs is left out: the states show that they rise, and it would make each step slow.
+  const mayGrow = ({ history }: Claim): boolean =>
+    history !== undefined && (model.epochs === undefined || history.shift === undefined);
   const selectHistories = (): readonly Claim[] =>
-    options.relativeEpochs === true
-      ? []
-      : selectedClaims(model, options.claims).filter(({ history }) => history !== undefined);
+    options.relativeEpochs === true ? [] : selectedClaims(model, options.claims).filter(mayGrow);
   try {
     const opened = openStateSpace("decide", model, scenario, selectHistories, options.parameters);
     for (const [seed, habit] of habits.entries()) {

@@ -5,7 +5,7 @@ import type { Vocabulary } from "../../../../spec/vocabulary.ts";
 import { keyOf, type Shifting, shiftBy, shiftedText } from "../../state-space/epochs.ts";
 import type { ForgettingWatch, RelativeStates } from "../../state-space/representatives.ts";
 import type { StateSpace } from "../../state-space/state-space.ts";
-import { PairMap } from "../../util/int-maps.ts";
+import { PairMap, VectorMap } from "../../util/int-maps.ts";
 
 /**
  * Shifts all epochs of a state so that the least one is 0, or below the period if epochs have one.
@@ -33,6 +33,9 @@ export class RelativeEpochs<V extends Vocabulary> implements RelativeStates {
   forgetting: ForgettingWatch | null = null;
   readonly #space: StateSpace<V>;
   readonly #before: Int32Array;
+  /** The observations and the environment of a state, and the answers of the watched predicates by these. */
+  readonly #seen: Int32Array;
+  readonly #answers: VectorMap;
   /** The values of all history variables after a shift, by their number and {@link keyOf} the shift. */
   readonly #historyValues = new PairMap();
   /** The value of one history variable after a shift, by its number and {@link keyOf} the shift. */
@@ -42,6 +45,8 @@ export class RelativeEpochs<V extends Vocabulary> implements RelativeStates {
     this.#space = space;
     this.shifting = epochs;
     this.#before = new Int32Array(space.size + 1);
+    this.#seen = new Int32Array(space.size + 1);
+    this.#answers = new VectorMap(space.size + 1);
   }
 
   normalise(state: Int32Array): number {
@@ -56,10 +61,27 @@ export class RelativeEpochs<V extends Vocabulary> implements RelativeStates {
   }
 
   #compare({ predicates, noteChange }: ForgettingWatch, lowered: Int32Array): void {
-    const { evaluator, size } = this.#space;
-    const ask = (state: Int32Array): number => evaluator.decidedByState(predicates, state, state[size]!);
-    const changed = ask(this.#before) ^ ask(lowered);
+    const changed = this.#ask(predicates, this.#before) ^ this.#ask(predicates, lowered);
     if (changed !== 0) noteChange(changed);
+  }
+
+  /** Which of the predicates are true in a state. The tests of the reductions are left out: they cost far more. */
+  #ask(bits: number, state: Int32Array): number {
+    const { evaluator, cells, size } = this.#space;
+    const seen = this.#seen;
+    for (let i = 0; i < size; i++) seen[i] = cells.tables[i]!.observation[state[i]!]!;
+    seen[size] = state[size]!;
+    const known = this.#answers.get(seen);
+    if (known >= 0) return known;
+    let answers = 0;
+    let readsMessages = false;
+    for (let claim = 0; bits >>> claim !== 0 && claim < 32; claim++) {
+      if ((bits & (1 << claim)) === 0) continue;
+      if (evaluator.predicates.askUntested(claim, { vector: state, environment: state[size]! })) answers |= 1 << claim;
+      readsMessages ||= evaluator.predicates.lastRead.inbox;
+    }
+    if (!readsMessages) this.#answers.set(seen, answers);
+    return answers;
   }
 
   /** Shifts all epochs of a state, in place; what histories remember of epochs that come out below 0 they forget. */
