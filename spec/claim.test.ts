@@ -1,13 +1,5 @@
 import { expect, test } from "vitest";
-import {
-  always,
-  epochsNeverGoBack,
-  monotone,
-  never,
-  noOutdatedLeaderStays,
-  noRefusedLeaderStays,
-  type Vocabulary,
-} from "./index.ts";
+import { always, epochsNeverGoBack, monotone, never, noOutdatedLeaderStays, noRefusedLeaderStays } from "./index.ts";
 
 const ask = (make: typeof always, ...answers: unknown[]): unknown =>
   make("x", Object.fromEntries(answers.map((answer, i) => [i, () => answer as boolean]))).holds(null as never);
@@ -55,13 +47,6 @@ test.each([[undefined], ["10"], [Number.NaN], [{ round: 1 }], [[1, undefined]], 
     expect(() => isKept(1, answer)).toThrow("its measure returned");
   },
 );
-
-test("The epoch of epochsNeverGoBack is only taken to be relative if it is a field", () => {
-  type Terms = Vocabulary & { readonly State: { readonly term: number } };
-  expect(epochsNeverGoBack<Terms>((state) => state.term).relativeEpochs).toBe(true);
-  expect(epochsNeverGoBack<Terms>(({ term }) => term).relativeEpochs).toBe(true);
-  expect(epochsNeverGoBack<Terms>(({ term }) => term % 4096).relativeEpochs).toBe(false);
-});
 
 test("A ready-made claim says at once that its argument is missing", () => {
   expect(() => epochsNeverGoBack(undefined as never)).toThrow("(state) => state.term");

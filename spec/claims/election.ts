@@ -95,8 +95,8 @@ export function followersAgree(under: readonly Crisis[] = everythingBut("amnesia
  * Claims that a process never goes back to an earlier epoch, not even after a crash.
  *
  * @remarks
- * The claim has the mark `relativeEpochs` if `epoch` only reads a field, as `(state) => state.term` does. Any other
- * function may treat some epoch specially. If yours does not, write `{ ...claim, relativeEpochs: true }`.
+ * The claim lacks the mark `relativeEpochs`, since your function, or the field that it reads, may treat some epoch
+ * specially. If it returns the epoch itself, write `{ ...claim, relativeEpochs: true }`.
  */
 export function epochsNeverGoBack<V extends Vocabulary>(
   epoch: (state: V["State"]) => Measure,
@@ -105,7 +105,7 @@ export function epochsNeverGoBack<V extends Vocabulary>(
   if (typeof epoch !== "function")
     throw new TypeError("epochsNeverGoBack needs a function, such as (state) => state.term");
   const measure = (view: View<V>): Measure | null => (view.state === undefined ? null : epoch(view.state));
-  const claim = monotone<V>("epochs never go back", measure, {
+  return monotone<V>("epochs never go back", measure, {
     words: "The epoch of a process never decreases, not even after a crash.",
     formula: "□ ∀p: epoch′(p) ≥ epoch(p)",
     under,
@@ -117,27 +117,5 @@ export function epochsNeverGoBack<V extends Vocabulary>(
       },
       { words: "A process is in a later epoch than another.", formula: "EF ∃p, q: epoch(p) > epoch(q)" },
     ),
-    relativeEpochs: readsOnlyAField(epoch),
   });
-  return Object.assign(claim, { [epochOfView]: measure });
-}
-
-/** The key under which such a claim has its measure. The checker tests that it rises in step with the model's epochs. */
-export const epochOfView: unique symbol = /* @__PURE__ */ Symbol.for("interregnum.epochOfView");
-
-/** A claim that may measure an epoch. */
-export interface MeasuringEpochs {
-  readonly [epochOfView]?: (view: View) => Measure | null;
-}
-
-/** The ways to write such a function, without white space. Calling it could not show what it does with every epoch. */
-const fieldReaders: readonly RegExp[] = [
-  /^\(?([\w$]+)\)?=>\1(\.[\w$]+)+$/,
-  /^\(\{(?:[\w$]+:)?([\w$]+)\}\)=>\1$/,
-  /^function\(([\w$]+)\)\{return\1(\.[\w$]+)+;?\}$/,
-];
-
-function readsOnlyAField(read: (state: never) => unknown): boolean {
-  const code = String(read).replaceAll(/\s/g, "");
-  return fieldReaders.some((pattern) => pattern.test(code));
 }

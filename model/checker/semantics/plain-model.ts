@@ -1,7 +1,6 @@
 /** Turns a model with `plainState` into one whose states are plain data. The rest of the checker knows only these. */
 
 import type { Claim } from "../../../spec/claim.ts";
-import { epochOfView, type MeasuringEpochs } from "../../../spec/claims/election.ts";
 import { identify, keepMark } from "../../../spec/copies.ts";
 import type { Model } from "../../../spec/model.ts";
 import { copyWith, encodeProtocol, type PlainState } from "../../../spec/plain-state.ts";
@@ -91,7 +90,6 @@ function decodeInClaims(claims: readonly Claim[], decode: (data: unknown) => unk
     const { holds, history, witness } = claim;
     const calls = "calls" in claim ? claim.calls : undefined;
     const parts = "parts" in claim ? claim.parts : undefined;
-    const measure = (claim as MeasuringEpochs)[epochOfView];
     const next = (value: unknown, before: View, after: View): unknown =>
       history!.next(value, decodeView(before), decodeView(after));
     return copyWith<object>(claim, {
@@ -99,7 +97,6 @@ function decodeInClaims(claims: readonly Claim[], decode: (data: unknown) => unk
       ...(calls && { calls: wrap(calls, claim) }),
       ...(parts && { parts: Object.fromEntries(Object.entries(parts).map(([name, is]) => [name, wrap(is, parts)])) }),
       ...(history && { history: remember(copies, identify(history), () => copyWith(history, { next })) }),
-      ...(measure && { [epochOfView]: (view: View) => measure(decodeView(view)) }),
       ...(witness && { witness: copyClaim(witness) }),
     }) as Claim;
   };

@@ -22,7 +22,10 @@ export const oneCoordinatorPerGroup: Claim<Invitation> = oneLeaderPerEpoch(every
 export const groupsAgree: Claim<Invitation> = followersAgree(everythingBut());
 
 /** Claims that a process never uses the number of a group again. */
-export const groupsNeverGoBack: Claim<Invitation> = epochsNeverGoBack<Invitation>(({ counter }) => counter);
+export const groupsNeverGoBack: Claim<Invitation> = {
+  ...epochsNeverGoBack<Invitation>(({ counter }) => counter),
+  relativeEpochs: true,
+};
 
 /** Claims that the coordinator of a group knows all processes that consider themselves its members. */
 export const membersAreKnown: StateClaim<Invitation> = always<Invitation>(

@@ -34,6 +34,7 @@ export const omniPaxosFollowersAgree: Claim<OmniPaxos> = followersAgree(everythi
 /** Claims that a process never follows a lower ballot than before. */
 export const ballotsNeverGoBack: Claim<OmniPaxos> = {
   ...epochsNeverGoBack<OmniPaxos>(({ ballot }) => ballot),
+  relativeEpochs: true,
   // Each process begins with a ballot of its own, so different ballots show nothing.
   witness: sometimes<OmniPaxos>(
     "an epoch begins",

@@ -13,7 +13,7 @@ export const oneLeaderPerPaxosEpoch: Claim<Paxos> = oneLeaderPerEpoch();
 /** Claims that two processes never know different leaders of the same epoch. */
 export const paxosFollowersAgree: Claim<Paxos> = followersAgree();
 
-const neverBack = epochsNeverGoBack<Paxos>(({ epoch }) => epoch);
+const neverBack = { ...epochsNeverGoBack<Paxos>(({ epoch }) => epoch), relativeEpochs: true };
 
 /**
  * Claims that the epoch of a process never decreases. The witness needs a crash, since otherwise

@@ -148,7 +148,7 @@ export const logLeadersWereElected: StateClaim<RaftLog> = always<RaftLog>(
 export const raftLogClaims: readonly Claim<RaftLog>[] = [
   electionSafety,
   followersAgree(),
-  epochsNeverGoBack<RaftLog>((state) => state.term),
+  { ...epochsNeverGoBack<RaftLog>((state) => state.term), relativeEpochs: true },
   logLeadersWereElected,
   leaderAppendOnly,
   logMatching,

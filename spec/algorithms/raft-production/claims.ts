@@ -244,7 +244,7 @@ export const heardLeadersStay: StepClaim<RaftProduction> = everyStep<RaftProduct
 export const raftProductionClaims: readonly Claim<RaftProduction>[] = [
   oneLeaderPerEpoch(),
   followersAgree(),
-  epochsNeverGoBack<RaftProduction>((state) => state.term),
+  { ...epochsNeverGoBack<RaftProduction>((state) => state.term), relativeEpochs: true },
   oneVotePerTerm,
   electedByVoters,
   preVotesChangeNoTerm,

@@ -25,7 +25,10 @@ export const oneLeaderPerTerm: Claim<Raft> = oneLeaderPerEpoch();
 export const raftFollowersAgree: Claim<Raft> = followersAgree();
 
 /** Claims that the term of a process never decreases. */
-export const termsNeverGoBack: Claim<Raft> = epochsNeverGoBack<Raft>((state) => state.term);
+export const termsNeverGoBack: Claim<Raft> = {
+  ...epochsNeverGoBack<Raft>((state) => state.term),
+  relativeEpochs: true,
+};
 
 /** Claims that a majority voted for each leader in its term, according to the voters and not to the leader's count. */
 export const leadersWereElected: StateClaim<Raft> = always<Raft, readonly Vote[]>(

@@ -46,7 +46,10 @@ export const stollerFollowersAgree: Claim<Stoller> = followersAgree(everythingBu
 export const atMostOneStollerLeads: Claim<Stoller> = atMostOneLeads(whereSilenceMeansDeath);
 
 /** Claims that a process never uses the number of an election again. */
-export const electionsNeverGoBack: Claim<Stoller> = epochsNeverGoBack<Stoller>(({ held }) => held);
+export const electionsNeverGoBack: Claim<Stoller> = {
+  ...epochsNeverGoBack<Stoller>(({ held }) => held),
+  relativeEpochs: true,
+};
 
 /** Claims that a follower was halted in the very election that its leader won. */
 export const followersFollowWinners: StateClaim<Stoller> = always<Stoller>(

@@ -127,7 +127,10 @@ export function tokenRingClaimsWith(parameters: TokenRingParameters): readonly C
     oneLeaderPerEpoch(everythingBut("amnesia", "lost write")),
     aTokenIsGivenToOne,
     oneNewestToken,
-    epochsNeverGoBack<TokenRing>(({ generation }) => generation, everythingBut("amnesia", "lost write")),
+    {
+      ...epochsNeverGoBack<TokenRing>(({ generation }) => generation, everythingBut("amnesia", "lost write")),
+      relativeEpochs: true,
+    },
     followersAgree(everythingBut("amnesia", "lost write")),
     atMostOneLeads(timely),
     ...recovery,

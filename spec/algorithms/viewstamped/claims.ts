@@ -49,6 +49,7 @@ const aProcessAsksForAView: StateClaim<Viewstamped> = sometimes<Viewstamped>(
 /** Claims that a process never goes back to an earlier view, although it loses its log in a crash. */
 export const viewsNeverGoBack: Claim<Viewstamped> = {
   ...epochsNeverGoBack<Viewstamped>(({ view }) => view),
+  relativeEpochs: true,
   witness: aProcessAsksForAView,
 };
 

@@ -42,9 +42,10 @@ export const oneLeaderPerZookeeperEpoch: Claim<Zookeeper> = oneLeaderPerEpoch();
 export const zookeeperFollowersAgree: Claim<Zookeeper> = followersAgree();
 
 /** Claims that a process never forgets an epoch that it accepted. */
-export const acceptedEpochsNeverGoBack: Claim<Zookeeper> = epochsNeverGoBack<Zookeeper>(
-  ({ acceptedEpoch }) => acceptedEpoch,
-);
+export const acceptedEpochsNeverGoBack: Claim<Zookeeper> = {
+  ...epochsNeverGoBack<Zookeeper>(({ acceptedEpoch }) => acceptedEpoch),
+  relativeEpochs: true,
+};
 
 /** Claims that at most one process leads. */
 export const atMostOneZookeeperLeads: Claim<Zookeeper> = atMostOneLeads([

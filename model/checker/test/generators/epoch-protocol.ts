@@ -106,7 +106,7 @@ export const arbitraryEpochTable: fc.Arbitrary<EpochTable> = fc.record({
 /** The claims about each of these protocols. Some of them fail. */
 const claims: readonly Claim<V>[] = [
   oneLeaderPerEpoch() as Claim<V>,
-  epochsNeverGoBack<V>(({ epoch }) => epoch),
+  { ...epochsNeverGoBack<V>(({ epoch }) => epoch), relativeEpochs: true },
   atMostOneLeads() as Claim<V>,
 ];
 

@@ -115,7 +115,7 @@ const claimsOnStates: readonly Claim<V>[] = [
   }),
   everyStep<V>("modes rise by one", (before, after) => (after.state?.mode ?? 0) - (before.state?.mode ?? 0) < 2),
   oneLeaderPerEpoch() as Claim<V>,
-  epochsNeverGoBack<V>(({ epoch }) => epoch),
+  { ...epochsNeverGoBack<V>(({ epoch }) => epoch), relativeEpochs: true },
 ];
 
 /** A small random model with races. It is printed as its {@link RacingTable}. */

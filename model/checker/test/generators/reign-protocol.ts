@@ -101,7 +101,7 @@ export const arbitraryReignTable: fc.Arbitrary<ReignTable> = fc.record({
 
 const claims: readonly Claim<V>[] = [
   oneLeaderPerEpoch() as Claim<V>,
-  epochsNeverGoBack<V>(({ epoch }) => epoch),
+  { ...epochsNeverGoBack<V>(({ epoch }) => epoch), relativeEpochs: true },
   atMostOneLeads() as Claim<V>,
 ];
 

@@ -72,9 +72,9 @@ describe.each([
     expect(() => exploreAllEpochs(model, avoid(0.5, true), avoid(777, false))).toThrow('"not 777" reads an epoch');
   });
 
-  test("epochs never go back, but a field that is computed from them does", () => {
+  test("epochsNeverGoBack needs a mark, since a field may be computed from an epoch", () => {
     const [own, computed] = [epochsNeverGoBack<Counting>((s) => s.term), epochsNeverGoBack<Counting>((s) => s.short)];
-    expect(exploreAllEpochs(model, own).verdicts[0]!.verdict).toBe("holds");
-    expect(() => exploreAllEpochs(model, computed)).toThrow("does not rise in step with the epochs");
+    expect(exploreAllEpochs(model, { ...own, relativeEpochs: true }).verdicts[0]!.verdict).toBe("holds");
+    expect(() => exploreAllEpochs(model, computed)).toThrow("reads an epoch");
   });
 });
