@@ -5,6 +5,7 @@ import { type Checkpoints, checkpointOf, Resumption } from "../explicit/checkpoi
 import { subjectOf } from "../explicit/checkpoint/subject.ts";
 import { WorkerStart, type WorkerTask } from "../explicit/workers/start.ts";
 import { decidingAfter } from "../liveness/decide.ts";
+import { hasChanged } from "../reduction/epochs/forgetting.ts";
 import { type CheckedEpochs, relativeEpochsOf } from "../reduction/epochs/index.ts";
 import { checkAll } from "../reduction/index.ts";
 import { type Depth, type Reduction, reductionOf } from "../reduction/partial-order/index.ts";
@@ -182,7 +183,10 @@ function* searched<V extends Vocabulary>(
   const depth = Math.max(search.counts.depth, ...decided.map((decision) => decision.depth));
   const counts = { ...search.total, depth };
   const workers = workerStart?.workers ?? 1;
-  const shown = decided.filter(({ claim }) => examples || claims[claim]!.kind !== "sometimes");
+  // If forgetting has changed the answer of a claim, its run is taken again with the real epochs.
+  const shown = decided.filter(
+    ({ claim }) => examples || claims[claim]!.kind !== "sometimes" || hasChanged(space, claims[claim]!),
+  );
   // With several workers, this search has only its own part of the states.
   const traced = workers === 1 ? { space, search } : yield* searchedAgain(job, shown);
   const deciderOf = (claim: number): Decider | undefined => {
