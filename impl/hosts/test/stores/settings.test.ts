@@ -212,7 +212,7 @@ describe.skipIf(isPassedOver("Redis"))("Redis Cluster", { concurrent: true }, ()
     const servers = [await startRedisNode(), await startRedisNode()] as const;
     const { Redis, Cluster } = await client<{
       Redis: new (options: object) => Node;
-      Cluster: new (nodes: readonly object[]) => Parameters<typeof redis>[0] & Cluster;
+      Cluster: new (nodes: readonly object[], options: object) => Parameters<typeof redis>[0] & Cluster;
     }>("ioredis");
     const nodes = servers.map(({ port }) => new Redis({ host: "127.0.0.1", port }));
     await nodes[0]!.call("cluster", "addslotsrange", "0", "8191");
@@ -224,7 +224,7 @@ describe.skipIf(isPassedOver("Redis"))("Redis Cluster", { concurrent: true }, ()
       }
     }
     const address = { host: "127.0.0.1", port: servers[0].port };
-    const one = new Cluster([address]);
+    const one = new Cluster([address], { slotsRefreshTimeout: 600_000 });
     const { createCluster } = await client<{
       createCluster(options: object): NodeRedisClient & Cluster & { connect(): Promise<unknown> };
     }>("redis");

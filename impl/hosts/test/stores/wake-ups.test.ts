@@ -132,11 +132,12 @@ describe.concurrent.each(kinds.map((kind) => [kind.name, kind] as const))("%s", 
           const { Cluster } = await client<{ Cluster: new (nodes: object[], options: object) => Cluster }>("ioredis");
           const { createCluster } = await client<{ createCluster(options: object): Cluster }>("redis");
           const [socket, isIoRedis] = [{ host: "127.0.0.1", port: node.port }, name.includes("ioredis")];
+          // By default ioredis gives up if the node has not named its slots in a second. A busy machine takes longer.
           const cluster = isIoRedis
-            ? new Cluster([socket], { lazyConnect: true })
+            ? new Cluster([socket], { lazyConnect: true, slotsRefreshTimeout: never })
             : createCluster({ rootNodes: [{ socket }] });
-          await cluster.connect();
           election.defer(() => (isIoRedis ? cluster.disconnect() : cluster.destroy()));
+          await cluster.connect();
           return redis(cluster);
         };
         await passOn(election, [await connect(), await connect()]);
