@@ -23,6 +23,11 @@ function createModel<T>(first: T, next: (state: T) => T, hop?: (last: number) =>
 
 const history = { name: "steps", words: "the steps so far", initial: 0, next: (steps: number) => steps + 1 };
 const counted = { ...createModel(false, (flag) => !flag), claims: [always("any", () => true, { history })] } as Model;
+const shifted = {
+  ...counted,
+  epochs: { state: (state) => state, message: (message) => message },
+  claims: [always("any", () => true, { history: { ...history, shift: (steps: number) => steps } })],
+} as Model;
 
 test.for<[string, Model, object | undefined]>([
   ["a counter that rises", createModel({ n: 0 }, ({ n }) => ({ n: n + 1 })), { field: "n", bound: null }],
@@ -30,6 +35,7 @@ test.for<[string, Model, object | undefined]>([
   ["a number in a text", createModel("id0", (id) => `id${Number(id.slice(2)) + 1}`), { field: "", of: "state" }],
   ["a message", createModel(0, Number, (hop) => hop + 1), { field: "hop", of: "message", bound: "depth" }],
   ["a history variable", counted, { field: "", of: "history", bound: "depth" }],
+  ["a history variable that can be shifted", shifted, { field: "", of: "history", bound: "depth" }],
   ["a counter that ends", createModel(0, (n) => Math.max(-1_000, n - 1)), undefined],
   ["a message that repeats", createModel(0, Number, (hop) => (hop + 1) % 1_000), undefined],
 ])("what grows in %s", ([, model, growth]) => {

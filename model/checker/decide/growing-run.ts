@@ -58,12 +58,21 @@ const habits: readonly Habit[] = [
 /** A run in which a field of the state or an inbox keeps growing; `null` if a few walks find none. The same each time. */
 export function findGrowingRun(model: Model, scenario: Scenario, options: ExploreOptions): GrowingRun | null {
   if (scenario.bounds["depth"] !== undefined) return null;
+  if (options.relativeEpochs === true) return walkWith(() => [], model, scenario, options);
   // The walks evaluate no claim, but its history variable may be what grows.
-  // One that shifts with declared epochs is left out: the states show that they rise, and it would make each step slow.
-  const mayGrow = ({ history }: Claim): boolean =>
-    history !== undefined && (model.epochs === undefined || history.shift === undefined);
-  const selectHistories = (): readonly Claim[] =>
-    options.relativeEpochs === true ? [] : selectedClaims(model, options.claims).filter(mayGrow);
+  const listAll = (): readonly Claim[] => selectedClaims(model, options.claims).filter(({ history }) => history);
+  // One that shifts with epochs makes each step slow if these rise. Then the states show it, so it comes last.
+  const isSlow = ({ history }: Claim): boolean => model.epochs !== undefined && history?.shift !== undefined;
+  const found = walkWith(() => listAll().filter((claim) => !isSlow(claim)), model, scenario, options);
+  return found ?? (model.claims.some(isSlow) ? walkWith(listAll, model, scenario, options) : null);
+}
+
+function walkWith(
+  selectHistories: () => readonly Claim[],
+  model: Model,
+  scenario: Scenario,
+  options: ExploreOptions,
+): GrowingRun | null {
   try {
     const opened = openStateSpace("decide", model, scenario, selectHistories, options.parameters);
     for (const [seed, habit] of habits.entries()) {
