@@ -1,11 +1,12 @@
 /** The strategy `breadth`: runs a breadth-first search, with checkpoints, workers or a reduction, and makes the result. */
+import type { Claim } from "../../../spec/claim.ts";
 import type { Vocabulary } from "../../../spec/vocabulary.ts";
 import { BreadthFirstSearch, type SearchState } from "../explicit/breadth-first.ts";
 import { type Checkpoints, checkpointOf, Resumption } from "../explicit/checkpoint/index.ts";
 import { subjectOf } from "../explicit/checkpoint/subject.ts";
 import { WorkerStart, type WorkerTask } from "../explicit/workers/start.ts";
 import { decidingAfter } from "../liveness/decide.ts";
-import { hasChanged } from "../reduction/epochs/forgetting.ts";
+import { hasChanged, isForgetting } from "../reduction/epochs/forgetting.ts";
 import { type CheckedEpochs, relativeEpochsOf } from "../reduction/epochs/index.ts";
 import { checkAll } from "../reduction/index.ts";
 import { type Depth, type Reduction, reductionOf } from "../reduction/partial-order/index.ts";
@@ -183,12 +184,17 @@ function* searched<V extends Vocabulary>(
   const depth = Math.max(search.counts.depth, ...decided.map((decision) => decision.depth));
   const counts = { ...search.total, depth };
   const workers = workerStart?.workers ?? 1;
-  // If forgetting has changed the answer of a claim, its run is taken again with the real epochs.
+  // If forgetting may have changed the answer of a claim, its run is taken again with the real epochs.
+  const isInDoubt = (claim: Claim<V>): boolean => workers > 1 && relativeEpochs && isForgetting(space, claim);
   const shown = decided.filter(
-    ({ claim }) => examples || claims[claim]!.kind !== "sometimes" || hasChanged(space, claims[claim]!),
+    ({ claim }) => examples || claims[claim]!.kind !== "sometimes" || isInDoubt(claims[claim]!),
   );
   // With several workers, this search has only its own part of the states.
   const traced = workers === 1 ? { space, search } : yield* searchedAgain(job, shown);
+  // Another worker may have made the step in which it did.
+  for (const { claim } of shown)
+    if (traced !== null && hasChanged(traced.space, claims[claim]!))
+      space.normalisation!.forgetting!.noteChange(1 << claim);
   const deciderOf = (claim: number): Decider | undefined => {
     const decision = decided.find((candidate) => candidate.claim === claim);
     if (decision === undefined) return undefined;

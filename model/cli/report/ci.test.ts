@@ -26,6 +26,11 @@ test("a claim that is not made in the scenario, and was not selected, is skipped
   expect(annotationsOf(result, { noClaims: "" }, undefined)).toEqual([]);
 });
 
+test("JUnit says that --recovers has left out the protocol's own claims", () => {
+  expect(junitOf(result, { ...advice, skipsOwn: true }, 1)).toMatch(/<system-out>.*own claims were not checked/);
+  expect(junitOf(result, advice, 1)).not.toContain("own claims");
+});
+
 test("GitHub gets a line for each failed claim", () => {
   expect(annotationsOf(result, advice, "src/mine.ts")).toEqual([
     "::error file=src/mine.ts,title=bully%3A at most one leads::violated in 11 steps",

@@ -12,7 +12,8 @@ import {
   sometimes,
   type Vocabulary,
 } from "../../../../spec/index.ts";
-import { calmScenario, decide, explore } from "../../index.ts";
+import { calmScenario, decide, explore, exploring } from "../../index.ts";
+import { Interleaved } from "../support/interleaved.ts";
 
 interface Counting extends Vocabulary {
   readonly State: { readonly term: number };
@@ -98,49 +99,82 @@ test("A ready-made claim is refused if a leader's epoch may have been forgotten"
   expect(() => explore(lagging, alone, { relativeEpochs: true })).toThrow('the history variable "leaders of epochs"');
 });
 
-test("A mark is refused if the step that makes a claim false also lets the entry be forgotten", () => {
-  interface Skipping extends Vocabulary {
-    readonly State: { readonly term: number; readonly streak: number };
-  }
-  // Only one order of twenty timeouts makes a term without a leader. Walks do not find that.
-  const skipping: Model<Skipping> = {
+interface Skipping extends Vocabulary {
+  readonly State: { readonly term: number; readonly streak: number };
+}
+
+const skipped: History<Skipping, readonly number[]> = {
+  name: "terms without a leader",
+  words: "the terms without a leader",
+  initial: [],
+  next: (past, _before, after) => (after.leadership.leader === null ? [after.state!.term] : past),
+  shift: terms.shift!,
+};
+const skipMarks = { history: skipped, relativeEpochs: true, mayForget: true };
+
+/** Only one order of twenty timeouts makes a term without a leader, once. Walks do not find that. */
+function createSkipping(claim: Claim<Skipping>): Model<Skipping> {
+  return {
     protocol: {
       name: "skipping",
       init: () => ({ term: 0, streak: 0 }),
       durable: () => null,
       leadership: ({ self }, { term, streak }) => ({ leader: streak === 20 ? null : self, epoch: term }),
       timers: () => ({ one: 1, other: 1 }),
-      step: (_cluster, { term, streak }, event) => {
+      step: (_cluster, state, event) => {
+        const { term, streak } = state;
         const isRight = event.type === "timeout" && (event.timer === "one") === (streak % 3 === 0);
-        const next =
-          event.type === "start" ? { term, streak } : { term: term + 1, streak: isRight ? (streak + 1) % 21 : 0 };
-        return [next, setTimer("one"), setTimer("other")];
+        const next = { term: term + 1, streak: streak >= 20 ? 21 : isRight ? streak + 1 : 0 };
+        return [event.type === "start" ? state : next, setTimer("one"), setTimer("other")];
       },
     },
     epochs: { state: (state, shift) => ({ ...state, term: shift(state.term) }), message: (message) => message },
-    claims: [
-      always<Skipping, readonly number[]>(
-        "every finished term had a leader",
-        ({ history, processes }) => history.every((term) => term === processes[0]!.state!.term),
-        {
-          history: {
-            name: "terms without a leader",
-            words: "the terms without a leader",
-            initial: [],
-            next: (past, _before, after) => (after.leadership.leader === null ? [after.state!.term] : past),
-            shift: terms.shift!,
-          },
-          relativeEpochs: true,
-          mayForget: true,
-        },
-      ),
-    ],
+    claims: [claim],
   };
+}
+
+test("A mark is refused if the step that makes a claim false also lets the entry be forgotten", () => {
+  const skipping = createSkipping(
+    always<Skipping, readonly number[]>(
+      "every finished term had a leader",
+      ({ history, processes }) => history.every((term) => term === processes[0]!.state!.term),
+      skipMarks,
+    ),
+  );
   const scenario = { ...alone, timing: "asynchronous" } as const;
   expect(() => explore(skipping, scenario, { relativeEpochs: true })).toThrow(
     "its answer changes when they are forgotten",
   );
   expect(decide(skipping, scenario, { maxStates: 2_000 }).verdicts[0]!.verdict).toBe("violated");
+});
+
+test("Diagrams refuse a mark if forgetting lets a claim about infinite runs hold, in a state that no walk reaches", () => {
+  const skipping = createSkipping(
+    eventuallyAlways<Skipping, readonly number[]>("none skipped", ({ history }) => history.length === 0, skipMarks),
+  );
+  expect(() => explore(skipping, alone, { relativeEpochs: true, strategy: "diagrams" })).toThrow(
+    "in some state, its answer changes when they are forgotten",
+  );
+});
+
+test.for([0, 1, 2, 3, 4, 5])("No violation comes from forgetting, whichever worker makes the step: seed %i", (seed) => {
+  const skipping = createSkipping(
+    always<Skipping, readonly number[]>(
+      "a skipped term is remembered",
+      ({ history, processes }) => processes[0]!.state?.streak !== 21 || history.length > 0,
+      skipMarks,
+    ),
+  );
+  const crew = new Interleaved(skipping, 3, seed);
+  expect(() => crew.run(exploring(skipping, alone, { relativeEpochs: true, crew }))).toThrow("needs epochs");
+});
+
+test("A run shows a claim without the mark, also with several workers", () => {
+  const once = withOnly(sometimes("one term", ({ history }) => history.length > 0, { history: terms }));
+  const asked = { ...once, claims: [...once.claims, always<Counting>("any", () => true)] };
+  const crew = new Interleaved(asked, 2, 0);
+  const { verdicts } = crew.run(exploring(asked, alone, { relativeEpochs: true, crew }));
+  expect(verdicts.map(({ verdict }) => verdict)).toEqual(["holds", "holds"]);
 });
 
 test.each(["breadth", "diagrams"] as const)(
