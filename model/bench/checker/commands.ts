@@ -59,6 +59,22 @@ export const recoveries: readonly MeasuredCommand[] = ["token-ring", "bully", "r
   }),
 );
 
+/** Elections as users write them, with and without declarations. No search has a plan for them. */
+const ownMatrices: readonly MeasuredCommand[] = [
+  ["prevote-transfer", "bounds, epochs and requests"],
+  ["stale-log", "bounds and epochs"],
+  ["paxos-ballots", "bounds and epochs"],
+  ["converging-votes", "only bounds"],
+  ["forgotten-vote", "only requests"],
+  ["view-change", "nothing"],
+  ["sentinel-hello", "nothing"],
+  ["priority-incarnation", "nothing"],
+].map(([name, declared]) => ({
+  name: `npx interregnum matrix ./dist/model/bench/checker/elections/${name}.js`,
+  words: `a user's election that declares ${declared}`,
+  isLong: true,
+}));
+
 /** The example with etcd's raft package, and its program, which the script `build` beside it makes. */
 export const etcdCheck =
   "npx interregnum check model/foreign/examples/etcd/model.ts --crisis crash-and-return --bound term=2";
@@ -77,6 +93,7 @@ export const commands: readonly MeasuredCommand[] = [
   { name: "npx interregnum --nodes 4", words: "how many lead in these cells", isLong: true },
   { name: "npx interregnum --nodes 5", words: "how many lead in these cells", isLong: true },
   { name: "npx interregnum matrix raft-production", words: "15 cells, none undecided", isLong: true },
+  ...ownMatrices,
   { name: firstMatrix, words: `the ${firstCells} cells of the first release`, isLong: true },
   { name: "npx interregnum --all", words: "the whole matrix", isLong: true },
 ];
@@ -112,8 +129,9 @@ export function runCommand(name: string): CommandRun {
   const stdio: StdioOptions = ["ignore", "pipe", "pipe", "pipe"];
   const { error, status, output } = spawnSync(process.execPath, args, { encoding: "utf8", cwd: packageRoot(), stdio });
   const wallSeconds = (performance.now() - begun) / 1000;
-  // Status 1 of the command line means that a claim is violated, and walks never finish.
-  const isValid = status === 0 || (status === 1 && name !== firstMatrix) || (status === 3 && name.includes(" walks "));
+  // Status 1 of the command line means that a claim is violated. Walks never finish, and a user's cell may stay undecided.
+  const mayBeOpen = name.includes(" walks ") || ownMatrices.some((command) => command.name === name);
+  const isValid = status === 0 || (status === 1 && name !== firstMatrix) || (status === 3 && mayBeOpen);
   if (error !== undefined || !isValid) throw error ?? new Error(`${name} ended with status ${status}: ${output[2]}`);
   return { cpuSeconds: childSeconds() - before, wallSeconds, megabytes: Number(output[3]) / 1024, output: output[1]! };
 }
