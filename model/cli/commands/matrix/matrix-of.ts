@@ -1,9 +1,7 @@
 /** `interregnum matrix ./my-protocol.ts`: one protocol under every crisis. */
 
-import { somebodyLeads } from "../../../../spec/claims/election.ts";
 import { listCrises } from "../../../catalogue/crises.ts";
 import type { Entry } from "../../../catalogue/index.ts";
-import { findProvedClaim } from "../../../catalogue/proved.ts";
 import { findSource } from "../../../checker/decide/decision.ts";
 import { hasRequests } from "../../../checker/decide/inputs.ts";
 import { judge } from "../../../checker/index.ts";
@@ -12,7 +10,7 @@ import { entriesFor, isElection } from "../../../matrix/any-protocol.ts";
 import { type CellResult, hasRecovery, recoveryOf, safetyOf, shownOf } from "../../../matrix/cell-result.ts";
 import type { Question } from "../../../matrix/findings.ts";
 import { quoteAll } from "../../../output/text/declarations.ts";
-import { hanging, layOutTable, wrapped } from "../../../output/text/layout.ts";
+import { hanging, wrapped } from "../../../output/text/layout.ts";
 import { counted, grouped, listed, plainName, printable } from "../../../output/text/words.ts";
 import { type Subject, subjectOf } from "../../load/subject.ts";
 import type { Context } from "../../options/command.ts";
@@ -21,13 +19,15 @@ import type { Given } from "../../options/options.ts";
 import type { Terminal } from "../../process/terminal.ts";
 import { plainly } from "../../process/terminal.ts";
 import { amountsLegend } from "../../report/amounts.ts";
-import { describeTicks, legendOf, marksOf, paintMark } from "../../report/answers.ts";
+import { legendOf, marksOf } from "../../report/answers.ts";
 import { checkCommand } from "../../report/check-command.ts";
 import { breachCommandOf, commandOf } from "../../report/found.ts";
 import { growthInWords } from "../../report/growth.ts";
 import { describeRowLeftOut } from "../../report/left-out.ts";
 import { claimsMark, howToClaim, unclaimedViolationsIn } from "../../report/own-claims.ts";
-import { entriesOfTheMatrix } from "./matrix-runs.ts";
+import { entriesOfTheMatrix, type Loadable } from "./matrix-runs.ts";
+import { canLoadAgain } from "./matrix-source.ts";
+import { isLeaderless, nameProved } from "./matrix-table.ts";
 
 /** The options that say how the protocol is explored. */
 interface ProtocolGiven extends Given<typeof everyCrisisOptions> {
@@ -44,6 +44,7 @@ const usualMostCall = 10;
 interface OneProtocol {
   readonly subject: Subject;
   readonly entries: readonly Entry[];
+  readonly loadable?: Loadable | undefined;
   readonly question: Question;
   /** The time limit for one call of a user's function, in seconds. */
   readonly mostSeconds?: number;
@@ -78,74 +79,26 @@ export async function protocolFrom(
   const elects = async (signal: { readonly aborted: boolean }): Promise<boolean> => isElection(protocol, signal);
   const mostSeconds = given["max-call"] ?? usualMostCall;
   const recovery = question.recovery && (await context.terminal.interruptible(elects, mostSeconds));
-  return { subject, entries, question: { ...question, recovery }, ...(subject.isBuiltIn ? {} : { mostSeconds }) };
-}
-
-/** A column of the matrix of one protocol. */
-interface Column {
-  readonly title: string;
-  readonly cell: (found: CellResult) => string;
-}
-
-/** The columns for leaders, recovery and the protocol's own claims. Columns without content are left out. */
-function columnsFor(all: readonly CellResult[], paint: Terminal["paint"]): readonly Column[] {
-  const leaders: Column = { title: "leaders", cell: (found) => paintMark(marksOf(found)[0], paint) };
-  const recovery: Column = { title: "recovery", cell: (found) => paintMark(marksOf(found)[1], paint) };
-  const ticks: Column = {
-    title: "in ticks",
-    cell: (found) => (marksOf(found)[1].startsWith("recovers") ? describeTicks(found.recovery!) : ""),
+  const source = { argument, directory: context.terminal.directory, given };
+  const loadable = canLoadAgain(subject) ? { source, entries } : undefined;
+  return {
+    subject,
+    entries,
+    loadable,
+    question: { ...question, recovery },
+    ...(subject.isBuiltIn ? {} : { mostSeconds }),
   };
-  const claims: Column = {
-    title: "its claims",
-    cell: ({ own }) => (own === undefined ? "" : claimsMark(own, paint)),
-  };
-  const proved: Column = { title: "proved", cell: nameProved };
+}
+
+/** What follows the table of one protocol: the legend, what was left out, and commands that show counterexamples. */
+export function explainTable(all: readonly CellResult[], terminal: Terminal): readonly string[] {
+  const { width } = terminal;
   return [
-    ...(isLeaderless(all) ? [] : [leaders]),
-    ...[recovery, ticks, proved, claims].filter(({ cell }) => all.some((found) => cell(found) !== "")),
-  ];
-}
-
-/** The claim that is proved for a cell, unless its searches have violated that very claim. */
-function nameProved(found: CellResult): string {
-  const claim = findProvedClaim(found.entry) ?? "";
-  const { word, because } = safetyOf(found);
-  return word === "two" || because === claim ? "" : claim;
-}
-
-/** Whether no process ever leads, and the protocol has claims of its own. */
-function isLeaderless(all: readonly CellResult[]): boolean {
-  return all.every(({ own, recovery, exploration: { verdicts } }) => {
-    const somebody = verdicts.find(({ claim }) => claim === somebodyLeads.name);
-    return own !== undefined && recovery === undefined && somebody?.verdict !== "holds";
-  });
-}
-
-/** The matrix of one protocol: a line for each crisis. */
-export function textOf({ title }: Subject, all: readonly CellResult[], terminal: Terminal): string {
-  const { width, paint } = terminal;
-  const rows = [...new Set(all.map(({ entry }) => entry.row!))];
-  const size = all.length === 0 ? "" : `, ${counted(all[0]!.entry.scenario.nodes, "process", "processes")}`;
-  const columns = columnsFor(all, paint);
-  const titles = columns.map((column) => column.title);
-  const head = ["crisis", ...titles];
-  const cellsOf = (found: CellResult): readonly string[] => [
-    found.entry.crisis!,
-    ...columns.map(({ cell }) => cell(found)),
-  ];
-  const linesOf = layOutTable([head, ...all.map(cellsOf)], width);
-  return [
-    ...rows.flatMap((row, i) => [
-      ...(i === 0 ? [] : [""]),
-      ...wrapped(printable(row === title ? `${row}${size}` : `${row}: ${title}${size}`), width),
-      ...linesOf(head).map((line) => paint("dim", line)),
-      ...all.filter(({ entry }) => entry.row === row).flatMap((found) => linesOf(cellsOf(found))),
-    ]),
     ...legendLines(all, terminal),
     ...describeLeftOut(all).flatMap((sentence) => wrapped(sentence, width)),
     ...wrapped("Each fault has one amount here. For the smallest that breaks it, add --breaking-points.", width),
     ...commandLines(all),
-  ].join("\n");
+  ];
 }
 
 /** What the searches left out. A recorded row makes no requests, and changed options may rule out a crisis. */

@@ -14,7 +14,9 @@ import { Pace } from "../../process/pace.ts";
 import { progressLine, watched } from "../../process/progress.ts";
 import type { ExitStatus } from "../../process/stage.ts";
 import type { Terminal } from "../../process/terminal.ts";
+import { noteProgress } from "../../process/watchdog.ts";
 import type { Sweep } from "../../sweep/sweep.ts";
+import type { EntrySource } from "./matrix-source.ts";
 
 /** An entry of the matrix, with its results. */
 export interface Gathered {
@@ -33,10 +35,23 @@ export const entriesOfTheMatrix: readonly Entry[] = catalogue
   .filter(({ row }) => row !== null)
   .sort((a, b) => findAddition(a) - findAddition(b));
 
+/** The entries that a thread finds by their numbers. Without a source, they are those of the matrix. */
+export interface Loadable {
+  readonly source?: EntrySource;
+  readonly entries: readonly Entry[];
+}
+
+/** What a thread begins with. It stops when the number in `stop` is 1. */
+export interface ThreadData extends Pick<Loadable, "source"> {
+  readonly stop: Int32Array;
+}
+
 /** The question and the entries that it is about. */
 export interface Job extends Question {
   /** All entries of the matrix by default. */
   readonly entries?: readonly Entry[];
+  /** If threads can load entries that the matrix does not have: from where, and which these are. */
+  readonly loadable?: Loadable | undefined;
   /** The time limit for one call of a user's function, in seconds, if such functions are called. */
   readonly mostSeconds?: number | undefined;
   /** Called with each entry as soon as its results are there. */
@@ -47,20 +62,35 @@ export interface Job extends Question {
  * Answers the question for each entry, until it is interrupted.
  *
  * @remarks
- * Threads find the entries of the matrix by their numbers. Other entries are explored one after the other.
+ * Entries that threads cannot load are explored one after the other. So is the rest if a thread fails with a protocol
+ * that it has loaded: an error of the protocol then comes again, with its run.
  *
  * @returns the entries that were started, in the given order
  */
 export async function gathered(
-  { mostSeconds, onFound = () => undefined, ...rest }: Job,
+  { mostSeconds, onFound = () => undefined, loadable = { entries: entriesOfTheMatrix }, ...rest }: Job,
   terminal: Terminal,
 ): Promise<readonly Gathered[]> {
   const { entries = entriesOfTheMatrix, ...question } = rest;
-  const isKnown = entries.every((entry) => entriesOfTheMatrix.includes(entry));
-  const gather = terminal.processors > 1 && isKnown ? sideBySide : oneByOne;
-  const job = { entries, question, onFound };
+  const isKnown = entries.every((entry) => loadable.entries.includes(entry));
+  const isShared = terminal.processors > 1 && isKnown && (loadable.source === undefined || entries.length > 1);
+  const all = new Map<Entry, Gathered>();
+  const keep = (found: Gathered): void => {
+    all.set(found.entry, found);
+    onFound(found);
+  };
+  const job = { entries, question, onFound: keep };
   compileFaster();
-  return terminal.interruptible((signal) => gather(job, terminal, signal), mostSeconds);
+  await terminal.interruptible(async (signal) => {
+    if (!isShared) return oneByOne(job, terminal, signal);
+    try {
+      await sideBySide(job, loadable, terminal, signal);
+    } catch (error) {
+      if (loadable.source === undefined) throw error;
+      await oneByOne({ ...job, entries: entries.filter((entry) => !all.has(entry)) }, terminal, signal);
+    }
+  }, mostSeconds);
+  return entries.flatMap((entry) => all.get(entry) ?? []);
 }
 
 /**
@@ -103,20 +133,12 @@ interface Gathering {
 
 type Signal = Parameters<Parameters<Terminal["interruptible"]>[0]>[0];
 
-async function oneByOne(
-  { entries, question, onFound }: Gathering,
-  terminal: Terminal,
-  signal: Signal,
-): Promise<readonly Gathered[]> {
-  const all: Gathered[] = [];
+async function oneByOne({ entries, question, onFound }: Gathering, terminal: Terminal, signal: Signal): Promise<void> {
   for (const [index, entry] of entries.entries()) {
     if (signal.aborted) break;
     const answer = decideEntry(entry, question, { signal, memory: memoryTaken });
-    const found = { entry, answer: await watched(answer, terminal, { what: place(entries, index), patience: 0 }) };
-    all.push(found);
-    onFound(found);
+    onFound({ entry, answer: await watched(answer, terminal, { what: place(entries, index), patience: 0 }) });
   }
-  return all;
 }
 
 /** The interval between checks for an interruption, in milliseconds. */
@@ -124,15 +146,16 @@ const lookingPause = 50;
 
 async function sideBySide(
   { entries, question, onFound }: Gathering,
+  { source, entries: known }: Loadable,
   terminal: Terminal,
   signal: Signal,
-): Promise<readonly Gathered[]> {
-  const all: (Gathered | undefined)[] = [];
+): Promise<void> {
   const stop = new Int32Array(new SharedArrayBuffer(4));
   const look = (): boolean => signal.aborted && Atomics.store(stop, 0, 1) === 1;
   const looking = setInterval(look, lookingPause);
   const running = new Map<number, Pace>();
   const show = (index: number, progress: Progress, seconds: number): void => {
+    noteProgress(progress.states);
     running.get(index)!.note(progress, seconds);
     // There is one progress line. It shows the running entry that was started first.
     if (index !== Math.min(...running.keys())) return;
@@ -142,19 +165,21 @@ async function sideBySide(
   };
   let next = 0;
   const threads = Array.from({ length: Math.min(terminal.processors, entries.length) }, () => {
-    return beginThread("matrix-thread", import.meta.url, { workerData: stop });
+    const workerData: ThreadData = { stop, ...(source && { source }) };
+    const thread = beginThread("matrix-thread", import.meta.url, { workerData, stdout: true });
+    // Only the result goes to standard output, whatever a user's file prints.
+    thread.stdout.on("data", (printed: Uint8Array) => process.stderr.write(printed));
+    return thread;
   });
   const workThrough = async (thread: Worker): Promise<void> => {
     while (next < entries.length && !look()) {
       const index = next++;
       running.set(index, new Pace());
       const entry = entries[index]!;
-      const number = entriesOfTheMatrix.indexOf(entry);
+      const number = known.indexOf(entry);
       const answer = await asked(thread, { ...question, index: number }, (...told) => show(index, ...told));
       running.delete(index);
-      const found = { entry, answer };
-      all[index] = found;
-      onFound(found);
+      onFound({ entry, answer });
     }
   };
   try {
@@ -164,7 +189,6 @@ async function sideBySide(
     terminal.progress?.(null);
     await Promise.all(threads.map((thread) => thread.terminate()));
   }
-  return all.filter((found) => found !== undefined);
 }
 
 /** Sends a question to a thread. The promise rejects if the thread fails. */

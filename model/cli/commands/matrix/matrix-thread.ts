@@ -3,12 +3,14 @@
 import { parentPort, workerData } from "node:worker_threads";
 import { decideEntry, type Question } from "../../../matrix/findings.ts";
 import { memoryTaken } from "../../process/memory.ts";
-import { entriesOfTheMatrix, type Message } from "./matrix-runs.ts";
+import { entriesOfTheMatrix, type Message, type ThreadData } from "./matrix-runs.ts";
+import { loadEntries } from "./matrix-source.ts";
 
 /** The time between two progress messages, in milliseconds. */
 const pause = 100;
 
-const stop = workerData as Int32Array;
+const { stop, source } = workerData as ThreadData;
+const entries = source === undefined ? entriesOfTheMatrix : await loadEntries(source);
 const signal = {
   get aborted(): boolean {
     return Atomics.load(stop, 0) === 1;
@@ -16,7 +18,7 @@ const signal = {
 };
 
 parentPort!.on("message", ({ index, ...question }: Question & { readonly index: number }) => {
-  const answer = decideEntry(entriesOfTheMatrix[index]!, question, { signal, memory: memoryTaken });
+  const answer = decideEntry(entries[index]!, question, { signal, memory: memoryTaken });
   const begun = performance.now();
   let due = begun;
   for (;;) {

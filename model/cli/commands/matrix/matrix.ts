@@ -32,10 +32,11 @@ import { grid, gridWidth } from "../../report/grid.ts";
 import { listProved } from "../../report/proved.ts";
 import { sweepOptions, swept } from "../../sweep/sweep.ts";
 import { showBreakingPoints } from "./matrix-breaking.ts";
-import { protocolFrom, textOf } from "./matrix-of.ts";
+import { explainTable, protocolFrom } from "./matrix-of.ts";
 import { breachLines, premises, recoveries, recoveryAsJson, recoveryBreaches } from "./matrix-recoveries.ts";
-import { entriesOfTheMatrix, sweepOf } from "./matrix-runs.ts";
+import { entriesOfTheMatrix, type Gathered, sweepOf } from "./matrix-runs.ts";
 import { shortMatrix } from "./matrix-short.ts";
+import { drawTable, GrowingTable } from "./matrix-table.ts";
 
 /** The options that only make sense for one protocol. */
 const protocolOptions = {
@@ -179,12 +180,18 @@ async function runOne(
 ): Promise<ExitStatus> {
   const { terminal } = context;
   const { subject, question, ...job } = await protocolFrom(argument, given, context, true);
-  const sweep = sweepOf({ ...question, ...job }, (gathered, seconds) => {
+  const table = new GrowingTable(subject, job.entries, question.recovery, terminal);
+  // Recorded rows may be those of several variants. And only the end shows that a protocol has no leaders.
+  const hasKnownColumns = job.entries.every(({ given, own }) => given !== undefined && (question.recovery || !own));
+  const isGrowing = hasKnownColumns && job.entries.length > 1 && !given.json && given.shard === undefined;
+  const onFound = (found: Gathered): void => (isGrowing ? table.add(found) : undefined);
+  const sweep = sweepOf({ ...question, ...job, onFound }, (gathered, seconds) => {
     const all = foundIn(gathered);
+    if (table.isBegun) table.end(all);
     terminal.out(
       given.json
         ? JSON.stringify(asJson(all, seconds, rowsFor(subject, all)), null, 2)
-        : textOf(subject, all, terminal),
+        : [...(table.isBegun ? [] : drawTable(subject, all, terminal)), ...explainTable(all, terminal)].join("\n"),
     );
     // A violation is certain, even if other cells are unfinished because the protocol is too large.
     const count = context.merged === undefined ? job.entries.length : all.length;

@@ -1,0 +1,136 @@
+/** The table of one protocol under every crisis: all at once, or each row as soon as it is known. */
+import { somebodyLeads } from "../../../../spec/claims/election.ts";
+import { findCrisis, isIncludedIn } from "../../../catalogue/crises.ts";
+import type { Entry } from "../../../catalogue/index.ts";
+import { findProvedClaim } from "../../../catalogue/proved.ts";
+import { type CellResult, foundIn, safetyOf } from "../../../matrix/cell-result.ts";
+import { layOutTable, wrapped } from "../../../output/text/layout.ts";
+import { counted, printable } from "../../../output/text/words.ts";
+import type { Subject } from "../../load/subject.ts";
+import type { Paint, Terminal } from "../../process/terminal.ts";
+import { describeTicks, marksOf, paintMark } from "../../report/answers.ts";
+import { claimsMark } from "../../report/own-claims.ts";
+import type { Gathered } from "./matrix-runs.ts";
+
+/** What each column shows of a cell, by its title. */
+const columns = {
+  crisis: ({ entry }) => entry.crisis!,
+  leaders: (found, paint) => paintMark(marksOf(found)[0], paint),
+  recovery: (found, paint) => paintMark(marksOf(found)[1], paint),
+  "in ticks": (found) => (marksOf(found)[1].startsWith("recovers") ? describeTicks(found.recovery!) : ""),
+  proved: nameProved,
+  "its claims": ({ own }, paint) => (own === undefined ? "" : claimsMark(own, paint)),
+} as const satisfies Readonly<Record<string, (found: CellResult, paint: Paint) => string>>;
+
+type Title = keyof typeof columns;
+
+const allTitles = Object.keys(columns) as readonly Title[];
+
+/** The claim that is proved for a cell, unless its searches have violated that very claim. */
+export function nameProved(found: CellResult): string {
+  const claim = findProvedClaim(found.entry) ?? "";
+  const { word, because } = safetyOf(found);
+  return word === "two" || because === claim ? "" : claim;
+}
+
+/** Whether no process ever leads, and the protocol has claims of its own. */
+export function isLeaderless(all: readonly CellResult[]): boolean {
+  return all.every(({ own, recovery, exploration: { verdicts } }) => {
+    const somebody = verdicts.find(({ claim }) => claim === somebodyLeads.name);
+    return own !== undefined && recovery === undefined && somebody?.verdict !== "holds";
+  });
+}
+
+/** The whole table, with a line for each crisis. Columns without content are left out. */
+export function drawTable(subject: Subject, all: readonly CellResult[], terminal: Terminal): readonly string[] {
+  const { width, paint } = terminal;
+  const titles = allTitles.filter((title) =>
+    title === "leaders" ? !isLeaderless(all) : all.some((found) => columns[title](found, paint) !== ""),
+  );
+  const cellsOf = (found: CellResult): readonly string[] => titles.map((title) => columns[title](found, paint));
+  const linesOf = layOutTable([titles, ...all.map(cellsOf)], width);
+  return [...new Set(all.map(({ entry }) => entry.row!))].flatMap((row, i) => {
+    const some = all.filter(({ entry }) => entry.row === row);
+    return [
+      ...(i === 0 ? [] : [""]),
+      ...wrapped(nameTable(subject, some[0]!.entry), width),
+      ...linesOf(titles).map((line) => paint("dim", line)),
+      ...some.flatMap((found) => linesOf(cellsOf(found))),
+    ];
+  });
+}
+
+function nameTable({ title }: Subject, { row, scenario }: Entry): string {
+  const size = counted(scenario.nodes, "process", "processes");
+  return printable(row === title ? `${row}, ${size}` : `${row}: ${title}, ${size}`);
+}
+
+/** Prints the rows in their order, each as soon as no other result can change it. */
+export class GrowingTable {
+  readonly #subject: Subject;
+  readonly #entries: readonly Entry[];
+  readonly #terminal: Terminal;
+  readonly #titles: readonly Title[];
+  readonly #linesOf: (row: readonly string[]) => readonly string[];
+  readonly #found = new Map<Entry, Gathered>();
+  readonly #printed = new Set<Entry>();
+
+  /** The columns and their widths are chosen before any result is known. */
+  constructor(subject: Subject, entries: readonly Entry[], hasRecovery: boolean, terminal: Terminal) {
+    [this.#subject, this.#entries, this.#terminal] = [subject, entries, terminal];
+    const listWidest = (entry: Entry): Readonly<Record<Title, string>> => ({
+      crisis: entry.crisis!,
+      leaders: "fenced or two",
+      recovery: hasRecovery ? "recovers ≤" : "",
+      "in ticks": hasRecovery ? "at most 99" : "",
+      proved: findProvedClaim(entry) ?? "",
+      "its claims": entry.own === undefined ? "" : "holds",
+    });
+    const widest = entries.map(listWidest);
+    const titles = allTitles.filter((title) => widest.some((row) => row[title] !== ""));
+    this.#titles = titles;
+    this.#linesOf = layOutTable([titles, ...widest.map((row) => titles.map((title) => row[title]))], terminal.width);
+  }
+
+  /** Whether it has printed anything. */
+  get isBegun(): boolean {
+    return this.#printed.size > 0;
+  }
+
+  /** Takes the result of one entry. A counterexample under a milder crisis counts, so a row waits for those, too. */
+  add(gathered: Gathered): void {
+    this.#found.set(gathered.entry, gathered);
+    const isOpen = (entry: Entry): boolean =>
+      this.#entries.some(
+        (other) =>
+          !this.#found.has(other) &&
+          (other === entry || isIncludedIn(findCrisis(other.crisis!), findCrisis(entry.crisis!))),
+      );
+    const firstOpen = this.#entries.findIndex(isOpen);
+    const ready = firstOpen < 0 ? this.#entries : this.#entries.slice(0, firstOpen);
+    const all = foundIn(this.#entries.flatMap((entry) => this.#found.get(entry) ?? []));
+    this.#print(all.filter(({ entry }) => ready.some(({ id }) => id === entry.id)));
+  }
+
+  /** Prints the rows that were still waiting when the work was interrupted. */
+  end(all: readonly CellResult[]): void {
+    this.#print(all);
+  }
+
+  #print(rows: readonly CellResult[]): void {
+    const { out, progress, paint, width } = this.#terminal;
+    for (const found of rows) {
+      const entry = this.#entries.find(({ id }) => id === found.entry.id)!;
+      if (this.#printed.has(entry)) continue;
+      const head = this.isBegun
+        ? []
+        : [
+            ...wrapped(nameTable(this.#subject, entry), width),
+            ...this.#linesOf(this.#titles).map((line) => paint("dim", line)),
+          ];
+      this.#printed.add(entry);
+      progress?.(null);
+      out([...head, ...this.#linesOf(this.#titles.map((title) => columns[title](found, paint)))].join("\n"));
+    }
+  }
+}
