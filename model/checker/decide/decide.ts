@@ -101,7 +101,15 @@ export function* tryWhatIsLeftOut(
     const isAtOwnLimit = !isFinished(decision) && options.maxStates !== undefined && choice.goesOnAtLimit !== true;
     const isTried = triesRequests && mayGoOn() && options.strategy !== "walk" && !isAtOwnLimit;
     decision = isTried
-      ? yield* aside(tryRequests(model, decision, shared, choice))
+      ? yield* aside(
+          tryRequests(
+            model,
+            decision,
+            shared,
+            choice,
+            options.relativeEpochs === true && options.saturation === undefined,
+          ),
+        )
       : { ...decision, requests: { explored: 0, tried: 0 } };
   }
   for (const search of [decision, ...(decision.trial?.refutations ?? [])])

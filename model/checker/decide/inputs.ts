@@ -1,11 +1,14 @@
 /** Tries what a scenario leaves out although the model has it: requests, and a pause that outlasts a counted timeout. */
 import { isClaimed } from "../../../spec/claim.ts";
 import type { Model } from "../../../spec/model.ts";
+import { exploring } from "../explore/explore.ts";
+import type { ExploreOptions } from "../explore/options.ts";
 import type { Exploration, Verdict } from "../explore/result.ts";
 import { configurationsOf } from "../semantics/check-model.ts";
 import { ProtocolCache } from "../semantics/protocol-cache.ts";
-import { circumstances } from "../semantics/scenario.ts";
+import { circumstances, type Scenario } from "../semantics/scenario.ts";
 import type { Progress } from "../state-space/limits.ts";
+import { isRefusal } from "./attempt.ts";
 import { choosing } from "./choice.ts";
 import type { ChoiceOptions } from "./choice-options.ts";
 import { addRefutations, type Decision, isRefutable, keepOnly, listRefutations } from "./decision.ts";
@@ -20,6 +23,12 @@ const mostRequests = 3;
 /** The greatest limit of a search with requests. */
 const mostStatesWithRequests = 200_000;
 
+/**
+ * One more request gives at least about this many times the states. With relative epochs a search that would not end is
+ * left to the walks: each state costs far more there, since the claims are tested with other epochs.
+ */
+const leastGrowth = 4;
+
 /** Whether some process can get a request. */
 export function hasRequests(
   model: Model,
@@ -33,34 +42,38 @@ export function hasRequests(
   );
 }
 
-/** Looks for counterexamples with one request, and with more while all states can be seen; then by walks. Yields progress. */
+/**
+ * Looks for counterexamples with one request, and with more while all states can be seen; then by walks. Yields progress.
+ *
+ * @param isRelative - whether the caller has asked for relative epochs
+ */
 export function* tryRequests(
   model: Model,
   given: Decision,
   shared: Shared,
   choice: ChoiceOptions,
+  isRelative: boolean,
 ): Generator<Progress, Decision> {
   const { scenario } = given.trial?.raised ?? given;
-  const { symmetry: _, maxStates: limit = mostStatesWithRequests, ...common } = shared;
+  const { symmetry = false, maxStates: limit = mostStatesWithRequests, ...common } = shared;
   const maxStates = Math.min(limit, mostStatesWithRequests, Math.max(mostStatesForAProbe, 10 * given.states));
   let decision = given;
   let tried = 0;
-  let isSeen = true;
+  let mayEnd = true;
   const searches: Exploration[] = [];
   const open = (): readonly string[] =>
     shared.signal?.aborted
       ? []
       : decision.verdicts.filter((one) => isRefutable(one) || isUnseen(one)).map(({ claim }) => claim);
-  for (let claims = open(); claims.length > 0 && isSeen && tried < mostRequests; claims = open()) {
+  for (let claims = open(); claims.length > 0 && mayEnd && tried < mostRequests; claims = open()) {
     const options = { ...common, claims, maxStates, staysAfter: false };
-    const found = yield* choosing(model, { ...scenario, requests: ++tried }, options, {
-      ...choice,
-      from: Number.POSITIVE_INFINITY,
-      goesOnAtLimit: true,
-      hasWalks: false,
-    });
+    const asked = { ...scenario, requests: ++tried };
+    const plain = { ...choice, from: Number.POSITIVE_INFINITY, goesOnAtLimit: true, hasWalks: false };
+    const found =
+      (isRelative ? yield* exploreRelatively(model, asked, { ...options, symmetry }) : null) ??
+      (yield* choosing(model, asked, options, plain));
     decision = addSightings(addRefutations(decision, listRefutations(found, claims)), found);
-    isSeen = isFinished(found);
+    mayEnd = isFinished(found) && (!isRelative || leastGrowth * found.states <= maxStates);
     searches.push(found);
   }
   const holding = decision.verdicts.filter((one) => isRefutable(one) && one.verdict !== "undecided");
@@ -86,6 +99,22 @@ export function* tryRequests(
     isRefutable(one) && one.verdict !== "undecided" ? { ...one, withRequests: countDecided(one, searches) } : one,
   );
   return { ...decision, verdicts, requests: { explored, tried } };
+}
+
+/** One search with relative epochs, since the real ones have no end; `null` if requests do not allow that. */
+function* exploreRelatively(
+  model: Model,
+  scenario: Scenario,
+  options: ExploreOptions,
+): Generator<Progress, Exploration | null> {
+  try {
+    return yield* exploring(model, scenario, { ...options, relativeEpochs: true, findsGrowth: false });
+  } catch (error) {
+    if (!isRefusal(error)) throw error;
+    return options.symmetry === true
+      ? yield* exploreRelatively(model, scenario, { ...options, symmetry: false })
+      : null;
+  }
 }
 
 /**
