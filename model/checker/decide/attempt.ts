@@ -36,8 +36,8 @@ export class Attempt {
   readonly #search: Generator<Progress, Exploration>;
   readonly #now: Clock;
   readonly #isInSets: boolean;
-  /** Looks for a growing run; `null` once it was called, and for walks. */
-  #findGrowingRun: (() => GrowingRun | null) | null;
+  /** Looks for a growing run; `null` once it has looked, and for walks. */
+  #findGrowingRun: Generator<void, GrowingRun | null> | null;
   /** Asks the search itself. */
   #findGrowth: Progress["growth"];
   #nextLook = timeBeforeGrowth;
@@ -54,7 +54,7 @@ export class Attempt {
     this.#now = now;
     this.#isInSets = options.strategy === "diagrams";
     const hasEnd = options.strategy === "walk" || options.saturation !== undefined;
-    this.#findGrowingRun = hasEnd ? null : () => findGrowingRun(model, scenario, options);
+    this.#findGrowingRun = hasEnd ? null : findGrowingRun(model, scenario, options);
   }
 
   /** Runs until it ends, or until `isEnough`. Yields progress. */
@@ -71,17 +71,22 @@ export class Attempt {
         const isDeep = this.#findGrowingRun !== null && next.value.depth > depthBeforeGrowth;
         if ((isDeep || this.milliseconds > this.#nextLook) && !this.#isEnded) {
           this.#nextLook = Math.max(this.#nextLook, 4 * this.milliseconds);
-          this.lookForGrowth();
+          yield* this.lookForGrowth();
         }
         yield this.growing === null ? this.progress : { ...this.progress, endless: this.growing.growth };
       }
     }
   }
 
-  /** Sets {@link growing} if a walk or the search so far shows that something grows without end. */
-  lookForGrowth(): void {
-    this.growing ??= this.#findGrowingRun?.() ?? null;
-    this.#findGrowingRun = null;
+  /** Sets {@link growing} if a walk or the search so far shows that something grows without end. Yields progress. */
+  *lookForGrowth(): Generator<Progress, void> {
+    // Only the counts are repeated: the search may have ended, and can then make no trace.
+    const { states, transitions, depth, frontier } = this.progress;
+    while (this.#findGrowingRun !== null) {
+      const next = this.#findGrowingRun.next();
+      if (next.done === true) [this.growing, this.#findGrowingRun] = [next.value, null];
+      else yield { states, transitions, depth, frontier };
+    }
     // A search that is only deep has seen too little to be asked: a counter of a few hundred would seem to grow.
     if (this.growing !== null || (this.result === null && this.milliseconds < timeBeforeGrowth)) return;
     const growth = this.#findGrowth?.();
@@ -102,11 +107,11 @@ export class Attempt {
   }
 }
 
-/** The result of the only search, with what grows if that may be why it is unfinished. */
-export function endAlone(attempt: Attempt): Exploration {
+/** The result of the only search, with what grows if that may be why it is unfinished. Yields progress. */
+export function* endAlone(attempt: Attempt): Generator<Progress, Exploration> {
   const result = attempt.result!;
   if (isFinished(result) || result.stopped === "walks") return result;
-  attempt.lookForGrowth();
+  yield* attempt.lookForGrowth();
   return attempt.growing === null ? result : { ...result, growth: attempt.growing.growth };
 }
 

@@ -52,7 +52,7 @@ export function* choosing(
     return yield* new Choice(model, scenario, options, choice).running();
   const only = new Attempt(model, scenario, options, choice.now);
   yield* only.running();
-  return endAlone(only);
+  return yield* endAlone(only);
 }
 
 class Choice {
@@ -121,8 +121,8 @@ class Choice {
   *#searchingUntilMany(): Generator<Progress, Decision | null> {
     const first = this.#first;
     yield* this.#runningFirstTo(this.#manyStates);
-    if (first.result !== null && !this.#isAtLimit) return endAlone(first);
-    first.lookForGrowth();
+    if (first.result !== null && !this.#isAtLimit) return yield* endAlone(first);
+    yield* first.lookForGrowth();
     return null;
   }
 
@@ -148,7 +148,7 @@ class Choice {
   *#continuingFirst(): Generator<Progress, void> {
     const first = this.#first;
     if (!this.#isOver) yield* first.running(() => this.#isHopeless(first) && !this.#isInterrupted);
-    if (first.result !== null && !isFinished(first.result)) first.lookForGrowth();
+    if (first.result !== null && !isFinished(first.result)) yield* first.lookForGrowth();
   }
 
   /**

@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { always, type Model, send, setTimer } from "../../../spec/index.ts";
+import { finish } from "../explore/explore.ts";
 import { calmScenario } from "../index.ts";
 import { findGrowingRun } from "./growing-run.ts";
 
@@ -39,6 +40,21 @@ test.for<[string, Model, object | undefined]>([
   ["a counter that ends", createModel(0, (n) => Math.max(-1_000, n - 1)), undefined],
   ["a message that repeats", createModel(0, Number, (hop) => (hop + 1) % 1_000), undefined],
 ])("what grows in %s", ([, model, growth]) => {
-  const found = findGrowingRun(model, { ...calmScenario, nodes: 1 }, {})?.growth;
+  const found = finish(findGrowingRun(model, { ...calmScenario, nodes: 1 }, {}))?.growth;
   expect(found).toEqual(growth && expect.objectContaining(growth));
+});
+
+test("the walks yield, and take no step after an interruption", () => {
+  let steps = 0;
+  const model = createModel(0, (n) => {
+    steps++;
+    return n + 1;
+  });
+  const signal = { aborted: false };
+  const walks = findGrowingRun(model, { ...calmScenario, nodes: 1 }, { signal });
+  expect(walks.next().done).toBe(false);
+  const before = steps;
+  signal.aborted = true;
+  expect(finish(walks)).toBeNull();
+  expect(steps).toBe(before);
 });

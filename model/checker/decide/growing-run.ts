@@ -55,24 +55,34 @@ const habits: readonly Habit[] = [
   { haste: Number.POSITIVE_INFINITY, hasEqualTimers: false, hasFaults: false },
 ];
 
-/** A run in which a field of the state or an inbox keeps growing; `null` if a few walks find none. The same each time. */
-export function findGrowingRun(model: Model, scenario: Scenario, options: ExploreOptions): GrowingRun | null {
+/** A walk yields after this many steps. All walks together can take seconds, and a Ctrl-C must not wait for them. */
+const stepsAtOnce = 500;
+
+/**
+ * A run in which a field of the state or an inbox keeps growing; `null` if a few walks find none. The same each time,
+ * unless it is interrupted. Yields now and then.
+ */
+export function* findGrowingRun(
+  model: Model,
+  scenario: Scenario,
+  options: ExploreOptions,
+): Generator<void, GrowingRun | null> {
   if (scenario.bounds["depth"] !== undefined) return null;
-  if (options.relativeEpochs === true) return walkWith(() => [], model, scenario, options);
+  if (options.relativeEpochs === true) return yield* walkWith(() => [], model, scenario, options);
   // The walks evaluate no claim, but its history variable may be what grows.
   const listAll = (): readonly Claim[] => selectedClaims(model, options.claims).filter(({ history }) => history);
   // One that shifts with epochs makes each step slow if these rise. Then the states show it, so it comes last.
   const isSlow = ({ history }: Claim): boolean => model.epochs !== undefined && history?.shift !== undefined;
-  const found = walkWith(() => listAll().filter((claim) => !isSlow(claim)), model, scenario, options);
-  return found ?? (model.claims.some(isSlow) ? walkWith(listAll, model, scenario, options) : null);
+  const found = yield* walkWith(() => listAll().filter((claim) => !isSlow(claim)), model, scenario, options);
+  return found ?? (model.claims.some(isSlow) ? yield* walkWith(listAll, model, scenario, options) : null);
 }
 
-function walkWith(
+function* walkWith(
   selectHistories: () => readonly Claim[],
   model: Model,
   scenario: Scenario,
   options: ExploreOptions,
-): GrowingRun | null {
+): Generator<void, GrowingRun | null> {
   try {
     const opened = openStateSpace("decide", model, scenario, selectHistories, options.parameters);
     for (const [seed, habit] of habits.entries()) {
@@ -82,7 +92,7 @@ function walkWith(
         scenario.partitions === 0
       )
         continue;
-      const found = walk(opened.model, opened.space, habit, choosingBy(seed), options.relativeEpochs === true);
+      const found = yield* walk(opened.model, opened.space, habit, choosingBy(seed), options);
       if (found !== null) return found;
     }
     return null;
@@ -97,18 +107,18 @@ function firstEnvironment({ environments, evaluator }: StateSpace<Vocabulary>): 
   return environments.initial(0, evaluator.historyValues.initial());
 }
 
-function walk(
+function* walk(
   model: Model,
   space: StateSpace<Vocabulary>,
   habit: Habit,
   choose: Choose,
-  isRelative: boolean,
-): GrowingRun | null {
+  { relativeEpochs = false, signal }: ExploreOptions,
+): Generator<void, GrowingRun | null> {
   const { cells, protocol, size, scenario } = space;
   const longestInbox = (state: Int32Array): number =>
     Math.max(...cells.tables.map(({ inFlight }, i) => inFlight[state[i]!]!));
   const walker = new RandomWalker(space, aim(habit, choose, longestInbox));
-  const relative = isRelative ? new RelativeEpochs(space, space.epochs!) : null;
+  const relative = relativeEpochs ? new RelativeEpochs(space, space.epochs!) : null;
   const draw: Choose = habit.hasEqualTimers ? () => 0 : choose;
   const [states, actions]: [Int32Array[], TakenAction[]] = [[walker.begin(draw)], []];
   const trace = (): Trace => traceOfActions(space, states, actions);
@@ -121,7 +131,9 @@ function walk(
   const seen = new Set<number>();
   let state = states[0]!;
   let first: unknown;
-  for (let inVain = 0, longest = 0; inVain < stepsInVain * size; inVain++) {
+  for (let inVain = 0, longest = 0, steps = 1; inVain < stepsInVain * size; inVain++, steps++) {
+    if (steps % stepsAtOnce === 0) yield;
+    if (signal?.aborted === true) return null;
     const step = walker.step(state, draw);
     if (step === null || step === "quiet") return null;
     state = step.state;

@@ -49,7 +49,7 @@ export function* searchWithinGrowth(
     const way: ExploreOptions = areSets ? { strategy: "diagrams", rounds: true } : { maxStates: states };
     const attempt = new Attempt(model, narrow, { ...options, ...way }, now);
     // Something else may grow as well.
-    if (covered === undefined) attempt.lookForGrowth();
+    if (covered === undefined) yield* attempt.lookForGrowth();
     if (attempt.growing !== null && addBound(attempt.growing.growth)) continue;
     try {
       yield* attempt.running(() => attempt.milliseconds > time);
