@@ -36,7 +36,7 @@ export class Attempt {
   readonly #search: Generator<Progress, Exploration>;
   readonly #now: Clock;
   readonly #isInSets: boolean;
-  /** Looks for a growing run; `null` once it has looked, and for walks. */
+  /** Looks for a growing run; `null` once it has looked, and if nothing is to be looked for. */
   #findGrowingRun: Generator<void, GrowingRun | null> | null;
   /** Asks the search itself. */
   #findGrowth: Progress["growth"];
@@ -53,7 +53,7 @@ export class Attempt {
     this.#search = exploring(model, scenario, { findsGrowth: false, ...options, signal });
     this.#now = now;
     this.#isInSets = options.strategy === "diagrams";
-    const hasEnd = options.strategy === "walk" || options.saturation !== undefined;
+    const hasEnd = options.strategy === "walk" || options.saturation !== undefined || options.findsGrowth === false;
     this.#findGrowingRun = hasEnd ? null : findGrowingRun(model, scenario, options);
   }
 

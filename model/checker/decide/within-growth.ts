@@ -47,8 +47,8 @@ export function* searchWithinGrowth(
     const narrow = { ...scenario, bounds: { ...scenario.bounds, ...bounds } };
     const areSets = mayUseSets && ["inflight", "depth", "spread"].every((name) => !(name in narrow.bounds));
     const way: ExploreOptions = areSets ? { strategy: "diagrams", rounds: true } : { maxStates: states };
-    const attempt = new Attempt(model, narrow, { ...options, ...way }, now);
-    // Something else may grow as well.
+    // Something else may grow as well. Once a search has ended, the walks for that would only cost time.
+    const attempt = new Attempt(model, narrow, { ...options, ...way, ...(covered && { findsGrowth: false }) }, now);
     if (covered === undefined) yield* attempt.lookForGrowth();
     if (attempt.growing !== null && addBound(attempt.growing.growth)) continue;
     try {
