@@ -191,7 +191,7 @@ function* searched<V extends Vocabulary>(
   );
   // With several workers, this search has only its own part of the states.
   const traced = workers === 1 ? { space, search } : yield* searchedAgain(job, shown);
-  // Another worker may have made the step in which it did.
+  // Another worker may have made the step that changed an answer. The repeated search has made it, too.
   for (const { claim } of shown)
     if (traced !== null && hasChanged(traced.space, claims[claim]!))
       space.normalisation!.forgetting!.noteChange(1 << claim);
