@@ -286,6 +286,8 @@ describe.concurrent.each(storeKinds.map((kind) => [kind.name, kind] as const))("
         const repair = await kind.block?.(port, directory.path, election.name);
         proxy.isHanging = repair === undefined;
         const before = proxy.opened;
+        // An answer that is still on its way would show a slow store and not a silent one, and allow more requests.
+        if (early < 100) await later(slowTickMs / 2);
         const joining = Promise.all(Array.from({ length: 100 - early }, (_, index) => join(early + index)));
         await later(5_000);
         const opened = proxy.opened - before;
