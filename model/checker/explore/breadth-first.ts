@@ -6,7 +6,7 @@ import { type Checkpoints, checkpointOf, Resumption } from "../explicit/checkpoi
 import { subjectOf } from "../explicit/checkpoint/subject.ts";
 import { WorkerStart, type WorkerTask } from "../explicit/workers/start.ts";
 import { decidingAfter } from "../liveness/decide.ts";
-import { hasChanged, isForgetting } from "../reduction/epochs/forgetting.ts";
+import { isForgetting } from "../reduction/epochs/forgetting.ts";
 import { type CheckedEpochs, relativeEpochsOf } from "../reduction/epochs/index.ts";
 import { checkAll } from "../reduction/index.ts";
 import { type Depth, type Reduction, reductionOf } from "../reduction/partial-order/index.ts";
@@ -191,10 +191,6 @@ function* searched<V extends Vocabulary>(
   );
   // With several workers, this search has only its own part of the states.
   const traced = workers === 1 ? { space, search } : yield* searchedAgain(job, shown);
-  // Another worker may have made the step that changed an answer. The repeated search has made it, too.
-  for (const { claim } of shown)
-    if (traced !== null && hasChanged(traced.space, claims[claim]!))
-      space.normalisation!.forgetting!.noteChange(1 << claim);
   const deciderOf = (claim: number): Decider | undefined => {
     const decision = decided.find((candidate) => candidate.claim === claim);
     if (decision === undefined) return undefined;

@@ -20,31 +20,52 @@ import { retake } from "./retake.ts";
 const walks = { strategy: "walk", aimed: true, walks: 8, steps: 300, traces: false, findsGrowth: false } as const;
 
 /**
- * The verdict, if it does not depend on what was forgotten. Without the mark `mayForget` that is so only if a run shows
- * it, which is taken again with all epochs. Otherwise the claim is undecided.
+ * The verdict, if it does not depend on what was forgotten. A run that shows it is taken again with all epochs. Without
+ * such a run and without the mark `mayForget`, the claim is undecided.
  *
  * @param findTrace - the run that has decided the claim, if one has
- * @throws ClaimRefusal if the claim has the mark, and an epoch can come back after it was forgotten
+ * @throws ClaimRefusal if the claim has the mark, and needs an epoch that was forgotten
  */
 export function withholdForgotten<V extends Vocabulary>(
-  { model, space, parameters }: Job<V>,
+  job: Job<V>,
   claim: Claim<V>,
   found: Verdict,
   findTrace: () => Trace | undefined,
 ): Verdict {
+  const { model, space } = job;
   if (found.verdict === "undecided" || !isForgetting(space, claim)) return found;
   const isShownByRun = found.steps !== undefined && !isLiveness(claim);
   if (claim.mayForget === true && !isShownByRun) checkForgetting(space, claim);
-  // Once a claim is violated, forgetting may change its answer. The run then has to show that the violation is real.
-  if (claim.mayForget === true && !hasChanged(space, claim)) return found;
+  const isMarked = claim.mayForget === true && !hasChanged(space, claim);
+  // The tests of this repository take the runs of its own models again.
+  if (isMarked && checkedCallsOf(model) !== null) return found;
   const trace = isShownByRun ? findTrace() : undefined;
-  const { witness: _, ...alone } = claim;
-  const asked = copyWith(model, { claims: [alone] });
-  if (trace !== undefined && retake(asked, space.scenario, scheduleOf(trace), { parameters }).decided.length > 0)
-    return found;
-  if (claim.mayForget === true) checkForgetting(space, claim);
+  if (isMarked && trace === undefined) return found;
+  if (trace !== undefined && isReal(job, claim, trace)) return found;
+  if (claim.mayForget === true) {
+    checkForgetting(space, claim);
+    throw refuseForgetting(claim, "with them, it gives another answer in the run that has decided it");
+  }
   const { trace: _trace, steps: _steps, failed: _failed, liveness: _liveness, ...rest } = found;
   return { ...rest, verdict: "undecided", undeclared: "mayForget" };
+}
+
+/** Whether a violation must not be announced during the search, since it may come only from forgetting. */
+export function isDoubtful<V extends Vocabulary>(
+  job: Job<V>,
+  claim: Claim<V>,
+  findTrace: () => Trace | undefined,
+): boolean {
+  if (job.options.relativeEpochs !== true || claim.mayForget === true || !isForgetting(job.space, claim)) return false;
+  const trace = findTrace();
+  return trace === undefined || !isReal(job, claim, trace);
+}
+
+/** Whether a run also decides a claim if no epoch is forgotten. */
+function isReal<V extends Vocabulary>({ model, space, parameters }: Job<V>, claim: Claim<V>, trace: Trace): boolean {
+  const { witness: _, ...alone } = claim;
+  const asked = copyWith(model, { claims: [alone] });
+  return retake(asked, space.scenario, scheduleOf(trace), { parameters }).decided.length > 0;
 }
 
 /**

@@ -1,10 +1,12 @@
 /** What is violated before an exploration ends: it can be shown at once, or end the exploration. */
+
 import { type Claim, isClaimed } from "../../../spec/claim.ts";
 import type { Vocabulary } from "../../../spec/vocabulary.ts";
 import { circumstances } from "../semantics/scenario.ts";
 import type { Trace } from "../semantics/trace-types.ts";
 import type { Violation } from "../state-space/limits.ts";
 import { failedParts } from "./failed-parts.ts";
+import { isDoubtful } from "./forgotten.ts";
 import type { Job } from "./options.ts";
 import type { Decider } from "./verdicts.ts";
 
@@ -35,6 +37,7 @@ export class Violations<V extends Vocabulary> {
       const decider = deciderOf(index);
       if (decider === undefined) return [];
       this.#deciders.set(index, decider);
+      if (isDoubtful(this.#job, claim, () => decider.trace())) return [];
       const claimed = isClaimed(claim as Claim<V>, circumstances(space.scenario));
       const trace = (): Trace | undefined => decider.trace();
       const failed = (found: Trace): readonly string[] =>

@@ -13,6 +13,9 @@ export function pathToDecision<V extends Vocabulary>(space: StateSpace<V>, decis
   const { states, transitions } = find();
   const steps = listViolatingSteps(space, states.at(-2)!, claim);
   const last = steps.find(({ after }) => after.join() === states.at(-1)!.join()) ?? steps[0];
+  // The path has the real epochs, and the search may have forgotten some. `withholdForgotten` then rejects the run.
+  const mayHaveForgotten = space.normalisation !== null && space.evaluator.historyValues.histories.length > 0;
+  if (last === undefined && mayHaveForgotten) return { states, transitions };
   if (last === undefined)
     throw new Error("no step of a counterexample violates its claim: the engine contradicts itself");
   return { states: states.with(-1, last.after), transitions: transitions.with(-1, last.transition) };

@@ -4,6 +4,7 @@ import {
   always,
   type Claim,
   eventuallyAlways,
+  everyStep,
   type History,
   leadsTo,
   type Model,
@@ -11,6 +12,7 @@ import {
   setTimer,
   sometimes,
   type Vocabulary,
+  type World,
 } from "../../../../spec/index.ts";
 import { calmScenario, decide, explore, exploring } from "../../index.ts";
 import { Interleaved } from "../support/interleaved.ts";
@@ -190,5 +192,54 @@ test.each(["breadth", "diagrams"] as const)(
     // Diagrams take no leadsTo.
     for (const claim of strategy === "diagrams" ? claims.slice(0, 1) : claims)
       expect(() => explore(withOnly(claim), alone, options)).toThrow("its answer changes when they are forgotten");
+  },
+);
+
+describe.each([{}, { strategy: "diagrams", rounds: true }] as const)(
+  "A run that only forgetting makes, with %j,",
+  (way) => {
+    interface Aging extends Vocabulary {
+      readonly State: { readonly term: number; readonly age: number };
+    }
+    const history = terms as unknown as History<Aging, readonly number[]>;
+    const create = (claim: Claim<Aging>): Model<Aging> => ({
+      protocol: {
+        name: "aging",
+        init: () => ({ term: 0, age: 0 }),
+        durable: () => null,
+        leadership: () => ({ leader: null }),
+        timers: () => ({ next: 1 }),
+        step: (_cluster, { term, age }) => [{ term: term + 1, age: Math.min(6, age + 1) }, setTimer("next")],
+      },
+      epochs: { state: (state, shift) => ({ ...state, term: shift(state.term) }), message: (message) => message },
+      claims: [claim],
+    });
+    // No single step of forgetting changes this answer: most terms are gone long before it reads them.
+    const remembers = (world: World<Aging, readonly number[]>): boolean =>
+      (world.processes[0]!.state?.age ?? 0) < 6 || world.history.length >= 5;
+    const listClaims = (mayForget: boolean): readonly Claim<Aging>[] => [
+      always("of states", remembers, { history, mayForget }),
+      everyStep<Aging, readonly number[]>("of steps", (_before, _after, world) => remembers(world), {
+        history,
+        mayForget,
+      }),
+      sometimes<Aging, readonly number[]>("an example", (world) => !remembers(world), { history, mayForget }),
+    ];
+    const options = { ...way, relativeEpochs: true };
+
+    test.each(listClaims(false))("leaves the claim $name undecided", (claim) => {
+      expect(explore(create(claim), alone, options).verdicts).toMatchObject([
+        { verdict: "undecided", undeclared: "mayForget" },
+      ]);
+    });
+
+    test("is not announced during the search", () => {
+      const progress = [...exploring(create(listClaims(false)[0]!), alone, options)];
+      expect(progress.flatMap(({ violations = [] }) => violations)).toEqual([]);
+    });
+
+    test.each(listClaims(true))("refutes the mark of the claim $name", (claim) => {
+      expect(() => explore(create(claim), alone, options)).toThrow("needs epochs");
+    });
   },
 );
