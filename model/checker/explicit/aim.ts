@@ -71,11 +71,14 @@ export class AimAtLeader<V extends Vocabulary> implements Aim {
   pick(state: Int32Array, choices: readonly Choice[], choose: Choose): Choice {
     if (this.#victim < 0) this.#chooseVictim(state, choose);
     else this.#delay--;
-    const weights = choices.flatMap((choice) =>
-      "action" in choice
-        ? this.#weighGlobal(choice.action)
-        : choice.enabledActions.map(({ from }) => this.#weighLocal(choice.kind, choice.position, from)),
-    );
+    // `flatMap` would take a tenth of the time of a walk.
+    const weights: number[] = [];
+    for (const choice of choices) {
+      if ("action" in choice) weights.push(this.#weighGlobal(choice.action));
+      else
+        for (const { from } of choice.enabledActions)
+          weights.push(this.#weighLocal(choice.kind, choice.position, from));
+    }
     let rest = (choose(2 ** 30) / 2 ** 30) * weights.reduce((sum, weight) => sum + weight);
     let index = 0;
     while (index < weights.length - 1 && rest >= weights[index]!) rest -= weights[index++]!;

@@ -188,15 +188,16 @@ export class RandomWalker<V extends Vocabulary> {
     const environment = state[size]!;
     const cut = environments.cutIn[environment]!;
     const choices: (LocalChoices | GlobalChoice)[] = [];
-    for (const local of this.#space.localKinds(environment)) {
+    for (const { kind, after, forgets } of this.#space.localKinds(environment)) {
       for (let position = 0; position < size; position++) {
-        let enabledActions = this.#enabledActions(local.kind, position, state[position]!);
+        let enabledActions = this.#enabledActions(kind, position, state[position]!);
         if (cut >= 0) {
           const unheard = environments.cuts[cut]!.unheard[position]!;
-          const isOverCut = local.kind === transitionKinds.cutOff ? 1 : 0;
+          const isOverCut = kind === transitionKinds.cutOff ? 1 : 0;
           enabledActions = enabledActions.filter(({ from }) => (((unheard << 1) >> (from + 1)) & 1) === isOverCut);
         }
-        if (enabledActions.length > 0) choices.push({ ...local, position, enabledActions });
+        // A spread here would take an eighth of the time of a walk.
+        if (enabledActions.length > 0) choices.push({ kind, after, forgets, position, enabledActions });
       }
     }
     const actions = this.#space.globalActions(environment);
