@@ -1,7 +1,7 @@
 /** The results for an entry of the matrix, as plain data that can be sent to a thread or stored in a file. */
 import type { Entry, Evidence } from "../catalogue/entry.ts";
 import { lookedAtForRecovery, type RecoveryEvidence } from "../catalogue/recoveries.ts";
-import type { Decision, Exploration } from "../checker/index.ts";
+import type { Decision, Exploration, Verdict } from "../checker/index.ts";
 import type { Trial } from "./trial.ts";
 
 /** The results for an entry, without the entry, which has functions. */
@@ -27,6 +27,13 @@ export function recoveryEvidenceIn({ recovery }: Answer, entry: Entry): Recovery
 /** An entry with the scenario of an exploration, whose bounds or faults may have risen. */
 export function asExplored(entry: Entry, { scenario, relativeEpochs, symmetry }: Exploration): Entry {
   return { ...entry, scenario, relativeEpochs, symmetry: symmetry && entry.symmetry === true };
+}
+
+/** An entry with the bounds that the checker has chosen for a verdict, so that a command finds the same run at once. */
+export function withBoundsOf(entry: Entry, { bounds }: Pick<Verdict, "bounds">): Entry {
+  if (bounds === undefined) return entry;
+  const scenario = { ...entry.scenario, bounds: { ...entry.scenario.bounds, ...bounds } };
+  return { ...entry, scenario, relativeEpochs: false };
 }
 
 /** Evidence without its entry. */

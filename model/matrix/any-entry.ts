@@ -1,4 +1,5 @@
 /** Decides a cell that is not recorded: one of a user's protocol, or one with other options. */
+
 import { atMostOneLeads } from "../../spec/claims/election.ts";
 import type { Model } from "../../spec/model.ts";
 import { changed, type Entry } from "../catalogue/entry.ts";
@@ -13,7 +14,8 @@ import {
   stayingIn,
 } from "../catalogue/recoveries.ts";
 import { isRefusal } from "../checker/decide/attempt.ts";
-import { findSource } from "../checker/decide/decision.ts";
+import { usualStatesUntilFailover } from "../checker/decide/choice-options.ts";
+import { findSource, isRefutable } from "../checker/decide/decision.ts";
 import { raiseBounds } from "../checker/decide/failover.ts";
 import { decideInSets } from "../checker/decide/in-sets.ts";
 import { hasRequests } from "../checker/decide/inputs.ts";
@@ -23,8 +25,16 @@ import { type Answer, asExplored, without } from "./answer.ts";
 import { recoveryOf } from "./cell-result.ts";
 import { addRuns, type Trial } from "./trial.ts";
 
-/** The time limit for each question, in seconds. Even a few states may be very large. */
-const mostSeconds = 30;
+/** The default of `--max-states` in `matrix` and `docs`. */
+export const usualStatesOfACell = 100_000;
+
+/** How many times the usual work is wanted. Below 1, no search goes beyond the limit on states. */
+function measureEffort({ maxStates = usualStatesOfACell }: Limits): number {
+  return maxStates / usualStatesOfACell;
+}
+
+/** The last resort for each question, in seconds. Work is counted, but even a few states may be very large. */
+const mostSeconds = 120;
 
 /** A signal that is also set after this many seconds, counted from the first time that it is read. */
 export function withinSeconds(seconds: number, signal: Limits["signal"]): { readonly aborted: boolean } {
@@ -37,38 +47,45 @@ export function withinSeconds(seconds: number, signal: Limits["signal"]): { read
   };
 }
 
-/** Decides the claims of a model in the scenario of an entry. What the user has not set is also tried in greater amounts. */
+/**
+ * Decides the claims of a model in the scenario of an entry. What the user has not set is also tried in greater amounts.
+ * With `isTooLarge`, no search goes beyond the limit on states: that was already tried in vain for other claims.
+ */
 export function decideClaims(
   model: Model,
   { scenario, parameters, given = [] }: Entry,
   limits: Limits,
-  { testsBounds = true, now }: { readonly testsBounds?: boolean; readonly now?: () => number },
+  { testsBounds = true, isTooLarge = false }: { readonly testsBounds?: boolean; readonly isTooLarge?: boolean } = {},
 ): Generator<Progress, Decision> {
   const tries = { triesRequests: !given.includes("requests"), triesLongPause: !given.includes("missedTicks") };
+  const effort = measureEffort(limits);
+  const statesUntilFailover = effort < 1 || isTooLarge ? limits.maxStates : effort * usualStatesUntilFailover;
   return deciding(model, scenario, {
     ...limits,
     ...tries,
     parameters,
     testsBounds,
-    choice: { goesOnAtLimit: true, now },
+    choice: { goesOnAtLimit: true, statesUntilFailover },
   });
 }
 
 /** Decides how many can lead, the protocol's own claims and, if asked, whether it recovers. Yields progress. */
 export function* decideAnyEntry(asked: Entry, isRecoveryAsked: boolean, limits: Limits): Generator<Progress, Answer> {
-  const limit = (): Limits => ({ ...limits, signal: withinSeconds(mostSeconds, limits.signal) });
-  const timed = { now: () => performance.now() };
+  const seconds = mostSeconds * Math.max(1, measureEffort(limits));
+  const limit = (): Limits => ({ ...limits, signal: withinSeconds(seconds, limits.signal) });
   const { model, parameters } = asked;
   let widened = asked;
-  let decision = yield* decideClaims(model, asked, limit(), timed);
+  let decision = yield* decideClaims(model, asked, limit());
   // If two lead only with requests or in a longer pause, all else is asked about that scenario.
   const { requests, missedTicks } = (findSource(atMostOneLeads().name, decision.trial) ?? asked).scenario;
   const earlier = decision.trial?.refutations ?? [];
   if (requests > asked.scenario.requests || missedTicks > asked.scenario.missedTicks) {
     widened = { ...asked, scenario: { ...asked.scenario, requests, missedTicks } };
-    decision = yield* decideClaims(model, { ...widened, given: ["requests", "missedTicks"] }, limit(), timed);
+    decision = yield* decideClaims(model, { ...widened, given: ["requests", "missedTicks"] }, limit());
   }
-  const own = asked.own === undefined ? undefined : yield* decideClaims(asked.own, asked, limit(), timed);
+  const isTooLarge =
+    widened === asked && decision.verdicts.some((one) => isRefutable(one) && one.verdict === "undecided");
+  const own = asked.own === undefined ? undefined : yield* decideClaims(asked.own, asked, limit(), { isTooLarge });
   const { trial: tried, ...first } = decision;
   const { verdicts, stopped } = first;
   const whole: Exploration = tried?.inAllEpochs ?? tried?.raised ?? first;
@@ -141,7 +158,7 @@ function* addRelativeEpochs(found: RecoveryEvidence, limits: Limits): Generator<
   if (!isPossible || recoveryOf({ recovery: found }).word !== "undecided") return found;
   try {
     const entry = { ...found.entry, relativeEpochs: true, scenario: { ...scenario, bounds: {} } };
-    const { maxStates = leastLimitForSets, ...others } = limits;
+    const { maxStates = usualStatesOfACell, ...others } = limits;
     // A look that is long keeps to the limit of states.
     const recovery = yield* recovering(
       { ...entry, lookForRecovery: { relativeEpochs: true, isLong: true } },
@@ -154,21 +171,21 @@ function* addRelativeEpochs(found: RecoveryEvidence, limits: Limits): Generator<
   }
 }
 
-/** The time for diagrams in each cell, in milliseconds, and the least limit of states at which they get it. */
-const [timeForSets, leastLimitForSets] = [10_000, 100_000];
+/** The work for diagrams in each cell, in about the milliseconds that it takes. */
+const timeForSets = 10_000;
 
 /** Tries diagrams if recovery is undecided. Where epochs can drift apart, they would not end. */
 function* addSets(found: RecoveryEvidence, limits: Limits): Generator<Progress, RecoveryEvidence> {
-  const { maxStates = leastLimitForSets, ...others } = limits;
+  const { maxStates: _, ...others } = limits;
   const { model, scenario, parameters } = found.entry;
   const hasEpochs = model.epochs !== undefined;
   const mayEnd = hasEpochs
     ? scenario.restarts + scenario.amnesia + scenario.partitions === 0
     : found.exploration.cut === 0 && !("inflight" in scenario.bounds);
-  const isOpen = recoveryOf({ recovery: found }).word === "undecided" && maxStates >= leastLimitForSets;
+  const isOpen = recoveryOf({ recovery: found }).word === "undecided" && measureEffort(limits) >= 1;
   if (!isOpen || !mayEnd || scenario.timing !== "timely") return found;
   const asked = modelOf(found.entry);
-  const effort = { now: () => performance.now(), patience: timeForSets };
+  const effort = { patience: timeForSets * measureEffort(limits) };
   const whole = hasEpochs ? { ...scenario, bounds: {} } : scenario;
   const exploration = yield* decideInSets(asked, asked.claims, whole, { ...others, parameters }, effort);
   if (exploration === null) return found;

@@ -38,6 +38,7 @@ export class Attempt {
   readonly #isInSets: boolean;
   /** Looks for a growing run; `null` once it has looked, and if nothing is to be looked for. */
   #findGrowingRun: Generator<void, GrowingRun | null> | null;
+  readonly #findBriefly: Generator<void, GrowingRun | null>;
   /** Asks the search itself. */
   #findGrowth: Progress["growth"];
   #nextLook = timeBeforeGrowth;
@@ -55,6 +56,7 @@ export class Attempt {
     this.#isInSets = options.strategy === "diagrams";
     const hasEnd = options.strategy === "walk" || options.saturation !== undefined || options.findsGrowth === false;
     this.#findGrowingRun = hasEnd ? null : findGrowingRun(model, scenario, options);
+    this.#findBriefly = findGrowingRun(model, scenario, { ...options, isBrief: true });
   }
 
   /** Runs until it ends, or until `isEnough`. Yields progress. */
@@ -84,13 +86,23 @@ export class Attempt {
     const { states, transitions, depth, frontier } = this.progress;
     while (this.#findGrowingRun !== null) {
       const next = this.#findGrowingRun.next();
-      if (next.done === true) [this.growing, this.#findGrowingRun] = [next.value, null];
-      else yield { states, transitions, depth, frontier };
+      if (next.done === true) {
+        this.growing = next.value;
+        this.#findGrowingRun = null;
+      } else yield { states, transitions, depth, frontier };
     }
     // A search that is only deep has seen too little to be asked: a counter of a few hundred would seem to grow.
     if (this.growing !== null || (this.result === null && this.milliseconds < timeBeforeGrowth)) return;
     const growth = this.#findGrowth?.();
     if (growth) this.growing = { growth };
+    // A search that has ended would give the same answer again.
+    if (this.result !== null) this.#findGrowth = undefined;
+  }
+
+  /** Does the same with far shorter walks. That is enough to choose a bound, but not to give a search up. */
+  *lookForBound(): Generator<Progress, void> {
+    if (this.#findGrowingRun !== null) this.#findGrowingRun = this.#findBriefly;
+    yield* this.lookForGrowth();
   }
 
   /** Its result. If it has not ended yet, it is interrupted. */

@@ -17,6 +17,12 @@ export interface ChoiceOptions {
   readonly patience?: number | undefined;
   /** Whether `maxStates` and `maxCells` end only one search, so that the next begins. By default they end all. */
   readonly goesOnAtLimit?: boolean | undefined;
+  /**
+   * If this is set, a claim can hold within bounds that the checker has chosen. They must let a leader be replaced, and
+   * until they do, the searches within them may do the work of this many states together. The decision stays
+   * unfinished, so {@link judge} gives no pass.
+   */
+  readonly statesUntilFailover?: number | undefined;
   /** Whether walks look for counterexamples; `true` by default. Tests turn them off, since they hide faults of the others. */
   readonly hasWalks?: boolean | undefined;
 }
@@ -31,6 +37,9 @@ export const manyStatesInAGraph = 200_000;
 
 /** With up to three processes: the number of states at which the first levels may show that diagrams will be faster. */
 export const statesOfFirstLevels = 20_000;
+
+/** The commands give this as `statesUntilFailover`, unless the user has set a limit. */
+export const usualStatesUntilFailover = 10_000_000;
 
 /** The number of aimed walks that come first. */
 export const fewWalks = 30;
@@ -53,4 +62,9 @@ export function chooseGlance(
   if (nodes <= 3) return timing === "asynchronous" && frontier > states / 5 ? { strategy: "diagrams" } : null;
   const isPlain = epochs === undefined && claims.every(({ history }) => history === undefined);
   return isPlain && !isCounting ? { strategy: "diagrams", rounds: true } : null;
+}
+
+/** Whether the limit on states is so low that most models reach it, and then need a bound at once. */
+export function isBrief({ goesOnAtLimit, statesUntilFailover }: ChoiceOptions): boolean {
+  return goesOnAtLimit === true && statesUntilFailover !== undefined;
 }

@@ -15,6 +15,7 @@ import {
   chooseGlance,
   countManyStates,
   fewWalks,
+  isBrief,
   manyStatesInAGraph,
   statesOfFirstLevels,
   timeBeforeMoreWalks,
@@ -122,7 +123,7 @@ class Choice {
     const first = this.#first;
     yield* this.#runningFirstTo(this.#manyStates);
     if (first.result !== null && !this.#isAtLimit) return yield* endAlone(first);
-    yield* first.lookForGrowth();
+    yield* this.#lookingForGrowth();
     return null;
   }
 
@@ -148,7 +149,12 @@ class Choice {
   *#continuingFirst(): Generator<Progress, void> {
     const first = this.#first;
     if (!this.#isOver) yield* first.running(() => this.#isHopeless(first) && !this.#isInterrupted);
-    if (first.result !== null && !isFinished(first.result)) yield* first.lookForGrowth();
+    if (first.result !== null && !isFinished(first.result)) yield* this.#lookingForGrowth();
+  }
+
+  /** After a limit that only ends one search, no search is given up for what grows. It only needs a bound. */
+  #lookingForGrowth(): Generator<Progress, void> {
+    return this.#isAtLimit && isBrief(this.#choice) ? this.#first.lookForBound() : this.#first.lookForGrowth();
   }
 
   /**
@@ -165,14 +171,19 @@ class Choice {
 
   /** If something grows without end, searches within a bound on it. Then combines all verdicts. */
   *#concludingWithinGrowth(): Generator<Progress, Decision> {
-    const { growing } = this.#first;
-    if (growing === null || this.#isOver || this.#options.toTheEnd === true) return yield* this.#concluding();
-    const model = this.#select(this.#open);
-    const bounded = searchWithinGrowth(model, this.#scenario, growing.growth, this.#shared, this.#choice.now);
-    const { found, covered } = yield* this.#forwardingProgress(bounded);
+    const growth = this.#first.growing?.growth ?? null;
+    const { statesUntilFailover = 0 } = this.#choice;
+    const mayEnd = growth !== null || statesUntilFailover > (this.#options.maxStates ?? usualMostStates);
+    if (!mayEnd || this.#isOver || this.#options.toTheEnd === true) return yield* this.#concluding();
+    const bounded = searchWithinGrowth(this.#select(this.#open), this.#scenario, growth, this.#shared, this.#choice);
+    const { found, covered, holding = [] } = yield* this.#forwardingProgress(bounded);
     this.#found.push(...found);
     const decision = yield* this.#concluding();
-    return isFinished(decision) || covered === undefined ? decision : { ...decision, covered };
+    if (isFinished(decision) || covered === undefined) return decision;
+    const verdicts = decision.verdicts.map((own) =>
+      own.verdict === "undecided" ? (holding.find(({ claim }) => claim === own.claim) ?? own) : own,
+    );
+    return { ...decision, covered, verdicts: markAgain(this.#model, this.#claims, decision, verdicts) };
   }
 
   /** Runs the first search until it has so many states, or something grows without end. */

@@ -77,7 +77,15 @@ export function* deciding<V extends Vocabulary>(
 }
 
 const decideKeys: readonly (keyof DecideOptions)[] = ["testsBounds", "triesRequests", "triesLongPause", "choice"];
-const choiceKeys: readonly (keyof ChoiceOptions)[] = ["now", "from", "grace", "patience", "goesOnAtLimit", "hasWalks"];
+const choiceKeys: readonly (keyof ChoiceOptions)[] = [
+  "now",
+  "from",
+  "grace",
+  "patience",
+  "goesOnAtLimit",
+  "statesUntilFailover",
+  "hasWalks",
+];
 
 /** The second half of {@link deciding}: the searches in other scenarios. Yields progress. */
 export function* tryWhatIsLeftOut(

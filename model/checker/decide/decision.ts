@@ -18,7 +18,7 @@ export interface Trial {
 /** The verdicts of all searches, with the counts of the last one that has seen all states of the given scenario. */
 export interface Decision extends Exploration {
   readonly trial?: Trial;
-  /** If something grows without end: the greatest bounds within which all states were explored, and their number. */
+  /** If there are too many states: the greatest bounds within which all states were explored, and their number. */
   readonly covered?: { readonly bounds: Scenario["bounds"]; readonly states: number };
   /**
    * Set if the model declares requests and the scenario has none. All states with up to `explored` requests were

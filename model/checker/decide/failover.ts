@@ -110,7 +110,7 @@ const firstLeader: History<Vocabulary, ProcessId | null> = {
 };
 
 /** A claim whose counterexample is the witness: each fault happens, and then a process leads that was not the first. */
-function leaderStaysAfterFaults(scenario: Scenario): Claim {
+export function leaderStaysAfterFaults(scenario: Scenario): Claim {
   const groups = faultGroups.filter((names) => names.some((name) => budgetIn(scenario, name) > 0));
   const haveHappened = (faults: Faults): boolean =>
     groups.every((names) => names.some((name) => (faults[name] ?? 0) > 0));

@@ -7,11 +7,12 @@ import { type Aim, type GlobalChoice, type LocalChoices, RandomWalker } from "..
 import type { ExploreOptions } from "../explore/options.ts";
 import { RelativeEpochs } from "../reduction/epochs/relative.ts";
 import { findForeign } from "../semantics/foreign.ts";
+import { measuresOf } from "../semantics/measures.ts";
 import type { Scenario } from "../semantics/scenario.ts";
 import type { StepAction, Trace } from "../semantics/trace-types.ts";
 import { globalTransitions, transitionKinds } from "../semantics/transition-kinds.ts";
 import { selectedClaims } from "../state-space/claims.ts";
-import { type Growth, measuresOf } from "../state-space/growth.ts";
+import type { Growth } from "../state-space/growth.ts";
 import { openStateSpace } from "../state-space/open.ts";
 import type { TakenAction } from "../state-space/snapshots.ts";
 import type { StateSpace } from "../state-space/state-space.ts";
@@ -28,6 +29,15 @@ export interface GrowingRun {
 /** How often a field must rise. Few counters of a finite model go that far. */
 const risesOfAField = 1_100;
 
+/** The same if the field is only to be bounded. A bound on a counter that has an end gives no wrong verdict. */
+const risesForABound = 40;
+
+/** The options of the search that may have no end. */
+interface GrowthOptions extends ExploreOptions {
+  /** Whether the result only chooses a bound, so that far shorter walks are enough. */
+  readonly isBrief?: boolean;
+}
+
 /** The length of an inbox that counts as growing, for each process that can send to it. */
 const lengthOfAnInbox = 64;
 
@@ -42,8 +52,8 @@ const [mostSteps, mostWaiting] = [600, 24];
 
 /** How a walk is aimed. Elections fail again and again if all timers are equally long and run out before messages arrive. */
 interface Habit {
-  /** Timeouts come first while no inbox is longer than this. */
-  readonly haste: number;
+  /** Timeouts come first while no inbox is longer than this, or in one of five steps. */
+  readonly haste: number | "now and then";
   readonly hasEqualTimers: boolean;
   readonly hasFaults: boolean;
 }
@@ -55,6 +65,9 @@ const habits: readonly Habit[] = [
   { haste: Number.POSITIVE_INFINITY, hasEqualTimers: false, hasFaults: false },
 ];
 
+/** On a slow network, this also lets the term of a protocol rise that asks before it holds an election. */
+const restless: Habit = { haste: "now and then", hasEqualTimers: false, hasFaults: false };
+
 /** A walk yields after this many steps. All walks together can take seconds, and a Ctrl-C must not wait for them. */
 const stepsAtOnce = 500;
 
@@ -65,7 +78,7 @@ const stepsAtOnce = 500;
 export function* findGrowingRun(
   model: Model,
   scenario: Scenario,
-  options: ExploreOptions,
+  options: GrowthOptions,
 ): Generator<void, GrowingRun | null> {
   if (scenario.bounds["depth"] !== undefined) return null;
   if (options.relativeEpochs === true) return yield* walkWith(() => [], model, scenario, options);
@@ -81,11 +94,12 @@ function* walkWith(
   selectHistories: () => readonly Claim[],
   model: Model,
   scenario: Scenario,
-  options: ExploreOptions,
+  options: GrowthOptions,
 ): Generator<void, GrowingRun | null> {
   try {
     const opened = openStateSpace("decide", model, scenario, selectHistories, options.parameters);
-    for (const [seed, habit] of habits.entries()) {
+    const isRestless = options.isBrief === true && scenario.timing === "asynchronous";
+    for (const [seed, habit] of (isRestless ? [...habits, restless, restless] : habits).entries()) {
       if (
         habit.hasFaults &&
         opened.space.localKinds(firstEnvironment(opened.space)).length === 1 &&
@@ -112,7 +126,7 @@ function* walk(
   space: StateSpace<Vocabulary>,
   habit: Habit,
   choose: Choose,
-  { relativeEpochs = false, signal }: ExploreOptions,
+  { relativeEpochs = false, isBrief = false, signal }: GrowthOptions,
 ): Generator<void, GrowingRun | null> {
   const { cells, protocol, size, scenario } = space;
   const longestInbox = (state: Int32Array): number =>
@@ -123,7 +137,10 @@ function* walk(
   const [states, actions]: [Int32Array[], TakenAction[]] = [[walker.begin(draw)], []];
   const trace = (): Trace => traceOfActions(space, states, actions);
   // A program that cannot set its state repeats the whole run for each step.
-  const rises = findForeign(model.protocol)?.setsState === false ? risesOfAField / 10 : risesOfAField;
+  const usualRises = findForeign(model.protocol)?.setsState === false ? risesOfAField / 10 : risesOfAField;
+  // This network keeps every message. So its inboxes grow with any field that is sent, and the field is the better bound.
+  const briefRises = scenario.network === "duplicating" ? risesForABound / 4 : risesForABound;
+  const rises = isBrief ? briefRises : usualRises;
   const ofStates = new Maxima(rises);
   const loose = { state: new Maxima(rises), message: new Maxima(rises), history: new Maxima(rises) };
   const histories = space.evaluator.historyValues.values;
@@ -156,7 +173,8 @@ function* walk(
     if (ofStates.grown !== null) {
       const hasRisen = ([, measure]: [string, (state: unknown) => number]): boolean =>
         measure(values[0]) - measure(first) > rises / 10;
-      const bound = Object.entries(model.bounds ?? {}).find(hasRisen)?.[0] ?? null;
+      const unset = Object.entries(model.bounds ?? {}).filter(([name]) => !(name in scenario.bounds));
+      const bound = unset.find(hasRisen)?.[0] ?? null;
       return { growth: { ...ofStates.grown, step: action(), bound }, ...shown };
     }
     // A walk with relative epochs lowers them, and so makes values that no run has.
@@ -212,7 +230,7 @@ function aim({ haste, hasFaults }: Habit, choose: Choose, longestInbox: (state: 
           ? [choice]
           : choice.enabledActions.map((enabled) => ({ ...choice, enabledActions: [enabled] })),
       );
-      const isHasty = longestInbox(state) <= haste;
+      const isHasty = haste === "now and then" ? choose(5) === 0 : longestInbox(state) <= haste;
       const mayFail = hasFaults && choose(20) === 0;
       const rank = (choice: LocalChoices | GlobalChoice): number => {
         const kind = "action" in choice ? choice.action.kind : choice.kind;

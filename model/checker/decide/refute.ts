@@ -7,6 +7,7 @@ import type { Vocabulary } from "../../../spec/vocabulary.ts";
 import { exploring } from "../explore/explore.ts";
 import type { ExploreOptions } from "../explore/options.ts";
 import type { Exploration } from "../explore/result.ts";
+import { findMeasure } from "../semantics/measures.ts";
 import type { Scenario } from "../semantics/scenario.ts";
 import type { Snapshot } from "../semantics/trace-types.ts";
 import type { Progress } from "../state-space/limits.ts";
@@ -87,7 +88,7 @@ export function fitBounds<V extends Vocabulary>(model: Model<V>, search: Explora
   const trace = search.verdicts[0]!.trace!;
   const snapshots = [trace.initial, ...trace.steps.map(({ after }) => after)];
   const fitted = Object.entries(bounds).flatMap(([name, most]) => {
-    const measure = model.bounds?.[name];
+    const measure = findMeasure(model, name);
     if (measure === undefined && name !== "inflight") return [];
     const measureAll = ({ processes }: Snapshot): readonly number[] =>
       measure === undefined

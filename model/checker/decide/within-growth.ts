@@ -1,75 +1,221 @@
-/** Searches a model that has no end within bounds on what grows, and raises them while that is quick. */
+/** Searches a model that has too many states within bounds on what grows, and raises them while that is quick. */
+import { isLiveness } from "../../../spec/claim.ts";
 import type { Model } from "../../../spec/model.ts";
-import { copyWith } from "../../../spec/plain-state.ts";
+import { mostStatesInSets } from "../explore/diagrams.ts";
 import type { ExploreOptions } from "../explore/options.ts";
 import type { Exploration, Verdict } from "../explore/result.ts";
-import type { Scenario } from "../semantics/scenario.ts";
-import { type Growth, measuresOf } from "../state-space/growth.ts";
-import type { Progress } from "../state-space/limits.ts";
-import { Attempt, type Clock, isRefusal } from "./attempt.ts";
+import { nameBound } from "../semantics/measures.ts";
+import { calmScenario, type Scenario } from "../semantics/scenario.ts";
+import type { Growth } from "../state-space/growth.ts";
+import { type Progress, usualMostStates } from "../state-space/limits.ts";
+import { Attempt, isRefusal, withOnly } from "./attempt.ts";
+import { type ChoiceOptions, isBrief } from "./choice-options.ts";
 import type { Decision } from "./decision.ts";
 import { raiseBounds } from "./failover.ts";
+import { findReplacement, isReplacedWithin } from "./replacement.ts";
 
-/** The states and the milliseconds for all these searches together. */
-const [usualStates, mostTime] = [3_000_000, 10_000];
+/** The states for all these searches together, unless the caller gives a limit. */
+const usualStates = 3_000_000;
+
+/** The milliseconds for all these searches together. */
+const mostTime = 10_000;
 
 /** The most things that are bounded. */
 const mostBounds = 4;
 
+/** A new state of a single process takes about as long as this many global states. */
+const statesPerCell = 50;
+
+/** For a limit of this many states, diagrams get a millisecond. */
+const statesPerMillisecond = 4_000;
+
+/** A search and the walks that test its bounds count as at least this many states. */
+const leastCost = 200_000;
+
+const inRounds = { strategy: "diagrams", rounds: true } as const;
+
 /** What the searches have found. */
 export interface WithinGrowth extends Pick<Decision, "covered"> {
-  /** Searches with only the verdicts that are true without the bounds. One that nothing has cut is whole. */
+  /** Searches with only the verdicts that are true without the bounds. One that these have not cut is whole. */
   readonly found: readonly Exploration[];
+  /** The verdicts that hold within the covered bounds, if a leader can be replaced within them. */
+  readonly holding?: readonly Verdict[];
 }
 
-/** Searches with bounds that rise, until the claims are decided or the effort is spent. Yields progress. */
-export function* searchWithinGrowth(
-  given: Model,
+/**
+ * Searches with bounds that rise, until the claims are decided or the effort is spent. Yields progress.
+ *
+ * @param growth - what is known to grow; `null` if there are only too many states
+ */
+export function searchWithinGrowth(
+  model: Model,
   scenario: Scenario,
-  growth: Growth,
+  growth: Growth | null,
   options: ExploreOptions,
-  now: Clock,
+  choice: ChoiceOptions,
 ): Generator<Progress, WithinGrowth> {
-  let [model, bounds]: [Model, Scenario["bounds"]] = [given, {}];
-  const addBound = ({ field, bound }: Growth): boolean => {
-    const name = bound ?? (field === "" ? "state" : `state.${field}`);
-    if (name in bounds || name in scenario.bounds || Object.keys(bounds).length === mostBounds) return false;
-    const measure = (state: unknown): number => measuresOf(state).get(field!) ?? 0;
-    if (bound === null) model = copyWith(model, { bounds: { ...model.bounds, [name]: measure } });
-    bounds = { ...bounds, [name]: field === null ? scenario.nodes : 1 };
-    return true;
-  };
-  const found: Exploration[] = [];
-  let mayUseSets = scenario.nodes > 3 && options.maxStates === undefined;
-  let covered: Decision["covered"];
-  let [states, time] = [options.maxStates ?? usualStates, mostTime];
-  for (let goesOn = addBound(growth); goesOn && states > 0 && time > 0; ) {
-    const narrow = { ...scenario, bounds: { ...scenario.bounds, ...bounds } };
-    const areSets = mayUseSets && ["inflight", "depth", "spread"].every((name) => !(name in narrow.bounds));
-    const way: ExploreOptions = areSets ? { strategy: "diagrams", rounds: true } : { maxStates: states };
-    // Something else may grow as well. Once a search has ended, the walks for that would only cost time.
-    const attempt = new Attempt(model, narrow, { ...options, ...way, ...(covered && { findsGrowth: false }) }, now);
-    if (covered === undefined) yield* attempt.lookForGrowth();
-    if (attempt.growing !== null && addBound(attempt.growing.growth)) continue;
+  return new RisingBounds(model, scenario, options, choice).running(growth);
+}
+
+class RisingBounds {
+  /** The model with the claims that are still open. */
+  #model: Model;
+  readonly #scenario: Scenario;
+  readonly #options: ExploreOptions;
+  readonly #choice: ChoiceOptions;
+  readonly #found: Exploration[] = [];
+  /** The bounds of the next search, beside those of the scenario. */
+  #bounds: Scenario["bounds"] = {};
+  #covered: Decision["covered"];
+  #holding: readonly Verdict[] = [];
+  /** Whether no further search is needed. */
+  #isOver = false;
+
+  constructor(model: Model, scenario: Scenario, options: ExploreOptions, choice: ChoiceOptions) {
+    this.#model = model;
+    this.#scenario = scenario;
+    this.#options = options;
+    this.#choice = choice;
+  }
+
+  *running(growth: Growth | null): Generator<Progress, WithinGrowth> {
+    let next = growth ?? (yield* this.#findGrowth(this.#onSlowNetwork));
+    // Something else may grow as well.
+    while (next !== null && this.#addBound(next)) next = yield* this.#findGrowth();
+    if (!this.#hasBounds)
+      for (const bound of Object.keys(this.#model.bounds ?? {})) this.#addBound({ field: "", bound });
+    if (this.#hasBounds) yield* this.#raisingWhileQuick();
+    const isWideEnough = yield* this.#raisingUntilFailover();
+    return {
+      found: this.#found,
+      ...(this.#covered && { covered: this.#covered }),
+      ...(isWideEnough && { holding: this.#holding }),
+    };
+  }
+
+  *#raisingWhileQuick(): Generator<Progress, void> {
+    let mayUseSets = this.#scenario.nodes > 3 && this.#options.maxStates === undefined && this.#suitsRounds;
+    let states = this.#options.maxStates ?? usualStates;
+    let time = mostTime;
+    while (!this.#isOver && states > 0 && time > 0) {
+      const attempt = yield* this.#searching(mayUseSets ? inRounds : { maxStates: states }, time);
+      if (attempt === null) mayUseSets = false;
+      else if (attempt.result!.stopped !== null) return;
+      else {
+        // The floor ends a long row of tiny searches.
+        states -= Math.max(100, mayUseSets ? 0 : attempt.result!.states);
+        time -= attempt.milliseconds;
+      }
+    }
+  }
+
+  /** Goes on with a far higher limit. Returns whether a leader can be replaced within the covered bounds. */
+  *#raisingUntilFailover(): Generator<Progress, boolean> {
+    let states = this.#choice.statesUntilFailover ?? 0;
+    // Bounds cannot show that something holds in all infinite runs, and their graph would be too large.
+    const finite = this.#model.claims.filter((claim) => !isLiveness(claim));
+    if (states === 0 || this.#isOver || finite.every(({ kind }) => kind === "sometimes")) return false;
+    this.#model = withOnly(this.#model, finite);
+    const { parameters, signal, memory } = this.#options;
+    const limits = { parameters, ...(signal && { signal }), ...(memory && { memory }) };
+    const known = this.#hasBounds ? yield* findReplacement(this.#model, this.#scenario, limits) : null;
+    if (this.#hasBounds && known === null) return false;
+    // Diagrams have no limit on states, so they are used only if the caller allows more than its own limit.
+    const isAllowed = states > (this.#options.maxStates ?? 0);
+    // Without ticks, all states are in one round, which can take minutes.
+    let mayUseSets = isAllowed && this.#hasBounds && this.#suitsRounds && this.#scenario.timing === "timely";
+    while (!this.#isOver) {
+      if (known !== null && this.#covered !== undefined) {
+        const within = { ...this.#covered, bounds: { ...this.#scenario.bounds, ...this.#covered.bounds } };
+        if (yield* isReplacedWithin(this.#model, known, within, limits)) return true;
+      }
+      if (states <= 0) break;
+      const maxCells = this.#options.maxCells ?? Math.max(leastCost, states) / statesPerCell;
+      const attempt = yield* mayUseSets
+        ? this.#searching({ ...inRounds, maxStates: mostStatesInSets, maxCells }, states / statesPerMillisecond)
+        : this.#searching({ maxStates: Math.min(states, usualMostStates), maxCells });
+      if (attempt === null) mayUseSets = false;
+      else if (attempt.result!.stopped !== null) break;
+      else
+        states -= Math.max(
+          leastCost,
+          mayUseSets ? attempt.milliseconds * statesPerMillisecond : attempt.result!.states,
+        );
+    }
+    return false;
+  }
+
+  /** Searches within the bounds, keeps the results, and raises the bounds if it has ended; `null` if diagrams refuse it. */
+  *#searching(way: ExploreOptions, time = Number.POSITIVE_INFINITY): Generator<Progress, Attempt | null> {
+    const options = { ...this.#options, ...way, findsGrowth: false };
+    const attempt = new Attempt(this.#model, this.#narrow, options, this.#choice.now);
     try {
       yield* attempt.running(() => attempt.milliseconds > time);
     } catch (error) {
-      if (!areSets || !isRefusal(error)) throw error;
-      mayUseSets = false;
-      continue;
+      if (way.strategy === "diagrams" && isRefusal(error)) return null;
+      throw error;
     }
-    const result = yield* attempt.ending();
-    // The floor ends a long row of tiny searches.
-    [states, time] = [states - Math.max(100, areSets ? 0 : result.states), time - attempt.milliseconds];
-    if (result.exhaustive) return { found: [...found, { ...result, scenario }] };
-    const verdicts = result.verdicts
-      .filter(isReached)
-      .map((verdict): Verdict => ({ ...verdict, decidedBy: "bounded" }));
-    found.push({ ...result, scenario, verdicts, stopped: result.stopped === "violated" ? "violated" : "states" });
-    goesOn = result.stopped === null;
-    if (goesOn) [covered, bounds] = [{ bounds, states: result.states }, raiseBounds({ ...scenario, bounds }).bounds];
+    this.#keep(yield* attempt.ending());
+    return attempt;
   }
-  return { found, ...(covered && { covered }) };
+
+  #keep(result: Exploration): void {
+    const { stopped, states, exhaustive } = result;
+    const scenario = this.#scenario;
+    const bounds = this.#bounds;
+    if (exhaustive || !this.#hasBounds) {
+      this.#found.push({
+        ...result,
+        scenario,
+        verdicts: result.verdicts.map((one) => ({ ...one, decidedBy: "bounded" })),
+      });
+      this.#isOver = true;
+      return;
+    }
+    const verdicts = result.verdicts.map((verdict): Verdict => ({ ...verdict, decidedBy: "bounded", bounds }));
+    const reached = verdicts.filter(isReached);
+    this.#found.push({ ...result, scenario, verdicts: reached, stopped: stopped === "violated" ? stopped : "states" });
+    const open = this.#model.claims.filter(({ name }) => !reached.some(({ claim }) => claim === name));
+    this.#isOver = stopped === "violated" || stopped === "decided" || this.#options.signal?.aborted === true;
+    if (open.length > 0) this.#model = withOnly(this.#model, open);
+    if (stopped !== null) return;
+    this.#covered = { bounds, states };
+    this.#holding = verdicts.filter(({ verdict }) => verdict === "holds within bounds");
+    this.#bounds = raiseBounds({ ...scenario, bounds }).bounds;
+  }
+
+  /** What grows within the bounds so far. */
+  *#findGrowth(scenario: Scenario = this.#narrow): Generator<Progress, Growth | null> {
+    const attempt = new Attempt(this.#model, scenario, this.#options, this.#choice.now);
+    yield* isBrief(this.#choice) ? attempt.lookForBound() : attempt.lookForGrowth();
+    return attempt.growing?.growth ?? null;
+  }
+
+  /** @returns whether the bound is new */
+  #addBound({ field, bound }: Pick<Growth, "field" | "bound">): boolean {
+    const name = bound ?? nameBound(field!);
+    if (name in this.#narrow.bounds || Object.keys(this.#bounds).length === mostBounds) return false;
+    this.#bounds = { ...this.#bounds, [name]: field === null ? this.#scenario.nodes : 1 };
+    return true;
+  }
+
+  get #narrow(): Scenario {
+    return { ...this.#scenario, bounds: { ...this.#scenario.bounds, ...this.#bounds } };
+  }
+
+  /** Walks can miss a rise that needs rare timing. On this network, elections fail again and again. */
+  get #onSlowNetwork(): Scenario {
+    const { nodes, bounds } = this.#scenario;
+    return { ...calmScenario, nodes, bounds: { inflight: 2 * nodes * nodes, ...bounds }, timing: "asynchronous" };
+  }
+
+  get #hasBounds(): boolean {
+    return Object.keys(this.#bounds).length > 0;
+  }
+
+  get #suitsRounds(): boolean {
+    return ["inflight", "depth", "spread"].every((name) => !(name in this.#narrow.bounds));
+  }
 }
 
 /** Whether a verdict rests on a run, which no bound can take back. */

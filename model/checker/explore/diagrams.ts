@@ -22,7 +22,7 @@ import { type Decider, resultOf } from "./verdicts.ts";
 import { Violations } from "./violations.ts";
 
 /** The default limit on states, 70 million million, so that numbers of transitions stay exact. */
-const mostStates = 2 ** 46;
+export const mostStatesInSets: number = 2 ** 46;
 
 /** How often counting may yield if a limit has ended the search: after about half a second. */
 const mostYieldsAfterLimit = 4;
@@ -37,7 +37,7 @@ const mostYieldsAfterLimit = 4;
  */
 export function* diagrams<V extends Vocabulary>(job: Job<V>): Generator<Progress, Exploration> {
   const { space, claims, options } = job;
-  const { maxStates = mostStates, maxCells = Number.POSITIVE_INFINITY, rounds = false } = options;
+  const { maxStates = mostStatesInSets, maxCells = Number.POSITIVE_INFINITY, rounds = false } = options;
   const limits = { ...options, maxStates: Math.min(maxStates, Number.MAX_SAFE_INTEGER) };
   const { saturation } = options;
   const watched = withPredicates(claims);

@@ -52,6 +52,8 @@ export interface Verdict {
   readonly trace?: Trace;
   /** The search that has decided it. Only {@link decide} sets it, if it has combined several searches. */
   readonly decidedBy?: DecidedBy;
+  /** Set if it was decided within bounds that {@link decide} has chosen: these, beside those of the scenario. */
+  readonly bounds?: Scenario["bounds"];
   /** Of a claim of several parts: the names of those that the end of the trace violates. */
   readonly failed?: readonly string[];
   /** Only for liveness claims that were evaluated. */

@@ -1,9 +1,11 @@
 /** Makes the result of an exploration from counts and decisions, whatever the strategy. */
+
 import { type Claim, isLiveness } from "../../../spec/claim.ts";
 import type { Model } from "../../../spec/model.ts";
 import type { Vocabulary } from "../../../spec/vocabulary.ts";
 import { type LivenessFinding, type LivenessFindings, noFindings } from "../liveness/decide.ts";
 import type { Graph } from "../liveness/state-graph.ts";
+import { findField, measuresOf } from "../semantics/measures.ts";
 import type { Trace } from "../semantics/trace-types.ts";
 import type { VerdictName } from "../state-space/claims.ts";
 import { growthIn } from "../state-space/growth.ts";
@@ -106,6 +108,7 @@ export function resultOf<V extends Vocabulary>(
   const growth = isEndless && findsGrowth ? growthIn({ space, model, configurations }) : null;
   const unknown = [...space.observations.keysOfLeaderships].filter((key) => key !== "leader" && key !== "epoch");
   const unused = unknown.map((key) => `The key ${shown(key)} of a leadership is unknown: it has leader and epoch.`);
+  unused.push(...describeMissingFields(job));
   const result: Exploration = {
     algorithm: space.name,
     scenario: space.scenario,
@@ -140,6 +143,17 @@ export function resultOf<V extends Vocabulary>(
   const hasTraces = result.verdicts.some(({ trace }) => trace !== undefined);
   const isLeaderless = hasTraces && workers === 1 && !space.protocol.knowsLeaders(mostRepeatedCalls);
   return isLeaderless ? { ...result, leaderless: true } : result;
+}
+
+/** A sentence for each bound on a field that no state has had, since its name may be misspelt. */
+function describeMissingFields<V extends Vocabulary>({ model, space }: Job<V>): readonly string[] {
+  const { locals } = space.protocol;
+  return Object.keys(space.scenario.bounds).flatMap((name) => {
+    const field = findField(model, name);
+    if (field === undefined) return [];
+    for (let local = 0; local < locals.size; local++) if (measuresOf(locals.value(local)).has(field)) return [];
+    return [`The bound ${shown(name)} limits nothing: no state that was explored has a number there.`];
+  });
 }
 
 /** The infinite run that violates a liveness claim. */

@@ -2,6 +2,7 @@ import type { Model } from "../../../spec/model.ts";
 import type { Vocabulary } from "../../../spec/vocabulary.ts";
 import { InputError, shown } from "../util/errors.ts";
 import { readKeys, scenarioKeys } from "./known-keys.ts";
+import { findField } from "./measures.ts";
 import { networks } from "./networks.ts";
 import { budgetIn, budgetNames, type Scenario } from "./scenario.ts";
 import { timings } from "./timings.ts";
@@ -195,7 +196,7 @@ export function boundsOf<V extends Vocabulary>({ bounds, epochs }: Model<V>): re
 function checkBounds<V extends Vocabulary>(model: Model<V>, scenario: Scenario): void {
   const known = boundsOf(model);
   for (const [name, most] of Object.entries(scenario.bounds)) {
-    if (!known.includes(name)) {
+    if (!known.includes(name) && findField(model, name) === undefined) {
       throw new InputError(
         "scenario-bound",
         `${model.protocol.name} has no bound ${shown(name)}: it has ${known.join(", ")}`,

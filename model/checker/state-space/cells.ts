@@ -5,6 +5,7 @@ import type { Vocabulary } from "../../../spec/vocabulary.ts";
 import type { Envelope as SeenEnvelope } from "../../../spec/world.ts";
 import { type Cell, cellOf, keyOf, withInbox } from "../semantics/cell.ts";
 import { forgotten } from "../semantics/faults.ts";
+import { findMeasure } from "../semantics/measures.ts";
 import { networks } from "../semantics/networks.ts";
 import type { ProtocolCache } from "../semantics/protocol-cache.ts";
 import type { Scenario } from "../semantics/scenario.ts";
@@ -110,7 +111,7 @@ export class Cells<V extends Vocabulary> {
     this.#changeOf = changeOf;
     this.#transitionsOf = new Transitions(scenario, protocol);
     this.#bounds = Object.entries(scenario.bounds).flatMap(([name, most]) => {
-      const measure = model.bounds?.[name];
+      const measure = findMeasure(model, name);
       return measure === undefined ? [] : [[name, measure, most] as const];
     });
     this.inboxes = new Inboxes(protocol, this.#transitionsOf);

@@ -3,6 +3,7 @@
 import type { Model } from "../../../spec/model.ts";
 import { toJson } from "../../../spec/values.ts";
 import type { Configuration, Vocabulary } from "../../../spec/vocabulary.ts";
+import { type Measures, measuresOf } from "../semantics/measures.ts";
 import { stepActionOf } from "../semantics/step-action.ts";
 import type { StepAction } from "../semantics/trace-types.ts";
 import { InputError, ProtocolError } from "../util/errors.ts";
@@ -29,14 +30,8 @@ export interface Growth {
 /** How many steps are looked at at the most: evenly spread. */
 const mostSteps = 4_000;
 
-/** How many elements of a list are looked at at the most: the last ones. */
-const mostElements = 20;
-
 /** With fewer steps than these nobody can tell. */
 const fewestSteps = 50;
-
-/** Measures of a state that are numbers, by name. */
-type Measures = ReadonlyMap<string, number>;
 
 /** How often a field must rise in one run. No list of processes is that long, and few limits are that high. */
 const risesOfAField = 250;
@@ -150,32 +145,4 @@ function growingIn(all: readonly Measures[], parts = 3): string[] {
     }
     return [name];
   });
-}
-
-/**
- * The numbers in a value, and the lengths of its lists and texts, by their places. Of several in one place the greatest
- * counts. If `isLoose`, signs are dropped, and numbers in texts count.
- */
-export function measuresOf(value: unknown, isLoose = false): Measures {
-  const found = new Map<string, number>();
-  const add = (place: string, number: number): void => {
-    found.set(place, Math.max(found.get(place) ?? Number.NEGATIVE_INFINITY, number));
-  };
-  const look = (part: unknown, place: string): void => {
-    if (typeof part === "number") add(place, isLoose ? Math.abs(part) : part);
-    else if (typeof part === "string") {
-      add(place === "" ? "length" : `${place}.length`, part.length);
-      if (isLoose) for (const digits of part.slice(-100).match(/\d+/g) ?? []) add(place, Number(digits));
-    } else if (Array.isArray(part)) {
-      add(place === "" ? "length" : `${place}.length`, part.length);
-      for (const one of part.length > mostElements ? part.slice(-mostElements) : part) look(one, `${place}[]`);
-    } else if (part instanceof Set || part instanceof Map) {
-      add(place === "" ? "size" : `${place}.size`, part.size);
-      for (const one of [...part.values()].slice(-mostElements)) look(one, `${place}[]`);
-    } else if (typeof part === "object" && part !== null) {
-      for (const [name, one] of Object.entries(part)) look(one, place === "" ? name : `${place}.${name}`);
-    }
-  };
-  look(value, "");
-  return found;
 }

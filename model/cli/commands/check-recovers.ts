@@ -26,6 +26,7 @@ import {
   type Verdict,
 } from "../../checker/index.ts";
 import { allowShortcut } from "../../checker/reduction/epochs/allowed.ts";
+import { findMeasure } from "../../checker/semantics/measures.ts";
 
 /** The search that the user has asked for, of a model with other claims of the same names. */
 type Search = (model: Model) => Generator<Progress, Decision>;
@@ -93,7 +94,7 @@ function* findBoundsOfKnown(question: RecoveryQuestion): Generator<Progress, Sce
   const { model, scenario } = question;
   const { parameters, signal, memory } = question.options;
   const { spread: _, ...given } = { ...question.bounds, ...scenario.bounds } as Scenario["bounds"];
-  const hasBounds = Object.keys(given).some((name) => model.bounds?.[name] !== undefined);
+  const hasBounds = Object.keys(given).some((name) => findMeasure(model, name) !== undefined);
   const bounds = hasBounds ? given : { ...given, ...withoutBounds.bounds };
   // A forgotten epoch is below that of every leader, so a store refuses nobody for it.
   const asked = changed(model, { claims: [{ ...ledEpochsAreKnown([]), mayForget: true }] });

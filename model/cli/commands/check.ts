@@ -6,6 +6,7 @@ import { recoveryScenarioOf, scenarioOf } from "../../catalogue/crises.ts";
 import { changed } from "../../catalogue/entry.ts";
 import { exploringOnFifo } from "../../catalogue/explore-entry.ts";
 import { countKnownRuns } from "../../catalogue/known-runs.ts";
+import { usualStatesUntilFailover } from "../../checker/decide/choice-options.ts";
 import { tryWhatIsLeftOut } from "../../checker/decide/decide.ts";
 import { findSource } from "../../checker/decide/decision.ts";
 import { isFinished } from "../../checker/decide/judge.ts";
@@ -255,7 +256,7 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
   const tries = {
     testsBounds: hasDefaultBounds,
     triesRequests: given.requests === undefined,
-    choice: { now: readProcessorTime },
+    choice: { now: readProcessorTime, statesUntilFailover: given["max-states"] ?? usualStatesUntilFailover },
   };
   const search: Search = function* (scenario, { strategy: name, ...all }) {
     const options = { ...all, ...tries, ...(isChosen && { strategy: name! }) };

@@ -5,7 +5,7 @@ import { findCrisis, isIncludedIn } from "../../catalogue/crises.ts";
 import { changed, type Entry } from "../../catalogue/entry.ts";
 import { type Decision, exploring, InputError, withWitnesses } from "../../checker/index.ts";
 import { checkModel } from "../../checker/semantics/check-model.ts";
-import { decideClaims } from "../../matrix/any-entry.ts";
+import { decideClaims, usualStatesOfACell } from "../../matrix/any-entry.ts";
 import { entriesFor } from "../../matrix/any-protocol.ts";
 import { countAllRuns, splitDecision } from "../../matrix/shared-runs.ts";
 import { roleDiagram } from "../../output/pages/pictures/role-diagram.ts";
@@ -30,6 +30,8 @@ export interface Found {
   /** The claims and their witnesses, with defaults for their missing parts. */
   readonly claims: readonly Claim[];
   readonly faults: readonly { readonly entry: Entry; readonly decision: Decision }[];
+  /** Whether some faults are missing. */
+  readonly isInterrupted: boolean;
   /** What the searches left out, as sentences. */
   readonly leftOut: readonly string[];
   /** The role diagram, and the Markdown that shows it from a path; `undefined` if no process ever started. */
@@ -37,7 +39,7 @@ export interface Found {
 }
 
 /**
- * Explores a protocol under every fault; `null` if this was interrupted.
+ * Explores a protocol under every fault; `null` if this was interrupted during the first.
  *
  * @param name - the algorithm or file, as it was typed
  * @throws InputError if an option does not suit the protocol, or a text of a claim is no string
@@ -57,14 +59,11 @@ export async function exploreForPage(
   const testsBounds = Object.values(given.bound).every((most) => most === "none");
   const decided: Found["faults"][number][] = [];
   compileFaster();
-  const isFinished = await terminal.interruptible(async (signal) => {
+  await terminal.interruptible(async (signal) => {
     for (const entry of entries) {
-      const limits = { signal, memory: memoryTaken, maxStates: given["max-states"] ?? 100_000 };
+      const limits = { signal, memory: memoryTaken, maxStates: given["max-states"] ?? usualStatesOfACell };
       const watching = { what: `${entry.crisis}: ` };
-      decided.push({
-        entry,
-        decision: await watched(decideClaims(model, entry, limits, { testsBounds }), terminal, watching),
-      });
+      const decision = await watched(decideClaims(model, entry, limits, { testsBounds }), terminal, watching);
       // A search of its own records the roles: those above end early, and call the protocol with other names and epochs.
       const roles = exploring(changed(model, { protocol, claims: [] }), entry.scenario, {
         ...limits,
@@ -72,11 +71,11 @@ export async function exploreForPage(
         findsGrowth: false,
       });
       await watched(roles, terminal, watching);
-      if (signal.aborted) return false;
+      if (signal.aborted) return;
+      decided.push({ entry, decision });
     }
-    return true;
   }, given["max-call"] ?? 10);
-  if (!isFinished) return null;
+  if (decided.length === 0) return null;
   const faults = decided.map(({ entry, decision }) => {
     const milder = decided.filter((other) => isIncludedIn(findCrisis(other.entry.crisis!), findCrisis(entry.crisis!)));
     return {
@@ -88,8 +87,13 @@ export async function exploreForPage(
       ),
     };
   });
-  const leftOut = describeRowLeftOut(faults.map(({ decision }) => decision));
-  return { claims, faults, leftOut, roles: drawRoles(listChanges()) };
+  const missing = entries.slice(decided.length).map(({ crisis }) => crisis!);
+  const isInterrupted = missing.length > 0;
+  const leftOut = [
+    ...(isInterrupted ? [`The check was interrupted, so the page lacks these faults: ${missing.join(", ")}.`] : []),
+    ...describeRowLeftOut(faults.map(({ decision }) => decision)),
+  ];
+  return { claims, faults, isInterrupted, leftOut, roles: drawRoles(listChanges()) };
 }
 
 function listClaims(model: Model): readonly Claim[] {

@@ -23,6 +23,12 @@ export function findTarget(argument: string, out: string, directory: string): Ta
   return { folder: resolve(directory, out), name, shown: join(out, `${name}.md`) };
 }
 
+/** The place of the page of an interrupted run. */
+export function findTargetOfPart({ folder, name, shown }: Target): Target {
+  const part = `${name}-unfinished`;
+  return { folder, name: part, shown: join(dirname(shown), `${part}.md`) };
+}
+
 /**
  * Checks, before anything is explored, that the page can be written.
  *

@@ -6,7 +6,7 @@ import { crises, storeCrash } from "../../../spec/crisis.ts";
 import { addReason, findReasons } from "../../catalogue/reasons.ts";
 import { findSource } from "../../checker/decide/decision.ts";
 import type { Exploration } from "../../checker/index.ts";
-import { asExplored } from "../../matrix/answer.ts";
+import { asExplored, withBoundsOf } from "../../matrix/answer.ts";
 import { escapeText, writeCode } from "../../output/pages/markdown.ts";
 import { sequenceDiagram } from "../../output/pages/pictures/sequence.ts";
 import { type FindPredicate, indexPredicates, type Predicate } from "../../output/pages/predicates.ts";
@@ -86,7 +86,7 @@ function describeFault({ entry, decision }: Found["faults"][number], claims: Fou
   const isBounded = verdicts.some(({ verdict }) => verdict === "holds within bounds");
   const { scenario, states, cut, relativeEpochs } = (isBounded ? trial?.raised : trial?.inAllEpochs) ?? decision;
   return {
-    ...{ scenario, states, cut, relativeEpochs, isFault: true, name: entry.crisis! },
+    ...{ scenario, states: covered?.states ?? states, cut, relativeEpochs, isFault: true, name: entry.crisis! },
     words: [...crises, storeCrash].find(({ name }) => name === entry.crisis)!.words,
     ...(stopped !== null && {
       stopped:
@@ -99,7 +99,9 @@ function describeFault({ entry, decision }: Found["faults"][number], claims: Fou
     writeCommand: (claim) => {
       const short = plainName(claim);
       const isClear = short !== "" && claims.filter(({ name }) => plainName(name) === short).length === 1;
-      return `${checkCommand(asExplored(entry, findSource(claim, trial) ?? { ...decision, relativeEpochs: false }))} ${isClear ? `--claim ${short}` : quoted(`--claim=${claim}`)}`;
+      const explored = asExplored(entry, findSource(claim, trial) ?? { ...decision, relativeEpochs: false });
+      const verdict = verdicts.find((one) => one.claim === claim) ?? {};
+      return `${checkCommand(withBoundsOf(explored, verdict))} ${isClear ? `--claim ${short}` : quoted(`--claim=${claim}`)}`;
     },
   };
 }

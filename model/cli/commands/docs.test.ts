@@ -127,3 +127,27 @@ test("Bad input is explained, and no page is written", { tags: "long" }, async (
   expect(found[3]).toContain("interregnum: docs: ");
   expect(["wrong", "bully"].filter((name) => existsSync(join(directory, `invariants/${name}.md`)))).toEqual([]);
 });
+
+test("After Ctrl-C, the finished faults get a page of their own, and the whole page stays", {
+  tags: "long",
+}, async () => {
+  const whole = await document("stopped", guide);
+  let reads = 0;
+  const runFor = (mostReads: number): Promise<Recording> => {
+    reads = 0;
+    const signal = {
+      get aborted(): boolean {
+        return ++reads > mostReads;
+      },
+    };
+    return recorded(["docs", "./stopped.ts"], { directory, interruptible: (work) => work(signal) });
+  };
+  await runFor(Number.POSITIVE_INFINITY);
+  expect(await runFor(reads / 2)).toMatchObject({ status: 3, out: expect.stringContaining("stopped-unfinished.md") });
+  const part = read("invariants/stopped-unfinished.md");
+  expect(part).toContain("| calm | ✓ | ✓ |");
+  expect(part).toMatch(/lacks these faults: .*late messages/);
+  expect(part).not.toContain("| late messages |");
+  expect(read("invariants/stopped.md")).toBe(whole);
+  expect(await runFor(0)).toMatchObject({ status: 3, err: "Interrupted: no page was written." });
+});

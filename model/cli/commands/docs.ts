@@ -5,14 +5,14 @@ import { wrapped } from "../../output/text/layout.ts";
 import { counted, listed, printable } from "../../output/text/words.ts";
 import { subjectOf } from "../load/subject.ts";
 import { type Command, type Context, helpOption } from "../options/command.ts";
-import { everyCrisisOptions } from "../options/every-crisis.ts";
+import { effortWords, everyCrisisOptions } from "../options/every-crisis.ts";
 import { parsed } from "../options/options.ts";
 import type { ExitStatus } from "../process/stage.ts";
-import { checkTarget, findTarget, savePage } from "./docs-files.ts";
+import { checkTarget, findTarget, findTargetOfPart, savePage } from "./docs-files.ts";
 
 const options = {
   out: { takes: "word", value: "FOLDER", words: "Where to write the page and its pictures; ./invariants by default" },
-  "max-states": { takes: "number", least: 1, words: "The most states of each search; 100,000 by default" },
+  "max-states": { takes: "number", least: 1, words: effortWords },
   "max-call": {
     takes: "number",
     value: "SECONDS",
@@ -28,7 +28,7 @@ export const docs: Command = {
   summary: "Write a protocol's claims and results as a Markdown page",
   usage: "docs (algorithm | ./file.ts) [options]",
   description: [
-    "Checks every claim under every fault, and writes a page with the results, the roles, and a counterexample for each claim that fails. The status is 0 if the page was written, even then.",
+    "Checks every claim under every fault, and writes a page with the results, the roles, and a counterexample for each claim that fails. The status is 0 if the page was written, even then. After Ctrl-C it is 3, and the finished faults go to NAME-unfinished.md.",
   ],
   options: [
     ["Options", options],
@@ -49,8 +49,8 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
     );
   }
   const protocol = await subjectOf(argument, context, true);
-  const target = findTarget(argument, given.out ?? "invariants", terminal.directory);
-  checkTarget(target);
+  const whole = findTarget(argument, given.out ?? "invariants", terminal.directory);
+  checkTarget(whole);
   // These bring Graphviz and a parser along, which `--help` must not wait for.
   const [{ exploreForPage }, { gatherSubject }, { writePage }] = await Promise.all([
     import("./docs-explore.ts"),
@@ -62,6 +62,8 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
     terminal.err("Interrupted: no page was written.");
     return 3;
   }
+  // A part must not replace a whole page.
+  const target = found.isInterrupted ? findTargetOfPart(whole) : whole;
   const subject = gatherSubject(protocol, found, { file: target.name, directory: terminal.directory });
   const files = writePage({ ...subject, ...(found.roles && { roles: found.roles.show(`${target.name}/roles.svg`) }) });
   const all = new Map([...files, ...(found.roles ? [[`${target.name}/roles.svg`, found.roles.svg] as const] : [])]);
@@ -72,7 +74,7 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
     ...found.leftOut,
   ];
   terminal.out(lines.flatMap((line) => wrapped(printable(line), terminal.width)).join("\n"));
-  return 0;
+  return found.isInterrupted ? 3 : 0;
 }
 
 /** What a reader of the page would ask its author about. */

@@ -22,6 +22,10 @@ export const everyCrisisOptions = {
   },
 } as const;
 
+/** What `--max-states` does in both commands. */
+export const effortWords: string =
+  "The most states of a search; 100,000 by default. From that number on, a cell that would stay undecided gets about 100 times this work";
+
 /** The first of these options that was given. */
 export function findGiven(given: Given<typeof everyCrisisOptions>): string | undefined {
   return (Object.keys(everyCrisisOptions) as (keyof typeof everyCrisisOptions)[]).find((name) => {

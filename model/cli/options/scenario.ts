@@ -3,6 +3,7 @@
 import type { Crisis } from "../../../spec/crisis.ts";
 import { allCrises, fitCrisis, listCrises, scenarioOf } from "../../catalogue/crises.ts";
 import { type Budgets, boundsOf, calmScenario, InputError, type Scenario } from "../../checker/index.ts";
+import { findField } from "../../checker/semantics/measures.ts";
 import { linksFrom, linksInWords } from "../../output/text/links.ts";
 import { counted, insteadOf, listed, plainName } from "../../output/text/words.ts";
 import type { Subject } from "../load/subject.ts";
@@ -70,7 +71,7 @@ export const boundOptions = {
     takes: "pairs",
     value: "name=N",
     words:
-      "Explore no states beyond this bound, such as term=2, inflight=6 or depth=20. name=none removes a built-in bound. Repeatable",
+      "Explore no states beyond this bound, such as term=2, state.vote.epoch=2, inflight=6 or depth=20. name=none removes a built-in bound. Repeatable",
   },
 } as const;
 
@@ -159,7 +160,7 @@ export function boundsFrom(
   const known = boundsOf(model);
   const all: Record<string, number> = { ...bounds };
   for (const [bound, text] of Object.entries(given)) {
-    if (!known.includes(bound)) {
+    if (!known.includes(bound) && findField(model, bound) === undefined) {
       throw new InputError(
         "bound-unknown",
         `check: ${name} has no bound “${bound}”\n${insteadOf(bound, known, `bounds of ${name}`)}`,

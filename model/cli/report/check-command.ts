@@ -61,7 +61,7 @@ export function flagsOf({
   const bound = [
     ...Object.entries(scenario.bounds).filter(([name, most]) => lifted[name] !== most),
     ...Object.keys(lifted).flatMap((name) => (name in scenario.bounds ? [] : [[name, "none"] as const])),
-  ].map(([name, most]) => ` --bound ${name}=${most}`);
+  ].map(([name, most]) => ` --bound ${quoted(`${name}=${most}`)}`);
   const relative = relativeEpochs ? " --relative-epochs" : "";
   return [...set, ...bound, relative].join("");
 }

@@ -26,6 +26,13 @@ test("a claim that is not made in the scenario, and was not selected, is skipped
   expect(annotationsOf(result, { noClaims: "" }, undefined)).toEqual([]);
 });
 
+test("a claim that holds only within bounds of the checker's choice is skipped", () => {
+  const verdict = { ...result.verdicts[0]!, verdict: "holds within bounds", bounds: { term: 2 } } as const;
+  expect(junitOf({ ...result, verdicts: [verdict] }, advice, 1)).toContain(
+    '<skipped message="undecided beyond term ≤ 2"',
+  );
+});
+
 test("JUnit says that --recovers has left out the protocol's own claims", () => {
   expect(junitOf(result, { ...advice, skipsOwn: true }, 1)).toMatch(/<system-out>.*own claims were not checked/);
   expect(junitOf(result, advice, 1)).not.toContain("own claims");

@@ -8,7 +8,7 @@ import { traceLines } from "../../output/trace/lines.ts";
 import { element, text } from "../../output/trace/svg/elements.ts";
 import { plainly } from "../process/terminal.ts";
 import { partsInWords } from "./failed-parts.ts";
-import { describeLeftOut } from "./left-out.ts";
+import { describeBounds, describeLeftOut, holdsWithinChosenBounds } from "./left-out.ts";
 import type { Advice } from "./summary.ts";
 import { describeSkipped } from "./verdicts.ts";
 
@@ -19,6 +19,8 @@ function describeTest(
 ): { readonly failed?: string; readonly skipped?: string } {
   const { verdict: name, steps, kind, failed, notTested } = verdict;
   if (notTested !== undefined) return { skipped: `not tested: ${reasonInWords(notTested)}` };
+  // The exit status gives no pass for these bounds either.
+  if (holdsWithinChosenBounds(verdict)) return { skipped: `undecided beyond ${describeBounds(verdict.bounds!)}` };
   if (name.startsWith("holds")) return {};
   if (name === "undecided") return { skipped: "undecided" };
   if (judge({ verdicts: [verdict], stopped: null }, { countsUnclaimed: isNamed }).outcome === "passed") {

@@ -1,7 +1,10 @@
 /** Explains what makes a state space infinite, and how to bound it. */
+
 import type { Growth, Progress } from "../../checker/index.ts";
+import { nameBound } from "../../checker/semantics/measures.ts";
 import { actionInWords } from "../../output/text/actions.ts";
 import { grouped, printable } from "../../output/text/words.ts";
+import { quoted } from "./check-command.ts";
 
 /** The milliseconds before the warning. An exploration that ends earlier says the same in its report. */
 const patience = 2_000;
@@ -18,11 +21,7 @@ export function growthInWords({ field, of, most, step, bound }: Growth): string 
     return `The number of states seems to grow without end: ${what} keeps taking new values${when}. To explore only runs of up to 20 steps, use --bound depth=20.`;
   }
   const grows = `The number of states seems to grow without end: ${what} keeps growing, to ${grouped(most)} so far${when}.`;
-  if (bound !== null) return `${grows} To explore only values up to 3, use --bound ${bound}=3.`;
-  const name = (field.match(/\w+/g) ?? ["most"]).at(-1)!;
-  const isPlain = /^\w+(\.\w+)*$/.test(field);
-  const measure = field === "" ? "(state) => state" : isPlain ? `(state) => state.${field}` : "(state) => …";
-  return `${grows} To limit it, add bounds: { ${name}: ${measure} } to the model, next to its claims, and use --bound ${name}=3.`;
+  return `${grows} To explore only values up to 3, use --bound ${quoted(`${bound ?? nameBound(field)}=3`)}.`;
 }
 
 /** Warns once during an exploration if the state space seems to be infinite. */

@@ -1,7 +1,10 @@
 /** What a decision has left out, in words. */
+
+import { livenessKinds } from "../../../spec/claim.ts";
 import type { Decision, Scenario, Verdict } from "../../checker/index.ts";
 import { describeDeclarations, quoteAll } from "../../output/text/declarations.ts";
 import { counted, listed, printable } from "../../output/text/words.ts";
+import { quoted } from "./check-command.ts";
 
 /** What stands beside a verdict that holds without the declared requests. The end of the report has the details. */
 export function qualifyRequests({ withRequests }: Verdict, { requests }: Pick<Decision, "requests">): string {
@@ -23,12 +26,22 @@ export function describeLeftOut(decision: Decision): readonly string[] {
   const found = verdicts.some(({ kind, verdict }) => kind !== "sometimes" && verdict === "violated")
     ? "no other"
     : "no";
+  // The widest bounds may have been searched without the claims about infinite runs.
+  const hasOpenRuns = verdicts.some(
+    ({ verdict, kind }) => verdict === "undecided" && livenessKinds.some((one) => one === kind),
+  );
+  const ofWhat = hasOpenRuns ? " of a claim about states or steps" : "";
   return [
     ...(covered === undefined
       ? []
       : [
-          `All ${counted(covered.states, "state")} with ${describeBounds(covered.bounds)} were explored, and have ${found} violation.`,
+          `All ${counted(covered.states, "state")} with ${describeBounds(covered.bounds)} were explored, and have ${found} violation${ofWhat}.`,
         ]),
+    ...(covered !== undefined && verdicts.some(holdsWithinChosenBounds)
+      ? [
+          `A leader can be replaced within these bounds. The checker has chosen them, so the search counts as unfinished. If they are enough for you, add ${writeBounds(covered.bounds).join(" ")}.`,
+        ]
+      : []),
     ...(acceptedWithin === undefined
       ? []
       : [
@@ -43,6 +56,15 @@ export function describeLeftOut(decision: Decision): readonly string[] {
 export function describeRowLeftOut(all: readonly Decision[]): readonly string[] {
   const withRequests = all.filter(({ requests }) => requests !== undefined);
   return [...(withRequests.length === 0 ? [] : [describeRequests(withRequests)]), ...describeDeclarations(all)];
+}
+
+/** Whether a claim holds within bounds that neither the user nor the model has set. */
+export function holdsWithinChosenBounds({ verdict, bounds }: Verdict): boolean {
+  return verdict === "holds within bounds" && bounds !== undefined;
+}
+
+function writeBounds(bounds: Scenario["bounds"]): readonly string[] {
+  return Object.entries(bounds).map(([name, most]) => `--bound ${quoted(`${name}=${most}`)}`);
 }
 
 /** Bounds, such as `term ≤ 3`. */

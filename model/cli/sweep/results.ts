@@ -90,6 +90,7 @@ const exploration = v.object({
       under: v.array(v.unknown()),
       notTested: v.exactOptional(v.union([v.object({ needs: name }), v.object({ witness: name })])),
       witnessOf: v.exactOptional(v.array(name)),
+      bounds: v.exactOptional(recordOf(count)),
       failed: v.exactOptional(v.array(name)),
       trace: v.exactOptional(trace),
       liveness: v.exactOptional(liveness),

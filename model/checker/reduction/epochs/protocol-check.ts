@@ -1,10 +1,12 @@
 /**
  * Tests that the protocol treats all epochs alike.
  */
+
 import type { Event } from "../../../../spec/event.ts";
 import type { Model } from "../../../../spec/model.ts";
 import type { Protocol } from "../../../../spec/protocol.ts";
 import type { Cluster, Vocabulary } from "../../../../spec/vocabulary.ts";
+import { findMeasure } from "../../semantics/measures.ts";
 import type { CallLog, StepResult } from "../../semantics/protocol-cache.ts";
 import type { Part } from "../../state-space/epochs.ts";
 import type { StateSpace } from "../../state-space/state-space.ts";
@@ -47,7 +49,10 @@ export class EpochsCheck<V extends Vocabulary> {
     this.#trial = trial;
     this.#model = model;
     this.#relative = relative;
-    this.#bounds = Object.entries(model.bounds ?? {}).filter(([name]) => space.scenario.bounds[name] !== undefined);
+    this.#bounds = Object.keys(space.scenario.bounds).flatMap((name) => {
+      const measure = findMeasure(model, name);
+      return measure === undefined ? [] : [[name, measure] as const];
+    });
   }
 
   /** Tests how the bounds of the scenario measure the states in which processes boot. */

@@ -4,8 +4,9 @@ import { listCrises } from "../../../catalogue/crises.ts";
 import type { Entry } from "../../../catalogue/index.ts";
 import { findSource } from "../../../checker/decide/decision.ts";
 import { hasRequests } from "../../../checker/decide/inputs.ts";
-import { judge } from "../../../checker/index.ts";
-import { asExplored } from "../../../matrix/answer.ts";
+import { type Exploration, judge } from "../../../checker/index.ts";
+import { asExplored, withBoundsOf } from "../../../matrix/answer.ts";
+import { usualStatesOfACell } from "../../../matrix/any-entry.ts";
 import { entriesFor, isElection } from "../../../matrix/any-protocol.ts";
 import { type CellResult, hasRecovery, recoveryOf, safetyOf, shownOf } from "../../../matrix/cell-result.ts";
 import type { Question } from "../../../matrix/findings.ts";
@@ -23,7 +24,7 @@ import { legendOf, marksOf } from "../../report/answers.ts";
 import { checkCommand } from "../../report/check-command.ts";
 import { breachCommandOf, commandOf } from "../../report/found.ts";
 import { growthInWords } from "../../report/growth.ts";
-import { describeRowLeftOut } from "../../report/left-out.ts";
+import { describeBounds, describeRowLeftOut, holdsWithinChosenBounds } from "../../report/left-out.ts";
 import { claimsMark, howToClaim, unclaimedViolationsIn } from "../../report/own-claims.ts";
 import { entriesOfTheMatrix, type Loadable } from "./matrix-runs.ts";
 import { canLoadAgain } from "./matrix-source.ts";
@@ -37,7 +38,6 @@ interface ProtocolGiven extends Given<typeof everyCrisisOptions> {
   readonly json: boolean;
 }
 
-const usualMostStates = 100_000;
 const usualMostCall = 10;
 
 /** One protocol, and its cells. */
@@ -63,7 +63,7 @@ export async function protocolFrom(
   hasReport = false,
 ): Promise<OneProtocol> {
   const subject = await subjectOf(argument, context, hasReport);
-  const question = { safety: true, recovery: !given.safe, mostStates: given["max-states"] ?? usualMostStates };
+  const question = { safety: true, recovery: !given.safe, mostStates: given["max-states"] ?? usualStatesOfACell };
   const isUsual = findGiven(given) === undefined;
   const known = entriesOfTheMatrix.filter(({ algorithm }) => algorithm === argument);
   if (isUsual && known.length > 0) {
@@ -119,10 +119,35 @@ function describeLeftOut(all: readonly CellResult[]): readonly string[] {
   return [
     ...(isLeaderless(all) ? ["No process ever leads, so there are no columns for leaders and recovery."] : []),
     ...(uncounted.length === 0 ? [] : [`Promised in none of these rows, so not counted: ${quoteAll(uncounted)}.`]),
+    ...describeChosenBounds(all),
     ...describeRowLeftOut(all.map(({ own, exploration }) => own ?? exploration)),
     ...describeRecoveryWithRequests(all),
     ...(missing.length === 0 ? [] : [`Not explored with these options: ${listed(missing.map(({ name }) => name))}.`]),
   ];
+}
+
+/** The bounds that the checker has chosen for the cells with ≤, and the rows of each. */
+function describeChosenBounds(all: readonly CellResult[]): readonly string[] {
+  const rows = new Map<string, string[]>();
+  const add = (bounds: string, row: string): void => void rows.set(bounds, [...(rows.get(bounds) ?? []), row]);
+  for (const found of all) {
+    const crisis = found.entry.crisis!;
+    const ofLeaders = safetyOf(found).isWithinBounds ? nameChosenBounds(found.exploration) : undefined;
+    const ofClaims = found.own && nameChosenBounds(found.own);
+    if (ofLeaders !== undefined) add(ofLeaders, crisis);
+    if (ofClaims !== undefined && ofClaims !== ofLeaders) add(ofClaims, `${crisis} (its claims)`);
+  }
+  if (rows.size === 0) return [];
+  return [
+    "The checker has chosen these bounds, within which a leader can be replaced:",
+    ...[...rows].map(([bounds, names]) => `${bounds}: ${names.join(", ")}.`),
+    "For more effort, raise --max-states. Only bounds that you give with --bound can lead to status 0.",
+  ];
+}
+
+function nameChosenBounds({ verdicts }: Exploration): string | undefined {
+  const bounds = verdicts.find(holdsWithinChosenBounds)?.bounds;
+  return bounds && describeBounds(bounds);
 }
 
 /** With how many of the requests that were tried the rows are known to recover. */
@@ -198,13 +223,13 @@ function commandLines(all: readonly CellResult[]): readonly string[] {
 function ownCommands(all: readonly CellResult[]): readonly string[] {
   const shortest = new Map<string, { readonly steps: number; readonly command: string }>();
   for (const { entry, own } of all) {
-    for (const { claim, steps = Number.POSITIVE_INFINITY } of own === undefined
-      ? []
-      : [...judge(own).failed, ...unclaimedViolationsIn(own)]) {
+    for (const verdict of own === undefined ? [] : [...judge(own).failed, ...unclaimedViolationsIn(own)]) {
+      const { claim, steps = Number.POSITIVE_INFINITY } = verdict;
       if (steps >= (shortest.get(claim)?.steps ?? Number.POSITIVE_INFINITY) && shortest.has(claim)) continue;
+      const explored = asExplored(entry, findSource(claim, own!.trial) ?? own!);
       shortest.set(claim, {
         steps,
-        command: `${checkCommand(asExplored(entry, findSource(claim, own!.trial) ?? own!))} --claim ${plainName(claim)}`,
+        command: `${checkCommand(withBoundsOf(explored, verdict))} --claim ${plainName(claim)}`,
       });
     }
   }

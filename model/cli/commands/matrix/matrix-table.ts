@@ -77,7 +77,9 @@ export class GrowingTable {
 
   /** The columns and their widths are chosen before any result is known. */
   constructor(subject: Subject, entries: readonly Entry[], hasRecovery: boolean, terminal: Terminal) {
-    [this.#subject, this.#entries, this.#terminal] = [subject, entries, terminal];
+    this.#subject = subject;
+    this.#entries = entries;
+    this.#terminal = terminal;
     const listWidest = (entry: Entry): Readonly<Record<Title, string>> => ({
       crisis: entry.crisis!,
       leaders: "fenced or two",

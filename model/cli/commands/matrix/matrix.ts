@@ -21,7 +21,7 @@ import { counted, grouped } from "../../../output/text/words.ts";
 import { traceLines } from "../../../output/trace/lines.ts";
 import type { Subject } from "../../load/subject.ts";
 import { type Command, type Context, helpOption } from "../../options/command.ts";
-import { everyCrisisOptions } from "../../options/every-crisis.ts";
+import { effortWords, everyCrisisOptions } from "../../options/every-crisis.ts";
 import { type Given, parsed } from "../../options/options.ts";
 import type { ExitStatus } from "../../process/stage.ts";
 import type { Terminal } from "../../process/terminal.ts";
@@ -49,7 +49,7 @@ const protocolOptions = {
   "max-states": {
     takes: "number",
     least: 1,
-    words: "The most states of each search; 100,000 by default",
+    words: effortWords,
   },
   "max-call": {
     takes: "number",
@@ -259,8 +259,8 @@ function asJson(all: readonly CellResult[], seconds: number, shown: readonly Jso
 }
 
 /** A verdict without its trace. */
-function briefly({ claim, kind, verdict, claimed, steps }: Verdict): unknown {
-  return { claim, kind, verdict, claimed, steps };
+function briefly({ claim, kind, verdict, claimed, steps, bounds }: Verdict): unknown {
+  return { claim, kind, verdict, claimed, steps, bounds };
 }
 
 function asText(

@@ -1,0 +1,76 @@
+import { describe, expect, test } from "vitest";
+import { always, type Model, setTimer, type Vocabulary } from "../../../spec/index.ts";
+import { calmScenario, type Decision, decide, explore, judge } from "../index.ts";
+
+interface Turns extends Vocabulary {
+  readonly State: { readonly vote: { readonly term: number } };
+}
+
+/** Terms rise without end. Process 1 leads before the term `handover`, and process 2 from then on. */
+function createModel(handover: number, badTerm = -1): Model<Turns> {
+  return {
+    protocol: {
+      name: "turns",
+      init: () => ({ vote: { term: 0 } }),
+      durable: () => null,
+      leadership: (_cluster, { vote }) => ({ leader: vote.term < handover ? 1 : 2 }),
+      timers: () => ({ next: [1, 2] }),
+      step: (_cluster, { vote }) => [{ vote: { term: vote.term + 1 } }, setTimer("next")],
+    },
+    claims: [always<Turns>("good", ({ processes }) => processes.every(({ state }) => state?.vote.term !== badTerm))],
+  };
+}
+
+const two = { ...calmScenario, nodes: 2 };
+const bound = "state.vote.term";
+
+function decideWith(model: Model<Turns>, statesUntilFailover?: number, crashes = 1): Decision {
+  const choice = { goesOnAtLimit: true, hasWalks: false, statesUntilFailover };
+  return decide(model, { ...two, crashes }, { maxStates: 30, choice });
+}
+
+describe("Bounds that the checker chooses", { tags: "long" }, () => {
+  test.each([0, 1])("rise until a leader is replaced, and give no pass: %i crashes", (crashes) => {
+    const decision = decideWith(createModel(8), 10_000_000, crashes);
+    expect(decision.verdicts).toMatchObject([{ verdict: "holds within bounds", bounds: { [bound]: 8 } }]);
+    expect(judge(decision).outcome).toBe("open");
+    const { states } = explore(createModel(8), { ...two, crashes, bounds: { [bound]: 8 } });
+    expect(decision.covered).toEqual({ bounds: { [bound]: 8 }, states });
+  });
+
+  test("find a violation on the way", () => {
+    expect(decideWith(createModel(8, 8), 10_000_000).verdicts).toMatchObject([
+      { verdict: "violated", bounds: { [bound]: 8 } },
+    ]);
+  });
+
+  test.each([
+    ["the work is not enough", 8, 100],
+    ["no leader is ever replaced", Number.POSITIVE_INFINITY, 10_000_000],
+    ["the caller has not asked for them", 2, undefined],
+  ])("decide nothing if %s", (_, handover, states) => {
+    expect(decideWith(createModel(handover), states).verdicts).toMatchObject([{ verdict: "undecided" }]);
+  });
+});
+
+describe("A bound on a field", () => {
+  test("cuts the same states as a declared measure", () => {
+    const model: Model<Turns> = { ...createModel(2), bounds: { term: ({ vote }) => vote.term } };
+    const { scenario: _, ...declared } = explore(model, { ...two, bounds: { term: 3 } });
+    expect(explore(model, { ...two, bounds: { [bound]: 3 } })).toEqual({ ...declared, scenario: expect.anything() });
+  });
+
+  test("is reported if no state has the field", () => {
+    const { unused } = explore(createModel(2), { ...two, bounds: { [bound]: 2, "state.vote.trem": 1 } });
+    expect(unused).toEqual([expect.stringContaining('"state.vote.trem" limits nothing')]);
+  });
+
+  test("is refused with relative epochs if the field is an epoch", () => {
+    const model: Model<Turns> = {
+      ...createModel(0),
+      claims: [],
+      epochs: { state: ({ vote }, shift) => ({ vote: { term: shift(vote.term) } }), message: (message) => message },
+    };
+    expect(() => explore(model, { ...two, bounds: { [bound]: 3 } }, { relativeEpochs: true })).toThrow(bound);
+  });
+});

@@ -1,0 +1,29 @@
+// @module-tag long
+/** What the commands say of a protocol that has no end and declares no bound. */
+import { mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { afterAll, expect, test } from "vitest";
+import { recorded, recordedAsJson } from "./fixtures/recorder.ts";
+
+const folder = mkdtempSync(join(tmpdir(), "interregnum-bounds-"));
+afterAll(() => rmSync(folder, { recursive: true }));
+
+const ballots = ["./ballots.ts", "--nodes", "2", "--crisis", "partition"];
+const few = ["--max-states", "2000"];
+
+test("`matrix` names its bound, which `check` takes and confirms", async () => {
+  const { out, status } = await recorded(["matrix", ...ballots, ...few]);
+  expect(status).toBe(3);
+  expect(out).toMatch(/^partition +\(?fenced ≤.*holds ≤$/m);
+  const [, most] = /^state\.seen\.ballot ≤ (\d+): partition\.$/m.exec(out)!;
+  const checked = await recordedAsJson(["check", ...ballots, "--bound", `state.seen.ballot=${most}`]);
+  expect(checked).toMatchObject({ status: 0, byClaim: { "one leader per epoch": { verdict: "holds within bounds" } } });
+});
+
+test("`docs` names its bound on the page", async () => {
+  await recorded(["docs", ...ballots, ...few, "--out", folder]);
+  const page = readFileSync(join(folder, "ballots.md"), "utf8");
+  expect(page).toMatch(/^\| partition \| ✓\s≤ \|$/m);
+  expect(page).toMatch(/all states with state&#46;seen&#46;ballot ≤ \d+/);
+});
