@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { always, type Model, setTimer, type Vocabulary } from "../../../spec/index.ts";
+import { always, type History, type Model, setTimer, sometimes, type Vocabulary } from "../../../spec/index.ts";
 import { calmScenario, decide } from "../index.ts";
 
 interface Asking extends Vocabulary {
@@ -39,10 +39,37 @@ test("with relative epochs, requests are tried in all epochs", () => {
   expect(trial!.refutations).toMatchObject([{ relativeEpochs: true, scenario: { requests: 2 } }]);
 });
 
-test("a search with more requests that would not end is left to the walks", () => {
-  const { verdicts, trial } = decide(createModel(40, 1), alone, options);
+const withoutWalks = { ...options, choice: { hasWalks: false } };
+
+test("a search with more requests that would not end still finds what is near", () => {
+  const model = createModel(40, 1);
+  const twice = sometimes<Asking>("twice", ({ processes }) => processes[0]!.state?.asked.length === 2);
+  const { verdicts } = decide({ ...model, claims: [...model.claims, twice] }, alone, withoutWalks);
+  expect(verdicts).toMatchObject([
+    { verdict: "violated", steps: 2 },
+    { verdict: "holds", steps: 2 },
+  ]);
+});
+
+test("what lies beyond that search is left to the walks", () => {
+  const { verdicts, trial } = decide(createModel(40, 2), alone, options);
   expect(verdicts).toMatchObject([{ verdict: "violated" }]);
   expect(trial!.refutations).toMatchObject([{ strategy: "walk" }]);
-  const withoutWalks = decide(createModel(40, 1), alone, { ...options, choice: { hasWalks: false } });
-  expect(withoutWalks.requests).toEqual({ explored: 1, tried: 1 });
+  expect(decide(createModel(40, 2), alone, withoutWalks).requests).toEqual({ explored: 1, tried: 2 });
+});
+
+test("the real epochs are used if requests make a history variable forget", () => {
+  const model = createModel(1, 3);
+  const history: History<Asking, readonly number[]> = {
+    name: "terms",
+    words: "the terms of the requests",
+    initial: [],
+    next: (past, before, { state }) =>
+      state !== undefined && state.asked.length > (before.state?.asked.length ?? 0) ? [...past, state.term] : past,
+    shift: (past, shift) => past.map((term) => shift(term)).filter((term) => term >= 0),
+  };
+  const claims = [
+    always<Asking, readonly number[]>("one term", (world) => new Set(world.history).size < 2, { history }),
+  ];
+  expect(decide({ ...model, claims }, alone, withoutWalks).verdicts).toMatchObject([{ verdict: "violated" }]);
 });

@@ -24,8 +24,8 @@ const mostRequests = 3;
 const mostStatesWithRequests = 200_000;
 
 /**
- * One more request gives at least about this many times the states. With relative epochs a search that would not end is
- * left to the walks: each state costs far more there, since the claims are tested with other epochs.
+ * One more request gives at least about this many times the states. A search that is not expected to end can only find
+ * runs, so it uses the real epochs. With relative ones each state costs far more, since the claims are tested with others.
  */
 const leastGrowth = 4;
 
@@ -68,12 +68,28 @@ export function* tryRequests(
   for (let claims = open(); claims.length > 0 && mayEnd && tried < mostRequests; claims = open()) {
     const options = { ...common, claims, maxStates, staysAfter: false };
     const asked = { ...scenario, requests: ++tried };
-    const plain = { ...choice, from: Number.POSITIVE_INFINITY, goesOnAtLimit: true, hasWalks: false };
-    const found =
-      (isRelative ? yield* exploreRelatively(model, asked, { ...options, symmetry }) : null) ??
-      (yield* choosing(model, asked, options, plain));
+    const plain = {
+      ...choice,
+      statesUntilFailover: 0,
+      from: Number.POSITIVE_INFINITY,
+      goesOnAtLimit: true,
+      hasWalks: false,
+    };
+    const isTooLarge = isRelative && leastGrowth * (searches.at(-1)?.states ?? 0) > maxStates;
+    const relative =
+      isRelative && !isTooLarge ? yield* exploreRelatively(model, asked, { ...options, symmetry }) : null;
+    const found = isTooLarge
+      ? yield* exploring(model, asked, { ...options, findsGrowth: false })
+      : (relative ?? (yield* choosing(model, asked, options, plain)));
     decision = addSightings(addRefutations(decision, listRefutations(found, claims)), found);
-    mayEnd = isFinished(found) && (!isRelative || leastGrowth * found.states <= maxStates);
+    // A claim whose history variable has forgotten epochs may be violated with the real ones.
+    const withheld = (relative?.verdicts ?? []).filter(({ undeclared, witnessOf }) => undeclared && !witnessOf);
+    if (withheld.length > 0) {
+      const names = withheld.map(({ claim }) => claim);
+      const real = yield* exploring(model, asked, { ...options, claims: names, findsGrowth: false });
+      decision = addSightings(addRefutations(decision, listRefutations(real, names)), real);
+    }
+    mayEnd = isFinished(found);
     searches.push(found);
   }
   const holding = decision.verdicts.filter((one) => isRefutable(one) && one.verdict !== "undecided");
