@@ -17,7 +17,7 @@ import type { Exploration, Verdict } from "./result.ts";
 import { retake } from "./retake.ts";
 
 /** The walks that test the mark `mayForget`. They are long, so that many epochs pass. */
-const walks = { strategy: "walk", aimed: true, walks: 8, steps: 300, traces: false, findsGrowth: false } as const;
+const walks = { strategy: "walk", walks: 8, steps: 300, traces: false, findsGrowth: false } as const;
 
 /**
  * The verdict, if it does not depend on what was forgotten. A run that shows it is taken again with all epochs. Without
@@ -91,9 +91,12 @@ export function testForgetting<V extends Vocabulary>(
     isLiveness(claim) ? compareAnswers(space, claim) : claim,
   );
   const given = { ...walks, parameters, ...(signal && { signal }) };
-  const walked = explore(copyWith(model, { claims: questions }), space.scenario, given);
-  const wrong = walked.verdicts.findIndex(({ steps }) => steps !== undefined);
-  if (wrong >= 0) throw refuseForgetting(tested[wrong]!, "with them, it gives another answer in a random run");
+  // Most aimed walks hold faults and requests back until somebody leads, and that may never happen.
+  for (const aimed of [true, false]) {
+    const walked = explore(copyWith(model, { claims: questions }), space.scenario, { ...given, aimed });
+    const wrong = walked.verdicts.findIndex(({ steps }) => steps !== undefined);
+    if (wrong >= 0) throw refuseForgetting(tested[wrong]!, "with them, it gives another answer in a random run");
+  }
 }
 
 /** Claims that a predicate about infinite runs gives the same answer with and without the old epochs. */

@@ -243,3 +243,28 @@ describe.each([{}, { strategy: "diagrams", rounds: true }] as const)(
     });
   },
 );
+
+test("A false mark is refused if nobody leads, and the history begins with a request", () => {
+  interface Asked extends Vocabulary {
+    readonly State: { readonly term: number; readonly isAsked: boolean };
+  }
+  const history: History<Asked, readonly number[]> = {
+    ...terms,
+    next: (past, _before, { state }) => (state?.isAsked && !past.includes(state.term) ? [...past, state.term] : past),
+  };
+  const asked: Model<Asked> = {
+    protocol: {
+      name: "asked",
+      init: () => ({ term: 0, isAsked: false }),
+      durable: () => null,
+      leadership: () => ({ leader: null }),
+      timers: () => ({ next: 1 }),
+      step: (_cluster, { term, isAsked }, { type }) =>
+        type === "request" ? [{ term, isAsked: true }] : [{ term: term + 1, isAsked }, setTimer("next")],
+    },
+    requests: () => ["record"],
+    epochs: { state: (state, shift) => ({ ...state, term: shift(state.term) }), message: (message) => message },
+    claims: [always<Asked, readonly number[]>("few terms", hasFewTerms, { history, mayForget: true })],
+  };
+  expect(() => explore(asked, { ...alone, requests: 1 }, { relativeEpochs: true })).toThrow("in a random run");
+});
