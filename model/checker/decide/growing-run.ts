@@ -7,7 +7,7 @@ import { type Aim, type GlobalChoice, type LocalChoices, RandomWalker } from "..
 import type { ExploreOptions } from "../explore/options.ts";
 import { RelativeEpochs } from "../reduction/epochs/relative.ts";
 import { findForeign } from "../semantics/foreign.ts";
-import { measuresOf } from "../semantics/measures.ts";
+import { measuresOf, nameBound } from "../semantics/measures.ts";
 import type { Scenario } from "../semantics/scenario.ts";
 import type { StepAction, Trace } from "../semantics/trace-types.ts";
 import { globalTransitions, transitionKinds } from "../semantics/transition-kinds.ts";
@@ -171,6 +171,7 @@ function* walk(
     const action = (): StepAction | null => (step.by === undefined ? null : (toJson(step.action) as StepAction));
     if (ofStates.add(values)) inVain = 0;
     if (ofStates.grown !== null) {
+      if (nameBound(ofStates.grown.field) in scenario.bounds) return null;
       const hasRisen = ([, measure]: [string, (state: unknown) => number]): boolean =>
         measure(values[0]) - measure(first) > rises / 10;
       const unset = Object.entries(model.bounds ?? {}).filter(([name]) => !(name in scenario.bounds));

@@ -60,6 +60,11 @@ describe("A bound on a field", () => {
     expect(explore(model, { ...two, bounds: { [bound]: 3 } })).toEqual({ ...declared, scenario: expect.anything() });
   });
 
+  test("is not said to grow without end", { tags: "long" }, () => {
+    const decision = decide(createModel(2), { ...two, bounds: { [bound]: 2_000 } }, { maxStates: 1_000 });
+    expect([decision.stopped, decision.growth]).toEqual(["states", undefined]);
+  });
+
   test("is reported if no state has the field", () => {
     const { unused } = explore(createModel(2), { ...two, bounds: { [bound]: 2, "state.vote.trem": 1 } });
     expect(unused).toEqual([expect.stringContaining('"state.vote.trem" limits nothing')]);

@@ -3,7 +3,7 @@
 import type { Model } from "../../../spec/model.ts";
 import { toJson } from "../../../spec/values.ts";
 import type { Configuration, Vocabulary } from "../../../spec/vocabulary.ts";
-import { type Measures, measuresOf } from "../semantics/measures.ts";
+import { type Measures, measuresOf, nameBound } from "../semantics/measures.ts";
 import { stepActionOf } from "../semantics/step-action.ts";
 import type { StepAction } from "../semantics/trace-types.ts";
 import { InputError, ProtocolError } from "../util/errors.ts";
@@ -69,6 +69,7 @@ function growthOfFields<V extends Vocabulary>(explored: Explored<V>): Growth | n
   const measured = states.map((state) => measuresOf(state));
   const growing = steps.length < fewestSteps ? [] : growingIn(measured);
   const field = growing
+    .filter((name) => !(nameBound(name) in space.scenario.bounds))
     .sort((a, b) => a.length - b.length || (a < b ? -1 : 1))
     .slice(0, mostFields)
     .find((name) =>

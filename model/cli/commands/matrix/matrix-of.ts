@@ -138,9 +138,11 @@ function describeChosenBounds(all: readonly CellResult[]): readonly string[] {
     if (ofClaims !== undefined && ofClaims !== ofLeaders) add(ofClaims, `${crisis} (its claims)`);
   }
   if (rows.size === 0) return [];
+  const areRequestsLeftOut = all.some(({ exploration }) => "requests" in exploration);
   return [
     "The checker has chosen these bounds, within which a leader can be replaced:",
     ...[...rows].map(([bounds, names]) => `${bounds}: ${names.join(", ")}.`),
+    ...(areRequestsLeftOut ? ["These bounds do not cover runs with further requests."] : []),
     "For more effort, raise --max-states. Only bounds that you give with --bound can lead to status 0.",
   ];
 }
