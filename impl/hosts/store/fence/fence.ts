@@ -2,8 +2,10 @@
 import { isPromise } from "../../duty.ts";
 import { type Kind, readOptions } from "../../known-options.ts";
 import { describeCaller, HostError } from "../../portable/error.ts";
+import { hostTime } from "../../portable/time.ts";
+import { codeOf } from "../adapter.ts";
 import type { Database } from "./database.ts";
-import type { FenceRow, RowLock, Run } from "./row.ts";
+import { connectionEnded, type FenceRow, patienceMs, type RowLock, type Run } from "./row.ts";
 
 /** The isolation level of a transaction. */
 export type Isolation = "read committed" | "repeatable read" | "serializable";
@@ -60,7 +62,13 @@ export function createFence<Client>(database: Database, row: FenceRow, name: str
   async function explain(error: unknown): Promise<unknown> {
     if (error instanceof HostError && error.code === "fenced") return error;
     const readEpoch = async (_client: object, run: Run): Promise<number | null> => (await row.lock(run, epoch)).epoch;
-    const stored = await askTwice(() => database.transact("read committed", readEpoch), epoch);
+    const read = (): Promise<number | null> => askTwice(() => database.transact("read committed", readEpoch), epoch);
+    let stored = await read();
+    // A later leader first ends the connection, and then raises the fence. The read may have come between the two.
+    if (stored === epoch && connectionEnded.includes(codeOf(error))) {
+      await new Promise<void>((resolve) => hostTime.wait(3 * patienceMs, resolve));
+      stored = await read();
+    }
     return stored === epoch ? error : describeRefusal(name, epoch, stored, { cause: error });
   }
 

@@ -9,6 +9,7 @@ import { createHash } from "node:crypto";
 import { codeOf } from "../adapter.ts";
 import { isPostgresAnswer, quoted } from "../adapters/postgres/postgres-sql.ts";
 import {
+  connectionEnded,
   describeMissingTable,
   type FenceRow,
   findMarked,
@@ -23,8 +24,6 @@ import {
 /** From the appendix "PostgreSQL Error Codes" of the manual. */
 const lockNotAvailable = "55P03";
 const insufficientPrivilege = "42501";
-/** As the server, PgBouncer and postgres.js 3 report it. */
-const connectionEnded = ["57P01", "08P01", "CONNECTION_CLOSED"];
 
 /**
  * A pool can lend a connection on which a transaction was left open, as after a rollback that has timed out. Nothing

@@ -81,3 +81,6 @@ export function describeMissingTable(table: string, statement: string, cause?: u
   const remedy = `Correct the option table, or run this as a user who may: ${statement}`;
   return new HostError("option", `raiseFence: the table ${table} does not exist${why}\n${remedy}`, { cause });
 }
+
+/** The codes of a connection that was ended, as PostgreSQL, PgBouncer and postgres.js 3 report it. */
+export const connectionEnded: readonly string[] = ["57P01", "08P01", "CONNECTION_CLOSED"];
