@@ -47,7 +47,8 @@ export default defineConfig({
       { name: "random", description: "tries INTERREGNUM_RUNS random cases, or a share of them" },
     ],
     // Searches make many short-lived objects, and most tests are too short for much inlining to pay.
-    execArgv: ["--max-semi-space-size=64", "--max-inlined-bytecode-size-cumulative=150"],
+    // Each processor has a worker, so threads that help to collect garbage only cost time: about a twentieth.
+    execArgv: ["--max-semi-space-size=64", "--max-inlined-bytecode-size-cumulative=150", "--single-threaded-gc"],
     // By default, Vitest would leave one of two processors idle.
     maxWorkers: "100%",
     // Only tests that hang are stopped. A busy machine may take several times as long, and no test is about speed.
