@@ -29,7 +29,8 @@ export function* runsOnly<V extends Vocabulary>(job: Job<V>): Generator<Progress
   const { relativeEpochs = false } = options;
   const epochs = relativeEpochs ? relativeEpochsOf(space, model, withPredicates(claims), options.needsMark) : undefined;
   const others = bitsOf(claims, (claim) => !isLiveness(claim));
-  const { graph, findings } = yield* livenessFindings(job, others);
+  // A false declaration can make a run that the real epochs cannot follow. So it is tested before any run is made.
+  const { graph, findings } = yield* livenessFindings(job, others, epochs?.check);
   epochs?.check();
   return resultOf(job, countsOf(graph), (claim) => deciderIn(graph, claim), {
     stopped: findings.unfinished,

@@ -334,10 +334,12 @@ export function* decidingAfter<V extends Vocabulary>(
  * Builds the graph of all states, and decides the liveness claims on it.
  *
  * @param others - other claims to evaluate in each state, as bits
+ * @param check - called when the graph is built, before any claim is decided
  */
 export function* livenessFindings<V extends Vocabulary>(
   { space, claims, options }: Job<V>,
   others = 0,
+  check?: () => void,
 ): Generator<Progress, { readonly graph: Graph<V>; readonly findings: LivenessFindings }> {
   const questions = questionsOf(claims);
   const graph = new Graph(space);
@@ -345,6 +347,7 @@ export function* livenessFindings<V extends Vocabulary>(
     questions.reduce((bits, { good, calls = good }) => bits | (1 << good) | (1 << calls), others),
     options,
   );
+  check?.();
   const { unfinished } = graph;
   if (unfinished === "interrupted" || unfinished === "memory")
     return { graph, findings: { of: new Map(), unfinished } };

@@ -3,6 +3,7 @@ import { describe, expect, test } from "vitest";
 import {
   always,
   type Claim,
+  eventually,
   eventuallyAlways,
   everyStep,
   type History,
@@ -267,4 +268,26 @@ test("A false mark is refused if nobody leads, and the history begins with a req
     claims: [always<Asked, readonly number[]>("few terms", hasFewTerms, { history, mayForget: true })],
   };
   expect(() => explore(asked, { ...alone, requests: 1 }, { relativeEpochs: true })).toThrow("in a random run");
+});
+
+test("Epochs on disk that are not declared are refused before an infinite run is made", () => {
+  const stored: Model<Counting> = {
+    ...model,
+    protocol: {
+      ...model.protocol,
+      init: (_cluster, disk) => ({ term: Number(disk ?? 0) }),
+      durable: ({ term }) => term,
+    },
+    claims: [
+      eventually<Counting, readonly number[]>(
+        "many",
+        (world) => !hasFewTerms(world) || world.faults.crashes > 0,
+        relative,
+      ),
+    ],
+  };
+  const scenario = { ...alone, crashes: 1, restarts: 1, lostWrites: 1 };
+  expect(() => explore(stored, scenario, { relativeEpochs: true })).toThrow(
+    expect.objectContaining({ code: "epochs-protocol" }),
+  );
 });
