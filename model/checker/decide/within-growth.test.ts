@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { always, type Model, setTimer, type Vocabulary } from "../../../spec/index.ts";
+import { always, type Model, recoverable, setTimer, type Vocabulary } from "../../../spec/index.ts";
 import { calmScenario, type Decision, decide, explore, judge } from "../index.ts";
 
 interface Turns extends Vocabulary {
@@ -38,6 +38,14 @@ describe("Bounds that the checker chooses", { tags: "long" }, () => {
     expect(decision.covered).toEqual({ bounds: { [bound]: 8 }, states });
   });
 
+  test("decide no claim about infinite runs, also beside another claim", () => {
+    const model = createModel(2);
+    const claims = [...model.claims, recoverable<Turns>("any", () => true)];
+    const choice = { goesOnAtLimit: true, hasWalks: false, statesUntilFailover: 2_000 };
+    const { verdicts } = decide({ ...model, claims }, { ...two, crashes: 1 }, { maxStates: 2_000, choice });
+    expect(verdicts.map(({ verdict }) => verdict)).toEqual(["holds within bounds", "undecided"]);
+  });
+
   test("find a violation on the way", () => {
     expect(decideWith(createModel(8, 8), 10_000_000).verdicts).toMatchObject([
       { verdict: "violated", bounds: { [bound]: 8 } },
@@ -68,6 +76,12 @@ describe("A bound on a field", () => {
   test("is reported if no state has the field", () => {
     const { unused } = explore(createModel(2), { ...two, bounds: { [bound]: 2, "state.vote.trem": 1 } });
     expect(unused).toEqual([expect.stringContaining('"state.vote.trem" limits nothing')]);
+  });
+
+  test("is reported if every state exceeds it", () => {
+    const { protocol, claims } = createModel(2);
+    const high: Model<Turns> = { protocol: { ...protocol, init: () => ({ vote: { term: 100 } }) }, claims };
+    expect(explore(high, { ...two, bounds: { [bound]: 3 } }).unused).toEqual([expect.stringContaining("no room")]);
   });
 
   test("is refused with relative epochs if the field is an epoch", () => {

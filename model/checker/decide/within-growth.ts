@@ -38,7 +38,7 @@ const inRounds = { strategy: "diagrams", rounds: true } as const;
 export interface WithinGrowth extends Pick<Decision, "covered"> {
   /** Searches with only the verdicts that are true without the bounds. One that these have not cut is whole. */
   readonly found: readonly Exploration[];
-  /** The verdicts that hold within the covered bounds, if a leader can be replaced within them. */
+  /** The verdicts on states and steps that hold within the covered bounds, if a leader can be replaced within them. */
   readonly holding?: readonly Verdict[];
 }
 
@@ -180,7 +180,9 @@ class RisingBounds {
     if (open.length > 0) this.#model = withOnly(this.#model, open);
     if (stopped !== null) return;
     this.#covered = { bounds, states };
-    this.#holding = verdicts.filter(({ verdict }) => verdict === "holds within bounds");
+    this.#holding = verdicts.filter(
+      ({ verdict, liveness }) => verdict === "holds within bounds" && liveness === undefined,
+    );
     this.#bounds = raiseBounds({ ...scenario, bounds }).bounds;
   }
 

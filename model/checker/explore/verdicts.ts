@@ -108,7 +108,7 @@ export function resultOf<V extends Vocabulary>(
   const growth = isEndless && findsGrowth ? growthIn({ space, model, configurations }) : null;
   const unknown = [...space.observations.keysOfLeaderships].filter((key) => key !== "leader" && key !== "epoch");
   const unused = unknown.map((key) => `The key ${shown(key)} of a leadership is unknown: it has leader and epoch.`);
-  unused.push(...describeMissingFields(job));
+  unused.push(...describeUselessBounds(job));
   const result: Exploration = {
     algorithm: space.name,
     scenario: space.scenario,
@@ -145,14 +145,19 @@ export function resultOf<V extends Vocabulary>(
   return isLeaderless ? { ...result, leaderless: true } : result;
 }
 
-/** A sentence for each bound on a field that no state has had, since its name may be misspelt. */
-function describeMissingFields<V extends Vocabulary>({ model, space }: Job<V>): readonly string[] {
+/** A sentence for each bound on a field that no state has had, or that every state exceeds. */
+function describeUselessBounds<V extends Vocabulary>({ model, space }: Job<V>): readonly string[] {
   const { locals } = space.protocol;
-  return Object.keys(space.scenario.bounds).flatMap((name) => {
+  return Object.entries(space.scenario.bounds).flatMap(([name, most]) => {
     const field = findField(model, name);
     if (field === undefined) return [];
-    for (let local = 0; local < locals.size; local++) if (measuresOf(locals.value(local)).has(field)) return [];
-    return [`The bound ${shown(name)} limits nothing: no state that was explored has a number there.`];
+    let least = Number.POSITIVE_INFINITY;
+    for (let local = 0; local < locals.size && least > most; local++)
+      least = Math.min(least, measuresOf(locals.value(local)).get(field) ?? least);
+    if (least <= most) return [];
+    return Number.isFinite(least)
+      ? [`The bound ${shown(name)} leaves no room: the least value of that field is ${least}. Raise the bound.`]
+      : [`The bound ${shown(name)} limits nothing: no state that was explored has a number there.`];
   });
 }
 
