@@ -171,7 +171,7 @@ function* addRelativeEpochs(found: RecoveryEvidence, limits: Limits): Generator<
   }
 }
 
-/** The work for diagrams in each cell, in about the milliseconds that it takes. */
+/** The time for diagrams in each cell, in milliseconds. Their counted work can take four times as long as it says. */
 const timeForSets = 10_000;
 
 /** Tries diagrams if recovery is undecided. Where epochs can drift apart, they would not end. */
@@ -185,7 +185,7 @@ function* addSets(found: RecoveryEvidence, limits: Limits): Generator<Progress, 
   const isOpen = recoveryOf({ recovery: found }).word === "undecided" && measureEffort(limits) >= 1;
   if (!isOpen || !mayEnd || scenario.timing !== "timely") return found;
   const asked = modelOf(found.entry);
-  const effort = { patience: timeForSets * measureEffort(limits) };
+  const effort = { now: () => performance.now(), patience: timeForSets * measureEffort(limits) };
   const whole = hasEpochs ? { ...scenario, bounds: {} } : scenario;
   const exploration = yield* decideInSets(asked, asked.claims, whole, { ...others, parameters }, effort);
   if (exploration === null) return found;
