@@ -27,9 +27,15 @@ function closeAtTheEnd(all: readonly { close(): Promise<unknown> }[]): void {
   });
 }
 
+/** A proxy that chose its own port could take one on which a process is about to listen. */
+function startProxyAt(port: number, target: number): Promise<TestProxy> {
+  return startProxy(target, { host: "127.0.0.1", port });
+}
+
 /** Process 1 leads. Each process reaches each other one through a proxy of its own. */
 async function begin(options: object = {}, length = tickMs): Promise<Three> {
-  const [ids, ports] = [[1, 2, 3], await freePorts(3)];
+  const ids = [1, 2, 3];
+  const ports = await freePorts(9);
   const proxies = new Map<string, TestProxy>();
   const dataDir = mkdtempSync(join(tmpdir(), "interregnum-ports-"));
   const electors: Elector[] = [];
@@ -37,7 +43,7 @@ async function begin(options: object = {}, length = tickMs): Promise<Three> {
   for (const id of ids) {
     const processes: Record<number, string> = {};
     for (const to of ids) {
-      if (to !== id) proxies.set(`${id} ${to}`, await startProxy(ports[to - 1]!));
+      if (to !== id) proxies.set(`${id} ${to}`, await startProxyAt(ports[3 + proxies.size]!, ports[to - 1]!));
       processes[to] = `127.0.0.1:${proxies.get(`${id} ${to}`)?.port ?? ports[to - 1]}`;
     }
     electors.push(await createElector({ id, processes, dataDir, tickMs: length, parameters, ...common }));
@@ -79,8 +85,9 @@ test("with a lease, the followers wait", { tags: "long" }, async () => {
 async function beginBehindOne(
   more: object = {},
 ): Promise<{ readonly electors: readonly Elector[]; readonly proxy: TestProxy }> {
-  const ports = await freePorts(3);
-  const proxies = await Promise.all(ports.map((port) => startProxy(port)));
+  const all = await freePorts(6);
+  const ports = all.slice(0, 3);
+  const proxies = await Promise.all(ports.map((port, i) => startProxyAt(all[3 + i]!, port)));
   const processes = Object.fromEntries(proxies.map(({ port }, i) => [i + 1, `127.0.0.1:${port}`]));
   const dataDir = mkdtempSync(join(tmpdir(), "interregnum-ports-"));
   const parameters = { ...hostParameters, campaign: true, transfer: false };
