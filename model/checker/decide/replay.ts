@@ -81,8 +81,9 @@ export function replayRuns(
       const claim = finite.find((one) => one.name === name)!;
       add(claim, take([claim], { ...schedule, steps: schedule.steps.slice(0, step) })!.trace);
     }
-    const { repeatsFrom, epochsRise } = trace;
+    const { repeatsFrom, epochsRise, saturation } = trace;
     // Only a loop to the very same state is certain to look the same to another claim in each pass.
+    if (saturation !== undefined) continue;
     if (repeatsFrom === undefined || epochsRise !== undefined || schedule.steps.length < trace.steps.length) continue;
     for (const claim of open.filter(isLiveness).filter(({ kind }) => kind !== "recoverable")) {
       const again = take([claim], schedule, { endless: { claim: claim.name, repeatsFrom } });

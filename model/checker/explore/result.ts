@@ -50,6 +50,11 @@ export interface Verdict {
    */
   readonly steps?: number;
   readonly trace?: Trace;
+  /**
+   * Of an undecided claim about infinite runs: a run whose loop has repeated as often as it was tried, while its epochs
+   * drift apart. It is a counterexample if the declaration in `undeclared` is true. Only {@link decide} sets it.
+   */
+  readonly longRun?: Trace;
   /** The search that has decided it. Only {@link decide} sets it, if it has combined several searches. */
   readonly decidedBy?: DecidedBy;
   /** Set if it was decided within bounds that {@link decide} has chosen: these, beside those of the scenario. */
@@ -76,7 +81,7 @@ export interface Exploration {
   /**
    * The width from which on gaps between epochs were merged, if that was chosen. One
    * successor may then be stored as several states, each of which counts as a
-   * transition, and a claim that does not hold is undecided.
+   * transition, and a claim about states that does not hold is undecided.
    */
   readonly saturation?: number;
   /**

@@ -1,9 +1,12 @@
 /** `retake`: takes the steps of a schedule again, on the same model or a changed one. */
+
 import type { Claim } from "../../../spec/claim.ts";
 import type { Fairness } from "../../../spec/fairness.ts";
 import type { Model } from "../../../spec/model.ts";
 import type { ProcessId, Vocabulary } from "../../../spec/vocabulary.ts";
 import { refutationOf } from "../liveness/check-lasso.ts";
+import { testGaps } from "../reduction/epochs/index.ts";
+import { Saturation } from "../reduction/epochs/saturation.ts";
 import { completeFairness } from "../semantics/check-fairness.ts";
 import { readOptions } from "../semantics/known-keys.ts";
 import type { Scenario } from "../semantics/scenario.ts";
@@ -34,6 +37,8 @@ export interface RetakeOptions {
     readonly repeatsFrom?: number;
     /** Whether epochs are higher after each repetition; `false` by default. */
     readonly epochsRise?: boolean;
+    /** The field `saturation` of the trace, if it has one. */
+    readonly saturation?: number;
     /** The fairness to assume instead of that of the claim. */
     readonly fairness?: Partial<Fairness>;
   };
@@ -77,6 +82,8 @@ export function retake<V extends Vocabulary>(
   const retaking = new Retaking(space, claims);
   const refused = retaking.begin(schedule) ?? retaking.follow(schedule.steps);
   const { endless } = options;
+  if (endless?.saturation !== undefined && space.epochs?.period === 1)
+    testGaps(space, complete, endless.saturation).run();
   return {
     trace: retaking.trace(),
     decided: [...retaking.decided].map(([claim, step]) => ({ claim: claims[claim]!.name, step })),
@@ -89,7 +96,7 @@ export function retake<V extends Vocabulary>(
 function doubtOf<V extends Vocabulary>(
   space: StateSpace<V>,
   claims: readonly Claim<V>[],
-  { claim: name, repeatsFrom, epochsRise = false, fairness = {} }: NonNullable<RetakeOptions["endless"]>,
+  { claim: name, repeatsFrom, epochsRise = false, saturation, fairness = {} }: NonNullable<RetakeOptions["endless"]>,
   path: ActionPath,
 ): string | null {
   const question = questionsOf(claims).find(({ claim }) => claim.name === name);
@@ -101,8 +108,10 @@ function doubtOf<V extends Vocabulary>(
   }
   const own = completeFairness(question.claim.fairness, `the fairness of the claim ${shown(name)}`);
   const premises = completeFairness(fairness, "fairness", own);
+  if (saturation !== undefined && space.epochs?.period !== 1) return "the model has no epochs whose gaps can be merged";
   return refutationOf(space, question, premises, {
     ...path,
+    ...(saturation !== undefined && { gaps: new Saturation(space, space.epochs!, saturation) }),
     epochsRise,
     ...(repeatsFrom === undefined ? {} : { repeatsFrom }),
   });

@@ -1,8 +1,10 @@
 /** The option `saturation`: decides claims on a graph in which wide gaps between epochs are merged. */
+
 import { type Claim, isLiveness, type LivenessClaim } from "../../../spec/claim.ts";
 import type { Vocabulary } from "../../../spec/vocabulary.ts";
 import { decide, type LivenessFinding, premisesOf } from "../liveness/decide.ts";
-import { Graph } from "../liveness/state-graph.ts";
+import { refuteWithMergedGaps } from "../liveness/drifting.ts";
+import { everything, Graph } from "../liveness/state-graph.ts";
 import { saturatingGaps } from "../reduction/epochs/index.ts";
 import { isSamePredicate } from "../semantics/same-claim.ts";
 import { type LivenessQuestion, questionsOf, withPredicates } from "../state-space/claims.ts";
@@ -17,13 +19,14 @@ import { countsOf, resultOf } from "./verdicts.ts";
 
 /**
  * Decides claims on a graph in which wide gaps between epochs are merged. A claim that
- * holds there holds for the protocol; any other claim is undecided.
+ * holds there holds for the protocol.
  *
  * @remarks
  * The graph is an over-approximation (see `reduction/epochs/saturation.ts`): every run of
  * the protocol is a run of the graph, so that a claim about all runs of the graph is true
- * for all runs of the protocol. A run of the graph may not be one of the protocol, so that
- * no claim is reported as violated.
+ * for all runs of the protocol. A run of the graph may not be one of the protocol. So a claim
+ * about states is never reported as violated, and one about infinite runs only with a run that
+ * `liveness/drifting.ts` has found.
  *
  * Such a graph does not preserve reachability, which `recoverable` claims are about. They
  * are decided as `alwaysEventually` instead: if a good state occurs again and again in
@@ -41,11 +44,25 @@ export function* saturated<V extends Vocabulary>(job: Job<V>, widest: number): G
   yield* graph.build(2 ** watched.length - 1, options);
   check();
   const isWhole = graph.unfinished !== "interrupted" && graph.unfinished !== "memory";
-  const found = isWhole ? concluded(graph, questions, options) : [];
+  const found = new Map(isWhole ? concluded(graph, questions, options) : []);
+  const suspects = questions.filter(({ good }) => found.get(good)?.verdict === "violated");
+  const real =
+    graph.mayCloseGaps && suspects.length > 0 ? new Graph(space, null, { ...everything, keepsGaps: true }) : graph;
+  if (real !== graph) {
+    for (const { transitions, ...progress } of real.build(2 ** watched.length - 1, options))
+      yield { ...progress, transitions: graph.targets.length + transitions };
+    check();
+  }
+  const stopped = real.unfinished ?? graph.unfinished;
+  for (const question of suspects) {
+    const mayGoOn = stopped !== "interrupted" && stopped !== "memory";
+    const refuted = mayGoOn ? refuteWithMergedGaps(real, question, premisesOf(question, options)) : null;
+    found.set(question.good, refuted ?? { verdict: "undecided", about: found.get(question.good)!.about });
+  }
   const isMet = (claim: number): boolean => graph.answers.some((answer) => ((answer >> claim) & 1) === 1);
   const result = resultOf(job, countsOf(graph), () => undefined, {
-    stopped: graph.unfinished,
-    findings: { of: new Map(found), unfinished: graph.unfinished },
+    stopped,
+    findings: { of: found, unfinished: stopped },
     strategy: "breadth",
     relativeEpochs: true,
   });
@@ -72,7 +89,7 @@ function* reaching<V extends Vocabulary>(
   return verdicts.filter(({ verdict }) => verdict === "holds");
 }
 
-/** The results for the liveness claims, by number. */
+/** The results for the liveness claims, by number. A violation may be one of the graph alone. */
 function concluded<V extends Vocabulary>(
   graph: Graph<V>,
   questions: readonly LivenessQuestion<V>[],
@@ -93,6 +110,6 @@ function concluded<V extends Vocabulary>(
         : decide(graph, { ...question, claim: { ...claim, kind } }, { fairness, isShown: false, isTimed: false });
     known.set(key, [claim, found]);
     const about = isAboutReaching ? { ...found.about, fairness: null, almostSurely: false } : found.about;
-    return [good, { verdict: found.verdict === "holds" ? "holds" : "undecided", about }];
+    return [good, { verdict: found.verdict, about }];
   });
 }

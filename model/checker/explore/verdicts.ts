@@ -168,9 +168,10 @@ function deciderIn<V extends Vocabulary>(
   model: Model<V>,
 ): Decider | undefined {
   if (found?.counterexample === undefined) return undefined;
-  const { path, repeatsFrom, epochsRise = 0 } = found.counterexample;
+  const { path, repeatsFrom, epochsRise = 0, saturation } = found.counterexample;
   const repeats = repeatsFrom === undefined ? {} : { repeatsFrom, ...(epochsRise === 0 ? {} : { epochsRise }) };
-  return { steps: path.transitions.length, trace: () => retaken(model, { ...traceOf(space, path), ...repeats }) };
+  const trace = (): Trace => retaken(model, { ...traceOf(space, path), ...repeats, ...(saturation && { saturation }) });
+  return { steps: path.transitions.length, trace };
 }
 
 function verdictName<V extends Vocabulary>(

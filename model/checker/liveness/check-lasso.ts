@@ -1,8 +1,10 @@
 /** Checks a liveness counterexample on its own, without the graph in which it was found. */
+
 import type { LivenessClaim } from "../../../spec/claim.ts";
 import type { Fairness } from "../../../spec/fairness.ts";
 import type { Vocabulary } from "../../../spec/vocabulary.ts";
 import type { TransitionId } from "../semantics/transition-kinds.ts";
+import type { GapAbstraction } from "../state-space/representatives.ts";
 import { actionOf, type TakenAction } from "../state-space/snapshots.ts";
 import type { StateSpace } from "../state-space/state-space.ts";
 import { SuccessorEnumerator } from "../state-space/successors.ts";
@@ -20,6 +22,8 @@ export interface EndlessRun {
   readonly repeatsFrom?: number;
   /** Whether the repeated part ends in the same state but for higher epochs. */
   readonly epochsRise: boolean;
+  /** Set if states count as the same although wide gaps between their epochs differ. */
+  readonly gaps?: GapAbstraction;
 }
 
 /** A claim, and the numbers of its predicates in the claim evaluator. */
@@ -39,7 +43,7 @@ const mostVisited = 1_000_000;
  * @remarks
  * The check uses the run alone. It tests that the states of the run violate the claim, and that the
  * repeated part is fair. If epochs rise in each round, no message with epochs stays in flight
- * forever, and the drawn durations are not compared. For `recoverable`, the states that can be
+ * forever, and the drawn durations are not compared; nor are they with merged gaps. For `recoverable`, the states that can be
  * reached from the end are searched again.
  */
 export function refutationOf<V extends Vocabulary>(
@@ -48,14 +52,16 @@ export function refutationOf<V extends Vocabulary>(
   fairness: Fairness,
   run: EndlessRun,
 ): string | null {
-  const { states, repeatsFrom } = run;
+  const { states, repeatsFrom, gaps } = run;
   const isTrue =
     (predicate: number) =>
     (state: Int32Array): boolean =>
       space.evaluator.decidedByState(1 << predicate, state, state[space.size]!) !== 0;
   const isGood = isTrue(good);
-  if (claim.kind === "recoverable") return refutationOfRecovery(space, states.at(-1)!, isGood);
+  if (claim.kind === "recoverable") return refutationOfRecovery(space, states.at(-1)!, isGood, gaps);
   if (repeatsFrom === undefined) return "it has no repeated part";
+  const end = gaps && whyNotRepeated(gaps, states.slice(repeatsFrom));
+  if (end) return end;
   const refutation = whyNotBroken(
     claim.kind,
     states,
@@ -72,10 +78,21 @@ export function refutationOf<V extends Vocabulary>(
     const event = events.codeOf(state, transition) >> 1;
     return events.all[event]!.type !== "fault" || obligationsOf(events.all, fairness).ofEvent[event]!.length > 0;
   };
-  return refutationOfRecovery(space, states[repeatsFrom]!, isGood, happens) === null ? null : omitted;
+  return refutationOfRecovery(space, states[repeatsFrom]!, isGood, gaps, happens) === null ? null : omitted;
 }
 
 const omitted = "the repeated part is not fair: it omits a duration that leads elsewhere, and durations are random";
+
+/** Explains why a loop with merged gaps may come to an end, or returns `null`. */
+function whyNotRepeated(gaps: GapAbstraction, loop: readonly Int32Array[]): string | null {
+  const first = loop[0]!.slice();
+  const last = loop.at(-1)!.slice();
+  gaps.merge(first);
+  gaps.merge(last);
+  if (first.join() !== last.join()) return "the repeated part does not end where it begins, even with merged gaps";
+  const mayClose = loop.slice(1).some((after, i) => gaps.mayClose(loop[i]!, after));
+  return mayClose ? "the repeated part narrows a gap between epochs, so the gap may close" : null;
+}
 
 /** Explains why the states of a run do not violate the claim, or returns `null`. */
 function whyNotBroken(
@@ -118,7 +135,7 @@ interface Option {
 function unfairnessOf<V extends Vocabulary>(
   space: StateSpace<V>,
   fairness: Fairness,
-  { states, actions, epochsRise }: EndlessRun,
+  { states, actions, epochsRise, gaps }: EndlessRun,
   repeatsFrom: number,
 ): string | null {
   const events = new Events(space);
@@ -131,7 +148,7 @@ function unfairnessOf<V extends Vocabulary>(
   const obligations = obligationsOf(events.all, fairness);
   const unmet = unmetIn(obligations, options, taken, epochsRise);
   if (unmet !== null) return `the repeated part is not fair: it never takes ${unmet}`;
-  if (fairness.durations !== "random" || epochsRise) return null;
+  if (fairness.durations !== "random" || epochsRise || gaps !== undefined) return null;
   return taken.every((chosen, i) => areOutcomesTaken(round, options, taken, i, chosen)) ? null : omitted;
 }
 
@@ -204,6 +221,7 @@ function refutationOfRecovery<V extends Vocabulary>(
   space: StateSpace<V>,
   from: Int32Array,
   isGood: (state: Int32Array) => boolean,
+  gaps: GapAbstraction | undefined,
   happens: (state: Int32Array, transition: TransitionId) => boolean = () => true,
 ): string | null {
   const { size } = space;
@@ -212,6 +230,7 @@ function refutationOfRecovery<V extends Vocabulary>(
   let isOpen = false;
   let isReached = false;
   const visit = (state: Int32Array): void => {
+    gaps?.merge(state);
     if (known.get(state) >= 0) return;
     known.set(state, 1);
     waiting.push(state);
@@ -220,13 +239,15 @@ function refutationOfRecovery<V extends Vocabulary>(
   let current = from;
   const visitor = new SuccessorEnumerator(space, {
     take: (next, environment, _change, transition) => {
-      if (happens(current, transition)) visit(Int32Array.of(...next, environment));
+      if (!happens(current, transition)) return;
+      if (gaps?.mayClose(current, next)) isOpen = true;
+      else visit(Int32Array.of(...next, environment));
     },
     beyond: (transition) => {
       isOpen ||= happens(current, transition);
     },
   });
-  visit(from);
+  visit(from.slice());
   for (let state = waiting.pop(); state !== undefined && !isReached; state = waiting.pop()) {
     current = state;
     space.expand(state.subarray(0, size), state[size]!, visitor);

@@ -45,6 +45,8 @@ export interface Counterexample {
   readonly repeatsFrom?: number;
   /** By how much epochs rise in each round, if they are relative. */
   readonly epochsRise?: number;
+  /** The width from which on gaps between epochs were merged, if they were. */
+  readonly saturation?: number;
 }
 
 /** The fairness assumption, and what is wanted besides the verdict. */

@@ -43,11 +43,14 @@ interface Outcome {
  * ways is not random.
  */
 export class EdgeFinder<V extends Vocabulary> implements SuccessorVisitor {
+  /** Whether a step was stored in several ways. */
+  mayCloseGaps = false;
   readonly #space: StateSpace<V>;
   readonly #events: Events<V>;
   readonly #label: LabelOf | null;
   readonly #take: TakeEdge;
   readonly #isBounded: boolean;
+  readonly #keepsGaps: boolean;
   /** The state whose edges are wanted. */
   #from: Int32Array;
   /** With saturation: the set of its epochs. */
@@ -58,7 +61,9 @@ export class EdgeFinder<V extends Vocabulary> implements SuccessorVisitor {
   #ways = 1;
   #outcomes: Outcome[] = [];
 
-  constructor(space: StateSpace<V>, events: Events<V>, label: LabelOf | null, take: TakeEdge) {
+  /** @param keepsGaps - whether a step that is stored in several ways counts as beyond a bound */
+  constructor(space: StateSpace<V>, events: Events<V>, label: LabelOf | null, keepsGaps: boolean, take: TakeEdge) {
+    this.#keepsGaps = keepsGaps;
     this.#space = space;
     this.#events = events;
     this.#label = label;
@@ -144,12 +149,14 @@ export class EdgeFinder<V extends Vocabulary> implements SuccessorVisitor {
     }
     if (after === null || ways === null) this.#take(after, code, label, false);
     else if (count === 1) this.#take(after, code, label, saturation.store(ways[0]!, after));
+    else if (this.#keepsGaps) this.#take(null, code, label, false);
     else this.#outcomes.push({ after: after.slice(), code, label, ways });
   }
 
   /** Passes on the outcomes of the last step, way by way. */
   #endStep(): void {
     if (this.#outcomes.length === 0) return;
+    this.mayCloseGaps = true;
     const outcomes = this.#outcomes;
     this.#outcomes = [];
     const next = new Int32Array(this.#space.size + 1);

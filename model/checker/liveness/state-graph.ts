@@ -32,11 +32,14 @@ export interface Scope {
   isEnd(answer: number): boolean;
   /** Whether a successor counts as beyond a bound, although it is not. By default none does. */
   isOutside?(state: Int32Array): boolean;
+  /** With saturation: whether a step that may close a wide gap counts as beyond a bound; `false` by default. */
+  readonly keepsGaps?: boolean;
   /** With other beginnings than the initial states: a path of representatives from an initial state to one of them. */
   pathTo?(beginning: Int32Array): Path;
 }
 
-const everything: Scope = { canonicalise: () => 0, isEnd: () => false };
+/** The whole state space. */
+export const everything: Scope = { canonicalise: () => 0, isEnd: () => false };
 
 /** The target of an edge that leads beyond a bound. */
 export const beyond = -1;
@@ -65,6 +68,8 @@ export class Graph<V extends Vocabulary> {
   unfinished: Unfinished | null = null;
   /** Whether some step has several outcomes, which differ in the duration of a timer. */
   hasChoices = false;
+  /** With saturation: whether some step may close a wide gap. Then not every path is a run of the protocol. */
+  mayCloseGaps = false;
   /** By state: where its edges begin. They end where those of the next state begin. */
   offsets: Int32Array = new Int32Array(0);
   /** By edge: the state that it leads to, or {@link beyond}. */
@@ -186,7 +191,8 @@ export class Graph<V extends Vocabulary> {
       if (isStopped()) break;
     }
     this.initial = states.size;
-    const edges = new EdgeFinder(space, events, this.#label, (after, own, label, hasOtherNames) => {
+    const { keepsGaps = false } = scope;
+    const edges = new EdgeFinder(space, events, this.#label, keepsGaps, (after, own, label, hasOtherNames) => {
       const target = after === null || scope.isOutside?.(after) === true ? beyond : numberOf(after);
       if (target === beyond) this.cut++;
       const isRenamed = hasOtherNames || lowered > 0;
@@ -216,6 +222,7 @@ export class Graph<V extends Vocabulary> {
       }
     }
     this.size = states.size;
+    this.mayCloseGaps = edges.mayCloseGaps;
     this.offsets = offsets.values;
     this.targets = targets.values;
     this.codes = codes.values;

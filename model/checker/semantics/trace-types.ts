@@ -99,4 +99,9 @@ export interface Trace {
    * and never 0. Apart from this rise, the loop ends in the state in which it begins.
    */
   readonly epochsRise?: number;
+  /**
+   * Set if the run is a counterexample because the protocol treats all gaps between epochs of this width or more
+   * alike. Its loop then ends where it begins, apart from a shift of all epochs and the widths of these gaps.
+   */
+  readonly saturation?: number;
 }

@@ -58,6 +58,8 @@ export class Predicates<V extends Vocabulary> {
   readonly lastRead: ReadSet;
   /** The tests of the reductions that are on. */
   readonly tests: ClaimTest[] = [];
+  /** How often a predicate was called, also in tests. */
+  calls = 0;
 
   readonly #claims: readonly Claim<V>[];
   readonly #protocol: ProtocolCache<V>;
@@ -131,6 +133,7 @@ export class Predicates<V extends Vocabulary> {
 
   /** Calls a predicate, and adds what it reads to {@link lastRead}. */
   call(claim: number, situation: Situation, lens?: Lens): boolean {
+    this.calls++;
     this.#current = situation;
     const called = this.#claims[claim] as Claim;
     const viewWorld = (after?: readonly [number, View]): World => {

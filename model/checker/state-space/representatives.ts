@@ -72,6 +72,10 @@ export interface GapAbstraction {
   ways(before: number | null, after: ArrayLike<number>): readonly number[] | null;
   /** Overwrites a successor with its representative. Returns whether epochs have other names there. */
   store(way: number, after: Int32Array): boolean;
+  /** Overwrites a state of a real run with its representative. */
+  merge(state: Int32Array): void;
+  /** Whether a step would end a wide gap if that were as narrow as it can be. Then the width matters to what follows. */
+  mayClose(before: ArrayLike<number>, after: ArrayLike<number>): boolean;
 }
 
 /** The reductions of a search. {@link canonicalise} applies them in a fixed order: epochs, silent steps, symmetry. */

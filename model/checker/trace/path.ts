@@ -2,12 +2,14 @@
  * Rebuilds the path from an initial state to a state that a search found. Searches store no
  * parents: each earlier state is found by expanding the level before it.
  */
+
 import type { Vocabulary } from "../../../spec/vocabulary.ts";
 import type { TransitionId } from "../semantics/transition-kinds.ts";
 import type { Decision } from "../state-space/limits.ts";
 import { canonicalise, isTrivial, type Representatives, type SilentSteps } from "../state-space/representatives.ts";
 import type { StateSpace } from "../state-space/state-space.ts";
 import { SuccessorEnumerator } from "../state-space/successors.ts";
+import { ProtocolError } from "../util/errors.ts";
 import { parentFilter } from "./parent-filter.ts";
 
 /** A path from an initial state: the states, and a transition between each two. */
@@ -148,10 +150,14 @@ function concretisedPath<V extends Vocabulary>(
  * Each transition is of the same kind as the given one, because fairness and costs depend on it.
  */
 export function concretised<V extends Vocabulary>(space: StateSpace<V>, { states, transitions }: Path): Path {
-  const { normalisation, symmetry } = space;
+  const { normalisation, saturation, symmetry } = space;
   if (normalisation === null && symmetry === null) return { states, transitions };
+  const merge = (state: Int32Array): number => {
+    saturation!.merge(state);
+    return 0;
+  };
   const representatives: Representatives = {
-    normalisation: normalisation ?? undefined,
+    normalisation: saturation === null ? (normalisation ?? undefined) : { normalise: merge },
     symmetry: symmetry ?? undefined,
   };
   const path = new GrowingPath({ states: [initialStateFor(space, representatives, states[0]!)], transitions: [] });
@@ -203,6 +209,12 @@ function successorFor<V extends Vocabulary>(
   });
   space.expand(state.subarray(0, space.size), state[space.size]!, visitor);
   const best = found.find(([{ index }]) => index === like?.index) ?? found[0];
+  if (best === undefined && space.saturation !== null) {
+    throw new ProtocolError(
+      "saturation-protocol",
+      `${space.name}: step distinguishes gaps between epochs of ${space.saturation.widest} and more: a run goes on differently once its epochs differ by ${space.epochs!.spread(state)}\n  Give a higher saturation, or explore without.`,
+    );
+  }
   if (best === undefined) throw new Error("a state lacks a step of its representative: the engine contradicts itself");
   return best;
 }

@@ -45,7 +45,8 @@ export function retaken<V extends Vocabulary>({ protocol, epochs }: Model<V>, tr
     }
     before = after;
   }
-  if (trace.repeatsFrom !== undefined) {
+  // `check-lasso.ts` checks a loop with merged gaps.
+  if (trace.repeatsFrom !== undefined && trace.saturation === undefined) {
     const from = trace.repeatsFrom === 0 ? trace.initial : trace.steps[trace.repeatsFrom - 1]!.after;
     if (!isBack(from, before, { rise: trace.epochsRise, epochs })) {
       throw new Error(
@@ -140,4 +141,10 @@ export function traceOfActions<V extends Vocabulary>(
   const { foreign } = space.protocol;
   if (foreign !== undefined) followTrace(foreign, trace);
   return trace;
+}
+
+/** Whether a loop that was found with merged gaps ends with other epochs than it begins with. */
+export function isDrifting({ initial, steps, repeatsFrom, saturation }: Trace): boolean {
+  if (saturation === undefined || repeatsFrom === undefined) return false;
+  return !isBack(steps[repeatsFrom - 1]?.after ?? initial, steps.at(-1)?.after ?? initial, {});
 }

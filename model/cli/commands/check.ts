@@ -104,7 +104,7 @@ const modelOptions = {
     value: "n",
     least: 2,
     words:
-      "Like --relative-epochs, and merge gaps of n or more between epochs. A claim that does not hold is then undecided",
+      "Like --relative-epochs, and merge gaps of n or more between epochs. It finds loops in which one epoch rises alone. An invariant that does not hold is undecided",
   },
   reduction: {
     takes: "flag",

@@ -92,7 +92,7 @@ function countLines(result: Exploration, { seconds }: Told, { width, paint }: Pa
       : [
           [
             "counted",
-            `once: states that differ only in gaps of ${result.saturation} or more between epochs; a claim that does not hold is undecided`,
+            `once: states that differ only in gaps of ${result.saturation} or more between epochs; a claim that does not hold may stay undecided`,
           ] as const,
         ]),
     ...(result.reduction

@@ -1,5 +1,7 @@
 /** Prints a trace as numbered steps: the action, its results, and the leader after it. */
+
 import type { Snapshot, Trace } from "../../checker/index.ts";
+import { isDrifting } from "../../checker/trace/trace.ts";
 import { actionInWords } from "../text/actions.ts";
 import { atBothEnds, columns, hanging, padded, wrapped } from "../text/layout.ts";
 import { namesIn } from "../text/names.ts";
@@ -19,6 +21,8 @@ export interface Page {
   readonly isLeaderless?: boolean;
   /** Whether a step takes one line, and no states are shown; `false` by default. */
   readonly isShort?: boolean;
+  /** Whether it is not certain that the loop can repeat forever; `false` by default. */
+  readonly isSuspected?: boolean;
 }
 
 /** A remark on a step of a trace. Step 0 is the beginning. */
@@ -41,7 +45,7 @@ export function traceLines(trace: Trace, page: Page, remark: Remark | null = nul
   const gap = `${grouped(length - 2 * fromEachEnd)} steps are left out here; --trace json has all of them`;
   const steps = story.episodes.flatMap((step, i) => [
     ...(isLeftOut(i) && !isLeftOut(i - 1) ? ["", ...indented(wrapped(`… ${gap}`, page.width - indent))] : []),
-    ...(i === repeatsFrom ? repeatLines(againInWords(trace), page) : []),
+    ...(i === repeatsFrom ? repeatLines(againInWords(trace, page), page) : []),
     ...(isLeftOut(i) ? [] : [...(page.isShort ? [] : [""]), ...stepLines(step, page, lanes)]),
     ...remarkLines(remark, step.step, page),
   ]);
@@ -67,7 +71,10 @@ export function remarkLines(remark: Remark | null, step: number, { width, paint 
 }
 
 /** The heading of the steps that repeat. */
-function againInWords({ epochsRise = 0 }: Trace): string {
+function againInWords(trace: Trace, { isSuspected }: Page): string {
+  const { epochsRise = 0 } = trace;
+  if (isSuspected === true) return "these steps repeated as often as they were tried:";
+  if (isDrifting(trace)) return "these steps repeat forever, each time with some epochs higher:";
   if (epochsRise === 0) return "these steps repeat forever:";
   return `these steps repeat forever, each time with all epochs higher by ${epochsRise}:`;
 }
@@ -102,10 +109,10 @@ function repeatLines(text: string, { width, paint }: Page): readonly string[] {
 }
 
 /** The text after the last step of an infinite run. */
-function endInWords({ steps }: Trace, from: number): string {
-  if (from === steps.length) return "nothing happens any more";
+function endInWords(trace: Trace, from: number): string {
+  if (from === trace.steps.length) return "nothing happens any more";
   const where = from === 0 ? "the initial state" : `the state after step ${from}`;
-  return `back to ${where}: continue with step ${from + 1}`;
+  return `back to ${where}${isDrifting(trace) ? ", but for its epochs" : ""}: continue with step ${from + 1}`;
 }
 
 /** The lanes beside the text, or none if the page is too narrow. */

@@ -72,12 +72,18 @@ function findContradiction({ claim, claims, trace: { steps, repeatsFrom = 0 } }:
 }
 
 /** Checks the fields that only infinite runs have. Returns the problem, or undefined if there is none. */
-function checkEndless({ kind, fairness, trace: { repeatsFrom, epochsRise } }: TraceFile): string | undefined {
+function checkEndless({
+  kind,
+  fairness,
+  trace: { repeatsFrom, epochsRise, saturation },
+}: TraceFile): string | undefined {
   const isEndless = livenessKinds.some((endless) => endless === kind);
   if (repeatsFrom !== undefined && (!isEndless || kind === "recoverable")) {
     return `“repeatsFrom” is only for claims about infinite runs, and this claim is of the kind ${kind}`;
   }
   if (epochsRise !== undefined && repeatsFrom === undefined) return "“epochsRise” is there without “repeatsFrom”";
+  if (saturation !== undefined && (!isEndless || epochsRise !== undefined))
+    return "“saturation” is only for claims about infinite runs, and not beside “epochsRise”";
   if (fairness === undefined) return undefined;
   if (!isEndless) return `“fairness” is only for claims about infinite runs, and this claim is of the kind ${kind}`;
   try {

@@ -73,6 +73,7 @@ export const traceSchema: Schema<Trace> = v.object({
   steps: v.array(v.object({ step: count, action, effects: v.array(effectSchema), after: snapshot })),
   repeatsFrom: v.exactOptional(count),
   epochsRise: v.exactOptional(integerFrom(1)),
+  saturation: v.exactOptional(integerFrom(2)),
 });
 
 /** Says where a trace names a process that it does not have; undefined if it never does. */

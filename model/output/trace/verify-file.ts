@@ -107,13 +107,14 @@ export function retaken(file: TraceFile, model: Model, path: string): Trace {
       0,
     );
   }
-  const { repeatsFrom, epochsRise } = trace;
+  const { repeatsFrom, epochsRise, saturation } = trace;
   const isEndless = livenessKinds.some((endless) => endless === kind);
   const endless = {
     claim,
     ...(repeatsFrom === undefined ? {} : { repeatsFrom }),
     ...(file.fairness === undefined ? {} : { fairness: file.fairness }),
     epochsRise: (epochsRise ?? 0) > 0,
+    ...(saturation && { saturation }),
   };
   let found: Retaken;
   try {
@@ -125,7 +126,12 @@ export function retaken(file: TraceFile, model: Model, path: string): Trace {
   }
   checkSteps(trace, found, path);
   checkEnd(file, found, model, path);
-  return { ...found.trace, ...(repeatsFrom === undefined ? {} : { repeatsFrom }), ...(epochsRise && { epochsRise }) };
+  return {
+    ...found.trace,
+    ...(repeatsFrom === undefined ? {} : { repeatsFrom }),
+    ...(epochsRise && { epochsRise }),
+    ...(saturation && { saturation }),
+  };
 }
 
 const remedy = "The file was changed, or the protocol was: write the trace anew.";
@@ -187,7 +193,12 @@ function checkEnd(
       steps.length,
     );
   }
-  if (repeatsFrom !== undefined && !isBack(states[repeatsFrom]!, states.at(-1)!, { rise, epochs })) {
+  // With merged gaps, `doubt` says whether the run is back.
+  if (
+    repeatsFrom !== undefined &&
+    trace.saturation === undefined &&
+    !isBack(states[repeatsFrom]!, states.at(-1)!, { rise, epochs })
+  ) {
     throw new TraceDifference(
       "trace-end",
       `${path}: the state after its last step is not the one after step ${repeatsFrom} once more\n${remedy}`,

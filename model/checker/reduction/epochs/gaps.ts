@@ -51,6 +51,21 @@ export function storedWays(
   return paths;
 }
 
+/**
+ * Whether a step leaves a wide gap narrower than `widest`, if all wide gaps were exactly that wide before it.
+ *
+ * @param before - the epochs before the step, in ascending order without duplicates; `after` likewise
+ */
+export function mayCloseGap(before: readonly number[], after: readonly number[], widest: number): boolean {
+  const openings = openingsIn(before, widest);
+  const measureExcess = (opening: number): number => opening - before[before.indexOf(opening) - 1]! - widest;
+  return after.slice(1).some((above, i) => {
+    const within = openings.filter((opening) => after[i]! < opening && opening <= above);
+    const narrowest = within.reduce((width, opening) => width - measureExcess(opening), above - after[i]!);
+    return within.length > 0 && narrowest < widest;
+  });
+}
+
 /** Shifts all epochs from `opening` on by `by`, so that the gap below it gets wider. */
 export function widening(opening: number, by: number): Shift {
   return (epoch) => (epoch < opening ? epoch : epoch + by);

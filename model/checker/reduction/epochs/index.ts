@@ -97,7 +97,7 @@ export function saturatingGaps<V extends Vocabulary>(
     );
   }
   const saturation = new Saturation(space, epochs, widest);
-  const check = new EpochsCheck(space, model, new RelativeEpochs(space, epochs), alikeAcrossGaps(widest));
+  const check = testGaps(space, model, widest);
   const invariance = invariantUnderWidening(saturation);
   const trial: ShiftTrial = {
     ...invariance,
@@ -118,4 +118,9 @@ export function saturatingGaps<V extends Vocabulary>(
     relative.check();
     check.run();
   };
+}
+
+/** The test that the calls of the protocol treat all gaps of `widest` or more alike. */
+export function testGaps<V extends Vocabulary>(space: StateSpace<V>, model: Model<V>, widest: number): EpochsCheck<V> {
+  return new EpochsCheck(space, model, new RelativeEpochs(space, space.epochs!), alikeAcrossGaps(widest));
 }

@@ -9,7 +9,7 @@ import type { StateSpace } from "../../state-space/state-space.ts";
 import { IntTable } from "../../util/int-arrays.ts";
 import { PairMap } from "../../util/int-maps.ts";
 import { Interner } from "../../util/interner.ts";
-import { ascending, openingsIn, storedWays, widening } from "./gaps.ts";
+import { ascending, mayCloseGap, openingsIn, storedWays, widening } from "./gaps.ts";
 
 /** The way in which no epoch changes. */
 const asItIs = -1;
@@ -46,10 +46,9 @@ const asItIs = -1;
  * the run stays in an end component of the stored states. If no end component breaks a claim, no
  * run breaks it, except runs of probability 0.
  *
- * **Nothing is reported as violated.** A gap that gets narrower by one forever and never closes is
- * a run of the stored states, but of no protocol. One more obligation per gap would exclude such
- * runs: Pnueli, Xu and Zuck, "Liveness with (0,1,∞)-Counter Abstraction", 2002. Nothing here has
- * needed it yet.
+ * **Not every run of the stored states is real.** A gap that gets narrower by one forever and never
+ * closes is a run of the stored states, but of no protocol. So counterexamples use only the steps that
+ * are stored in one way: see `liveness/drifting.ts`.
  *
  * **`recoverable` is not preserved**: a path back among the stored states need not exist in the
  * protocol. It holds if its predicate becomes true again and again, surely or almost surely, in the
@@ -102,6 +101,14 @@ export class Saturation<V extends Vocabulary> implements GapAbstraction {
     if (renaming === asItIs) return false;
     for (let i = 0; i < this.#space.size; i++) after[i] = this.#cellAfter(renaming, i, after[i]!);
     return true;
+  }
+
+  merge(state: Int32Array): void {
+    this.store(this.#waysBetween(null, this.setIn(state))[0]!, state);
+  }
+
+  mayClose(before: ArrayLike<number>, after: ArrayLike<number>): boolean {
+    return mayCloseGap(this.#sets.value(this.setIn(before)), this.#sets.value(this.setIn(after)), this.widest);
   }
 
   /** The ways to store epochs, by the sets of epochs before and after a step. */
