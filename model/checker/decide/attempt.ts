@@ -43,6 +43,7 @@ export class Attempt {
   #findGrowth: Progress["growth"];
   #nextLook = timeBeforeGrowth;
   #isEnded = false;
+  #work = 0;
 
   constructor(model: Model, scenario: Scenario, options: ExploreOptions, now: Clock) {
     const isAborted = (): boolean => options.signal?.aborted === true || this.#isEnded;
@@ -112,10 +113,12 @@ export class Attempt {
     return this.result!;
   }
 
-  /** The work since the last progress, in about the milliseconds that it takes. Diagrams yield after equal amounts. */
-  #estimate({ depth, transitions, walks }: Progress): number {
-    if (this.#isInSets) return depth === this.progress.depth ? 50 : 2;
-    return 0.3 + Math.max(0, transitions - this.progress.transitions) / (walks === undefined ? 2_000 : 50);
+  /** The work since the last progress, in about the milliseconds that it takes. */
+  #estimate({ transitions, walks, work = this.#work }: Progress): number {
+    const learning = Math.max(0, work - this.#work);
+    this.#work = work;
+    if (this.#isInSets) return 2 + learning;
+    return 0.3 + learning + Math.max(0, transitions - this.progress.transitions) / (walks === undefined ? 2_000 : 50);
   }
 }
 

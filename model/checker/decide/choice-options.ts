@@ -35,6 +35,9 @@ export function countManyStates({ nodes }: Scenario): number {
 /** The same for claims about infinite runs, if diagrams can go in rounds. */
 export const manyStatesInAGraph = 200_000;
 
+/** The limit of a graph with merged gaps, unless the caller gives one. */
+export const mostStatesWithMergedGaps = 1_000_000;
+
 /** With up to three processes: the number of states at which the first levels may show that diagrams will be faster. */
 export const statesOfFirstLevels = 20_000;
 
@@ -68,3 +71,6 @@ export function chooseGlance(
 export function isBrief({ goesOnAtLimit, statesUntilFailover }: ChoiceOptions): boolean {
   return goesOnAtLimit === true && statesUntilFailover !== undefined;
 }
+
+/** For each this many of the `statesUntilFailover`, diagrams get a millisecond. */
+export const statesPerMillisecond = 1_000;

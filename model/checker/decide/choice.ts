@@ -1,4 +1,5 @@
 /** Chooses among the strategies, for callers that name none. */
+
 import { type Claim, isLiveness } from "../../../spec/claim.ts";
 import type { Model } from "../../../spec/model.ts";
 import type { ExploreOptions } from "../explore/options.ts";
@@ -9,6 +10,7 @@ import { asymmetryOf } from "../reduction/symmetry/asymmetry.ts";
 import { hazards, type Scenario } from "../semantics/scenario.ts";
 import { selectedClaims, type VerdictName } from "../state-space/claims.ts";
 import { type Progress, usualMostStates } from "../state-space/limits.ts";
+import { isDrifting } from "../trace/trace.ts";
 import { Attempt, combineVerdicts, endAlone, isRefusal, markAgain, withOnly } from "./attempt.ts";
 import {
   type ChoiceOptions,
@@ -17,10 +19,12 @@ import {
   fewWalks,
   isBrief,
   manyStatesInAGraph,
+  mostStatesWithMergedGaps,
   statesOfFirstLevels,
   timeBeforeMoreWalks,
 } from "./choice-options.ts";
 import type { Decision } from "./decision.ts";
+import { searchWithMergedGaps } from "./drift.ts";
 import { countWalkSteps, mostStatesForAProbe } from "./failover.ts";
 import { decideInSets, isForSets, timeDespiteGrowth } from "./in-sets.ts";
 import { isFinished } from "./judge.ts";
@@ -70,6 +74,10 @@ class Choice {
   #patience: number;
   #seed = 0;
   #hasTriedEpochs = false;
+  /** The greatest limits with which graphs were built in all epochs, and whether that with merged gaps has ended. */
+  readonly #triedGraphs = { relative: 0, merged: 0, isWhole: false };
+  /** Whether a loop is known in which epochs drift apart. Then no search ends unless it merges gaps. */
+  #drifts = false;
 
   constructor(model: Model, scenario: Scenario, options: ExploreOptions, choice: ChoiceOptions) {
     this.#model = model;
@@ -154,7 +162,8 @@ class Choice {
 
   /** After a limit that only ends one search, no search is given up for what grows. It only needs a bound. */
   #lookingForGrowth(): Generator<Progress, void> {
-    return this.#isAtLimit && isBrief(this.#choice) ? this.#first.lookForBound() : this.#first.lookForGrowth();
+    const endsSoon = this.#isAtLimit || this.#options.maxStates !== undefined;
+    return endsSoon && isBrief(this.#choice) ? this.#first.lookForBound() : this.#first.lookForGrowth();
   }
 
   /**
@@ -175,6 +184,9 @@ class Choice {
     const { statesUntilFailover = 0 } = this.#choice;
     const mayEnd = growth !== null || statesUntilFailover > (this.#options.maxStates ?? usualMostStates);
     if (!mayEnd || this.#isOver || this.#options.toTheEnd === true) return yield* this.#concluding();
+    // Bounds can only show a run, and a whole graph with merged gaps has had the same chance.
+    const isInVain = isBrief(this.#choice) && this.#triedGraphs.isWhole && this.#open.every(isLiveness);
+    if (isInVain) return yield* this.#concluding();
     const bounded = searchWithinGrowth(this.#select(this.#open), this.#scenario, growth, this.#shared, this.#choice);
     const { found, covered, holding = [] } = yield* this.#forwardingProgress(bounded);
     this.#found.push(...found);
@@ -219,10 +231,11 @@ class Choice {
   *#decidingRuns(): Generator<Progress, void> {
     const { maxStates = mostStatesForAProbe } = this.#options;
     // A small graph ends at once, also where epochs rise without a tick and no round would.
-    const small = { maxStates: Math.min(maxStates, mostStatesForAProbe) };
-    if (!this.#isFirstAlive) yield* this.#decidingInAllEpochs("relative epochs", this.#open.filter(isForSets), small);
+    const small = isBrief(this.#choice) ? maxStates : Math.min(maxStates, mostStatesForAProbe);
+    if (!this.#isFirstAlive) yield* this.#buildingGraphs(small);
+    if (this.#drifts && this.#model.epochs?.saturation === undefined) return;
     const claims = this.#open.filter(isForSets);
-    const effort = { now: this.#choice.now, patience: this.#patience, hasRival: this.#isFirstAlive };
+    const effort = { ...this.#choice, patience: this.#patience, hasRival: this.#isFirstAlive };
     const found = yield* this.#forwardingProgress(
       decideInSets(this.#model, claims, this.#scenario, this.#shared, effort, this.#refusals),
     );
@@ -232,6 +245,26 @@ class Choice {
     // Merged gaps leave a claim open that another search may refute.
     const verdicts = found.verdicts.filter(({ verdict }) => verdict !== "undecided" || found.saturation === undefined);
     this.#found.push({ ...found, verdicts });
+  }
+
+  /** Claims about infinite runs on graphs for all epochs: first with their differences, then with merged gaps. */
+  *#buildingGraphs(maxStates: number): Generator<Progress, void> {
+    const tried = this.#triedGraphs;
+    if (maxStates > tried.relative && !this.#drifts) {
+      tried.relative = maxStates;
+      yield* this.#decidingInAllEpochs("relative epochs", this.#open.filter(isLiveness), { maxStates });
+    }
+    const limit = Math.min(maxStates, this.#options.maxStates ?? mostStatesWithMergedGaps);
+    if (limit <= tried.merged || tried.isWhole || this.#isOver || this.#patience <= 0) return;
+    const options = { ...this.#shared, maxStates: limit };
+    const found = yield* this.#forwardingProgress(
+      searchWithMergedGaps(this.#model, this.#open.filter(isLiveness), this.#scenario, options, this.#refusals),
+    );
+    if (found !== null && found.verdicts.length > 0) this.#found.push(found);
+    const loops = [...this.#refusals.longRuns.values(), ...(found?.verdicts ?? []).flatMap(({ trace }) => trace ?? [])];
+    this.#drifts ||= loops.some(isDrifting);
+    tried.merged = limit;
+    tried.isWhole = found?.stopped === null;
   }
 
   /** Diagrams by levels for all claims; `null` if they are refused. */
@@ -264,7 +297,7 @@ class Choice {
       this.#hasTriedEpochs = true;
       if (nodes > 3 && rounds) yield* this.#decidingInAllEpochs("lowered rounds", having(), inSets, 1);
       yield* this.#decidingInAllEpochs("relative epochs", finite(), { symmetry, maxStates });
-      yield* this.#decidingInAllEpochs("relative epochs", this.#open.filter(isLiveness), { maxStates });
+      yield* this.#buildingGraphs(maxStates);
     }
     if (walks > fewWalks) yield* this.#walking(walks - fewWalks);
     if (!isLarge || this.#first.growing !== null) return;

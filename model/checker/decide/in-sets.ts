@@ -1,4 +1,5 @@
 /** Chooses how decision diagrams decide claims about infinite runs. */
+
 import { type Claim, isLiveness } from "../../../spec/claim.ts";
 import type { Model } from "../../../spec/model.ts";
 import type { ExploreOptions } from "../explore/options.ts";
@@ -7,14 +8,12 @@ import { mostGraphStates } from "../liveness/state-graph.ts";
 import { allowShortcut, type Shortcut, suitsShortcut } from "../reduction/epochs/allowed.ts";
 import type { Scenario } from "../semantics/scenario.ts";
 import type { Progress } from "../state-space/limits.ts";
-import { Attempt, type Clock, withOnly } from "./attempt.ts";
+import { Attempt, withOnly } from "./attempt.ts";
+import { type ChoiceOptions, isBrief, statesPerMillisecond } from "./choice-options.ts";
 import { Refusals } from "./refusals.ts";
 
-/** How long the searches may take, in milliseconds. */
-export interface SetEffort {
-  readonly now?: Clock;
-  /** For each search; three minutes by default. */
-  readonly patience?: number | undefined;
+/** How long the searches may take. Each gets the whole `patience`. */
+export interface SetEffort extends ChoiceOptions {
   /** Whether a graph is being built, too. Then diagrams get little time, unless they find more states than it can hold. */
   readonly hasRival?: boolean;
 }
@@ -49,18 +48,30 @@ export function* decideInSets(
   some: readonly Claim[],
   scenario: Scenario,
   options: ExploreOptions,
-  { now, patience = 180_000, hasRival = false }: SetEffort,
+  effort: SetEffort,
   refusals: Refusals = new Refusals(),
 ): Generator<Progress, Exploration | null> {
-  const { claims: _, crew: __, symmetry: ___, ...shared } = options;
+  const { claims: _, crew: __, symmetry: ___, maxStates, ...shared } = options;
+  const { now, hasRival = false, statesUntilFailover: states = 0 } = effort;
+  // A low limit on states would make diagrams useless. If the caller allows more work, each gets half of that.
+  const isByWork = isBrief(effort) && states > (maxStates ?? 0);
+  const patience = isByWork ? states / statesPerMillisecond / 2 : (effort.patience ?? 180_000);
+  const limit = isByWork || maxStates === undefined ? {} : { maxStates };
   let best: Exploration | null = null;
   let isTooLarge = false;
   let hasNoEnd = false;
   /** Returns `true`: the search was possible. */
   function* trying(claims: readonly Claim[], way: ExploreOptions): Generator<Progress, true> {
     if (countDecided(best) >= claims.length || isTooLarge || options.signal?.aborted === true) return true;
-    const inSets = { maxCells, ...shared, ...way, strategy: "diagrams" } as const;
+    const inSets = { maxCells, ...shared, ...limit, ...way, strategy: "diagrams" } as const;
     const attempt = new Attempt(withOnly(model, claims), scenario, inSets, now);
+    if (isBrief(effort) && way.saturation === undefined) {
+      // There is no time for a search that is unlikely to end.
+      const drifts = way.relativeEpochs === true && mayDrift(scenario);
+      if (!drifts) yield* attempt.lookForBound();
+      hasNoEnd ||= drifts || attempt.growing !== null;
+      if (hasNoEnd) return true;
+    }
     yield* attempt.running(() => {
       const { milliseconds, progress, growing } = attempt;
       if (hasRival && progress.states <= mostGraphStates && milliseconds > timeBesideRival) return true;

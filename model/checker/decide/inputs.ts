@@ -8,7 +8,7 @@ import { configurationsOf } from "../semantics/check-model.ts";
 import { ProtocolCache } from "../semantics/protocol-cache.ts";
 import { circumstances, type Scenario } from "../semantics/scenario.ts";
 import type { Progress } from "../state-space/limits.ts";
-import { isRefusal } from "./attempt.ts";
+import { Attempt, isRefusal } from "./attempt.ts";
 import { choosing } from "./choice.ts";
 import type { ChoiceOptions } from "./choice-options.ts";
 import { addRefutations, type Decision, isRefutable, keepOnly, listRefutations } from "./decision.ts";
@@ -22,6 +22,9 @@ const mostRequests = 3;
 
 /** The greatest limit of a search with requests. */
 const mostStatesWithRequests = 200_000;
+
+/** The counted milliseconds for one with relative epochs. Its states may be few, and the tests of its claims many. */
+const mostWorkWithRequests = 1_000;
 
 /**
  * One more request gives at least about this many times the states. A search that is not expected to end can only find
@@ -83,7 +86,10 @@ export function* tryRequests(
       : (relative ?? (yield* choosing(model, asked, options, plain)));
     decision = addSightings(addRefutations(decision, listRefutations(found, claims)), found);
     // A claim whose history variable has forgotten epochs may be violated with the real ones.
-    const withheld = (relative?.verdicts ?? []).filter(({ undeclared, witnessOf }) => undeclared && !witnessOf);
+    // These also get further for the same work.
+    const withheld = (relative?.verdicts ?? []).filter(
+      ({ verdict, witnessOf }) => verdict === "undecided" && !witnessOf,
+    );
     if (withheld.length > 0) {
       const names = withheld.map(({ claim }) => claim);
       const real = yield* exploring(model, asked, { ...options, claims: names, findsGrowth: false });
@@ -111,9 +117,13 @@ export function* tryRequests(
     );
     tried = mostRequests;
   }
-  const verdicts = decision.verdicts.map((one) =>
-    isRefutable(one) && one.verdict !== "undecided" ? { ...one, withRequests: countDecided(one, searches) } : one,
-  );
+  const suspected = searches.flatMap(({ verdicts }) => verdicts).filter(({ longRun }) => longRun !== undefined);
+  const verdicts = decision.verdicts.map((one): Verdict => {
+    if (!isRefutable(one)) return one;
+    const { longRun, undeclared } = suspected.find(({ claim }) => claim === one.claim) ?? {};
+    const counts = one.verdict === "undecided" ? {} : { withRequests: countDecided(one, searches) };
+    return { ...(longRun && undeclared && { longRun, undeclared }), ...one, ...counts };
+  });
   return { ...decision, verdicts, requests: { explored, tried } };
 }
 
@@ -124,7 +134,10 @@ function* exploreRelatively(
   options: ExploreOptions,
 ): Generator<Progress, Exploration | null> {
   try {
-    return yield* exploring(model, scenario, { ...options, relativeEpochs: true, findsGrowth: false });
+    const attempt = new Attempt(model, scenario, { ...options, relativeEpochs: true, findsGrowth: false }, undefined);
+    yield* attempt.running(() => attempt.milliseconds > mostWorkWithRequests);
+    const found = yield* attempt.ending();
+    return found.stopped === "interrupted" ? { ...found, stopped: "states" } : found;
   } catch (error) {
     if (!isRefusal(error)) throw error;
     return options.symmetry === true

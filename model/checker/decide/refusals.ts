@@ -1,7 +1,9 @@
 /** What becomes of claims that a shortcut refuses: the others go on, and the result says which declaration was missing. */
+
 import type { Claim } from "../../../spec/claim.ts";
 import type { Exploration, Verdict } from "../explore/result.ts";
 import type { Declaration } from "../reduction/epochs/allowed.ts";
+import type { Trace } from "../semantics/trace-types.ts";
 import { withPredicates } from "../state-space/claims.ts";
 import type { Progress } from "../state-space/limits.ts";
 import { ClaimRefusal, type InputError } from "../util/errors.ts";
@@ -18,6 +20,8 @@ const refuting = /^(epochs|saturation)-(protocol|claim|history|forgetting|shift)
 
 /** Collects why searches that nobody has asked for were refused. */
 export class Refusals {
+  /** By claim: the run that would violate it if the missing declaration were made. */
+  readonly longRuns: Map<string, Trace> = new Map();
   readonly #missing = new Map<string, Declaration>();
   readonly #refuted = new Set<string>();
 
@@ -65,7 +69,10 @@ export class Refusals {
     const isOpen = ({ verdict }: Verdict): boolean => verdict === "undecided" || verdict === "holds within bounds";
     const verdicts = decision.verdicts.map((verdict) => {
       const undeclared = this.#missing.get(verdict.claim);
-      return undeclared !== undefined && isOpen(verdict) ? { ...verdict, undeclared } : verdict;
+      const longRun = this.longRuns.get(verdict.claim);
+      return undeclared !== undefined && isOpen(verdict)
+        ? { ...verdict, undeclared, ...(longRun && { longRun }) }
+        : verdict;
     });
     const unmarked = verdicts.filter(({ undeclared }) => undeclared === "relativeEpochs").map(({ claim }) => claim);
     const refuted = [...this.#refuted].map((problem) => `A declaration about epochs has failed its test: ${problem}.`);

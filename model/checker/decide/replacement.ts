@@ -10,13 +10,10 @@ import { withOnly } from "./attempt.ts";
 import { countWalkSteps, leaderStaysAfterFaults } from "./failover.ts";
 import { fitBounds } from "./refute.ts";
 
-type Options = Pick<ExploreOptions, "parameters" | "signal" | "memory">;
+type Options = Pick<ExploreOptions, "parameters" | "signal" | "memory" | "maxStates">;
 
 /** The number of aimed walks in each scenario. */
 const walks = 30;
-
-/** The limit of the search for a run that the walks have missed. */
-const mostStates = 3_000_000;
 
 /**
  * Looks for a run in which a leader is replaced after the faults, without any bounds. Yields progress.
@@ -49,20 +46,17 @@ export function* findReplacement(
  * Whether a leader is also replaced within bounds. Yields progress.
  *
  * @param known - the result of {@link findReplacement}
- * @param covered - the bounds, and the number of states within them
  */
 export function* isReplacedWithin(
   model: Model,
   known: Exploration,
-  { bounds, states }: { readonly bounds: Scenario["bounds"]; readonly states: number },
+  bounds: Scenario["bounds"],
   options: Options,
 ): Generator<Progress, boolean> {
   const scenario = { ...known.scenario, bounds };
   const needed = fitBounds(model, { ...known, scenario }).scenario.bounds;
   if (Object.entries(bounds).every(([name, most]) => needed[name] === most)) return true;
-  // The history of the first leader can triple the number of states.
-  const byLevels = { maxStates: Math.min(3 * states, mostStates) };
-  for (const way of [walkIn(scenario), byLevels])
+  for (const way of [walkIn(scenario), {}])
     if ((yield* search(model, scenario, { ...options, ...way, traces: false })) !== null) return true;
   return false;
 }

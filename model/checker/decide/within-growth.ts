@@ -1,4 +1,5 @@
 /** Searches a model that has too many states within bounds on what grows, and raises them while that is quick. */
+
 import { isLiveness } from "../../../spec/claim.ts";
 import type { Model } from "../../../spec/model.ts";
 import { mostStatesInSets } from "../explore/diagrams.ts";
@@ -8,8 +9,9 @@ import { nameBound } from "../semantics/measures.ts";
 import { calmScenario, type Scenario } from "../semantics/scenario.ts";
 import type { Growth } from "../state-space/growth.ts";
 import { type Progress, usualMostStates } from "../state-space/limits.ts";
+import { canonical } from "../util/canonical-json.ts";
 import { Attempt, isRefusal, withOnly } from "./attempt.ts";
-import { type ChoiceOptions, isBrief } from "./choice-options.ts";
+import { type ChoiceOptions, isBrief, statesPerMillisecond } from "./choice-options.ts";
 import type { Decision } from "./decision.ts";
 import { raiseBounds } from "./failover.ts";
 import { findReplacement, isReplacedWithin } from "./replacement.ts";
@@ -26,11 +28,14 @@ const mostBounds = 4;
 /** A new state of a single process takes about as long as this many global states. */
 const statesPerCell = 50;
 
-/** For a limit of this many states, diagrams get a millisecond. */
-const statesPerMillisecond = 4_000;
-
 /** A search and the walks that test its bounds count as at least this many states. */
 const leastCost = 200_000;
+
+/** The limit of the first search for a replaced leader. */
+const fewStatesForAFailover = 400_000;
+
+/** The bounds are raised at most this often to let a leader be replaced. */
+const mostRaises = 20;
 
 const inRounds = { strategy: "diagrams", rounds: true } as const;
 
@@ -120,29 +125,59 @@ class RisingBounds {
     const limits = { parameters, ...(signal && { signal }), ...(memory && { memory }) };
     const known = this.#hasBounds ? yield* findReplacement(this.#model, this.#scenario, limits) : null;
     if (this.#hasBounds && known === null) return false;
-    // Diagrams have no limit on states, so they are used only if the caller allows more than its own limit.
-    const isAllowed = states > (this.#options.maxStates ?? 0);
-    // Without ticks, all states are in one round, which can take minutes.
-    let mayUseSets = isAllowed && this.#hasBounds && this.#suitsRounds && this.#scenario.timing === "timely";
-    while (!this.#isOver) {
-      if (known !== null && this.#covered !== undefined) {
-        const within = { ...this.#covered, bounds: { ...this.#scenario.bounds, ...this.#covered.bounds } };
-        if (yield* isReplacedWithin(this.#model, known, within, limits)) return true;
-      }
-      if (states <= 0) break;
-      const maxCells = this.#options.maxCells ?? Math.max(leastCost, states) / statesPerCell;
-      const attempt = yield* mayUseSets
-        ? this.#searching({ ...inRounds, maxStates: mostStatesInSets, maxCells }, states / statesPerMillisecond)
-        : this.#searching({ maxStates: Math.min(states, usualMostStates), maxCells });
-      if (attempt === null) mayUseSets = false;
-      else if (attempt.result!.stopped !== null) break;
-      else
-        states -= Math.max(
-          leastCost,
-          mayUseSets ? attempt.milliseconds * statesPerMillisecond : attempt.result!.states,
-        );
+    const quick = { ...limits, maxStates: fewStatesForAFailover };
+    if (yield* this.#isWideEnough(known, this.#covered?.bounds, quick)) return true;
+    // The narrowest bounds that are known to be enough come first: a search within narrower ones may say nothing.
+    const narrow = this.#bounds;
+    const wide = yield* this.#widen(known, quick);
+    if (wide !== null) {
+      this.#bounds = wide;
+      if ((yield* this.#searchingFar(states)) !== null) return this.#covered?.bounds === wide;
+      this.#bounds = narrow;
+      states /= 4;
     }
-    return false;
+    const isTried = (): boolean => canonical(this.#bounds) === canonical(wide);
+    while (!this.#isOver && states > 0 && !isTried()) states -= (yield* this.#searchingFar(states)) ?? states;
+    return (
+      !this.#isOver && (yield* this.#isWideEnough(known, this.#covered?.bounds, { ...limits, maxStates: usualStates }))
+    );
+  }
+
+  /** The first bounds, from the next ones on, within which a leader is replaced; `null` if none are found. */
+  *#widen(known: Exploration | null, options: ExploreOptions): Generator<Progress, Scenario["bounds"] | null> {
+    let bounds = this.#bounds;
+    for (let raises = 0; raises < mostRaises && this.#options.signal?.aborted !== true; raises++) {
+      if (yield* this.#isWideEnough(known, bounds, options)) return bounds;
+      bounds = raiseBounds({ ...this.#scenario, bounds }).bounds;
+    }
+    return null;
+  }
+
+  /** Whether a leader is replaced within these bounds, beside those of the scenario. */
+  *#isWideEnough(
+    known: Exploration | null,
+    bounds: Scenario["bounds"] | undefined,
+    options: ExploreOptions,
+  ): Generator<Progress, boolean> {
+    if (known === null || bounds === undefined) return false;
+    return yield* isReplacedWithin(this.#model, known, { ...this.#scenario.bounds, ...bounds }, options);
+  }
+
+  /** One search with the work of this many states. Returns the work that it took; `null` if it did not end. */
+  *#searchingFar(states: number): Generator<Progress, number | null> {
+    // Diagrams have no limit on states, so they are used only if the caller allows more than its own limit.
+    const isAllowed = this.#choice.statesUntilFailover! > (this.#options.maxStates ?? 0);
+    // Without ticks, all states are in one round, which can take minutes.
+    const mayUseSets = isAllowed && this.#hasBounds && this.#suitsRounds && this.#scenario.timing === "timely";
+    const maxCells = this.#options.maxCells ?? Math.max(leastCost, states) / statesPerCell;
+    const time = states / statesPerMillisecond;
+    const inSets = mayUseSets
+      ? yield* this.#searching({ ...inRounds, maxStates: mostStatesInSets, maxCells }, time)
+      : null;
+    const maxStates = Math.min(Math.ceil(states), usualMostStates);
+    const { result, milliseconds } = inSets ?? (yield* this.#searching({ maxStates, maxCells }))!;
+    if (result!.stopped !== null) return null;
+    return Math.max(leastCost, inSets === null ? result!.states : milliseconds * statesPerMillisecond);
   }
 
   /** Searches within the bounds, keeps the results, and raises the bounds if it has ended; `null` if diagrams refuse it. */

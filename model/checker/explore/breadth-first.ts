@@ -14,7 +14,15 @@ import { type CheckedSymmetry, symmetryOf } from "../reduction/symmetry/index.ts
 import type { Trace } from "../semantics/trace-types.ts";
 import { withPredicates } from "../state-space/claims.ts";
 import { growthIn } from "../state-space/growth.ts";
-import { LimitWatch, limitReached, type Progress, pace, type Stopped, untilRefused } from "../state-space/limits.ts";
+import {
+  countLearning,
+  LimitWatch,
+  limitReached,
+  type Progress,
+  pace,
+  type Stopped,
+  untilRefused,
+} from "../state-space/limits.ts";
 import type { SilentSteps } from "../state-space/representatives.ts";
 import { StateSpace } from "../state-space/state-space.ts";
 import type { Path } from "../trace/path.ts";
@@ -157,6 +165,7 @@ function* searched<V extends Vocabulary>(
     const decidedSoFar = isLevelComplete === true ? search.decided : [];
     yield {
       ...progressOf(search),
+      work: countLearning(space),
       growth: () => growthIn({ ...job, space }),
       ...violations.note(decidedSoFar, (claim) =>
         deciderBy(

@@ -5,7 +5,7 @@ import { saturatingGaps } from "../reduction/epochs/index.ts";
 import { checkAll } from "../reduction/index.ts";
 import { withPredicates } from "../state-space/claims.ts";
 import type { SearchCounts, Stopped } from "../state-space/limits.ts";
-import { limitReached, type Progress, untilRefused } from "../state-space/limits.ts";
+import { countLearning, limitReached, type Progress, untilRefused } from "../state-space/limits.ts";
 import { actionOf } from "../state-space/snapshots.ts";
 import { RoundSearch } from "../symbolic/rounds.ts";
 import { DiagramSearch, type SetSearch } from "../symbolic/search.ts";
@@ -23,6 +23,8 @@ import { Violations } from "./violations.ts";
 
 /** The default limit on states, 70 million million, so that numbers of transitions stay exact. */
 export const mostStatesInSets: number = 2 ** 46;
+
+const operationsPerMillisecond = 1_000;
 
 /** How often counting may yield if a limit has ended the search: after about half a second. */
 const mostYieldsAfterLimit = 4;
@@ -63,7 +65,8 @@ export function* diagrams<V extends Vocabulary>(job: Job<V>): Generator<Progress
   const describe = (isComplete: boolean): Progress => {
     if (isComplete) checkAll(symmetry, normalisation);
     const found = violations.note(isComplete ? decisions : [], deciderOf);
-    return { states: countFound(), transitions: 0, depth: counts.depth, frontier: counts.frontier, ...found };
+    const work = countLearning(space) + sets.diagrams.cache.work / operationsPerMillisecond;
+    return { states: countFound(), transitions: 0, depth: counts.depth, frontier: counts.frontier, work, ...found };
   };
   for (const isComplete of untilRefused(search.run())) {
     isRefused = isComplete === "memory";

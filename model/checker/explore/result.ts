@@ -51,8 +51,8 @@ export interface Verdict {
   readonly steps?: number;
   readonly trace?: Trace;
   /**
-   * Of an undecided claim about infinite runs: a run whose loop has repeated as often as it was tried, while its epochs
-   * drift apart. It is a counterexample if the declaration in `undeclared` is true. Only {@link decide} sets it.
+   * Of a claim about infinite runs that is undecided, at least with requests: a run whose loop has repeated as often as
+   * it was tried. It is a counterexample if the declaration in `undeclared` is true. Only {@link decide} sets it.
    */
   readonly longRun?: Trace;
   /** The search that has decided it. Only {@link decide} sets it, if it has combined several searches. */

@@ -336,7 +336,7 @@ export function* decidingAfter<V extends Vocabulary>(
  * Builds the graph of all states, and decides the liveness claims on it.
  *
  * @param others - other claims to evaluate in each state, as bits
- * @param check - called when the graph is built, before any claim is decided
+ * @param check - called while the graph is built, and before any claim is decided
  */
 export function* livenessFindings<V extends Vocabulary>(
   { space, claims, options }: Job<V>,
@@ -345,30 +345,36 @@ export function* livenessFindings<V extends Vocabulary>(
 ): Generator<Progress, { readonly graph: Graph<V>; readonly findings: LivenessFindings }> {
   const questions = questionsOf(claims);
   const graph = new Graph(space);
-  yield* graph.build(
-    questions.reduce((bits, { good, calls = good }) => bits | (1 << good) | (1 << calls), others),
-    options,
-  );
+  const predicates = questions.reduce((bits, { good, calls = good }) => bits | (1 << good) | (1 << calls), others);
+  let last: Progress | null = null;
+  for (last of graph.build(predicates, options)) {
+    check?.();
+    yield last;
+  }
   check?.();
   const { unfinished } = graph;
   if (unfinished === "interrupted" || unfinished === "memory")
     return { graph, findings: { of: new Map(), unfinished } };
   const recurring: LivenessClaim<V>[] = [];
-  const found = new Map(
-    questions.map((question) => {
-      const { claim, good } = question;
-      const conditions: Conditions = {
-        fairness: premisesOf(question, options),
-        isRecurring: recurring.some((other) => isSamePredicate(other, claim)),
-        isShown: options.lassos !== false,
-        isTimed: options.staysAfter === true,
-      };
-      const finding = decide(graph, question, conditions);
-      const isRecurring = claim.kind === "eventuallyAlways" || claim.kind === "alwaysEventually";
-      if (isRecurring && finding.verdict === "holds") recurring.push(claim);
-      return [good, finding] as const;
-    }),
-  );
+  const found = new Map<number, LivenessFinding>();
+  for (const question of questions) {
+    // In a large graph each claim takes a second or more, and Ctrl-C must not wait for all of them.
+    if (last !== null) {
+      yield last;
+      if (options.signal?.aborted === true) return { graph, findings: { of: found, unfinished: "interrupted" } };
+    }
+    const { claim, good } = question;
+    const conditions: Conditions = {
+      fairness: premisesOf(question, options),
+      isRecurring: recurring.some((other) => isSamePredicate(other, claim)),
+      isShown: options.lassos !== false,
+      isTimed: options.staysAfter === true,
+    };
+    const finding = decide(graph, question, conditions);
+    const isRecurring = claim.kind === "eventuallyAlways" || claim.kind === "alwaysEventually";
+    if (isRecurring && finding.verdict === "holds") recurring.push(claim);
+    found.set(good, finding);
+  }
   return { graph, findings: { of: found, unfinished } };
 }
 

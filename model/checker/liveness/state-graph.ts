@@ -2,7 +2,7 @@
 import type { Vocabulary } from "../../../spec/vocabulary.ts";
 import type { TransitionId } from "../semantics/transition-kinds.ts";
 import type { Progress } from "../state-space/limits.ts";
-import { type Limits, limitReached, pace } from "../state-space/limits.ts";
+import { countLearning, type Limits, limitReached, pace } from "../state-space/limits.ts";
 import type { OnSilentStep } from "../state-space/representatives.ts";
 import type { StateSpace } from "../state-space/state-space.ts";
 import { SuccessorEnumerator } from "../state-space/successors.ts";
@@ -165,7 +165,13 @@ export class Graph<V extends Vocabulary> {
       return number;
     };
     const progress = (depth: number): Progress => {
-      return { states: states.size, transitions: targets.length, depth, frontier: states.size - this.expanded };
+      return {
+        states: states.size,
+        transitions: targets.length,
+        depth,
+        frontier: states.size - this.expanded,
+        work: countLearning(space),
+      };
     };
     const isStopped = (): boolean => {
       const stopped = limitReached(space, states.size, { maxStates: mostGraphStates, ...limits });

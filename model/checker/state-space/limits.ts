@@ -67,6 +67,11 @@ export function limitReached<V extends Vocabulary>(
   return memory !== undefined && memory() >= 0.9 ? "memory" : null;
 }
 
+/** The work for new cells and for calls of the model's functions, in about the milliseconds that it takes. */
+export function countLearning<V extends Vocabulary>({ cells, protocol, evaluator }: StateSpace<V>): number {
+  return (cells.size + 2 * protocol.steps + evaluator.predicates.calls) / 30;
+}
+
 /** Thrown in the middle of an expansion if a limit is reached and the expansion may take too long to finish. */
 class LimitReached extends Error {}
 
@@ -170,6 +175,8 @@ export interface Progress {
   readonly depth: number;
   /** The number of states at that depth; depth first, the number of states that wait to be expanded. */
   readonly frontier: number;
+  /** The work so far that the transitions do not show, in about the milliseconds that it takes. It is counted, not timed. */
+  readonly work?: number;
   /** In random walks: the number that is finished, and the number in all. */
   readonly walks?: { readonly done: number; readonly all: number };
   /** What is known to be violated so far, in the order in which it was found; absent if nothing is. */

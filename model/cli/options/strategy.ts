@@ -93,6 +93,7 @@ export function strategyInWords(result: Exploration): string | null {
 /** Whether no shorter trace exists. */
 export function isShortest({ strategy, reduction }: Exploration, verdict?: Verdict): boolean {
   const by = verdict?.decidedBy;
+  if (verdict?.trace?.saturation !== undefined) return false;
   if (verdict?.liveness !== undefined && (by ?? strategy) === "diagrams") return false;
   if (by !== undefined) return ["breadth", "representatives", "diagrams"].includes(by);
   return !reduction && strategy !== "depth" && strategy !== "walk";

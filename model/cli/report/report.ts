@@ -42,6 +42,7 @@ export function reportOf(result: Decision, told: Told, whole: Page): string {
     ...summaryLines(result, told, page),
     ...(result.profile === undefined ? [] : profileLines(result.profile, result, page)),
     ...tracesLines(result, told, page),
+    ...longRunLines(result, page),
     ...(told.call === undefined ? [] : endingLines(result, told.call)),
   ].join("\n");
 }
@@ -153,6 +154,21 @@ function tracesLines(result: Decision, told: Told, page: Page): readonly string[
     if (known === undefined) printed.push({ claim, trace });
   }
   return lines;
+}
+
+/** The first run that only lacks a declaration to be a counterexample. */
+function longRunLines({ verdicts }: Decision, page: Page): readonly string[] {
+  const suspected = verdicts.find(({ longRun, verdict }) => longRun !== undefined && verdict !== "violated");
+  if (suspected === undefined) return [];
+  const why =
+    "Its loop was replayed on the protocol many times. It could still end at some gap between epochs that was not tried, so it is no verdict. If saturation: 2 is true of the protocol and you add it to epochs, this is a counterexample.";
+  return [
+    "",
+    ...hanging("", page.paint("bold", `A long run that seems to violate “${nameOf(suspected)}”`), page.width),
+    ...hanging("  ", why, page.width),
+    "",
+    ...traceLines(suspected.longRun!, { ...page, isSuspected: true }),
+  ];
 }
 
 const returnsHint =
