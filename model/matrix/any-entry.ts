@@ -1,28 +1,22 @@
 /** Decides a cell that is not recorded: one of a user's protocol, or one with other options. */
 
 import { atMostOneLeads } from "../../spec/claims/election.ts";
+import { oneLeadsForGood } from "../../spec/claims/recovery.ts";
 import type { Model } from "../../spec/model.ts";
 import { changed, type Entry } from "../catalogue/entry.ts";
 import { exploringOnFifo } from "../catalogue/explore-entry.ts";
 import { needsRuns, steppingDownClaims } from "../catalogue/leaders.ts";
-import {
-  modelOf,
-  type RecoveryEvidence,
-  recovering,
-  recoveryClaimsFor,
-  recoveryIn,
-  stayingIn,
-} from "../catalogue/recoveries.ts";
-import { isRefusal } from "../checker/decide/attempt.ts";
-import { usualStatesUntilFailover } from "../checker/decide/choice-options.ts";
+import { lookedAtForRecovery, modelOf, type RecoveryEvidence, recoveryIn, stayingIn } from "../catalogue/recoveries.ts";
+import { type ChoiceOptions, statesOfFirstLevels, usualStatesUntilFailover } from "../checker/decide/choice-options.ts";
 import { findSource, isRefutable } from "../checker/decide/decision.ts";
 import { raiseBounds } from "../checker/decide/failover.ts";
-import { decideInSets } from "../checker/decide/in-sets.ts";
 import { hasRequests } from "../checker/decide/inputs.ts";
 import { type Decision, deciding, type Exploration, exploring, type Limits, type Progress } from "../checker/index.ts";
-import { allowForAll } from "../checker/reduction/epochs/allowed.ts";
+import { decideWithAcceptance } from "./accepted-leader.ts";
 import { type Answer, asExplored, without } from "./answer.ts";
+import { decideRecovery } from "./cell.ts";
 import { recoveryOf } from "./cell-result.ts";
+import { joinClaims, takePart } from "./joint-claims.ts";
 import { addRuns, type Trial } from "./trial.ts";
 
 /** The default of `--max-states` in `matrix` and `docs`. */
@@ -31,6 +25,13 @@ export const usualStatesOfACell = 100_000;
 /** How many times the usual work is wanted. Below 1, no search goes beyond the limit on states. */
 function measureEffort({ maxStates = usualStatesOfACell }: Limits): number {
   return maxStates / usualStatesOfACell;
+}
+
+/** How `decide` spends the effort. With `keepsLimit`, no search goes beyond the limit on states. */
+function chooseEffort(limits: Limits, keepsLimit = false): ChoiceOptions {
+  const effort = measureEffort(limits);
+  const statesUntilFailover = effort < 1 || keepsLimit ? limits.maxStates : effort * usualStatesUntilFailover;
+  return { goesOnAtLimit: true, statesUntilFailover };
 }
 
 /** The last resort for each question, in seconds. Work is counted, but even a few states may be very large. */
@@ -58,14 +59,12 @@ export function decideClaims(
   { testsBounds = true, isTooLarge = false }: { readonly testsBounds?: boolean; readonly isTooLarge?: boolean } = {},
 ): Generator<Progress, Decision> {
   const tries = { triesRequests: !given.includes("requests"), triesLongPause: !given.includes("missedTicks") };
-  const effort = measureEffort(limits);
-  const statesUntilFailover = effort < 1 || isTooLarge ? limits.maxStates : effort * usualStatesUntilFailover;
   return deciding(model, scenario, {
     ...limits,
     ...tries,
     parameters,
     testsBounds,
-    choice: { goesOnAtLimit: true, statesUntilFailover },
+    choice: chooseEffort(limits, isTooLarge),
   });
 }
 
@@ -75,7 +74,9 @@ export function* decideAnyEntry(asked: Entry, isRecoveryAsked: boolean, limits: 
   const limit = (): Limits => ({ ...limits, signal: withinSeconds(seconds, limits.signal) });
   const { model, parameters } = asked;
   let widened = asked;
-  let decision = yield* decideClaims(model, asked, limit());
+  const joint = asked.own === undefined ? null : joinClaims(model, asked.own);
+  const both = yield* decideClaims(joint ?? model, asked, limit());
+  let decision = joint === null ? both : takePart(both, model);
   // If two lead only with requests or in a longer pause, all else is asked about that scenario.
   const { requests, missedTicks } = (findSource(atMostOneLeads().name, decision.trial) ?? asked).scenario;
   const earlier = decision.trial?.refutations ?? [];
@@ -85,7 +86,9 @@ export function* decideAnyEntry(asked: Entry, isRecoveryAsked: boolean, limits: 
   }
   const isTooLarge =
     widened === asked && decision.verdicts.some((one) => isRefutable(one) && one.verdict === "undecided");
-  const own = asked.own === undefined ? undefined : yield* decideClaims(asked.own, asked, limit(), { isTooLarge });
+  const own =
+    asked.own &&
+    (joint === null ? yield* decideClaims(asked.own, asked, limit(), { isTooLarge }) : takePart(both, asked.own));
   const { trial: tried, ...first } = decision;
   const { verdicts, stopped } = first;
   const whole: Exploration = tried?.inAllEpochs ?? tried?.raised ?? first;
@@ -109,18 +112,17 @@ export function* decideAnyEntry(asked: Entry, isRecoveryAsked: boolean, limits: 
     if (beyond.verdicts.some(({ verdict }) => verdict === "violated")) trial = addRuns(trial, beyond);
   }
   if (isRecoveryAsked) {
-    const found = yield* recoveringWithRequests(entry, limits);
+    const found = yield* recoveringWithRequests(entry, limit());
     if (widened === asked || found.recovery === "never again") return { ...answer(), recovery: without(found) };
     // A request or a longer pause may be the only way out of a state in which the given scenario is stuck.
     const faults = { requests: asked.scenario.requests, missedTicks: asked.scenario.missedTicks };
     const narrow = { ...entry, scenario: { ...scenario, ...faults } };
-    const given = yield* recovering(narrow, limits, { claims: recoveryClaimsFor(narrow) });
+    const given = yield* decideRecoveryOf(narrow, limit(), true);
     if (given.recovery !== "never again") return { ...answer(), recovery: without(found) };
     trial = addRuns(trial, found.exploration);
     return { ...answer(), recovery: without(given) };
   }
-  if (isFenced)
-    trial = addRuns(trial, (yield* recovering(entry, limits, { isShown: false, isTimed: false })).exploration);
+  if (isFenced) trial = addRuns(trial, (yield* decideRecoveryOf(entry, limit(), true)).exploration);
   return answer();
 }
 
@@ -129,66 +131,48 @@ const mostRequests = 3;
 
 /** Decides whether an entry recovers. If the model declares requests and the user has set no number, a few are tried. */
 function* recoveringWithRequests(entry: Entry, limits: Limits): Generator<Progress, RecoveryEvidence> {
-  const decideWith = function* (asked: Entry): Generator<Progress, RecoveryEvidence> {
-    return yield* addSets(yield* addRelativeEpochs(yield* recovering(asked, limits), limits), limits);
-  };
-  let worst = yield* decideWith(entry);
+  let worst = yield* decideRecoveryOf(entry, limits);
   if (entry.given?.includes("requests") || !hasRequests(entry.model, worst.exploration)) return worst;
   const wordOf = (recovery: RecoveryEvidence): string => recoveryOf({ recovery }).word;
-  const rank = (recovery: RecoveryEvidence): number => ["loops", "refused", "stuck"].indexOf(wordOf(recovery));
+  const rank = (recovery: RecoveryEvidence): number => {
+    const failure = ["loops", "refused", "stuck"].indexOf(wordOf(recovery));
+    return failure >= 0 ? 2 + failure : Number(recovery.exploration.verdicts.some(({ longRun }) => longRun));
+  };
   let last = worst;
   let withRequests = entry.scenario.requests;
   for (let requests = withRequests + 1; requests <= mostRequests; requests++) {
     if (last.exploration.stopped !== null || worst.recovery === "never again") break;
     const more = { ...entry, scenario: { ...entry.scenario, requests } };
     // The first request decides whether the cell may say that it recovers, so it gets every search.
-    last = yield* requests === 1 && wordOf(worst) === "recovers" ? decideWith(more) : recovering(more, limits);
+    last = yield* decideRecoveryOf(more, limits, requests > 1 || wordOf(worst) !== "recovers");
     if (rank(last) > rank(worst)) worst = last;
     if (wordOf(last) === "recovers") withRequests = requests;
   }
   return wordOf(worst) === "recovers" ? { ...worst, withRequests } : worst;
 }
 
-/** Tries relative epochs if recovery is undecided. The search for safety may have ended before it came to them. */
-function* addRelativeEpochs(found: RecoveryEvidence, limits: Limits): Generator<Progress, RecoveryEvidence> {
-  const { model, scenario, relativeEpochs } = found.entry;
-  // Without ticks, messages pile up, and the search would not end.
-  const mayEnd = relativeEpochs !== true && scenario.timing === "timely";
-  const isPossible = mayEnd && allowForAll(model, scenario, modelOf(found.entry).claims) !== null;
-  if (!isPossible || recoveryOf({ recovery: found }).word !== "undecided") return found;
-  try {
-    const entry = { ...found.entry, relativeEpochs: true, scenario: { ...scenario, bounds: {} } };
-    const { maxStates = usualStatesOfACell, ...others } = limits;
-    // A look that is long keeps to the limit of states.
-    const recovery = yield* recovering(
-      { ...entry, lookForRecovery: { relativeEpochs: true, isLong: true } },
-      { ...others, maxStates },
-    );
-    return recoveryOf({ recovery }).word === "undecided" ? found : { ...recovery, entry };
-  } catch (error) {
-    if (isRefusal(error)) return found;
-    throw error;
-  }
-}
-
-/** The time for diagrams in each cell, in milliseconds. Their counted work can take four times as long as it says. */
-const timeForSets = 10_000;
-
-/** Tries diagrams if recovery is undecided. Where epochs can drift apart, they would not end. */
-function* addSets(found: RecoveryEvidence, limits: Limits): Generator<Progress, RecoveryEvidence> {
-  const { maxStates: _, ...others } = limits;
-  const { model, scenario, parameters } = found.entry;
-  const hasEpochs = model.epochs !== undefined;
-  const mayEnd = hasEpochs
-    ? scenario.restarts + scenario.amnesia + scenario.partitions === 0
-    : found.exploration.cut === 0 && !("inflight" in scenario.bounds);
-  const isOpen = recoveryOf({ recovery: found }).word === "undecided" && measureEffort(limits) >= 1;
-  if (!isOpen || !mayEnd || scenario.timing !== "timely") return found;
-  const asked = modelOf(found.entry);
-  const effort = { now: () => performance.now(), patience: timeForSets * measureEffort(limits) };
-  const whole = hasEpochs ? { ...scenario, bounds: {} } : scenario;
-  const exploration = yield* decideInSets(asked, asked.claims, whole, { ...others, parameters }, effort);
-  if (exploration === null) return found;
-  const entry = asExplored(found.entry, exploration);
-  return { entry, exploration, recovery: recoveryIn(exploration), stays: stayingIn(exploration) };
+/** Decides the claims of `check --recovers` in the scenario of an entry, with its number of requests. */
+function* decideRecoveryOf(given: Entry, limits: Limits, keepsLimit = false): Generator<Progress, RecoveryEvidence> {
+  const { lookForRecovery: _, ...plain } = given;
+  const entry = lookedAtForRecovery(plain);
+  const { scenario, parameters } = entry;
+  const model = modelOf(entry);
+  // The real epochs mostly have no end, so relative ones get their turn early.
+  const isEarly = model.epochs !== undefined && scenario.timing === "timely";
+  const choice = { ...chooseEffort(limits, keepsLimit), ...(isEarly && { from: statesOfFirstLevels }) };
+  const options = { ...limits, parameters, staysAfter: true, testsBounds: true, triesRequests: false, choice };
+  const refused = steppingDownClaims(scenario.nodes);
+  const { trial, ...decision } = yield* decideWithAcceptance(
+    { model, scenario, options, refused, bounds: {} },
+    (asked) => deciding(asked, scenario, options),
+  );
+  const { verdicts } = decision;
+  const { because } = decideRecovery({ recovery: verdicts, others: [], isUnearned: false, hasEpochs: true });
+  const exploration = { ...decision, ...findSource(because ?? oneLeadsForGood().name, trial), verdicts };
+  return {
+    entry: asExplored(entry, exploration),
+    exploration,
+    recovery: recoveryIn(decision),
+    stays: stayingIn(decision),
+  };
 }

@@ -99,10 +99,11 @@ export function decideRecovery(cell: RecoveryVerdicts): RecoveryAnswer {
   // Without a history, a leader is compared with the epochs that are known. They must include all that had a leader.
   const hasHistory = stepping.some(({ claim }) => claim === noRefusedLeaderStays(0).name);
   const known = hasHistory || stepping.length === 0 ? "holds" : readVerdict(cell, others, ledEpochsAreKnown().name);
-  const isAccepted = stepping.length === 0 ? !hasEpochs : stepping.every(({ verdict }) => verdict === "holds");
+  const isAccepted = stepping.length === 0 ? !hasEpochs : stepping.every(({ verdict }) => verdict.startsWith("holds"));
+  const isBounded = known !== "holds" || stepping.some(({ verdict }) => verdict !== "holds");
   const stays = readVerdict(cell, recovery, oneLeadsForGood().name) === "holds";
   return stays && isAccepted && known.startsWith("holds")
-    ? { word: "recovers", isWithinBounds: known !== "holds" || cell.isMilder === true, because: null }
+    ? { word: "recovers", isWithinBounds: isBounded || cell.isMilder === true, because: null }
     : { word: "undecided", isWithinBounds: false, because: null };
 }
 

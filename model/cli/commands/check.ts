@@ -25,6 +25,7 @@ import {
   StepError,
   withWitnesses,
 } from "../../checker/index.ts";
+import { decideWithAcceptance } from "../../matrix/accepted-leader.ts";
 import { wrapped } from "../../output/text/layout.ts";
 import { isPath } from "../load/load.ts";
 import { type Subject, subjectOf } from "../load/subject.ts";
@@ -68,7 +69,6 @@ import {
 import { VectorFile } from "../report/vectors.ts";
 import { writeException } from "./check-exception.ts";
 import { checkHelp } from "./check-help.ts";
-import { decideRecovery } from "./check-recovers.ts";
 
 const claimOptions = {
   claim: {
@@ -268,7 +268,7 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
     };
     if (!given.recovers) return yield* decideModel(model);
     const refused = listRecoveryClaims(asked.model, scenario.nodes).slice(-scenario.nodes);
-    return yield* decideRecovery({ model, scenario, options, refused, bounds: subject.bounds }, decideModel);
+    return yield* decideWithAcceptance({ model, scenario, options, refused, bounds: subject.bounds }, decideModel);
   };
   const fallbacks: Fallbacks = {
     mayRestart: (error) => mayRestart(error, given.claim.length > 0),

@@ -1,21 +1,21 @@
 /**
- * The second half of `check --recovers`: whether a store accepts the leader that stays.
+ * The second half of recovery, for `check --recovers` and the matrix of a user: whether a store accepts the leader that stays.
  *
  * @remarks
  * These claims have a history variable, which rules out merged gaps between epochs. Where epochs may drift apart, they
- * follow from two others, as in the matrix: no leader stays behind an epoch that is known, and every epoch that had a
+ * follow from two others, as in the recorded matrix: no leader stays behind an epoch that is known, and every epoch that had a
  * leader is known. The second has a history variable, too, so it is only checked within bounds.
  */
 
-import type { Claim } from "../../../spec/claim.ts";
-import { ledEpochsAreKnown } from "../../../spec/claims/fencing.ts";
-import type { Model } from "../../../spec/model.ts";
-import { changed } from "../../catalogue/entry.ts";
-import { steppingDownClaims } from "../../catalogue/leaders.ts";
-import { isRefusal } from "../../checker/decide/attempt.ts";
-import { addRefutations, findSource, listRefutations } from "../../checker/decide/decision.ts";
-import { mayDrift } from "../../checker/decide/in-sets.ts";
-import { isClaimedIn } from "../../checker/explore/tested.ts";
+import type { Claim } from "../../spec/claim.ts";
+import { ledEpochsAreKnown } from "../../spec/claims/fencing.ts";
+import type { Model } from "../../spec/model.ts";
+import { changed } from "../catalogue/entry.ts";
+import { steppingDownClaims } from "../catalogue/leaders.ts";
+import { isRefusal } from "../checker/decide/attempt.ts";
+import { addRefutations, findSource, listRefutations } from "../checker/decide/decision.ts";
+import { mayDrift } from "../checker/decide/in-sets.ts";
+import { isClaimedIn } from "../checker/explore/tested.ts";
 import {
   configurationsOf,
   type DecideOptions,
@@ -24,9 +24,9 @@ import {
   type Progress,
   type Scenario,
   type Verdict,
-} from "../../checker/index.ts";
-import { allowShortcut } from "../../checker/reduction/epochs/allowed.ts";
-import { findMeasure } from "../../checker/semantics/measures.ts";
+} from "../checker/index.ts";
+import { allowShortcut } from "../checker/reduction/epochs/allowed.ts";
+import { findMeasure } from "../checker/semantics/measures.ts";
 
 /** The search that the user has asked for, of a model with other claims of the same names. */
 type Search = (model: Model) => Generator<Progress, Decision>;
@@ -46,7 +46,7 @@ export interface RecoveryQuestion {
 const withoutBounds = { bounds: { spread: 2 }, maxStates: 2_000_000 } as const;
 
 /** Decides the claims of `--recovers`. Yields progress. */
-export function* decideRecovery(question: RecoveryQuestion, search: Search): Generator<Progress, Decision> {
+export function* decideWithAcceptance(question: RecoveryQuestion, search: Search): Generator<Progress, Decision> {
   const { model, scenario, options, refused } = question;
   const names = refused.map(({ name }) => name);
   const outdated = steppingDownClaims(scenario.nodes, false).map((claim, i) => ({

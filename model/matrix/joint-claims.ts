@@ -1,0 +1,73 @@
+/** One decision for the claims about leaders and a protocol's own, where both would search the same states. */
+import { type Claim, isLiveness } from "../../spec/claim.ts";
+import { identify } from "../../spec/copies.ts";
+import type { Model } from "../../spec/model.ts";
+import { changed } from "../catalogue/entry.ts";
+import { withClaims } from "../catalogue/leaders.ts";
+import { isFinished } from "../checker/decide/judge.ts";
+import { type Decision, type Exploration, type Verdict, withWitnesses } from "../checker/index.ts";
+import { checkModel } from "../checker/semantics/check-model.ts";
+import { isSameClaim } from "../checker/semantics/same-claim.ts";
+
+/** One search has room for little more than this many claims and witnesses. */
+const mostClaims = 24;
+
+/**
+ * The model with the claims of both; `null` if the protocol's own could change what is found about leaders. They could
+ * if they need more states or other searches, or use the same name for something else.
+ */
+export function joinClaims(leaders: Model, given: Model): Model | null {
+  const own = checkModel(given, "matrix");
+  const known = withWitnesses(leaders.claims);
+  const histories = known.flatMap(({ history }) => (history === undefined ? [] : [identify(history)]));
+  const fits = (claim: Claim): boolean => {
+    const namesake = known.find(({ name }) => name === claim.name);
+    if (namesake !== undefined) return isSameClaim(claim, namesake) && describe(claim) === describe(namesake);
+    return !isLiveness(claim) && (claim.history === undefined || histories.includes(identify(claim.history)));
+  };
+  const all = withWitnesses(own.claims);
+  return all.length <= mostClaims && all.every(fits) ? changed(own, { claims: withClaims(own, leaders.claims) }) : null;
+}
+
+/** What else a verdict depends on. */
+function describe({ witness, needs, relativeEpochs, mayForget }: Claim): string {
+  return JSON.stringify([witness?.name, needs?.words, relativeEpochs, mayForget]);
+}
+
+/** The part of a joint decision that is about the claims of one of the two models. */
+export function takePart(both: Decision, model: Model): Decision {
+  const claims = withWitnesses(checkModel(model, "matrix").claims);
+  const select = <T extends Exploration>(search: T): T => ({
+    ...search,
+    verdicts: claims.flatMap(({ name, under }): readonly Verdict[] => {
+      const found = search.verdicts.find(({ claim }) => claim === name);
+      if (found === undefined) return [];
+      const { witnessOf: _, ...verdict } = found;
+      const witnessOf = claims.filter(({ witness }) => witness?.name === name).map((one) => one.name);
+      // A namesake has the premises of the protocol, and the claims about leaders have none.
+      return [
+        { ...verdict, under, claimed: found.claimed && under.length > 0, ...(witnessOf.length > 0 && { witnessOf }) },
+      ];
+    }),
+  });
+  const hasVerdicts = ({ verdicts }: Exploration): boolean => verdicts.length > 0;
+  const { trial, unmarked: _, ...part } = select(both);
+  const unmarked = both.unmarked?.filter((name) => claims.some((claim) => claim.name === name)) ?? [];
+  const isDecided = part.verdicts.every(({ verdict }) => verdict === "holds" || verdict === "violated");
+  const { growth: __, covered: ___, ...finished } = part;
+  const isEnough = isDecided && !isFinished(both) && both.stopped !== "interrupted";
+  const decision: Decision = isEnough
+    ? { ...finished, stopped: "decided" }
+    : { ...part, ...(unmarked.length > 0 && { unmarked }) };
+  if (trial === undefined) return decision;
+  const [inAllEpochs, raised] = [trial.inAllEpochs, trial.raised].map((search) => search && select(search));
+  return {
+    ...decision,
+    trial: {
+      ...(trial.chance && { chance: trial.chance }),
+      ...(inAllEpochs && hasVerdicts(inAllEpochs) && { inAllEpochs }),
+      ...(raised && hasVerdicts(raised) && { raised }),
+      refutations: trial.refutations.map(select).filter(hasVerdicts),
+    },
+  };
+}
