@@ -8,10 +8,11 @@
 import type { Claim } from "../../spec/claim.ts";
 import type { Entry, Evidence } from "../catalogue/entry.ts";
 import { exploringOnFifo, optionsOf } from "../catalogue/explore-entry.ts";
-import { leadersClaims, leadersIn } from "../catalogue/leaders.ts";
+import { leadersClaims } from "../catalogue/leaders.ts";
 import { areEnoughForSafety, modelOf, type RecoveryEvidence, recovering } from "../catalogue/recoveries.ts";
 import { type ExploreOptions, exploring, type Progress } from "../checker/index.ts";
 import { asymmetryOf } from "../checker/reduction/symmetry/asymmetry.ts";
+import { safetyIn } from "./cell.ts";
 
 type Limits = Pick<ExploreOptions, "signal" | "memory" | "maxStates">;
 
@@ -52,9 +53,9 @@ export function* countingLeaders(entry: Entry, limits: Limits): Generator<Progre
   const options: ExploreOptions = { ...limits, ...optionsOf(entry), symmetry, traces: false };
   const claims = claimsOf(entry).map(({ name }) => name);
   const exploration = yield* exploring(model, scenario, { ...options, claims });
-  const { leaders, because } = leadersIn(exploration.verdicts, [], false);
+  const { word, because } = safetyIn(exploration.verdicts);
   // Only the counterexample to epochs is shown, by its length.
-  const shown = exploration.verdicts.filter(({ claim }) => leaders === "two" && claim === because);
+  const shown = exploration.verdicts.filter(({ claim }) => word === "two" && claim === because);
   const easier = exploringOnFifo(model, { ...exploration, verdicts: shown }, options);
   return { entry, exploration, onFifo: easier === null ? null : yield* easier };
 }

@@ -1,13 +1,20 @@
 /** The results for a cell of the crisis matrix, with what the other cells of its row add. */
 import { findCrisis, isIncludedIn } from "../catalogue/crises.ts";
 import type { Entry, Evidence } from "../catalogue/entry.ts";
-import { type CellVerdicts, decideCell, type LeadersFinding } from "../catalogue/leaders.ts";
 import { isPromisedIn } from "../catalogue/promised.ts";
 import { findProvedClaim } from "../catalogue/proved.ts";
 import type { RecoveryEvidence } from "../catalogue/recoveries.ts";
 import type { Exploration, Verdict } from "../checker/index.ts";
 import { type Answer, asExplored, evidenceIn, recoveryEvidenceIn } from "./answer.ts";
-import { decideRecovery, decideSafety, type RecoveryAnswer, type SafetyAnswer, type SafetyVerdicts } from "./cell.ts";
+import {
+  type CellVerdicts,
+  decideRecovery,
+  decideSafety,
+  type RecoveryAnswer,
+  type SafetyAnswer,
+  type SafetyVerdicts,
+} from "./cell.ts";
+import { joinAnswers, type LeadersFinding } from "./json-leaders.ts";
 import { shareCounterexamples } from "./shared-runs.ts";
 import { gatherVerdicts, type Trial } from "./trial.ts";
 
@@ -75,7 +82,7 @@ export function hasRecovery(found: CellResult): found is CellResult & RecoveryRe
 
 /** Both questions in one answer, as `--json` has always given it. */
 export function leadersOf(found: CellResult): LeadersFinding {
-  return decideCell(verdictsOf(found), found.milder?.map(verdictsOf));
+  return joinAnswers(verdictsOf(found), found.milder?.map(verdictsOf));
 }
 
 function verdictsOf(found: CellResult): CellVerdicts & SafetyVerdicts {

@@ -3,7 +3,7 @@ import { atMostOneLeads, oneLeaderPerEpoch, somebodyLeads } from "../../spec/cla
 import { epochsTellLeadersApart, ledEpochsAreKnown, noRefusedLeaderStays } from "../../spec/claims/fencing.ts";
 import { oneCanLeadAgain, oneLeadsAgainAndAgain, oneLeadsForGood } from "../../spec/claims/recovery.ts";
 import { findCrisis, isIncludedIn } from "../catalogue/crises.ts";
-import { type CellVerdicts, isSteppingDown } from "../catalogue/leaders.ts";
+import { isSteppingDown } from "../catalogue/leaders.ts";
 import type { Verdict, VerdictName } from "../checker/index.ts";
 
 type Found = Pick<Verdict, "claim" | "verdict">;
@@ -28,6 +28,20 @@ export interface RecoveryAnswer {
   readonly isWithinBounds: boolean;
   /** The claim whose counterexample shows why it does not recover; `null` if there is none. */
   readonly because: string | null;
+}
+
+/** The verdicts that decide a cell of the matrix. */
+export interface CellVerdicts {
+  readonly crisis: string;
+  /** On the claims about states. A claim may be there twice, if it was refuted beyond the bounds. */
+  readonly safety: readonly Found[];
+  readonly runs: readonly Found[];
+  /** Whether `runs` were decided on all states within their bounds. */
+  readonly isWhole: boolean;
+  /** Whether what holds within the bounds says nothing: see `trial.ts`. */
+  readonly isUnearned: boolean;
+  /** The claim about the number of leaders that is proved: see `proved.ts`. */
+  readonly proved?: string | undefined;
 }
 
 /** The verdicts that decide how many can lead. */
@@ -69,6 +83,11 @@ export function decideSafety(cell: SafetyVerdicts, row: readonly SafetyVerdicts[
   return answer(isFencedProved ? "one or fenced" : "undecided", null);
 }
 
+/** How many can lead at once by the verdicts of one search, without proofs or other cells. */
+export function safetyIn(safety: readonly Found[]): Pick<SafetyAnswer, "word" | "because"> {
+  return decideSafety({ crisis: "calm", safety, isUnearned: false, isPromised: true });
+}
+
 /** The verdicts that decide whether a cell recovers. */
 export interface RecoveryVerdicts extends Pick<CellVerdicts, "isUnearned"> {
   /** Those of the search for recovery. */
@@ -107,12 +126,13 @@ export function decideRecovery(cell: RecoveryVerdicts): RecoveryAnswer {
     : { word: "undecided", isWithinBounds: false, because: null };
 }
 
-function findViolated(all: readonly Found[], name: string): Found | undefined {
+/** The verdict that a claim is violated, if there is one. */
+export function findViolated(all: readonly Found[], name: string): Found | undefined {
   return all.find(({ claim, verdict }) => claim === name && verdict === "violated");
 }
 
 /** The verdict on a claim. What holds within bounds that were not earned is undecided. */
-function readVerdict(
+export function readVerdict(
   { isUnearned }: Pick<CellVerdicts, "isUnearned">,
   all: readonly Found[],
   name: string,

@@ -4,13 +4,14 @@ import { epochsTellLeadersApart } from "../../spec/claims/fencing.ts";
 import type { Model } from "../../spec/model.ts";
 import { findCrisis, fitCrisis, linksIn } from "../catalogue/crises.ts";
 import { changed, type Entry } from "../catalogue/entry.ts";
-import { leadersClaims, leadersIn } from "../catalogue/leaders.ts";
+import { leadersClaims } from "../catalogue/leaders.ts";
 import { findProvedClaim } from "../catalogue/proved.ts";
 import { rows } from "../catalogue/rows.ts";
 import { countWalkSteps, raiseBoundsUntilFailover } from "../checker/decide/failover.ts";
 import { refuteBeyondBounds } from "../checker/decide/refute.ts";
 import { type Exploration, type ExploreOptions, exploring, type Progress, type Scenario } from "../checker/index.ts";
 import { asymmetryOf } from "../checker/reduction/symmetry/asymmetry.ts";
+import { safetyIn } from "./cell.ts";
 import type { Trial } from "./trial.ts";
 
 /** The most processes: with more, a single cell of Raft takes hours. */
@@ -55,7 +56,7 @@ export function* countingAmongMore(entry: Entry, limits: Limits): Generator<Prog
   const isTimely = entry.scenario.timing === "timely";
   const unbounded = { ...entry.scenario, bounds: isTimely ? {} : entry.scenario.bounds };
   const first = yield* exploring(model, unbounded, { ...options, relativeEpochs, maxStates: fewStates, traces: false });
-  if (first.exhaustive || leadersIn(first.verdicts, [], false).leaders === "two") {
+  if (first.exhaustive || safetyIn(first.verdicts).word === "two") {
     return gather(first, {});
   }
 

@@ -3,18 +3,12 @@ import type { Claim } from "../../spec/claim.ts";
 import { atMostOneLeads } from "../../spec/claims/election.ts";
 import { epochsTellLeadersApart } from "../../spec/claims/fencing.ts";
 import { changed, type Entry, type Evidence } from "../catalogue/entry.ts";
-import {
-  type CellVerdicts,
-  isSteppingDown,
-  leadersClaims,
-  leadersIn,
-  needsRuns,
-  steppingDownClaims,
-} from "../catalogue/leaders.ts";
+import { isSteppingDown, leadersClaims, needsRuns, steppingDownClaims } from "../catalogue/leaders.ts";
 import { isMilderForRecovery } from "../catalogue/recoveries.ts";
 import { countWalkSteps, findFailover, mostStatesForAProbe } from "../checker/decide/failover.ts";
 import { refuteBeyondBounds } from "../checker/decide/refute.ts";
 import { type Exploration, type ExploreOptions, exploring, type Progress, type Verdict } from "../checker/index.ts";
+import { type CellVerdicts, safetyIn } from "./cell.ts";
 
 type Limits = Pick<ExploreOptions, "signal" | "memory" | "maxStates">;
 
@@ -41,8 +35,8 @@ export function* testAnswer(
   limits: Limits,
   merged?: Exploration,
 ): Generator<Progress, Trial | undefined> {
-  const { leaders, because } = leadersIn(exploration.verdicts, [], false);
-  if (leaders === "two") return undefined;
+  const { word, because } = safetyIn(exploration.verdicts);
+  if (word === "two") return undefined;
   const { model, scenario, parameters, relativeEpochs = false } = entry;
   const options = { ...limits, parameters, relativeEpochs };
   const symmetry = exploration.symmetry;

@@ -3,11 +3,13 @@ import { describe, expect, test } from "vitest";
 import { setTimer } from "../../spec/effect.ts";
 import type { Model } from "../../spec/model.ts";
 import type { Protocol } from "../../spec/protocol.ts";
-import type { Answer } from "../matrix/answer.ts";
-import { entriesFor } from "../matrix/any-protocol.ts";
-import { decideEntry } from "../matrix/findings.ts";
-import { type CellVerdicts, decideCell, isSteppingDown, type LeadersFinding, leadersIn } from "./leaders.ts";
-import { anyModel } from "./registry.ts";
+import { isSteppingDown } from "../catalogue/leaders.ts";
+import { anyModel } from "../catalogue/registry.ts";
+import type { Answer } from "./answer.ts";
+import { entriesFor } from "./any-protocol.ts";
+import type { CellVerdicts } from "./cell.ts";
+import { decideEntry } from "./findings.ts";
+import { joinAnswers, type LeadersFinding } from "./json-leaders.ts";
 
 type Leading = { readonly leads: boolean; readonly epoch: number };
 interface Kings {
@@ -56,6 +58,12 @@ function run(entry: Parameters<typeof decideEntry>[0]): Answer {
   }
 }
 
+type Found = CellVerdicts["safety"][number];
+
+function leadersIn(safety: readonly Found[], runs: readonly Found[], isWhole: boolean): LeadersFinding {
+  return joinAnswers({ crisis: "calm", safety, runs, isWhole, isUnearned: false });
+}
+
 function answerIn({ safety, recovery }: Answer): LeadersFinding {
   const runs = recovery!.exploration.verdicts.filter(({ claim }) => isSteppingDown(claim));
   return leadersIn(safety!.exploration.verdicts, runs, true);
@@ -82,7 +90,6 @@ test("is one, and vacuous, if nobody ever leads", () => {
 describe("the answer from verdicts", () => {
   const alone = (verdict: "violated" | "holds within bounds"): Found => ({ claim: "at most one leads", verdict });
   const apart = (verdict: "holds" | "violated"): Found => ({ claim: "epochs tell leaders apart", verdict });
-  type Found = Parameters<typeof leadersIn>[0][number];
   const staying: Found = { claim: "process 1 does not stay a refused leader", verdict: "undecided" };
 
   test("is undecided if infinite runs were not explored, or not all of them", () => {
@@ -106,9 +113,16 @@ describe("the answer from verdicts", () => {
     };
     const slow = cell("slow network", [alone("holds within bounds")]);
     const two = [alone("violated"), apart("violated")];
-    expect(decideCell(slow, [cell("late messages", two)]).leaders).toBe("two");
-    expect(decideCell(slow, [cell("amnesia", two)]).leaders).toBe("one");
-    expect(decideCell({ ...slow, isUnearned: true }).leaders).toBe("undecided");
+    expect(joinAnswers(slow, [cell("late messages", two)]).leaders).toBe("two");
+    expect(joinAnswers(slow, [cell("amnesia", two)]).leaders).toBe("one");
+    expect(joinAnswers({ ...slow, isUnearned: true }).leaders).toBe("undecided");
+  });
+
+  test("names a proof beside what was explored, and never in its place", () => {
+    const cell = { crisis: "calm", runs: [], isWhole: true, isUnearned: false, proved: "at most one leads" };
+    const bounded = joinAnswers({ ...cell, safety: [alone("holds within bounds")] });
+    expect(bounded).toMatchObject({ leaders: "one", isWithinBounds: true, isProved: true });
+    expect(joinAnswers({ ...cell, safety: [] }).leaders).toBe("undecided");
   });
 
   test("is one within bounds if two leaders were not found within bounds", () => {
