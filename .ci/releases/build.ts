@@ -44,6 +44,13 @@ export async function buildRelease(release: Release, directory: string): Promise
   await Promise.all(sources.map((file) => compileFile(directory, file)));
 }
 
+/** Bundles the command line of a built release with its own script, so that it starts as fast as it did for users. */
+export function bundleRelease(release: Release, directory: string): void {
+  const input = execFileSync("git", ["archive", releases[release], ".scripts"], { cwd: root });
+  execFileSync("tar", ["-xf", "-"], { cwd: directory, input });
+  execFileSync(process.execPath, [".scripts/bundle.js"], { cwd: directory, stdio: "pipe" });
+}
+
 async function compileFile(directory: string, file: string): Promise<void> {
   const { code } = await transform(readFileSync(join(directory, file), "utf8"), { loader: "ts", target: "node20" });
   const target = join(directory, "dist", file.replace(/\.ts$/, ".js"));

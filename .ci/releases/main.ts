@@ -1,6 +1,7 @@
 /** `npm run test:releases`: programs, reducers and processes of the released commits meet today's package. */
 import "./programs.ts";
 import "./manuals.ts";
+import "./speed.ts";
 import "./reducers.ts";
 import "./memory.ts";
 import "./jobs.ts";

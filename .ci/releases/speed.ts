@@ -1,0 +1,88 @@
+/**
+ * The commands in the manual of the last release take at most three times its processor time. Their counts of states
+ * would be steadier, but they leave out the searches that a command adds by itself.
+ */
+import assert from "node:assert/strict";
+import { readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { test } from "node:test";
+import { bundleRelease, type Release, releases } from "./build.ts";
+import { createProject, findPackage, type Version } from "./packages.ts";
+import { type Command, findCommands } from "./speed/commands.ts";
+import { compare } from "./speed/compare.ts";
+import { type Measurement, measure } from "./speed/measure.ts";
+
+interface Limit {
+  readonly factorMax: number;
+  readonly reason?: string;
+}
+
+const usualLimit: Limit = { factorMax: 3 };
+
+/** Commands that do more on purpose. They are listed by release, so an exception ends with the next one. */
+const exceptions: { readonly [release in Release]?: Readonly<Record<string, Limit>> } = {
+  fourth: {
+    "docs ./appointment.ts": { factorMax: 10, reason: "the page has a row on recovery, which needs its own searches" },
+  },
+};
+
+/** The manual has this only for four processes. With three its own search is short, so an added search stands out. */
+const smallCheck: Command = { page: "docs/check/large-models.md", args: "check raft --relative-epochs --symmetry" };
+
+/** All commands would take too long for CI. `docs/architecture.md` names this selection. */
+const usualPages: readonly string[] = [
+  "README.md",
+  "docs/check/checking.md",
+  "docs/check/documenting.md",
+  "docs/check/large-models.md",
+  "docs/reference/connectivity.md",
+  "docs/algorithms/lelann.md",
+  "docs/algorithms/raft.md",
+  "docs/algorithms/synod.md",
+];
+
+function isUsual({ page, args }: Command): boolean {
+  return usualPages.includes(page) && !/^matrix (raft|synod) --breaking-points/.test(args);
+}
+
+const { INTERREGNUM_COMMANDS: wanted, INTERREGNUM_RELEASE: named } = process.env;
+const release = (named ?? Object.keys(releases).at(-1)) as Release;
+
+/** This only ends a command that runs away. */
+const todaySecondsMax = wanted === undefined ? 120 : 3_600;
+
+function listCommands(): readonly Command[] {
+  const directory = findPackage(release);
+  const files = readdirSync(join(directory, "docs"), { recursive: true }).map((file) => `docs/${file}`);
+  const pages = ["README.md", ...files.filter((file) => file.endsWith(".md"))];
+  const all = [smallCheck, ...pages.flatMap((page) => findCommands(page, readFileSync(join(directory, page), "utf8")))];
+  const chosen = all.filter(wanted === undefined ? isUsual : ({ args }) => wanted === "all" || args.includes(wanted));
+  return [...new Map(chosen.map((command) => [command.args, command])).values()];
+}
+
+function run({ args, file }: Command, version: Version, secondsMax: number): Measurement {
+  const cwd = createProject(version);
+  if (file !== undefined) writeFileSync(join(cwd, file.name), file.code);
+  return measure(`"${process.execPath}" node_modules/interregnum/model/cli/bin.js ${args}`, cwd, secondsMax);
+}
+
+test(`No command does several times the work that it did in the ${release} release`, async (context) => {
+  assert.ok(release in releases, `INTERREGNUM_RELEASE must be one of: ${Object.keys(releases).join(", ")}`);
+  const commands = listCommands();
+  assert.ok(commands.length >= (wanted === undefined ? 15 : 1), `only ${commands.length} commands were found`);
+  bundleRelease(release, findPackage(release));
+  for (const command of commands) {
+    await context.test(`interregnum ${command.args}`, (each) => {
+      const { factorMax, reason } = exceptions[release]?.[command.args] ?? usualLimit;
+      if (reason !== undefined) each.diagnostic(`It may take ${factorMax} times as long: ${reason}`);
+      const { isSlower, times } = compare({
+        today: () => run(command, "today", todaySecondsMax),
+        released: (secondsMax) => run(command, release, secondsMax),
+        factorMax,
+      });
+      each.diagnostic(times);
+      const remedy = "If it does more on purpose, add an exception to .ci/releases/speed.ts.";
+      assert.ok(!isSlower, `It takes more than ${factorMax} times the processor time: ${times}. ${remedy}`);
+    });
+  }
+});

@@ -1,0 +1,29 @@
+/** Finds the commands of a manual that can be measured. */
+
+export interface Command {
+  readonly page: string;
+  /** What follows `npx interregnum`. */
+  readonly args: string;
+  /** The user's file that it reads, as its page shows it. */
+  readonly file?: { readonly name: string; readonly code: string };
+}
+
+/** These compute a result and end. The others need a server, a browser, the real clock or the files of an earlier command. */
+const computing = /^(check |matrix\b|docs |walks |prove\b|costs\b|museum\b|connectivity\b|claims\b|--|$)/;
+
+/** A queue needs a server, `dist` needs a clone, and brackets are placeholders. */
+const incomplete = /--queue| \.\/dist\/| [<[(]/;
+
+/** The commands of a page that start a line or fill the first cell of a table's row. */
+export function findCommands(page: string, text: string): readonly Command[] {
+  const programs = [...text.matchAll(/^```ts.*\n([\s\S]*?)^```/gm)].map(([, code]) => code!);
+  const code = programs.find((each) => /^export default\b/m.test(each) && !each.includes("foreign("));
+  return [...text.matchAll(/^(?:\| `)?npx interregnum([^`#\n]*)/gm)]
+    .map(([, args]) => args!.trim())
+    .filter((args) => computing.test(args) && !incomplete.test(args))
+    .flatMap((args): readonly Command[] => {
+      const name = /\.\/[\w-]+\.ts\b/.exec(args)?.[0];
+      if (name === undefined) return [{ page, args }];
+      return code === undefined ? [] : [{ page, args, file: { name, code } }];
+    });
+}
