@@ -18,13 +18,15 @@ markAsCopy(somebodyLeads.holds, somebodyLeads.name);
 
 /** Claims that at most one process leads at a time. */
 export function atMostOneLeads(under: readonly Crisis[] = [calm, leaderCrash]): Claim {
-  return always("at most one leads", (world) => world.processes.filter(leads).length <= 1, {
+  const claim = always("at most one leads", (world) => world.processes.filter(leads).length <= 1, {
     words: "At most one process leads at any time.",
     formula: "□ ∀p, q: leader(p) = p ∧ leader(q) = q ⇒ p = q",
     under,
     witness: somebodyLeads,
     relativeEpochs: true,
   });
+  markAsCopy(claim.holds, claim.name);
+  return claim;
 }
 
 /** Which process has led in which epoch: pairs of epoch and process, sorted. */

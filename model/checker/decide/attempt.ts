@@ -102,8 +102,13 @@ export class Attempt {
 
   /** Does the same with far shorter walks. That is enough to choose a bound, but not to give a search up. */
   *lookForBound(): Generator<Progress, void> {
-    if (this.#findGrowingRun !== null) this.#findGrowingRun = this.#findBriefly;
+    this.shortenWalks();
     yield* this.lookForGrowth();
+  }
+
+  /** Uses these shorter walks whenever it looks for growth. */
+  shortenWalks(): void {
+    if (this.#findGrowingRun !== null) this.#findGrowingRun = this.#findBriefly;
   }
 
   /** Its result. If it has not ended yet, it is interrupted. */

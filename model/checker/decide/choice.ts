@@ -85,6 +85,7 @@ class Choice {
     this.#options = options;
     this.#choice = choice;
     this.#first = new Attempt(model, scenario, options, choice.now);
+    if (this.#hasLowLimit) this.#first.shortenWalks();
     this.#claims = selectedClaims(model, options.claims);
     this.#patience = choice.patience ?? (options.maxStates === undefined ? 180_000 : Number.POSITIVE_INFINITY);
   }
@@ -139,7 +140,9 @@ class Choice {
   *#tryingOthersEarly(): Generator<Progress, Decision | null> {
     const first = this.#first;
     const { nodes, timing } = this.#scenario;
-    if (this.#hasRunsForSets && !this.#isCounting) yield* this.#decidingRuns();
+    // A first search with a low limit ends soon, and diagrams come after it anyway.
+    const endsSoon = this.#isFirstAlive && this.#hasLowLimit;
+    if (this.#hasRunsForSets && !this.#isCounting && !endsSoon) yield* this.#decidingRuns();
     // Open claims about infinite runs need the first search anyway.
     const needsFirst = this.#open.some(isLiveness) && first.growing === null;
     if (first.result !== null || needsFirst) return null;
@@ -162,8 +165,7 @@ class Choice {
 
   /** After a limit that only ends one search, no search is given up for what grows. It only needs a bound. */
   #lookingForGrowth(): Generator<Progress, void> {
-    const endsSoon = this.#isAtLimit || this.#options.maxStates !== undefined;
-    return endsSoon && isBrief(this.#choice) ? this.#first.lookForBound() : this.#first.lookForGrowth();
+    return this.#isAtLimit && isBrief(this.#choice) ? this.#first.lookForBound() : this.#first.lookForGrowth();
   }
 
   /**
@@ -187,7 +189,8 @@ class Choice {
     // Bounds can only show a run, and a whole graph with merged gaps has had the same chance.
     const isInVain = isBrief(this.#choice) && this.#triedGraphs.isWhole && this.#open.every(isLiveness);
     if (isInVain) return yield* this.#concluding();
-    const bounded = searchWithinGrowth(this.#select(this.#open), this.#scenario, growth, this.#shared, this.#choice);
+    const options = { ...(this.#isOnlyDriftLeft && { maxStates: mostStatesForAProbe }), ...this.#shared };
+    const bounded = searchWithinGrowth(this.#select(this.#open), this.#scenario, growth, options, this.#choice);
     const { found, covered, holding = [] } = yield* this.#forwardingProgress(bounded);
     this.#found.push(...found);
     const decision = yield* this.#concluding();
@@ -224,7 +227,8 @@ class Choice {
   #isHopeless({ growing, milliseconds }: Attempt): boolean {
     const { maxStates, toTheEnd } = this.#options;
     const isLimited = maxStates !== undefined && this.#choice.goesOnAtLimit !== true;
-    return growing !== null && milliseconds > timeDespiteGrowth && !isLimited && toTheEnd !== true;
+    const hasHadTime = milliseconds > timeDespiteGrowth || this.#isOnlyDriftLeft;
+    return growing !== null && hasHadTime && !isLimited && toTheEnd !== true;
   }
 
   /** Claims about infinite runs on diagrams. A graph has shorter traces and says how soon a leader stays, if it fits. */
@@ -233,7 +237,7 @@ class Choice {
     // A small graph ends at once, also where epochs rise without a tick and no round would.
     const small = isBrief(this.#choice) ? maxStates : Math.min(maxStates, mostStatesForAProbe);
     if (!this.#isFirstAlive) yield* this.#buildingGraphs(small);
-    if (this.#drifts && this.#model.epochs?.saturation === undefined) return;
+    if (this.#drifts && (this.#triedGraphs.isWhole || this.#model.epochs?.saturation === undefined)) return;
     const claims = this.#open.filter(isForSets);
     const effort = { ...this.#choice, patience: this.#patience, hasRival: this.#isFirstAlive };
     const found = yield* this.#forwardingProgress(
@@ -466,6 +470,16 @@ class Choice {
   /** The claims of which further searches may learn more. */
   get #open(): readonly Claim[] {
     return this.#claims.filter(({ name }) => !this.#isDecided(name));
+  }
+
+  /** Whether each search ends soon, so that none must be given up for what grows. */
+  get #hasLowLimit(): boolean {
+    return isBrief(this.#choice) && this.#options.maxStates !== undefined;
+  }
+
+  /** Whether only claims about infinite runs are open, and a loop shows that their graph has no end. */
+  get #isOnlyDriftLeft(): boolean {
+    return this.#drifts && this.#open.every(isLiveness);
   }
 
   /** Whether the first search may still end with all states. */

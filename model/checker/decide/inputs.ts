@@ -111,10 +111,8 @@ export function* tryRequests(
     const effort = { claims: open(), walks: 100, steps: countWalkSteps(scenario), raisesBounds: false };
     const { parameters, signal, memory } = common;
     const limits = { parameters, ...(signal && { signal }), ...(memory && { memory }) };
-    decision = addRefutations(
-      decision,
-      yield* refuteBeyondBounds(model, { ...scenario, requests: mostRequests }, { ...limits, ...effort }),
-    );
+    const walked = yield* refuteBeyondBounds(model, { ...scenario, requests: mostRequests }, { ...limits, ...effort });
+    decision = addRefutations(decision, walked.map(fitRequests));
     tried = mostRequests;
   }
   const suspected = searches.flatMap(({ verdicts }) => verdicts).filter(({ longRun }) => longRun !== undefined);
@@ -125,6 +123,12 @@ export function* tryRequests(
     return { ...(longRun && undeclared && { longRun, undeclared }), ...one, ...counts };
   });
   return { ...decision, verdicts, requests: { explored, tried } };
+}
+
+/** A search with one counterexample, in the scenario with only the requests that this needs. */
+function fitRequests(search: Exploration): Exploration {
+  const requests = search.verdicts[0]!.trace!.steps.filter(({ action }) => action.type === "request").length;
+  return { ...search, scenario: { ...search.scenario, requests: Math.max(1, requests) } };
 }
 
 /** One search with relative epochs, since the real ones have no end; `null` if requests do not allow that. */

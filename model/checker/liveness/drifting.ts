@@ -20,7 +20,7 @@ import type { Graph } from "./state-graph.ts";
 
 /** A loop is replayed this often, unless that takes more than {@link mostSteps}. */
 const mostPasses = 128;
-const mostSteps = 5_000;
+const mostSteps = 2_000;
 
 /**
  * The violation of a claim in a graph with merged gaps; `null` if none is found.
@@ -55,6 +55,7 @@ function replayLoop<V extends Vocabulary>(
   path: Path,
   repeatsFrom: number,
 ): void {
+  if (path.states[repeatsFrom]!.join() === path.states.at(-1)!.join()) return;
   const stored = path.states.map((state) => state.slice());
   for (const state of stored) space.saturation!.merge(state);
   const passes = Math.min(mostPasses, Math.ceil(mostSteps / (path.transitions.length - repeatsFrom)));

@@ -70,14 +70,14 @@ function summarize({ verdicts }: Decision): readonly string[] {
 
 const forAll = (answer: string): readonly string[] => [answer, answer, answer, answer];
 
-/** No search merges gaps unasked for the last claim: a `leadsTo`, or in `--recovers` one with a history variable. */
+/** Diagrams cannot merge gaps for the last claim: a `leadsTo`, or in `--recovers` one with a history variable. */
 const butLast = (answer: string): readonly string[] => [answer, answer, answer, "open"];
 
 /** Whether a search without bounds gets to these gaps before its limit. */
 const isNarrow = ([least]: Gaps): boolean => least < 100;
 
-function expectFoundOrOpen(decision: Decision, gaps: Gaps, declaration: string): void {
-  expect(summarize(decision)).toEqual(isNarrow(gaps) ? forAll("violated") : butLast(declaration));
+function expectFoundOrOpen(decision: Decision, gaps: Gaps, open: readonly string[]): void {
+  expect(summarize(decision)).toEqual(isNarrow(gaps) ? forAll("violated") : open);
 }
 
 test.for(hidings)("a needle at a gap of $name is there: the simple checker finds it from that gap", ({ gaps }) => {
@@ -97,7 +97,7 @@ describe("a protocol that ignores an epoch at some gaps", () => {
 
   test.for(hidings)("does not hold for gaps of $name", long, ({ gaps, scenario }) => {
     const model = inProtocol(gaps);
-    expectFoundOrOpen(decideQuickly(model, scenario), gaps, "epochs.saturation");
+    expectFoundOrOpen(decideQuickly(model, scenario), gaps, butLast("epochs.saturation"));
     expect(summarize(decideWithDefaultBounds(model, scenario))).toEqual(butLast("epochs.saturation"));
   });
 
@@ -135,7 +135,7 @@ describe("a claim that reads the gap", () => {
 
   test.for([windows[2]!, ...thresholds])("does not hold for gaps of $name", long, ({ gaps, scenario }) => {
     const model = inClaim(gaps, relative);
-    expectFoundOrOpen(decideQuickly(model, scenario), gaps, "saturation");
+    expectFoundOrOpen(decideQuickly(model, scenario), gaps, forAll("saturation"));
     expect(summarize(decideWithDefaultBounds(model, scenario))).toEqual(butLast("saturation"));
   });
 
@@ -192,8 +192,8 @@ describe("a correct twin with true declarations holds", () => {
   });
 
   test("without bounds", long, () => {
-    expect(summarize(decideQuickly(plain, cutOff))).toEqual(butLast("holds"));
-    expect(summarize(decideQuickly(ordered, down))).toEqual(butLast("holds"));
+    expect(summarize(decideQuickly(plain, cutOff))).toEqual(forAll("holds"));
+    expect(summarize(decideQuickly(ordered, down))).toEqual(forAll("holds"));
   });
 
   test("in check --recovers", long, async () => {

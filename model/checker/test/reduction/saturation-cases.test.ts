@@ -70,10 +70,10 @@ describe("Raft of two processes", () => {
     expect(twin).toMatchObject({ verdict: "holds", almostSurely: true });
   });
 
-  test("is undecided, not violated, if a process may be gone for good", () => {
+  test("has a run in which one term rises alone, if a process may be gone for good", () => {
     const { verdicts } = explore(raft, returning, saturatedAt(2));
-    expect(verdicts.map(({ verdict }) => verdict)).toEqual(["undecided", "undecided"]);
-    expect(verdicts.every(({ trace }) => trace === undefined)).toBe(true);
+    expect(verdicts.map(({ verdict }) => verdict)).toEqual(["violated", "undecided"]);
+    expect(verdicts.map(({ trace }) => trace?.saturation)).toEqual([2, undefined]);
   });
 });
 

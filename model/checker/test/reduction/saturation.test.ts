@@ -9,7 +9,8 @@ import { countRuns } from "../../../../.config/runs.ts";
 import { alwaysEventually, eventually, eventuallyAlways, type LivenessClaim, leadsTo } from "../../../../spec/claim.ts";
 import type { Model } from "../../../../spec/model.ts";
 import type { World } from "../../../../spec/world.ts";
-import { calmScenario, type ExploreOptions, explore, type Scenario } from "../../index.ts";
+import { calmScenario, type ExploreOptions, explore, retake, type Scenario, scheduleOf } from "../../index.ts";
+import { isDrifting } from "../../trace/trace.ts";
 import {
   arbitraryEpochTable,
   type EpochTable,
@@ -95,7 +96,7 @@ test("random protocols have the same states and verdicts as in the naive impleme
       expect(found).toMatchObject({ ...counts, relativeEpochs: true, saturation });
       expect(found.verdicts.map(({ verdict, liveness }) => [verdict, liveness!.almostSurely])).toEqual(
         naive.map(({ verdict, almostSurely }) =>
-          verdict === "holds" ? ["holds", almostSurely] : ["undecided", false],
+          verdict === "holds" ? ["holds", almostSurely] : [expect.toBeOneOf([verdict, "undecided"]), false],
         ),
       );
     }),
@@ -115,7 +116,7 @@ test("some of them have infinitely many states without saturation, and some of t
     .filter(({ states }) => states <= 80);
   expect(ended.length).toBeGreaterThan(1);
   const verdicts = ended.flatMap((found) => found.verdicts.map(({ verdict }) => verdict));
-  expect(new Set(verdicts)).toEqual(new Set(["holds", "undecided"]));
+  expect(new Set(verdicts)).toEqual(new Set(["holds", "violated"]));
 });
 
 test("no claim holds that a naive exploration with the real epochs violates", {
@@ -136,10 +137,29 @@ test("no claim holds that a naive exploration with the real epochs violates", {
         if (![...near.verdicts, ...naive].some((other) => other.claim === claim && other.verdict === "violated"))
           continue;
         seen.violated++;
-        expect(verdict).toBe("undecided");
+        expect(verdict).not.toBe("holds");
       }
     }),
     { numRuns: Math.ceil(runs / 12) },
   );
   expect(Math.min(...Object.values(seen))).toBeGreaterThanOrEqual(Math.floor(runs / 25));
+});
+
+test("a violation is a fair run with the real epochs, and no finer search contradicts it", { tags: "long" }, () => {
+  let drifting = 0;
+  fc.assert(
+    fc.property(arbitraryModel, arbitraryPair, (model, scenario) => {
+      const found = explore(model, scenario, saturatedAt(2, { maxStates: 400 }));
+      const finer = explore(model, scenario, saturatedAt(5, { maxStates: 2_000, traces: false }));
+      for (const [i, { claim, verdict, trace }] of found.verdicts.entries()) {
+        if (verdict !== "violated") continue;
+        if (isDrifting(trace!)) drifting++;
+        expect(finer.verdicts[i]!.verdict).not.toBe("holds");
+        const endless = { claim, repeatsFrom: trace!.repeatsFrom!, saturation: 2 };
+        expect(retake(model, scenario, scheduleOf(trace!), { endless })).toMatchObject({ refused: null, doubt: null });
+      }
+    }),
+    { numRuns: 15 },
+  );
+  expect(drifting).toBeGreaterThan(0);
 });

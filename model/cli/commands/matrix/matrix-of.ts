@@ -22,7 +22,7 @@ import { plainly } from "../../process/terminal.ts";
 import { amountsLegend } from "../../report/amounts.ts";
 import { legendOf, marksOf } from "../../report/answers.ts";
 import { checkCommand } from "../../report/check-command.ts";
-import { breachCommandOf, commandOf } from "../../report/found.ts";
+import { breachCommandOf, commandOf, longRunCommandOf } from "../../report/found.ts";
 import { growthInWords } from "../../report/growth.ts";
 import { describeBounds, describeRowLeftOut, holdsWithinChosenBounds } from "../../report/left-out.ts";
 import { claimsMark, howToClaim, unclaimedViolationsIn } from "../../report/own-claims.ts";
@@ -97,6 +97,7 @@ export function explainTable(all: readonly CellResult[], terminal: Terminal): re
     ...legendLines(all, terminal),
     ...describeLeftOut(all).flatMap((sentence) => wrapped(sentence, width)),
     ...wrapped("Each fault has one amount here. For the smallest that breaks it, add --breaking-points.", width),
+    ...longRunLines(all, width),
     ...commandLines(all),
   ];
 }
@@ -201,6 +202,15 @@ function legendLines(all: readonly CellResult[], terminal: Terminal): readonly s
     ...(legend.length === 0 ? [] : ["", ...legend]),
     ...(growth === undefined ? [] : ["", ...wrapped(growthInWords(growth), width)]),
   ];
+}
+
+/** The rows that seem not to recover, and the command that shows the run of the first. */
+function longRunLines(all: readonly CellResult[], width: number): readonly string[] {
+  const rows = all.filter(hasRecovery).filter((found) => longRunCommandOf(found) !== undefined);
+  if (rows.length === 0) return [];
+  const names = rows.map(({ entry }) => entry.crisis).join(", ");
+  const words = `It seems not to recover under: ${names}. That is a verdict only with saturation: 2 in epochs. See the run:`;
+  return ["", ...wrapped(words, width), longRunCommandOf(rows[0]!)!];
 }
 
 /** Commands that show the shortest traces to two leaders and to violated claims, and a run without a lasting leader. */
