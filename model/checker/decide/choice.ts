@@ -76,7 +76,7 @@ class Choice {
   #hasTriedEpochs = false;
   /** The greatest limits with which graphs were built in all epochs, and whether that with merged gaps has ended. */
   readonly #triedGraphs = { relative: 0, merged: 0, isWhole: false };
-  /** Whether a loop is known in which epochs drift apart. Then no search ends unless it merges gaps. */
+  /** Whether epochs were seen to drift apart. Then no search ends unless it merges gaps. */
   #drifts = false;
 
   constructor(model: Model, scenario: Scenario, options: ExploreOptions, choice: ChoiceOptions) {
@@ -266,9 +266,11 @@ class Choice {
     );
     if (found !== null && found.verdicts.length > 0) this.#found.push(found);
     const loops = [...this.#refusals.longRuns.values(), ...(found?.verdicts ?? []).flatMap(({ trace }) => trace ?? [])];
-    this.#drifts ||= loops.some(isDrifting);
     tried.merged = limit;
     tried.isWhole = found?.stopped === null;
+    // With little effort, it is sign enough that most states differ only in wide gaps. This decides no claim.
+    const isFarSmaller = this.#hasLowLimit && tried.isWhole && 2 * found!.states < limit && this.#hasFilledGraph;
+    this.#drifts ||= isFarSmaller || loops.some(isDrifting);
   }
 
   /** Diagrams by levels for all claims; `null` if they are refused. */
@@ -477,7 +479,12 @@ class Choice {
     return isBrief(this.#choice) && this.#options.maxStates !== undefined;
   }
 
-  /** Whether only claims about infinite runs are open, and a loop shows that their graph has no end. */
+  /** Whether a graph with relative epochs has reached its limit. */
+  get #hasFilledGraph(): boolean {
+    return this.#found.some(({ relativeEpochs, stopped }) => relativeEpochs && stopped === "states");
+  }
+
+  /** Whether only claims about infinite runs are open, and their graph has no end. */
   get #isOnlyDriftLeft(): boolean {
     return this.#drifts && this.#open.every(isLiveness);
   }

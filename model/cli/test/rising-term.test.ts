@@ -1,0 +1,32 @@
+// @module-tag long
+/** What the commands say of a livelock in which one term rises alone. */
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { afterAll, expect, test } from "vitest";
+import { recorded } from "./fixtures/recorder.ts";
+
+const folder = mkdtempSync(join(tmpdir(), "interregnum-rising-"));
+afterAll(() => rmSync(folder, { recursive: true }));
+
+const lonely = ["./lonely-candidate.ts", "--nodes", "2", "--crisis", "calm"];
+
+test("without the declaration, `matrix` stays undecided and its command shows the long run", async () => {
+  const { out } = await recorded(["matrix", ...lonely, "--max-states", "1000"]);
+  expect(out).toMatch(/^calm .*undecided/m);
+  const [, command] = /See the run:\nnpx interregnum (.*)/.exec(out)!;
+  const checked = await recorded(command!.split(" "));
+  expect(checked.status).toBe(3);
+  expect(checked.out).toContain("A long run that seems to violate “one leads for good”");
+  expect(checked.out).not.toContain("repeat forever");
+});
+
+test("with it, the trace is a counterexample that `replay` confirms, and refuses once it is changed", async () => {
+  const file = join(folder, "trace.json");
+  const asked = ["--requests", "1", "--saturation", "2", "--claim", "one-leads-for-good"];
+  expect((await recorded(["check", ...lonely, ...asked, "--trace", "json", "--trace-out", file])).status).toBe(1);
+  const replay = (): ReturnType<typeof recorded> => recorded(["replay", file, "--model", lonely[0]!]);
+  expect((await replay()).out).toContain("repeat forever, each time with some epochs higher");
+  writeFileSync(file, readFileSync(file, "utf8").replace(/"saturation": ?2/, '"saturation":9'));
+  expect(await replay()).toMatchObject({ status: 1, out: expect.stringMatching(/does\s+not\s+end\s+where/) });
+});
