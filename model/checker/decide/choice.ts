@@ -10,7 +10,6 @@ import { asymmetryOf } from "../reduction/symmetry/asymmetry.ts";
 import { hazards, type Scenario } from "../semantics/scenario.ts";
 import { selectedClaims, type VerdictName } from "../state-space/claims.ts";
 import { type Progress, usualMostStates } from "../state-space/limits.ts";
-import { isDrifting } from "../trace/trace.ts";
 import { Attempt, combineVerdicts, endAlone, isRefusal, markAgain, withOnly } from "./attempt.ts";
 import {
   type ChoiceOptions,
@@ -24,7 +23,7 @@ import {
   timeBeforeMoreWalks,
 } from "./choice-options.ts";
 import type { Decision } from "./decision.ts";
-import { searchWithMergedGaps } from "./drift.ts";
+import { DriftSearch } from "./drift.ts";
 import { countWalkSteps, mostStatesForAProbe } from "./failover.ts";
 import { decideInSets, isForSets, timeDespiteGrowth } from "./in-sets.ts";
 import { isFinished } from "./judge.ts";
@@ -74,10 +73,9 @@ class Choice {
   #patience: number;
   #seed = 0;
   #hasTriedEpochs = false;
-  /** The greatest limits with which graphs were built in all epochs, and whether that with merged gaps has ended. */
-  readonly #triedGraphs = { relative: 0, merged: 0, isWhole: false };
-  /** Whether epochs were seen to drift apart. Then no search ends unless it merges gaps. */
-  #drifts = false;
+  /** The greatest limit with which a graph with relative epochs was built. */
+  #limitOfGraph = 0;
+  readonly #drift: DriftSearch;
 
   constructor(model: Model, scenario: Scenario, options: ExploreOptions, choice: ChoiceOptions) {
     this.#model = model;
@@ -86,6 +84,7 @@ class Choice {
     this.#choice = choice;
     this.#first = new Attempt(model, scenario, options, choice.now);
     if (this.#hasLowLimit) this.#first.shortenWalks();
+    this.#drift = new DriftSearch(model, scenario, this.#refusals);
     this.#claims = selectedClaims(model, options.claims);
     this.#patience = choice.patience ?? (options.maxStates === undefined ? 180_000 : Number.POSITIVE_INFINITY);
   }
@@ -187,7 +186,7 @@ class Choice {
     const mayEnd = growth !== null || statesUntilFailover > (this.#options.maxStates ?? usualMostStates);
     if (!mayEnd || this.#isOver || this.#options.toTheEnd === true) return yield* this.#concluding();
     // Bounds can only show a run, and a whole graph with merged gaps has had the same chance.
-    const isInVain = isBrief(this.#choice) && this.#triedGraphs.isWhole && this.#open.every(isLiveness);
+    const isInVain = isBrief(this.#choice) && this.#drift.wholeSize !== null && this.#open.every(isLiveness);
     if (isInVain) return yield* this.#concluding();
     const options = { ...(this.#isOnlyDriftLeft && { maxStates: mostStatesForAProbe }), ...this.#shared };
     const bounded = searchWithinGrowth(this.#select(this.#open), this.#scenario, growth, options, this.#choice);
@@ -237,7 +236,7 @@ class Choice {
     // A small graph ends at once, also where epochs rise without a tick and no round would.
     const small = isBrief(this.#choice) ? maxStates : Math.min(maxStates, mostStatesForAProbe);
     if (!this.#isFirstAlive) yield* this.#buildingGraphs(small);
-    if (this.#drifts && (this.#triedGraphs.isWhole || this.#model.epochs?.saturation === undefined)) return;
+    if (this.#drifts && (this.#drift.wholeSize !== null || this.#model.epochs?.saturation === undefined)) return;
     const claims = this.#open.filter(isForSets);
     const effort = { ...this.#choice, patience: this.#patience, hasRival: this.#isFirstAlive };
     const found = yield* this.#forwardingProgress(
@@ -253,24 +252,15 @@ class Choice {
 
   /** Claims about infinite runs on graphs for all epochs: first with their differences, then with merged gaps. */
   *#buildingGraphs(maxStates: number): Generator<Progress, void> {
-    const tried = this.#triedGraphs;
-    if (maxStates > tried.relative && !this.#drifts) {
-      tried.relative = maxStates;
+    if (maxStates > this.#limitOfGraph && !this.#drifts) {
+      this.#limitOfGraph = maxStates;
       yield* this.#decidingInAllEpochs("relative epochs", this.#open.filter(isLiveness), { maxStates });
     }
+    if (this.#isOver || this.#patience <= 0) return;
     const limit = Math.min(maxStates, this.#options.maxStates ?? mostStatesWithMergedGaps);
-    if (limit <= tried.merged || tried.isWhole || this.#isOver || this.#patience <= 0) return;
-    const options = { ...this.#shared, maxStates: limit };
-    const found = yield* this.#forwardingProgress(
-      searchWithMergedGaps(this.#model, this.#open.filter(isLiveness), this.#scenario, options, this.#refusals),
-    );
-    if (found !== null && found.verdicts.length > 0) this.#found.push(found);
-    const loops = [...this.#refusals.longRuns.values(), ...(found?.verdicts ?? []).flatMap(({ trace }) => trace ?? [])];
-    tried.merged = limit;
-    tried.isWhole = found?.stopped === null;
-    // With little effort, it is sign enough that most states differ only in wide gaps. This decides no claim.
-    const isFarSmaller = this.#hasLowLimit && tried.isWhole && 2 * found!.states < limit && this.#hasFilledGraph;
-    this.#drifts ||= isFarSmaller || loops.some(isDrifting);
+    const merging = this.#drift.running(this.#open.filter(isLiveness), { ...this.#shared, maxStates: limit });
+    const found = yield* this.#forwardingProgress(merging);
+    if (found !== null) this.#found.push(found);
   }
 
   /** Diagrams by levels for all claims; `null` if they are refused. */
@@ -479,9 +469,14 @@ class Choice {
     return isBrief(this.#choice) && this.#options.maxStates !== undefined;
   }
 
-  /** Whether a graph with relative epochs has reached its limit. */
-  get #hasFilledGraph(): boolean {
-    return this.#found.some(({ relativeEpochs, stopped }) => relativeEpochs && stopped === "states");
+  /** Whether epochs seem to drift apart. This only ends searches, and decides no claim. */
+  get #drifts(): boolean {
+    const { hasLoop, wholeSize } = this.#drift;
+    if (hasLoop || wholeSize === null || !this.#hasLowLimit) return hasLoop;
+    // With little effort, it is sign enough that most states differ only in wide gaps.
+    return this.#found.some(
+      ({ relativeEpochs, stopped, states }) => relativeEpochs && stopped && states > 2 * wholeSize,
+    );
   }
 
   /** Whether only claims about infinite runs are open, and their graph has no end. */
