@@ -1,10 +1,11 @@
 /** The option `saturation`: decides claims on a graph in which wide gaps between epochs are merged. */
 
 import { type Claim, isLiveness, type LivenessClaim } from "../../../spec/claim.ts";
+import type { Fairness } from "../../../spec/fairness.ts";
 import type { Vocabulary } from "../../../spec/vocabulary.ts";
-import { decide, type LivenessFinding, premisesOf } from "../liveness/decide.ts";
+import { decide, type LivenessFinding, type LivenessFindings, premisesOf } from "../liveness/decide.ts";
 import { refuteWithMergedGaps } from "../liveness/drifting.ts";
-import { everything, Graph } from "../liveness/state-graph.ts";
+import { everything, Graph, type Unfinished } from "../liveness/state-graph.ts";
 import { saturatingGaps } from "../reduction/epochs/index.ts";
 import { isSamePredicate } from "../semantics/same-claim.ts";
 import { type LivenessQuestion, questionsOf, withPredicates } from "../state-space/claims.ts";
@@ -41,28 +42,21 @@ export function* saturated<V extends Vocabulary>(job: Job<V>, widest: number): G
   const watched = withPredicates(claims);
   const check = saturatingGaps(space, model, watched, widest, options.needsMark);
   const graph = new Graph(space);
-  yield* graph.build(2 ** watched.length - 1, options);
-  check();
-  const isWhole = graph.unfinished !== "interrupted" && graph.unfinished !== "memory";
-  const found = new Map(isWhole ? concluded(graph, questions, options) : []);
-  const suspects = questions.filter(({ good }) => found.get(good)?.verdict === "violated");
-  const real =
-    graph.mayCloseGaps && suspects.length > 0 ? new Graph(space, null, { ...everything, keepsGaps: true }) : graph;
-  if (real !== graph) {
-    for (const { transitions, ...progress } of real.build(2 ** watched.length - 1, options))
-      yield { ...progress, transitions: graph.targets.length + transitions };
+  const build = function* (one: Graph<V>): Generator<Progress, void> {
+    for (const progress of one.build(2 ** watched.length - 1, options)) {
+      check();
+      yield progress;
+    }
     check();
-  }
-  const stopped = real.unfinished ?? graph.unfinished;
-  for (const question of suspects) {
-    const mayGoOn = stopped !== "interrupted" && stopped !== "memory";
-    const refuted = mayGoOn ? refuteWithMergedGaps(real, question, premisesOf(question, options)) : null;
-    found.set(question.good, refuted ?? { verdict: "undecided", about: found.get(question.good)!.about });
-  }
+  };
+  yield* build(graph);
+  const findings = yield* decideRuns(graph, questions, options, build);
+  const stopped = findings.unfinished;
+  const isWhole = !isAborted(stopped);
   const isMet = (claim: number): boolean => graph.answers.some((answer) => ((answer >> claim) & 1) === 1);
   const result = resultOf(job, countsOf(graph), () => undefined, {
     stopped,
-    findings: { of: found, unfinished: stopped },
+    findings,
     strategy: "breadth",
     relativeEpochs: true,
   });
@@ -89,27 +83,65 @@ function* reaching<V extends Vocabulary>(
   return verdicts.filter(({ verdict }) => verdict === "holds");
 }
 
-/** The results for the liveness claims, by number. A violation may be one of the graph alone. */
-function concluded<V extends Vocabulary>(
+function isAborted(unfinished: Unfinished | null): boolean {
+  return unfinished === "interrupted" || unfinished === "memory";
+}
+
+/**
+ * Decides the liveness claims. Yields progress before each, so that Ctrl-C need not wait for all of them.
+ *
+ * @param build - builds the graph of real runs, if a counterexample needs one
+ */
+function* decideRuns<V extends Vocabulary>(
   graph: Graph<V>,
   questions: readonly LivenessQuestion<V>[],
   options: Job<V>["options"],
-): readonly (readonly [number, LivenessFinding])[] {
-  // Often a `recoverable` and an `alwaysEventually` claim have the same predicate: it is decided once.
-  const known = new Map<string, readonly [LivenessClaim<V>, LivenessFinding]>();
-  return questions.map((question) => {
-    const { claim, good } = question;
-    const isAboutReaching = claim.kind === "recoverable";
-    const kind = isAboutReaching ? "alwaysEventually" : claim.kind;
+  build: (real: Graph<V>) => Generator<Progress, void>,
+): Generator<Progress, LivenessFindings> {
+  const of = new Map<number, LivenessFinding>();
+  const known: Known<V> = new Map();
+  const { states, transitions, depth } = countsOf(graph);
+  let real = graph;
+  for (const question of isAborted(graph.unfinished) ? [] : questions) {
+    yield { states, transitions, depth, frontier: 0 };
+    if (options.signal?.aborted === true) return { of, unfinished: "interrupted" };
     const fairness = premisesOf(question, options);
-    const key = canonical([kind, fairness]);
-    const before = known.get(key);
-    const found =
-      before !== undefined && isSamePredicate(before[0], claim) && kind === "alwaysEventually"
-        ? before[1]
-        : decide(graph, { ...question, claim: { ...claim, kind } }, { fairness, isShown: false, isTimed: false });
-    known.set(key, [claim, found]);
-    const about = isAboutReaching ? { ...found.about, fairness: null, almostSurely: false } : found.about;
-    return [good, { verdict: found.verdict, about }];
-  });
+    const found = decideOnGraph(graph, question, fairness, known);
+    if (found.verdict !== "violated") {
+      of.set(question.good, found);
+      continue;
+    }
+    if (real.mayCloseGaps) {
+      real = new Graph(graph.space, null, { ...everything, keepsGaps: true });
+      yield* build(real);
+      if (isAborted(real.unfinished)) break;
+    }
+    of.set(question.good, refuteWithMergedGaps(real, question, fairness) ?? { ...found, verdict: "undecided" });
+  }
+  return { of, unfinished: real.unfinished ?? graph.unfinished };
+}
+
+/** By kind and fairness: the last claim that was decided, and its result. */
+type Known<V extends Vocabulary> = Map<string, readonly [LivenessClaim<V>, LivenessFinding]>;
+
+/** The result for a liveness claim. A violation may be one of the graph alone. */
+function decideOnGraph<V extends Vocabulary>(
+  graph: Graph<V>,
+  question: LivenessQuestion<V>,
+  fairness: Fairness,
+  known: Known<V>,
+): LivenessFinding {
+  const { claim } = question;
+  const isAboutReaching = claim.kind === "recoverable";
+  const kind = isAboutReaching ? "alwaysEventually" : claim.kind;
+  // Often a `recoverable` and an `alwaysEventually` claim have the same predicate: it is decided once.
+  const key = canonical([kind, fairness]);
+  const before = known.get(key);
+  const found =
+    before !== undefined && isSamePredicate(before[0], claim) && kind === "alwaysEventually"
+      ? before[1]
+      : decide(graph, { ...question, claim: { ...claim, kind } }, { fairness, isShown: false, isTimed: false });
+  known.set(key, [claim, found]);
+  const about = isAboutReaching ? { ...found.about, fairness: null, almostSurely: false } : found.about;
+  return { verdict: found.verdict, about };
 }

@@ -88,8 +88,8 @@ describe("a needle", { tags: "random" }, () => {
   });
 
   test.for(Object.entries(searches))("is found or refused with %s", { tags: "long" }, ([, options]) => {
-    // Merged gaps report no violation.
-    const answers = options.saturation === undefined ? /^(violated|refused)/ : /^(undecided|refused)/;
+    // Merged gaps report no violation of an invariant.
+    const answers = options.saturation === undefined ? /^(violated|refused)/ : /^(violated|undecided|refused)/;
     fc.assert(
       fc.property(arbitraryNeedle, (needle) => {
         expect(lookWith(needle, options)).toMatch(answers);
