@@ -27,6 +27,7 @@ import {
 } from "../../checker/index.ts";
 import { decideWithAcceptance } from "../../matrix/accepted-leader.ts";
 import { wrapped } from "../../output/text/layout.ts";
+import { adviseEpochs } from "../epochs/advise.ts";
 import { isPath } from "../load/load.ts";
 import { type Subject, subjectOf } from "../load/subject.ts";
 import { checkpointOptions, keepingFrom } from "../options/checkpoint.ts";
@@ -335,6 +336,7 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
   if (request === null || isWithinReport(request)) {
     terminal.out(report());
     if (!isFinished(result)) tellStopped();
+    if (!given.json) await adviseEpochs(subject, [result], terminal);
     return status;
   }
   const traces = tracesOf(result, onFifo);

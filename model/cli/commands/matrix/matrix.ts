@@ -19,6 +19,7 @@ import { mostProcesses } from "../../../matrix/more-processes.ts";
 import { hanging, wrapped } from "../../../output/text/layout.ts";
 import { counted, grouped } from "../../../output/text/words.ts";
 import { traceLines } from "../../../output/trace/lines.ts";
+import { adviseEpochs, listShownSearches } from "../../epochs/advise.ts";
 import type { Subject } from "../../load/subject.ts";
 import { type Command, type Context, helpOption } from "../../options/command.ts";
 import { effortWords, everyCrisisOptions } from "../../options/every-crisis.ts";
@@ -185,8 +186,9 @@ async function runOne(
   const hasKnownColumns = job.entries.every(({ given, own }) => given !== undefined && (question.recovery || !own));
   const isGrowing = hasKnownColumns && job.entries.length > 1 && !given.json && given.shard === undefined;
   const onFound = (found: Gathered): void => (isGrowing ? table.add(found) : undefined);
+  let all: readonly CellResult[] = [];
   const sweep = sweepOf({ ...question, ...job, onFound }, (gathered, seconds) => {
-    const all = foundIn(gathered);
+    all = foundIn(gathered);
     if (table.isBegun) table.end(all);
     terminal.out(
       given.json
@@ -197,7 +199,10 @@ async function runOne(
     const count = context.merged === undefined ? job.entries.length : all.length;
     return all.length === count && all.some(isViolated) ? 1 : statusOf(all, count);
   });
-  return swept(sweep, given, command, context);
+  const status = await swept(sweep, given, command, context);
+  const isWhole = all.length === job.entries.length && (!question.recovery || all.every(hasRecovery));
+  if (isWhole && !given.json) await adviseEpochs(subject, all.flatMap(listShownSearches), terminal);
+  return status;
 }
 
 /** Whether a claim that is made in the scenario is violated. */

@@ -1,0 +1,94 @@
+/** Prints a declaration of epochs to paste, if a claim about infinite runs is undecided for lack of one. */
+import { setImmediate } from "node:timers/promises";
+import { createContext, runInContext } from "node:vm";
+import { livenessKinds } from "../../../spec/claim.ts";
+import { type Exploration, InputError } from "../../checker/index.ts";
+import { type CellResult, hasRecovery, recoveryOf } from "../../matrix/cell-result.ts";
+import { wrapped } from "../../output/text/layout.ts";
+import { listed } from "../../output/text/words.ts";
+import type { Subject } from "../load/subject.ts";
+import { isForeignLoaded } from "../process/calls.ts";
+import { readProcessorTime } from "../process/pace.ts";
+import type { Terminal } from "../process/terminal.ts";
+import { type Proposal, proposeEpochs } from "./propose.ts";
+
+/** The last resorts for a slow protocol, in milliseconds: processor time for all tests, and real time for one part. */
+const patience = { all: 4_000, part: 2_000 } as const;
+
+/** Prints the advice for these searches, if there is any. After Ctrl-C it prints nothing. */
+export async function adviseEpochs(
+  { model, isBuiltIn }: Subject,
+  searches: readonly Exploration[],
+  terminal: Terminal,
+): Promise<void> {
+  if (isBuiltIn || model.epochs !== undefined || isForeignLoaded()) return;
+  const open = searches.filter(mayNeedEpochs);
+  if (open.length === 0 || searches.some(({ stopped }) => stopped === "interrupted")) return;
+  const proposal = await terminal.interruptible((signal) => takeLast(proposeEpochs(model, open), signal));
+  if (proposal === null || proposal.growing.length === 0) return;
+  terminal.out(["", ...describeProposal(proposal, terminal.width)].join("\n"));
+}
+
+/** The searches of a row of the matrix whose undecided claims the table shows. */
+export function listShownSearches(cell: CellResult): readonly Exploration[] {
+  const isOpen = hasRecovery(cell) && recoveryOf(cell).word === "undecided";
+  return [...(isOpen ? [cell.recovery.exploration] : []), ...(cell.own ? [cell.own] : [])];
+}
+
+function mayNeedEpochs({ verdicts, scenario, growth, cut, stopped }: Exploration): boolean {
+  const isOpen = verdicts.some(
+    ({ verdict, kind }) => verdict === "undecided" && livenessKinds.some((one) => one === kind),
+  );
+  const mayBeRelative = scenario.amnesia === 0 && scenario.network !== "duplicating";
+  return isOpen && mayBeRelative && (growth === undefined ? cut > 0 || stopped === "states" : growth.field !== null);
+}
+
+/** The last proposal within the time; `null` after Ctrl-C. */
+async function takeLast(
+  proposals: Generator<Proposal, void>,
+  signal: { readonly aborted: boolean },
+): Promise<Proposal | null> {
+  const end = readProcessorTime() + patience.all;
+  const context = createContext({ proposals });
+  let last: Proposal | null = null;
+  try {
+    while (!signal.aborted && readProcessorTime() < end) {
+      // The tests use huge epochs. A reducer that counts up to its epoch would never return.
+      const next: IteratorResult<Proposal> = runInContext("proposals.next()", context, { timeout: patience.part });
+      if (next.done === true) break;
+      last = next.value;
+      await setImmediate();
+    }
+  } catch (error) {
+    // The user has not asked for these runs, so a protocol that fails in them must not change the exit status.
+    const isTimeout = (error as NodeJS.ErrnoException).code === "ERR_SCRIPT_EXECUTION_TIMEOUT";
+    if (!isTimeout && !(error instanceof InputError)) throw error;
+  }
+  return signal.aborted ? null : last;
+}
+
+function describeProposal(proposal: Proposal, width: number): readonly string[] {
+  const { growing, code, hasPeriod, hasSaturation, failsAtRestart } = proposal;
+  const opening = `These values keep growing: ${listed(growing)}.`;
+  if (code === undefined) {
+    const text = `${opening} If they are epochs, a declaration of “epochs” may decide claims about infinite runs. The checker found none that passes its tests. See “Relative epochs” in the manual: docs/check/large-models.md.`;
+    return wrapped(text, width);
+  }
+  const remedy = `${opening} Claims about infinite runs may be decided if you paste this into your model, beside “protocol”, and give no --bound on epochs:`;
+  const promises = [
+    `By pasting it, you promise that it shifts every epoch, and that the protocol behaves the same if all epochs are higher by the same ${hasPeriod ? "multiple of the number of processes" : "number"}.`,
+    hasSaturation &&
+      "With saturation, you also promise that the protocol only compares epochs by their order, copies them and raises them by 1.",
+    "That was tested in a small search, not proved: compare it with your code.",
+    hasSaturation === undefined && "There was no time to test whether you could add saturation: 2.",
+    failsAtRestart &&
+      "The test fails if a process restarts, perhaps because an epoch is not on its disk. So it helps only in scenarios without restarts.",
+  ];
+  return [
+    ...wrapped(remedy, width),
+    "",
+    ...`epochs: ${code},`.split("\n").map((line) => `  ${line}`),
+    "",
+    ...wrapped(promises.filter(Boolean).join(" "), width),
+  ];
+}
