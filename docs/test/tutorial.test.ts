@@ -63,7 +63,8 @@ test("The tutorial works from its first command to its last", { tags: "long" }, 
     versions.add(readFileSync(file, "utf8"));
   }
   expect(readReview()).toContain("**Why it holds.**");
-  expect(readReview()).not.toMatch(/undecided|unfinished|\| \*\*✗/);
+  const aboutClaims = readReview().replace(/^## Recovery from faults$.*?(?=^## )/ms, "");
+  expect(aboutClaims).not.toMatch(/undecided|unfinished|\| \*\*✗/);
   expect(page.match(/`npx interregnum [^`]*`/g), "A command outside a block is not run").toBeNull();
   expect(versions.size).toBe(5);
   const snippets = [...versions].map((code, i) => ({ where: `version ${i}`, code }));

@@ -1,23 +1,23 @@
-/** The searches behind `interregnum docs`: the claims under each fault, and the roles. */
+/** The searches behind `interregnum docs`: the claims and recovery under each fault, and the roles. */
 import type { Claim } from "../../../spec/claim.ts";
 import type { Model } from "../../../spec/model.ts";
 import { findCrisis, isIncludedIn } from "../../catalogue/crises.ts";
-import { changed, type Entry } from "../../catalogue/entry.ts";
-import { type Decision, exploring, InputError, withWitnesses } from "../../checker/index.ts";
+import type { Entry } from "../../catalogue/entry.ts";
+import { type Decision, InputError, withWitnesses } from "../../checker/index.ts";
 import { checkModel } from "../../checker/semantics/check-model.ts";
-import { decideClaims, usualStatesOfACell } from "../../matrix/any-entry.ts";
-import { entriesFor } from "../../matrix/any-protocol.ts";
+import { entriesFor, isElection } from "../../matrix/any-protocol.ts";
 import { countAllRuns, splitDecision } from "../../matrix/shared-runs.ts";
 import { roleDiagram } from "../../output/pages/pictures/role-diagram.ts";
-import { type Change, type Role, recordRoles } from "../../output/pages/pictures/roles.ts";
+import { type Change, joinChanges, type Role } from "../../output/pages/pictures/roles.ts";
 import { shorten } from "../../output/pages/pictures/words.ts";
 import type { Subject } from "../load/subject.ts";
-import { type everyCrisisOptions, readAs, readProtocol } from "../options/every-crisis.ts";
+import { type everyCrisisOptions, findGiven, readAs, readProtocol } from "../options/every-crisis.ts";
 import type { Given } from "../options/options.ts";
-import { compileFaster, memoryTaken } from "../process/memory.ts";
-import { watched } from "../process/progress.ts";
 import type { Terminal } from "../process/terminal.ts";
 import { describeRowLeftOut } from "../report/left-out.ts";
+import { writeRecovery } from "./docs-recovery.ts";
+import { gathered } from "./matrix/matrix-runs.ts";
+import { canLoadAgain } from "./matrix/matrix-source.ts";
 
 /** The options that say how the protocol is explored. */
 interface DocsGiven extends Given<typeof everyCrisisOptions> {
@@ -30,7 +30,9 @@ export interface Found {
   /** The claims and their witnesses, with defaults for their missing parts. */
   readonly claims: readonly Claim[];
   readonly faults: readonly { readonly entry: Entry; readonly decision: Decision }[];
-  /** Whether some faults are missing. */
+  /** Markdown: the section on recovery; `undefined` if the protocol is no election. */
+  readonly recovery: readonly string[] | undefined;
+  /** Whether some results are missing. */
   readonly isInterrupted: boolean;
   /** What the searches left out, as sentences. */
   readonly leftOut: readonly string[];
@@ -54,27 +56,20 @@ export async function exploreForPage(
   const asked = readAs("docs", () => readProtocol(name, subject, given));
   const entries = readAs("docs", () => entriesFor(asked));
   const { model } = asked;
-  const { protocol, listChanges } = recordRoles(model.protocol);
   // Bounds that the user gives keep their meaning, as in `check`.
   const testsBounds = Object.values(given.bound).every((most) => most === "none");
-  const decided: Found["faults"][number][] = [];
-  compileFaster();
-  await terminal.interruptible(async (signal) => {
-    for (const entry of entries) {
-      const limits = { signal, memory: memoryTaken, maxStates: given["max-states"] ?? usualStatesOfACell };
-      const watching = { what: `${entry.crisis}: ` };
-      const decision = await watched(decideClaims(model, entry, limits, { testsBounds }), terminal, watching);
-      // A search of its own records the roles: those above end early, and call the protocol with other names and epochs.
-      const roles = exploring(changed(model, { protocol, claims: [] }), entry.scenario, {
-        ...limits,
-        parameters: entry.parameters,
-        findsGrowth: false,
-      });
-      await watched(roles, terminal, watching);
-      if (signal.aborted) return;
-      decided.push({ entry, decision });
-    }
-  }, given["max-call"] ?? 10);
+  const mostSeconds = given["max-call"] ?? 10;
+  const elects = await terminal.interruptible(async (signal) => {
+    const answer = isElection(asked, signal);
+    return signal.aborted ? null : answer;
+  }, mostSeconds);
+  if (elects === null) return null;
+  const page = { testsBounds, isRecorded: subject.isBuiltIn && findGiven(given) === undefined };
+  const question = { safety: true, recovery: elects, isBrief: true, mostStates: given["max-states"], page };
+  const source = { argument: name, directory: terminal.directory, given };
+  const loadable = canLoadAgain(subject) ? { source, entries } : undefined;
+  const begun = await gathered({ ...question, entries, loadable, mostSeconds }, terminal);
+  const decided = begun.flatMap((one) => (one.answer.page === undefined ? [] : { ...one, ...one.answer.page }));
   if (decided.length === 0) return null;
   const faults = decided.map(({ entry, decision }) => {
     const milder = decided.filter((other) => isIncludedIn(findCrisis(other.entry.crisis!), findCrisis(entry.crisis!)));
@@ -87,13 +82,22 @@ export async function exploreForPage(
       ),
     };
   });
-  const missing = entries.slice(decided.length).map(({ crisis }) => crisis!);
-  const isInterrupted = missing.length > 0;
-  const leftOut = [
-    ...(isInterrupted ? [`The check was interrupted, so the page lacks these faults: ${missing.join(", ")}.`] : []),
-    ...describeRowLeftOut(faults.map(({ decision }) => decision)),
+  const missing = entries.filter((entry) => !decided.some((one) => one.entry === entry)).map(({ crisis }) => crisis);
+  const open = decided.filter(({ isInterrupted }) => isInterrupted).map(({ entry }) => entry.crisis);
+  const gaps = [
+    ...(missing.length > 0
+      ? [`The check was interrupted, so the page lacks these faults: ${missing.join(", ")}.`]
+      : []),
+    ...(open.length > 0 ? [`The search for recovery was interrupted under: ${open.join(", ")}.`] : []),
   ];
-  return { claims, faults, isInterrupted, leftOut, roles: drawRoles(listChanges()) };
+  return {
+    claims,
+    faults,
+    recovery: elects ? writeRecovery(decided, question) : undefined,
+    isInterrupted: gaps.length > 0,
+    leftOut: [...gaps, ...describeRowLeftOut(faults.map(({ decision }) => decision))],
+    roles: drawRoles(joinChanges(decided.flatMap(({ changes }) => changes))),
+  };
 }
 
 function listClaims(model: Model): readonly Claim[] {

@@ -24,7 +24,7 @@ import { origin } from "./docs-files.ts";
 /** The subject of the page, without its roles. */
 export function gatherSubject(
   protocol: Protocol,
-  { claims: given, faults, leftOut }: Found,
+  { claims: given, faults, recovery, leftOut }: Found,
   { file, directory }: { readonly file: string; readonly directory: string },
 ): Subject {
   const { name, isBuiltIn } = protocol;
@@ -60,7 +60,7 @@ export function gatherSubject(
   };
   const { parameters } = faults[0]!.decision;
   return {
-    ...{ file, origin, explored, title: name },
+    ...{ file, origin, explored, recovery, title: name },
     opening: [
       `What ${writeCode(faults[0]!.entry.algorithm)} claims, and what the model checker found by running its code.${claims.length === 0 ? " The protocol has no claims yet." : ""}`,
       ...(parameters === null || parameters === undefined

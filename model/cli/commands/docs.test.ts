@@ -41,8 +41,17 @@ test("The page of the guide's protocol explains each claim, and its command find
   const { verdicts } = JSON.parse((await run(...command!.split(" "), "--json")).out);
   expect(verdicts[0]).toMatchObject({ verdict: "violated", steps: Number(steps) });
 
-  await run("docs", "./appointment.ts");
+  const { rows } = JSON.parse((await run("matrix", "./appointment.ts", "--json")).out);
+  for (const { crisis, answers } of rows[0].cells) expect(page).toContain(`| ${crisis} | ${answers.recovery.word} |`);
+  expect(page).toContain("| leader crash | stuck |");
+  expect(page).toContain("**stuck**: it can reach a state");
+  const [, failure] = /^npx interregnum (.*leader-crash.*--recovers)$/m.exec(page)!;
+  expect((await run(...failure!.split(" "))).status).toBe(1);
+
+  const roles = read("invariants/appointment/roles.svg");
+  expect((await recorded(["docs", "./appointment.ts"], { directory, processors: 2 })).status).toBe(0);
   expect(read("invariants/appointment.md")).toBe(page);
+  expect(read("invariants/appointment/roles.svg")).toBe(roles);
 });
 
 test("A claim that is made and false is bold, and one beyond the limit of states is undecided", {
@@ -85,6 +94,7 @@ const protocol = { name: "counter", init: () => 0, step, durable: () => null, le
 export default { protocol, claims: [always("small", ({ processes }) => processes[0].state !== 400)] };`;
   const page = await document("counter", code, "--nodes", "1", "--max-states", "500");
   expect(page).toContain("399 steps: too many to draw.");
+  expect(page).not.toContain("Recovery from faults");
   expect(readdirSync(join(directory, "invariants/counter"))).toEqual(["roles.svg"]);
 });
 
@@ -131,7 +141,7 @@ test("Bad input is explained, and no page is written", { tags: "long" }, async (
 test("After Ctrl-C, the finished faults get a page of their own, and the whole page stays", {
   tags: "long",
 }, async () => {
-  const whole = await document("stopped", guide);
+  writeFileSync(join(directory, "stopped.ts"), atHome(guide, directory));
   let reads = 0;
   const runFor = (mostReads: number): Promise<Recording> => {
     reads = 0;
@@ -143,9 +153,15 @@ test("After Ctrl-C, the finished faults get a page of their own, and the whole p
     return recorded(["docs", "./stopped.ts"], { directory, interruptible: (work) => work(signal) });
   };
   await runFor(Number.POSITIVE_INFINITY);
-  expect(await runFor(reads / 2)).toMatchObject({ status: 3, out: expect.stringContaining("stopped-unfinished.md") });
+  const whole = read("invariants/stopped.md");
+  const all = reads;
+  expect((await runFor(all - 1)).status).toBe(3);
+  expect(read("invariants/stopped-unfinished.md")).toContain("recovery was interrupted under: late messages");
+  expect(read("invariants/stopped-unfinished.md")).toContain("| late messages | undecided |");
+  expect(await runFor(all / 2)).toMatchObject({ status: 3, out: expect.stringContaining("stopped-unfinished.md") });
   const part = read("invariants/stopped-unfinished.md");
   expect(part).toContain("| calm | ✓ | ✓ |");
+  expect(part).toContain("| calm | recovers |");
   expect(part).toMatch(/lacks these faults: .*late messages/);
   expect(part).not.toContain("| late messages |");
   expect(read("invariants/stopped.md")).toBe(whole);

@@ -28,7 +28,7 @@ export const docs: Command = {
   summary: "Write a protocol's claims and results as a Markdown page",
   usage: "docs (algorithm | ./file.ts) [options]",
   description: [
-    "Checks every claim under every fault, and writes a page with the results, the roles, and a counterexample for each claim that fails. The status is 0 if the page was written, even then. After Ctrl-C it is 3, and the finished faults go to NAME-unfinished.md.",
+    "Checks every claim under every fault, and writes a page with the results, the roles, and a counterexample for each claim that fails. For an election, it also shows whether it recovers, as matrix does. The status is 0 if the page was written, whatever it shows. After Ctrl-C it is 3, and the finished faults go to NAME-unfinished.md.",
   ],
   options: [
     ["Options", options],

@@ -10,7 +10,7 @@ import type { Explained, LinkTo, Subject, Variant } from "./subject.ts";
 
 /** The places of the sections that are not about a claim. */
 const ownPlaces =
-  "claims results roles what-must-happen what-was-explored further-scenarios notation proof checked-steps";
+  "claims results recovery-from-faults roles what-must-happen what-was-explored further-scenarios notation proof checked-steps";
 
 /** The headings of the claims of a page, by their names. */
 export function makeHeadings(claims: readonly Claim[]): ReadonlyMap<string, Heading> {
@@ -43,6 +43,7 @@ export function writePage(subject: Subject): ReadonlyMap<string, string> {
       ? []
       : ["## Results", describeResults(subject), ...writeResults(subject, linkTo), explainMarks(marks)]),
     ...(notation === "" ? [] : ["[Notation](#notation) explains the signs in the formulas."]),
+    ...(subject.recovery === undefined ? [] : ["## Recovery from faults", ...subject.recovery]),
     ...claims.flatMap((one) => {
       const { markdown, place } = headings.get(one.claim.name)!;
       return [markdown, ...writeClaim(one, subject, { place, linkTo, book })];

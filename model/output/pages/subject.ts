@@ -75,6 +75,8 @@ export interface Subject {
   readonly opening: readonly string[];
   /** Markdown: the role diagram with its caption, if there is one. */
   readonly roles?: string | undefined;
+  /** Markdown: the paragraphs on whether an election recovers from each fault. */
+  readonly recovery?: readonly string[] | undefined;
   /** The claims that a trace can refute. */
   readonly claims: readonly Explained[];
   /** The `sometimes` claims, including all witnesses. */

@@ -154,7 +154,7 @@ function nameChosenBounds({ verdicts }: Exploration): string | undefined {
 }
 
 /** With how many of the requests that were tried the rows are known to recover. */
-function describeRecoveryWithRequests(all: readonly CellResult[]): readonly string[] {
+export function describeRecoveryWithRequests(all: readonly CellResult[]): readonly string[] {
   return [0, 1, 2].flatMap((most) => {
     const rows = all.filter(({ recovery }) => recovery?.withRequests === most).map(({ entry }) => entry.crisis!);
     const decided = most === 0 ? "without requests" : `with up to ${counted(most, "request")}`;

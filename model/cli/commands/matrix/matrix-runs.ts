@@ -8,7 +8,7 @@ import { catalogue, type Entry } from "../../../catalogue/index.ts";
 import type { Progress } from "../../../checker/index.ts";
 import { beginThread } from "../../../checker/threads/begin.ts";
 import type { Answer } from "../../../matrix/answer.ts";
-import { decideEntry, type Question } from "../../../matrix/findings.ts";
+import { decideEntry } from "../../../matrix/findings.ts";
 import { compileFaster, memoryTaken } from "../../process/memory.ts";
 import { Pace } from "../../process/pace.ts";
 import { progressLine, watched } from "../../process/progress.ts";
@@ -16,12 +16,13 @@ import type { ExitStatus } from "../../process/stage.ts";
 import type { Terminal } from "../../process/terminal.ts";
 import { noteProgress } from "../../process/watchdog.ts";
 import type { Sweep } from "../../sweep/sweep.ts";
+import { decideForPage, type PageAnswer, type PageQuestion } from "../docs-fault.ts";
 import type { EntrySource } from "./matrix-source.ts";
 
 /** An entry of the matrix, with its results. */
 export interface Gathered {
   readonly entry: Entry;
-  readonly answer: Answer;
+  readonly answer: PageAnswer;
 }
 
 /** When an entry was added to the matrix: 0 for those of the first releases. */
@@ -47,7 +48,7 @@ export interface ThreadData extends Pick<Loadable, "source"> {
 }
 
 /** The question and the entries that it is about. */
-export interface Job extends Question {
+export interface Job extends PageQuestion {
   /** All entries of the matrix by default. */
   readonly entries?: readonly Entry[];
   /** If threads can load entries that the matrix does not have: from where, and which these are. */
@@ -127,16 +128,22 @@ export function sweepOf(job: Job, report: (all: readonly Gathered[], seconds: nu
 
 interface Gathering {
   readonly entries: readonly Entry[];
-  readonly question: Question;
+  readonly question: PageQuestion;
   readonly onFound: (found: Gathered) => void;
 }
 
 type Signal = Parameters<Parameters<Terminal["interruptible"]>[0]>[0];
 
+/** Answers the question for one entry, in any thread. Yields progress. */
+export function answerQuestion(entry: Entry, question: PageQuestion, signal: Signal): Generator<Progress, PageAnswer> {
+  const decide = question.page === undefined ? decideEntry : decideForPage;
+  return decide(entry, question, { signal, memory: memoryTaken });
+}
+
 async function oneByOne({ entries, question, onFound }: Gathering, terminal: Terminal, signal: Signal): Promise<void> {
   for (const [index, entry] of entries.entries()) {
     if (signal.aborted) break;
-    const answer = decideEntry(entry, question, { signal, memory: memoryTaken });
+    const answer = answerQuestion(entry, question, signal);
     onFound({ entry, answer: await watched(answer, terminal, { what: place(entries, index), patience: 0 }) });
   }
 }
@@ -194,9 +201,9 @@ async function sideBySide(
 /** Sends a question to a thread. The promise rejects if the thread fails. */
 function asked(
   thread: Worker,
-  question: Question & { readonly index: number },
+  question: PageQuestion & { readonly index: number },
   onProgress: (progress: Progress, seconds: number) => void,
-): Promise<Answer> {
+): Promise<PageAnswer> {
   return new Promise((resolve, reject) => {
     thread.removeAllListeners();
     thread.on("message", (message: Message) => {
@@ -215,4 +222,4 @@ function place(entries: readonly Entry[], index: number): string {
 }
 
 /** A message from a thread: its progress with an entry and the seconds since the start, or the results. */
-export type Message = { readonly progress: Progress; readonly seconds: number } | { readonly answer: Answer };
+export type Message = { readonly progress: Progress; readonly seconds: number } | { readonly answer: PageAnswer };

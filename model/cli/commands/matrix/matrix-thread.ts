@@ -1,9 +1,8 @@
 /** Runs in each thread that explores entries of the matrix. */
 
 import { parentPort, workerData } from "node:worker_threads";
-import { decideEntry, type Question } from "../../../matrix/findings.ts";
-import { memoryTaken } from "../../process/memory.ts";
-import { entriesOfTheMatrix, type Message, type ThreadData } from "./matrix-runs.ts";
+import type { PageQuestion } from "../docs-fault.ts";
+import { answerQuestion, entriesOfTheMatrix, type Message, type ThreadData } from "./matrix-runs.ts";
 import { loadEntries } from "./matrix-source.ts";
 
 /** The time between two progress messages, in milliseconds. */
@@ -17,8 +16,8 @@ const signal = {
   },
 };
 
-parentPort!.on("message", ({ index, ...question }: Question & { readonly index: number }) => {
-  const answer = decideEntry(entries[index]!, question, { signal, memory: memoryTaken });
+parentPort!.on("message", ({ index, ...question }: PageQuestion & { readonly index: number }) => {
+  const answer = answerQuestion(entries[index]!, question, signal);
   const begun = performance.now();
   let due = begun;
   for (;;) {

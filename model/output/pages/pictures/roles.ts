@@ -49,13 +49,7 @@ export interface RoleNames {
  */
 export function recordRoles(protocol: Protocol, names: RoleNames = {}): RoleRecorder {
   const { nameRole = findRole, nameTimeout = timeoutInWords } = names;
-  const seen = new Map<string, { from: Role | null; to: Role; causes: Map<string, boolean> }>();
-  const note = (from: Role | null, to: Role, event: string, isNewEpoch: boolean): void => {
-    const key = JSON.stringify([from, to]);
-    const change = seen.get(key) ?? { from, to, causes: new Map<string, boolean>() };
-    seen.set(key, change);
-    change.causes.set(event, isNewEpoch && change.causes.get(event) !== false);
-  };
+  const { note, listChanges } = collectChanges();
   const step: Protocol["step"] = (cluster, before, event) => {
     const result = protocol.step(cluster, before, event);
     const look = (state: unknown): { readonly role: Role; readonly epoch: number } => {
@@ -80,9 +74,33 @@ export function recordRoles(protocol: Protocol, names: RoleNames = {}): RoleReco
     }
     return result;
   };
+  return { protocol: overrideStep(protocol, step), listChanges };
+}
+
+/** The changes of several recorders, as if one had seen them all. */
+export function joinChanges(changes: readonly Change[]): readonly Change[] {
+  const { note, listChanges } = collectChanges();
+  for (const { from, to, causes } of changes) {
+    for (const { event, isNewEpoch } of causes) note(from, to, event, isNewEpoch);
+  }
+  return listChanges();
+}
+
+interface Collector extends Pick<RoleRecorder, "listChanges"> {
+  note(from: Role | null, to: Role, event: string, isNewEpoch: boolean): void;
+}
+
+function collectChanges(): Collector {
+  const seen = new Map<string, { from: Role | null; to: Role; causes: Map<string, boolean> }>();
+  const note = (from: Role | null, to: Role, event: string, isNewEpoch: boolean): void => {
+    const key = JSON.stringify([from, to]);
+    const change = seen.get(key) ?? { from, to, causes: new Map<string, boolean>() };
+    seen.set(key, change);
+    change.causes.set(event, isNewEpoch && change.causes.get(event) !== false);
+  };
   const byName = ([a]: readonly [string, unknown], [b]: readonly [string, unknown]): number => (a < b ? -1 : 1);
   return {
-    protocol: overrideStep(protocol, step),
+    note,
     listChanges: () =>
       [...seen].sort(byName).map(([, { from, to, causes }]) => {
         return { from, to, causes: [...causes].sort(byName).map(([event, isNewEpoch]) => ({ event, isNewEpoch })) };

@@ -1,0 +1,46 @@
+/** The section of a page on whether an election recovers from each fault. */
+import { foundIn, hasRecovery, recoveryOf } from "../../matrix/cell-result.ts";
+import { countTicks, markRecovery, tickWords } from "../../matrix/words.ts";
+import { escapeText, writeBlock, writeList, writeTable } from "../../output/pages/markdown.ts";
+import { explainWords } from "../../output/text/vocabulary.ts";
+import { breachCommandOf } from "../report/found.ts";
+import { findMatrixEntry, type PageQuestion } from "./docs-fault.ts";
+import { describeRecoveryWithRequests } from "./matrix/matrix-of.ts";
+import type { Gathered } from "./matrix/matrix-runs.ts";
+
+const moreEffort = "A higher `--max-states` adds no effort for recovery here. Give it to `interregnum matrix` instead.";
+
+/** Markdown: the word of `matrix` for each fault, a legend, and the commands that show the failures. */
+export function writeRecovery(faults: readonly Gathered[], question: PageQuestion): readonly string[] {
+  const answered = faults.filter(({ answer }) => answer.safety !== undefined);
+  const asInMatrix = answered.map(({ entry, answer }) => {
+    const asked = findMatrixEntry(entry, question);
+    // A counterexample to a claim of the protocol may also refute recovery.
+    const hasOwn = entry.own !== undefined && asked.given !== undefined;
+    return hasOwn ? { entry, answer: { ...answer, own: answer.page!.decision } } : { entry: asked, answer };
+  });
+  const cells = foundIn(asInMatrix).filter(hasRecovery);
+  const rows = faults.map(({ entry: { crisis } }): readonly [string, string] => {
+    const cell = cells.find(({ entry }) => entry.crisis === crisis);
+    return [crisis!, cell === undefined ? "undecided" : markRecovery(recoveryOf(cell))];
+  });
+  const meanings = explainWords(rows.map(([, mark]) => mark));
+  const otherAmounts = cells.flatMap(({ recovery: { entry } }) => {
+    const crisis = entry.crisis!;
+    const ticks = countTicks(entry.scenario);
+    const usual = countTicks(faults.find((fault) => fault.entry.crisis === crisis)!.entry.scenario);
+    return ticks === usual || !(crisis in tickWords) ? [] : `Under ${crisis}, ${tickWords[crisis]} here: ${ticks}.`;
+  });
+  const problems = faults.flatMap(({ entry, answer: { page } }) =>
+    page?.problem === undefined ? [] : `Under ${entry.crisis}, the search ended with an error: ${page.problem}`,
+  );
+  const commands = cells.flatMap((cell) => breachCommandOf(cell) ?? []);
+  return [
+    "Does one process lead again after the last fault? These are the answers of `interregnum matrix`.",
+    writeTable(["fault", "recovery"], rows, ["---", "---"]),
+    writeList(meanings.map(([word, meaning]) => `**${word}**: ${meaning}.`)),
+    ...(rows.some(([, mark]) => mark === "undecided") ? [moreEffort] : []),
+    ...[...describeRecoveryWithRequests(cells), ...otherAmounts, ...problems].map(escapeText),
+    ...(commands.length === 0 ? [] : ["These commands show the failures:", writeBlock("sh", commands.join("\n"))]),
+  ];
+}
