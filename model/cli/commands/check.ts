@@ -27,7 +27,6 @@ import {
 } from "../../checker/index.ts";
 import { decideWithAcceptance } from "../../matrix/accepted-leader.ts";
 import { wrapped } from "../../output/text/layout.ts";
-import { adviseEpochs } from "../epochs/advise.ts";
 import { isPath } from "../load/load.ts";
 import { type Subject, subjectOf } from "../load/subject.ts";
 import { checkpointOptions, keepingFrom } from "../options/checkpoint.ts";
@@ -70,6 +69,7 @@ import {
 import { VectorFile } from "../report/vectors.ts";
 import { writeException } from "./check-exception.ts";
 import { checkHelp } from "./check-help.ts";
+import { adviseEpochs } from "./epochs/advise.ts";
 
 const claimOptions = {
   claim: {

@@ -1,6 +1,6 @@
 /** Writes the code that shifts the epochs in values, from examples of these values. It is JavaScript and TypeScript. */
-import { isPlainObject } from "../../../spec/values.ts";
-import { printable } from "../../output/text/words.ts";
+import { isPlainObject } from "../../../../spec/values.ts";
+import { printable } from "../../../output/text/words.ts";
 
 type Fields = Readonly<Record<string, unknown>>;
 

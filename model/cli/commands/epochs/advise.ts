@@ -1,15 +1,15 @@
 /** Prints a declaration of epochs to paste, if a claim about infinite runs is undecided for lack of one. */
 import { setImmediate } from "node:timers/promises";
 import { createContext, runInContext } from "node:vm";
-import { livenessKinds } from "../../../spec/claim.ts";
-import { type Exploration, InputError } from "../../checker/index.ts";
-import { type CellResult, hasRecovery, recoveryOf } from "../../matrix/cell-result.ts";
-import { wrapped } from "../../output/text/layout.ts";
-import { listed } from "../../output/text/words.ts";
-import type { Subject } from "../load/subject.ts";
-import { isForeignLoaded } from "../process/calls.ts";
-import { readProcessorTime } from "../process/pace.ts";
-import type { Terminal } from "../process/terminal.ts";
+import { livenessKinds } from "../../../../spec/claim.ts";
+import { type Exploration, InputError } from "../../../checker/index.ts";
+import { type CellResult, hasRecovery, recoveryOf } from "../../../matrix/cell-result.ts";
+import { wrapped } from "../../../output/text/layout.ts";
+import { listed } from "../../../output/text/words.ts";
+import type { Subject } from "../../load/subject.ts";
+import { isForeignLoaded } from "../../process/calls.ts";
+import { readProcessorTime } from "../../process/pace.ts";
+import type { Terminal } from "../../process/terminal.ts";
 import { type Proposal, proposeEpochs } from "./propose.ts";
 
 /** The last resorts for a slow protocol, in milliseconds: processor time for all tests, and real time for one part. */

@@ -1,5 +1,5 @@
 /** Guesses declarations of epochs from the values that a walk has seen. */
-import type { Part } from "../../checker/state-space/epochs.ts";
+import type { Part } from "../../../checker/state-space/epochs.ts";
 import { asBody, type IsEpoch, writeShift, writeShiftByType } from "./write-shift.ts";
 
 /** The states, messages and durable values of a walk. */

@@ -1,16 +1,16 @@
 /** Finds a declaration of epochs that passes the checker's tests. */
 import { runInThisContext } from "node:vm";
-import type { Epochs } from "../../../spec/epochs.ts";
-import type { Model } from "../../../spec/model.ts";
-import type { Vocabulary } from "../../../spec/vocabulary.ts";
-import { changed } from "../../catalogue/entry.ts";
-import { calmScenario, type Exploration, exploring, InputError, type Scenario } from "../../checker/index.ts";
-import { testGaps } from "../../checker/reduction/epochs/index.ts";
-import { EpochsCheck } from "../../checker/reduction/epochs/protocol-check.ts";
-import { RelativeEpochs } from "../../checker/reduction/epochs/relative.ts";
-import { openStateSpace } from "../../checker/state-space/open.ts";
-import type { StateSpace } from "../../checker/state-space/state-space.ts";
-import type { Interner } from "../../checker/util/interner.ts";
+import type { Epochs } from "../../../../spec/epochs.ts";
+import type { Model } from "../../../../spec/model.ts";
+import type { Vocabulary } from "../../../../spec/vocabulary.ts";
+import { changed } from "../../../catalogue/entry.ts";
+import { calmScenario, type Exploration, exploring, InputError, type Scenario } from "../../../checker/index.ts";
+import { testGaps } from "../../../checker/reduction/epochs/index.ts";
+import { EpochsCheck } from "../../../checker/reduction/epochs/protocol-check.ts";
+import { RelativeEpochs } from "../../../checker/reduction/epochs/relative.ts";
+import { openStateSpace } from "../../../checker/state-space/open.ts";
+import type { StateSpace } from "../../../checker/state-space/state-space.ts";
+import type { Interner } from "../../../checker/util/interner.ts";
 import { type Examples, type Guesses, guessEpochs } from "./guess.ts";
 import { walkThroughElections } from "./walk.ts";
 import { writeBraces } from "./write-shift.ts";

@@ -2,8 +2,8 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
-import type { Terminal } from "../process/terminal.ts";
-import { type Recording, recorded } from "../test/fixtures/recorder.ts";
+import type { Terminal } from "../../process/terminal.ts";
+import { type Recording, recorded } from "../../test/fixtures/recorder.ts";
 
 const directory = mkdtempSync(join(tmpdir(), "interregnum-epochs-"));
 afterAll(() => rmSync(directory, { recursive: true }));

@@ -1,9 +1,9 @@
 /** A walk through many elections. It shows which fields of a protocol rise with its epochs. */
-import type { Vocabulary } from "../../../spec/vocabulary.ts";
-import { type Aim, type LocalChoices, RandomWalker } from "../../checker/explicit/random-walk.ts";
-import { transitionKinds } from "../../checker/semantics/transition-kinds.ts";
-import type { StateSpace } from "../../checker/state-space/state-space.ts";
-import { choosingBy } from "../../checker/util/random.ts";
+import type { Vocabulary } from "../../../../spec/vocabulary.ts";
+import { type Aim, type LocalChoices, RandomWalker } from "../../../checker/explicit/random-walk.ts";
+import { transitionKinds } from "../../../checker/semantics/transition-kinds.ts";
+import type { StateSpace } from "../../../checker/state-space/state-space.ts";
+import { choosingBy } from "../../../checker/util/random.ts";
 
 /** A walk ends after this many different calls of the reducer for each process: the tests repeat each call often. */
 const mostCalls = 250;
