@@ -51,6 +51,8 @@ export function* decideInSets(
   effort: SetEffort,
   refusals: Refusals = new Refusals(),
 ): Generator<Progress, Exploration | null> {
+  // Without ticks, all states are in one round, which can fill the memory before any limit is read.
+  if (isBrief(effort) && scenario.timing !== "timely") return null;
   const { claims: _, crew: __, symmetry: ___, maxStates, ...shared } = options;
   const { now, hasRival = false, statesUntilFailover: states = 0 } = effort;
   // A low limit on states would make diagrams useless. If the caller allows more work, each gets half of that.
