@@ -15,6 +15,10 @@ import { Refusals } from "./refusals.ts";
 /** The width that is tried if the model declares none. The advice on declarations names it, too. */
 const usualSaturation = 2;
 
+/** The limit on states of single processes. Each costs many tests, and a log of epochs makes ever new ones. */
+const leastCells = 6_000;
+const statesPerCell = 25;
+
 /**
  * The graphs with merged gaps of one decision.
  *
@@ -57,10 +61,11 @@ export class DriftSearch {
       saturation: declared ?? usualSaturation,
       findsGrowth: false,
     };
+    const maxCells = leastCells + options.maxStates / statesPerCell;
     // What nobody has declared cannot fail its test.
     const found = yield* (declared === undefined ? new Refusals() : this.#refusals).searching(
       some.filter((claim) => suitsShortcut("merged gaps", this.#model, this.#scenario, claim)),
-      (claims) => exploring(withOnly(this.#model, claims), this.#scenario, { ...options, ...merged }),
+      (claims) => exploring(withOnly(this.#model, claims), this.#scenario, { maxCells, ...options, ...merged }),
     );
     if (found === null) return null;
     if (found.stopped === null) this.wholeSize = found.states;
