@@ -248,6 +248,10 @@ class Choice {
     // Merged gaps leave a claim open that another search may refute.
     const verdicts = found.verdicts.filter(({ verdict }) => verdict !== "undecided" || found.saturation === undefined);
     this.#found.push({ ...found, verdicts });
+    // Then there is likely a loop, which is worth a larger graph than a low limit allows.
+    const { statesUntilFailover = 0 } = this.#choice;
+    if (this.#hasLowLimit && verdicts.length < found.verdicts.length)
+      yield* this.#mergingGaps(statesUntilFailover / 10);
   }
 
   /** Claims about infinite runs on graphs for all epochs: first with their differences, then with merged gaps. */
@@ -256,9 +260,12 @@ class Choice {
       this.#limitOfGraph = maxStates;
       yield* this.#decidingInAllEpochs("relative epochs", this.#open.filter(isLiveness), { maxStates });
     }
+    yield* this.#mergingGaps(Math.min(maxStates, this.#options.maxStates ?? mostStatesWithMergedGaps));
+  }
+
+  *#mergingGaps(maxStates: number): Generator<Progress, void> {
     if (this.#isOver || this.#patience <= 0) return;
-    const limit = Math.min(maxStates, this.#options.maxStates ?? mostStatesWithMergedGaps);
-    const merging = this.#drift.running(this.#open.filter(isLiveness), { ...this.#shared, maxStates: limit });
+    const merging = this.#drift.running(this.#open.filter(isLiveness), { ...this.#shared, maxStates });
     const found = yield* this.#forwardingProgress(merging);
     if (found !== null) this.#found.push(found);
   }

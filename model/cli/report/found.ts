@@ -19,13 +19,13 @@ export function breachCommandOf(found: RecoveryResult): string | undefined {
   const { entry, exploration } = found.recovery;
   if (word !== "refused") {
     const verdict = exploration.verdicts.find(({ claim }) => claim === because)!;
-    return recoveryCommand(asFoundBy(entry, verdict));
+    return commandForRun(entry, verdict, recoveryCommand);
   }
   const search = [exploration, ...(found.trial?.runs ?? [])].find(({ verdicts }) =>
     verdicts.some(({ claim, verdict }) => claim === because && verdict === "violated"),
   );
   const verdict = search!.verdicts.find(({ claim }) => claim === because)!;
-  return `${checkCommand(asFoundBy(asExplored(entry, search!), verdict))} --claim ${plainName(because)}`;
+  return `${commandForRun(asExplored(entry, search!), verdict)} --claim ${plainName(because)}`;
 }
 
 /** The command that shows a run which only lacks a declaration to be a counterexample; `undefined` without one. */
@@ -35,7 +35,20 @@ export function longRunCommandOf(found: RecoveryResult): string | undefined {
   return isSuspected ? recoveryCommand({ ...entry, relativeEpochs: false }) : undefined;
 }
 
-/** An entry for the run of a verdict. If several searches were combined, `check` must be free to choose them again. */
-function asFoundBy(entry: Entry, verdict: Verdict): Entry {
-  return withBoundsOf(verdict.decidedBy === undefined ? entry : { ...entry, relativeEpochs: false }, verdict);
+/**
+ * The command that finds the run of a verdict again. If `decide` has found an infinite run in a graph, the command
+ * builds the same graph and no more of it: the whole one may have no end.
+ *
+ * @param write - writes the command for an entry
+ */
+export function commandForRun(entry: Entry, verdict: Verdict, write: (entry: Entry) => string = checkCommand): string {
+  const { decidedBy, liveness, trace } = verdict;
+  if (liveness === undefined || decidedBy === undefined || decidedBy === "replay")
+    return write(withBoundsOf(entry, verdict));
+  const saturation = trace?.saturation;
+  const relativeEpochs = decidedBy === "representatives";
+  const command = write(withBoundsOf({ ...entry, relativeEpochs }, verdict));
+  if (decidedBy === "rounds" || decidedBy === "diagrams") return command;
+  const merged = saturation === undefined ? "" : ` --saturation ${saturation}`;
+  return `${command}${merged} --max-states ${Math.ceil(liveness.states / 10_000) * 20_000}`;
 }

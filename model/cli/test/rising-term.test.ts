@@ -1,9 +1,11 @@
 // @module-tag long
 /** What the commands say of a livelock in which one term rises alone. */
+
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { afterAll, expect, test } from "vitest";
+import { afterAll, expect, onTestFinished, test, vi } from "vitest";
+import model from "./fixtures/lonely-candidate.ts";
 import { recorded } from "./fixtures/recorder.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "interregnum-rising-"));
@@ -29,4 +31,18 @@ test("with it, the trace is a counterexample that `replay` confirms, and refuses
   expect((await replay()).out).toContain("repeat forever, each time with some epochs higher");
   writeFileSync(file, readFileSync(file, "utf8").replace(/"saturation": ?2/, '"saturation":9'));
   expect(await replay()).toMatchObject({ status: 1, out: expect.stringMatching(/does\s+not\s+end\s+where/) });
+});
+
+test("with it, `matrix` says stuck, and its command shows the loop", async () => {
+  const file = join(folder, "declared.mjs");
+  vi.stubGlobal("modelOfTheTest", { ...model, epochs: { ...model.epochs, saturation: 2 } });
+  onTestFinished(() => void vi.unstubAllGlobals());
+  writeFileSync(file, "export default globalThis.modelOfTheTest;");
+  const { out } = await recorded(["matrix", file, ...lonely.slice(1), "--requests", "1", "--max-states", "1000"]);
+  expect(out).toMatch(/^calm .*stuck/m);
+  const [, command] = /counterexample:\nnpx interregnum (.*)/.exec(out)!;
+  expect(await recorded(command!.split(" "))).toMatchObject({
+    status: 1,
+    out: expect.stringContaining("some epochs higher"),
+  });
 });

@@ -4,8 +4,9 @@ import { listCrises } from "../../../catalogue/crises.ts";
 import type { Entry } from "../../../catalogue/index.ts";
 import { findSource } from "../../../checker/decide/decision.ts";
 import { hasRequests } from "../../../checker/decide/inputs.ts";
+import { isFinished } from "../../../checker/decide/judge.ts";
 import { type Exploration, judge } from "../../../checker/index.ts";
-import { asExplored, withBoundsOf } from "../../../matrix/answer.ts";
+import { asExplored } from "../../../matrix/answer.ts";
 import { usualStatesOfACell } from "../../../matrix/any-entry.ts";
 import { entriesFor, isElection } from "../../../matrix/any-protocol.ts";
 import { type CellResult, hasRecovery, recoveryOf, safetyOf, shownOf } from "../../../matrix/cell-result.ts";
@@ -21,8 +22,7 @@ import type { Terminal } from "../../process/terminal.ts";
 import { plainly } from "../../process/terminal.ts";
 import { amountsLegend } from "../../report/amounts.ts";
 import { legendOf, marksOf } from "../../report/answers.ts";
-import { checkCommand } from "../../report/check-command.ts";
-import { breachCommandOf, commandOf, longRunCommandOf } from "../../report/found.ts";
+import { breachCommandOf, commandForRun, commandOf, longRunCommandOf } from "../../report/found.ts";
 import { growthInWords } from "../../report/growth.ts";
 import { describeBounds, describeRowLeftOut, holdsWithinChosenBounds } from "../../report/left-out.ts";
 import { claimsMark, howToClaim, unclaimedViolationsIn } from "../../report/own-claims.ts";
@@ -117,8 +117,13 @@ function describeLeftOut(all: readonly CellResult[]): readonly string[] {
   const isCounted = (name: string): boolean =>
     decisions.some(({ verdicts }) => verdicts.some(({ claim, claimed }) => claim === name && claimed));
   const uncounted = (first.entry.own?.claims ?? []).map(({ name }) => name).filter((name) => !isCounted(name));
+  const isInterrupted = all.some(({ exploration, own, recovery }) =>
+    [exploration, own, recovery?.exploration].some((search) => search?.stopped === "interrupted"),
+  );
+  const nobody = all.every(({ exploration }) => isFinished(exploration)) ? "ever leads" : "was seen to lead";
   return [
-    ...(isLeaderless(all) ? ["No process ever leads, so there are no columns for leaders and recovery."] : []),
+    ...(isInterrupted ? ["A search was interrupted, so rows and answers may be missing."] : []),
+    ...(isLeaderless(all) ? [`No process ${nobody}, so there are no columns for leaders and recovery.`] : []),
     ...(uncounted.length === 0 ? [] : [`Promised in none of these rows, so not counted: ${quoteAll(uncounted)}.`]),
     ...describeChosenBounds(all),
     ...describeRowLeftOut(all.map(({ own, exploration }) => own ?? exploration)),
@@ -241,7 +246,7 @@ function ownCommands(all: readonly CellResult[]): readonly string[] {
       const explored = asExplored(entry, findSource(claim, own!.trial) ?? own!);
       shortest.set(claim, {
         steps,
-        command: `${checkCommand(withBoundsOf(explored, verdict))} --claim ${plainName(claim)}`,
+        command: `${commandForRun(explored, verdict)} --claim ${plainName(claim)}`,
       });
     }
   }
