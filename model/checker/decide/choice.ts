@@ -226,7 +226,9 @@ class Choice {
   #isHopeless({ growing, milliseconds }: Attempt): boolean {
     const { maxStates, toTheEnd } = this.#options;
     const isLimited = maxStates !== undefined && this.#choice.goesOnAtLimit !== true;
-    const hasHadTime = milliseconds > timeDespiteGrowth || this.#isOnlyDriftLeft;
+    // A graph that reaches its low limit is searched for loops, and one that is given up is not.
+    const isGraph = this.#hasLowLimit && this.#open.some(isLiveness);
+    const hasHadTime = milliseconds > (isGraph ? 3 : 1) * timeDespiteGrowth || this.#isOnlyDriftLeft;
     return growing !== null && hasHadTime && !isLimited && toTheEnd !== true;
   }
 

@@ -73,7 +73,7 @@ export function replayRuns(
   };
   for (const { trace, liveness } of runs.toSorted((a, b) => a.trace.steps.length - b.trace.steps.length)) {
     const open = claims.filter(({ name, kind }) => kind !== "sometimes" && !found.has(name));
-    const schedule = fitSchedule(scheduleOf(trace), scenario);
+    const schedule = fitSchedule(scheduleOf(shortenLoop(trace, scenario)), scenario);
     const finite = open.filter((claim) => !isLiveness(claim));
     const taken = finite.length === 0 ? null : take(finite, schedule);
     // A run that does not begin here is taken from another initial state.
@@ -99,6 +99,17 @@ export function listCounterexamples({ verdicts }: Exploration): readonly KnownRu
   return verdicts.flatMap(({ verdict, trace, liveness }) =>
     verdict === "violated" && trace ? [{ trace, liveness }] : [],
   );
+}
+
+/** The most steps of a loop that are taken on a duplicating network. */
+const mostStepsOfALoop = 100;
+
+/** A fair loop can have thousands of steps. A duplicating network keeps all their messages, so each would be slower. */
+function shortenLoop(trace: Trace, { network }: Scenario): Trace {
+  const { steps, repeatsFrom, epochsRise, saturation } = trace;
+  const hasNewMessages = repeatsFrom !== undefined && (epochsRise ?? saturation) !== undefined;
+  if (network !== "duplicating" || !hasNewMessages) return trace;
+  return { ...trace, steps: steps.slice(0, repeatsFrom + mostStepsOfALoop) };
 }
 
 /** The same run on a slow network. There no tick passes, and a message that is lost or cut off just never arrives. */
