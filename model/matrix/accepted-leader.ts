@@ -92,7 +92,10 @@ export function* decideWithAcceptance(question: RecoveryQuestion, search: Search
 /** The bounds within which every epoch that had a leader stays known; `null` if that is false or undecided. */
 function* findBoundsOfKnown(question: RecoveryQuestion): Generator<Progress, Scenario["bounds"] | null> {
   const { model, scenario } = question;
-  const { parameters, signal, memory } = question.options;
+  const { parameters, signal, memory, choice } = question.options;
+  // In a matrix, this search keeps to the effort of the others.
+  const effort = choice?.goesOnAtLimit === true ? choice.statesUntilFailover : undefined;
+  const maxStates = Math.min(withoutBounds.maxStates, effort ?? withoutBounds.maxStates);
   const { spread: _, ...given } = { ...question.bounds, ...scenario.bounds } as Scenario["bounds"];
   const hasBounds = Object.keys(given).some((name) => findMeasure(model, name) !== undefined);
   const bounds = hasBounds ? given : { ...given, ...withoutBounds.bounds };
@@ -104,7 +107,8 @@ function* findBoundsOfKnown(question: RecoveryQuestion): Generator<Progress, Sce
       { ...scenario, bounds },
       {
         ...{ parameters, triesRequests: false, ...(signal && { signal }), ...(memory && { memory }) },
-        ...(!hasBounds && { relativeEpochs: true, maxStates: withoutBounds.maxStates }),
+        ...(!hasBounds && { relativeEpochs: true, maxStates }),
+        ...(effort !== undefined && { maxStates }),
       },
     );
     return found.verdicts[0]!.verdict.startsWith("holds") ? bounds : null;

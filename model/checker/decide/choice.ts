@@ -185,7 +185,7 @@ class Choice {
     const { statesUntilFailover = 0 } = this.#choice;
     const mayEnd = growth !== null || statesUntilFailover > (this.#options.maxStates ?? usualMostStates);
     if (!mayEnd || this.#isOver || this.#options.toTheEnd === true) return yield* this.#concluding();
-    // Bounds can only show a run, and a whole graph with merged gaps has had the same chance.
+    // Bounds can only show a run, and rarely one that a whole graph with merged gaps has missed.
     const isInVain = isBrief(this.#choice) && this.#drift.wholeSize !== null && this.#open.every(isLiveness);
     if (isInVain) return yield* this.#concluding();
     const options = { ...(this.#isOnlyDriftLeft && { maxStates: mostStatesForAProbe }), ...this.#shared };

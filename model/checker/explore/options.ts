@@ -150,8 +150,9 @@ export interface JobOptions extends Limits, LivenessOptions {
   /**
    * With `relativeEpochs`: the width from which on gaps between epochs are merged, an
    * integer of at least 2; none by default. Epochs may then drift apart without
-   * bound. A claim that holds for the merged states holds for the protocol; any other
-   * claim is undecided. Claims with history variables and claims about steps are refused.
+   * bound. A claim that holds for the merged states holds for the protocol. One about infinite
+   * runs is violated if a real run shows it; any other claim is undecided.
+   * Claims with history variables and claims about steps are refused.
    */
   readonly saturation?: number;
 }

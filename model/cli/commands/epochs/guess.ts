@@ -62,7 +62,7 @@ function writeMembers(examples: Examples, writeMessage: typeof writeShift, isEpo
   return (["state", "message", "durable"] as const).flatMap((name) => {
     const code = name[0]!;
     const write = name === "message" ? writeMessage : writeShift;
-    const shifted = write({ name, code, values: examples[name] }, isEpoch);
+    const shifted = write({ name, expression: code, values: examples[name] }, isEpoch);
     if (shifted === code) return name === "durable" ? [] : [`${name}: (${code}) => ${code}`];
     const hasCases = shifted.includes(" :\n");
     const body = hasCases ? `\n${shifted}`.replaceAll("\n", "\n  ") : ` ${asBody(shifted)}`;

@@ -21,7 +21,7 @@ const shapes: readonly (readonly [type: string, examples: Examples])[] = [
 
 function expectShifted(examples: Examples, write: typeof writeShift): void {
   const values = examples(50);
-  const code = write({ name: "state", code: "s", values }, (_name, numbers) => numbers.includes(50));
+  const code = write({ name: "state", expression: "s", values }, (_name, numbers) => numbers.includes(50));
   const apply = runInThisContext(`(s, shift) => (${code})`);
   expect(values.map((value) => apply(value, (epoch: number) => epoch + 7))).toStrictEqual(examples(57));
 }

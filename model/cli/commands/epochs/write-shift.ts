@@ -9,36 +9,36 @@ export interface Place {
   /** Its name for the user, such as `state.log[].term`. */
   readonly name: string;
   /** The expression that reads it. */
-  readonly code: string;
+  readonly expression: string;
   readonly values: readonly unknown[];
 }
 
 /** Whether the numbers in a place are epochs. It is also called with the sizes of collections, which never are. */
 export type IsEpoch = (name: string, numbers: readonly number[], isSize?: true) => boolean;
 
-/** The expression for a place with its epochs shifted; its own `code` if it has none. */
+/** The expression for a place with its epochs shifted; its own `expression` if it has none. */
 export function writeShift(place: Place, isEpoch: IsEpoch): string {
-  const { code, values } = place;
+  const { expression, values } = place;
   const isOnlyNull = values.every((value) => value === null || typeof value === "object");
   const hasLists = values.some(Array.isArray);
   const testsOfObject = [
-    ...(isOnlyNull ? [] : [`typeof ${code} === "object"`]),
-    ...(values.includes(null) ? [`${code} !== null`] : []),
-    ...(hasLists ? [`!Array.isArray(${code})`] : []),
+    ...(isOnlyNull ? [] : [`typeof ${expression} === "object"`]),
+    ...(values.includes(null) ? [`${expression} !== null`] : []),
+    ...(hasLists ? [`!Array.isArray(${expression})`] : []),
   ];
   const kinds = [
-    [(value: unknown) => typeof value === "number", `typeof ${code} === "number"`, writeNumber],
-    [Array.isArray, `Array.isArray(${code})`, writeArray],
-    [(value: unknown) => value instanceof Set, `${code} instanceof Set`, writeSet],
-    [(value: unknown) => value instanceof Map, `${code} instanceof Map`, writeMap],
-    [isPlainObject, testsOfObject.join(" && ") || `${code}.constructor === Object`, writeObject],
+    [(value: unknown) => typeof value === "number", `typeof ${expression} === "number"`, writeNumber],
+    [Array.isArray, `Array.isArray(${expression})`, writeArray],
+    [(value: unknown) => value instanceof Set, `${expression} instanceof Set`, writeSet],
+    [(value: unknown) => value instanceof Map, `${expression} instanceof Map`, writeMap],
+    [isPlainObject, testsOfObject.join(" && ") || `${expression}.constructor === Object`, writeObject],
   ] as const;
   return kinds.reduce((otherwise: string, [isOfKind, test, write]) => {
     const some = values.filter((value) => isOfKind(value));
-    const shifted = some.length === 0 ? code : write({ ...place, values: some }, isEpoch);
-    if (shifted === code) return otherwise;
+    const shifted = some.length === 0 ? expression : write({ ...place, values: some }, isEpoch);
+    if (shifted === expression) return otherwise;
     return some.length === values.length ? shifted : `${test} ? ${shifted} : ${otherwise}`;
-  }, code);
+  }, expression);
 }
 
 /** The same with a case for each type of message, since one field may be an epoch in only some of them. */
@@ -51,16 +51,18 @@ export function writeShiftByType(place: Place, isEpoch: IsEpoch): string {
   return [...new Set(values.map((value) => value![tag] as string))].reduce((otherwise, type) => {
     const some = values.filter((value) => value![tag] === type);
     const shifted = writeShift({ ...place, name: `${place.name} ${quote(type)}`, values: some }, isEpoch);
-    if (shifted === place.code) return otherwise;
-    return `${place.code}${writeAccess(tag)} === ${quote(type)} ? ${shifted} :\n${otherwise}`;
-  }, place.code);
+    if (shifted === place.expression) return otherwise;
+    return `${place.expression}${writeAccess(tag)} === ${quote(type)} ? ${shifted} :\n${otherwise}`;
+  }, place.expression);
 }
 
 /** A negative number stands for “no epoch”. */
-function writeNumber({ name, code, values }: Place, isEpoch: IsEpoch): string {
+function writeNumber({ name, expression, values }: Place, isEpoch: IsEpoch): string {
   const numbers = values as readonly number[];
-  if (!isEpoch(name, numbers)) return code;
-  return numbers.some((number) => number < 0) ? `${code} < 0 ? ${code} : shift(${code})` : `shift(${code})`;
+  if (!isEpoch(name, numbers)) return expression;
+  return numbers.some((number) => number < 0)
+    ? `${expression} < 0 ? ${expression} : shift(${expression})`
+    : `shift(${expression})`;
 }
 
 /** An array is a tuple if it always has the same length, and its elements need different code. */
@@ -69,57 +71,57 @@ function writeArray(place: Place, isEpoch: IsEpoch): string {
   const first = lists[0]!;
   if (first.length > 0 && lists.every(({ length }) => length === first.length)) {
     const parts = first.map((_, i) => enter(place, String(i)));
-    const [each, ...others] = new Set(parts.map((part) => writeShift({ ...part, code: "each" }, isEpoch)));
-    if (others.length === 0) return each === "each" ? place.code : writeMapping(place.code, "each", each!);
+    const [each, ...others] = new Set(parts.map((part) => writeShift({ ...part, expression: "each" }, isEpoch)));
+    if (others.length === 0) return each === "each" ? place.expression : writeMapping(place.expression, "each", each!);
     return `[${parts.map((part) => writeShift(part, isEpoch)).join(", ")}]`;
   }
   const each = writeElement(place, lists, isEpoch);
-  return each === "each" ? place.code : writeMapping(place.code, "each", each);
+  return each === "each" ? place.expression : writeMapping(place.expression, "each", each);
 }
 
 function writeSet(place: Place, isEpoch: IsEpoch): string {
   const lists = place.values.map((set) => [...(set as Set<unknown>)]);
   const each = writeElement(place, lists, isEpoch);
-  return each === "each" ? place.code : `new Set(${writeMapping(`[...${place.code}]`, "each", each)})`;
+  return each === "each" ? place.expression : `new Set(${writeMapping(`[...${place.expression}]`, "each", each)})`;
 }
 
 function writeMap(place: Place, isEpoch: IsEpoch): string {
   const maps = place.values as readonly Map<unknown, unknown>[];
   const keys = maps.flatMap((map) => [...map.keys()]);
   const lists = maps.map((map) => [...map.values()]);
-  const key = writeShift({ name: `${place.name}.keys()`, code: "key", values: keys }, isEpoch);
+  const key = writeShift({ name: `${place.name}.keys()`, expression: "key", values: keys }, isEpoch);
   const each = writeElement(place, lists, isEpoch);
-  if (key === "key" && each === "each") return place.code;
-  return `new Map(${writeMapping(`[...${place.code}]`, "[key, each]", `[${key}, ${each}]`)})`;
+  if (key === "key" && each === "each") return place.expression;
+  return `new Map(${writeMapping(`[...${place.expression}]`, "[key, each]", `[${key}, ${each}]`)})`;
 }
 
 function writeObject(place: Place, isEpoch: IsEpoch): string {
-  const { code } = place;
+  const { expression } = place;
   const objects = place.values as readonly Fields[];
   const keys = [...new Set(objects.flatMap(Object.keys))];
   // The keys are processes, and the code must be right for any number of them.
   if (keys.every(isIndex)) {
     const each = writeElement(place, objects.map(Object.values), isEpoch);
-    if (each === "each") return code;
-    return `Object.fromEntries(${writeMapping(`Object.entries(${code})`, "[key, each]", `[key, ${each}]`)})`;
+    if (each === "each") return expression;
+    return `Object.fromEntries(${writeMapping(`Object.entries(${expression})`, "[key, each]", `[key, ${each}]`)})`;
   }
   const fields = keys.flatMap((key) => {
     const part = enter(place, key);
     const shifted = writeShift(part, isEpoch);
-    if (shifted === part.code) return [];
+    if (shifted === part.expression) return [];
     const field = `${isName(key) ? key : `[${quote(key)}]`}: ${shifted}`;
     if (part.values.length === objects.length) return [field];
     // TypeScript needs the first test for a union, and the second for an optional field.
-    return [`...(${quote(key)} in ${code} && ${part.code} !== undefined && ${writeBraces([field])})`];
+    return [`...(${quote(key)} in ${expression} && ${part.expression} !== undefined && ${writeBraces([field])})`];
   });
-  return fields.length === 0 ? code : writeBraces([`...${code}`, ...fields]);
+  return fields.length === 0 ? expression : writeBraces([`...${expression}`, ...fields]);
 }
 
 /** The expression for an element of a collection, which is called `each`. */
 function writeElement({ name }: Place, lists: readonly (readonly unknown[])[], isEpoch: IsEpoch): string {
   const sizes = lists.map(({ length }) => length);
   isEpoch(`the size of ${name}`, sizes, true);
-  return writeShift({ name: `${name}[]`, code: "each", values: lists.flat() }, isEpoch);
+  return writeShift({ name: `${name}[]`, expression: "each", values: lists.flat() }, isEpoch);
 }
 
 /** The function gets a line of its own: long lines are wrapped for the terminal, and none may begin with `=>`. */
@@ -127,10 +129,10 @@ function writeMapping(list: string, parameter: string, body: string): string {
   return `${list}.map(\n  (${parameter}) => ${asBody(body).replaceAll("\n", "\n  ")},\n)`;
 }
 
-function enter({ name, code, values }: Place, key: string): Place {
+function enter({ name, expression, values }: Place, key: string): Place {
   const having = (values as readonly Fields[]).filter((value) => Object.hasOwn(value, key));
   const access = writeAccess(key);
-  return { name: name + access, code: code + access, values: having.map((value) => value[key]) };
+  return { name: name + access, expression: expression + access, values: having.map((value) => value[key]) };
 }
 
 function writeAccess(key: string): string {
@@ -158,6 +160,6 @@ export function writeBraces(members: readonly string[]): string {
 }
 
 /** An expression as the body of an arrow function. */
-export function asBody(code: string): string {
-  return code.startsWith("{") ? `(${code})` : code;
+export function asBody(expression: string): string {
+  return expression.startsWith("{") ? `(${expression})` : expression;
 }
