@@ -89,10 +89,11 @@ describe("a needle", { tags: "random" }, () => {
 
   test.for(Object.entries(searches))("is found or refused with %s", { tags: "long" }, ([, options]) => {
     // Merged gaps report no violation of an invariant.
-    const answers = options.saturation === undefined ? /^(violated|refused)/ : /^(violated|undecided|refused)/;
+    const answers = options.saturation === undefined ? /^(violated|refused)/ : /^(undecided|refused)/;
     fc.assert(
       fc.property(arbitraryNeedle, (needle) => {
-        expect(lookWith(needle, options)).toMatch(answers);
+        const mayBeShown = options.saturation !== undefined && needle.shape === "trap";
+        expect(lookWith(needle, options)).toMatch(mayBeShown ? /^(violated|undecided|refused)/ : answers);
       }),
       { numRuns: runs },
     );
