@@ -95,6 +95,11 @@ export function checkOptions(options: ExploreOptions): void {
       throw new InputError("strategy-number", `${name} is ${shown(value)}: give an integer of at least ${least}`);
     }
   }
+  checkSaturation(saturation);
+}
+
+/** @throws InputError unless gaps can be merged from this width on */
+export function checkSaturation(saturation: number | undefined): void {
   if (saturation !== undefined && (!Number.isInteger(saturation) || saturation < 2)) {
     throw new InputError(
       "saturation-width",

@@ -22,6 +22,7 @@ import { whyImpossible } from "../trace/schedule.ts";
 import { traceOfActions } from "../trace/trace.ts";
 import { canonical } from "../util/canonical-json.ts";
 import { InputError, shown } from "../util/errors.ts";
+import { checkSaturation } from "./options.ts";
 
 /** The options of {@link retake}. */
 export interface RetakeOptions {
@@ -78,6 +79,7 @@ export function retake<V extends Vocabulary>(
   const watched = (complete: Model<V>): readonly Claim<V>[] => withPredicates(claimsOf(complete));
   const { model: complete, space } = openStateSpace("retake", model, scenario, watched, options.parameters);
   readOptions(options, ["claims", "parameters", "endless"], "retake", complete);
+  checkSaturation(options.endless?.saturation);
   const claims = claimsOf(complete);
   const retaking = new Retaking(space, claims);
   const refused = retaking.begin(schedule) ?? retaking.follow(schedule.steps);

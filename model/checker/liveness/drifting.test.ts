@@ -88,3 +88,9 @@ test("`decide` gives the verdict only with the declaration, and otherwise shows 
     expect(found).toMatchObject({ verdict: "undecided", undeclared: "epochs.saturation", longRun: { saturation: 2 } });
   }
 });
+
+test.each([0, 1, 2.5, Number.NaN])("`retake` refuses the saturation %d", (saturation) => {
+  const model = counting(rise);
+  const schedule = scheduleOf(explore(model, alone, merged).verdicts[0]!.trace!);
+  expect(() => retake(model, alone, schedule, { endless: { claim, saturation } })).toThrow(/integer of at least 2/);
+});
