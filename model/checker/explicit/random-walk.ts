@@ -90,8 +90,9 @@ export class RandomWalker<V extends Vocabulary> {
 
   /** A random initial state: under `start: together` with one random outcome of each start step. */
   begin(choose: Choose): Int32Array {
-    const { protocol, cells, environments, scenario, size, evaluator } = this.#space;
+    const { protocol, cells, environments, scenario, size, evaluator, root } = this.#space;
     this.#aim?.begin(choose);
+    if (root !== null) return root.slice();
     const configuration = chosen(choose, protocol.configurations.length);
     const histories = evaluator.historyValues.initial();
     let state: Int32Array = new Int32Array(size + 1);

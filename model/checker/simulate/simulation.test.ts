@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { bullyModel } from "../../../impl/algorithms/bully/model.ts";
 import { raftModel } from "../../../impl/algorithms/raft/model.ts";
 import { explore } from "../explore/explore.ts";
-import { calmScenario, choosingBy, type Scenario } from "../index.ts";
+import { calmScenario, choosingBy, type ExploreOptions, type Scenario, type Verdict } from "../index.ts";
 import { walk } from "./simulate.ts";
 import { type Place, pathTo, Simulation } from "./simulation.ts";
 
@@ -50,6 +50,37 @@ test("From a later state, a counterexample begins there, and its end violates th
     })!;
   }
   expect(simulation.violatedAt(place)).toBe(1);
+});
+
+test.for<ExploreOptions>([
+  {},
+  { strategy: "depth" },
+  { strategy: "diagrams" },
+  { strategy: "walk", walks: 300, steps: 60 },
+])("With %j, a search of the model from a place begins there, and has only the faults that are left", (options) => {
+  const simulation = new Simulation(bullyModel, crashing, { claims: ["at most one leads"] });
+  const take = (place: Place, type: string, process: number): Place =>
+    simulation.successors(place).find(({ from }) => {
+      const { action } = from!.taken;
+      return action.type === type && "process" in action && action.process === process;
+    })!;
+  const [start] = simulation.initial() as [Place];
+  const verdictFrom = (place: Place): Verdict => explore(simulation.modelFrom(place), crashing, options).verdicts[0]!;
+  // Two lead only if the highest process returns.
+  const highestDown = take(start, "crash", 3);
+  expect(verdictFrom(highestDown)).toMatchObject({
+    verdict: "violated",
+    trace: { initial: simulation.snapshot(highestDown) },
+  });
+  expect(verdictFrom(take(start, "crash", 1)).verdict).toBe(options.strategy === "walk" ? "undecided" : "holds");
+});
+
+test("The model from a place is refused in a scenario that cannot reach it", () => {
+  const simulation = new Simulation(bullyModel, crashing);
+  const crash = simulation
+    .successors(simulation.initial()[0]!)
+    .find(({ from }) => from!.taken.action.type === "crash")!;
+  expect(() => explore(simulation.modelFrom(crash), calmScenario)).toThrow("step 1 is not possible");
 });
 
 test("Bounds end an exploration, and no steps", () => {

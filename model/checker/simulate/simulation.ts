@@ -1,6 +1,8 @@
 /** Interactive simulation: all successors of a state, one of which is chosen, and explorations that begin at any state. */
 import type { Claim } from "../../../spec/claim.ts";
 import type { Model } from "../../../spec/model.ts";
+import { copyWith } from "../../../spec/plain-state.ts";
+import { toJson } from "../../../spec/values.ts";
 import type { Configuration, ProcessId, Vocabulary } from "../../../spec/vocabulary.ts";
 import { breadthFirst } from "../explore/breadth-first.ts";
 import type { ExploreOptions } from "../explore/options.ts";
@@ -12,10 +14,13 @@ import type { Scenario } from "../semantics/scenario.ts";
 import type { Snapshot, Trace } from "../semantics/trace-types.ts";
 import { isAboutSteps, selectedClaims, withPredicates } from "../state-space/claims.ts";
 import type { Progress } from "../state-space/limits.ts";
+import { withRoot } from "../state-space/root.ts";
 import { actionOf, snapshotOf, type TakenAction } from "../state-space/snapshots.ts";
-import { StateSpace, type TakeInitial } from "../state-space/state-space.ts";
+import { StateSpace } from "../state-space/state-space.ts";
 import { SuccessorEnumerator } from "../state-space/successors.ts";
 import { traceOfActions } from "../trace/trace.ts";
+import { canonical } from "../util/canonical-json.ts";
+import { InputError } from "../util/errors.ts";
 import { bitsOf } from "../util/int-arrays.ts";
 import { type GivenProcess, numberState } from "./given-state.ts";
 
@@ -50,9 +55,10 @@ export class Simulation<V extends Vocabulary = Vocabulary> {
   /** The claims that are evaluated. */
   readonly claims: readonly Claim<V>[];
   readonly #model: Model<V>;
-  readonly #space: RootedStateSpace<V>;
+  readonly #space: StateSpace<V>;
   readonly #parameters: unknown;
   readonly #configurations: readonly Configuration<V>[];
+  readonly #given: SimulationOptions["start"];
   readonly #start: Int32Array | null;
   readonly #aboutStates: number;
   readonly #aboutSteps: number;
@@ -67,7 +73,8 @@ export class Simulation<V extends Vocabulary = Vocabulary> {
     this.#configurations = configurationsOf(complete, scenario.nodes, this.#parameters);
     this.claims = selectedClaims(complete, options.claims);
     this.#model = complete;
-    this.#space = new RootedStateSpace(complete, this.#configurations, scenario, withPredicates(this.claims));
+    this.#space = new StateSpace(complete, this.#configurations, scenario, withPredicates(this.claims));
+    this.#given = options.start;
     this.#start = options.start === undefined ? null : numberState(this.#space, options.start);
     this.#space.root = this.#start;
     this.#aboutStates = bitsOf(this.claims, ({ kind }) => kind === "always" || kind === "never");
@@ -91,27 +98,7 @@ export class Simulation<V extends Vocabulary = Vocabulary> {
 
   /** Everything that can happen next. An action with several outcomes, such as durations of timers, is there several times. */
   successors(place: Place): readonly Place[] {
-    const found: Place[] = [];
-    const known = new Set<string>();
-    const { size } = this.#space;
-    const visitor = new SuccessorEnumerator(
-      this.#space,
-      {
-        take: (next, environment, change, transition) => {
-          const state = Int32Array.of(...next, environment);
-          const taken = actionOf(this.#space, place.state, transition);
-          found.push({ state, change, from: { place, taken } });
-        },
-        beyond: () => {},
-      },
-      { isBounded: false },
-    );
-    this.#space.expand(place.state.subarray(0, size), place.state[size]!, visitor);
-    // Equal messages on the same way give equal steps.
-    return found.filter(({ state, from }) => {
-      const key = `${state.join()} ${JSON.stringify(from!.taken.action)}`;
-      return !known.has(key) && known.add(key);
-    });
+    return listSuccessors(this.#space, place);
   }
 
   /** The most ticks for which a timer of a process can be set. */
@@ -153,6 +140,20 @@ export class Simulation<V extends Vocabulary = Vocabulary> {
   }
 
   /**
+   * The model with the claims of this simulation, for `decide`: all its searches begin at a place. Their scenario may
+   * have other bounds than that of the simulation, but must have the same faults.
+   */
+  modelFrom(place: Place): Model<V> {
+    const trace = this.trace(place);
+    const given = this.#given;
+    // Each search numbers states in its own way, and may have other history variables. So it takes the steps again.
+    return withRoot(copyWith(this.#model, { claims: this.claims }), (space) => {
+      if (given !== undefined) space.root = numberState(space, given);
+      return findEnd(space, trace);
+    });
+  }
+
+  /**
    * Explores breadth first what can follow a place: counterexamples begin there, and are shortest.
    *
    * @remarks
@@ -181,17 +182,66 @@ export function pathTo(place: Place): readonly Place[] {
   return path.reverse();
 }
 
-/** A state space that can begin at any of its states. */
-class RootedStateSpace<V extends Vocabulary> extends StateSpace<V> {
-  /** The only initial state; `null` for those of the model. */
-  root: Int32Array | null = null;
+function listSuccessors<V extends Vocabulary>(space: StateSpace<V>, place: Place): readonly Place[] {
+  const found: Place[] = [];
+  const known = new Set<string>();
+  const { size } = space;
+  const visitor = new SuccessorEnumerator(
+    space,
+    {
+      take: (next, environment, change, transition) => {
+        const state = Int32Array.of(...next, environment);
+        const taken = actionOf(space, place.state, transition);
+        found.push({ state, change, from: { place, taken } });
+      },
+      beyond: () => {},
+    },
+    { isBounded: false },
+  );
+  space.expand(place.state.subarray(0, size), place.state[size]!, visitor);
+  // Equal messages on the same way give equal steps.
+  return found.filter(({ state, from }) => {
+    const key = `${state.join()} ${JSON.stringify(from!.taken.action)}`;
+    return !known.has(key) && known.add(key);
+  });
+}
 
-  override *initial(take: TakeInitial): Generator<void, void> {
-    const { root, size } = this;
-    if (root === null) yield* super.initial(take);
-    else {
-      take(root.slice(0, size), root[size]!, 0);
-      yield;
-    }
+/** The state at the end of a trace. Bounds do not limit its steps. */
+function findEnd<V extends Vocabulary>(space: StateSpace<V>, trace: Trace): Int32Array {
+  let place: Place = { state: findBeginning(space, trace), change: 0, from: null };
+  for (const { step, action, after } of trace.steps) {
+    const wanted = canonical(action);
+    const next = listSuccessors(space, place).find(
+      ({ state, from }) => canonical(toJson(from!.taken.action)) === wanted && looksLike(space, state, after),
+    );
+    if (next === undefined) throw refuseScenario(`step ${step} is not possible`);
+    place = next;
   }
+  return place.state;
+}
+
+/** The initial state in which a trace begins. There may be very many, so the others are not kept. */
+function findBeginning<V extends Vocabulary>(space: StateSpace<V>, { initial, parameters }: Trace): Int32Array {
+  let state = new Int32Array();
+  const states = space.initial((vector, environment) => {
+    state = Int32Array.of(...vector, environment);
+  });
+  for (const _ of states) {
+    const { configuration } = space.environments.faultState(state[space.size]!);
+    const own = space.protocol.configurations[configuration]!.parameters;
+    if (looksLike(space, state, initial) && canonical(own ?? null) === canonical(parameters ?? null)) return state;
+  }
+  throw refuseScenario("it has other initial states");
+}
+
+function refuseScenario(reason: string): InputError {
+  const remedy = "Use the scenario of the simulation.";
+  return new InputError(
+    "scenario-start",
+    `the first state of the search is not reached in its scenario: ${reason}\n  ${remedy}`,
+  );
+}
+
+function looksLike<V extends Vocabulary>(space: StateSpace<V>, state: Int32Array, { processes }: Snapshot): boolean {
+  return canonical(snapshotOf(space, state).processes) === canonical(processes);
 }

@@ -20,6 +20,7 @@ import { Environments } from "./environments.ts";
 import { Shifting } from "./epochs.ts";
 import { Observations, type ReadSet } from "./observations.ts";
 import type { GapAbstraction, RelativeStates, Symmetry } from "./representatives.ts";
+import { findRoot } from "./root.ts";
 
 /** A kind of transitions of one process that an environment allows. */
 export interface LocalKind {
@@ -82,6 +83,8 @@ export class StateSpace<V extends Vocabulary> {
   saturation: GapAbstraction | null = null;
   /** Set with symmetry reduction: a state represents all that differ from it only by the names of processes. */
   symmetry: Symmetry | null = null;
+  /** The only state in which searches begin; `null` for the initial states of the model. */
+  root: Int32Array | null = null;
   /** Whether there is a bound on all processes together. */
   readonly isBoundedTogether: boolean;
 
@@ -144,6 +147,7 @@ export class StateSpace<V extends Vocabulary> {
     this.#mostInFlight = scenario.bounds["inflight"] ?? Number.POSITIVE_INFINITY;
     this.#mostSpread = scenario.bounds["spread"] ?? Number.POSITIVE_INFINITY;
     this.isBoundedTogether = Math.min(this.#mostInFlight, this.#mostSpread) !== Number.POSITIVE_INFINITY;
+    this.root = findRoot(model)?.(this) ?? null;
   }
 
   /** All numbered values of which states consist; those that consist of others come after them. */
@@ -161,6 +165,11 @@ export class StateSpace<V extends Vocabulary> {
 
   /** Calls `take` for every initial state, for some perhaps more than once, and yields after each, since there may be many. */
   *initial(take: TakeInitial): Generator<void, void> {
+    if (this.root !== null) {
+      take(this.root.slice(0, this.size), this.root[this.size]!, 0);
+      yield;
+      return;
+    }
     const histories = this.evaluator.historyValues.initial();
     for (let configuration = 0; configuration < this.protocol.configurations.length; configuration++) {
       const environment = this.environments.initial(configuration, histories);
