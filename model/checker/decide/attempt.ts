@@ -155,6 +155,13 @@ function classify({ strategy, rounds, symmetry, relativeEpochs }: Exploration): 
   return symmetry || relativeEpochs ? "representatives" : "breadth";
 }
 
+/** For a violation: the options and the size of the search that found it. */
+function describeSource(search: Exploration, { kind, verdict, decidedBy }: Verdict): Pick<Verdict, "foundWith"> {
+  if (verdict !== "violated" || kind === "sometimes" || decidedBy === "replay") return {};
+  const { symmetry, relativeEpochs, states, walks } = search;
+  return { foundWith: { symmetry, relativeEpochs, states, ...(walks && { walks }) } };
+}
+
 /**
  * Gives each claim the verdict of the first search that has decided it, and says which that was. A counterexample
  * comes before any other verdict.
@@ -166,7 +173,7 @@ export function combineVerdicts(first: Exploration, others: readonly Exploration
     const found = [first, ...others].flatMap((search) =>
       search.verdicts
         .filter(({ claim, verdict }) => claim === own.claim && verdict !== "undecided")
-        .map((verdict) => ({ decidedBy: classify(search), ...verdict })),
+        .map((verdict) => ({ decidedBy: classify(search), ...describeSource(search, verdict), ...verdict })),
     );
     // Several threads make no trace after an interruption.
     const best =

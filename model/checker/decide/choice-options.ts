@@ -23,7 +23,10 @@ export interface ChoiceOptions {
    * unfinished, so {@link judge} gives no pass.
    */
   readonly statesUntilFailover?: number | undefined;
-  /** Whether walks look for counterexamples; `true` by default. Tests turn them off, since they hide faults of the others. */
+  /**
+   * Whether walks, and searches within narrower bounds, look for counterexamples; `true` by default. Tests turn
+   * them off, since they hide faults of the others.
+   */
   readonly hasWalks?: boolean | undefined;
 }
 

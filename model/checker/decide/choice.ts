@@ -3,7 +3,7 @@
 import { type Claim, isLiveness } from "../../../spec/claim.ts";
 import type { Model } from "../../../spec/model.ts";
 import type { ExploreOptions } from "../explore/options.ts";
-import type { Exploration } from "../explore/result.ts";
+import type { Exploration, Verdict } from "../explore/result.ts";
 import { mostGraphStates } from "../liveness/state-graph.ts";
 import { allowShortcut, isMarked, type Shortcut } from "../reduction/epochs/allowed.ts";
 import { asymmetryOf } from "../reduction/symmetry/asymmetry.ts";
@@ -27,9 +27,10 @@ import { DriftSearch } from "./drift.ts";
 import { countWalkSteps, mostStatesForAProbe } from "./failover.ts";
 import { decideInSets, isForSets, timeDespiteGrowth } from "./in-sets.ts";
 import { isFinished } from "./judge.ts";
+import { refuteInLowestBounds, refuteWithFewMessages } from "./narrow-bounds.ts";
 import { Refusals } from "./refusals.ts";
 import { replayRuns } from "./replay.ts";
-import { searchWithinGrowth } from "./within-growth.ts";
+import { searchWithinGrowth, type WithinGrowth } from "./within-growth.ts";
 
 /**
  * Does the same as `exploring`, and tries other searches if there are many states. Yields progress.
@@ -38,7 +39,8 @@ import { searchWithinGrowth } from "./within-growth.ts";
  * It begins breadth first. Where diagrams mostly end within a second, they come next, and otherwise aimed walks. Then
  * relative epochs, decision diagrams and symmetry get the open claims, each while it finds states as fast as the first
  * search did. If claims are still open, the first search continues, and if that reaches a limit, the slower ones get
- * their turn. If something grows without end, a search within a bound on it comes last.
+ * their turn. If something grows without end, a search within a bound on it follows. A search for counterexamples with
+ * few messages in flight comes last.
  *
  * If another search has decided a claim, each verdict says in `decidedBy` where it comes from, and the counts are those
  * of the last search that has seen all states. Options that choose a search or store its states turn all this off.
@@ -73,6 +75,7 @@ class Choice {
   #patience: number;
   #seed = 0;
   #hasTriedEpochs = false;
+  #hasTriedLowestBounds = false;
   /** The greatest limit with which a graph with relative epochs was built. */
   #limitOfGraph = 0;
   readonly #drift: DriftSearch;
@@ -105,7 +108,9 @@ class Choice {
     yield* this.#continuingFirst();
     if (this.#first.result !== null && !this.#isAtLimit) return yield* this.#concluding();
     yield* this.#tryingOthersLate(hadRival);
-    return yield* this.#concludingWithinGrowth();
+    const bounded = yield* this.#searchingWithinGrowth();
+    yield* this.#refutingWithFewMessages(bounded.holding ?? []);
+    return yield* this.#concludingWithin(bounded);
   }
 
   /** After the first levels, gives diagrams a short turn where they mostly end in it; `null` unless they have. */
@@ -158,6 +163,7 @@ class Choice {
   /** Lets the first search go on while claims are open, until it ends or is hopeless. */
   *#continuingFirst(): Generator<Progress, void> {
     const first = this.#first;
+    if (this.#isFirstOutdone) return;
     if (!this.#isOver) yield* first.running(() => this.#isHopeless(first) && !this.#isInterrupted);
     if (first.result !== null && !isFinished(first.result)) yield* this.#lookingForGrowth();
   }
@@ -179,19 +185,34 @@ class Choice {
     yield* this.#tryingOthers(walks, true);
   }
 
-  /** If something grows without end, searches within a bound on it. Then combines all verdicts. */
-  *#concludingWithinGrowth(): Generator<Progress, Decision> {
+  /** If something grows without end, searches within a bound on it. */
+  *#searchingWithinGrowth(): Generator<Progress, WithinGrowth> {
     const growth = this.#first.growing?.growth ?? null;
     const { statesUntilFailover = 0 } = this.#choice;
     const mayEnd = growth !== null || statesUntilFailover > (this.#options.maxStates ?? usualMostStates);
-    if (!mayEnd || this.#isOver || this.#options.toTheEnd === true) return yield* this.#concluding();
+    if (!mayEnd || this.#isOver || this.#options.toTheEnd === true) return { found: [] };
     // Bounds can only show a run, and rarely one that a whole graph with merged gaps has missed.
     const isInVain = isBrief(this.#choice) && this.#drift.wholeSize !== null && this.#open.every(isLiveness);
-    if (isInVain) return yield* this.#concluding();
+    if (isInVain) return { found: [] };
     const options = { ...(this.#isOnlyDriftLeft && { maxStates: mostStatesForAProbe }), ...this.#shared };
-    const bounded = searchWithinGrowth(this.#select(this.#open), this.#scenario, growth, options, this.#choice);
-    const { found, covered, holding = [] } = yield* this.#forwardingProgress(bounded);
-    this.#found.push(...found);
+    const search = searchWithinGrowth(this.#select(this.#open), this.#scenario, growth, options, this.#choice);
+    const bounded = yield* this.#forwardingProgress(search);
+    this.#found.push(...bounded.found);
+    return bounded;
+  }
+
+  /** The last search, for the claims about states and steps that would otherwise stay undecided. */
+  *#refutingWithFewMessages(holding: readonly Verdict[]): Generator<Progress, void> {
+    const open = this.#open
+      .filter((claim) => !isLiveness(claim) && claim.kind !== "sometimes")
+      .filter(({ name }) => !holding.some(({ claim }) => claim === name));
+    if (!this.#mayRefute || open.length === 0) return;
+    const search = refuteWithFewMessages(this.#selectWithoutWitnesses(open), this.#scenario, this.#shared);
+    this.#found.push(...(yield* this.#forwardingProgress(search)));
+  }
+
+  /** Combines all verdicts. A claim that is still open gets the verdict that it has within bounds, if any. */
+  *#concludingWithin({ covered, holding = [] }: WithinGrowth): Generator<Progress, Decision> {
     const decision = yield* this.#concluding();
     if (isFinished(decision) || covered === undefined) return decision;
     const verdicts = decision.verdicts.map((own) =>
@@ -306,11 +327,21 @@ class Choice {
     }
     if (walks > fewWalks) yield* this.#walking(walks - fewWalks);
     if (!isLarge || this.#first.growing !== null) return;
+    if (nodes > 3 && rounds) yield* this.#refutingInLowestBounds(finite(), inSets);
     // Diagrams have a set for each value of the history variables, so each of these gets a search of its own.
     for (const name of new Set([undefined, ...finite().map(({ history }) => history?.name)])) {
-      yield* this.#deciding(having(name), inSets);
+      if (!this.#isKnownToExceedLimit(name)) yield* this.#deciding(having(name), inSets);
     }
-    if (symmetry) yield* this.#deciding(finite(), { symmetry, maxStates }, orbit);
+    if (symmetry && !this.#isFirstOutdone) yield* this.#deciding(finite(), { symmetry, maxStates }, orbit);
+  }
+
+  *#refutingInLowestBounds(some: readonly Claim[], inSets: ExploreOptions): Generator<Progress, void> {
+    if (this.#hasTriedLowestBounds || !this.#mayRefute) return;
+    this.#hasTriedLowestBounds = true;
+    const options = { ...this.#shared, ...inSets };
+    const effort = { now: this.#choice.now, patience: this.#patience / 4 };
+    const search = refuteInLowestBounds(this.#selectWithoutWitnesses(some), this.#scenario, options, effort);
+    this.#found.push(...(yield* this.#forwardingProgress(search)));
   }
 
   *#walking(walks: number): Generator<Progress, void> {
@@ -406,6 +437,12 @@ class Choice {
     return withOnly(this.#model, claims);
   }
 
+  /** The same for a search that only looks for counterexamples. */
+  #selectWithoutWitnesses(some: readonly Claim[]): Model {
+    const claims = this.#select(some).claims.map(({ witness: _, ...claim }) => claim);
+    return withOnly(this.#model, claims);
+  }
+
   /** Yields the progress of another search with the violations and the growth of the first. */
   *#forwardingProgress<R>(search: Generator<Progress, R>): Generator<Progress, R> {
     const {
@@ -473,9 +510,40 @@ class Choice {
     return this.#claims.filter(({ name }) => !this.#isDecided(name));
   }
 
+  /** Whether searches within narrower bounds may look for counterexamples. */
+  get #mayRefute(): boolean {
+    return this.#choice.hasWalks !== false && !this.#isCounting && this.#patience > 0 && !this.#isOver;
+  }
+
   /** Whether each search ends soon, so that none must be given up for what grows. */
   get #hasLowLimit(): boolean {
     return isBrief(this.#choice) && this.#options.maxStates !== undefined;
+  }
+
+  /** Whether a search with only this history variable has the states of the first, which exceed the caller's limit. */
+  #isKnownToExceedLimit(history: string | undefined): boolean {
+    const isTooLarge =
+      this.#isFirstOutdone || (this.#first.result !== null && this.#isAtGivenLimit(this.#first.result));
+    return isTooLarge && this.#claims.every((claim) => claim.history === undefined || claim.history.name === history);
+  }
+
+  /**
+   * Whether a search with relative epochs has reached the low limit for all open claims. The first search has more
+   * states, so it would reach that limit, too, and see less.
+   */
+  get #isFirstOutdone(): boolean {
+    const open = this.#open;
+    const isFurther = (search: Exploration): boolean =>
+      search.relativeEpochs &&
+      search.strategy === "breadth" &&
+      this.#isAtGivenLimit(search) &&
+      open.every(({ name }) => search.verdicts.some(({ claim }) => claim === name));
+    return this.#hasLowLimit && open.length > 0 && this.#found.some(isFurther);
+  }
+
+  #isAtGivenLimit({ stopped }: Exploration): boolean {
+    if (stopped !== "states" && stopped !== "cells") return false;
+    return this.#options[stopped === "states" ? "maxStates" : "maxCells"] !== undefined;
   }
 
   /** Whether epochs seem to drift apart. This only ends searches, and decides no claim. */
@@ -495,7 +563,7 @@ class Choice {
 
   /** Whether the first search may still end with all states. */
   get #isFirstAlive(): boolean {
-    return this.#first.result === null && this.#first.growing === null;
+    return this.#first.result === null && this.#first.growing === null && !this.#isFirstOutdone;
   }
 
   get #isInterrupted(): boolean {
@@ -504,12 +572,9 @@ class Choice {
 
   /** Whether the first search has ended at a limit after which others are tried. */
   get #isAtLimit(): boolean {
-    const stopped = this.#first.result?.stopped;
-    if (stopped !== "states" && stopped !== "cells") return false;
-    return (
-      this.#choice.goesOnAtLimit === true ||
-      this.#options[stopped === "states" ? "maxStates" : "maxCells"] === undefined
-    );
+    const { result } = this.#first;
+    if (result?.stopped !== "states" && result?.stopped !== "cells") return false;
+    return this.#choice.goesOnAtLimit === true || !this.#isAtGivenLimit(result);
   }
 
   /** Whether no search is needed any more. */

@@ -19,7 +19,7 @@ import { hasRequests, tryLongPause, tryRequests } from "./inputs.ts";
 import { isFinished } from "./judge.ts";
 import { fitBounds } from "./refute.ts";
 import { listCounterexamples, replayRuns } from "./replay.ts";
-import { dependsOnBounds, type Shared, testBounds } from "./test-bounds.ts";
+import { dependsOnBounds, type Shared, sharedKeys, testBounds } from "./test-bounds.ts";
 
 /** The options of {@link decide}. Those that name a search, such as `strategy` or `symmetry`, turn the choice off. */
 export interface DecideOptions extends ExploreOptions {
@@ -153,18 +153,8 @@ export function countRuns(
   );
 }
 
-function share({
-  parameters,
-  fairness,
-  staysAfter,
-  examples,
-  symmetry,
-  signal,
-  memory,
-  maxStates,
-}: ExploreOptions): Shared {
-  const all = Object.entries({ parameters, fairness, staysAfter, examples, symmetry, signal, memory, maxStates });
-  return Object.fromEntries(all.filter(([, value]) => value !== undefined));
+function share(options: ExploreOptions): Shared {
+  return Object.fromEntries(sharedKeys.flatMap((key) => (options[key] === undefined ? [] : [[key, options[key]]])));
 }
 
 /** Yields the progress of searches in other scenarios. What they violate and what grows there is not yet a result. */

@@ -5,7 +5,7 @@ import type { FailoverCoverage } from "./failover.ts";
 
 /** The searches in other scenarios than the given one. Each has only the verdicts that replace earlier ones. */
 export interface Trial {
-  /** The search with relative epochs and without bounds, if it has decided something. */
+  /** The search without bounds, mostly with relative epochs, if it has decided something. */
   readonly inAllEpochs?: Exploration;
   /** Whether another process leads after the faults, within the given bounds or raised ones. */
   readonly chance?: FailoverCoverage;

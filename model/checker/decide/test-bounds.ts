@@ -7,8 +7,10 @@ import type { Exploration, Verdict } from "../explore/result.ts";
 import { markUntested } from "../explore/tested.ts";
 import { allowShortcut } from "../reduction/epochs/allowed.ts";
 import { configurationsOf } from "../semantics/check-model.ts";
+import type { Scenario } from "../semantics/scenario.ts";
 import { withWitnesses } from "../state-space/claims.ts";
 import type { Progress } from "../state-space/limits.ts";
+import { Attempt } from "./attempt.ts";
 import { choosing } from "./choice.ts";
 import type { ChoiceOptions } from "./choice-options.ts";
 import { type Decision, listRefutations, type Trial } from "./decision.ts";
@@ -19,15 +21,18 @@ import { Refusals } from "./refusals.ts";
 import { refuteBeyondBounds } from "./refute.ts";
 
 /** The options that the further searches share with the first. */
-export type Shared = Pick<
-  ExploreOptions,
-  "parameters" | "fairness" | "staysAfter" | "examples" | "symmetry" | "signal" | "memory" | "maxStates"
->;
+export const sharedKeys = [
+  ...["parameters", "fairness", "staysAfter", "examples", "symmetry"],
+  ...["signal", "memory", "maxStates", "generate"],
+] as const;
+
+/** The values of {@link sharedKeys}. */
+export type Shared = Pick<ExploreOptions, (typeof sharedKeys)[number]>;
 
 /** The limit of the search with raised bounds, unless the user gave one. */
 const mostStatesWithRaisedBounds = 1_000_000;
 
-/** The limit of the search with relative epochs, which often has no end. */
+/** The limit of the search without bounds, which often has no end. */
 const mostStatesInAllEpochs = 200_000;
 
 /** The greatest limit of a search for a counterexample. */
@@ -100,8 +105,8 @@ export function* testBounds(
 }
 
 /**
- * The exploration with relative epochs and without bounds, of the claims that allow it; `null` if it does not end, or
- * is not possible.
+ * The exploration without bounds; `null` if it does not end, or is not possible. It has relative epochs, and only the
+ * claims that allow them. If no claim does, it has the real epochs, which may have an end, too.
  */
 function* exploreAllEpochs(
   model: Model,
@@ -110,12 +115,24 @@ function* exploreAllEpochs(
   refusals: Refusals,
 ): Generator<Progress, Exploration | null> {
   const allowed = allowShortcut("relative epochs", model, scenario, listNamed(model, options.claims));
-  if (allowed === null) return null;
+  if (allowed === null) return model.epochs === undefined ? null : yield* exploreRealEpochs(model, scenario, options);
   const found = yield* refusals.searching(allowed.claims, (left) => {
     const relative = { ...options, ...allowed.options, claims: left.map(({ name }) => name), findsGrowth: false };
     return exploring(model, { ...scenario, bounds: {} }, relative);
   });
   return found !== null && isFinished(found) ? refusals.dropWithheld(found) : null;
+}
+
+/** The same with the real epochs. It is not begun if short walks see something grow. */
+function* exploreRealEpochs(
+  model: Model,
+  scenario: Scenario,
+  options: ExploreOptions,
+): Generator<Progress, Exploration | null> {
+  const attempt = new Attempt(model, { ...scenario, bounds: {} }, options, undefined);
+  yield* attempt.lookForBound();
+  yield* attempt.running(() => attempt.growing !== null);
+  return attempt.result !== null && isFinished(attempt.result) ? attempt.result : null;
 }
 
 function listNamed(model: Model, names: readonly string[]): readonly Claim[] {

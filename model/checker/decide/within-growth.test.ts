@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { always, type Model, recoverable, setTimer, type Vocabulary } from "../../../spec/index.ts";
+import { always, type Model, recoverable, send, setTimer, type Vocabulary } from "../../../spec/index.ts";
 import { calmScenario, type Decision, decide, explore, judge } from "../index.ts";
 
 interface Turns extends Vocabulary {
@@ -91,5 +91,40 @@ describe("A bound on a field", () => {
       epochs: { state: ({ vote }, shift) => ({ vote: { term: shift(vote.term) } }), message: (message) => message },
     };
     expect(() => explore(model, { ...two, bounds: { [bound]: 3 } }, { relativeEpochs: true })).toThrow(bound);
+  });
+});
+
+describe("If bounds that let a leader be replaced leave too many states,", { tags: "long" }, () => {
+  /** A process sends so many notes if it is asked to. They may arrive in any order, and nobody reads them. */
+  function createChatty(notes: number): Model<Turns> {
+    const model = createModel(2);
+    const step: Model<Turns>["protocol"]["step"] = (cluster, state, event) => {
+      if (event.type === "receive") return [state];
+      if (event.type !== "request") return model.protocol.step(cluster, state, event);
+      return [state, ...Array.from({ length: notes }, (_, note) => send(3 - cluster.self, note))];
+    };
+    return { ...model, requests: () => ["chat"], protocol: { ...model.protocol, step } };
+  }
+  const scenario = { ...two, crashes: 1, requests: 1, network: "unordered" } as const;
+  const options = { maxStates: 2_000, choice: { goesOnAtLimit: true, hasWalks: false, statesUntilFailover: 2_000 } };
+
+  test("the messages in flight are bounded, too, and the verdict names both bounds", () => {
+    const model = createChatty(14);
+    const decision = decide(model, scenario, options);
+    const bounds = { [bound]: 2, inflight: 2 };
+    expect(decision.verdicts).toMatchObject([{ verdict: "holds within bounds", bounds }]);
+    expect(decision.covered).toEqual({ bounds, states: explore(model, { ...scenario, bounds }).states });
+    expect(judge(decision).outcome).toBe("open");
+  });
+
+  test("the claim stays undecided if a new leader needs many messages in flight", () => {
+    const { protocol, claims } = createModel(2);
+    const step: Model<Turns>["protocol"]["step"] = (cluster, state, event) => {
+      if (event.type === "receive") return [state];
+      const notes = Array.from({ length: state.vote.term === 1 ? 14 : 0 }, (_, note) => send(3 - cluster.self, note));
+      return [...protocol.step(cluster, state, event), ...notes];
+    };
+    const decision = decide({ protocol: { ...protocol, step }, claims }, { ...scenario, requests: 0 }, options);
+    expect(decision.verdicts).toMatchObject([{ verdict: "undecided" }]);
   });
 });

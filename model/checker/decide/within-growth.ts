@@ -37,6 +37,9 @@ const fewStatesForAFailover = 400_000;
 /** The bounds are raised at most this often to let a leader be replaced. */
 const mostRaises = 20;
 
+/** One more message in flight gives about this many times the states. A search that would not end is not begun. */
+const growthPerMessage = 8;
+
 const inRounds = { strategy: "diagrams", rounds: true } as const;
 
 /** What the searches have found. */
@@ -101,14 +104,16 @@ class RisingBounds {
   *#raisingWhileQuick(): Generator<Progress, void> {
     let mayUseSets = this.#scenario.nodes > 3 && this.#options.maxStates === undefined && this.#suitsRounds;
     let states = this.#options.maxStates ?? usualStates;
+    let cells = this.#options.maxCells ?? Number.POSITIVE_INFINITY;
     let time = mostTime;
-    while (!this.#isOver && states > 0 && time > 0) {
+    while (!this.#isOver && states > 0 && cells > 0 && time > 0) {
       const attempt = yield* this.#searching(mayUseSets ? inRounds : { maxStates: states }, time);
       if (attempt === null) mayUseSets = false;
       else if (attempt.result!.stopped !== null) return;
       else {
         // The floor ends a long row of tiny searches.
         states -= Math.max(100, mayUseSets ? 0 : attempt.result!.states);
+        cells -= attempt.result!.cells;
         time -= attempt.milliseconds;
       }
     }
@@ -129,7 +134,7 @@ class RisingBounds {
     if (yield* this.#isWideEnough(known, this.#covered?.bounds, quick)) return true;
     // The narrowest bounds that are known to be enough come first: a search within narrower ones may say nothing.
     const narrow = this.#bounds;
-    const wide = yield* this.#widen(known, quick);
+    const wide = yield* this.#widen(known, narrow, quick);
     if (wide !== null) {
       this.#bounds = wide;
       if ((yield* this.#searchingFar(states)) !== null) return this.#covered?.bounds === wide;
@@ -138,17 +143,54 @@ class RisingBounds {
     }
     const isTried = (): boolean => canonical(this.#bounds) === canonical(wide);
     while (!this.#isOver && states > 0 && !isTried()) states -= (yield* this.#searchingFar(states)) ?? states;
-    return (
-      !this.#isOver && (yield* this.#isWideEnough(known, this.#covered?.bounds, { ...limits, maxStates: usualStates }))
-    );
+    if (this.#isOver) return false;
+    if (yield* this.#isWideEnough(known, this.#covered?.bounds, { ...limits, maxStates: usualStates })) return true;
+    return known !== null && wide !== null && (yield* this.#boundingMessages(known, wide, quick));
   }
 
-  /** The first bounds, from the next ones on, within which a leader is replaced; `null` if none are found. */
-  *#widen(known: Exploration | null, options: ExploreOptions): Generator<Progress, Scenario["bounds"] | null> {
-    let bounds = this.#bounds;
+  /**
+   * The last resort, if bounds that let a leader be replaced leave too many states: a bound on the messages in flight is
+   * added. It must let a leader be replaced, too. Returns whether such a search has ended.
+   */
+  *#boundingMessages(
+    known: Exploration,
+    wide: Scenario["bounds"],
+    quick: ExploreOptions,
+  ): Generator<Progress, boolean> {
+    const { nodes, network, timing, bounds: given } = this.#scenario;
+    // A run on another network says nothing about the number of messages that this one needs.
+    const isComparable = known.scenario.network === network && known.scenario.timing === timing;
+    if (!isComparable || "inflight" in given || "inflight" in wide) return false;
+    let bounds = yield* this.#widen(known, { ...wide, inflight: nodes }, quick, ["inflight"]);
+    let states = this.#choice.statesUntilFailover!;
+    let hasEnded = false;
+    while (bounds !== null && !this.#isOver) {
+      this.#bounds = bounds;
+      const cost = yield* this.#searchingFar(states);
+      if (cost === null) break;
+      hasEnded = true;
+      states -= cost;
+      if (cost * growthPerMessage > states) break;
+      bounds = raiseBounds({ ...this.#scenario, bounds }, ["inflight"]).bounds;
+    }
+    return hasEnded;
+  }
+
+  /**
+   * The first bounds, from these on, within which a leader is replaced; `null` if none are found.
+   *
+   * @param names - the bounds that may rise; all by default
+   */
+  *#widen(
+    known: Exploration | null,
+    least: Scenario["bounds"],
+    options: ExploreOptions,
+    names: readonly string[] = Object.keys(least),
+  ): Generator<Progress, Scenario["bounds"] | null> {
+    let bounds = least;
     for (let raises = 0; raises < mostRaises && this.#options.signal?.aborted !== true; raises++) {
       if (yield* this.#isWideEnough(known, bounds, options)) return bounds;
-      bounds = raiseBounds({ ...this.#scenario, bounds }).bounds;
+      bounds = raiseBounds({ ...this.#scenario, bounds }, names).bounds;
     }
     return null;
   }

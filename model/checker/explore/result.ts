@@ -59,6 +59,8 @@ export interface Verdict {
   readonly decidedBy?: DecidedBy;
   /** Set if it was decided within bounds that {@link decide} has chosen: these, beside those of the scenario. */
   readonly bounds?: Scenario["bounds"];
+  /** Set on a violation beside `decidedBy`: what it takes to run that search again. */
+  readonly foundWith?: Pick<Exploration, "symmetry" | "relativeEpochs" | "states" | "walks">;
   /** Of a claim of several parts: the names of those that the end of the trace violates. */
   readonly failed?: readonly string[];
   /** Only for liveness claims that were evaluated. */

@@ -16,10 +16,11 @@ export function trialInWords(first: Exploration, { inAllEpochs, chance, raised, 
   const survived = `Searches beyond the bounds found no ${isRefuted ? "other " : ""}violation.`;
   const isOpen = first.verdicts.some(({ kind, verdict }) => kind !== "sometimes" && verdict === "undecided");
   const states = counted(inAllEpochs?.states ?? 0, "state");
+  const how = inAllEpochs?.relativeEpochs === true ? ", by --relative-epochs" : "";
   return [
     ...(inAllEpochs === undefined
       ? []
-      : [`What depended on the default bounds was then decided without them, by --relative-epochs: ${states}.`]),
+      : [`What depended on the default bounds was then decided without them${how}: ${states}.`]),
     ...(raised === undefined ? [] : [raisedInWords(raised, first.scenario)]),
     ...(chance === "missing" && (isLeft || isOpen)
       ? [`${noChance}, or within higher ones. Choose bounds with --bound.`]
