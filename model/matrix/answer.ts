@@ -29,6 +29,12 @@ export function asExplored(entry: Entry, { scenario, relativeEpochs, symmetry }:
   return { ...entry, scenario, relativeEpochs, symmetry: symmetry && entry.symmetry === true };
 }
 
+/** The verdicts of a decision, with the scenario and the counts of the search that has covered most. */
+export function asWhole({ trial, ...first }: Decision): Exploration {
+  const whole = trial?.inAllEpochs ?? trial?.raised ?? first;
+  return { ...first, ...whole, verdicts: first.verdicts, stopped: first.stopped ?? whole.stopped };
+}
+
 /** An entry with the bounds that the checker has chosen for a verdict, so that a command finds the same run at once. */
 export function withBoundsOf(entry: Entry, { bounds }: Pick<Verdict, "bounds">): Entry {
   if (bounds === undefined) return entry;

@@ -11,9 +11,9 @@ import { type ChoiceOptions, statesOfFirstLevels, usualStatesUntilFailover } fro
 import { findSource, isRefutable } from "../checker/decide/decision.ts";
 import { raiseBounds } from "../checker/decide/failover.ts";
 import { hasRequests } from "../checker/decide/inputs.ts";
-import { type Decision, deciding, type Exploration, exploring, type Limits, type Progress } from "../checker/index.ts";
+import { type Decision, deciding, type Exploration, type Limits, type Progress } from "../checker/index.ts";
 import { decideWithAcceptance } from "./accepted-leader.ts";
-import { type Answer, asExplored, without } from "./answer.ts";
+import { type Answer, asExplored, asWhole, without } from "./answer.ts";
 import { decideRecovery } from "./cell.ts";
 import { recoveryOf } from "./cell-result.ts";
 import { joinClaims, takePart } from "./joint-claims.ts";
@@ -28,7 +28,7 @@ function measureEffort({ maxStates = usualStatesOfACell }: Limits): number {
 }
 
 /** How `decide` spends the effort. With `keepsLimit`, no search goes beyond the limit on states. */
-function chooseEffort(limits: Limits, keepsLimit = false): ChoiceOptions {
+export function chooseEffort(limits: Limits, keepsLimit = false): ChoiceOptions {
   const effort = measureEffort(limits);
   const statesUntilFailover = effort < 1 || keepsLimit ? limits.maxStates : effort * usualStatesUntilFailover;
   return { goesOnAtLimit: true, statesUntilFailover };
@@ -89,10 +89,8 @@ export function* decideAnyEntry(asked: Entry, isRecoveryAsked: boolean, limits: 
   const own =
     asked.own &&
     (joint === null ? yield* decideClaims(asked.own, asked, limit(), { isTooLarge }) : takePart(both, asked.own));
-  const { trial: tried, ...first } = decision;
-  const { verdicts, stopped } = first;
-  const whole: Exploration = tried?.inAllEpochs ?? tried?.raised ?? first;
-  const exploration = { ...first, ...whole, verdicts, stopped: stopped ?? whole.stopped };
+  const { trial: tried, verdicts } = decision;
+  const exploration = asWhole(decision);
   const entry = asExplored(widened, exploration);
   const easier = exploringOnFifo(model, exploration, { ...limit(), parameters });
   const safety = { exploration, onFifo: easier === null ? null : yield* easier };
@@ -104,12 +102,13 @@ export function* decideAnyEntry(asked: Entry, isRecoveryAsked: boolean, limits: 
   if (limits.signal?.aborted === true) return answer();
 
   // Infinite runs say nothing on a duplicating network: see `recoveryScenarioOf`.
-  const { scenario, relativeEpochs = false } = entry;
+  const { scenario } = entry;
   const isFenced = needsRuns(verdicts);
   if (isFenced && exploration.stopped === null && exploration.cut > 0 && scenario.network !== "duplicating") {
     const stepping = changed(model, { claims: steppingDownClaims(scenario.nodes) });
-    const beyond = yield* exploring(stepping, raiseBounds(scenario), { ...limit(), parameters, relativeEpochs });
-    if (beyond.verdicts.some(({ verdict }) => verdict === "violated")) trial = addRuns(trial, beyond);
+    const raised: Entry = { ...entry, scenario: raiseBounds(scenario), given: ["requests", "missedTicks"] };
+    const beyond = yield* decideClaims(stepping, raised, limit(), { testsBounds: false, isTooLarge: true });
+    if (beyond.verdicts.some(({ verdict }) => verdict === "violated")) trial = addRuns(trial, asWhole(beyond));
   }
   if (isRecoveryAsked) {
     const found = yield* recoveringWithRequests(entry, limit());

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { addressOf, codesOf, open, placesOf } from "./address.ts";
 import { lookAtRuns } from "./endless.ts";
 import type { EndlessFinding } from "./lookahead.ts";
-import { begin, ordinaryFrom, type Run, take } from "./run.ts";
+import { begin, beginAtStart, choicesIn, ordinaryFrom, type Run, take } from "./run.ts";
 
 function findingsFrom(run: Run): readonly EndlessFinding[] {
   const question = {
@@ -45,6 +45,21 @@ test("An algorithm's own claims about infinite runs are decided as well", () => 
   const run = begin({ algorithm: "zookeeper", faults: ["leader-crash"], nodes: 3 });
   const own = findingsFrom(take(run, ...ordinaryFrom(run))).find(({ claim }) => claim === "everybody finds the leader");
   expect(own?.verdict).toBe("holds");
+});
+
+test("The steps so far count: a ring survives the crash of a follower only after its election", () => {
+  const setting = { algorithm: "lelann", faults: ["leader-crash"], nodes: 3 };
+  const crashOf = (run: Run, process: number): Run => {
+    const moves = choicesIn(run).flatMap(({ outcomes }) => outcomes);
+    return take(run, moves.find(({ action }) => action.type === "crash" && action.process === process)!.to);
+  };
+  expect(verdicts(findingsFrom(crashOf(beginAtStart(setting), 1)))).toEqual(["violated", "violated", "violated"]);
+  expect(verdicts(findingsFrom(crashOf(begin(setting), 1)))).toEqual(["holds", "holds", "holds"]);
+});
+
+test("Raft is decided in all terms, although these drift apart while a process is down", { tags: "long" }, () => {
+  const findings = findingsFrom(begin({ algorithm: "raft", faults: ["crash-and-return"], nodes: 3 }));
+  expect(verdicts(findings)).toEqual(["holds", "holds", "holds"]);
 });
 
 test("An address can name a claim whose violation is shown", () => {

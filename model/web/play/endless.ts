@@ -3,10 +3,10 @@
 import { type Claim, isLiveness, type LivenessClaim } from "../../../spec/claim.ts";
 import { withClaims } from "../../catalogue/leaders.ts";
 import { recoveryClaims } from "../../catalogue/recoveries.ts";
-import { isRefusal } from "../../checker/decide/attempt.ts";
 import { isFinished } from "../../checker/decide/judge.ts";
-import type { Exploration, Progress, Verdict } from "../../checker/index.ts";
-import { allowForAll } from "../../checker/reduction/epochs/allowed.ts";
+import { deciding, type Verdict } from "../../checker/index.ts";
+import { asWhole } from "../../matrix/answer.ts";
+import { chooseEffort } from "../../matrix/any-entry.ts";
 import { placesOf } from "./address.ts";
 import { wayAlong } from "./along.ts";
 import { algorithms, boundsFrom, type Game, gameOf, type Setting } from "./game.ts";
@@ -28,49 +28,35 @@ export function isAboutWhatFollows({ kind }: Pick<Claim, "kind">): boolean {
   return kind === "eventuallyAlways" || kind === "alwaysEventually" || kind === "recoverable";
 }
 
-/** Answers a question about infinite runs. */
+/** Answers a question about infinite runs as `matrix` does, but from the end of a run. */
 export function* lookAtRuns({ id, setting, codes, maxStates }: Question): Generator<Report> {
-  const game = gameOf(setting);
-  const claims = endlessClaims(setting).filter(isAboutWhatFollows);
-  const relative = allowForAll(game.algorithm.model, game.scenario, claims);
-  const snapshot = game.simulation.snapshot(placesOf(game, codes).at(-1)!);
-  const bounds = boundsFrom(game.algorithm, snapshot);
-  const ways = [...(relative === null ? [] : [{ bounds: {}, way: relative }]), { bounds, way: null }];
-  let report: Report = { id, states: 0, depth: 0, found: [], end: "limit", bounds: {}, endless: [] };
-  for (const { bounds, way } of ways) {
-    const asked = gameOf(setting, bounds, claims);
-    const options = { maxStates, generate: false, ...way };
-    let step: IteratorResult<Progress, Exploration>;
-    try {
-      const search = asked.simulation.exploringFrom(placesOf(asked, codes).at(-1)!, options);
-      for (step = search.next(); step.done !== true; step = search.next()) {
-        yield { ...report, states: step.value.states, depth: step.value.depth, end: null };
-      }
-    } catch (error) {
-      // Nobody has asked for relative epochs. If a claim rules them out, the bounds are left.
-      if (way !== null && isRefusal(error)) continue;
-      throw error;
-    }
-    const { states, depth, verdicts, cut } = step.value;
-    const known = report.endless?.filter(isDecided) ?? [];
-    const endless = verdicts.map((verdict) => {
-      return known.find(({ claim }) => claim === verdict.claim) ?? findingOf(game, codes, verdict);
-    });
-    report = {
-      ...report,
-      states,
-      depth,
-      end: isFinished(step.value) ? "all" : "limit",
-      endless,
-      bounds: cut > 0 ? bounds : {},
-    };
-    if (endless.every(isDecided)) break;
+  const game = gameOf(setting, {}, endlessClaims(setting).filter(isAboutWhatFollows));
+  const { algorithm, simulation } = game;
+  const here = placesOf(game, codes).at(-1)!;
+  const scenario = { ...game.scenario, bounds: boundsFrom(algorithm, simulation.snapshot(here)) };
+  const search = deciding(simulation.modelFrom(here), scenario, {
+    parameters: setting.changes?.["parameters"],
+    maxStates,
+    // The command line serves the page with a policy that forbids compiled code.
+    generate: false,
+    testsBounds: true,
+    triesRequests: false,
+    choice: chooseEffort({ maxStates }),
+  });
+  const report: Report = { id, states: 0, depth: 0, found: [], end: null, bounds: {}, endless: [] };
+  let step = search.next();
+  for (; step.done !== true; step = search.next()) {
+    yield { ...report, states: step.value.states, depth: step.value.depth };
   }
-  yield report;
-}
-
-function isDecided({ verdict }: EndlessFinding): boolean {
-  return verdict !== "undecided";
+  const whole = asWhole(step.value);
+  yield {
+    ...report,
+    states: whole.states,
+    depth: whole.depth,
+    end: isFinished(whole) ? "all" : "limit",
+    bounds: whole.cut > 0 ? whole.scenario.bounds : {},
+    endless: whole.verdicts.map((verdict) => findingOf(game, codes, verdict)),
+  };
 }
 
 function findingOf(game: Game, codes: readonly string[], { claim, verdict, liveness, trace }: Verdict): EndlessFinding {
