@@ -11,11 +11,15 @@ import { configurationsOf } from "../semantics/check-model.ts";
 import type { Scenario } from "../semantics/scenario.ts";
 import type { Progress } from "../state-space/limits.ts";
 import { InputError } from "../util/errors.ts";
+import type { ChoiceOptions } from "./choice-options.ts";
 import { findGrowingRun, type GrowingRun } from "./growing-run.ts";
 import { isFinished } from "./judge.ts";
 
-/** Reads a clock, in milliseconds. Without one, work is counted instead, so that every run is the same. */
-export type Clock = (() => number) | undefined;
+/** How the time of a search is measured. Without a clock, work is counted, so that every run is the same. */
+export type Clocks = Pick<ChoiceOptions, "now" | "lastResort">;
+
+/** The clock of the last resort counts only if a search takes this many times as long as its counted work. */
+const mostSlowdown = 5;
 
 /** After how many milliseconds a search first looks for growth. It looks again whenever it has run four times as long. */
 const timeBeforeGrowth = 2_000;
@@ -34,7 +38,7 @@ export class Attempt {
   growing: GrowingRun | null = null;
 
   readonly #search: Generator<Progress, Exploration>;
-  readonly #now: Clock;
+  readonly #clocks: Clocks;
   readonly #isInSets: boolean;
   /** Looks for a growing run; `null` once it has looked, and if nothing is to be looked for. */
   #findGrowingRun: Generator<void, GrowingRun | null> | null;
@@ -44,8 +48,10 @@ export class Attempt {
   #nextLook = timeBeforeGrowth;
   #isEnded = false;
   #work = 0;
+  #counted = 0;
+  #timed = 0;
 
-  constructor(model: Model, scenario: Scenario, options: ExploreOptions, now: Clock) {
+  constructor(model: Model, scenario: Scenario, options: ExploreOptions, clocks: Clocks = {}) {
     const isAborted = (): boolean => options.signal?.aborted === true || this.#isEnded;
     const signal = {
       get aborted(): boolean {
@@ -53,7 +59,7 @@ export class Attempt {
       },
     };
     this.#search = exploring(model, scenario, { findsGrowth: false, ...options, signal });
-    this.#now = now;
+    this.#clocks = clocks;
     this.#isInSets = options.strategy === "diagrams";
     const hasEnd = options.strategy === "walk" || options.saturation !== undefined || options.findsGrowth === false;
     this.#findGrowingRun = hasEnd ? null : findGrowingRun(model, scenario, options);
@@ -62,11 +68,14 @@ export class Attempt {
 
   /** Runs until it ends, or until `isEnough`. Yields progress. */
   *running(isEnough: () => boolean = () => false): Generator<Progress, void> {
+    const { now, lastResort } = this.#clocks;
+    const read = now ?? lastResort ?? (() => 0);
     while (this.result === null && !isEnough()) {
-      const begun = this.#now?.() ?? 0;
+      const begun = read();
       const next = this.#search.next();
-      const work = next.done === true ? 0 : this.#estimate(next.value);
-      this.milliseconds += this.#now === undefined ? work : this.#now() - begun;
+      this.#timed += read() - begun;
+      if (next.done !== true) this.#counted += this.#estimate(next.value);
+      this.milliseconds = now === undefined ? Math.max(this.#counted, this.#timed / mostSlowdown) : this.#timed;
       if (next.done === true) this.result = next.value;
       else {
         this.progress = next.value;

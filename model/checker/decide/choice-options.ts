@@ -9,6 +9,13 @@ import type { Progress } from "../state-space/limits.ts";
 export interface ChoiceOptions {
   /** Reads a clock, at best one of processor time. By default work is counted instead, so that every run is the same. */
   readonly now?: (() => number) | undefined;
+  /**
+   * Reads a clock that counts only if a search takes several times as long as its counted work, as with a very slow
+   * reducer. Without it, such a search would get far more time than it is meant to.
+   *
+   * @internal
+   */
+  readonly lastResort?: (() => number) | undefined;
   /** The number of states at which other searches are tried: by default 200,000, or 1.5 million with up to three processes and no claim about infinite runs. */
   readonly from?: number | undefined;
   /** The time that a search gets before it must be as fast as breadth first; a second by default. */

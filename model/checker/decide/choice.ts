@@ -56,7 +56,7 @@ export function* choosing(
   const isChosen = strategy !== undefined || symmetry || relativeEpochs || reduction || profile;
   if (!isChosen && (checkpoints ?? resume ?? disk) === undefined)
     return yield* new Choice(model, scenario, options, choice).running();
-  const only = new Attempt(model, scenario, options, choice.now);
+  const only = new Attempt(model, scenario, options, choice);
   yield* only.running();
   return yield* endAlone(only);
 }
@@ -85,7 +85,7 @@ class Choice {
     this.#scenario = scenario;
     this.#options = options;
     this.#choice = choice;
-    this.#first = new Attempt(model, scenario, options, choice.now);
+    this.#first = new Attempt(model, scenario, options, choice);
     if (this.#hasLowLimit) this.#first.shortenWalks();
     this.#drift = new DriftSearch(model, scenario, this.#refusals);
     this.#claims = selectedClaims(model, options.claims);
@@ -339,7 +339,7 @@ class Choice {
     if (this.#hasTriedLowestBounds || !this.#mayRefute) return;
     this.#hasTriedLowestBounds = true;
     const options = { ...this.#shared, ...inSets };
-    const effort = { now: this.#choice.now, patience: this.#patience / 4 };
+    const effort = { ...this.#choice, patience: this.#patience / 4 };
     const search = refuteInLowestBounds(this.#selectWithoutWitnesses(some), this.#scenario, options, effort);
     this.#found.push(...(yield* this.#forwardingProgress(search)));
   }
@@ -419,7 +419,7 @@ class Choice {
   #begin(model: Model, options: ExploreOptions): Attempt {
     const { claims } = this.#options;
     const named = model === this.#model && claims !== undefined ? { claims } : {};
-    return new Attempt(model, this.#scenario, { ...this.#shared, ...named, ...options }, this.#choice.now);
+    return new Attempt(model, this.#scenario, { ...this.#shared, ...named, ...options }, this.#choice);
   }
 
   /** The options that every other search has. */

@@ -79,6 +79,7 @@ export function* deciding<V extends Vocabulary>(
 const decideKeys: readonly (keyof DecideOptions)[] = ["testsBounds", "triesRequests", "triesLongPause", "choice"];
 const choiceKeys: readonly (keyof ChoiceOptions)[] = [
   "now",
+  "lastResort",
   "from",
   "grace",
   "patience",

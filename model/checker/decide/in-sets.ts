@@ -54,7 +54,7 @@ export function* decideInSets(
   // Without ticks, all states are in one round, which can fill the memory before any limit is read.
   if (isBrief(effort) && scenario.timing !== "timely") return null;
   const { claims: _, crew: __, symmetry: ___, maxStates, ...shared } = options;
-  const { now, hasRival = false, statesUntilFailover: states = 0 } = effort;
+  const { hasRival = false, statesUntilFailover: states = 0 } = effort;
   // A low limit on states would make diagrams useless. If the caller allows more work, each gets half of that.
   const isByWork = isBrief(effort) && states > (maxStates ?? 0);
   const patience = isByWork ? states / statesPerMillisecond / 2 : (effort.patience ?? 180_000);
@@ -66,7 +66,7 @@ export function* decideInSets(
   function* trying(claims: readonly Claim[], way: ExploreOptions): Generator<Progress, true> {
     if (countDecided(best) >= claims.length || isTooLarge || options.signal?.aborted === true) return true;
     const inSets = { maxCells, ...shared, ...limit, ...way, strategy: "diagrams" } as const;
-    const attempt = new Attempt(withOnly(model, claims), scenario, inSets, now);
+    const attempt = new Attempt(withOnly(model, claims), scenario, inSets, effort);
     if (isBrief(effort) && way.saturation === undefined) {
       // There is no time for a search that is unlikely to end.
       const drifts = way.relativeEpochs === true && mayDrift(scenario);

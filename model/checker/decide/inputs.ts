@@ -138,7 +138,7 @@ function* exploreRelatively(
   options: ExploreOptions,
 ): Generator<Progress, Exploration | null> {
   try {
-    const attempt = new Attempt(model, scenario, { ...options, relativeEpochs: true, findsGrowth: false }, undefined);
+    const attempt = new Attempt(model, scenario, { ...options, relativeEpochs: true, findsGrowth: false });
     yield* attempt.running(() => attempt.milliseconds > mostWorkWithRequests);
     const found = yield* attempt.ending();
     return found.stopped === "interrupted" ? { ...found, stopped: "states" } : found;

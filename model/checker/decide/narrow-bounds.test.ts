@@ -54,7 +54,7 @@ describe("The search within the lowest bounds", () => {
   const crash: Scenario = { ...calmScenario, crashes: 1, bounds: { heard: 5 } };
   const refute = (badCount: number, scenario = crash): readonly unknown[] => {
     const model = createModel(badCount) as unknown as Model;
-    const effort = { now: undefined, patience: 1_000 };
+    const effort = { patience: 1_000 };
     const found = finish(refuteInLowestBounds(model, scenario, { strategy: "diagrams", rounds: true }, effort));
     return found.flatMap(({ verdicts }) => verdicts);
   };

@@ -12,7 +12,7 @@ import { allowForAll } from "../reduction/epochs/allowed.ts";
 import { asymmetryOf } from "../reduction/symmetry/asymmetry.ts";
 import { circumstances, type Scenario } from "../semantics/scenario.ts";
 import type { Progress } from "../state-space/limits.ts";
-import { Attempt, type Clock, isRefusal, withOnly } from "./attempt.ts";
+import { Attempt, type Clocks, isRefusal, withOnly } from "./attempt.ts";
 
 /** The most states of all these searches together. */
 const mostStates = 200_000;
@@ -63,7 +63,7 @@ export function* refuteInLowestBounds(
   model: Model,
   scenario: Scenario,
   options: ExploreOptions,
-  { now, patience }: { readonly now: Clock; readonly patience: number },
+  effort: Clocks & { readonly patience: number },
 ): Generator<Progress, readonly Exploration[]> {
   const lowered = Object.keys(scenario.bounds).filter((name) => scenario.bounds[name]! > 1);
   const claims = model.claims.filter((one) => one.kind !== "sometimes" && !isClaimed(one, circumstances(scenario)));
@@ -71,9 +71,9 @@ export function* refuteInLowestBounds(
   if (lowered.length === 0 || claims.length === 0 || scenario.timing !== "timely") return [];
   const bounds = Object.fromEntries(lowered.map((name) => [name, 1]));
   const narrow = { ...scenario, bounds: { ...scenario.bounds, ...bounds } };
-  const attempt = new Attempt(withOnly(model, claims), narrow, { ...options, findsGrowth: false }, now);
+  const attempt = new Attempt(withOnly(model, claims), narrow, { ...options, findsGrowth: false }, effort);
   try {
-    yield* attempt.running(() => attempt.milliseconds > patience);
+    yield* attempt.running(() => attempt.milliseconds > effort.patience);
     return [keepViolations(yield* attempt.ending(), scenario, bounds)];
   } catch (error) {
     if (isRefusal(error)) return [];

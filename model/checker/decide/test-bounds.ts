@@ -22,8 +22,15 @@ import { refuteBeyondBounds } from "./refute.ts";
 
 /** The options that the further searches share with the first. */
 export const sharedKeys = [
-  ...["parameters", "fairness", "staysAfter", "examples", "symmetry"],
-  ...["signal", "memory", "maxStates", "generate"],
+  "parameters",
+  "fairness",
+  "staysAfter",
+  "examples",
+  "symmetry",
+  "signal",
+  "memory",
+  "maxStates",
+  "generate",
 ] as const;
 
 /** The values of {@link sharedKeys}. */
@@ -129,7 +136,7 @@ function* exploreRealEpochs(
   scenario: Scenario,
   options: ExploreOptions,
 ): Generator<Progress, Exploration | null> {
-  const attempt = new Attempt(model, { ...scenario, bounds: {} }, options, undefined);
+  const attempt = new Attempt(model, { ...scenario, bounds: {} }, options);
   yield* attempt.lookForBound();
   yield* attempt.running(() => attempt.growing !== null);
   return attempt.result !== null && isFinished(attempt.result) ? attempt.result : null;

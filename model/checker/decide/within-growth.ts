@@ -225,7 +225,7 @@ class RisingBounds {
   /** Searches within the bounds, keeps the results, and raises the bounds if it has ended; `null` if diagrams refuse it. */
   *#searching(way: ExploreOptions, time = Number.POSITIVE_INFINITY): Generator<Progress, Attempt | null> {
     const options = { ...this.#options, ...way, findsGrowth: false };
-    const attempt = new Attempt(this.#model, this.#narrow, options, this.#choice.now);
+    const attempt = new Attempt(this.#model, this.#narrow, options, this.#choice);
     try {
       yield* attempt.running(() => attempt.milliseconds > time);
     } catch (error) {
@@ -265,7 +265,7 @@ class RisingBounds {
 
   /** What grows within the bounds so far. */
   *#findGrowth(scenario: Scenario = this.#narrow): Generator<Progress, Growth | null> {
-    const attempt = new Attempt(this.#model, scenario, this.#options, this.#choice.now);
+    const attempt = new Attempt(this.#model, scenario, this.#options, this.#choice);
     yield* isBrief(this.#choice) ? attempt.lookForBound() : attempt.lookForGrowth();
     return attempt.growing?.growth ?? null;
   }

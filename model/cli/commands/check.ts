@@ -257,7 +257,7 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
   const tries = {
     testsBounds: hasDefaultBounds,
     triesRequests: given.requests === undefined,
-    choice: { now: readProcessorTime, statesUntilFailover: given["max-states"] ?? usualStatesUntilFailover },
+    choice: { lastResort: readProcessorTime, statesUntilFailover: given["max-states"] ?? usualStatesUntilFailover },
   };
   const search: Search = function* (scenario, { strategy: name, ...all }) {
     const options = { ...all, ...tries, ...(isChosen && { strategy: name! }) };
