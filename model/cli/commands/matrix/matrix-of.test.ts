@@ -49,6 +49,13 @@ describe("the matrix of one protocol", () => {
     expect((await recorded(args, surroundings)).out).toMatch(/^partition +two +recovers/m);
   });
 
+  test("says which declaration is missing if recovery stays undecided without it", { tags: "long" }, async () => {
+    const args = ["matrix", "../../../bench/checker/elections/stale-log.ts", "--crisis", "calm"];
+    const { out } = await recorded(args, surroundings);
+    expect(out).toMatch(/^calm +one ≤ +undecided/m);
+    expect(out.replaceAll("\n", " ")).toContain("declare that: add saturation: 2 to epochs.");
+  });
+
   test("decides recovery on diagrams where the graph is too large", { tags: "long" }, async () => {
     const args = ["matrix", "bully", "--nodes", "5", "--crisis", "calm"];
     expect((await recorded(args, surroundings)).out).toMatch(/^calm +\S+ +recovers/m);

@@ -5,7 +5,7 @@ import type { Entry } from "../../../catalogue/index.ts";
 import { findSource } from "../../../checker/decide/decision.ts";
 import { hasRequests } from "../../../checker/decide/inputs.ts";
 import { isFinished } from "../../../checker/decide/judge.ts";
-import { type Exploration, judge } from "../../../checker/index.ts";
+import { type Decision, type Exploration, judge } from "../../../checker/index.ts";
 import { asExplored } from "../../../matrix/answer.ts";
 import { usualStatesOfACell } from "../../../matrix/any-entry.ts";
 import { entriesFor, isElection } from "../../../matrix/any-protocol.ts";
@@ -126,10 +126,20 @@ function describeLeftOut(all: readonly CellResult[]): readonly string[] {
     ...(isLeaderless(all) ? [`No process ${nobody}, so there are no columns for leaders and recovery.`] : []),
     ...(uncounted.length === 0 ? [] : [`Promised in none of these rows, so not counted: ${quoteAll(uncounted)}.`]),
     ...describeChosenBounds(all),
-    ...describeRowLeftOut(all.map(({ own, exploration }) => own ?? exploration)),
+    ...describeRowLeftOut([...all.map(({ own, exploration }) => own ?? exploration), ...listOpenRecoveries(all)]),
     ...describeRecoveryWithRequests(all),
     ...(missing.length === 0 ? [] : [`Not explored with these options: ${listed(missing.map(({ name }) => name))}.`]),
   ];
+}
+
+/** The searches that leave recovery undecided, with only what they say about the declarations of the model. */
+function listOpenRecoveries(all: readonly CellResult[]): readonly Decision[] {
+  const open = all.filter(hasRecovery).filter((found) => recoveryOf(found).word === "undecided");
+  return open.map(({ recovery }) => {
+    const { requests: _, ...search }: Decision = recovery.exploration;
+    // The claims on recovery are not the user's, so their marks are nothing to advise.
+    return { ...search, verdicts: search.verdicts.filter(({ undeclared }) => undeclared === "epochs.saturation") };
+  });
 }
 
 /** The bounds that the checker has chosen for the cells with ≤, and the rows of each. */
