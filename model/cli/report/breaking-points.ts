@@ -9,7 +9,7 @@ import { findProvedClaim } from "../../catalogue/proved.ts";
 import { calmScenario } from "../../checker/index.ts";
 import { budgetIn, budgetNames } from "../../checker/semantics/scenario.ts";
 import { addFaults, type Dose, isInTicks } from "../../matrix/breaking/faults.ts";
-import { lowerLimit, mostWalks, type Run } from "../../matrix/breaking/probe.ts";
+import { lowerLimit, type Run } from "../../matrix/breaking/probe.ts";
 import {
   type BreakingPoints,
   type Combination,
@@ -222,13 +222,14 @@ export function describeOthers({ found, harmless, unfinished }: Combinations, wh
 /** How far the searches go before an amount is undecided. */
 export function describeLimits(maxStates: number): string {
   const [most, lower] = [maxStates, lowerLimit(maxStates)].map(grouped);
-  return `A search ends at ${most} states; at ${lower} for a pair, for one more process, and beyond an undecided amount; or at a quarter as many states of single processes. A search with few messages in flight and ${mostWalks} aimed walks follow.`;
+  return `A search ends at ${most} states; at ${lower} for a pair, for one more process, and beyond an undecided amount; or at a quarter as many states of single processes. Aimed walks and searches within narrower bounds follow, as in the command check.`;
 }
 
 /** The command that finds a violation again, and shows its run. */
 export function writeCommand(entry: Pick<Entry, "algorithm" | "model" | "parameters">, run: Run): string {
   const scenario = { ...calmScenario, ...run.scenario };
   const { nodes, network, links, crashing } = scenario;
+  const { walks } = run;
   const spell = (name: string): string => name.replaceAll(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`);
   const flags = [
     ...(nodes === calmScenario.nodes ? [] : [`--nodes ${nodes}`]),
@@ -238,7 +239,9 @@ export function writeCommand(entry: Pick<Entry, "algorithm" | "model" | "paramet
     ...(crashing === undefined ? [] : [`--crashing ${crashing.join()}`]),
     ...(network === calmScenario.network ? [] : [`--network ${network}`]),
     ...(links === null ? [] : [`--links ${linksAsTyped(links)}`]),
-    ...(run.walks === undefined ? [] : [`--strategy aimed --walks ${run.walks.walks} --steps ${run.walks.steps}`]),
+    ...(walks === undefined
+      ? []
+      : [`--strategy aimed --walks ${walks.walks} --steps ${walks.steps} --seed ${walks.seed}`]),
     ...(run.states === 0 ? ["--max-states 1000"] : []),
     // Infinite runs are decided after the search, and that may not end by itself.
     ...(isSteppingDown(run.claim) ? [`--max-states ${Math.ceil(run.states / 10_000) * 20_000}`] : []),

@@ -1,28 +1,27 @@
-/** One search for a breaking point: is a guarantee kept in a scenario? */
+/** One question for a breaking point: is a guarantee kept in a scenario? */
 
-import { type Claim, isLiveness } from "../../../spec/claim.ts";
+import type { Claim } from "../../../spec/claim.ts";
 import { atMostOneLeads, somebodyLeads } from "../../../spec/claims/election.ts";
 import { epochsTellLeadersApart } from "../../../spec/claims/fencing.ts";
 import type { Model } from "../../../spec/model.ts";
 import { changed } from "../../catalogue/entry.ts";
 import { countKnownRuns } from "../../catalogue/known-runs.ts";
 import { steppingDownClaims } from "../../catalogue/leaders.ts";
-import { isRefusal } from "../../checker/decide/attempt.ts";
-import { refuteBeyondBounds } from "../../checker/decide/refute.ts";
+import { statesOfFirstLevels } from "../../checker/decide/choice-options.ts";
+import { findSource } from "../../checker/decide/decision.ts";
 import {
   calmScenario,
   canonical,
+  type DecideOptions,
+  type Decision,
+  deciding,
   type Exploration,
   type ExploreOptions,
-  exploring,
   judge,
   type Progress,
   type Scenario,
+  type Verdict,
 } from "../../checker/index.ts";
-import { allowForAll } from "../../checker/reduction/epochs/allowed.ts";
-import { asymmetryOf } from "../../checker/reduction/symmetry/asymmetry.ts";
-import { budgetIn } from "../../checker/semantics/scenario.ts";
-import { includesRuns, tickBudgets } from "./faults.ts";
 
 /** What a protocol may keep: groups of claims. A group is searched only if those before it hold. */
 export type Guarantee = (nodes: number) => readonly (readonly Claim[])[];
@@ -43,8 +42,8 @@ export interface Run {
   readonly scenario: Partial<Scenario>;
   readonly relativeEpochs: boolean;
   readonly symmetry: boolean;
-  /** Only if aimed walks found it: their number and their length. */
-  readonly walks?: { readonly walks: number; readonly steps: number };
+  /** Only if aimed walks found it: their number, their length and their seed. */
+  readonly walks?: { readonly walks: number; readonly steps: number; readonly seed: number };
   /** The number of states that the search stored; 0 for a run that was known. */
   readonly states: number;
 }
@@ -61,16 +60,11 @@ export type Outcome = "holds" | "not tested" | "nothing found" | Run;
 /** What is searched, and how far. */
 export interface Setting extends Pick<ExploreOptions, "parameters" | "signal" | "memory"> {
   readonly model: Model;
-  /** The limit of a search that may be complete. */
+  /** The limit of each search. */
   readonly maxStates: number;
-  /** The scenarios of the cells of the matrix. Their bounds were chosen to reach a violation, if one is known. */
-  readonly cells?: readonly Scenario[];
   /** Whether the model is a built-in one, for which counterexamples may be known. */
   readonly isBuiltIn?: boolean;
 }
-
-/** The number of aimed walks that follow an unfinished search. */
-export const mostWalks = 60;
 
 /** The limit of a search that is unlikely to be complete, and only looks for a violation. */
 export function lowerLimit(maxStates: number): number {
@@ -78,112 +72,70 @@ export function lowerLimit(maxStates: number): number {
 }
 
 /**
- * Searches a scenario for a violation of a guarantee. Yields progress.
+ * Decides whether a guarantee is kept in a scenario. Yields progress.
  *
- * @param isBrief - whether the search has the lower limit
+ * @param isBrief - whether the searches have the lower limit
  */
 export function* probe(
-  setting: Setting,
+  { model, isBuiltIn, maxStates: most, ...options }: Setting,
   scenario: Scenario,
   guarantee: Guarantee,
   isBrief: boolean,
 ): Generator<Progress, Outcome> {
-  const brief = { ...setting, maxStates: lowerLimit(setting.maxStates) };
+  const maxStates = isBrief ? lowerLimit(most) : most;
+  // A new state of a single process takes as long as many global states.
+  const limits = { maxStates, maxCells: Math.ceil(maxStates / 4) };
   for (const claims of guarantee(scenario.nodes)) {
-    const exploration = yield* exploreClaims(isBrief ? brief : setting, scenario, claims);
-    const outcome = readOutcome(exploration);
-    if (outcome === "nothing found") {
-      const deeper = yield* searchDeeper(brief, scenario, claims);
-      const walked = deeper === "nothing found" ? yield* takeWalks(brief, scenario, claims) : deeper;
-      const last = walked === "nothing found" ? yield* searchCell(setting, scenario, claims) : walked;
-      return last === "nothing found" && setting.isBuiltIn ? replayKnown(setting, exploration, claims) : last;
-    }
+    const asked = changed(model, { claims });
+    const decision = yield* deciding(asked, scenario, { ...options, ...limits, ...effort });
+    const outcome = readOutcome(decision);
+    if (outcome === "nothing found" && isBuiltIn) return replayKnown(asked, decision);
     if (outcome !== "holds") return outcome;
   }
   return "holds";
 }
 
+/** What holds only within bounds counts as undecided here, so no work is spent on earning that verdict. */
+const effort: DecideOptions = {
+  triesRequests: false,
+  testsBounds: true,
+  choice: { goesOnAtLimit: true, statesUntilFailover: 0, from: statesOfFirstLevels },
+};
+
 /** Looks for a violation among the known runs. `check` counts them, too, so its search needs no states. */
-function replayKnown({ model }: Setting, exploration: Exploration, claims: readonly Claim[]): Outcome {
-  const [found] = countKnownRuns(changed(model, { claims }), exploration).trial?.refutations ?? [];
+function replayKnown(model: Model, decision: Decision): Outcome {
+  const [found] = countKnownRuns(model, decision).trial?.refutations ?? [];
   if (found === undefined) return "nothing found";
-  return describeRun({ ...found, relativeEpochs: false, symmetry: false, states: 0 }, found.verdicts[0]!.claim);
+  const { claim } = found.verdicts[0]!;
+  return { claim, scenario: listDifferences(found.scenario), relativeEpochs: false, symmetry: false, states: 0 };
 }
 
-/** Looks for a violation among the states with few messages in flight. There, the same number of states reaches deeper. */
-function* searchDeeper(setting: Setting, scenario: Scenario, claims: readonly Claim[]): Generator<Progress, Outcome> {
-  const { nodes, bounds } = scenario;
-  let maxStates = setting.maxStates;
-  for (let inflight = nodes; inflight < (bounds["inflight"] ?? nodes * nodes + 1) && maxStates > 0; inflight++) {
-    const narrow = { ...scenario, bounds: { ...bounds, inflight } };
-    const exploration = yield* exploreClaims({ ...setting, maxStates }, narrow, claims);
-    const outcome = readOutcome(exploration);
-    if (typeof outcome === "object") return outcome;
-    if (exploration.stopped !== null) break;
-    maxStates -= exploration.states;
-  }
-  return "nothing found";
-}
-
-/** Looks for a violation within the bounds of the cell that has these faults, so that the matrix knows no more. */
-function* searchCell(setting: Setting, scenario: Scenario, claims: readonly Claim[]): Generator<Progress, Outcome> {
-  const cell = setting.cells?.find((one) => includesRuns(scenario, one) && includesRuns(one, scenario));
-  if (cell === undefined || Object.keys(cell.bounds).length === 0 || claims.some(isLiveness)) return "nothing found";
-  const deep = { ...setting, maxStates: 2 * setting.maxStates };
-  const outcome = readOutcome(yield* exploreClaims(deep, { ...scenario, bounds: cell.bounds }, claims));
-  return typeof outcome === "object" ? outcome : "nothing found";
-}
-
-/** Looks for a violation by aimed walks, which are long enough for two elections and all ticks of the faults. */
-function* takeWalks(
-  { model, cells: _, isBuiltIn: __, ...options }: Setting,
-  scenario: Scenario,
-  claims: readonly Claim[],
-): Generator<Progress, Outcome> {
-  const ticks = tickBudgets.reduce((sum, name) => sum + budgetIn(scenario, name), 0);
-  const effort = { walks: mostWalks, steps: scenario.nodes * (40 + 3 * ticks) };
-  const [found] = yield* refuteBeyondBounds(changed(model, { claims }), scenario, { ...options, ...effort });
-  if (found === undefined) return "nothing found";
-  // If the user has set bounds, they were also raised.
-  return { ...describeRun(found, found.verdicts[0]!.claim), ...(found.strategy === "walk" && { walks: effort }) };
-}
-
-/** Explores with the reductions that the model declares, or without them if they are refused in this scenario. */
-function* exploreClaims(
-  { model, cells: _, isBuiltIn: __, ...limits }: Setting,
-  scenario: Scenario,
-  claims: readonly Claim[],
-): Generator<Progress, Exploration> {
-  // A new state of a single process takes as long as many global states.
-  const options = { ...limits, maxCells: Math.ceil(limits.maxStates / 4) };
-  const asked = changed(model, { claims });
-  const isAboutStates = claims.every(({ kind }) => kind === "always" || kind === "never");
-  const symmetry = isAboutStates && asymmetryOf(model, scenario) === null;
-  const relative = allowForAll(model, scenario, claims);
-  try {
-    const found = yield* exploring(asked, scenario, { ...options, traces: false, symmetry, ...relative });
-    if (found.verdicts.every(({ kind, undeclared }) => undeclared === undefined || kind === "sometimes")) return found;
-  } catch (error) {
-    // An error in the protocol itself is thrown again below.
-    if (!(isRefusal(error) && (symmetry || relative !== null))) throw error;
-  }
-  return yield* exploring(asked, scenario, { ...options, traces: false });
-}
-
-function readOutcome(exploration: Exploration): Outcome {
-  const { verdicts, exhaustive } = exploration;
+function readOutcome(decision: Decision): Outcome {
+  const { verdicts } = decision;
   const mustBeTested = verdicts.map(({ claim }) => claim);
-  const { outcome, failed } = judge(exploration, { countsUnclaimed: true, mustBeTested });
-  const violated = failed.find(({ kind }) => kind !== "sometimes");
-  if (violated !== undefined) return describeRun(exploration, violated.claim);
-  if (!exhaustive) return "nothing found";
+  const { outcome, failed } = judge(decision, { countsUnclaimed: true, mustBeTested });
+  const broken = failed.filter(({ kind }) => kind !== "sometimes");
+  // A command can repeat a search, but not the replay of a run that was found for another claim.
+  const violated = broken.find(({ decidedBy }) => decidedBy !== "replay") ?? broken[0];
+  if (violated !== undefined) return describeRun(findSource(violated.claim, decision.trial) ?? decision, violated);
+  if (!verdicts.every(({ verdict }) => verdict === "holds" || verdict === "violated")) return "nothing found";
   return outcome === "passed" ? "holds" : "not tested";
 }
 
-function describeRun({ scenario, relativeEpochs, symmetry, states }: Exploration, claim: string): Run {
+function describeRun(search: Exploration, { claim, bounds, decidedBy, liveness, foundWith = search }: Verdict): Run {
+  // With an option that names a reduction, `check` would search state by state. Without one it gets to diagrams, too.
+  const isOnDiagrams = liveness === undefined && (decidedBy === "rounds" || decidedBy === "diagrams");
+  const { relativeEpochs, symmetry } = isOnDiagrams ? { relativeEpochs: false, symmetry: false } : foundWith;
+  const { states, walks } = foundWith;
+  const scenario = listDifferences({ ...search.scenario, bounds: { ...search.scenario.bounds, ...bounds } });
+  const walked = walks && { walks: { walks: walks.taken, steps: walks.steps, seed: walks.seed } };
+  return { claim, scenario, relativeEpochs, symmetry, states, ...walked };
+}
+
+function listDifferences(scenario: Scenario): Partial<Scenario> {
   const usual: Readonly<Record<string, unknown>> = { ...calmScenario };
   const differences = Object.entries(scenario).filter(
     ([name, value]) => canonical(value) !== canonical(usual[name] ?? null),
   );
-  return { claim, scenario: Object.fromEntries(differences), relativeEpochs, symmetry, states };
+  return Object.fromEntries(differences);
 }

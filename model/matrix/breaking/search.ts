@@ -83,10 +83,10 @@ export function planSearch(
 ): Search {
   const { model, parameters, scenario } = entries.find(({ crisis }) => crisis === noFault.name)!;
   const calm = { ...scenario, bounds };
-  // Bounds that the user has set apply to every search.
-  const cells = Object.keys(bounds).length > 0 ? [] : entries.map((entry) => entry.scenario);
-  const isBuiltIn = cells.length > 0 && Object.values(registry).some((one) => one.model.protocol === model.protocol);
-  const setting = { ...limits, model, parameters, cells, isBuiltIn };
+  // Known runs may leave the bounds that the user has set.
+  const isUnbounded = Object.keys(bounds).length === 0;
+  const isBuiltIn = isUnbounded && Object.values(registry).some((one) => one.model.protocol === model.protocol);
+  const setting = { ...limits, model, parameters, isBuiltIn };
   return { setting, calm, faults: findFaults(calm, entries), guarantees: leadersGuarantees };
 }
 
