@@ -7,6 +7,9 @@ import type { Graph } from "./state-graph.ts";
 /** After this many turns, the state that was found first is expanded instead of the one found last. */
 const mostInARow = 8;
 
+/** A path is left if it has this many more messages in flight than its first state. Each of them makes a step slower. */
+const mostAddedMessages = 200;
+
 /** At most this many states are expanded beyond the bounds: this takes about as long as the search within them. */
 const mostExpanded = ({ size }: { readonly size: number }): number => 2_000 + 4 * size;
 
@@ -64,11 +67,13 @@ class PathsBeyondBounds<V extends Vocabulary> {
    * synod on a slow network.
    */
   existFrom(start: number): boolean {
+    const countMessages = (state: number): number => this.#graph.space.inFlight(this.#states.at(state));
+    const mostMessages = countMessages(start) + mostAddedMessages;
     const waiting = [start];
     const seen = new Set(waiting);
     for (let nearest = 0, turn = 1; nearest < waiting.length && !this.#recovers[start]; turn++) {
       const state = turn % mostInARow === 0 ? waiting[nearest++]! : waiting.pop()!;
-      if (this.#recovers[state]) continue;
+      if (this.#recovers[state] || countMessages(state) > mostMessages) continue;
       if (this.#expanded > mostExpanded(this.#graph)) return false;
       for (const target of this.#targets[state] ?? this.#expand(state)) {
         if (seen.has(target)) continue;

@@ -13,6 +13,9 @@ const workOfCall = 8;
 /** Above this many numbers, edges are sorted by the runtime, below by insertion. */
 const manyEdges = 64;
 
+/** From this many numbers in its edges on, making a node counts as several units of work. */
+const lengthOfWideNode = 4_096;
+
 /**
  * Sets of vectors as decision diagrams.
  *
@@ -102,6 +105,8 @@ export class Diagrams {
     const length = past - from;
     this.#pendingEnd = from;
     if (length === 0) return none;
+    // An inbox that grows within a round makes ever wider nodes. As one unit of work each, they would delay a pause.
+    if (length > lengthOfWideNode) this.cache.work += length >> 4;
     // The same hash as in {@link hashOf}.
     let hash = length;
     for (let i = from; i < past; i += 2) {
