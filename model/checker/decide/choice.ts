@@ -195,10 +195,14 @@ class Choice {
     const isInVain = isBrief(this.#choice) && this.#drift.wholeSize !== null && this.#open.every(isLiveness);
     if (isInVain) return { found: [] };
     const options = { ...(this.#isOnlyDriftLeft && { maxStates: mostStatesForAProbe }), ...this.#shared };
-    const search = searchWithinGrowth(this.#select(this.#open), this.#scenario, growth, options, this.#choice);
-    const bounded = yield* this.#forwardingProgress(search);
+    // A claim holds within bounds only if its witness is reached within them, so it must be looked for again.
+    const model = this.#select(this.#open, statesUntilFailover > 0);
+    const search = searchWithinGrowth(model, this.#scenario, growth, options, this.#choice);
+    const { holding = [], ...bounded } = yield* this.#forwardingProgress(search);
     this.#found.push(...bounded.found);
-    return bounded;
+    const isSeenOnlyBeyond = ({ notTested }: Verdict): boolean =>
+      notTested !== undefined && "witness" in notTested && this.#isSeen(notTested.witness);
+    return { ...bounded, holding: holding.filter((verdict) => !isSeenOnlyBeyond(verdict)) };
   }
 
   /** The last search, for the claims about states and steps that would otherwise stay undecided. */
@@ -429,10 +433,10 @@ class Choice {
   }
 
   /** The model with only these claims. A witness that was seen is left out: it may read what the search refuses. */
-  #select(some: readonly Claim[]): Model {
+  #select(some: readonly Claim[], keepsWitnesses = false): Model {
     const claims = some.map((claim) => {
       const { witness, ...rest } = { ...claim, relativeEpochs: isMarked(claim, this.#claims) };
-      return witness === undefined || this.#listVerdicts(witness.name).includes("holds") ? rest : { ...rest, witness };
+      return witness === undefined || (!keepsWitnesses && this.#isSeen(witness.name)) ? rest : { ...rest, witness };
     });
     return withOnly(this.#model, claims);
   }
@@ -499,6 +503,10 @@ class Choice {
         claim === name && (verdict !== "undecided" || !stopped) ? verdict : [],
       ),
     );
+  }
+
+  #isSeen(witness: string): boolean {
+    return this.#listVerdicts(witness).includes("holds");
   }
 
   #isDecided(name: string): boolean {

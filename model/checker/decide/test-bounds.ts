@@ -12,13 +12,13 @@ import { withWitnesses } from "../state-space/claims.ts";
 import type { Progress } from "../state-space/limits.ts";
 import { Attempt } from "./attempt.ts";
 import { choosing } from "./choice.ts";
-import type { ChoiceOptions } from "./choice-options.ts";
+import { type ChoiceOptions, statesOfFirstLevels } from "./choice-options.ts";
 import { type Decision, listRefutations, type Trial } from "./decision.ts";
 import { countWalkSteps, mostStatesForAProbe, raiseBoundsUntilFailover } from "./failover.ts";
 import { decideInSets, isForSets } from "./in-sets.ts";
 import { isFinished } from "./judge.ts";
 import { Refusals } from "./refusals.ts";
-import { refuteBeyondBounds } from "./refute.ts";
+import { fitBounds, refuteBeyondBounds } from "./refute.ts";
 
 /** The options that the further searches share with the first. */
 export const sharedKeys = [
@@ -77,16 +77,30 @@ export function* testBounds(
   });
   const refusals = new Refusals();
   const listRuns = (): readonly Claim[] => model.claims.filter((one) => isForSets(one) && claims.includes(one.name));
-  const whole =
-    (yield* exploreAllEpochs(model, first, { ...shared, claims, maxStates: mostStatesInAllEpochs }, refusals)) ??
-    (yield* decideRunsInAllEpochs(model, listRuns(), first, shared, choice, refusals));
+  const unbounded = yield* exploreAllEpochs(
+    model,
+    first,
+    { ...shared, claims, maxStates: mostStatesInAllEpochs },
+    refusals,
+  );
+  const hasEnded = unbounded !== null && isFinished(unbounded);
+  const early = unbounded === null || hasEnded ? [] : keepCounterexamples(model, first, unbounded, claims);
+  claims = claims.filter((name) => !early.some(({ verdicts }) => verdicts[0]!.claim === name));
+  const whole = hasEnded
+    ? refusals.dropWithheld(unbounded)
+    : yield* decideRunsInAllEpochs(model, listRuns(), first, shared, choice, refusals);
   const decided = whole === null ? {} : { inAllEpochs: keepOpen(whole) };
   claims = claims.filter((name) => !whole?.verdicts.some(({ claim }) => claim === name));
   const endless = yield* refuteRuns(model, listRuns(), first, shared, choice);
   claims = claims.filter((name) => !endless.some(({ verdicts }) => verdicts[0]!.claim === name));
   const end = (trial: Trial): Decision =>
     refusals.explain(
-      conclude(model, first, { ...decided, ...trial, refutations: [...endless, ...trial.refutations] }, shared),
+      conclude(
+        model,
+        first,
+        { ...decided, ...trial, refutations: [...early, ...endless, ...trial.refutations] },
+        shared,
+      ),
     );
   const isBounded = ({ claim, verdict }: Verdict): boolean =>
     claims.includes(claim) && verdict === "holds within bounds";
@@ -112,7 +126,7 @@ export function* testBounds(
 }
 
 /**
- * The exploration without bounds; `null` if it does not end, or is not possible. It has relative epochs, and only the
+ * The exploration without bounds; `null` if it is not possible. It has relative epochs, and only the
  * claims that allow them. If no claim does, it has the real epochs, which may have an end, too.
  */
 function* exploreAllEpochs(
@@ -123,23 +137,35 @@ function* exploreAllEpochs(
 ): Generator<Progress, Exploration | null> {
   const allowed = allowShortcut("relative epochs", model, scenario, listNamed(model, options.claims));
   if (allowed === null) return model.epochs === undefined ? null : yield* exploreRealEpochs(model, scenario, options);
-  const found = yield* refusals.searching(allowed.claims, (left) => {
+  return yield* refusals.searching(allowed.claims, (left) => {
     const relative = { ...options, ...allowed.options, claims: left.map(({ name }) => name), findsGrowth: false };
     return exploring(model, { ...scenario, bounds: {} }, relative);
   });
-  return found !== null && isFinished(found) ? refusals.dropWithheld(found) : null;
 }
 
-/** The same with the real epochs. It is not begun if short walks see something grow. */
+/** The same with the real epochs. If short walks see something grow, it gets few states: a counter may still end soon. */
 function* exploreRealEpochs(
   model: Model,
   scenario: Scenario,
   options: ExploreOptions,
-): Generator<Progress, Exploration | null> {
+): Generator<Progress, Exploration> {
   const attempt = new Attempt(model, { ...scenario, bounds: {} }, options);
   yield* attempt.lookForBound();
-  yield* attempt.running(() => attempt.growing !== null);
-  return attempt.result !== null && isFinished(attempt.result) ? attempt.result : null;
+  yield* attempt.running(() => attempt.growing !== null && attempt.progress.states >= statesOfFirstLevels);
+  const found = yield* attempt.ending();
+  return found.stopped === "interrupted" ? { ...found, stopped: "states" } : found;
+}
+
+/** The finite counterexamples of an unfinished search without bounds, each within the narrowest bounds that have it. */
+function keepCounterexamples(
+  model: Model,
+  { scenario }: Exploration,
+  search: Exploration,
+  claims: readonly string[],
+): readonly Exploration[] {
+  return listRefutations({ ...search, scenario, relativeEpochs: false }, claims)
+    .filter(({ verdicts: [verdict] }) => verdict!.liveness === undefined && verdict!.trace !== undefined)
+    .map((found) => fitBounds(model, found));
 }
 
 function listNamed(model: Model, names: readonly string[]): readonly Claim[] {

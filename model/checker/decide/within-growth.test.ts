@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { always, type Model, recoverable, send, setTimer, type Vocabulary } from "../../../spec/index.ts";
+import { always, type Model, recoverable, send, setTimer, sometimes, type Vocabulary } from "../../../spec/index.ts";
 import { calmScenario, type Decision, decide, explore, judge } from "../index.ts";
 
 interface Turns extends Vocabulary {
@@ -44,6 +44,20 @@ describe("Bounds that the checker chooses", { tags: "long" }, () => {
     const choice = { goesOnAtLimit: true, hasWalks: false, statesUntilFailover: 2_000 };
     const { verdicts } = decide({ ...model, claims }, { ...two, crashes: 1 }, { maxStates: 2_000, choice });
     expect(verdicts.map(({ verdict }) => verdict)).toEqual(["holds within bounds", "undecided"]);
+  });
+
+  test.each([
+    [2, "holds within bounds"],
+    [20, "undecided"],
+  ])("must reach the witness, even if a walk has seen it: in term %i, the claim is %s", (term, verdict) => {
+    const model = createModel(2);
+    const witness = sometimes<Turns>("late", ({ processes }) =>
+      processes.some(({ state }) => state?.vote.term === term),
+    );
+    const claims = [{ ...model.claims[0]!, witness }];
+    const choice = { goesOnAtLimit: true, statesUntilFailover: 10_000_000 };
+    const { verdicts } = decide({ ...model, claims }, { ...two, crashes: 1 }, { maxStates: 300, choice });
+    expect(verdicts).toMatchObject([{ verdict }, { claim: "late", verdict: "holds" }]);
   });
 
   test("find a violation on the way", () => {

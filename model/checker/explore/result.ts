@@ -16,7 +16,7 @@ export type NotTested = { readonly needs: string } | { readonly witness: string 
 
 /**
  * A kind of search: breadth first with all states, or with symmetry or relative epochs; aimed walks; decision diagrams
- * by levels, or in rounds; breadth first within a bound on what grows; the replay of a run that was found for
+ * by levels, or in rounds; a search within bounds that `decide` has chosen; the replay of a run that was found for
  * another purpose. The traces of walks, rounds and the last two need not be shortest.
  */
 export type DecidedBy = "breadth" | "representatives" | "walks" | "diagrams" | "rounds" | "bounded" | "replay";

@@ -58,7 +58,7 @@ const searchWords: Readonly<Record<DecidedBy, string>> = {
   walks: "aimed walks",
   diagrams: "decision diagrams",
   rounds: "decision diagrams",
-  bounded: "breadth-first search within a bound on what grows",
+  bounded: "a search within bounds that the checker has chosen",
   replay: "a run of another search",
 };
 
