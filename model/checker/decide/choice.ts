@@ -530,6 +530,8 @@ class Choice {
 
   /** Whether a search with only this history variable has the states of the first, which exceed the caller's limit. */
   #isKnownToExceedLimit(history: string | undefined): boolean {
+    // A few states cost nothing, and a round may see them all before it looks at the limit.
+    if ((this.#options.maxStates ?? usualMostStates) < statesOfFirstLevels) return false;
     const isTooLarge =
       this.#isFirstOutdone || (this.#first.result !== null && this.#isAtGivenLimit(this.#first.result));
     return isTooLarge && this.#claims.every((claim) => claim.history === undefined || claim.history.name === history);

@@ -83,7 +83,9 @@ export function* testBounds(
     { ...shared, claims, maxStates: mostStatesInAllEpochs },
     refusals,
   );
-  const hasEnded = unbounded !== null && isFinished(unbounded);
+  // With real epochs, a search that ends at a violation may have no end otherwise. So its run gets bounds.
+  const hasEnded =
+    unbounded !== null && (unbounded.relativeEpochs ? isFinished(unbounded) : unbounded.stopped === null);
   const early = unbounded === null || hasEnded ? [] : keepCounterexamples(model, first, unbounded, claims);
   claims = claims.filter((name) => !early.some(({ verdicts }) => verdicts[0]!.claim === name));
   const whole = hasEnded
