@@ -20,7 +20,6 @@ import { Environments } from "./environments.ts";
 import { Shifting } from "./epochs.ts";
 import { Observations, type ReadSet } from "./observations.ts";
 import type { GapAbstraction, RelativeStates, Symmetry } from "./representatives.ts";
-import { findRoot } from "./root.ts";
 
 /** A kind of transitions of one process that an environment allows. */
 export interface LocalKind {
@@ -59,6 +58,17 @@ export interface SuccessorVisitor {
 
 /** Takes an initial state. `violated` has a bit for each claim that one of the start steps before it violates. */
 export type TakeInitial = (vector: Int32Array, environment: number, violated: number) => void;
+
+/** Returns the cells and the environment of a state. Each state space has its own numbers for them. */
+type Root<V extends Vocabulary> = (space: StateSpace<V>) => Int32Array;
+
+const rootKey = Symbol("root");
+type Rooted<V extends Vocabulary> = Model<V> & { readonly [rootKey]?: Root<V> };
+
+/** A model whose searches all begin in one state. The processes may differ there, so it has no symmetry. */
+export function withRoot<V extends Vocabulary>(model: Model<V>, root: Root<V>): Model<V> {
+  return Object.create(model, { [rootKey]: { value: root }, symmetry: { value: undefined } }) as Model<V>;
+}
 
 /**
  * The state space: its initial states and the successors of every state. A state
@@ -147,7 +157,7 @@ export class StateSpace<V extends Vocabulary> {
     this.#mostInFlight = scenario.bounds["inflight"] ?? Number.POSITIVE_INFINITY;
     this.#mostSpread = scenario.bounds["spread"] ?? Number.POSITIVE_INFINITY;
     this.isBoundedTogether = Math.min(this.#mostInFlight, this.#mostSpread) !== Number.POSITIVE_INFINITY;
-    this.root = findRoot(model)?.(this) ?? null;
+    this.root = (model as Rooted<V>)[rootKey]?.(this) ?? null;
   }
 
   /** All numbered values of which states consist; those that consist of others come after them. */
