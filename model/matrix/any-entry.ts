@@ -1,6 +1,6 @@
 /** Decides a cell that is not recorded: one of a user's protocol, or one with other options. */
 
-import { atMostOneLeads } from "../../spec/claims/election.ts";
+import { atMostOneLeads, somebodyLeads } from "../../spec/claims/election.ts";
 import { oneLeadsForGood } from "../../spec/claims/recovery.ts";
 import type { Model } from "../../spec/model.ts";
 import { changed, type Entry } from "../catalogue/entry.ts";
@@ -97,7 +97,9 @@ export function* decideAnyEntry(asked: Entry, isRecoveryAsked: boolean, limits: 
   const isMissing = ({ verdicts: [one] }: Exploration): boolean =>
     verdicts.some(({ claim, verdict }) => claim === one!.claim && verdict !== "violated");
   const refutations = [...(tried?.refutations ?? []), ...(widened === asked ? [] : earlier.filter(isMissing))];
-  let trial: Trial = { isUnearned: false, refutations, runs: [] };
+  // If nobody leads within the bounds, they say nothing about the number of leaders.
+  const isUnearned = verdicts.some(({ claim, verdict }) => claim === somebodyLeads.name && verdict === "undecided");
+  let trial: Trial = { isUnearned, refutations, runs: [] };
   const answer = (): Answer => ({ safety, trial, ...(own && { own }) });
   if (limits.signal?.aborted === true) return answer();
 

@@ -56,6 +56,11 @@ describe("the matrix of one protocol", () => {
     expect(out.replaceAll("\n", " ")).toContain("declare that: add saturation: 2 to epochs.");
   });
 
+  test("does not say that one leads at most if nobody leads within the bounds", { tags: "long" }, async () => {
+    const args = ["matrix", "./late-leaders.ts", "--crisis", "leader-crash", "--bound", "term=2", "--safe"];
+    expect((await recorded(args, surroundings)).out).toMatch(/^leader crash +undecided$/m);
+  });
+
   test("decides recovery on diagrams where the graph is too large", { tags: "long" }, async () => {
     const args = ["matrix", "bully", "--nodes", "5", "--crisis", "calm"];
     expect((await recorded(args, surroundings)).out).toMatch(/^calm +\S+ +recovers/m);
