@@ -1,7 +1,7 @@
 // @module-tag long
 import { describe, expect, test } from "vitest";
 import { always, type Model, setTimer, type Vocabulary } from "../../../spec/index.ts";
-import { calmScenario, type Decision, decide, explore, type Scenario } from "../index.ts";
+import { calmScenario, type Decision, decide, deciding, explore, type Scenario } from "../index.ts";
 
 interface Terms extends Vocabulary {
   readonly State: number;
@@ -28,6 +28,15 @@ function createModel(last: number, badTerm: number): Model<Terms> {
     },
   };
 }
+
+test("The search in all epochs is given up if these drift apart, although it has far fewer states than its limit", () => {
+  const scenario: Scenario = { ...calmScenario, nodes: 2, crashes: 1, restarts: 1, bounds: { term: 2 } };
+  const search = deciding(createModel(Number.POSITIVE_INFINITY, -1), scenario, { testsBounds: true });
+  let most = 0;
+  for (const { states } of search) most = Math.max(most, states);
+  expect(most).toBeGreaterThan(1_000);
+  expect(most).toBeLessThan(100_000);
+});
 
 describe("Amnesia rules out relative epochs, so the real ones are tried without the bound.", () => {
   const scenario: Scenario = { ...calmScenario, nodes: 2, crashes: 1, amnesia: 1, bounds: { term: 3 } };

@@ -7,7 +7,6 @@ import type { Exploration, Verdict } from "../explore/result.ts";
 import { markUntested } from "../explore/tested.ts";
 import { allowShortcut } from "../reduction/epochs/allowed.ts";
 import { configurationsOf } from "../semantics/check-model.ts";
-import type { Scenario } from "../semantics/scenario.ts";
 import { withWitnesses } from "../state-space/claims.ts";
 import type { Progress } from "../state-space/limits.ts";
 import { Attempt } from "./attempt.ts";
@@ -128,8 +127,8 @@ export function* testBounds(
 }
 
 /**
- * The exploration without bounds; `null` if it is not possible. It has relative epochs, and only the
- * claims that allow them. If no claim does, it has the real epochs, which may have an end, too.
+ * The exploration without bounds; `null` if it is not possible. It has relative epochs, and only the claims that allow
+ * them. If no claim does, it has the real epochs, which may have an end, too.
  */
 function* exploreAllEpochs(
   model: Model,
@@ -137,22 +136,22 @@ function* exploreAllEpochs(
   options: ExploreOptions & { readonly claims: readonly string[] },
   refusals: Refusals,
 ): Generator<Progress, Exploration | null> {
+  if (model.epochs === undefined) return null;
+  const begin = (more: ExploreOptions): Attempt =>
+    new Attempt(model, { ...scenario, bounds: {} }, { ...options, ...more });
   const allowed = allowShortcut("relative epochs", model, scenario, listNamed(model, options.claims));
-  if (allowed === null) return model.epochs === undefined ? null : yield* exploreRealEpochs(model, scenario, options);
-  return yield* refusals.searching(allowed.claims, (left) => {
-    const relative = { ...options, ...allowed.options, claims: left.map(({ name }) => name), findsGrowth: false };
-    return exploring(model, { ...scenario, bounds: {} }, relative);
-  });
+  if (allowed !== null) {
+    return yield* refusals.searching(allowed.claims, (left) =>
+      runUnlessGrowing(begin({ ...allowed.options, claims: left.map(({ name }) => name) })),
+    );
+  }
+  const real = begin({});
+  yield* real.lookForBound();
+  return yield* runUnlessGrowing(real);
 }
 
-/** The same with the real epochs. If short walks see something grow, it gets few states: a counter may still end soon. */
-function* exploreRealEpochs(
-  model: Model,
-  scenario: Scenario,
-  options: ExploreOptions,
-): Generator<Progress, Exploration> {
-  const attempt = new Attempt(model, { ...scenario, bounds: {} }, options);
-  yield* attempt.lookForBound();
+/** Once something is seen to grow, a search gets only a few states. A counter may still end within them. */
+function* runUnlessGrowing(attempt: Attempt): Generator<Progress, Exploration> {
   yield* attempt.running(() => attempt.growing !== null && attempt.progress.states >= statesOfFirstLevels);
   const found = yield* attempt.ending();
   return found.stopped === "interrupted" ? { ...found, stopped: "states" } : found;
