@@ -41,6 +41,9 @@ const mostStatesWithRaisedBounds = 1_000_000;
 /** The limit of the search without bounds, which often has no end. */
 const mostStatesInAllEpochs = 200_000;
 
+/** Its work, in counted milliseconds. That ends it only if most states have a new local state. */
+const mostWorkInAllEpochs = 5_000;
+
 /** The greatest limit of a search for a counterexample. */
 const mostStatesToRefute = 500_000;
 
@@ -152,7 +155,8 @@ function* exploreAllEpochs(
 
 /** Once something is seen to grow, a search gets only a few states. A counter may still end within them. */
 function* runUnlessGrowing(attempt: Attempt): Generator<Progress, Exploration> {
-  yield* attempt.running(() => attempt.growing !== null && attempt.progress.states >= statesOfFirstLevels);
+  const isHopeless = (): boolean => attempt.growing !== null && attempt.progress.states >= statesOfFirstLevels;
+  yield* attempt.running(() => isHopeless() || attempt.milliseconds > mostWorkInAllEpochs);
   const found = yield* attempt.ending();
   return found.stopped === "interrupted" ? { ...found, stopped: "states" } : found;
 }
