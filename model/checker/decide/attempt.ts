@@ -25,7 +25,7 @@ const mostSlowdown = 5;
 const timeBeforeGrowth = 2_000;
 
 /** It looks earlier if it gets this deep. Few finite models do. */
-const depthBeforeGrowth = 500;
+export const depthBeforeGrowth = 500;
 
 /** A search that can be left, continued, or ended early. */
 export class Attempt {

@@ -29,13 +29,38 @@ function createModel(last: number, badTerm: number): Model<Terms> {
   };
 }
 
-test("The search in all epochs is given up if these drift apart, although it has far fewer states than its limit", () => {
-  const scenario: Scenario = { ...calmScenario, nodes: 2, crashes: 1, restarts: 1, bounds: { term: 2 } };
-  const search = deciding(createModel(Number.POSITIVE_INFINITY, -1), scenario, { testsBounds: true });
-  let most = 0;
-  for (const { states } of search) most = Math.max(most, states);
-  expect(most).toBeGreaterThan(1_000);
-  expect(most).toBeLessThan(100_000);
+describe("The search with relative epochs is given up", () => {
+  /** The greatest counts of any search, if the terms of these processes rise without end. */
+  function measure(rising: readonly number[], faults: Partial<Scenario>): { states: number; depth: number } {
+    const { protocol, ...rest } = createModel(Number.POSITIVE_INFINITY, -1);
+    const model: Model<Terms> = {
+      ...rest,
+      protocol: {
+        ...protocol,
+        leadership: () => ({ leader: 1 }),
+        step: (cluster, term, event) => (rising.includes(cluster.self) ? protocol.step(cluster, term, event) : [term]),
+      },
+      claims: [always<Terms>("true", () => true)],
+    };
+    const scenario = { ...calmScenario, nodes: 2, ...faults, bounds: { term: 2 } };
+    const all = [...deciding(model, scenario, { testsBounds: true, choice: { hasWalks: false } })];
+    return {
+      states: all.reduce((most, { states }) => Math.max(most, states), 0),
+      depth: all.reduce((most, { depth }) => Math.max(most, depth), 0),
+    };
+  }
+
+  test("far below its limit of states, if epochs drift apart", () => {
+    const { states } = measure([1, 2], { timing: "asynchronous" });
+    expect(states).toBeGreaterThan(500);
+    expect(states).toBeLessThan(100_000);
+  });
+
+  test("on one long run in which a term rises alone", () => {
+    const { depth } = measure([1], {});
+    expect(depth).toBeGreaterThan(500);
+    expect(depth).toBeLessThan(1_000);
+  });
 });
 
 describe("Amnesia rules out relative epochs, so the real ones are tried without the bound.", () => {

@@ -9,7 +9,7 @@ import { allowShortcut } from "../reduction/epochs/allowed.ts";
 import { configurationsOf } from "../semantics/check-model.ts";
 import { withWitnesses } from "../state-space/claims.ts";
 import type { Progress } from "../state-space/limits.ts";
-import { Attempt } from "./attempt.ts";
+import { Attempt, depthBeforeGrowth } from "./attempt.ts";
 import { choosing } from "./choice.ts";
 import { type ChoiceOptions, statesOfFirstLevels } from "./choice-options.ts";
 import { type Decision, listRefutations, type Trial } from "./decision.ts";
@@ -153,9 +153,15 @@ function* exploreAllEpochs(
   return yield* runUnlessGrowing(real);
 }
 
-/** Once something is seen to grow, a search gets only a few states. A counter may still end within them. */
+/**
+ * Once something is seen to grow, a search gets only a few states: a counter may still end within them. They must not
+ * lie on one long run, since a history variable can make each state slower than the one before.
+ */
 function* runUnlessGrowing(attempt: Attempt): Generator<Progress, Exploration> {
-  const isHopeless = (): boolean => attempt.growing !== null && attempt.progress.states >= statesOfFirstLevels;
+  const isHopeless = (): boolean => {
+    const { states, depth } = attempt.progress;
+    return attempt.growing !== null && (states >= statesOfFirstLevels || depth > depthBeforeGrowth);
+  };
   yield* attempt.running(() => isHopeless() || attempt.milliseconds > mostWorkInAllEpochs);
   const found = yield* attempt.ending();
   return found.stopped === "interrupted" ? { ...found, stopped: "states" } : found;
