@@ -2,7 +2,7 @@
  * Checks the record of breaking points. The rows take turns in being searched again, and all are compared with the
  * matrix. `runs.test.ts` replays their counterexamples.
  *
- * `npm run record` searches all rows, which takes about forty minutes of processor time.
+ * `npm run record` searches all rows. Their times add up to an hour on a busy machine.
  */
 import { spawnSync } from "node:child_process";
 import fc from "fast-check";
