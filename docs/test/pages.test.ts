@@ -13,6 +13,7 @@ const guides = [
   "docs/check/ports.md",
   "docs/check/other-languages.md",
   "docs/elect/hosts.md",
+  "docs/elect/may-lead.md",
   "docs/elect/processes.md",
   "docs/elect/transports.md",
   "docs/elect/memory.md",

@@ -18,7 +18,7 @@ type Listener<T> = (event: T) => void;
 /** Turns changes of leadership into events. `Own` may have an epoch only if the algorithm gives one to each leader. */
 export class Announcer<Signal, Own extends Reign<Signal> = Reign<Signal>> {
   readonly #self: ProcessId;
-  readonly #makeController: () => Controller<Signal>;
+  readonly makeController: () => Controller<Signal>;
   readonly #fail: (error: unknown) => void;
   readonly #listeners: {
     readonly [Name in keyof ElectionEvents<Signal, Own>]: Set<Listener<ElectionEvents<Signal, Own>[Name]>>;
@@ -41,7 +41,7 @@ export class Announcer<Signal, Own extends Reign<Signal> = Reign<Signal>> {
    */
   constructor(self: ProcessId, makeController: () => Controller<Signal>, fail: (error: unknown) => void) {
     this.#self = self;
-    this.#makeController = makeController;
+    this.makeController = makeController;
     this.#fail = fail;
   }
 
@@ -75,7 +75,7 @@ export class Announcer<Signal, Own extends Reign<Signal> = Reign<Signal>> {
     this.#following = null;
     if (leader === this.#self) {
       if (this.#reign !== null) return;
-      this.#controller = this.#makeController();
+      this.#controller = this.makeController();
       const reign = { ...withEpoch, signal: this.#controller.signal } as Own;
       this.#reign = reign;
       this.#emit("leader", reign);

@@ -10,7 +10,7 @@ export class Duty<Reign> {
   readonly over: Promise<void>;
   readonly #work: (reign: Reign) => unknown;
   /** The name of the function that awaits a run. Stack traces show it. */
-  readonly #name = `interregnum_work_${++duties.count}_`;
+  readonly #name = drawFunctionName();
   #end: () => void = () => {};
   #state: "idle" | "called" | "awaited" = "idle";
   #isClosed = false;
@@ -58,11 +58,7 @@ export class Duty<Reign> {
    */
   isCaller(): boolean {
     if (this.#state !== "awaited") return this.#state === "called";
-    const limit: unknown = Reflect.get(Error, "stackTraceLimit");
-    Reflect.set(Error, "stackTraceLimit", 200);
-    const { stack } = new Error();
-    Reflect.set(Error, "stackTraceLimit", limit);
-    return String(stack).includes(this.#name);
+    return isInStack(this.#name);
   }
 
   /** The process has left the election. */
@@ -70,6 +66,20 @@ export class Duty<Reign> {
     this.#isClosed = true;
     if (this.#state === "idle") this.#end();
   }
+}
+
+/** A name that no other function of this program has. */
+export function drawFunctionName(): string {
+  return `interregnum_work_${++duties.count}_`;
+}
+
+/** Whether a function with this name has called the code that runs now, or awaits it. */
+export function isInStack(name: string): boolean {
+  const limit: unknown = Reflect.get(Error, "stackTraceLimit");
+  Reflect.set(Error, "stackTraceLimit", 200);
+  const { stack } = new Error();
+  Reflect.set(Error, "stackTraceLimit", limit);
+  return String(stack).includes(name);
 }
 
 export function isPromise(value: unknown): value is PromiseLike<unknown> {

@@ -3,7 +3,7 @@ import { recogniseCopies } from "./copies.ts";
 /** An error or a warning of a host. Programs can rely on its code. */
 export class HostError extends Error {
   /**
-   * `address`, `algorithm`, `certificate`, `commit-unknown`, `database`, `disk-damaged`, `disk-foreign`,
+   * `address`, `algorithm`, `certificate`, `closed`, `commit-unknown`, `database`, `disk-damaged`, `disk-foreign`,
    * `disk-unreadable`, `disk-unwritable`, `duplicate`, `fenced`, `insecure`, `job`, `listen`, `locked`, `log`,
    * `members`, `no-leader`, `option`, `order`, `parameters`, `record`, `store`, `tick`, `transaction`, `transport` or
    * `work-stuck`.

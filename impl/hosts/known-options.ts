@@ -9,9 +9,10 @@ import { type WarningOptions, warn } from "./warnings.ts";
 
 /**
  * The type of an option, as in `typeof`. A list, an object or a buffer is an `object`. A `risk` is a boolean that gives
- * up safety, so only a value that clearly means yes turns it on.
+ * up safety, so only a value that clearly means yes turns it on. A `switch` is a boolean that refuses a function or a
+ * promise, which would count as `true` whatever it gives.
  */
-export type Kind = "string" | "number" | "boolean" | "risk" | "function" | "object" | "unknown";
+export type Kind = "string" | "number" | "boolean" | "risk" | "switch" | "function" | "object" | "unknown";
 
 /** The function whose options are read. */
 export interface Caller {
@@ -53,14 +54,31 @@ export function readOptions<Options extends object>(
     else if (value === undefined || value === null || (value === false && kind === "function")) continue;
     // A configuration may have a key of its own with this name, such as `log: "info"`.
     else if (kind === "function") ignore(`the option ${name}, which is no function.`);
+    else if (kind === "switch") throw fail(describeWrongSwitch(name, value));
     else throw fail(`${name} is ${shown(value)}\nGive ${kind === "object" ? "an" : "a"} ${kind}.`);
   }
   return options as Options;
 }
 
+/**
+ * Reads a value that is assigned to a switch, as the option of that name is read.
+ *
+ * @throws HostError `option`
+ */
+export function readSwitch(name: string, value: unknown): boolean {
+  const converted = convert(value, "switch");
+  if (typeof converted !== "boolean") throw new HostError("option", describeWrongSwitch(name, value));
+  return converted;
+}
+
+function describeWrongSwitch(name: string, value: unknown): string {
+  return `${name} is ${shown(value)}\nGive true or false.`;
+}
+
 /** A value as the given type; `undefined` if it has no such meaning. */
 function convert(value: unknown, kind: Kind): unknown {
   if (value === undefined) return undefined;
+  if (kind === "switch") return Object(value) === value ? undefined : convert(value, "boolean");
   if (kind === "risk")
     return typeof value === "string"
       ? /^(true|t|yes|y|on|enabled?|1)$/i.test(value.trim())

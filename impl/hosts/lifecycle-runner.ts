@@ -5,6 +5,8 @@ import { Announcer, type Controller } from "./announcer.ts";
 import { mostWaitMs } from "./clock.ts";
 import { Duty } from "./duty.ts";
 import { HostError, markPassing } from "./error.ts";
+import { readSwitch } from "./known-options.ts";
+import { type Destination, LeaderCalls } from "./leader-calls.ts";
 import {
   abstains,
   computeRestMs,
@@ -14,10 +16,12 @@ import {
   type LifeEvent,
   type LifeTimer,
   newLife,
+  routeCall,
   stepLife,
 } from "./lifecycle.ts";
+import { LocalCalls } from "./local-calls.ts";
 import type { Family, Meter } from "./metrics.ts";
-import type { Reign, Work } from "./participant.ts";
+import type { CallOptions, Leader, Reign, Work } from "./participant.ts";
 
 /** What the lifecycle needs from a host. */
 export interface Office<Signal> {
@@ -37,6 +41,10 @@ export interface Office<Signal> {
   leave(): Promise<void> | void;
   /** Stops or continues to compete for the lead. Without it, the process passes on a lead that it cannot use. */
   abstain?(abstains: boolean): void;
+  /** Throws if the host cannot keep `mayLead = false`. */
+  checkCanAbstain?(): void;
+  /** Runs overdue timers, so that a process that was paused does not act in its old reign. */
+  catchUp?(): void;
   /** The likely reason why nobody leads, a line break, and the remedy. */
   explainVacancy(): string;
   /** For a host with simulated time: a duration in its own unit, and the name of its option for the limit. */
@@ -68,6 +76,12 @@ export class Lifecycle<Signal, Own extends Reign<Signal> = Reign<Signal>> {
   readonly #office: Office<Signal>;
   readonly #timers: Map<LifeTimer, () => void> = new Map();
   readonly #effects: LifeEffect[] = [];
+  readonly #calls: LeaderCalls<Signal>;
+  readonly #localCalls = new LocalCalls((event) => this.#feed(event));
+  /** The program's last wish. It outlasts `close` and `reopen`. */
+  #mayLead = true;
+  /** The name of the leader for `withLeader`; `null` while that leader is doubtful. */
+  #name: string | null = null;
   #life: Life = newLife;
   #duties: Duty<Own>[] = [];
   #leadership: Leadership = { leader: null };
@@ -79,6 +93,24 @@ export class Lifecycle<Signal, Own extends Reign<Signal> = Reign<Signal>> {
   constructor(office: Office<Signal>) {
     this.#office = office;
     this.announcer = new Announcer(office.self, office.makeController, office.fail);
+    this.#calls = new LeaderCalls({
+      makeController: office.makeController,
+      catchUp: () => office.catchUp?.(),
+      findDestination: () => this.#findDestination(),
+    });
+  }
+
+  /** See `mayLead` of a participant. */
+  get mayLead(): boolean {
+    return this.#mayLead;
+  }
+
+  set mayLead(given: boolean) {
+    const mayLead = readSwitch("mayLead", given);
+    if (!mayLead) this.#office.checkCanAbstain?.();
+    this.#office.catchUp?.();
+    this.#mayLead = mayLead;
+    this.#feed({ type: "permit", mayLead });
   }
 
   /** Whether the work has failed lately, or is stuck. Such a process should let others ask for the lead first. */
@@ -101,14 +133,17 @@ export class Lifecycle<Signal, Own extends Reign<Signal> = Reign<Signal>> {
     return this.#life.lead === "reigning" || this.#life.lead === "draining";
   }
 
-  /** Whether a work runs that the process would wait for. */
+  /** Whether a work or a call runs that the process would wait for. */
   get isWorking(): boolean {
-    return this.#life.runs.some((run) => run === "running" || run === "stopping");
+    const { runs, liveCalls, abortedCalls } = this.#life;
+    return liveCalls + abortedCalls > 0 || runs.some((run) => run === "running" || run === "stopping");
   }
 
   /** Whether the process takes part, has no stuck work, and has not reported a vacancy that still lasts. */
   get isHealthy(): boolean {
-    return this.#life.stage === "open" && !this.#isAbsent && !isStuck(this.#life) && this.#life.vacancy !== "reported";
+    // Otherwise a probe would restart processes that all warm up.
+    const missesLeader = this.#life.vacancy === "reported" && this.#life.mayLead;
+    return this.#life.stage === "open" && !this.#isAbsent && !isStuck(this.#life) && !missesLeader;
   }
 
   /** Whether the process is healthy, and knows a leader. */
@@ -122,19 +157,31 @@ export class Lifecycle<Signal, Own extends Reign<Signal> = Reign<Signal>> {
     return this.#office.meter.listFamilies(this.announcer.reign !== null, this.isHealthy);
   }
 
-  /** The leader as the algorithm knows it has changed, or its epoch. Call it at the start, too. */
-  tell(leadership: Leadership): void {
+  /**
+   * The leader as the algorithm knows it has changed, or its epoch. Call it at the start, too.
+   *
+   * @param name - the leader's name; `null` if calls must not go to that leader before `confirmLeader`
+   */
+  tell(leadership: Leadership, name: string | null = String(leadership.leader)): void {
     const [{ leader, epoch }, before] = [leadership, this.#leadership];
     const leads = leader === this.#office.self;
     if (leads && before.leader === leader && before.epoch === epoch) return;
     [this.#leadership, this.#isAbsent] = [leadership, false];
+    this.#name = name;
     this.#office.meter.noteLeader(leadership);
     this.announcer.forgetLeader();
-    this.#feed({ type: leads ? "elected" : leader === null ? "vacant" : "following" });
+    this.#feed({ type: leads ? "elected" : leader === null ? "vacant" : "following", isDoubtful: name === null });
     // Where processes can abstain, one that cannot work never gets the lead.
     if (!leads && leader !== null && this.#office.abstain !== undefined) this.noteOtherReign();
     // A listener of `lost` may have closed the process.
     if (!leads && this.#leadership === leadership && this.#life.stage !== "closed") this.announcer.tell(leadership);
+  }
+
+  /** The leader that was told without a name is alive. */
+  confirmLeader(name: string): void {
+    if (this.#life.other !== "doubtful") return;
+    this.#name = name;
+    this.#feed({ type: "confirmed" });
   }
 
   /** Another process has a reign. */
@@ -158,6 +205,14 @@ export class Lifecycle<Signal, Own extends Reign<Signal> = Reign<Signal>> {
     return duty.over;
   }
 
+  /** See `withLeader` of a participant. */
+  withLeader<Result>(
+    call: (leader: Leader<Signal> & Own) => Result,
+    options?: CallOptions<Signal>,
+  ): Promise<Awaited<Result>> {
+    return this.#calls.run(call as (leader: Leader<Signal>) => Result, options, (local) => this.#localCalls.run(local));
+  }
+
   /** See `resign` of a participant. */
   resign(): void {
     this.#feed({ type: "resign" });
@@ -166,7 +221,7 @@ export class Lifecycle<Signal, Own extends Reign<Signal> = Reign<Signal>> {
   /** See `close` of a participant. */
   close(): Promise<void> {
     // Work that waits for its own end would only be ended by the limit.
-    const isFromWork = this.#duties.some((duty) => duty.isCaller());
+    const isFromWork = this.#duties.some((duty) => duty.isCaller()) || this.#localCalls.isCaller();
     this.#closed ??= new Promise((resolve) => {
       this.#hasLeft = resolve;
     });
@@ -188,6 +243,16 @@ export class Lifecycle<Signal, Own extends Reign<Signal> = Reign<Signal>> {
     this.abandon(false);
     [this.#life, this.#duties, this.#closed] = [newLife, [], null];
     this.announcer.reopen();
+    this.#feed({ type: "permit", mayLead: this.#mayLead });
+  }
+
+  #findDestination(): Destination<Signal> | "wait" | "closed" {
+    const route = routeCall(this.#life);
+    if (route === "wait" || route === "closed") return route;
+    const reign = route === "self" ? this.announcer.reign : null;
+    // A listener of `lost` runs before the next reign is announced.
+    if (route === "self" && reign === null) return "wait";
+    return { ...this.#leadership, name: this.#name!, reign };
   }
 
   /**
@@ -197,8 +262,13 @@ export class Lifecycle<Signal, Own extends Reign<Signal> = Reign<Signal>> {
   #feed(event: LifeEvent): void {
     const [life, ...effects] = stepLife(this.#life, event);
     this.#life = life;
+    this.#localCalls.follow(life);
     this.#effects.push(...effects);
-    this.#carryOutAll();
+    try {
+      this.#carryOutAll();
+    } finally {
+      this.#calls.update();
+    }
   }
 
   #carryOutAll(): void {
@@ -237,7 +307,7 @@ export class Lifecycle<Signal, Own extends Reign<Signal> = Reign<Signal>> {
         break;
       case "report":
         this.#office.complain(
-          markPassing(effect.what === "stuck" ? this.#describeStuckWork() : this.#describeVacancy()),
+          markPassing(effect.what === "vacancy" ? this.#describeVacancy() : this.#describeStuckWork(effect.what)),
         );
         break;
     }
@@ -293,8 +363,14 @@ export class Lifecycle<Signal, Own extends Reign<Signal> = Reign<Signal>> {
     );
   }
 
-  #describeStuckWork(): HostError {
+  #describeStuckWork(what: "stuck" | "stuck call"): HostError {
     const { graceMs, words: { grace = `${graceMs} ms`, option = "graceMs" } = {} } = this.#office;
+    if (what === "stuck call") {
+      return new HostError(
+        "work-stuck",
+        `a call of withLeader() still runs ${grace} after its signal aborted: another process may lead now\nLet the call stop when its signal aborts, or raise ${option}.`,
+      );
+    }
     return new HostError(
       "work-stuck",
       `the work in lead() still runs ${grace} after its signal aborted: another process may lead now. Until the work has ended, this one only leads if no other does\nLet the work stop when its signal aborts, and not wait for close(); or raise ${option}.`,
@@ -303,10 +379,16 @@ export class Lifecycle<Signal, Own extends Reign<Signal> = Reign<Signal>> {
 
   #describeVacancy(): HostError {
     const { vacancyMs, words: { vacancy = `${Math.round(vacancyMs)} ms` } = {} } = this.#office;
-    const why = this.#life.isResting
+    return new HostError("no-leader", `this process has known no leader for ${vacancy}: ${this.#explainVacancy()}`);
+  }
+
+  #explainVacancy(): string {
+    if (!this.#life.mayLead) {
+      return "its mayLead is false, and it sees no other process take the lead\nSet mayLead to true in one process. If one may lead already, check its errors and the connections.";
+    }
+    return this.#life.isResting
       ? "its own work has failed, and it waits before the next try\nSee the earlier errors of the work."
       : this.#office.explainVacancy();
-    return new HostError("no-leader", `this process has known no leader for ${vacancy}: ${why}`);
   }
 }
 

@@ -28,6 +28,14 @@ export interface Life {
   readonly hasPassed: boolean;
   /** Whether the process knows no leader, and whether it has reported this. */
   readonly vacancy: "none" | "begun" | "reported";
+  /** The program's switch. While it is off, the process does not compete, and has no reign. */
+  readonly mayLead: boolean;
+  /** Whether another process leads. It is `doubtful` if it may be a dead predecessor with the name of this one. */
+  readonly other: "none" | "doubtful" | "known";
+  /** The number of calls of `withLeader` that this process answers in its current reign. */
+  readonly liveCalls: number;
+  /** The number of such calls whose reign has ended, and whose limit has not expired. */
+  readonly abortedCalls: number;
 }
 
 /**
@@ -43,7 +51,14 @@ export type LifeTimer = "grace" | "rest" | "decline" | "steady" | "vacancy" | "t
 
 export type LifeEvent =
   /** The algorithm says that this process leads in a new epoch, that another one leads, or that nobody does. */
-  | { readonly type: "elected" | "following" | "vacant" }
+  | { readonly type: "elected" | "following" | "vacant"; readonly isDoubtful?: boolean }
+  /** The doubtful leader has shown that it is alive. */
+  | { readonly type: "confirmed" }
+  | { readonly type: "permit"; readonly mayLead: boolean }
+  /** A call of `withLeader` begins in this process. */
+  | { readonly type: "called" }
+  /** Such a call has ended within its limit. */
+  | { readonly type: "returned"; readonly wasAborted: boolean }
   /** Another process has a reign: it does not only pass the lead on. */
   | { readonly type: "served" }
   /** The process takes no part for now, and so cannot know who leads. */
@@ -67,7 +82,7 @@ export type LifeEffect =
   /** Stop or continue to compete for the lead, if the host can. */
   | { readonly type: "abstain"; readonly abstains: boolean }
   | { readonly type: "arm" | "disarm"; readonly timer: LifeTimer }
-  | { readonly type: "report"; readonly what: "stuck" | "vacancy" };
+  | { readonly type: "report"; readonly what: "stuck" | "stuck call" | "vacancy" };
 
 export type LifeStep = readonly [life: Life, ...effects: readonly LifeEffect[]];
 
@@ -82,13 +97,30 @@ export const newLife: Life = {
   isResting: false,
   hasPassed: false,
   vacancy: "none",
+  mayLead: true,
+  other: "none",
+  liveCalls: 0,
+  abortedCalls: 0,
 };
 
 /** Takes one step. Timers come first among the effects, since the others call the user's code. */
 export function stepLife(before: Life, event: LifeEvent): LifeStep {
   if (before.stage === "closed") return [before];
-  const [after, ...effects] = chain(react(before, event), proceed);
+  const [after, ...effects] = chain(react(noteOther(before, event), event), proceed);
   return [after, ...adjustTimers(before, event, after), ...adjustAbstention(before, after), ...effects];
+}
+
+/** Where a call of `withLeader` goes now. */
+export function routeCall(life: Life): "self" | "other" | "wait" | "closed" {
+  if (life.stage !== "open") return "closed";
+  if (life.lead === "reigning") return "self";
+  return life.other === "known" ? "other" : "wait";
+}
+
+/** Each report of the algorithm replaces what was known of another leader. */
+function noteOther(life: Life, event: LifeEvent): Life {
+  if (event.type === "following") return { ...life, other: event.isDoubtful === true ? "doubtful" : "known" };
+  return ["elected", "vacant", "absent"].includes(event.type) ? { ...life, other: "none" } : life;
 }
 
 function react(life: Life, event: LifeEvent): LifeStep {
@@ -100,6 +132,18 @@ function react(life: Life, event: LifeEvent): LifeStep {
       return endReign({ ...life, vacancy: "none" }, "none", event.type === "absent" ? "stopped" : "replaced");
     case "vacant":
       return endReign({ ...life, vacancy: life.vacancy === "none" ? "begun" : life.vacancy }, "none", "not-confirmed");
+    case "confirmed":
+      return [life.other === "doubtful" ? { ...life, other: "known" } : life];
+    case "permit":
+      return event.mayLead ? allowLead(life) : forbidLead(life);
+    case "called":
+      return [routeCall(life) === "self" ? { ...life, liveCalls: life.liveCalls + 1 } : life];
+    case "returned":
+      return [
+        event.wasAborted
+          ? { ...life, abortedCalls: life.abortedCalls - 1 }
+          : { ...life, liveCalls: life.liveCalls - 1 },
+      ];
     case "served":
       return [life.lead === "reigning" ? life : { ...life, hasPassed: false }];
     case "resign":
@@ -121,18 +165,33 @@ function react(life: Life, event: LifeEvent): LifeStep {
 function proceed(life: Life): LifeStep {
   if (life.lead === "idle" && !abstains(life))
     return [{ ...life, lead: "reigning", vacancy: "none" }, { type: "begin" }];
+  // The process had asked for the lead before the program forbade it.
+  if (life.lead === "idle" && !life.mayLead) return proceed({ ...life, lead: "draining" });
   if (life.runs.includes("stopping")) return [life];
+  if (life.abortedCalls > 0) return [life];
   if (life.stage === "closing") return [{ ...newLife, stage: "closed" }, { type: "leave" }];
   return life.lead === "draining" ? [{ ...life, lead: "none" }, { type: "release" }] : [life];
 }
 
-/** Ends the reign, if there is one. Work that runs has to stop. */
+/** The time without a leader counts anew, since the switch may have been its only cause. */
+function allowLead(life: Life): LifeStep {
+  if (life.mayLead) return [life];
+  return [{ ...life, mayLead: true, vacancy: life.vacancy === "reported" ? "begun" : life.vacancy }];
+}
+
+/** A leader resigns. */
+function forbidLead(life: Life): LifeStep {
+  return react({ ...life, mayLead: false }, { type: "resign" });
+}
+
+/** Ends the reign, if there is one. Work and calls that run have to stop. */
 function endReign(life: Life, lead: Life["lead"], reason: LossReason): LifeStep {
   if (life.lead !== "reigning") return [{ ...life, lead }];
   const runs = life.runs.map((run) => (run === "running" ? "stopping" : run === "done" ? "ready" : run));
+  const calls = { liveCalls: 0, abortedCalls: life.abortedCalls + life.liveCalls };
   return [
     // A reign that the algorithm ends may have been short. The others have had no turn since.
-    { ...life, lead, runs, hasPassed: life.hasPassed && lead !== "draining" },
+    { ...life, ...calls, lead, runs, hasPassed: life.hasPassed && lead !== "draining" },
     { type: "end", reason },
   ];
 }
@@ -160,6 +219,7 @@ function endRun(life: Life, work: number, hasFailed: boolean): LifeStep {
 function expire(life: Life, timer: LifeTimer): LifeStep {
   switch (timer) {
     case "grace":
+      if (!life.runs.includes("stopping")) return [...stopWaiting(life), { type: "report", what: "stuck call" }];
       return [...stopWaiting(life), { type: "report", what: "stuck" }];
     case "rest":
       return [{ ...life, isResting: false }];
@@ -180,7 +240,9 @@ function expire(life: Life, timer: LifeTimer): LifeStep {
 }
 
 /** Gives up on work that has not stopped. A later reign ends too, since this work cannot run in it. */
-function stopWaiting(life: Life): LifeStep {
+function stopWaiting(before: Life): LifeStep {
+  // A call that hangs keeps no later call from running, so it is forgotten.
+  const life = { ...before, abortedCalls: 0 };
   if (!life.runs.includes("stopping")) return [life];
   const stuck = { ...life, runs: life.runs.map((run) => (run === "stopping" ? "stuck" : run)) };
   return life.lead === "reigning" ? endReign(stuck, "draining", "work-stuck") : [stuck];
@@ -196,13 +258,13 @@ export function isStuck({ runs }: Life): boolean {
  * loop that reads `reign` before each job.
  */
 export function abstains(life: Life): boolean {
-  return life.isResting || (isStuck(life) && !life.hasPassed);
+  return !life.mayLead || life.isResting || (isStuck(life) && !life.hasPassed);
 }
 
 /** The timers that run in a state. */
 function listTimers(life: Life): readonly LifeTimer[] {
   const isNeeded: Readonly<Record<LifeTimer, boolean>> = {
-    grace: life.runs.includes("stopping"),
+    grace: life.runs.includes("stopping") || life.abortedCalls > 0,
     rest: life.isResting,
     decline: life.lead === "idle",
     steady: life.lead === "reigning" && life.failures > 0,
@@ -217,8 +279,13 @@ function adjustTimers(before: Life, event: LifeEvent, after: Life): readonly Lif
   const running = listTimers(before).filter((timer) => event.type !== "timeout" || timer !== event.timer);
   const needed = listTimers(after);
   // Each run gets the whole limit.
-  const hasAborted = after.runs.some((run, work) => run === "stopping" && before.runs[work] === "running");
-  const fresh = needed.filter((timer) => !running.includes(timer) || (timer === "grace" && hasAborted));
+  const hasAbortedRun = after.runs.some((run, work) => run === "stopping" && before.runs[work] === "running");
+  const hasAbortedCall = before.liveCalls > 0 && after.liveCalls === 0 && event.type !== "returned";
+  const hasAborted = hasAbortedRun || hasAbortedCall;
+  const isAllowed = after.mayLead && !before.mayLead;
+  const restarts = (timer: LifeTimer): boolean =>
+    (timer === "vacancy" && isAllowed) || (timer === "grace" && hasAborted);
+  const fresh = needed.filter((timer) => !running.includes(timer) || restarts(timer));
   return [
     ...running.filter((timer) => !needed.includes(timer)).map((timer) => ({ type: "disarm", timer }) as const),
     ...fresh.map((timer) => ({ type: "arm", timer }) as const),

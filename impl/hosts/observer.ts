@@ -2,7 +2,8 @@
 import type { Leadership } from "../../spec/protocol.ts";
 import type { Announcer } from "./announcer.ts";
 import { Closable } from "./closable.ts";
-import type { ElectionEvents, Participant, Work } from "./participant.ts";
+import { LeaderCalls } from "./leader-calls.ts";
+import type { CallOptions, ElectionEvents, Leader, Participant, Work } from "./participant.ts";
 
 /** The leader, as an observer sees it. */
 export interface Sight extends Leadership {
@@ -18,6 +19,8 @@ export class Observer<Signal> extends Closable implements Participant<Signal> {
   readonly reign: null = null;
   readonly #announcer: Announcer<Signal>;
   readonly #leave: () => void;
+  readonly #catchUp: () => void;
+  readonly #calls: LeaderCalls<Signal>;
   /** The callers that wait for a leader. */
   readonly #waiting: Set<(leadership: Leadership | null) => void> = new Set();
   #sight: Sight = { leader: null, name: null };
@@ -29,22 +32,35 @@ export class Observer<Signal> extends Closable implements Participant<Signal> {
 
   /**
    * @param leave - stops the source of this observer's information
+   * @param catchUp - withdraws information that has become too old, as after a pause
    * @internal
    */
-  constructor(announcer: Announcer<Signal>, leave: () => void) {
+  constructor(announcer: Announcer<Signal>, leave: () => void, catchUp: () => void = () => {}) {
     super();
     this.#announcer = announcer;
     this.#leave = leave;
+    this.#catchUp = catchUp;
+    this.#calls = new LeaderCalls({
+      makeController: announcer.makeController,
+      catchUp,
+      findDestination: () => {
+        if (this.#isClosed) return "closed";
+        const { name } = this.#sight;
+        return name === null ? "wait" : { ...this.#sight, name, reign: null };
+      },
+    });
   }
 
   /** The leader and its epoch. The leader is `null` if there is none, or if no process could be asked. */
   get leadership(): Leadership {
+    this.#catchUp();
     const { leader, epoch } = this.#sight;
     return epoch === undefined ? { leader } : { leader, epoch };
   }
 
   /** The name of the process that leads; `null` if none is known. */
   get leaderName(): string | null {
+    this.#catchUp();
     return this.#sight.name;
   }
 
@@ -56,14 +72,23 @@ export class Observer<Signal> extends Closable implements Participant<Signal> {
     name: Name,
     listener: (event: ElectionEvents<Signal>[Name]) => void,
   ): () => void {
+    this.#catchUp();
     return this.#announcer.on(name, listener);
   }
 
   /** Waits until a process leads. Returns at once if one does, and `null` if this observer is closed before. */
   whenLed(): Promise<Leadership | null> {
     if (this.#isClosed) return Promise.resolve(null);
-    if (this.#sight.leader !== null) return Promise.resolve(this.leadership);
+    if (this.leadership.leader !== null) return Promise.resolve(this.leadership);
     return new Promise((resolve) => void this.#waiting.add(resolve));
+  }
+
+  /** Waits until a leader is known, and calls `call` once with it: see `FullParticipant`. `isSelf` is always `false`. */
+  withLeader<Result>(
+    call: (leader: Leader<Signal>) => Result,
+    options?: CallOptions<Signal>,
+  ): Promise<Awaited<Result>> {
+    return this.#calls.run(call, options);
   }
 
   /** Never runs `work`. The promise is fulfilled when this observer is closed. */
@@ -88,6 +113,7 @@ export class Observer<Signal> extends Closable implements Participant<Signal> {
     this.#announcer.forgetLeader();
     this.#hasClosed();
     this.#settle(null);
+    this.#calls.update();
   }
 
   /** Somebody leads, or nobody. @internal */
@@ -97,6 +123,7 @@ export class Observer<Signal> extends Closable implements Participant<Signal> {
     this.#sight = sight;
     this.#announcer.tell(this.leadership);
     if (sight.leader !== null) this.#settle(this.leadership);
+    this.#calls.update();
   }
 
   #settle(leadership: Leadership | null): void {

@@ -19,7 +19,7 @@ export interface ElectionEvents<Signal, Own extends Reign<Signal> = Reign<Signal
  * Why a reign has ended.
  *
  * @remarks
- * - `resigned`, `closed`: the program has called `resign` or `close`
+ * - `resigned`, `closed`: the program has called `resign` or set `mayLead` to `false`, or has called `close`
  * - `work-failed`, `work-stuck`: the work has thrown, or an earlier run has not ended
  * - `replaced`: there is a later epoch, or another leader
  * - `not-confirmed`: the store or the other processes have not confirmed the lead in time, or have begun an election
@@ -59,7 +59,7 @@ export type Work<Signal, Own extends Reign<Signal> = Reign<Signal>> = (reign: Ow
 export interface Participant<Signal> {
   /** The leader as this process knows it, and its epoch. */
   readonly leadership: Leadership;
-  /** The name of the leader as this process knows it; `null` if it knows none. */
+  /** The name of the leader as this process knows it; `null` if it knows none. A process names itself only in its reign. */
   readonly leaderName: string | null;
   /** The epoch and the signal of this process while it leads; otherwise `null`. */
   readonly reign: Reign<Signal> | null;
@@ -93,8 +93,8 @@ export interface Participant<Signal> {
    *
    * A reign of 30 seconds resets the delay after failures. A process that has failed asks a store one tick later than
    * the others, and a tab asks 0.1 to 0.2 seconds later. Between processes, the lead goes to each of the others in turn,
-   * if the algorithm can transfer the lead. There and in memory, a process that may not lead still votes, and can be
-   * elected. It then has no `reign`, and passes the lead on after 1 to 4 seconds. Until then the others see it as the
+   * if the algorithm can transfer the lead. There and in memory, a process whose work has failed still votes, and can
+   * be elected. It then has no `reign`, and passes the lead on after 1 to 4 seconds. Until then the others see it as the
    * leader.
    *
    * @returns a promise that is fulfilled when this process is closed and the last run has ended. It is never rejected
@@ -120,4 +120,47 @@ export interface Participant<Signal> {
    * the work itself calls `close`, it is fulfilled at once, and the process leaves when the work has ended
    */
   close(): Promise<void> | void;
+}
+
+/** The leader, as a call of `withLeader` gets it. */
+export interface Leader<Signal> {
+  /** Its label over a store, its name between processes, and its number as text among tabs and in memory. */
+  readonly name: string;
+  /** The epoch of its reign. Absent if the algorithm has no epochs. */
+  readonly epoch?: number;
+  /** Whether this process is the leader, and has the reign. */
+  readonly isSelf: boolean;
+  /** Aborts during the call if this process learns that the reign has ended, is closed, or the caller's signal aborts. */
+  readonly signal: Signal;
+}
+
+/** The options of `withLeader`. */
+export interface CallOptions<Signal> {
+  /** Ends the wait for a leader, and aborts the signal of the call. Without it, the wait has no limit. */
+  readonly signal?: Signal | undefined;
+}
+
+/** The elector of any host. An observer, or your own `Participant`, need not have these further members. */
+export interface FullParticipant<Signal> extends Participant<Signal> {
+  /**
+   * Whether this process competes for the lead. While it is `false`, the process follows and votes, but has no reign.
+   *
+   * @remarks
+   * If you set it to `false` in the leader, the leader acts as in `resign`. If you set it to `true`, no leader is deposed.
+   *
+   * @throws HostError `option` if you assign `undefined`, a function or an object. Between processes and in memory,
+   * `false` is refused unless the algorithm is `raft` or `raft-production`, which is the default
+   */
+  mayLead: boolean;
+  /**
+   * Waits until a leader is known, and then calls `call` once, in this process.
+   *
+   * @remarks
+   * While a call with `isSelf` runs, the process keeps the lead as it does for the work of `lead`, for at most `graceMs`
+   * after the reign has ended. An error of the call goes to the caller, and does not cost the lead.
+   *
+   * @returns the result of `call`. If `call` was not called, the promise is rejected with the reason of `signal`, or with
+   * a HostError `closed` or `option`
+   */
+  withLeader<Result>(call: (leader: Leader<Signal>) => Result, options?: CallOptions<Signal>): Promise<Awaited<Result>>;
 }

@@ -2,6 +2,7 @@
  * Runs one incarnation of a process: it holds the state of the interpreter, and lets the runtime
  * carry out the commands. All hosts use it.
  */
+import type { Event } from "../../spec/event.ts";
 import type { Leadership, Protocol } from "../../spec/protocol.ts";
 import type { Cluster, ProcessId, Ticks, Vocabulary } from "../../spec/vocabulary.ts";
 import { boot, type Command, feed, type Hosted, type Input, type Refusal, type Turn } from "./interpreter.ts";
@@ -20,6 +21,8 @@ export interface Surroundings<V extends Vocabulary> {
   arm(timer: V["Timer"], ticks: Ticks, ring: () => void): () => void;
   /** The leader as this process knows it has changed, or its epoch. */
   tell(before: Leadership, after: Leadership): void;
+  /** Whether a message or a request is to be lost before the algorithm gets it. */
+  withholds?(event: Event<V>): boolean;
   /** Counts a message that was refused. */
   refuse(from: ProcessId, why: Refusal): void;
   /** Logs a step or a completed write, before it has any consequences. */
@@ -61,7 +64,7 @@ export class Runner<V extends Vocabulary> {
 
   /** Passes an input to the interpreter. Inputs before the boot or after the stop are lost. */
   feed(input: Input<V>): void {
-    if (this.#hosted === null || this.#isStopped) return;
+    if (this.#hosted === null || this.#isStopped || this.#isWithheld(input)) return;
     this.#inputs.push(input);
     this.#goOn();
   }
@@ -71,6 +74,13 @@ export class Runner<V extends Vocabulary> {
     this.#isStopped = true;
     for (const stop of this.#stops.values()) stop();
     this.#stops.clear();
+  }
+
+  #isWithheld(input: Input<V>): boolean {
+    const { withholds } = this.#surroundings;
+    if (withholds === undefined) return false;
+    if (input.type === "ask") return withholds({ type: "request", request: input.request });
+    return input.type === "arrival" && withholds({ type: "receive", from: input.from, message: input.message });
   }
 
   /**

@@ -19,6 +19,8 @@ export const groups: readonly Group[] = [
       "hosts",
       "protect-your-data",
       "raise-fence",
+      "may-lead",
+      "with-leader",
       "store",
       "stores/README",
       "once",

@@ -8,7 +8,7 @@ import { HostError, markPassing } from "../error.ts";
 import { type Kind, readOptions } from "../known-options.ts";
 import { defaultGraceMs, findGraceMistake, Lifecycle } from "../lifecycle-runner.ts";
 import { formatMetrics, Meter } from "../metrics.ts";
-import type { ElectionEvents, Participant, ReignWithEpoch, Work } from "../participant.ts";
+import type { CallOptions, ElectionEvents, FullParticipant, Leader, ReignWithEpoch, Work } from "../participant.ts";
 import { restTicks } from "../runner.ts";
 import { type WarningOptions, warn } from "../warnings.ts";
 import { grantorId } from "./register.ts";
@@ -30,6 +30,8 @@ export interface TabElectorOptions extends WarningOptions {
    * 5,000 by default. `resign` and `close` keep the lead for this long.
    */
   readonly graceMs?: number;
+  /** The first value of `mayLead`: whether this tab competes for the lead. `true` by default. */
+  readonly mayLead?: boolean;
   /** Whether to use Web Locks, if the browser has them, to notice at once that a tab is gone. Default: true. */
   readonly locks?: boolean;
   /** The algorithm. Default: `lease`. */
@@ -45,6 +47,7 @@ const kinds: Readonly<Record<keyof TabElectorOptions, Kind>> = {
   name: "string",
   tickMs: "number",
   graceMs: "number",
+  mayLead: "switch",
   locks: "boolean",
   algorithm: "object",
   onError: "function",
@@ -61,7 +64,7 @@ const retryMs: readonly number[] = [100, 200, 400, 800];
 const closingErrors = ["AbortError", "InvalidStateError", "UnknownError"];
 
 /** One tab of an election. */
-export class TabElector extends Closable implements Participant<AbortSignal> {
+export class TabElector extends Closable implements FullParticipant<AbortSignal> {
   readonly #options: Required<TabElectorOptions>;
   readonly #announcer: Announcer<AbortSignal, ReignWithEpoch<AbortSignal>>;
   readonly #lifecycle: Lifecycle<AbortSignal, ReignWithEpoch<AbortSignal>>;
@@ -73,6 +76,8 @@ export class TabElector extends Closable implements Participant<AbortSignal> {
   #leadership: Leadership = { leader: null };
   /** Whether this tab leaves the lead to the others. */
   #abstains = false;
+  /** Whether `mayLead` became true again while the work stopped. The tab then does not wait 2 ticks for its turn. */
+  #asksAfterRelease = false;
   /** The last error of the database or the algorithm since a tab has led. */
   #failure: string | null = null;
   /** Whether it was reported that the database does not answer, since a tab has led. */
@@ -94,7 +99,12 @@ export class TabElector extends Closable implements Participant<AbortSignal> {
       vacancyMs: restTicks(algorithm, { self: me, processes: [grantorId, me], parameters: null }) * tickMs,
       makeController: () => new AbortController(),
       wait: browserTime.wait,
-      release: () => this.#tab?.resign(),
+      release: () => {
+        this.#tab?.resign();
+        if (this.#asksAfterRelease) this.#tab?.askNow();
+        this.#asksAfterRelease = false;
+      },
+      catchUp: () => this.#tab?.catchUp(),
       leave: () => {
         this.#listeners.abort();
         this.#leave();
@@ -110,6 +120,7 @@ export class TabElector extends Closable implements Participant<AbortSignal> {
       warn: onWarning,
     });
     this.#announcer = this.#lifecycle.announcer;
+    this.#lifecycle.mayLead = options.mayLead;
     this.#listen();
     this.#join();
   }
@@ -130,9 +141,10 @@ export class TabElector extends Closable implements Participant<AbortSignal> {
     return this.#leadership;
   }
 
-  /** The number of the tab that leads, as text. */
+  /** The number of the tab that leads, as text. A tab names itself only during its reign. */
   get leaderName(): string | null {
     const { leader } = this;
+    if (leader === this.id && this.#announcer.reign === null) return null;
     return leader === null ? null : String(leader);
   }
 
@@ -180,6 +192,25 @@ export class TabElector extends Closable implements Participant<AbortSignal> {
   lead(work: Work<AbortSignal, ReignWithEpoch<AbortSignal>>): Promise<void> {
     this.#tab?.catchUp();
     return this.#lifecycle.lead(work);
+  }
+
+  /** Whether this tab competes for the lead. A leader resigns if you set it to `false`: see `FullParticipant`. */
+  get mayLead(): boolean {
+    return this.#lifecycle.mayLead;
+  }
+
+  set mayLead(mayLead: boolean) {
+    const before = this.mayLead;
+    this.#lifecycle.mayLead = mayLead;
+    if (this.mayLead && !before) this.#asksAfterRelease = this.#lifecycle.isDraining;
+  }
+
+  /** Waits until a leader is known, and calls `call` once with it: see `FullParticipant`. */
+  withLeader<Result>(
+    call: (leader: Leader<AbortSignal> & ReignWithEpoch<AbortSignal>) => Result,
+    options?: CallOptions<AbortSignal>,
+  ): Promise<Awaited<Result>> {
+    return this.#lifecycle.withLeader(call, options);
   }
 
   /** Waits until this tab leads. The result is `null` if it is closed before that. */
@@ -240,7 +271,7 @@ export class TabElector extends Closable implements Participant<AbortSignal> {
       const withEpoch = epoch === undefined ? {} : { epoch };
       this.#leadership = { leader, ...withEpoch };
       if (leader !== null) [this.#failure, this.#isSlow] = [null, false];
-      this.#lifecycle.tell({ leader: leader === self ? me : leader, ...withEpoch });
+      this.#lifecycle.tell({ leader: leader === self ? me : leader, ...withEpoch }, String(leader));
     };
     const lost = (): void => {
       if (this.#stay !== stay) return;
@@ -309,7 +340,7 @@ function explainVacancy(failure: string | null): string {
  */
 export function createTabElector(options: TabElectorOptions): TabElector {
   const given = readOptions(options, kinds, { name: "createTabElector", fail: (message) => new TypeError(message) });
-  const { name, tickMs = 20_000, locks = true, algorithm = lease, graceMs = defaultGraceMs } = given;
+  const { name, tickMs = 20_000, locks = true, algorithm = lease, graceMs = defaultGraceMs, mayLead = true } = given;
   if (typeof name !== "string" || name === "") {
     throw new TypeError(`name is ${JSON.stringify(name)}: give the election a name that is not empty`);
   }
@@ -328,5 +359,5 @@ export function createTabElector(options: TabElectorOptions): TabElector {
   };
   const complain = given.onError ? onError : (error: unknown): void => console.error(error);
   const onWarning = (warning: HostError): void => warn(given.onWarning, warning);
-  return new TabElector({ name, tickMs, graceMs, locks, algorithm, onError, onWarning }, complain);
+  return new TabElector({ name, tickMs, graceMs, locks, mayLead, algorithm, onError, onWarning }, complain);
 }

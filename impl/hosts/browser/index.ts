@@ -34,6 +34,16 @@
 
 export { HostError } from "../error.ts";
 export { joinMetrics } from "../metrics.ts";
-export type { ElectionEvents, LossReason, Participant, Reign, ReignWithEpoch, Work } from "../participant.ts";
+export type {
+  CallOptions,
+  ElectionEvents,
+  FullParticipant,
+  Leader,
+  LossReason,
+  Participant,
+  Reign,
+  ReignWithEpoch,
+  Work,
+} from "../participant.ts";
 export type { WarningOptions } from "../warnings.ts";
 export { createTabElector, type TabElector, type TabElectorOptions } from "./elector.ts";

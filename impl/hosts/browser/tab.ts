@@ -260,7 +260,10 @@ export class Tab {
     const waiting = this.#afterAnswer ?? [];
     this.#afterAnswer = null;
     for (const answer of answers) {
-      this.#feed({ type: "arrival", from: grantorId, incarnation: 1, to: null, message: answer });
+      // The grantor still names a leader that has left, if all tabs abstain.
+      const namesGone = answer.type === "refused" && answer.holder === this.#unreported;
+      const corrected = namesGone ? { ...answer, holder: null } : answer;
+      this.#feed({ type: "arrival", from: grantorId, incarnation: 1, to: null, message: corrected });
     }
     if (answers.length > 0 && typeof this.#runner.hosted?.told.leader === "number") this.#surroundings.confirmed();
     if (this.#isInDoubt && answers.length > 0 && !this.#life.signal.aborted) {

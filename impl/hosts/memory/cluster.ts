@@ -41,6 +41,8 @@ export interface MemoryOptions<V extends Vocabulary> extends WarningOptions {
    * 20 by default. `resign` and `close` keep the lead for this long.
    */
   readonly graceTicks?: number;
+  /** The first value of `mayLead`: whether each process competes for the lead. `true` by default. */
+  readonly mayLead?: boolean;
   /**
    * Gets errors of listeners and of the leader's work, and also `no-leader` and `work-stuck`. By default
    * the first two are thrown by `advance`, `work-stuck` is printed, and `no-leader` is ignored.
@@ -59,6 +61,7 @@ const kinds: Readonly<Record<keyof MemoryOptions<Vocabulary>, Kind>> = {
   name: "string",
   firstEpoch: "number",
   graceTicks: "number",
+  mayLead: "switch",
   onError: "function",
   onWarning: "function",
 };
@@ -100,6 +103,7 @@ export class MemoryCluster {
       diskTicks: options.diskTicks ?? 0.01,
       firstEpoch: options.firstEpoch ?? 0,
       graceTicks: options.graceTicks ?? 20,
+      mayLead: options.mayLead ?? true,
       fail: this.#fail,
       complain: options.onError ?? printStuckWork,
       warn: (warning: HostError) => warn(options.onWarning, warning),
@@ -177,7 +181,12 @@ export class MemoryCluster {
 
   #inform(): void {
     if (this.#observers.size === 0) return;
-    const known = latest(this.processes.filter(({ isUp }) => isUp).map(({ leadership }) => leadership));
+    const running = this.processes.filter(({ isUp }) => isUp);
+    // With some algorithms, the followers of a crashed leader name it for ever.
+    const reports = running.map(({ leadership }) =>
+      running.some(({ id }) => id === leadership.leader) ? leadership : { ...leadership, leader: null },
+    );
+    const known = latest(reports);
     const { leader } = known ?? { leader: null };
     for (const observer of this.#observers) {
       observer.tell({ ...known, leader, name: leader === null ? null : String(leader) });

@@ -2,6 +2,7 @@ import type { Model } from "../../../spec/model.ts";
 import type { Leadership, Protocol } from "../../../spec/protocol.ts";
 import type { Cluster, ProcessId, Vocabulary } from "../../../spec/vocabulary.ts";
 import type { Announcer } from "../announcer.ts";
+import { checkCanAbstain, restrictCandidacy } from "../candidacy.ts";
 import { Closable } from "../closable.ts";
 import { recogniseCopies } from "../copies.ts";
 import { type HostError, markFatal } from "../error.ts";
@@ -11,7 +12,7 @@ import { type BootEntry, bootEntry, type EndEntry, LogWriter, type StepEntry, ty
 import { formatMetrics, Meter } from "../metrics.ts";
 import { explainLack, findRequirements, type Requirements } from "../needs.ts";
 import { pace } from "../pacing.ts";
-import type { ElectionEvents, Participant, Reign, Work } from "../participant.ts";
+import type { CallOptions, ElectionEvents, FullParticipant, Leader, Reign, Work } from "../participant.ts";
 import { Premises } from "../premises.ts";
 import { givesUpLead, transferTicks } from "../requests.ts";
 import { drawnTicks, Runner, restTicks, type Surroundings } from "../runner.ts";
@@ -36,6 +37,7 @@ export interface Shared {
   readonly diskTicks: number;
   readonly firstEpoch: number;
   readonly graceTicks: number;
+  readonly mayLead: boolean;
   post(mail: Mail): void;
   /** Reports a new boot to all others, as real processes do when they connect. */
   introduce(from: MemoryProcess): void;
@@ -53,7 +55,7 @@ export interface Shared {
  * A process of a cluster in memory. Tests can use it like any other participant, and can also
  * crash, pause or restart it.
  */
-export class MemoryProcess extends Closable implements Participant<AbortSignal> {
+export class MemoryProcess extends Closable implements FullParticipant<AbortSignal> {
   readonly id: ProcessId;
   readonly #algorithm: Pick<Model, "protocol" | "epochs">;
   readonly #protocol: Protocol;
@@ -115,6 +117,7 @@ export class MemoryProcess extends Closable implements Participant<AbortSignal> 
       wait: (ms, then, timer) => this.#wait(ms / tickMs, then, timer === "grace" ? watchForTurn() : () => true),
       release: () => this.#release(),
       leave: () => this.#leave(),
+      checkCanAbstain: () => checkCanAbstain(this.#protocol.name, this.#requirements),
       explainVacancy: () =>
         explainLack(this.#protocol.name, this.#requirements) ??
         "too many processes are down, paused or cut off, or too many messages are lost\nRestart or resume processes, or heal the cluster.",
@@ -124,6 +127,7 @@ export class MemoryProcess extends Closable implements Participant<AbortSignal> 
       warn: shared.warn,
     });
     this.#announcer = this.#lifecycle.announcer;
+    this.#lifecycle.mayLead = shared.mayLead;
     this.#boot();
   }
 
@@ -132,9 +136,10 @@ export class MemoryProcess extends Closable implements Participant<AbortSignal> 
     return this.#leadership;
   }
 
-  /** The number of the leader, as text. */
+  /** The number of the leader, as text. A process names itself only during its reign. */
   get leaderName(): string | null {
     const { leader } = this.#leadership;
+    if (leader === this.id && this.reign === null) return null;
     return leader === null ? null : String(leader);
   }
 
@@ -193,6 +198,23 @@ export class MemoryProcess extends Closable implements Participant<AbortSignal> 
    */
   lead(work: Work<AbortSignal>): Promise<void> {
     return this.#lifecycle.lead(work);
+  }
+
+  /** Whether this process competes for the lead. A leader resigns if you set it to `false`: see `FullParticipant`. */
+  get mayLead(): boolean {
+    return this.#lifecycle.mayLead;
+  }
+
+  set mayLead(mayLead: boolean) {
+    this.#lifecycle.mayLead = mayLead;
+  }
+
+  /** Waits until a leader is known, and calls `call` once with it: see `FullParticipant`. */
+  withLeader<Result>(
+    call: (leader: Leader<AbortSignal>) => Result,
+    options?: CallOptions<AbortSignal>,
+  ): Promise<Awaited<Result>> {
+    return this.#lifecycle.withLeader(call, options);
   }
 
   /** Waits until this process leads. The result is `null` if it is closed before that. */
@@ -306,10 +328,22 @@ export class MemoryProcess extends Closable implements Participant<AbortSignal> 
 
   #release(): void {
     if (this.#wish !== undefined) this.#passOnWish();
+    // It will not stand again, and the others may need its vote.
+    else if (!this.mayLead) this.#stepBack();
     else if (!this.#premises.standAside()) {
       this.#bootAfterRest();
       this.crash();
     }
+  }
+
+  /** Boots again without a rest, once the current step is over. */
+  #stepBack(): void {
+    const runner = this.#runner;
+    const reboot = (): void => {
+      const isUnused = this.#leadership.leader === this.id && !this.#lifecycle.holdsLead;
+      if (this.#runner === runner && isUnused) this.restart();
+    };
+    this.#shared.agenda.after(0, () => this.#happens(reboot));
   }
 
   /** If the request has no effect in time, the process gives up the lead as it does without one. */
@@ -385,7 +419,11 @@ export class MemoryProcess extends Closable implements Participant<AbortSignal> 
       findState,
       this.#shared.chance,
     );
-    this.#runner = new Runner(guarded, this.#cluster, paced);
+    this.#runner = new Runner(
+      guarded,
+      this.#cluster,
+      restrictCandidacy(paced, () => this.mayLead),
+    );
     if (durable === undefined) this.#runner.boot(incarnation);
     else this.#runner.boot(incarnation, durable);
     this.#shared.changed();

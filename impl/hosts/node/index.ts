@@ -7,7 +7,17 @@
 export type { Refusal } from "../interpreter.ts";
 export { joinMetrics } from "../metrics.ts";
 export type { Observer } from "../observer.ts";
-export type { ElectionEvents, LossReason, Participant, Reign, ReignWithEpoch, Work } from "../participant.ts";
+export type {
+  CallOptions,
+  ElectionEvents,
+  FullParticipant,
+  Leader,
+  LossReason,
+  Participant,
+  Reign,
+  ReignWithEpoch,
+  Work,
+} from "../participant.ts";
 export type { ConnectionRefusal } from "../portable/connection.ts";
 export type { Counters, ElectorRefusal } from "../portable/counters.ts";
 export { Elector } from "../portable/elector.ts";

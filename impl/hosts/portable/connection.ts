@@ -98,6 +98,7 @@ export class Connection {
   #termsAt = 0;
   #hasAgreed = false;
   #hasHeardPulse = false;
+  #news: News | null = null;
   /** Whether the other end is an observer. */
   #isObserved = false;
   #isClosed = false;
@@ -133,6 +134,11 @@ export class Connection {
   /** The other end; `null` before it has identified itself. */
   get other(): Other | null {
     return this.#other;
+  }
+
+  /** What the last pulse has said; `null` before the first one. */
+  get news(): News | null {
+    return this.#news;
   }
 
   get isClosed(): boolean {
@@ -276,7 +282,8 @@ export class Connection {
         const beat = beatOf(frame.content);
         if (beat === null) return "garbage";
         this.#pulse.take(beat);
-        this.#reports.heard(parseNews(frame.toIncarnation));
+        this.#news = parseNews(frame.toIncarnation);
+        this.#reports.heard(this.#news);
         if (!this.#hasHeardPulse) this.#reports.welcomed();
         this.#hasHeardPulse = true;
         this.#answerChallenges();

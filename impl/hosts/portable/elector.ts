@@ -4,7 +4,7 @@ import type { Announcer } from "../announcer.ts";
 import { Closable } from "../closable.ts";
 import { recogniseCopies } from "../copies.ts";
 import { formatMetrics, Meter } from "../metrics.ts";
-import type { ElectionEvents, Participant, Reign, Work } from "../participant.ts";
+import type { CallOptions, ElectionEvents, FullParticipant, Leader, Reign, Work } from "../participant.ts";
 import type { Counters } from "./counters.ts";
 import { errorsOf } from "./error.ts";
 import { Member } from "./member.ts";
@@ -17,7 +17,7 @@ import { hostTime } from "./time.ts";
 /** One process of an election. `Own` is `ReignWithEpoch` for the default algorithm. */
 export class Elector<Own extends Reign<AbortSignal> = Reign<AbortSignal>>
   extends Closable
-  implements Participant<AbortSignal>
+  implements FullParticipant<AbortSignal>
 {
   readonly id: ProcessId;
   readonly #announcer: Announcer<AbortSignal, Own>;
@@ -42,9 +42,10 @@ export class Elector<Own extends Reign<AbortSignal> = Reign<AbortSignal>>
     return this.#member.leadership;
   }
 
-  /** The name of the leader as this process knows it, from the options; `null` if it knows none. */
+  /** The name of the leader as this process knows it, from the options; `null` if it knows none, or is the leader without a reign. */
   get leaderName(): string | null {
     const { leader } = this.leadership;
+    if (leader === this.id && this.#announcer.reign === null) return null;
     return leader === null ? null : this.nameOf(leader);
   }
 
@@ -119,6 +120,23 @@ export class Elector<Own extends Reign<AbortSignal> = Reign<AbortSignal>>
     return this.#member.lifecycle.lead(work as Work<AbortSignal>);
   }
 
+  /** Whether this process competes for the lead. A leader resigns if you set it to `false`: see `FullParticipant`. */
+  get mayLead(): boolean {
+    return this.#member.lifecycle.mayLead;
+  }
+
+  set mayLead(mayLead: boolean) {
+    this.#member.setMayLead(mayLead);
+  }
+
+  /** Waits until a leader is known, and calls `call` once with it: see `FullParticipant`. */
+  withLeader<Result>(
+    call: (leader: Leader<AbortSignal> & Own) => Result,
+    options?: CallOptions<AbortSignal>,
+  ): Promise<Awaited<Result>> {
+    return this.#member.lifecycle.withLeader(call as (leader: Leader<AbortSignal>) => Result, options);
+  }
+
   /** Waits until this process leads. The result is `null` if it is closed before that. */
   whenLeader(): Promise<Own | null> {
     this.#catchUp();
@@ -130,7 +148,8 @@ export class Elector<Own extends Reign<AbortSignal> = Reign<AbortSignal>>
    *
    * @remarks
    * A request that gives up the lead, such as `{ type: "transfer", to }`, acts as `resign` does: the signal aborts, and
-   * the algorithm gets the request when the work has ended. A transfer to a process that is not connected is ignored.
+   * the algorithm gets the request when the work has ended. A transfer to a process that is not connected,
+   * or whose `mayLead` is `false`, is ignored.
    */
   ask(request: unknown): void {
     this.#member.ask(request);

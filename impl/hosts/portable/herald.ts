@@ -56,7 +56,7 @@ export class Herald {
     if (isCountedAnew || ((hasStopped || files.isStalled) && lifecycle.announcer.reign !== null)) lifecycle.suspend();
     else if (before?.leader === after.leader && before.epoch === after.epoch) return;
     // A listener of `lost` may have caused a later change.
-    if (this.#told === after) lifecycle.tell(after);
+    if (this.#told === after) lifecycle.tell(after, after.leader === null ? null : now.names.of(after.leader));
   }
 
   /** The likely reason why nobody leads, a line break, and the remedy. */

@@ -5,7 +5,17 @@
  */
 
 export { joinMetrics } from "../metrics.ts";
-export type { ElectionEvents, LossReason, Participant, Reign, ReignWithEpoch, Work } from "../participant.ts";
+export type {
+  CallOptions,
+  ElectionEvents,
+  FullParticipant,
+  Leader,
+  LossReason,
+  Participant,
+  Reign,
+  ReignWithEpoch,
+  Work,
+} from "../participant.ts";
 export type { WarningOptions } from "../warnings.ts";
 export type { Counters } from "./counters.ts";
 export { createElector, type DefaultPortableOptions, type PortableOptions } from "./create.ts";

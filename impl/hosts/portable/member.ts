@@ -1,5 +1,6 @@
 import type { Leadership, Protocol } from "../../../spec/protocol.ts";
 import type { Cluster, ProcessId, Vocabulary } from "../../../spec/vocabulary.ts";
+import { canAbstain, checkCanAbstain, restrictCandidacy } from "../candidacy.ts";
 import { Clock } from "../clock.ts";
 import { markFatal } from "../error.ts";
 import { checkFirstEpoch, raised, startsFromDisk } from "../first-epoch.ts";
@@ -117,8 +118,14 @@ export class Member {
       release: () => this.#handOver(),
       leave: () => this.#leave(),
       explainVacancy: () => this.#herald.explain(),
+      checkCanAbstain: () => checkCanAbstain(this.#protocol.name, requirements),
+      // A follower first reads the messages that have waited, or it would miss a healthy leader.
+      catchUp: () => {
+        if (this.lifecycle.announcer.reign !== null) this.catchUp();
+      },
       complain: (error) => this.#herald.complain(error),
     });
+    this.lifecycle.mayLead = options.mayLead ?? true;
     this.#network = new Network(
       {
         self: id,
@@ -129,7 +136,11 @@ export class Member {
         transport,
         tickMs,
         queueMost,
-        news: () => ({ reigns: this.lifecycle.announcer.reign !== null, highestEpoch: this.#premises.highestEpoch }),
+        news: () => ({
+          reigns: this.lifecycle.announcer.reign !== null,
+          abstains: !this.lifecycle.mayLead,
+          highestEpoch: this.#premises.highestEpoch,
+        }),
         takesOld: requirements.needs.includes("every message"),
         checksPorts: options.allowTwoLeadersOnDisconnect === true && hasPreVotes(requirements, first),
         terms: () => ({ ...this.#admission.terms(this.#epoch()), tickMs, ...this.#highest }),
@@ -168,6 +179,7 @@ export class Member {
       clock: this.#clock,
       network: this.#network,
       findLeading: () => this.#findLeading(),
+      isWilling: (other) => this.#isWilling(other),
       hasFailed: () => this.lifecycle.hasFailed,
       isClosed: () => this.#gate.isClosed,
       feed: (request) => this.#guarded(() => this.#runner?.feed({ type: "ask", request })),
@@ -211,10 +223,17 @@ export class Member {
     const leading = this.lifecycle.holdsLead ? this.#findLeading() : null;
     const heir = findHeir(request);
     if (leading === null || !givesUpLead(leading, request)) this.#runner?.feed({ type: "ask", request });
-    else if (heir === undefined || this.connected.includes(heir)) {
+    else if (heir === undefined || this.#isWilling(heir)) {
       this.#transfer.wish = request;
       this.lifecycle.resign();
     }
+  }
+
+  /** The others learn of a change at once, so that a leader that resigns offers the lead to the right process. */
+  setMayLead(mayLead: boolean): void {
+    const before = this.lifecycle.mayLead;
+    this.lifecycle.mayLead = mayLead;
+    if (this.lifecycle.mayLead !== before) this.#network.spreadNews();
   }
 
   cutOff(processes: readonly ProcessId[]): void {
@@ -257,7 +276,8 @@ export class Member {
     const fixed = { incarnation, tickMs: this.#tickMs, ...(isIgnored ? { ignoredEpoch: firstEpoch } : {}) };
     const findState = (): unknown => runner.hosted?.state;
     this.#paced = pace(this.#surroundings(fixed), this.#requirements, this.#cluster, findState, () => Math.random());
-    const runner: Runner<Vocabulary> = new Runner(this.#protocol, this.#cluster, this.#paced);
+    const restricted = restrictCandidacy(this.#paced, () => this.lifecycle.mayLead);
+    const runner: Runner<Vocabulary> = new Runner(this.#protocol, this.#cluster, restricted);
     this.#runner = runner;
     this.#files.beginLog(this.#cluster, incarnation, durable, () => findResumption(this.#protocol, runner.hosted));
     runner.boot(incarnation, durable);
@@ -280,8 +300,15 @@ export class Member {
     if (this.#leadership.leader !== this.id || this.#transfer.over !== null) return;
     this.#guarded(() => {
       if (this.#transfer.begin() || this.#gate.isClosed) return;
-      if (!this.#premises.standAside()) this.#gate.pause();
+      // A process that will not stand again needs no rest, and the others may need its vote.
+      if (!this.lifecycle.mayLead) this.#gate.reboot();
+      else if (!this.#premises.standAside()) this.#gate.pause();
     });
+  }
+
+  #isWilling(other: ProcessId): boolean {
+    const abstains = canAbstain(this.#requirements) && this.#network.isAbstaining(other);
+    return this.connected.includes(other) && !abstains;
   }
 
   #findLeading(): Leading | null {

@@ -137,6 +137,11 @@ export class Network {
     return connection != null && connection.silenceMs <= 1.5 * this.#beatMs;
   }
 
+  /** Whether a process has said that it may not lead. */
+  isAbstaining(other: ProcessId): boolean {
+    return this.#links.get(other)?.connection?.news?.abstains === true;
+  }
+
   /** Sends the news now, so that they arrive before any later message. */
   spreadNews(): void {
     for (const { connection } of this.#links.values()) connection?.showLife();
@@ -232,7 +237,14 @@ export class Network {
   /** Reports the leader to the observers. */
   inform(leadership: Leadership): void {
     this.#leadership = leadership;
-    for (const observer of [...this.#observers]) observer.inform(leadership);
+    for (const observer of [...this.#observers]) observer.inform(this.#vouchedLeadership);
+  }
+
+  /** Observers hear only of a leader that is connected. With some algorithms, followers name a dead one for ever. */
+  get #vouchedLeadership(): Leadership {
+    const { leader } = this.#leadership;
+    const isAlive = leader === this.#options.self || this.connected.some((other) => other === leader);
+    return isAlive ? this.#leadership : { ...this.#leadership, leader: null };
   }
 
   #describeParty(incarnation: number): Party {
@@ -314,7 +326,7 @@ export class Network {
         this.#strangers.delete(connection);
         if (this.#observers.size === mostObservers) return "too many observers";
         this.#observers.add(connection);
-        connection.inform(this.#leadership);
+        connection.inform(this.#vouchedLeadership);
         return null;
       },
       message: (frame) => {

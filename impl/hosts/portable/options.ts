@@ -40,6 +40,8 @@ export interface CommonOptions<V extends Vocabulary> extends WarningOptions {
    * 5,000 by default. `resign` and `close` keep the lead for this long.
    */
   readonly graceMs?: number;
+  /** The first value of `mayLead`: whether this process competes for the lead. `true` by default. */
+  readonly mayLead?: boolean;
   /** All parameters of the algorithm; those of its model by default. */
   readonly parameters?: V["Parameters"];
   /**
@@ -88,6 +90,7 @@ export const commonKinds: Readonly<Record<keyof CommonOptions<Vocabulary> | "id"
   isMessage: "function",
   tickMs: "number",
   graceMs: "number",
+  mayLead: "switch",
   parameters: "unknown",
   firstEpoch: "number",
   allowTwoLeadersOnDisconnect: "risk",

@@ -70,17 +70,20 @@ export function beatOf(content: unknown): Beat | null {
 export interface News {
   /** Whether it has a reign. */
   readonly reigns: boolean;
+  /** Whether its `mayLead` is false. It is sent as the highest epoch 1, which Raft ignores in all releases. */
+  readonly abstains: boolean;
   /** See `highest epoch` in `HostNeed`; 0 if the algorithm does not need it. */
   readonly highestEpoch: number;
 }
 
 /** The news as one number; `null` if there are none. */
-export function formatNews({ reigns, highestEpoch }: News): number | null {
+export function formatNews({ reigns, abstains, highestEpoch }: News): number | null {
+  if (abstains) return -1;
   // A frame only takes safe integers, so the sign carries the reign.
   return reigns ? highestEpoch || 1 : -highestEpoch || null;
 }
 
 export function parseNews(number: number | null): News {
   const size = Math.abs(number ?? 0);
-  return { reigns: number !== null && number > 0, highestEpoch: number === 1 ? 0 : size };
+  return { reigns: number !== null && number > 0, abstains: number === -1, highestEpoch: number === 1 ? 0 : size };
 }

@@ -16,7 +16,9 @@ export interface Giver {
   readonly algorithm: Pick<Model, "requests">;
   readonly clock: Clock;
   readonly tickMs: number;
-  readonly network: Pick<Network, "connected" | "isAnswering">;
+  readonly network: Pick<Network, "isAnswering">;
+  /** Whether another process is connected, and has not said that it may not lead. */
+  isWilling(other: ProcessId): boolean;
   /** `null` if it does not lead. */
   findLeading(): Leading | null;
   hasFailed(): boolean;
@@ -83,13 +85,13 @@ export class Transfer {
 
   /** The request for the best process that may lead. One that answers comes before all that are only connected. */
   #choose(tried: readonly unknown[]): unknown {
-    const { algorithm, network, findLeading, hasFailed } = this.#giver;
+    const { algorithm, network, findLeading, hasFailed, isWilling } = this.#giver;
     const leading = findLeading();
     if (leading === null) return undefined;
     const { cluster } = leading;
     const requests = algorithm.requests?.(cluster.self, cluster) ?? [];
     const possible = rankHeirs(cluster, hasFailed())
-      .filter((heir) => network.connected.includes(heir) && !tried.includes(heir))
+      .filter((heir) => isWilling(heir) && !tried.includes(heir))
       .flatMap((heir) => requests.filter((request) => findHeir(request) === heir && givesUpLead(leading, request)));
     return possible.find((request) => network.isAnswering(findHeir(request)!)) ?? possible[0];
   }

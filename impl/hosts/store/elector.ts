@@ -13,20 +13,24 @@ import { Closable } from "../closable.ts";
 import { epochAt } from "../first-epoch.ts";
 import { Lifecycle } from "../lifecycle-runner.ts";
 import { formatMetrics, Meter } from "../metrics.ts";
-import type { ElectionEvents, Participant, ReignWithEpoch, Work } from "../participant.ts";
+import type { CallOptions, ElectionEvents, FullParticipant, Leader, ReignWithEpoch, Work } from "../participant.ts";
 import { hostTime } from "../portable/time.ts";
 import { mostTicks, Runner } from "../runner.ts";
 import { identityOf, labelOf, numberOf, resignMark, storeId } from "./identity.ts";
 import { checkedOptions, type StoreElectorOptions } from "./options.ts";
 import { explainVacancy, measureToBeat, Questions } from "./questions.ts";
+import { isRequestToResign } from "./sighting.ts";
 import type { StoredRecord } from "./store.ts";
 import { WakeUps } from "./wake-ups.ts";
 
 /** The version if there is no record. No store uses it. */
 const none = "";
 
+/** After this many versions, the holder is no dead predecessor. The last write of one may arrive after the first read. */
+const versionsOfProof = 3;
+
 /** One process of an election over a store. */
-export class StoreElector extends Closable implements Participant<AbortSignal> {
+export class StoreElector extends Closable implements FullParticipant<AbortSignal> {
   /** The name of this process in the store: its label and a random part. No other process has it. */
   readonly identity: string;
   readonly #id: ProcessId;
@@ -50,6 +54,10 @@ export class StoreElector extends Closable implements Participant<AbortSignal> {
   #holderId: ProcessId | null = null;
   /** The version in the last answer. */
   #version: string | undefined;
+  /** The first versions that this process has seen, up to `versionsOfProof`. */
+  readonly #firstVersions: Set<string> = new Set();
+  /** Whether the program has chosen the label. All processes of a machine share the default. */
+  readonly #hasOwnLabel: boolean;
   /** Whether this process leaves a free record to the others. */
   #abstains = false;
   /** Whether it has done so with the last record that it read. */
@@ -65,6 +73,7 @@ export class StoreElector extends Closable implements Participant<AbortSignal> {
     this.#options = checkedOptions(options, "createStoreElector");
     const { store, name, label, graceMs, tickMs, onWarning } = this.#options;
     const onError = this.#meter.count(this.#options.onError);
+    this.#hasOwnLabel = options.label !== undefined && options.label !== null;
     this.identity = identityOf(label);
     this.#id = numberOf(this.identity);
     const parameters = { versions: 2 ** 31, disconnects: store.watchDisconnects !== undefined };
@@ -86,6 +95,7 @@ export class StoreElector extends Closable implements Participant<AbortSignal> {
       abstain: (abstains) => {
         this.#abstains = abstains;
       },
+      catchUp: () => this.#clock.catchUp(),
       explainVacancy: () => explainVacancy(this.#questions.failure),
       fail: onError,
       report: onError,
@@ -93,6 +103,7 @@ export class StoreElector extends Closable implements Participant<AbortSignal> {
       warn: onWarning,
     });
     this.#announcer = this.#lifecycle.announcer;
+    this.#lifecycle.mayLead = this.#options.mayLead;
     this.#runner = new Runner(this.#protocol, this.#cluster, {
       // A candidate has no durable state.
       write: (_durable, done) => done(),
@@ -103,8 +114,7 @@ export class StoreElector extends Closable implements Participant<AbortSignal> {
       note: () => {},
     });
     this.#wakeUps = new WakeUps(store, name, tickMs, {
-      // A process whose work has failed leaves the record to the others for a tick.
-      read: () => void (this.#abstains || this.#lifecycle.hasFailed || this.#ask("wake")),
+      read: () => this.#wake(),
       gone: (version) => this.#noteDisconnect(version),
     });
   }
@@ -125,10 +135,16 @@ export class StoreElector extends Closable implements Participant<AbortSignal> {
     return this.#leadership;
   }
 
-  /** The label of the leader as this process knows it; `null` if it knows none. */
+  /**
+   * The label of the leader as this process knows it; `null` if it knows none.
+   *
+   * @remarks
+   * It is the `label` that you gave this process only during its reign, or if another process with that label was seen alive.
+   */
   get leaderName(): string | null {
     const { leader } = this.leadership;
-    if (leader === this.#id) return this.#options.label;
+    if (leader === this.#id) return this.#announcer.reign === null ? null : this.#options.label;
+    if (this.#hasOwnLabel && this.#mayFollowPredecessor()) return null;
     return leader === null || this.#holder === null ? null : labelOf(this.#holder);
   }
 
@@ -181,6 +197,25 @@ export class StoreElector extends Closable implements Participant<AbortSignal> {
     return this.#lifecycle.lead(work);
   }
 
+  /** Whether this process competes for the lead. A leader resigns if you set it to `false`: see `FullParticipant`. */
+  get mayLead(): boolean {
+    return this.#lifecycle.mayLead;
+  }
+
+  set mayLead(mayLead: boolean) {
+    const before = this.mayLead;
+    this.#lifecycle.mayLead = mayLead;
+    if (this.mayLead && !before) this.#wake();
+  }
+
+  /** Waits until a leader is known, and calls `call` once with it: see `FullParticipant`. */
+  withLeader<Result>(
+    call: (leader: Leader<AbortSignal> & ReignWithEpoch<AbortSignal>) => Result,
+    options?: CallOptions<AbortSignal>,
+  ): Promise<Awaited<Result>> {
+    return this.#lifecycle.withLeader(call, options);
+  }
+
   /** Waits until this process leads. The result is `null` if it is closed before that. */
   whenLeader(): Promise<ReignWithEpoch<AbortSignal> | null> {
     this.#clock.catchUp();
@@ -218,7 +253,31 @@ export class StoreElector extends Closable implements Participant<AbortSignal> {
     const isOver = state.role === "watching" && state.isOver === true;
     const [before, after] = [this.#told, isOver ? { leader: null } : this.#leadership];
     this.#told = after;
-    if (before.leader !== after.leader || before.epoch !== after.epoch) this.#lifecycle.tell(after);
+    const name = this.#findName(after);
+    if (before.leader !== after.leader || before.epoch !== after.epoch) this.#lifecycle.tell(after, name);
+    else if (name !== null) this.#lifecycle.confirmLeader(name);
+  }
+
+  /** The label to which calls may go; `null` if there is none. */
+  #findName({ leader }: Leadership): string | null {
+    if (leader === this.#id) return this.#options.label;
+    if (this.#holder === null || leader !== this.#holderId || this.#mayFollowPredecessor()) return null;
+    return labelOf(this.#holder);
+  }
+
+  /** Whether the holder has the label of this process, and may have died before this process started. */
+  #mayFollowPredecessor(): boolean {
+    if (this.#holder === null || this.#firstVersions.size === versionsOfProof) return false;
+    return labelOf(this.#holder) === this.#options.label;
+  }
+
+  #noteVersion(version: string): void {
+    if (this.#firstVersions.size < versionsOfProof) this.#firstVersions.add(version);
+  }
+
+  /** Reads the record now. A process whose work has failed leaves the record to the others for a tick. */
+  #wake(): void {
+    if (!this.#abstains && !this.#lifecycle.hasFailed) this.#ask("wake");
   }
 
   #ask(type: RecordLease["Request"]["type"]): void {
@@ -303,6 +362,7 @@ export class StoreElector extends Closable implements Participant<AbortSignal> {
     if (record?.holder === this.identity + resignMark) this.resign();
     if (record?.holder && record.version !== this.#version) this.#meter.noteRenewal();
     this.#version = record?.version;
+    if (record === null || !isRequestToResign(record)) this.#noteVersion(record?.version ?? none);
     const seen = this.#recordOf(record);
     const hadPassed = this.#hasPassed;
     // After a failure of its work, a process lets one tick pass, in which all others read the record.
@@ -330,6 +390,7 @@ export class StoreElector extends Closable implements Participant<AbortSignal> {
       return "seen" in state && state.seen.version === over.version ? this.#read() : undefined;
     }
     [this.#leaseMs, this.#version] = [leaseMs, version];
+    this.#noteVersion(version);
     if (holder !== null) this.#meter.noteRenewal();
     this.#deliver({ type: "written", over, record: { epoch, version, holder } });
   }

@@ -11,7 +11,17 @@
 export { joinMetrics } from "../metrics.ts";
 export type { Address } from "../node/addresses.ts";
 export type { Observer } from "../observer.ts";
-export type { ElectionEvents, LossReason, Participant, Reign, ReignWithEpoch, Work } from "../participant.ts";
+export type {
+  CallOptions,
+  ElectionEvents,
+  FullParticipant,
+  Leader,
+  LossReason,
+  Participant,
+  Reign,
+  ReignWithEpoch,
+  Work,
+} from "../participant.ts";
 export { HostError } from "../portable/error.ts";
 export type { WarningOptions } from "../warnings.ts";
 export {

@@ -3,16 +3,17 @@ import { Observer } from "../observer.ts";
 import { labelOf, numberOf, storeId } from "./identity.ts";
 import { checkedOptions, type StoreObserverOptions } from "./options.ts";
 import { measureToBeat, Questions } from "./questions.ts";
-import type { StoredRecord } from "./store.ts";
+import { isOutdated, judgeHolder, noteRead, type Sighting } from "./sighting.ts";
 
 /**
  * Follows an election over a store without taking part. It only reads, once a tick.
  *
  * @remarks
- * After a leader has crashed, it is still reported until its lease has run out, as in all other
- * processes.
+ * It names a leader only after it has seen that leader write. If the leader then crashes, it is still reported until
+ * its lease has run out, as in all other processes.
  *
- * @returns when the store has answered or failed for the first time
+ * @returns when the first read has failed, or when it is known whether a process leads. If the record names a leader,
+ * that takes about one of the leader's ticks, or a lease if the leader is dead
  * @throws HostError `option` if an option is wrong
  * @example
  * ```ts
@@ -30,26 +31,40 @@ export async function createStoreObserver(options: StoreObserverOptions): Promis
   let timeout: NodeJS.Timeout | undefined;
   let isClosed = false;
   const announcer = new Announcer<AbortSignal>(storeId, () => new AbortController(), onError);
-  const observer = new Observer(announcer, () => {
+  let sighting: Sighting | null = null;
+  const leave = (): void => {
     isClosed = true;
     clearTimeout(timeout);
     questions.close();
-  });
-  let seen: StoredRecord | null = null;
-  let changedAt = 0;
-  const look = async (): Promise<void> => {
-    const record = await questions.read();
-    if (isClosed) return;
-    const now = performance.now();
-    if (record !== undefined && record?.version !== seen?.version) [seen, changedAt] = [record, now];
-    const holder = seen !== null && now - changedAt < seen.leaseMs ? seen.holder : null;
+  };
+  const tell = (isAlive: boolean): void => {
+    const record = sighting?.record ?? null;
+    const holder = isAlive ? record!.holder : null;
     observer.tell({
-      ...(seen === null ? {} : { epoch: seen.epoch }),
+      ...(record === null ? {} : { epoch: record.epoch }),
       leader: holder === null ? null : numberOf(holder),
       name: holder === null ? null : labelOf(holder),
     });
-    timeout = setTimeout(() => void look(), store.gathersRequests === true ? measureToBeat(tickMs) + 1 : tickMs);
   };
-  await look();
+  const observer = new Observer(announcer, leave, () => {
+    if (sighting?.record && isOutdated(sighting, sighting.record, performance.now(), tickMs)) tell(false);
+  });
+  const look = async (decided: () => void): Promise<void> => {
+    const record = await questions.read();
+    if (isClosed) return;
+    const nowMs = performance.now();
+    const isFirst = sighting === null;
+    if (record !== undefined) sighting = noteRead(sighting, record, nowMs, tickMs);
+    const verdict = judgeHolder(sighting, nowMs);
+    const beatMs = store.gathersRequests === true ? measureToBeat(tickMs) + 1 : tickMs;
+    // The leader writes six times in a lease, and its tick may be much shorter than that of the observer.
+    const waitMs = verdict === "unproven" ? Math.min(beatMs, sighting!.record!.leaseMs / 12) : beatMs;
+    timeout = setTimeout(() => void look(decided), waitMs);
+    tell(verdict === "alive");
+    // If answers are so slow that the wait for a write begins anew, it might never end.
+    const beginsAnew = !isFirst && sighting?.sinceMs === nowMs;
+    if (verdict !== "unproven" || beginsAnew) decided();
+  };
+  await new Promise<void>((resolve, reject) => void look(resolve).catch(reject));
   return observer;
 }

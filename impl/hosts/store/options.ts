@@ -26,6 +26,8 @@ export interface StoreElectorOptions extends WarningOptions {
    * 6 ticks by default. `resign` and `close` keep the lead for this long.
    */
   readonly graceMs?: number;
+  /** The first value of `mayLead`: whether this process competes for the lead. `true` by default. */
+  readonly mayLead?: boolean;
   /**
    * The `leaderName` that others see while this process leads, such as its address. The name of
    * the machine by default. Two processes may have the same label.
@@ -57,7 +59,10 @@ export interface StoreElectorOptions extends WarningOptions {
 }
 
 /** The options of an observer of an election over a store. */
-export type StoreObserverOptions = Omit<StoreElectorOptions, "label" | "firstEpoch" | "graceMs" | "wakeUps">;
+export type StoreObserverOptions = Omit<
+  StoreElectorOptions,
+  "label" | "firstEpoch" | "graceMs" | "wakeUps" | "mayLead"
+>;
 
 const observerKinds: Readonly<Record<keyof StoreObserverOptions, Kind>> = {
   store: "object",
@@ -71,6 +76,7 @@ const kinds: Readonly<Record<keyof StoreElectorOptions, Kind>> = {
   ...observerKinds,
   label: "string",
   graceMs: "number",
+  mayLead: "switch",
   firstEpoch: "number",
   wakeUps: "boolean",
 };
@@ -121,6 +127,7 @@ export function checkedOptions(
     tickMs,
     graceMs,
     label,
+    mayLead: options.mayLead ?? true,
     wakeUps: options.wakeUps ?? true,
     onError: report,
     onWarning: warn,

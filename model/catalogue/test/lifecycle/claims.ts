@@ -24,7 +24,28 @@ const without =
   (_, missteps) =>
     !wrong.some((misstep) => missteps.includes(misstep));
 
+/** Whether the process has to wait for work or for a call. */
+const isStopping = ({ works, calls }: Seen): boolean => works.includes("aborted") || calls.includes("aborted");
+
 const claims: readonly Claim<V>[] = [
+  claim(
+    "a process that may not lead has no reign, does not compete, and keeps the lead only while something stops",
+    (seen) => seen.mayLead || seen.hasLeft || (!seen.hasReign && seen.abstains && (!seen.holds || isStopping(seen))),
+    "a process that may not lead still has the lead",
+    ({ mayLead, holds, hasLeft }) => !mayLead && holds && !hasLeft,
+  ),
+  claim(
+    "a call goes to this process only in its reign, to a namesake only if that is alive, and waits no longer",
+    without("a call goes to the wrong place"),
+    "a process follows a namesake",
+    ({ other, isCloseCalled }) => other === "namesake" && !isCloseCalled,
+  ),
+  claim(
+    "local calls keep the lead until they have ended, or their limit has expired and was reported",
+    without("the lead is given up under a call", "a call gets less than its limit", "a limit expires without a report"),
+    "the lead is kept for an aborted call",
+    ({ holds, hasReign, calls }) => holds && !hasReign && calls.includes("aborted"),
+  ),
   claim(
     "the lead is kept until the work has ended, or its limit has expired and was reported",
     without("the lead is given up under the work", "work gets less than its limit", "a limit expires without a report"),
@@ -67,9 +88,10 @@ const claims: readonly Claim<V>[] = [
     ({ works, hasReign }) => works.includes("overdue") && hasReign,
   ),
   claim(
-    "a process competes again after its delay, and with stuck work when nobody leads",
-    ({ abstains, works, armed, hasLeft, holds, vacancy }) =>
+    "a process competes if it may lead: after its delay, and with stuck work when nobody leads",
+    ({ abstains, works, armed, hasLeft, holds, vacancy, mayLead }) =>
       !abstains ||
+      !mayLead ||
       hasLeft ||
       armed.includes("rest") ||
       (works.includes("overdue") && (holds || vacancy === "none" || armed.includes("turn"))),
@@ -78,15 +100,18 @@ const claims: readonly Claim<V>[] = [
   ),
   claim(
     "a lead without a reign is passed on",
-    ({ holds, hasReign, hasLeft, works, armed, abstains }) =>
-      !holds || hasReign || hasLeft || works.includes("aborted") || (abstains && armed.includes("decline")),
+    ({ holds, hasReign, hasLeft, works, calls, armed, abstains }) =>
+      !holds ||
+      hasReign ||
+      hasLeft ||
+      [...works, ...calls].includes("aborted") ||
+      (abstains && armed.includes("decline")),
     "a process has the lead without a reign",
     ({ holds, hasReign, hasLeft }) => holds && !hasReign && !hasLeft,
   ),
   claim(
     "close waits only for aborted work, and that has a limit",
-    ({ isCloseCalled, hasLeft, works, armed }) =>
-      works.includes("aborted") ? armed.includes("grace") : isCloseCalled === hasLeft,
+    (seen) => (isStopping(seen) ? seen.armed.includes("grace") : seen.isCloseCalled === seen.hasLeft),
     "a process leaves without its stuck work",
     ({ hasLeft, works }) => hasLeft && works.includes("overdue"),
   ),
@@ -99,14 +124,18 @@ const claims: readonly Claim<V>[] = [
   claim(
     "a time without a leader is reported, once",
     (seen, missteps) =>
-      without("a vacancy is reported twice, or wrongly")(seen, missteps) &&
+      without("a vacancy is reported twice, or wrongly", "a vacancy is not counted anew")(seen, missteps) &&
       (seen.vacancy !== "unreported" || seen.isCloseCalled || seen.armed.includes("vacancy")),
     "a time without a leader was reported",
     ({ vacancy }) => vacancy === "reported",
   ),
 ];
 
-/** The lifecycle with this number of works, and its claims. */
-export function createLifecycleModel(reducer: Reducer & { readonly mostFailures: number }, works: number): Model<V> {
-  return { protocol: surround(reducer, works, reducer.mostFailures), claims, parameters: null };
+/** The lifecycle with this number of works and of local calls, and its claims. */
+export function createLifecycleModel(
+  reducer: Reducer & { readonly mostFailures: number },
+  works: number,
+  calls = 2,
+): Model<V> {
+  return { protocol: surround(reducer, works, reducer.mostFailures, calls), claims, parameters: null };
 }

@@ -14,8 +14,12 @@ const file = "impl/hosts/lifecycle.ts";
 const source = readFileSync(join(import.meta.dirname, "..", "..", "..", "..", file), "utf8");
 const scenario: Scenario = { ...calmScenario, nodes: 1, timing: "asynchronous" };
 
-function expectAllClaims(works: number, counts: { readonly states: number; readonly transitions: number }): void {
-  const model = anyModel(createLifecycleModel(lifecycle, works));
+function expectAllClaims(
+  works: number,
+  calls: number,
+  counts: { readonly states: number; readonly transitions: number },
+): void {
+  const model = anyModel(createLifecycleModel(lifecycle, works, calls));
   const found = explore(model, scenario);
   expect(found.verdicts.filter(({ verdict }) => verdict !== "holds").map(({ claim }) => claim)).toEqual([]);
   const decided = found.verdicts.map(({ claim }) => claim);
@@ -26,8 +30,12 @@ function expectAllClaims(works: number, counts: { readonly states: number; reado
 }
 
 describe("every claim holds and has its witness, and the naive explorer counts the same states", () => {
-  test("with one work", { tags: "long" }, () => expectAllClaims(1, { states: 307, transitions: 5_526 }));
-  test("with two works", { tags: "long" }, () => expectAllClaims(2, { states: 2_136, transitions: 44_856 }));
+  test("with one work and two calls", { tags: "long" }, () =>
+    expectAllClaims(1, 2, { states: 3_715, transitions: 92_875 }),
+  );
+  test("with two works and one call", { tags: "long" }, () =>
+    expectAllClaims(2, 1, { states: 13_029, transitions: 364_812 }),
+  );
 });
 
 test("the delay doubles with each failure, and is longest after the last one that is counted", () => {
@@ -37,6 +45,32 @@ test("the delay doubles with each failure, and is longest after the last one tha
 
 /** A mistake, the first words of the claim that detects it, and the change of the reducer. */
 const mistakes: readonly (readonly [name: string, claim: string, ...change: Replacement])[] = [
+  [
+    "a leader ignores the switch",
+    "a process that may not",
+    'react({ ...life, mayLead: false }, { type: "resign" })',
+    "[{ ...life, mayLead: false }]",
+  ],
+  ["a follower ignores the switch", "a process that may not", "!life.mayLead || life.isResting", "life.isResting"],
+  ["a lead that comes too late is kept", "a process that may not", 'life.lead === "idle" && !life.mayLead', "false"],
+  ["the switch stays off", "a process competes", "...life, mayLead: true,", "...life,"],
+  ["the time of warming up counts as a vacancy", "a time without", '(timer === "vacancy" && isAllowed)', "false"],
+  [
+    "a process that may not lead reports no vacancy",
+    "a time without",
+    'life.vacancy === "begun" &&',
+    'life.vacancy === "begun" && life.mayLead &&',
+  ],
+  ["a draining process calls itself", "a call goes", '=== "reigning") return "self"', '!== "none") return "self"'],
+  ["a dead predecessor is called", "a call goes", 'life.other === "known" ?', 'life.other !== "none" ?'],
+  ["a live namesake is never called", "a call goes", '{ ...life, other: "known" }', "life"],
+  ["a lost leader is still called", "a call goes", '["elected", "vacant", "absent"]', '["elected", "absent"]'],
+  ["nothing waits for calls", "local calls", "if (life.abortedCalls > 0) return [life];", ""],
+  ["calls of an earlier reign are forgotten", "local calls", "life.abortedCalls + life.liveCalls", "life.liveCalls"],
+  ["a later call shares the limit of the first", "local calls", "hasAbortedRun || hasAbortedCall", "hasAbortedRun"],
+  ["a stuck call is not reported", "local calls", ', { type: "report", what: "stuck call" }', ""],
+  ["calls have no limit", "close waits", " || life.abortedCalls > 0", ""],
+  ["a stuck call is awaited for ever", "close waits", "{ ...before, abortedCalls: 0 }", "before"],
   ["the lead is given back at once", "the lead is kept", 'if (life.runs.includes("stopping")) return [life];', ""],
   [
     "close waits only if the process still leads",
@@ -81,9 +115,12 @@ const mistakes: readonly (readonly [name: string, claim: string, ...change: Repl
 ];
 
 describe("a planted mistake is detected", { tags: "long" }, () => {
-  test.each(mistakes)("%s", async (_, words, ...change) => {
+  test.each(mistakes)("%s", async (mistake, words, ...change) => {
     const wrong = await moduleOf<typeof lifecycle>(patched(source, [change], file), file);
-    const model = anyModel(createLifecycleModel(wrong, 2));
+    // To save time, each search has only the works or the calls that it needs.
+    const model = anyModel(
+      mistake.includes("call") ? createLifecycleModel(wrong, 1, 2) : createLifecycleModel(wrong, 2, 0),
+    );
     const { name } = model.claims.find((claim) => claim.name.startsWith(words))!;
     const { verdicts } = explore(model, scenario, { claims: [name] });
     expect(verdicts.find(({ claim }) => claim === name)).toMatchObject({ verdict: "violated" });
