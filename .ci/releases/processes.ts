@@ -71,6 +71,24 @@ for (const release of ["first", "second", "third", "fourth"] as const) {
   }
 }
 
+for (const release of ["first", "second", "third", "fourth"] as const) {
+  // The first release has no default algorithm.
+  const options = release === "first" ? {} : { algorithm: undefined, isMessage: undefined };
+  test(`Processes that may not lead elect a process of the ${release} release, and take over later`, async (context) => {
+    const cluster = await createCluster(context, "raft", { ...options, tickMs: 100 });
+    for (const id of [2, 3]) (await cluster.start(id, "today")).mayLead = false;
+    const old = await cluster.start(1, release);
+    await cluster.agree();
+    assert.deepEqual(cluster.findLeaders(), [1]);
+    cluster.running.get(3)!.mayLead = true;
+    await old.close();
+    await waitUntil("the process that may lead does", () => cluster.findLeaders().includes(3));
+    await cluster.close();
+    const { status, out, err } = await recorded(["validate", cluster.logDir], { algorithms: registry });
+    assert.equal(status, 0, out + err);
+  });
+}
+
 for (const [release, oldOptions, said] of [
   ["first", {}, /process 2 has a tick of 250 ms, and process 1 runs the first release, whose default is tickMs: 50/],
   ["second", { tickMs: 50 }, /process 2 has a tick of 250 ms, and process 1 of at most 125 ms/],

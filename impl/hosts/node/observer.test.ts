@@ -5,6 +5,8 @@ import { join } from "node:path";
 import { afterEach, describe, expect, test } from "vitest";
 import { freePorts } from "../../../model/cli/cluster/cluster.ts";
 import { until } from "../../../model/cli/cluster/leader-watch.ts";
+import { isSynodMessage } from "../../algorithms/synod/index.ts";
+import { synodModel } from "../../algorithms/synod/model.ts";
 import { createElector, createObserver, type Elector, type Observer, type ObserverOptions } from "./index.ts";
 
 const open: { close(): Promise<void> }[] = [];
@@ -17,10 +19,10 @@ async function addresses(): Promise<Readonly<Record<string, string>>> {
   return Object.fromEntries(ports.map((port, i) => [`web-${i}`, `127.0.0.1:${port}`]));
 }
 
-async function three(processes: Readonly<Record<string, string>>): Promise<readonly Elector[]> {
+async function three(processes: Readonly<Record<string, string>>, options: object = {}): Promise<readonly Elector[]> {
   const dataDir = mkdtempSync(join(tmpdir(), "interregnum-observed-"));
   const electors = await Promise.all(
-    Object.keys(processes).map((id) => createElector({ id, processes, dataDir, tickMs: 30 })),
+    Object.keys(processes).map((id) => createElector({ id, processes, dataDir, tickMs: 30, ...options })),
   );
   open.push(...electors);
   return electors;
@@ -62,6 +64,19 @@ describe("an observer of processes", () => {
     await watching.whenLed();
     await Promise.all(electors.map((elector) => elector.close()));
     expect(await until(() => watching.leaderName === null, 20_000)).toBe(true);
+  });
+
+  test("does not name a dead leader that the other processes still follow", { tags: "long" }, async () => {
+    const processes = await addresses();
+    const quiet = { onWarning: (): void => {}, onError: (): void => {} };
+    const electors = await three(processes, { algorithm: synodModel, isMessage: isSynodMessage, ...quiet });
+    await Promise.all(electors.map((elector) => elector.withLeader(() => {})));
+    const leader = electors.find(({ reign }) => reign !== null)!;
+    const others = electors.filter((elector) => elector !== leader);
+    await leader.close();
+    expect(await until(() => others.every(({ connected }) => !connected.includes(leader.id)), 20_000)).toBe(true);
+    expect((await observer({ processes })).leaderName).toBeNull();
+    expect(others.map(({ leadership }) => leadership.leader)).toEqual([leader.id, leader.id]);
   });
 
   test("reports once why it is refused", async () => {

@@ -8,12 +8,12 @@ import { raftProductionModel } from "../../../algorithms/raft-production/model.t
 import { createTabElector } from "../../browser/index.ts";
 import { createMemoryCluster } from "../../memory/index.ts";
 import { createElector } from "../../node/index.ts";
-import type { Participant } from "../../participant.ts";
+import type { FullParticipant } from "../../participant.ts";
 import { createStoreElector } from "../../store/index.ts";
 import { pageWith } from "../page.ts";
 import { Memory } from "../stores/servers/memory.ts";
 
-export type Member = Participant<AbortSignal> & {
+export type Member = FullParticipant<AbortSignal> & {
   readonly metrics: string;
   readonly isHealthy: boolean;
   readonly isReady: boolean;
@@ -22,6 +22,7 @@ export type Member = Participant<AbortSignal> & {
 export interface Settings {
   readonly size: number;
   readonly graceMs: number;
+  readonly mayLead?: boolean;
   readonly onError?: (error: unknown) => void;
 }
 

@@ -86,10 +86,10 @@ const program = `
 `;
 
 /** The script of a page, including the built package. */
-async function bundled(): Promise<string> {
+export async function bundled(contents: string): Promise<string> {
   const { outputFiles } = await build({
     absWorkingDir: root,
-    stdin: { contents: program, resolveDir: root },
+    stdin: { contents, resolveDir: root },
     bundle: true,
     format: "iife",
     platform: "browser",
@@ -112,7 +112,7 @@ export class Tabs {
   }
 
   static async open(): Promise<Tabs> {
-    const script = await bundled();
+    const script = await bundled(program);
     const { browser, stop } = await launched();
     const [context] = browser.contexts();
     const tabs = new Tabs(context!, stop);
@@ -138,9 +138,14 @@ export class Tabs {
   }
 
   /** Opens a tab that takes part. */
-  async tab(setup: Setup): Promise<Page> {
+  tab(setup: Setup): Promise<Page> {
+    return this.visit(urlOf(setup));
+  }
+
+  /** Opens a tab with a page that the test serves. */
+  async visit(url: string): Promise<Page> {
     const page = await this.#context.newPage();
-    await page.goto(urlOf(setup));
+    await page.goto(url);
     return page;
   }
 

@@ -68,6 +68,7 @@ export function createPortableElection(
   algorithm: object = {},
   mayResume = false,
   isPlain = false,
+  Kind: typeof Program = Program,
 ): Election<Shared> {
   return {
     leaseMs: 6 * tickMs,
@@ -81,7 +82,7 @@ export function createPortableElection(
     recoveryMs: 200 * tickMs,
     shared: () => ({ witness: new Witness() }),
     async process(_, self) {
-      const program = new Program(self, !hasFaults, mayResume);
+      const program = new Kind(self, !hasFaults, mayResume);
       const storage = new Disk(self, program, hasFaults);
       let isListening = false;
       const transport = overMessages({

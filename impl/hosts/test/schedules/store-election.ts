@@ -14,6 +14,7 @@ export function createStoreElection(
   create: typeof createStoreElector,
   hasFaults: boolean,
   news: "none" | "releases" | "disconnects" = "none",
+  Kind: typeof Program = Program,
 ): Election<{ readonly memory: Memory; readonly witness: Witness }> {
   return {
     leaseMs: 6 * tickMs,
@@ -28,7 +29,7 @@ export function createStoreElection(
     recoveryMs: 60 * tickMs,
     shared: () => ({ memory: new Memory(), witness: new Witness() }),
     async process({ memory }, self) {
-      const program = new Program(self, !hasFaults);
+      const program = new Kind(self, !hasFaults);
       const remote: Store = memory;
       const waiting = new Set<AbortSignal>();
       const track = <T>(signal: AbortSignal, answer: Promise<T>): Promise<T> => {

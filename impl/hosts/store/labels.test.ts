@@ -1,0 +1,41 @@
+/** A label is not an identity: a dead predecessor has the same one, and so may a live process. */
+import { afterEach, beforeEach, expect, test, vi } from "vitest";
+import { Memory } from "../test/stores/servers/memory.ts";
+import { identityOf } from "./identity.ts";
+import { askToResign, createStoreElector } from "./index.ts";
+
+const common = { name: "api", tickMs: 100 };
+const pass = (ticks: number): Promise<unknown> => vi.advanceTimersByTimeAsync(ticks * common.tickMs);
+
+beforeEach(() => void vi.useFakeTimers());
+afterEach(() => void vi.useRealTimers());
+
+test("A process does not name its dead predecessor, even after a late write and a request to resign", async () => {
+  const store = new Memory();
+  store.record = { epoch: 5, holder: identityOf("here"), leaseMs: 600, version: "first" };
+  const elector = await createStoreElector({ ...common, store, label: "here" });
+  const call = elector.withLeader((leader) => leader);
+  store.record = { ...store.record, version: "late" };
+  for (let tick = 0; elector.reign === null && tick < 20; tick++) {
+    expect(elector.leaderName).toBeNull();
+    if (tick === 2) await askToResign({ store, name: common.name });
+    await pass(1);
+  }
+  expect(await call).toMatchObject({ name: "here", epoch: 6, isSelf: true });
+});
+
+test.each([{ label: "shared" }, {}])("A process names a live leader with its own label: %j", async (options) => {
+  const store = new Memory();
+  const first = await createStoreElector({ ...common, store, ...options });
+  await pass(0.5);
+  const second = await createStoreElector({ ...common, store, ...options });
+  // Programs that run twice on one machine read the default label right after their start.
+  expect(second.leaderName).toBe("label" in options ? null : first.leaderName);
+  const call = vi.fn();
+  void second.withLeader(call);
+  await pass(1.5);
+  expect(call).not.toHaveBeenCalled();
+  await pass(1);
+  expect(call.mock.calls).toMatchObject([[{ name: first.leaderName, isSelf: false }]]);
+  expect(second.leaderName).toBe(first.leaderName);
+});

@@ -1,0 +1,80 @@
+// @module-tag long
+/** The program that forwards HTTP requests, from the text of its page, as real processes over PostgreSQL. */
+import { type ChildProcess, spawn } from "node:child_process";
+import { once } from "node:events";
+import { setTimeout as sleep } from "node:timers/promises";
+import { expect, onTestFinished, test, vi } from "vitest";
+import { atHome } from "../../../../docs/test/snippets.ts";
+import { freePorts } from "../../../../model/cli/cluster/cluster.ts";
+import { readRecipe } from "../recipe.ts";
+import { postgresKinds } from "./servers/kinds/postgres.ts";
+import { clientsFolder } from "./servers/kinds.ts";
+import { startPostgres } from "./servers/servers.ts";
+
+const isPassedOver = postgresKinds[0]!.missing !== null && process.env["INTERREGNUM_RUNTIMES"] !== "all";
+
+async function post(port: number, headers: Record<string, string> = {}): Promise<string> {
+  const response = await fetch(`http://127.0.0.1:${port}`, { method: "POST", body: "order", headers });
+  return `${response.status} ${await response.text()}`;
+}
+
+/** Posts until a leader answers, as the page tells clients to. */
+function reachLeader(port: number): Promise<{ readonly port: number; readonly epoch: number }> {
+  const attempt = async (): ReturnType<typeof reachLeader> => {
+    const answer = await post(port);
+    const found = /^200 .*:(\d+) has handled order in epoch (\d+)$/.exec(answer) ?? expect.unreachable(answer);
+    return { port: Number(found[1]), epoch: Number(found[2]) };
+  };
+  return vi.waitFor(attempt, { timeout: 60_000, interval: 100 });
+}
+
+test.skipIf(isPassedOver)(
+  "Requests reach the leader after a pause, a shutdown and a kill, and never loop",
+  async () => {
+    const server = await startPostgres();
+    const children = new Map<number, ChildProcess>();
+    onTestFinished(async () => {
+      for (const child of children.values()) child.kill("SIGKILL");
+      await server.close();
+    });
+    const program = atHome(readRecipe("with-leader.md", "Forward HTTP requests"), clientsFolder);
+    const start = (port: number): void => {
+      const env = { PORT: `${port}`, PGHOST: "127.0.0.1", PGPORT: `${server.port}`, PGUSER: "postgres" };
+      const options = ["--import", "tsx", "--input-type=module", "--eval", program];
+      children.set(port, spawn(process.execPath, options, { cwd: clientsFolder, env, stdio: "inherit" }));
+    };
+    const end = (port: number, signal: NodeJS.Signals): Promise<unknown> => {
+      const child = children.get(port)!;
+      children.delete(port);
+      child.kill(signal);
+      return once(child, "exit");
+    };
+    const findOther = (port: number): number => [...children.keys()].find((other) => other !== port)!;
+
+    for (const port of await freePorts(3)) start(port);
+    await Promise.all([...children.keys()].map(reachLeader));
+    const first = await reachLeader(findOther(0));
+    const follower = findOther(first.port);
+    expect(await reachLeader(follower)).toEqual(first);
+    expect(await post(follower, { "x-for-leader": "1" })).toBe("503 the leader has changed");
+
+    children.get(first.port)!.kill("SIGSTOP");
+    await sleep(100);
+    const missed = reachLeader(first.port);
+    expect(await post(follower)).toMatch(/^503 .*no longer known to lead/);
+    const second = await reachLeader(follower);
+    children.get(first.port)!.kill("SIGCONT");
+    expect((await missed).epoch).toBeGreaterThan(first.epoch);
+
+    expect(await end(second.port, "SIGTERM")).toEqual([0, null]);
+    const third = await reachLeader(first.port);
+    expect(third.epoch).toBeGreaterThan(second.epoch);
+
+    // The record still has the address of the new process. Its very first answer must be its own, as the leader.
+    await end(findOther(third.port), "SIGKILL");
+    await end(third.port, "SIGKILL");
+    start(third.port);
+    const answer = await vi.waitFor(() => post(third.port), { timeout: 60_000, interval: 50 });
+    expect(answer).toBe(`200 http://127.0.0.1:${third.port} has handled order in epoch ${third.epoch + 1}`);
+  },
+);
