@@ -16,6 +16,15 @@ function watchJob(machine: Machine, type: string, job: object): void {
   nextTick(() => "ondone" in job && machine.escape(`real I/O (${type})`, stack));
 }
 
+/** A handle of `node:zlib` uses the event loop only in `write`. Functions such as `gzipSync` call `writeSync`. */
+function watchCompression(machine: Machine, handle: object): void {
+  const write = Reflect.get(handle, "write") as (...values: readonly unknown[]) => unknown;
+  Reflect.set(handle, "write", (...values: readonly unknown[]): unknown => {
+    machine.escape("real I/O (ZLIB)");
+    return write.apply(handle, [...values]);
+  });
+}
+
 /**
  * Reports each real I/O to the process that starts it, and moves each real timer to its clock, until you call the
  * returned function.
@@ -29,6 +38,7 @@ export function watchEventLoop(): () => void {
       if (type === "Timeout" || type === "Immediate") adopted.push(adoptTimer(machine, resource));
       else if (!native.has(type)) return;
       else if (type.endsWith("REQUEST") && "run" in resource) watchJob(machine, type, resource);
+      else if (type === "ZLIB" && "write" in resource) watchCompression(machine, resource);
       else machine.escape(`real I/O (${type})`);
     },
   });

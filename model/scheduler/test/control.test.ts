@@ -9,6 +9,7 @@ import { access } from "node:fs/promises";
 import { Socket } from "node:net";
 import { devNull } from "node:os";
 import timers from "node:timers/promises";
+import { gunzipSync, gzip, gzipSync } from "node:zlib";
 import { afterEach, expect, test } from "vitest";
 import { type ElectionReport, exploreElection, loadUnderControl, type SearchOptions } from "../../testing/index.ts";
 
@@ -50,6 +51,7 @@ test.each([
   ["real I/O \\(FSREQPROMISE\\)", () => access(devNull), true],
   ["real I/O \\(writeFileSync\\)", () => writeFileSync(devNull, ""), true],
   ["real I/O \\(HASHREQUEST\\)", () => crypto.subtle.digest("SHA-256", new Uint8Array(1)), false],
+  ["real I/O \\(ZLIB\\)", () => gzip("text", () => {}), true],
   ["real I/O \\(fetch\\)", () => fetch("data:,"), true],
   ["real I/O \\(openSync\\)", () => openSync(devNull, "wx"), true],
   ["real I/O \\(write\\)", () => socket.write("text"), true],
@@ -62,6 +64,12 @@ test.each([
     code: "scheduler-escape",
     message: expect.stringMatching(new RegExp(`^no verdict: process 1 uses ${what} at .*${here}\n`)),
   });
+});
+
+test("Synchronous compression is no I/O", async () => {
+  let text = "";
+  await explore(() => (text = gunzipSync(gzipSync("text")).toString()), false);
+  expect(text).toBe("text");
 });
 
 test("Timers that were kept since before the check follow the simulated clock", async () => {
