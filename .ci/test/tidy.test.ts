@@ -19,7 +19,7 @@ const code = modulesOf("spec", "impl", "model", "proofs", "docs", ".ci", ".confi
 );
 
 /** Hosts that use clocks and random numbers, and so belong to a runtime. */
-const runtimes = /^impl\/hosts\/(node|portable|browser|store)\//;
+const runtimes = /^impl\/hosts\/(node|portable|browser|store)\/(?!spread\/reducer\/)/;
 const pure = modulesOf("spec", "impl", "model/checker").filter((file) => !isTest(file) && !runtimes.test(file));
 
 /** The words are put together from halves, so that this file can be checked, too. */

@@ -393,6 +393,6 @@ export class Lifecycle<Signal, Own extends Reign<Signal> = Reign<Signal>> {
 }
 
 /** Whether this is the error that `fetch`, timers and streams throw when their signal aborts. */
-function isAbort(error: unknown): boolean {
+export function isAbort(error: unknown): boolean {
   return (error as Error | null | undefined)?.name === "AbortError";
 }

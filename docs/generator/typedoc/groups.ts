@@ -25,6 +25,8 @@ export const groups: readonly Group[] = [
       "stores/README",
       "once",
       "once-claims",
+      "spread",
+      "spread-claims",
       "locks",
       "processes",
       "transports",

@@ -3,7 +3,7 @@
  * or a fixed list of members.
  *
  * @remarks
- * Begin with {@link createStoreElector}, or with {@link runOnce} for a cron job.
+ * Begin with {@link createStoreElector}, with {@link runOnce} for a cron job, or with {@link spread} to share work.
  *
  * @module interregnum/hosts/store
  */
@@ -68,4 +68,6 @@ export { type LastRun, readLastRun } from "./once/last-run.ts";
 export type { RunOnceOptions } from "./once/once-options.ts";
 export { type JobRun, type RunOnceResult, runOnce } from "./once/run-once.ts";
 export type { StoreElectorOptions, StoreObserverOptions } from "./options.ts";
+export type { SpreadOptions } from "./spread/options.ts";
+export { type KeyWork, type Spread, spread } from "./spread/spread.ts";
 export type { ElectionRecord, Store, StoredRecord } from "./store.ts";

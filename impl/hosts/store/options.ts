@@ -89,11 +89,15 @@ const kinds: Readonly<Record<keyof StoreElectorOptions, Kind>> = {
  */
 export function checkedOptions(
   given: StoreElectorOptions,
-  of: "createStoreElector" | "createStoreObserver" | "runOnce" | "readLastRun" | "askToResign",
+  of: "createStoreElector" | "createStoreObserver" | "runOnce" | "readLastRun" | "askToResign" | "spread",
   locate: (name: string) => string = String,
 ): Required<Omit<StoreElectorOptions, "firstEpoch">> & Pick<StoreElectorOptions, "firstEpoch"> {
   const fail = (what: string): HostError => new HostError("option", `${of}: ${what}`);
-  const options = readOptions(given, of === "createStoreElector" ? kinds : observerKinds, describeCaller(of));
+  const options = readOptions(
+    given,
+    of === "createStoreElector" || of === "spread" ? kinds : observerKinds,
+    describeCaller(of),
+  );
   const { store, name, tickMs = store?.defaultTickMs ?? 350, label = hostname(), firstEpoch } = options;
   const { report, warn } = errorsOf(options);
   if (typeof store?.read !== "function" || typeof store.write !== "function") {

@@ -3,9 +3,10 @@
  * The rules for every adapter, against real stores with their usual clients. If a store is missing, its tests are
  * skipped with the reason, or fail with INTERREGNUM_RUNTIMES=all.
  */
+import { randomUUID } from "node:crypto";
 import { inspect } from "node:util";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { askToResign, checkStore, runOnce, type Store } from "../../store/index.ts";
+import { askToResign, checkStore, runOnce, type Spread, type Store, spread } from "../../store/index.ts";
 import { Election, later, type Member, until } from "./election.ts";
 import type { OpenStore } from "./servers/kind.ts";
 import { type StoreKind, storeKinds, testDirectory } from "./servers/kinds.ts";
@@ -101,6 +102,33 @@ describe.concurrent.each(storeKinds.map((kind) => [kind.name, kind] as const))("
         expect(await call(stores[0]!, 60_000, true)).toBe("Error: down");
         for (const at of [60_000, 60_000, 0]) await call(stores[1]!, at, true);
         expect(runs).toEqual([0, 60_000, 60_000].map((at, index) => ({ at, epoch: runs[0]!.epoch + index })));
+      });
+
+      rule("spreads keys that need several records", true, async (election) => {
+        const keys = Array.from({ length: 120 }, () => `Ü/${randomUUID()}`);
+        const reigns = new Map<string, { readonly epoch: number; readonly signal: AbortSignal }>();
+        const errors: unknown[] = [];
+        const doubled: string[] = [];
+        const join = async (): Promise<Spread> => {
+          const options = { name: election.name, keys, ...calm, onError: errors.push.bind(errors), onWarning() {} };
+          const shards = await spread({ ...options, store: await open(election) }, (key, reign) => {
+            const last = reigns.get(key);
+            if (last !== undefined && !(last.signal.aborted && last.epoch < reign.epoch)) doubled.push(key);
+            reigns.set(key, reign);
+          });
+          election.defer(() => shards.close());
+          return shards;
+        };
+        const both = [await join(), await join()];
+        const reach = (shares: string): Promise<void> =>
+          until(
+            () => `the shares are ${shares}: ${errors.join("; ")}`,
+            () => both.map(({ owned }) => owned.length).join() === shares,
+          );
+        await reach("60,60");
+        await both[0]!.close();
+        await reach("0,120");
+        expect(doubled).toEqual([]);
       });
 
       rule("keeps its reign if one connection falls silent", hasServer, async (election) => {

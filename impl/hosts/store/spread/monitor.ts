@@ -1,0 +1,165 @@
+/** The health, the metrics and the complaints of one process of `spread`. Nothing here changes who owns a key. */
+import { type Family, formatMetrics, Meter } from "../../metrics.ts";
+import { HostError } from "../../portable/error.ts";
+import { hostTime } from "../../portable/time.ts";
+import { explainVacancy } from "../questions.ts";
+import type { Settings } from "./options.ts";
+import { isOwned, type Run, type Share } from "./reducer/share.ts";
+import { type Assignment, mostKeysTogether, mostSeats } from "./reducer/vocabulary.ts";
+import { leaseTicks } from "./seats.ts";
+
+/** The time without an owner or a seat that is reported, as in an election. */
+const vacancyTicks = 3 * leaseTicks;
+
+/** The metrics that mean the same as in an election. */
+const sharedMetrics = ["renewal_age_seconds", "errors_total", "healthy"];
+
+interface View {
+  readonly share: Share;
+  readonly assignment: Assignment;
+  readonly keys: ReadonlyMap<string, unknown>;
+  /** The last error of the store; `null` if there was an answer after it. */
+  readonly failure: string | null;
+}
+
+export class Monitor {
+  /** Whether all seats were taken when the process last looked for one. */
+  isFull = false;
+  readonly #settings: Settings;
+  readonly #look: () => View;
+  readonly #meter: Meter = new Meter(hostTime.steadyMs);
+  #starts = 0;
+  #ticks = 0;
+  /** The last tick in which the process was a member. */
+  #memberAt = 0;
+  /** The keys without an owner, each with the tick in which that began, and the view that they were computed from. */
+  #unowned: ReadonlyMap<string, number> = new Map();
+  #viewed: View | null = null;
+
+  constructor(settings: Settings, look: () => View) {
+    this.#settings = settings;
+    this.#look = look;
+  }
+
+  get isHealthy(): boolean {
+    const { stage, runs } = this.#look().share;
+    const isLeftOut = this.#ticks - this.#memberAt >= vacancyTicks && !this.#isMember();
+    return stage === "open" && !isLeftOut && !runs.some(({ status }) => status === "stuck");
+  }
+
+  get isReady(): boolean {
+    return this.isHealthy && this.#isMember();
+  }
+
+  get metrics(): string {
+    const { share, assignment, keys } = this.#look();
+    const count = (status: Run["status"]): number => share.runs.filter((run) => run.status === status).length;
+    const families: readonly Family[] = [
+      ["keys", "gauge", "The keys that this process was given.", keys.size],
+      ["keys_owned", "gauge", "The keys that this process owns.", share.runs.filter(isOwned).length],
+      [
+        "keys_unowned",
+        "gauge",
+        "Its keys for which this process knows no owner.",
+        this.#isMember() ? this.#findUnowned().size : keys.size,
+      ],
+      ["keys_failed", "gauge", "The keys that wait here after their work has thrown.", count("resting")],
+      ["keys_stuck", "gauge", "The keys whose work has not stopped in time.", count("stuck")],
+      ["key_starts_total", "counter", "How often this process has got a key.", this.#starts],
+      ["processes", "gauge", "The processes that share the keys.", assignment.members.length],
+      ...this.#meter.listFamilies(false, this.isHealthy).filter(([name]) => sharedMetrics.includes(name)),
+    ];
+    return formatMetrics(this.#settings.name, this.#settings.label, families);
+  }
+
+  noteStarts(count: number): void {
+    this.#starts += count;
+  }
+
+  noteRenewal(): void {
+    this.#meter.noteRenewal();
+  }
+
+  noteError(): void {
+    this.#meter.noteError();
+  }
+
+  report(error: unknown): void {
+    this.noteError();
+    this.#settings.onError(error);
+  }
+
+  reportStuck(runs: readonly Run[]): void {
+    const cause = `the work on ${describeKeys(runs.map(({ key }) => key))} still runs ${this.#settings.graceMs} ms after its signal aborted: another process may take over now. This process does not start that work again until it has ended`;
+    this.report(new HostError("work-stuck", `${cause}\nLet the work stop when its signal aborts; or raise graceMs.`));
+  }
+
+  /** Reports once if the process, or one of its keys, has been left out for too long. */
+  tick(): void {
+    if (this.#look().share.stage !== "open") return;
+    this.#ticks += 1;
+    const duration = `${vacancyTicks * this.#settings.tickMs} ms`;
+    if (!this.#isMember()) {
+      this.#viewed = null;
+      this.#unowned = new Map();
+      if (this.#ticks - this.#memberAt === vacancyTicks) this.report(this.#describeAbsence(duration));
+      return;
+    }
+    this.#memberAt = this.#ticks;
+    const overdue = [...this.#findUnowned()]
+      .filter(([, since]) => this.#ticks - since === vacancyTicks)
+      .map(([key]) => key);
+    if (overdue.length === 0) return;
+    const cause = `no process has owned ${describeKeys(overdue)} for ${duration}`;
+    this.report(new HostError("no-leader", `${cause}: ${this.#explain(overdue[0]!)}`));
+  }
+
+  #isMember(): boolean {
+    const { share, assignment } = this.#look();
+    return assignment.members.some(({ lease }) => lease === share.member?.lease);
+  }
+
+  #findUnowned(): ReadonlyMap<string, number> {
+    const view = this.#look();
+    if (view.assignment === this.#viewed?.assignment && view.keys === this.#viewed.keys) return this.#unowned;
+    const owned = new Set(view.assignment.entries.filter(({ owner }) => owner !== null).map(({ key }) => key));
+    const keys = [...view.keys.keys()].filter((key) => !owned.has(key));
+    this.#unowned = new Map(keys.map((key) => [key, this.#unowned.get(key) ?? this.#ticks]));
+    this.#viewed = view;
+    return this.#unowned;
+  }
+
+  #describeAbsence(duration: string): HostError {
+    const cause = `this process has not been able to take part for ${duration}`;
+    const { share, failure } = this.#look();
+    if (this.isFull) {
+      const remedy = "Run fewer processes, or divide the processes and their keys among several names.";
+      return new HostError("members", `${cause}: spread takes at most ${mostSeats} processes\n${remedy}`);
+    }
+    const why = share.runs.some(({ status }) => status === "stopping")
+      ? "it has lost its lease, and waits for its work\nLet the work stop when its signal aborts; or lower graceMs."
+      : explainVacancy(failure);
+    return new HostError("no-leader", `${cause}: ${why}`);
+  }
+
+  #explain(key: string): string {
+    const { share, assignment, failure } = this.#look();
+    const isListed = assignment.entries.some((entry) => entry.key === key);
+    if (!isListed && assignment.entries.length >= mostKeysTogether) {
+      return `all processes together have more than ${mostKeysTogether} different keys\nGive them the same keys, or use several names.`;
+    }
+    if (!isListed && share.keys.length === 0) {
+      return "mayLead is false in each process that has the key\nSet mayLead to true in one of them.";
+    }
+    if (share.keys.length > 0 && !share.runs.some((run) => run.key === key)) return explainVacancy(failure);
+    return "the work has failed or is stuck in each process that may take the key\nSee the earlier errors of the work.";
+  }
+}
+
+function describeKeys(keys: readonly string[]): string {
+  const shown = keys
+    .slice(0, 3)
+    .map((key) => JSON.stringify(key.slice(0, 80)))
+    .join(", ");
+  return `the key${keys.length === 1 ? "" : "s"} ${shown}${keys.length > 3 ? ` and ${keys.length - 3} more` : ""}`;
+}

@@ -1,0 +1,42 @@
+/** The requests of one process of `spread`, which has many records. */
+import { HostError } from "../../portable/error.ts";
+import { type Listeners, Requests } from "../requests.ts";
+import type { Store } from "../store.ts";
+
+export class Records extends Requests {
+  /** The name of the assignment's record. The names of all other records begin with it. */
+  readonly root: string;
+  /** How many requests `map` sends at once. More would make renewals wait in the adapter's queue. */
+  readonly width: number;
+
+  constructor(store: Store, name: string, tickMs: number, listeners: Listeners) {
+    super(store, tickMs, Number.POSITIVE_INFINITY, listeners);
+    this.root = `${name}.spread`;
+    this.width = store.gathersRequests === true ? 128 : 8;
+  }
+
+  /** Makes a request for each item, a limited number at a time. */
+  async map<Item, Answer>(items: readonly Item[], ask: (item: Item, at: number) => Promise<Answer>): Promise<Answer[]> {
+    const answers: Answer[] = [];
+    const waiting = items.entries();
+    const serve = async (): Promise<void> => {
+      for (const [at, item] of waiting) answers[at] = await ask(item, at);
+    };
+    await Promise.all(Array.from({ length: Math.min(this.width, items.length) }, serve));
+    return answers;
+  }
+
+  /** Reports other data in the place of a record. For the caller, that is a request without an answer. */
+  reportForeign(name: string): undefined {
+    const cause = `the record ${JSON.stringify(name)} was not written by this version of spread`;
+    this.report(
+      new HostError("record", `${cause}\nGive spread another name, or delete the record if nothing needs it.`),
+    );
+    return undefined;
+  }
+}
+
+/** The longest name that a record can get. */
+export function locateLongest(name: string): string {
+  return `${name}.spread.report-255.0a9999`;
+}

@@ -1,0 +1,103 @@
+/**
+ * Computes the next assignment. A key moves in two changes: the first revokes it, and the second gives it to the next
+ * owner once the old one has reported that its work has ended, or has lost its seat.
+ */
+import { balance, listTakers } from "./balance.ts";
+import { type Assignment, type Entry, type Member, mostKeysTogether, type Report } from "./vocabulary.ts";
+
+/** A report, prepared for looking up keys. */
+interface Standing {
+  readonly seen: number;
+  readonly keys: readonly string[];
+  readonly held: ReadonlySet<string>;
+  readonly refused: ReadonlySet<string>;
+}
+
+/** The members by their seats. The value is `null` if a member's report is not known. */
+type Standings = ReadonlyMap<number, Standing | null>;
+
+/**
+ * @param members - all members of `before` that may still hold their seats, and new ones
+ * @returns `before` itself if nothing changes
+ */
+export function assign(
+  before: Assignment,
+  members: readonly Member[],
+  reports: readonly Report[],
+  firstEpoch: number,
+): Assignment {
+  const standings: Standings = new Map(members.map((member) => [member.seat, findStanding(member, reports)]));
+  const leases = new Set(members.map(({ lease }) => lease));
+  const staying = new Set(before.members.filter(({ lease }) => leases.has(lease)).map(({ seat }) => seat));
+  const takers = listTakers([...standings].map(([seat, standing]) => [seat, standing?.keys ?? []]));
+  const released = before.entries.map((entry) => (isInUse(entry, staying, standings) ? entry : disown(entry)));
+  const all = addKeys(released, [...takers.keys()]);
+
+  // One failed read must not move a whole share. So the keys of a member without a report stay where they are.
+  const isFrozen = ({ home }: Entry): boolean => home !== null && standings.get(home) === null;
+  const homes = balance(
+    all.filter((entry) => !isFrozen(entry)),
+    takers,
+  );
+  const epoch = Math.max(before.epoch + 1, firstEpoch);
+  const entries = all
+    .map((entry, at): Entry => {
+      if (isFrozen(entry)) return entry;
+      const placed = { ...entry, home: homes.get(entry.key) ?? null };
+      return direct(placed, chooseOwner(placed, takers.get(entry.key) ?? [], standings, at), epoch);
+    })
+    .filter(({ home, owner }) => home !== null || owner !== null);
+
+  const hasSameMembers = staying.size === members.length && staying.size === before.members.length;
+  return hasSameMembers && areSame(entries, before.entries) ? before : { epoch, members, entries };
+}
+
+function findStanding(member: Member, reports: readonly Report[]): Standing | null {
+  const report = reports.find(({ lease }) => lease === member.lease);
+  return report === undefined ? null : { ...report, held: new Set(report.held), refused: new Set(report.refused) };
+}
+
+/** Whether the owner may work on the key, now or later. */
+function isInUse({ key, owner, epoch }: Entry, staying: ReadonlySet<number>, standings: Standings): boolean {
+  if (owner === null || !staying.has(owner)) return false;
+  const standing = standings.get(owner) ?? null;
+  return standing === null || standing.seen < epoch || standing.held.has(key);
+}
+
+function disown({ key, home }: Pick<Entry, "key" | "home">): Entry {
+  return { key, home, owner: null, epoch: 0, isRevoked: false };
+}
+
+function addKeys(entries: readonly Entry[], keys: readonly string[]): readonly Entry[] {
+  const known = new Set(entries.map(({ key }) => key));
+  const added = keys.filter((key) => !known.has(key)).slice(0, mostKeysTogether - entries.length);
+  return [...entries, ...added.map((key) => disown({ key, home: null }))].sort((a, b) => (a.key < b.key ? -1 : 1));
+}
+
+/**
+ * A key belongs at its home. While the home refuses it, another process stands in. The key still counts for its home,
+ * so a key that fails everywhere never moves a healthy one.
+ *
+ * @param turn - spreads many such keys over the processes
+ */
+function chooseOwner(entry: Entry, takers: readonly number[], standings: Standings, turn: number): number | null {
+  const { key, home, owner } = entry;
+  const isWilling = (seat: number): boolean => !standings.get(seat)!.refused.has(key);
+  if (home === null || isWilling(home)) return home;
+  const willing = takers.filter(isWilling);
+  if (owner !== null && (standings.get(owner) === null || willing.includes(owner))) return owner;
+  // Homes are dealt in turn, too. The multiples of the golden ratio have no period that could match theirs.
+  return willing[Math.floor(((turn * 0.618_033_988_75) % 1) * willing.length)] ?? null;
+}
+
+/** Takes the next step that brings a key to a seat. */
+function direct(entry: Entry, seat: number | null, epoch: number): Entry {
+  if (entry.owner !== null) return { ...entry, isRevoked: entry.owner !== seat };
+  return seat === null ? entry : { ...entry, owner: seat, epoch };
+}
+
+function areSame(these: readonly Entry[], those: readonly Entry[]): boolean {
+  const isSame = (a: Entry, b: Entry): boolean =>
+    a.key === b.key && a.home === b.home && a.owner === b.owner && a.epoch === b.epoch && a.isRevoked === b.isRevoked;
+  return these.length === those.length && these.every((entry, at) => isSame(entry, those[at]!));
+}

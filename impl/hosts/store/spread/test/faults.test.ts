@@ -1,0 +1,197 @@
+/** `spread` with dead processes, a failing store and lost records. `Fleet` checks the owner and epoch of each start. */
+import { createHash } from "node:crypto";
+import fc from "fast-check";
+import { describe, expect, test } from "vitest";
+import { countRuns } from "../../../../../.config/runs.ts";
+import { deliverSoon, Fleet, listKeys, type Peer, sleep, tickMs, whenAborted } from "./fleet.ts";
+
+/** These need several pages. */
+const keys = listKeys(120).map((key) => createHash("sha256").update(key).digest("hex"));
+const refuse = (): Promise<never> => Promise.reject(new Error("connection refused"));
+
+/** Four processes at rest. The first is the coordinator. */
+const withFour = (tell: (fleet: Fleet) => Promise<void>): Promise<void> =>
+  Fleet.run(async (fleet) => {
+    await fleet.join(4, { keys });
+    await fleet.settle();
+    await tell(fleet);
+  });
+
+test.each([
+  ["another process", [2], 8],
+  ["the coordinator", [0], 8],
+  ["the coordinator and two others", [0, 1, 3], 10],
+])("After a kill of %s, only their keys move", (_, victims, mostTicks) =>
+  withFour(async (fleet) => {
+    for (const peer of victims.map((at) => fleet.peers[at]!)) fleet.kill(peer);
+    const { moves, ticks } = await fleet.settle();
+    expect([moves, new Set(fleet.shares), fleet.codes]).toEqual([
+      30 * victims.length,
+      new Set([120 / fleet.peers.length]),
+      [],
+    ]);
+    expect(ticks).toBeLessThan(mostTicks + 0.2);
+  }),
+);
+
+test("After a kill of all, new processes wait for one lease", () =>
+  withFour(async (fleet) => {
+    for (const peer of fleet.peers) fleet.kill(peer);
+    await fleet.join(2, { keys });
+    const { moves, ticks } = await fleet.settle();
+    expect([moves, fleet.shares]).toEqual([120, [60, 60]]);
+    expect(ticks).toBeLessThan(8);
+  }));
+
+test("Processes with different ticks wait for the lease that the holder has asked for", () =>
+  withFour(async (fleet) => {
+    const slow = await fleet.join(1, { keys, tickMs: 8 * tickMs });
+    await fleet.pass(60);
+    expect([(await fleet.settle()).moves, new Set(fleet.shares)]).toEqual([0, new Set([24])]);
+    slow.deliver = refuse;
+    await fleet.pass(60);
+    expect(fleet.shares).toEqual([30, 30, 30, 30, 0]);
+  }));
+
+describe("If the store fails", () => {
+  test.each(["read", "write"])("for long, each key starts again where it was: from a %s on", (failing) =>
+    withFour(async (fleet) => {
+      const before = fleet.peers.map(({ shards }) => shards.owned);
+      for (const peer of fleet.peers)
+        peer.deliver = (act, _, verb) => (verb === "write" || verb === failing ? refuse() : act());
+      await fleet.pass(4.1);
+      expect(fleet.shares).toEqual([0, 0, 0, 0]);
+      await fleet.pass(40);
+      expect(fleet.peers[1]!.errors.map(({ code, message }) => code ?? message)).toEqual([
+        "connection refused",
+        "no-leader",
+      ]);
+      expect(fleet.peers[1]!.shards.isHealthy).toBe(false);
+      for (const peer of fleet.peers) {
+        peer.deliver = deliverSoon;
+        await fleet.pass(1);
+      }
+      await fleet.settle();
+      expect(fleet.peers.map(({ shards }) => shards.owned)).toEqual(before);
+    }),
+  );
+
+  test("for two ticks, no work stops", () =>
+    withFour(async (fleet) => {
+      for (const peer of fleet.peers) peer.deliver = refuse;
+      await fleet.pass(2);
+      for (const peer of fleet.peers) peer.deliver = deliverSoon;
+      expect((await fleet.settle()).moves).toBe(0);
+    }));
+
+  test.each([/spread$/, /report/])("for the coordinator's requests for %s, the others go on without it", (names) =>
+    withFour(async (fleet) => {
+      fleet.peers[0]!.deliver = (act, name) => (names.test(name) ? refuse() : deliverSoon(act));
+      fleet.kill(fleet.peers[3]!);
+      await fleet.pass(40);
+      expect(fleet.shares.reduce((a, b) => a + b)).toBe(120);
+    }),
+  );
+
+  test("to answer, close returns after 4 ticks and leaves no timer", () =>
+    withFour(async (fleet) => {
+      for (const peer of fleet.peers) peer.deliver = () => new Promise(() => {});
+      const closed = Promise.all(fleet.peers.map((peer) => fleet.close(peer)));
+      await fleet.pass(4.1);
+      expect(fleet.countTimers()).toBe(0);
+      await closed;
+    }));
+});
+
+describe("If the store loses", () => {
+  test.each([
+    ["all records", /./],
+    ["the assignment", /spread$/],
+    ["a page of the assignment", /spread\.1[ab]0$/],
+    ["a seat", /seat-1/],
+    ["all seats", /seat/],
+    ["the reports", /report/],
+  ])("%s, the keys are shared again", (_, names) =>
+    withFour(async (fleet) => {
+      const lost = [...fleet.shelf.records.keys()].filter((name) => names.test(name));
+      expect(lost).not.toEqual([]);
+      for (const name of lost) fleet.shelf.records.delete(name);
+      fleet.peers[1]!.deliver = refuse;
+      await fleet.pass(8);
+      fleet.peers[1]!.deliver = deliverSoon;
+      await fleet.join(1, { keys: [...keys, ...listKeys(5)] });
+      await fleet.pass(40);
+      expect(fleet.shares).toEqual([25, 25, 25, 25, 25]);
+    }),
+  );
+
+  test("its last writes, each process reports that, and epochs still rise", () =>
+    withFour(async (fleet) => {
+      const backup = new Map(fleet.shelf.records);
+      void fleet.close(fleet.peers[0]!);
+      await fleet.settle();
+      for (const [name, record] of backup) fleet.shelf.records.set(name, record);
+      await fleet.pass(30);
+      expect([fleet.shares, fleet.codes]).toEqual([
+        [40, 40, 40],
+        ["record", "record", "record"],
+      ]);
+    }));
+});
+
+test.each(["orders.spread", "orders.spread.seat-0"])("Other data in %s are reported, and stay", (name) =>
+  Fleet.run(async (fleet) => {
+    const record = { epoch: 3, holder: "web-1", leaseMs: 100, version: "other" };
+    fleet.shelf.records.set(name, record);
+    await fleet.join(1, { keys });
+    await fleet.pass(30);
+    expect([fleet.codes[0], fleet.shelf.records.get(name)]).toEqual(["record", record]);
+  }),
+);
+
+test("After any faults and changes, each key has an owner, and the shares are even and still", {
+  tags: ["random", "long"],
+}, () => {
+  const deeds = ["join", "join", "kill", "close", "toggle", "keys", "flaky", "slow", "cut", "heal"] as const;
+  const step = fc.tuple(fc.constantFrom(...deeds), fc.nat(119), fc.nat(50));
+  const dice = fc.array(fc.noBias(fc.nat(99)), { minLength: 53, maxLength: 53 });
+  const property = fc.asyncProperty(fc.array(step, { minLength: 8, maxLength: 25 }), dice, (steps, rolls) =>
+    Fleet.run(async (fleet) => {
+      let rolled = 0;
+      const roll = (): number => rolls[rolled++ % rolls.length]!;
+      const join = (count: number): Promise<Peer> =>
+        fleet.join(count, { keys }, (_, { signal }) => whenAborted(signal).then(() => sleep(10 * roll())));
+      const ways: Readonly<Record<string, Peer["deliver"]>> = {
+        flaky: (act) =>
+          roll() < 8 ? refuse() : roll() < 8 ? act().then(refuse) : roll() < 8 ? act().then(act) : deliverSoon(act),
+        slow: (act) =>
+          sleep(roll() ** 4 / 30_000)
+            .then(act)
+            .finally(() => sleep(roll() ** 4 / 60_000)),
+        cut: () => new Promise(() => {}),
+        heal: deliverSoon,
+      };
+      await join(3);
+      for (const [deed, number, tenths] of steps) {
+        const peer = fleet.peers[number % fleet.peers.length];
+        if (deed === "join" || peer === undefined) await join(1);
+        else if (deed === "kill" || deed === "close") void fleet[deed](peer);
+        else if (deed === "toggle") peer.shards.mayLead = !peer.shards.mayLead;
+        else if (deed === "keys") peer.shards.keys = [...keys.slice(number), ...listKeys(tenths)];
+        else peer.deliver = ways[deed]!;
+        await fleet.pass(tenths / 10);
+      }
+      await join(1);
+      for (const peer of fleet.peers) {
+        peer.deliver = deliverSoon;
+        Object.assign(peer.shards, { keys, mayLead: true });
+      }
+      await fleet.pass(50);
+      expect((await fleet.settle()).moves).toBe(0);
+      expect(fleet.peers.flatMap(({ shards }) => shards.owned).sort()).toEqual(keys.toSorted());
+      expect(Math.max(...fleet.shares) - Math.min(...fleet.shares)).toBeLessThan(2);
+      expect(fleet.codes).not.toContain("record");
+    }),
+  );
+  return fc.assert(property, { numRuns: Math.ceil(countRuns(400) / 5) });
+});

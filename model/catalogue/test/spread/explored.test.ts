@@ -1,0 +1,154 @@
+/** Explores the reducers of `spread`. Also changes their lines, to see that each claim can fail. */
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { describe, expect, test } from "vitest";
+import * as round from "../../../../impl/hosts/store/spread/reducer/round.ts";
+import * as seat from "../../../../impl/hosts/store/spread/reducer/seat.ts";
+import * as share from "../../../../impl/hosts/store/spread/reducer/share.ts";
+import { loadPlanted } from "../../../../impl/hosts/test/schedules/planted.ts";
+import type { Model } from "../../../../spec/model.ts";
+import { calmScenario, explore, type Scenario } from "../../../checker/index.ts";
+import { exploreNaively } from "../../../checker/test/naive/explore.ts";
+import { anyModel } from "../../registry.ts";
+import { createSpreadModel } from "./claims.ts";
+import { createSeatModel } from "./seat.ts";
+import type { Setting } from "./surroundings.ts";
+
+const page = readFileSync(join(import.meta.dirname, "../../../../docs/elect/spread-claims.md"), "utf8");
+const reducers = { ...round, ...share, ...seat };
+
+const settings = {
+  start: { keys: ["ab", "ab"], settled: 0, kinds: [], faults: 0 },
+  join: { keys: ["ab", "ab"], settled: 1, kinds: ["crashes", "is quiet", "gets no answer"], faults: 1 },
+  pause: { keys: ["ab", "ab"], settled: 2, kinds: ["pauses"], faults: 1 },
+  deployment: { keys: ["ab", "bc", "a"], settled: 2, kinds: [], faults: 0 },
+  "two faults": { keys: ["ab", "ab"], settled: 1, kinds: ["crashes", "pauses"], faults: 2, isCoarse: true },
+  "three processes": {
+    keys: ["abc", "abc", "abc"],
+    settled: 2,
+    kinds: ["crashes", "pauses"],
+    faults: 1,
+    isCoarse: true,
+  },
+  changes: { keys: ["ab", "ab"], settled: 1, kinds: ["closes", "drops a key", "returns"], faults: 2, isCoarse: true },
+  "bad work": { keys: ["a", "a"], settled: 2, kinds: ["pauses", "throws", "hangs"], faults: 2, isCoarse: true },
+} as const satisfies Record<string, Setting>;
+type Name = keyof typeof settings | "seat";
+
+function prepare(name: Name, used: typeof reducers): { readonly model: Model; readonly scenario: Scenario } {
+  const model = name === "seat" ? createSeatModel(used, 4) : createSpreadModel(used, settings[name]);
+  const requests = name === "seat" ? 0 : settings[name].faults;
+  return { model: anyModel(model), scenario: { ...calmScenario, nodes: 1, timing: "asynchronous", requests } };
+}
+
+function describeSetting({ keys, settled, kinds, faults, isCoarse }: Setting): string {
+  const faulty = faults === 0 ? "none" : `${faults} of: ${kinds.join(", ")}`;
+  return `| ${keys.join(", ")} | ${keys.length - settled} | ${faulty} | ${isCoarse ? "coarse" : "fine"} |`;
+}
+
+describe("every claim holds and has its witness, in as many states as the page says", { tags: "long" }, () => {
+  test.each(["seat", ...Object.keys(settings)] as Name[])("%s", (name) => {
+    const { model, scenario } = prepare(name, reducers);
+    const { verdicts, states, transitions, exhaustive } = explore(model, scenario);
+    expect(verdicts.filter(({ verdict }) => verdict !== "holds").map(({ claim }) => claim)).toEqual([]);
+    expect([verdicts.length, exhaustive]).toEqual([2 * model.claims.length, true]);
+    expect(exploreNaively({ ...model, claims: [] }, scenario)).toMatchObject({ states, transitions });
+    const count = states.toLocaleString("en");
+    expect(page).toContain(
+      name === "seat" ? `4 writes and ${count} states` : `${describeSetting(settings[name])} ${count} |`,
+    );
+  });
+});
+
+/** A mistake, its setting, the first words of the claim that detects it, and the file with its change. */
+const mistakes: readonly (readonly [
+  name: string,
+  setting: Name,
+  claim: string,
+  file: string,
+  from: string,
+  to: string,
+])[] = [
+  ["a late answer counts", "seat", "while a process", "seat", "!answer.isInTime || ", ""],
+  ["a tenure never ends", "seat", "while a process", "seat", '{ type: "extend" }, ', ""],
+  ["an old answer counts", "seat", "after a process", "seat", " && isSame(state.attempt, event.attempt)", ""],
+  [
+    "a seat is left while it is being taken",
+    "seat",
+    "after a process",
+    "seat",
+    'state.phase === "none" ? [state, {',
+    'state.phase !== "holding" ? [noSeat, {',
+  ],
+  [
+    "a key starts again in its old epoch",
+    "bad work",
+    "one owner",
+    "share",
+    "epoch > share.seen",
+    "epoch >= share.seen",
+  ],
+  [
+    "every owner gets the first epoch",
+    "join",
+    "one owner",
+    "assign",
+    "owner: seat, epoch }",
+    "owner: seat, epoch: 1 }",
+  ],
+  ["an old report frees a key", "start", "at most one", "assign", "standing.seen < epoch || ", ""],
+  [
+    "a missing report frees a key",
+    "join",
+    "a move waits",
+    "assign",
+    "standing === null || standing.seen < epoch || standing.held.has(key)",
+    "standing !== null && (standing.seen < epoch || standing.held.has(key))",
+  ],
+  ["a seat that was not read counts as free", "join", "at most one", "round", "!leases.has(seat) || ", ""],
+  ["a late process is evicted", "join", "at most one", "round", 'seat.age === "expired"', 'seat.age !== "fresh"'],
+  [
+    "a new lease uses the keys of the old one",
+    "two faults",
+    "one owner",
+    "share",
+    "members.find(({ lease }) => lease === share.member?.lease)?.seat",
+    "share.member?.seat",
+  ],
+  ["a move does not wait", "join", "a move waits", "share", ' || run.status === "stopping"', ""],
+  ["close does not wait", "changes", "a move waits", "share", " && !after.runs.some(isHeld)", ""],
+  ["a new lease does not wait", "two faults", "a move waits", "share", " && !runs.some(isHeld)", ""],
+  ["a key starts after it was dropped", "changes", "a process owns", "share", " && accepted.has(key)", ""],
+  ["a key starts beside its stuck work", "bad work", "a process owns", "share", 'stopping: "stuck"', "stopping: null"],
+  ["nothing is revoked", "join", "eventually", "assign", "entry.owner !== seat", "false"],
+  ["shares may differ by two", "join", "eventually", "balance", "receiver.size < 2", "receiver.size < 3"],
+  ["a dead coordinator is not noticed", "join", "eventually", "round", ' && seen.age === "fresh"', ""],
+  [
+    "keys move without end",
+    "bad work",
+    "eventually",
+    "balance",
+    "home !== null && group.includes(home)) add(loads.get(home)!",
+    "home !== null && group.includes(home)) add(loads.get(entries[0]!.owner === home ? group.find((seat) => seat !== home) ?? home : home)!",
+  ],
+];
+
+describe("a planted mistake is detected", { tags: "long" }, () => {
+  test.each(mistakes)("%s", async (_, name, words, file, from, to) => {
+    const locate = (each: string): string => `store/spread/reducer/${each}.ts`;
+    const loading = ["round", "share", "seat"].map((each) => loadPlanted(locate(each), [locate(file), from, to]));
+    const { model, scenario } = prepare(name, Object.assign({}, ...(await Promise.all(loading))));
+    // The search would go on for a witness that the mistake has made unreachable.
+    const { witness: _witness, ...claim } = model.claims.find((each) => each.name.startsWith(words))!;
+    expect(explore({ ...model, claims: [claim] }, scenario).verdicts).toMatchObject([{ verdict: "violated" }]);
+  });
+});
+
+test("each claim has a planted mistake, and stands on the page with its witness", () => {
+  for (const { name, witness } of (["seat", "start"] as const).flatMap(
+    (each) => prepare(each, reducers).model.claims,
+  )) {
+    expect(mistakes.filter(([, , words]) => name.startsWith(words))).not.toEqual([]);
+    expect(page).toContain(`| ${name} | ${witness!.name} |`);
+  }
+});
