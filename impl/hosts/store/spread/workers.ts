@@ -15,7 +15,9 @@ const steadyMs = 30_000;
 
 interface Call {
   readonly key: string;
-  readonly reign: ReignWithEpoch<AbortSignal>;
+  readonly epoch: number;
+  /** `null` before the work has begun, and once its signal aborts. */
+  reign: ReignWithEpoch<AbortSignal> | null;
   readonly controller: AbortController;
   readonly begunMs: number;
   hasEnded: boolean;
@@ -46,7 +48,7 @@ export class Workers {
   constructor(setup: Setup) {
     this.#setup = setup;
     const { [this.#functionName]: invoke } = {
-      [this.#functionName]: async ({ key, reign }: Call): Promise<void> => void (await setup.work(key, reign)),
+      [this.#functionName]: async ({ key, reign }: Call): Promise<void> => void (await setup.work(key, reign!)),
     };
     this.#invoke = keepContext(invoke!);
   }
@@ -58,15 +60,21 @@ export class Workers {
 
   /** The reign of a key whose work has begun, until its signal aborts. */
   findReign(key: string): ReignWithEpoch<AbortSignal> | null {
-    const call = this.#calls.get(key);
-    return call === undefined || call.reign.signal.aborted || this.#unstarted.has(call) ? null : call.reign;
+    return this.#calls.get(key)?.reign ?? null;
   }
 
   start(runs: readonly Run[]): void {
     for (const { key, epoch } of runs) {
       const controller = new AbortController();
-      const reign = { epoch, signal: controller.signal };
-      const call = { key, reign, controller, begunMs: hostTime.steadyMs(), hasEnded: false, cancelTimer() {} };
+      const call = {
+        key,
+        epoch,
+        reign: null,
+        controller,
+        begunMs: hostTime.steadyMs(),
+        hasEnded: false,
+        cancelTimer() {},
+      };
       this.#calls.set(key, call);
       this.#unstarted.add(call);
     }
@@ -79,6 +87,8 @@ export class Workers {
       if (hostTime.steadyMs() - call.begunMs >= steadyMs) this.#failures.delete(call.key);
       if (this.#unstarted.delete(call)) this.#end(call, "returned");
       if (!call.hasEnded) call.cancelTimer = hostTime.wait(this.#setup.graceMs, () => this.#note("overdue", call));
+      if (call.reign === null) continue;
+      call.reign = null;
       call.controller.abort(error);
     }
   }
@@ -106,11 +116,13 @@ export class Workers {
   }
 
   async #run(call: Call): Promise<void> {
+    const { signal } = call.controller;
+    call.reign = { epoch: call.epoch, signal };
     try {
       await this.#invoke(call);
       this.#end(call, "returned");
     } catch (error) {
-      const isAborted = call.reign.signal.aborted;
+      const isAborted = signal.aborted;
       this.#end(call, isAborted ? "returned" : "failed");
       if (!(isAborted && isAbort(error))) this.#setup.onError(error);
     }

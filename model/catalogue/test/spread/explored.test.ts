@@ -121,7 +121,7 @@ const mistakes: readonly (readonly [
   ["a key starts after it was dropped", "changes", "a process owns", "share", " && accepted.has(key)", ""],
   ["a key starts beside its stuck work", "bad work", "a process owns", "share", 'stopping: "stuck"', "stopping: null"],
   ["nothing is revoked", "join", "eventually", "assign", "entry.owner !== seat", "false"],
-  ["shares may differ by two", "join", "eventually", "balance", "receiver.size < 2", "receiver.size < 3"],
+  ["shares may differ by two", "join", "eventually", "balance", "receiver.keys.length < 2", "receiver.keys.length < 3"],
   ["a dead coordinator is not noticed", "join", "eventually", "round", ' && seen.age === "fresh"', ""],
   [
     "keys move without end",

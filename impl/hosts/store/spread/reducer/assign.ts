@@ -2,7 +2,7 @@
  * Computes the next assignment. A key moves in two changes: the first revokes it, and the second gives it to the next
  * owner once the old one has reported that its work has ended, or has lost its seat.
  */
-import { balance, listTakers } from "./balance.ts";
+import { areEqual, balance, listTakers } from "./balance.ts";
 import { type Assignment, type Entry, type Member, mostKeysTogether, type Report } from "./vocabulary.ts";
 
 /** A report, prepared for looking up keys. */
@@ -17,10 +17,33 @@ interface Standing {
 type Standings = ReadonlyMap<number, Standing | null>;
 
 /**
+ * The members and reports with which an assignment was found to need no change. To compute that again in each tick
+ * would take a tenth of a processor with 10,000 keys.
+ */
+const settled = new WeakMap<Assignment, readonly (readonly string[])[]>();
+
+/**
  * @param members - all members of `before` that may still hold their seats, and new ones
  * @returns `before` itself if nothing changes
  */
 export function assign(
+  before: Assignment,
+  members: readonly Member[],
+  reports: readonly Report[],
+  firstEpoch: number,
+): Assignment {
+  const inputs = [
+    members.map(({ seat, lease }) => `${seat} ${lease}`),
+    ...reports.flatMap(({ lease, seen, keys, held, refused }) => [[`${seen} ${lease}`], keys, held, refused]),
+  ];
+  const known = settled.get(before);
+  if (known?.length === inputs.length && known.every((list, at) => areEqual(list, inputs[at]!))) return before;
+  const after = computeNext(before, members, reports, firstEpoch);
+  if (after === before) settled.set(before, inputs);
+  return after;
+}
+
+function computeNext(
   before: Assignment,
   members: readonly Member[],
   reports: readonly Report[],

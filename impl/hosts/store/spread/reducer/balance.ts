@@ -5,15 +5,17 @@
  * shares between them each pass a key on. Every such step lowers the sum of the squares of the shares. So the steps
  * come to an end, and balancing the result again changes nothing.
  */
-import type { Entry } from "./vocabulary.ts";
+import { type Entry, mostSeats } from "./vocabulary.ts";
 
-/** The seats that accept a key. Keys with the same seats share one array, and are handled as a group. */
+/** The seats that accept a key. Keys with the same seats share one array. */
 type Takers = readonly number[];
 
 interface Load {
-  size: number;
-  /** The keys by their takers. The last key of a group moves first. */
-  readonly groups: Map<Takers, string[]>;
+  readonly seat: number;
+  /** The last key that a receiver accepts moves first. */
+  readonly keys: (readonly [string, Takers])[];
+  /** For each seat, how many of these keys it accepts. So the search for a receiver does not go through the keys. */
+  readonly offers: number[];
 }
 
 /** The takers of each key. */
@@ -25,14 +27,19 @@ export function listTakers(lists: readonly (readonly [seat: number, keys: readon
     if (kind === undefined) kinds.push({ keys, seats: [seat] });
     else kind.seats.push(seat);
   }
-  const takers = new Map<string, Takers>();
-  for (const { keys, seats } of kinds) {
-    const extended = new Map<Takers | undefined, Takers>();
+  const kindsOfKeys = new Map<string, number[]>();
+  for (const [at, { keys }] of kinds.entries()) {
     for (const key of keys) {
-      const before = takers.get(key);
-      if (!extended.has(before)) extended.set(before, [...(before ?? []), ...seats]);
-      takers.set(key, extended.get(before)!);
+      if (!kindsOfKeys.has(key)) kindsOfKeys.set(key, []);
+      kindsOfKeys.get(key)!.push(at);
     }
+  }
+  const groups = new Map<string, Takers>();
+  const takers = new Map<string, Takers>();
+  for (const [key, numbers] of kindsOfKeys) {
+    const name = String.fromCharCode(...numbers);
+    if (!groups.has(name)) groups.set(name, ([] as number[]).concat(...numbers.map((at) => kinds[at]!.seats)));
+    takers.set(key, groups.get(name)!);
   }
   return takers;
 }
@@ -44,10 +51,10 @@ export function areEqual(a: readonly string[], b: readonly string[]): boolean {
 /** The home of each key that has a taker. */
 export function balance(entries: readonly Entry[], takers: ReadonlyMap<string, Takers>): Map<string, number> {
   const loads = deal(entries, takers);
-  const open = new Map(loads);
-  while (open.size > 0) shrinkLargest(open);
+  let open: readonly Load[] = [...loads.values()];
+  while (open.length > 0) open = shrinkLargest(open);
   const homes = new Map<string, number>();
-  for (const [seat, { groups }] of loads) for (const key of [...groups.values()].flat()) homes.set(key, seat);
+  for (const [seat, { keys }] of loads) for (const [key] of keys) homes.set(key, seat);
   return homes;
 }
 
@@ -55,7 +62,8 @@ export function balance(entries: readonly Entry[], takers: ReadonlyMap<string, T
 function deal(entries: readonly Entry[], takers: ReadonlyMap<string, Takers>): ReadonlyMap<number, Load> {
   const loads = new Map<number, Load>();
   for (const group of new Set(takers.values())) {
-    for (const seat of group) if (!loads.has(seat)) loads.set(seat, { size: 0, groups: new Map() });
+    for (const seat of group)
+      if (!loads.has(seat)) loads.set(seat, { seat, keys: [], offers: Array(mostSeats).fill(0) });
   }
   const homeless: (readonly [string, Takers])[] = [];
   // A key that is not at work in its home is the cheapest to move.
@@ -72,55 +80,48 @@ function deal(entries: readonly Entry[], takers: ReadonlyMap<string, Takers>): R
   return loads;
 }
 
-/** Takes a key from the largest share. If that is impossible, closes this share and all that it could give to. */
-function shrinkLargest(open: Map<number, Load>): void {
-  const largest = [...open.values()].reduce((a, b) => (b.size > a.size ? b : a));
-  const ways = findWays(largest, open);
-  let receiver = findSmallest([...ways.keys()]);
-  if (largest.size - receiver.size < 2) {
-    for (const [seat, load] of open) if (ways.has(load)) open.delete(seat);
-    return;
-  }
+/**
+ * Takes a key from the largest share. If that is impossible, this share and all that it could give to are final.
+ *
+ * @returns the shares that may still change
+ */
+function shrinkLargest(open: readonly Load[]): readonly Load[] {
+  const largest = open.reduce((a, b) => (b.keys.length > a.keys.length ? b : a));
+  const givers = findGivers(largest, open);
+  let receiver = findSmallest([...givers.keys()]);
+  if (largest.keys.length - receiver.keys.length < 2) return open.filter((load) => !givers.has(load));
   while (receiver !== largest) {
-    const { giver, group } = ways.get(receiver)!;
-    add(receiver, group, remove(giver, group));
+    const giver = givers.get(receiver)!;
+    give(giver, receiver);
     receiver = giver;
   }
+  return open;
 }
 
-type Ways = Map<Load, { readonly giver: Load; readonly group: Takers } | null>;
-
-/** Searches breadth first for the shares that `first` can give to, each with the last step of the way. */
-function findWays(first: Load, open: ReadonlyMap<number, Load>): Ways {
-  const ways: Ways = new Map([[first, null]]);
-  const tried = new Set<Takers>();
-  for (const giver of ways.keys()) {
-    for (const group of giver.groups.keys()) {
-      if (ways.size === open.size) return ways;
-      if (tried.has(group)) continue;
-      tried.add(group);
-      for (const seat of group) {
-        const load = open.get(seat);
-        if (load !== undefined && !ways.has(load)) ways.set(load, { giver, group });
-      }
-    }
+/** Searches breadth first for the shares that `first` can give to, each with the share before it on the way. */
+function findGivers(first: Load, open: readonly Load[]): ReadonlyMap<Load, Load> {
+  const givers = new Map([[first, first]]);
+  let unreached = open.filter((load) => load !== first);
+  for (const giver of givers.keys()) {
+    if (unreached.length === 0) break;
+    for (const load of unreached) if (giver.offers[load.seat]! > 0) givers.set(load, giver);
+    unreached = unreached.filter((load) => giver.offers[load.seat] === 0);
   }
-  return ways;
+  return givers;
 }
 
 function findSmallest(loads: readonly Load[]): Load {
-  return loads.reduce((a, b) => (b.size < a.size ? b : a));
+  return loads.reduce((a, b) => (b.keys.length < a.keys.length ? b : a));
+}
+
+function give(giver: Load, receiver: Load): void {
+  const at = giver.keys.findLastIndex(([, group]) => group.includes(receiver.seat));
+  const [key, group] = giver.keys.splice(at, 1)[0]!;
+  for (const seat of group) giver.offers[seat]! -= 1;
+  add(receiver, group, key);
 }
 
 function add(load: Load, group: Takers, key: string): void {
-  if (!load.groups.has(group)) load.groups.set(group, []);
-  load.groups.get(group)!.push(key);
-  load.size += 1;
-}
-
-function remove(load: Load, group: Takers): string {
-  const keys = load.groups.get(group)!;
-  if (keys.length === 1) load.groups.delete(group);
-  load.size -= 1;
-  return keys.pop()!;
+  load.keys.push([key, group]);
+  for (const seat of group) load.offers[seat]! += 1;
 }
