@@ -131,6 +131,12 @@ describe("An entry, bundled for a platform without Node's modules unless it is m
     expect(both.zipped - alone.zipped).toBeLessThanOrEqual(heaviest["interregnum/NAME/model"]!);
   });
 
+  test("A program that only elects over a store does not carry spread", async () => {
+    const measure = async (names: string): Promise<number> =>
+      (await bundled(`export { ${names} } from "./impl/hosts/store/index.ts";`, "node")).zipped;
+    expect(await measure("createStoreElector")).toBeLessThan((await measure("createStoreElector, spread")) - 9_000);
+  });
+
   const others = entries.map(({ name }) => name).filter((name) => !algorithms.includes(name.split("/")[1] ?? ""));
 
   test.each(others)("%s: contains only its own folders, and is small", async (name) => {

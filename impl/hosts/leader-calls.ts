@@ -34,7 +34,7 @@ export class LeaderCalls<Signal> {
   /** A signal gets one listener for all calls, since Node warns of more than ten. */
   readonly #watched: Map<Abortable, { readonly actions: Set<() => void>; readonly listener: () => void }> = new Map();
   /** The reign of another process, once a call has gone to it. */
-  #other: (Leadership & { readonly controller: Controller<Signal> }) | null = null;
+  #other: (Destination<Signal> & { readonly controller: Controller<Signal> }) | null = null;
 
   constructor(source: CallSource<Signal>) {
     this.#source = source;
@@ -78,7 +78,7 @@ export class LeaderCalls<Signal> {
     if (now !== "wait") for (const wake of this.#waiting) wake();
     if (other === null || (typeof now === "object" && now.leader === other.leader && now.epoch === other.epoch)) return;
     this.#other = null;
-    const why = now === "closed" ? "close() was called" : "the process that was called is no longer known to lead";
+    const why = now === "closed" ? "close() was called" : `${other.name} is no longer known to lead`;
     other.controller.abort(new DOMException(why, "AbortError"));
   }
 
@@ -130,7 +130,7 @@ export class LeaderCalls<Signal> {
   }
 }
 
-/** Returns the caller's signal. Unknown options are refused, since a call without its limit could wait for ever. */
+/** Returns the caller's signal. Unknown options are refused, since a call without its limit could wait without end. */
 function checkArguments(call: unknown, options: unknown): Abortable | undefined {
   const fail = (what: string): HostError =>
     new HostError("option", `withLeader: ${what}\nWrite withLeader((leader) => { ... }, { signal }).`);

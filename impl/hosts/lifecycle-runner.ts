@@ -148,7 +148,7 @@ export class Lifecycle<Signal, Own extends Reign<Signal> = Reign<Signal>> {
 
   /** Whether the process is healthy, and knows a leader. */
   get isReady(): boolean {
-    return this.isHealthy && this.#leadership.leader !== null;
+    return this.isHealthy && this.#leadership.leader !== null && this.#life.other !== "doubtful";
   }
 
   /** The metrics that all hosts have. */

@@ -30,7 +30,7 @@ export interface Life {
   readonly vacancy: "none" | "begun" | "reported";
   /** The program's switch. While it is off, the process does not compete, and has no reign. */
   readonly mayLead: boolean;
-  /** Whether another process leads. It is `doubtful` if it may be a dead predecessor with the name of this one. */
+  /** Whether another process leads. It is `doubtful` until it was seen alive. */
   readonly other: "none" | "doubtful" | "known";
   /** The number of calls of `withLeader` that this process answers in its current reign. */
   readonly liveCalls: number;

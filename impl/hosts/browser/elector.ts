@@ -271,7 +271,8 @@ export class TabElector extends Closable implements FullParticipant<AbortSignal>
       const withEpoch = epoch === undefined ? {} : { epoch };
       this.#leadership = { leader, ...withEpoch };
       if (leader !== null) [this.#failure, this.#isSlow] = [null, false];
-      this.#lifecycle.tell({ leader: leader === self ? me : leader, ...withEpoch }, String(leader));
+      const known = leader === self || locks === null ? String(leader) : null;
+      this.#lifecycle.tell({ leader: leader === self ? me : leader, ...withEpoch }, known);
     };
     const lost = (): void => {
       if (this.#stay !== stay) return;
@@ -293,9 +294,10 @@ export class TabElector extends Closable implements FullParticipant<AbortSignal>
     const abstains = (): boolean => this.#abstains;
     const hasFailed = (): boolean => this.#lifecycle.hasFailed;
     const confirmed = (): void => this.#meter.noteRenewal();
+    const seenAlive = (leader: ProcessId): void => this.#lifecycle.confirmLeader(String(leader));
     Tab.join(
       name,
-      { protocol, tickMs, locks, tell, confirmed, fail, lost, broke, abstains, hasFailed },
+      { protocol, tickMs, locks, tell, seenAlive, confirmed, fail, lost, broke, abstains, hasFailed },
       stay.signal,
     ).then((tab) => {
       if (!stay.signal.aborted) [this.#tab, this.#attempts] = [tab, 0];

@@ -21,6 +21,8 @@ export interface Surroundings {
   readonly locks: LockManager | null;
   /** The leader as this tab knows it has changed. `self` is the tab's own number. */
   tell(leadership: Leadership, self: ProcessId): void;
+  /** The leader that was told last holds its lock. */
+  seenAlive(leader: ProcessId): void;
   /** The grantor has answered, and a tab holds the lease. */
   confirmed(): void;
   /** Gets errors, for example if the database is full. The tab continues: for its algorithm, a message is lost. */
@@ -201,16 +203,19 @@ export class Tab {
     if (locks === null || leader === null || leader === this.id || this.#life.signal.aborted) return;
     this.#watch = new AbortController();
     const { signal } = this.#watch;
-    locks
-      .request(this.#lockOf(leader), { mode: "shared", signal }, () => {
-        if (!signal.aborted) this.#isGone(leader);
-      })
-      .catch((error: unknown) => {
-        if (signal.aborted) return;
-        if (error instanceof DOMException) fail(error);
-        // The lock was granted, but the callback was not run: see above.
-        else this.#follow(leader);
-      });
+    // After a reload, the grantor still names the page before. Only the lock shows whether a leader is alive.
+    const probe = locks.request(this.#lockOf(leader), { mode: "shared", ifAvailable: true }, (lock) => {
+      if (lock === null && !signal.aborted) this.#surroundings.seenAlive(leader);
+    });
+    const end = locks.request(this.#lockOf(leader), { mode: "shared", signal }, () => {
+      if (!signal.aborted) this.#isGone(leader);
+    });
+    Promise.all([probe, end]).catch((error: unknown) => {
+      if (signal.aborted) return;
+      if (error instanceof DOMException) fail(error);
+      // The lock was granted, but the callback was not run: see above.
+      else this.#follow(leader);
+    });
   }
 
   /** A tab has left for good. */
@@ -268,7 +273,9 @@ export class Tab {
     if (answers.length > 0 && typeof this.#runner.hosted?.told.leader === "number") this.#surroundings.confirmed();
     if (this.#isInDoubt && answers.length > 0 && !this.#life.signal.aborted) {
       this.#isInDoubt = false;
-      this.#surroundings.tell(this.#runner.hosted!.told, this.id);
+      const { told } = this.#runner.hosted!;
+      this.#surroundings.tell(told, this.id);
+      this.#follow(told.leader);
     }
     for (const action of waiting) this.#whenAnswered(action);
   }

@@ -19,7 +19,7 @@ import { mostTicks, Runner } from "../runner.ts";
 import { identityOf, labelOf, numberOf, resignMark, storeId } from "./identity.ts";
 import { checkedOptions, type StoreElectorOptions } from "./options.ts";
 import { explainVacancy, measureToBeat, Questions } from "./questions.ts";
-import { isRequestToResign } from "./sighting.ts";
+import { isRequestToResign, judgeHolder, noteRead, type Sighting } from "./sighting.ts";
 import type { StoredRecord } from "./store.ts";
 import { WakeUps } from "./wake-ups.ts";
 
@@ -56,6 +56,8 @@ export class StoreElector extends Closable implements FullParticipant<AbortSigna
   #version: string | undefined;
   /** The first versions that this process has seen, up to `versionsOfProof`. */
   readonly #firstVersions: Set<string> = new Set();
+  /** Whether the holder was seen alive, by the rule of an observer. */
+  #sighting: Sighting | null = null;
   /** Whether the program has chosen the label. All processes of a machine share the default. */
   readonly #hasOwnLabel: boolean;
   /** Whether this process leaves a free record to the others. */
@@ -145,7 +147,7 @@ export class StoreElector extends Closable implements FullParticipant<AbortSigna
     const { leader } = this.leadership;
     if (leader === this.#id) return this.#announcer.reign === null ? null : this.#options.label;
     if (this.#hasOwnLabel && this.#mayFollowPredecessor()) return null;
-    return leader === null || this.#holder === null ? null : labelOf(this.#holder);
+    return this.#told.leader === null || this.#holder === null ? null : labelOf(this.#holder);
   }
 
   /**
@@ -262,7 +264,7 @@ export class StoreElector extends Closable implements FullParticipant<AbortSigna
   #findName({ leader }: Leadership): string | null {
     if (leader === this.#id) return this.#options.label;
     if (this.#holder === null || leader !== this.#holderId || this.#mayFollowPredecessor()) return null;
-    return labelOf(this.#holder);
+    return judgeHolder(this.#sighting, hostTime.steadyMs()) === "alive" ? labelOf(this.#holder) : null;
   }
 
   /** Whether the holder has the label of this process, and may have died before this process started. */
@@ -271,8 +273,10 @@ export class StoreElector extends Closable implements FullParticipant<AbortSigna
     return labelOf(this.#holder) === this.#options.label;
   }
 
-  #noteVersion(version: string): void {
-    if (this.#firstVersions.size < versionsOfProof) this.#firstVersions.add(version);
+  #noteRecord(record: StoredRecord | null): void {
+    this.#sighting = noteRead(this.#sighting, record, hostTime.steadyMs(), this.#options.tickMs);
+    if (record !== null && isRequestToResign(record)) return;
+    if (this.#firstVersions.size < versionsOfProof) this.#firstVersions.add(record?.version ?? none);
   }
 
   /** Reads the record now. A process whose work has failed leaves the record to the others for a tick. */
@@ -362,7 +366,7 @@ export class StoreElector extends Closable implements FullParticipant<AbortSigna
     if (record?.holder === this.identity + resignMark) this.resign();
     if (record?.holder && record.version !== this.#version) this.#meter.noteRenewal();
     this.#version = record?.version;
-    if (record === null || !isRequestToResign(record)) this.#noteVersion(record?.version ?? none);
+    this.#noteRecord(record);
     const seen = this.#recordOf(record);
     const hadPassed = this.#hasPassed;
     // After a failure of its work, a process lets one tick pass, in which all others read the record.
@@ -390,7 +394,7 @@ export class StoreElector extends Closable implements FullParticipant<AbortSigna
       return "seen" in state && state.seen.version === over.version ? this.#read() : undefined;
     }
     [this.#leaseMs, this.#version] = [leaseMs, version];
-    this.#noteVersion(version);
+    this.#noteRecord({ ...record, version });
     if (holder !== null) this.#meter.noteRenewal();
     this.#deliver({ type: "written", over, record: { epoch, version, holder } });
   }

@@ -39,3 +39,34 @@ test.each([{ label: "shared" }, {}])("A process names a live leader with its own
   expect(call.mock.calls).toMatchObject([[{ name: first.leaderName, isSelf: false }]]);
   expect(second.leaderName).toBe(first.leaderName);
 });
+
+test("A new process calls no leader that died before, and is not ready", async () => {
+  const store = new Memory();
+  store.record = { epoch: 5, holder: identityOf("dead"), leaseMs: 600, version: "first" };
+  const elector = await createStoreElector({ ...common, store, label: "new", mayLead: false, onError() {} });
+  const call = elector.withLeader(({ name }) => name);
+  expect(elector.isReady).toBe(false);
+  await pass(10);
+  await askToResign({ store, name: common.name });
+  await pass(2);
+  elector.mayLead = true;
+  await pass(8);
+  expect(await call).toBe("new");
+});
+
+test("A follower forgets its leader in an outage, and does not call one that has died in it", async () => {
+  const store = new Memory();
+  store.record = { epoch: 5, holder: identityOf("old"), leaseMs: 600, version: "first" };
+  const elector = await createStoreElector({ ...common, store, label: "new", onError() {} });
+  store.record = { ...store.record, version: "renewed" };
+  await pass(1.5);
+  expect(await elector.withLeader(({ name }) => name)).toBe("old");
+  store.deliver = () => Promise.reject(new Error("down"));
+  store.record = { ...store.record, version: "last" };
+  await pass(20);
+  expect(elector.leaderName).toBeNull();
+  const call = elector.withLeader(({ name }) => name);
+  store.deliver = async (act) => act();
+  await pass(9);
+  expect(await call).toBe("new");
+});

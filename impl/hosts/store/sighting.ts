@@ -1,5 +1,5 @@
 /**
- * What an observer concludes from its reads, as pure functions. A record has no time that a reader could trust, so
+ * What an observer or an elector concludes from its reads, as pure functions. A record has no time that a reader could trust, so
  * only a write between two reads shows that the holder is alive.
  */
 import { withoutMark } from "./identity.ts";

@@ -42,6 +42,19 @@ describe.skipIf(!isInstalled && process.env["INTERREGNUM_RUNTIMES"] !== "all")("
     }
   });
 
+  test("After a reload, a lone tab does not call the page before", async () => {
+    const { pages } = await openThree(`
+      import { createTabElector } from "interregnum/hosts/browser";
+      const elector = createTabElector({ name: "reload" });
+      globalThis.first = elector.withLeader(({ isSelf }) => isSelf);`);
+    const page = pages[0]!;
+    for (const other of pages.slice(1)) await other.close();
+    for (let reloads = 0; reloads < 3; reloads++) {
+      await page.reload();
+      expect(await page.evaluate("first")).toBe(true);
+    }
+  });
+
   test("All tabs send and receive over one WebSocket, also after its tab or the socket has closed", async () => {
     const { WebSocketServer } = createRequire(import.meta.url)("ws");
     const server: Server = new WebSocketServer({ host: "127.0.0.1", port: 0 });
