@@ -21,14 +21,33 @@ export function parseAssignment(values: readonly unknown[]): Assignment | undefi
   return { epoch, members, entries };
 }
 
-export function formatReport({ lease, seen, keys, held, refused }: Report): readonly unknown[] {
-  return [{ lease, seen }, keys, held, refused];
+/**
+ * A report is a list of keys, and a digit for each: the sum of 1 if it is accepted, 2 if held, and 4 if refused. So the
+ * long list stays the same while keys move.
+ *
+ * @param before - the parts of the last report. A process that is giving up all keys keeps that list, too
+ */
+export function formatReport(
+  { lease, seen, isNew, keys, held, refused }: Report,
+  before: readonly unknown[],
+): readonly unknown[] {
+  const kept: readonly string[] = keys.length === 0 && Array.isArray(before[1]) ? before[1] : [];
+  const digits = new Map(kept.map((key) => [key, 0]));
+  for (const [at, list] of [keys, held, refused].entries()) {
+    for (const key of list) digits.set(key, (digits.get(key) ?? 0) + 2 ** at);
+  }
+  return [
+    { lease, seen, isNew },
+    digits.size === keys.length ? keys : [...digits.keys()],
+    [...digits.values()].join(""),
+  ];
 }
 
-export function parseReport([head, keys, held, refused]: readonly unknown[]): Report | undefined {
-  const { lease, seen } = Object(head);
-  const hasLists = Array.isArray(keys) && Array.isArray(held) && Array.isArray(refused);
-  return hasLists && typeof lease === "string" && typeof seen === "number"
-    ? { lease, seen, keys, held, refused }
-    : undefined;
+export function parseReport([head, list, digits]: readonly unknown[]): Report | undefined {
+  const { lease, seen, isNew } = Object(head);
+  if (typeof lease !== "string" || typeof seen !== "number" || !Array.isArray(list) || typeof digits !== "string")
+    return undefined;
+  const select = (bit: number): readonly string[] => list.filter((_, at) => (digits.charCodeAt(at) & bit) !== 0);
+  // Reports with the same list share one array, which makes them quick to compare.
+  return { lease, seen, isNew, keys: /[0246]/.test(digits) ? select(1) : list, held: select(2), refused: select(4) };
 }

@@ -6,7 +6,7 @@ import { explainVacancy } from "../questions.ts";
 import type { Settings } from "./options.ts";
 import { isOwned, type Run, type Share } from "./reducer/share.ts";
 import { type Assignment, mostKeysTogether, mostSeats } from "./reducer/vocabulary.ts";
-import { leaseTicks } from "./seats.ts";
+import { leaseTicks, tenureTicks } from "./seats.ts";
 
 /** The time without an owner or a seat that is reported, as in an election. */
 const vacancyTicks = 3 * leaseTicks;
@@ -18,8 +18,6 @@ interface View {
   readonly share: Share;
   readonly assignment: Assignment;
   readonly keys: ReadonlyMap<string, unknown>;
-  /** The last error of the store; `null` if there was an answer after it. */
-  readonly failure: string | null;
 }
 
 export class Monitor {
@@ -29,7 +27,11 @@ export class Monitor {
   readonly #look: () => View;
   readonly #meter: Meter = new Meter(hostTime.steadyMs);
   #starts = 0;
+  #evictions = 0;
   #ticks = 0;
+  /** The last error of the store that was reported, and the last tick with any such error. */
+  #failure = "";
+  #failedAt: number = Number.NEGATIVE_INFINITY;
   /** The last tick in which the process was a member. */
   #memberAt = 0;
   /** The keys without an owner, each with the tick in which that began, and the view that they were computed from. */
@@ -48,7 +50,8 @@ export class Monitor {
   }
 
   get isReady(): boolean {
-    return this.isHealthy && this.#isMember();
+    const { isNew, runs } = this.#look().share;
+    return this.isHealthy && this.#isMember() && (!isNew || runs.length > 0);
   }
 
   get metrics(): string {
@@ -66,6 +69,7 @@ export class Monitor {
       ["keys_failed", "gauge", "The keys that wait here after their work has thrown.", count("resting")],
       ["keys_stuck", "gauge", "The keys whose work has not stopped in time.", count("stuck")],
       ["key_starts_total", "counter", "How often this process has got a key.", this.#starts],
+      ["leases_expired_total", "counter", "Silent processes whose leases this process has ended.", this.#evictions],
       ["processes", "gauge", "The processes that share the keys.", assignment.members.length],
       ...this.#meter.listFamilies(false, this.isHealthy).filter(([name]) => sharedMetrics.includes(name)),
     ];
@@ -80,12 +84,31 @@ export class Monitor {
     this.#meter.noteRenewal();
   }
 
-  noteError(): void {
+  noteEvictions(count: number): void {
+    this.#evictions += count;
+  }
+
+  noteRepeat(): void {
+    this.#failedAt = this.#ticks;
     this.#meter.noteError();
   }
 
+  reportOfStore(error: unknown): void {
+    this.#failure = String(error).split("\n")[0]!.slice(0, 400);
+    this.#failedAt = this.#ticks;
+    this.report(error);
+  }
+
+  /** If the store has not failed, nothing else tells why all work has stopped. */
+  warnOfLapse(): void {
+    if (this.#ticks - this.#failedAt <= leaseTicks) return;
+    const cause = `this process could not renew its lease within ${tenureTicks * this.#settings.tickMs} ms, and has aborted all its work`;
+    const remedy = "Check whether it was paused, its event loop was blocked, or the store is slow; or raise tickMs.";
+    this.#settings.onWarning(new HostError("store", `${cause}\n${remedy}`));
+  }
+
   report(error: unknown): void {
-    this.noteError();
+    this.#meter.noteError();
     this.#settings.onError(error);
   }
 
@@ -131,19 +154,20 @@ export class Monitor {
 
   #describeAbsence(duration: string): HostError {
     const cause = `this process has not been able to take part for ${duration}`;
-    const { share, failure } = this.#look();
     if (this.isFull) {
       const remedy = "Run fewer processes, or divide the processes and their keys among several names.";
       return new HostError("members", `${cause}: spread takes at most ${mostSeats} processes\n${remedy}`);
     }
-    const why = share.runs.some(({ status }) => status === "stopping")
-      ? "it has lost its lease, and waits for its work\nLet the work stop when its signal aborts; or lower graceMs."
-      : explainVacancy(failure);
-    return new HostError("no-leader", `${cause}: ${why}`);
+    return new HostError("no-leader", `${cause}: ${this.#explainDelay()}`);
+  }
+
+  #explainDelay(): string {
+    if (this.#ticks - this.#failedAt <= vacancyTicks) return explainVacancy(this.#failure);
+    return "it has no error of the store, so the store or another process may be too slow\nSee the errors of the other processes, give all the same tickMs, or raise tickMs.";
   }
 
   #explain(key: string): string {
-    const { share, assignment, failure } = this.#look();
+    const { share, assignment } = this.#look();
     const isListed = assignment.entries.some((entry) => entry.key === key);
     if (!isListed && assignment.entries.length >= mostKeysTogether) {
       return `all processes together have more than ${mostKeysTogether} different keys\nGive them the same keys, or use several names.`;
@@ -151,7 +175,7 @@ export class Monitor {
     if (!isListed && share.keys.length === 0) {
       return "mayLead is false in each process that has the key\nSet mayLead to true in one of them.";
     }
-    if (share.keys.length > 0 && !share.runs.some((run) => run.key === key)) return explainVacancy(failure);
+    if (share.keys.length > 0 && !share.runs.some((run) => run.key === key)) return this.#explainDelay();
     return "the work has failed or is stuck in each process that may take the key\nSee the earlier errors of the work.";
   }
 }

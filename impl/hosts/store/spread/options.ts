@@ -1,3 +1,4 @@
+import { types } from "node:util";
 import { type Kind, readOptions } from "../../known-options.ts";
 import { describeCaller, HostError } from "../../portable/error.ts";
 import type { WarningOptions } from "../../warnings.ts";
@@ -28,8 +29,8 @@ export interface SpreadOptions<Key extends string | number = string> extends War
   /** The name of this process in its metrics and in the store. The name of the machine by default. */
   readonly label?: string;
   /**
-   * The lowest epoch that this process gives to a key, its own or another's: a whole number from 1 to 2^52. Give it to
-   * all processes. By default, epochs begin with a number from the clock.
+   * The lowest epoch in which this process works on a key: a whole number from 1 to 2^52.
+   * By default, epochs begin with a number from the clock.
    */
   readonly firstEpoch?: number;
   /** Gets errors of the store and of the work, and also `no-leader` and `work-stuck`. By default they are printed. */
@@ -64,6 +65,8 @@ export function checkSpreadOptions(given: SpreadOptions<string | number>, work: 
   if (Number(settings.firstEpoch) > 2 ** 52)
     throw fail(`firstEpoch is ${settings.firstEpoch}\nGive at most ${2 ** 52}.`);
   if (typeof work !== "function") throw fail("the work is no function\nGive it as the second argument.");
+  if (types.isGeneratorFunction(work))
+    throw fail("the work is a generator, which would never run\nGive an async function.");
   return settings;
 }
 

@@ -1,5 +1,5 @@
 /** Keeps the report of this process in the store, and reads the reports of others. */
-import type { Documents } from "./documents.ts";
+import type { Document, Documents } from "./documents.ts";
 import { formatReport, parseReport } from "./formats.ts";
 import type { Records } from "./records.ts";
 import { composeReport, type Share } from "./reducer/share.ts";
@@ -11,6 +11,7 @@ export class Reports {
   readonly #documents: Documents;
   readonly #getShare: () => Share;
   readonly #changed: () => void;
+  readonly #parsed: WeakMap<Document, Report | undefined> = new WeakMap();
   /** The share whose report is in the store, as far as this process knows. */
   #published: Share | null = null;
   #isBusy = false;
@@ -46,7 +47,7 @@ export class Reports {
     const before = await this.#documents.read(name);
     const share = this.#getShare();
     const report = share.member === member ? composeReport(share) : null;
-    const after = before && report && (await this.#documents.write(name, formatReport(report), before));
+    const after = before && report && (await this.#documents.write(name, formatReport(report, before.values), before));
     this.#isBusy = false;
     this.failures = after === undefined ? this.failures + 1 : 0;
     this.#published = after ? share : null;
@@ -57,7 +58,12 @@ export class Reports {
   /** The reports on the seats of these members, as far as they can be read. */
   async gather(members: readonly Member[]): Promise<readonly Report[]> {
     const documents = await this.#records.map(members, (member) => this.#documents.read(this.#locate(member)));
-    return documents.flatMap((document) => parseReport(document?.values ?? []) ?? []);
+    return documents.flatMap((document) => (document && this.#parse(document)) ?? []);
+  }
+
+  #parse(document: Document): Report | undefined {
+    if (!this.#parsed.has(document)) this.#parsed.set(document, parseReport(document.values));
+    return this.#parsed.get(document);
   }
 
   #locate({ seat }: Member): string {

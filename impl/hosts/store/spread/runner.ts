@@ -7,6 +7,7 @@ import { Assignments } from "./assignments.ts";
 import { Documents } from "./documents.ts";
 import { Monitor } from "./monitor.ts";
 import type { Settings } from "./options.ts";
+import { Probation } from "./probation.ts";
 import { Records } from "./records.ts";
 import {
   noRound,
@@ -45,9 +46,10 @@ export class SpreadRunner {
   readonly #seat: SeatRunner;
   readonly #reports: Reports;
   readonly #assignments: Assignments;
+  readonly #probation: Probation = new Probation();
   readonly #effects: ShareEffect[] = [];
   #isCarryingOut = false;
-  #share: Share = newShare;
+  #share: Share;
   #round: Round = noRound;
   #failedRounds = 0;
   /** Whether another round follows this one at once, and how many more may begin before the next tick. */
@@ -65,14 +67,18 @@ export class SpreadRunner {
     const { clock } = this;
     this.#tickMs = tickMs;
     this.#program = program;
+    this.#share = { ...newShare, seen: (firstEpoch ?? 1) - 1 };
     this.monitor = new Monitor(settings, () => ({
       share: this.#share,
       assignment: this.#assignments.last,
       keys: program.getKeys(),
-      failure: this.#records.failure,
     }));
     const onError = (error: unknown): void => this.monitor.report(error);
-    this.#records = new Records(store, name, tickMs, { onError, onWarning, onRepeat: () => this.monitor.noteError() });
+    this.#records = new Records(store, name, tickMs, {
+      onError: (error) => this.monitor.reportOfStore(error),
+      onWarning,
+      onRepeat: () => this.monitor.noteRepeat(),
+    });
     const documents = new Documents(this.#records);
     this.#assignments = new Assignments(this.#records, documents, firstEpoch);
     this.#reports = new Reports(
@@ -87,7 +93,10 @@ export class SpreadRunner {
         this.#seats.forget();
         this.feed({ type: "seated", member });
       },
-      unseated: () => this.feed({ type: "unseated" }),
+      unseated: () => {
+        this.feed({ type: "unseated" });
+        this.monitor.warnOfLapse();
+      },
       renewed: () => this.monitor.noteRenewal(),
       late: () => this.#records.reportSlowness(),
     });
@@ -153,13 +162,14 @@ export class SpreadRunner {
     if (Math.max(this.#failedRounds, this.#reports.failures) >= mostFailures) this.#withdraw(5 * leaseTicks);
     this.#seat.feed({ type: "tick" });
     this.#reports.tick();
+    this.#probation.tick();
     this.#roundsLeft = 4;
     this.#beginRound();
     this.workers.prune(this.#share.runs, this.#program.getKeys());
     this.monitor.tick();
   }
 
-  /** Ends the tenure early, and takes no new lease for some ticks. */
+  /** Ends the tenure early, and takes no seat for some ticks. */
   #withdraw(ticks: number): void {
     this.#failedRounds = 0;
     this.#reports.failures = 0;
@@ -219,6 +229,8 @@ export class SpreadRunner {
         return { type: "seats", seats: [await this.#seats.read(request.seat)].filter((seen) => seen !== undefined) };
       case "survey": {
         const seats = await this.#seats.survey(request.seats);
+        this.#probation.note(seats);
+        if (this.#share.isNew && this.#probation.isOver) this.feed({ type: "established" });
         this.#awaitExpiry(this.#seats.measureToExpiry(seats));
         return { type: "seats", seats };
       }
@@ -240,7 +252,9 @@ export class SpreadRunner {
 
   async #evict(places: readonly Place[]): Promise<void> {
     const versions = await this.#records.map(places, (place) => this.#seats.write(place, null));
-    if (versions.some((version) => typeof version === "string")) this.#beginRound();
+    const freed = versions.filter((version) => typeof version === "string").length;
+    this.monitor.noteEvictions(freed);
+    if (freed > 0) this.#beginRound();
   }
 
   async #leave(): Promise<void> {

@@ -85,7 +85,7 @@ export class Spread<Key extends string | number = string> extends Closable {
     return this.#catchUp().monitor.isHealthy;
   }
 
-  /** For a rolling restart: `true` while this process is healthy, holds a lease, and is known to the others. */
+  /** For a rolling restart: `true` while this process is healthy, and the others would give it keys. */
   get isReady(): boolean {
     return this.#catchUp().monitor.isReady;
   }

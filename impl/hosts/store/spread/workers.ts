@@ -8,8 +8,12 @@ import type { LossReason, ReignWithEpoch } from "../../participant.ts";
 import { hostTime, runSoon } from "../../portable/time.ts";
 import type { Outcome, Run } from "./reducer/share.ts";
 
-/** Work is started for this long at a time. Thousands of starts in a row could otherwise cost the lease. */
+/**
+ * Thousands of starts in a row could cost the lease. So a turn of the event loop starts work only for this long, and
+ * only this often, since what follows an `await` cannot be measured here.
+ */
 const sliceMs = 5;
+const mostStarts = 8;
 /** A run of this length clears the failures of its key, as in an election. */
 const steadyMs = 30_000;
 
@@ -42,6 +46,7 @@ export class Workers {
   readonly #failures: Map<string, number> = new Map();
   /** Outcomes are told together, since each step of the reducer goes through all runs. */
   #outcomes: (readonly [Outcome, Call])[] = [];
+  #toldMs = 0;
   #cancelTurn: (() => void) | null = null;
   #isClosed = false;
 
@@ -143,20 +148,27 @@ export class Workers {
     if (!this.#isClosed) this.#cancelTurn ??= runSoon(() => this.#takeTurn());
   }
 
-  #takeTurn(): void {
+  #tellOutcomes(): void {
     const outcomes = this.#outcomes;
     this.#outcomes = [];
-    this.#cancelTurn = null;
+    this.#toldMs = hostTime.steadyMs();
     for (const kind of ["returned", "failed", "overdue", "rested"] as const) {
       const keys = outcomes.filter(([outcome]) => outcome === kind).map(([, { key }]) => key);
       if (keys.length > 0) this.#setup.tell(kind, keys);
     }
+  }
+
+  #takeTurn(): void {
+    this.#cancelTurn = null;
+    if (this.#unstarted.size <= mostStarts || hostTime.steadyMs() - this.#toldMs >= 10 * sliceMs) this.#tellOutcomes();
     const endMs = hostTime.steadyMs() + sliceMs;
+    let starts = 0;
     for (const call of this.#unstarted) {
       // If the process was paused for too long, this aborts the call.
       this.#setup.clock.catchUp();
       if (this.#unstarted.delete(call)) void this.#run(call);
-      if (hostTime.steadyMs() >= endMs) break;
+      starts += 1;
+      if (starts === mostStarts || hostTime.steadyMs() >= endMs) break;
     }
     if (this.#unstarted.size > 0) this.#askForTurn();
   }

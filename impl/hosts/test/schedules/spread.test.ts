@@ -45,7 +45,7 @@ function createElection(start: typeof spread, hasFaults: boolean): Election<{ sh
     ordered: false,
     connectionTimeoutMs: Number.POSITIVE_INFINITY,
     slowClockRate: 0.8,
-    windowMs: 7 * tickMs,
+    windowMs: 10 * tickMs,
     recoveryMs: 80 * tickMs,
     shared: () => ({ shelf: new Shelf(), witness: new Witness() }),
     async process({ shelf }, self) {
@@ -112,7 +112,7 @@ test("Without faults, two processes never work on one key", { tags: "random" }, 
 });
 
 test.each([
-  ["reignOf does not check the time", "pause", "at most one leads", "spread", "this.#runner.clock.catchUp();", ""],
+  ["a tenure never ends", "outage", "at most one leads", "seat-runner", "this.#tenure === tenure", "false"],
   ["others wait too little", "outage", "at most one leads", "seats", "ageMs >= leaseMs ?", "ageMs >= leaseMs / 6 ?"],
   ["the work is not awaited", null, claims.waits, "workers", "await this.#invoke(call)", "this.#invoke(call)"],
   ["close leaves the tick", null, claims.clean, "runner", "    this.#cancelTick();\n", ""],
@@ -128,6 +128,21 @@ test.each([
     ...election,
     faults: fault ? [fault] : [],
     deviations: 0,
+    // A search would take a minute to find and shrink these: the second process is away while it owns the last key.
+    ...(fault && {
+      replay: {
+        seed: 1,
+        deviations: [
+          {
+            process: 2,
+            at: "call of shelf.write",
+            count: 13,
+            kind: fault,
+            ms: 1_500,
+          },
+        ],
+      },
+    }),
   });
   expect(counterexample?.claim).toBe(claim);
 });

@@ -22,7 +22,7 @@ const settings = {
   join: { keys: ["ab", "ab"], settled: 1, kinds: ["crashes", "is quiet", "gets no answer"], faults: 1 },
   pause: { keys: ["ab", "ab"], settled: 2, kinds: ["pauses"], faults: 1 },
   deployment: { keys: ["ab", "bc", "a"], settled: 2, kinds: [], faults: 0 },
-  "two faults": { keys: ["ab", "ab"], settled: 1, kinds: ["crashes", "pauses"], faults: 2, isCoarse: true },
+  "two faults": { keys: ["a", "a"], settled: 1, kinds: ["crashes", "pauses"], faults: 2, isCoarse: true },
   "three processes": {
     keys: ["abc", "abc", "abc"],
     settled: 2,
@@ -31,6 +31,7 @@ const settings = {
     isCoarse: true,
   },
   changes: { keys: ["ab", "ab"], settled: 1, kinds: ["closes", "drops a key", "returns"], faults: 2, isCoarse: true },
+  "new processes": { keys: ["ab", "ab"], settled: 0, kinds: ["crashes"], faults: 1, isCoarse: true, areNew: true },
   "bad work": { keys: ["a", "a"], settled: 2, kinds: ["pauses", "throws", "hangs"], faults: 2, isCoarse: true },
 } as const satisfies Record<string, Setting>;
 type Name = keyof typeof settings | "seat";
@@ -41,9 +42,9 @@ function prepare(name: Name, used: typeof reducers): { readonly model: Model; re
   return { model: anyModel(model), scenario: { ...calmScenario, nodes: 1, timing: "asynchronous", requests } };
 }
 
-function describeSetting({ keys, settled, kinds, faults, isCoarse }: Setting): string {
+function describeSetting({ keys, settled, kinds, faults, isCoarse, areNew }: Setting): string {
   const faulty = faults === 0 ? "none" : `${faults} of: ${kinds.join(", ")}`;
-  return `| ${keys.join(", ")} | ${keys.length - settled} | ${faulty} | ${isCoarse ? "coarse" : "fine"} |`;
+  return `| ${keys.join(", ")} | ${keys.length - settled}${areNew ? ", new" : ""} | ${faulty} | ${isCoarse ? "coarse" : "fine"} |`;
 }
 
 describe("every claim holds and has its witness, in as many states as the page says", { tags: "long" }, () => {
@@ -109,7 +110,7 @@ const mistakes: readonly (readonly [
   ["a late process is evicted", "join", "at most one", "round", 'seat.age === "expired"', 'seat.age !== "fresh"'],
   [
     "a new lease uses the keys of the old one",
-    "two faults",
+    "changes",
     "one owner",
     "share",
     "members.find(({ lease }) => lease === share.member?.lease)?.seat",
@@ -117,7 +118,15 @@ const mistakes: readonly (readonly [
   ],
   ["a move does not wait", "join", "a move waits", "share", ' || run.status === "stopping"', ""],
   ["close does not wait", "changes", "a move waits", "share", " && !after.runs.some(isHeld)", ""],
-  ["a new lease does not wait", "two faults", "a move waits", "share", " && !runs.some(isHeld)", ""],
+  ["a process drops its lease after a pause", "three processes", "a move waits", "round", ", lease: seen.lease!", ""],
+  [
+    "a key starts beside its work from an earlier lease",
+    "bad work",
+    "a process owns",
+    "share",
+    " && !busy.has(key)",
+    "",
+  ],
   ["a key starts after it was dropped", "changes", "a process owns", "share", " && accepted.has(key)", ""],
   ["a key starts beside its stuck work", "bad work", "a process owns", "share", 'stopping: "stuck"', "stopping: null"],
   ["nothing is revoked", "join", "eventually", "assign", "entry.owner !== seat", "false"],

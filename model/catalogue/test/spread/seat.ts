@@ -16,7 +16,7 @@ interface Whole {
   /** The record; it is missing in the version 0. */
   readonly lease: string | null;
   readonly version: number;
-  /** The number of leases that the process has begun. */
+  /** How often the process has begun to take the seat. */
   readonly leases: number;
   /** These follow from effects alone: the lease that it works under, and the version that its tenure counts from. */
   readonly seated: string | null;
@@ -60,7 +60,7 @@ export function createSeatModel({ noSeat, stepSeat }: typeof reducer, writes: nu
   const take = (whole: Whole): Whole => {
     if (whole.stage !== "open" || whole.state.phase !== "none" || whole.lease === "other" || whole.leases === 2)
       return whole;
-    const places = [{ seat: 0, over: showVersion(whole) }];
+    const places = [{ seat: 0, over: showVersion(whole), ...(whole.lease === null ? {} : { lease: whole.lease }) }];
     return feed({ ...whole, leases: whole.leases + 1 }, { type: "take", lease: `own ${whole.leases}`, places });
   };
 

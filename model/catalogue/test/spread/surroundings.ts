@@ -38,6 +38,8 @@ export interface Process {
   isQuiet: boolean;
   keys: readonly string[];
   leases: number;
+  /** How often it has taken a seat. Each time gives the seat another version. */
+  renewals: number;
   /** The request of its round, or the assignment on its way; and what the request has read so far. */
   flight: RoundRequest | (RoundEvent & { readonly type: "assignment" }) | null;
   found: (SeenSeat | Report | null)[];
@@ -78,6 +80,8 @@ export interface Setting {
   readonly faults: number;
   /** Whether all reads of a round are one step, and so is the way of a report. That leaves room for more faults. */
   readonly isCoarse?: true;
+  /** Whether processes count as new for some time. */
+  readonly areNew?: true;
 }
 
 /** Changes a copy of the state by one step of one process. */
@@ -109,7 +113,12 @@ class Turn {
 
   /** A report that is on its way can still arrive. */
   end(work: Process["work"]): void {
-    Object.assign(this.own, createProcess(this.#reducers, []), { isAlive: false, sent: this.own.sent, work });
+    Object.assign(this.own, createProcess(this.#reducers, []), {
+      isAlive: false,
+      renewals: this.own.renewals,
+      sent: this.own.sent,
+      work,
+    });
   }
 
   /** The next read or write of the round. */
@@ -194,9 +203,10 @@ class Turn {
     }
   }
 
-  #take({ seat }: Place): void {
-    const lease = `process ${this.#at}, lease ${this.own.leases}`;
-    this.own.leases += 1;
+  #take({ seat, lease: former }: Place): void {
+    const lease = former ?? `process ${this.#at}, lease ${this.own.leases}`;
+    if (former === undefined) this.own.leases += 1;
+    this.own.renewals += 1;
     this.whole.seats[seat] = lease;
     this.whole.reports[seat] ??= null;
     this.feed({ type: "seated", member: { seat, lease } });
@@ -214,7 +224,8 @@ class Turn {
     const lease = seats[seat] ?? null;
     const holder = processes.find(({ share }) => share.member?.lease === lease);
     const age = holder === undefined ? "expired" : holder.isQuiet ? "quiet" : "fresh";
-    const version = seat < seats.length ? (lease ?? "free") : null;
+    const writer = processes.find((_, at) => lease?.startsWith(`process ${at}`));
+    const version = seat < seats.length ? `${lease}, ${writer?.renewals}` : null;
     return { seat, lease, version, isOwn: lease?.startsWith(`process ${this.#at}`) === true, age };
   }
 
@@ -272,14 +283,23 @@ function sortKeys<Value>(record: Record<string, Value>): Record<string, Value> {
   return Object.fromEntries(Object.entries(record).sort(([a], [b]) => (a < b ? -1 : 1)));
 }
 
-function createProcess({ newShare, noRound }: Reducers, keys: readonly string[]): Process {
+function createProcess({ newShare, noRound }: Reducers, keys: readonly string[], isNew = false): Process {
   const idle = { flight: null, found: [], sent: null, work: {}, resting: [] };
-  return { share: { ...newShare, keys }, round: noRound, isAlive: true, isQuiet: false, keys, leases: 0, ...idle };
+  return {
+    share: { ...newShare, keys, isNew },
+    round: noRound,
+    isAlive: true,
+    isQuiet: false,
+    keys,
+    leases: 0,
+    renewals: 0,
+    ...idle,
+  };
 }
 
 /**
  * Replaces each epoch by its rank, so that keys that move without end show as a loop. The reducers only compare epochs,
- * and add 1 to that of an assignment. The version of an assignment is its epoch.
+ * and add 1 to the highest that they know. The version of an assignment is its epoch.
  */
 function rankEpochs(whole: Whole): Whole {
   const text = JSON.stringify(whole);
@@ -335,6 +355,16 @@ export function surround(
           ),
         ]
       : []),
+    ...(setting.areNew
+      ? [
+          act(
+            at,
+            "is established",
+            (own) => own.share.isNew,
+            (turn) => turn.feed({ type: "established" }),
+          ),
+        ]
+      : []),
     ...[...keys].map((key) =>
       act(
         at,
@@ -345,7 +375,7 @@ export function surround(
     ),
   ];
 
-  const processes = setting.keys.map((keys) => createProcess(reducers, [...keys]));
+  const processes = setting.keys.map((keys) => createProcess(reducers, [...keys], setting.areNew));
   let first: Whole = { assignment: emptyAssignment, seats: [], reports: [], processes, starts: {}, wrong: null };
   const settling = setting.keys.slice(0, setting.settled).flatMap(listSteps);
   for (let rounds = 0; rounds < 60; rounds++) for (const [, step] of settling) first = step(first);

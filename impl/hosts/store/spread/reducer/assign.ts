@@ -2,12 +2,13 @@
  * Computes the next assignment. A key moves in two changes: the first revokes it, and the second gives it to the next
  * owner once the old one has reported that its work has ended, or has lost its seat.
  */
-import { areEqual, balance, listTakers } from "./balance.ts";
+import { areEqual, balance, listTakers, type Takers } from "./balance.ts";
 import { type Assignment, type Entry, type Member, mostKeysTogether, type Report } from "./vocabulary.ts";
 
 /** A report, prepared for looking up keys. */
 interface Standing {
   readonly seen: number;
+  readonly isNew: boolean;
   readonly keys: readonly string[];
   readonly held: ReadonlySet<string>;
   readonly refused: ReadonlySet<string>;
@@ -34,7 +35,12 @@ export function assign(
 ): Assignment {
   const inputs = [
     members.map(({ seat, lease }) => `${seat} ${lease}`),
-    ...reports.flatMap(({ lease, seen, keys, held, refused }) => [[`${seen} ${lease}`], keys, held, refused]),
+    ...reports.flatMap(({ lease, seen, isNew, keys, held, refused }) => [
+      [`${seen} ${isNew} ${lease}`],
+      keys,
+      held,
+      refused,
+    ]),
   ];
   const known = settled.get(before);
   if (known?.length === inputs.length && known.every((list, at) => areEqual(list, inputs[at]!))) return before;
@@ -60,9 +66,9 @@ function computeNext(
   const isFrozen = ({ home }: Entry): boolean => home !== null && standings.get(home) === null;
   const homes = balance(
     all.filter((entry) => !isFrozen(entry)),
-    takers,
+    preferEstablished(all, takers, standings),
   );
-  const epoch = Math.max(before.epoch + 1, firstEpoch);
+  const epoch = Math.max(before.epoch + 1, firstEpoch, ...reports.map(({ seen }) => seen + 1));
   const entries = all
     .map((entry, at): Entry => {
       if (isFrozen(entry)) return entry;
@@ -95,6 +101,25 @@ function addKeys(entries: readonly Entry[], keys: readonly string[]): readonly E
   const known = new Set(entries.map(({ key }) => key));
   const added = keys.filter((key) => !known.has(key)).slice(0, mostKeysTogether - entries.length);
   return [...entries, ...added.map((key) => disown({ key, home: null }))].sort((a, b) => (a.key < b.key ? -1 : 1));
+}
+
+/** A new process keeps the keys that it has, but gets more only if no other process accepts them. */
+function preferEstablished(
+  entries: readonly Entry[],
+  takers: ReadonlyMap<string, Takers>,
+  standings: Standings,
+): ReadonlyMap<string, Takers> {
+  const isEstablished = (seat: number): boolean => !standings.get(seat)!.isNew;
+  const narrowed = new Map([...new Set(takers.values())].map((all) => [all, all.filter(isEstablished)]));
+  const preferred = new Map(takers);
+  for (const { key, home } of entries) {
+    const all = takers.get(key) ?? [];
+    const established = narrowed.get(all) ?? [];
+    if (established.length === 0) continue;
+    const hasNewHome = home !== null && all.includes(home) && !isEstablished(home);
+    preferred.set(key, hasNewHome ? [...established, home] : established);
+  }
+  return preferred;
 }
 
 /**

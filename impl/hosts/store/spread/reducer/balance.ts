@@ -8,7 +8,7 @@
 import { type Entry, mostSeats } from "./vocabulary.ts";
 
 /** The seats that accept a key. Keys with the same seats share one array. */
-type Takers = readonly number[];
+export type Takers = readonly number[];
 
 interface Load {
   readonly seat: number;

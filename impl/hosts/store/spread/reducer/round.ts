@@ -9,7 +9,7 @@
  */
 import { assign } from "./assign.ts";
 import type { Place } from "./seat.ts";
-import { needsSeat, type Share } from "./share.ts";
+import type { Share } from "./share.ts";
 import { type Assignment, type Member, mostSeats, type Report, type SeenSeat } from "./vocabulary.ts";
 
 /** The assignment that a round has read, its version, and the lowest epoch that the next one may have. */
@@ -70,7 +70,8 @@ export function stepRound(share: Share, round: Round, event: RoundEvent): RoundS
 function begin(share: Share, basis: Basis): RoundStep {
   const { members } = basis.assignment;
   const isYounger = members.findIndex(({ lease }) => lease === share.member?.lease) > 0;
-  return isYounger
+  // A new process looks for the dead on all seats.
+  return isYounger && !share.isNew
     ? [
         { phase: "watching", basis },
         { type: "watch", seat: members[0]!.seat },
@@ -96,7 +97,7 @@ function decide(share: Share, basis: Basis, seats: readonly SeenSeat[]): RoundSt
   const expired = seats.filter((seat) => seat.age === "expired" && !isFree(seat));
   const evict: RoundEffect = { type: "evict", places: expired.map(toPlace) };
   if (share.member === null) {
-    if (!needsSeat(share)) return [noRound];
+    if (share.stage !== "open") return [noRound];
     const places = listPlaces(seats);
     return [noRound, { type: "take", places }, ...(places.length === 0 ? [evict] : [])];
   }
@@ -124,9 +125,10 @@ function listMembers(before: readonly Member[], seats: readonly SeenSeat[]): rea
   ];
 }
 
-/** The process's own seat comes first, since its share is still there. Free seats follow, and then new ones. */
+/** The process's own seat comes first, since its lease and its keys are still there. Free seats follow, and then new ones. */
 function listPlaces(seats: readonly SeenSeat[]): readonly Place[] {
-  const known = [...seats.filter(({ isOwn }) => isOwn), ...seats.filter(isFree)].map(toPlace);
+  const own = seats.filter(({ isOwn }) => isOwn).map((seen) => ({ ...toPlace(seen), lease: seen.lease! }));
+  const known = [...own, ...seats.filter(isFree).map(toPlace)];
   const next = (seats.at(-1)?.seat ?? -1) + 1;
   return [...known, ...Array.from({ length: mostSeats - next }, (_, at) => ({ seat: next + at, over: null }))];
 }

@@ -10,6 +10,8 @@ import type { Member } from "./vocabulary.ts";
 export interface Place {
   readonly seat: number;
   readonly over: string | null;
+  /** The lease of this process in that version. Nobody has ended such a lease, so the process goes on with it. */
+  readonly lease?: string;
 }
 
 /** Names a write, so that its answer can be told from older answers. */
@@ -19,7 +21,7 @@ interface Active {
   readonly phase: "taking" | "holding" | "leaving";
   readonly attempt: Attempt;
   /** The seats to try if another process gets this one. */
-  readonly others: readonly Place[];
+  readonly others: readonly Attempt[];
 }
 
 export type Seat = { readonly phase: "none" } | Active;
@@ -50,7 +52,9 @@ export const noSeat: Seat = { phase: "none" };
 export function stepSeat(state: Seat, event: SeatEvent): SeatStep {
   switch (event.type) {
     case "take":
-      return state.phase === "none" ? take(event.lease, event.places) : [state];
+      return state.phase === "none"
+        ? take(event.places.map(({ seat, over, lease = event.lease }) => ({ seat, lease, over })))
+        : [state];
     case "tick":
       return state.phase === "none" ? [state] : write(state);
     case "tenure":
@@ -62,8 +66,8 @@ export function stepSeat(state: Seat, event: SeatEvent): SeatStep {
   }
 }
 
-function take(lease: string, [place, ...others]: readonly Place[]): SeatStep {
-  return place === undefined ? [noSeat] : write({ phase: "taking", attempt: { ...place, lease }, others });
+function take([attempt, ...others]: readonly Attempt[]): SeatStep {
+  return attempt === undefined ? [noSeat] : write({ phase: "taking", attempt, others });
 }
 
 function write(state: Active): SeatStep {
@@ -80,8 +84,8 @@ function hear(state: Active, answer: SeatEvent & { readonly type: "answer" }): S
   return [{ phase: "holding", attempt, others: [] }, { type: "extend" }, ...seated];
 }
 
-function lose({ phase, attempt, others }: Active): SeatStep {
-  if (phase === "taking") return take(attempt.lease, others);
+function lose({ phase, others }: Active): SeatStep {
+  if (phase === "taking") return take(others);
   return [noSeat, { type: phase === "holding" ? "unseated" : "left" }];
 }
 

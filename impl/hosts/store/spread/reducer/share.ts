@@ -22,6 +22,7 @@ export interface Share {
   /** The keys that the process accepts, in order. There are none while it may not lead. */
   readonly keys: readonly string[];
   readonly member: Member | null;
+  readonly isNew: boolean;
   readonly seen: number;
   readonly runs: readonly Run[];
 }
@@ -31,7 +32,7 @@ export type Outcome = "returned" | "failed" | "overdue" | "rested";
 
 export type ShareEvent =
   | { readonly type: "seated"; readonly member: Member }
-  | { readonly type: "unseated" | "close" }
+  | { readonly type: "unseated" | "established" | "close" }
   | { readonly type: "accept"; readonly keys: readonly string[] }
   | { readonly type: "follow"; readonly assignment: Assignment }
   | { readonly type: "work"; readonly outcome: Outcome; readonly keys: readonly string[] };
@@ -46,7 +47,7 @@ export type ShareEffect =
 
 export type ShareStep = readonly [share: Share, ...effects: readonly ShareEffect[]];
 
-export const newShare: Share = { stage: "open", keys: [], member: null, seen: 0, runs: [] };
+export const newShare: Share = { stage: "open", keys: [], member: null, isNew: true, seen: 0, runs: [] };
 
 export function stepShare(before: Share, event: ShareEvent): ShareStep {
   if (before.stage === "closed") return [before];
@@ -60,7 +61,9 @@ function react(share: Share, event: ShareEvent): ShareStep {
     case "seated":
       return [{ ...share, member: event.member }];
     case "unseated":
-      return stop({ ...share, member: null, seen: 0 }, "not-confirmed", () => true);
+      return stop({ ...share, member: null }, "not-confirmed", () => true);
+    case "established":
+      return [{ ...share, isNew: false }];
     case "close":
       return stop({ ...share, stage: "closing", keys: [] }, "closed", () => true);
     case "accept":
@@ -140,15 +143,10 @@ function isHeld(run: Run): boolean {
   return isOwned(run) || run.status === "stopping";
 }
 
-/** A new lease frees all keys of the old one. So a process takes it only when its work has stopped. */
-export function needsSeat({ stage, member, runs }: Share): boolean {
-  return stage === "open" && member === null && !runs.some(isHeld);
-}
-
 /** The report that the host keeps in the store. It may arrive late, or be replaced by an older one for a while. */
-export function composeReport({ member, seen, keys, runs }: Share): Report | null {
+export function composeReport({ member, seen, isNew, keys, runs }: Share): Report | null {
   if (member === null) return null;
   const held = runs.filter(isHeld).map(({ key }) => key);
   const refused = runs.filter((run) => !isHeld(run)).map(({ key }) => key);
-  return { lease: member.lease, seen, keys, held, refused };
+  return { lease: member.lease, seen, isNew, keys, held, refused };
 }

@@ -11,7 +11,7 @@
 export const mostSeats = 256;
 export const mostKeysTogether = 20_000;
 
-/** A lease on a seat. A process that has lost its lease takes a new one, and no name of a lease is used twice. */
+/** A lease on a seat. Once the seat has another content, this lease never returns. */
 export interface Member {
   readonly seat: number;
   readonly lease: string;
@@ -32,8 +32,10 @@ export interface SeenSeat {
 
 export interface Report {
   readonly lease: string;
-  /** The highest epoch in which this lease was seen to get a key. The process starts no more work up to this epoch. */
+  /** The process starts no more work up to this epoch. It is the highest one in which the process has got a key. */
   readonly seen: number;
+  /** A new process gets only keys that no other process accepts, since it may be about to crash again. */
+  readonly isNew: boolean;
   /** The keys that the process accepts, in order. */
   readonly keys: readonly string[];
   /** The keys that it owns, or whose work it still waits for. */

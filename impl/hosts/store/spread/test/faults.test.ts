@@ -3,6 +3,7 @@ import { createHash } from "node:crypto";
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { countRuns } from "../../../../../.config/runs.ts";
+import type { Store } from "../../store.ts";
 import { deliverSoon, Fleet, listKeys, type Peer, sleep, tickMs, whenAborted } from "./fleet.ts";
 
 /** These need several pages. */
@@ -41,6 +42,75 @@ test("After a kill of all, new processes wait for one lease", () =>
     const { moves, ticks } = await fleet.settle();
     expect([moves, fleet.shares]).toEqual([120, [60, 60]]);
     expect(ticks).toBeLessThan(8);
+  }));
+
+test.each([1, 3, 5, "its first work"] as const)(
+  "A process that dies again and again starves no key: after %s",
+  { tags: "long" },
+  (life) =>
+    withFour(async (fleet) => {
+      const ticksAtWork = new Map(keys.map((key) => [key, 0]));
+      for (let tick = 0; tick < 100; tick++) {
+        const last = fleet.peers[3]!;
+        if (life === "its first work" ? last.shards.owned.length > 0 : tick % life === 0) {
+          fleet.kill(last);
+          await fleet.join(1, { keys });
+        }
+        for (const key of fleet.peers.flatMap(({ shards }) => shards.owned))
+          ticksAtWork.set(key, ticksAtWork.get(key)! + 1);
+        await fleet.pass(1);
+      }
+      expect(Math.min(...ticksAtWork.values())).toBeGreaterThan(life === "its first work" ? 45 : 90);
+      expect(fleet.peers[0]!.shards.metrics).toMatch(/^interregnum_leases_expired_total.* [1-9]/m);
+      await fleet.pass(25);
+      expect(fleet.shares).toEqual([30, 30, 30, 30]);
+    }),
+);
+
+test("A lease that was renewed too late causes a warning, and slow work then holds up only its own key", () =>
+  Fleet.run(async (fleet) => {
+    const warnings: string[] = [];
+    const options = { keys, graceMs: 60_000, onWarning: ({ message }: Error) => void warnings.push(message) };
+    const peer = await fleet.join(1, options, (key) => key === keys[0] && sleep(40 * tickMs));
+    await fleet.pass(3);
+    peer.deliver = (act) => sleep(4.5 * tickMs).then(act);
+    await fleet.pass(3);
+    peer.deliver = deliverSoon;
+    await fleet.pass(10);
+    expect([fleet.shares, warnings]).toEqual([[119], [expect.stringContaining("could not renew its lease")]]);
+    await fleet.pass(30);
+    expect([fleet.shares, fleet.overlaps]).toEqual([[120], 0]);
+  }));
+
+test("After the machine has slept, reignOf finds no reign, even before any timer has run", () =>
+  withFour(async (fleet) => {
+    const { shards } = fleet.peers[0]!;
+    const key = shards.owned[0]!;
+    const { signal } = shards.reignOf(key)!;
+    fleet.skip(4);
+    expect([signal.aborted, shards.reignOf(key), signal.aborted]).toEqual([false, null, true]);
+  }));
+
+test("A store of objects gets at most one write of a record in a second", () =>
+  Fleet.run(async (fleet) => {
+    const writtenMs = new Map<string, number>();
+    const store: Store = {
+      defaultTickMs: 3_000,
+      read: (name) => fleet.shelf.read(name),
+      async write(name, record, over) {
+        if (Date.now() - (writtenMs.get(name) ?? 0) < 1_000) throw new Error("too many requests");
+        writtenMs.set(name, Date.now());
+        return fleet.shelf.write(name, record, over);
+      },
+    };
+    await fleet.join(1, { keys, store });
+    await fleet.pass(5);
+    await fleet.join(1, { keys, store });
+    await fleet.pass(70);
+    expect([fleet.shares, fleet.codes]).toEqual([[60, 60], []]);
+    const closed = Promise.all(fleet.peers.map((peer) => fleet.close(peer))).then(() => fleet.countTimers());
+    await fleet.pass(4);
+    expect(await closed).toBe(0);
   }));
 
 test("Processes with different ticks wait for the lease that the holder has asked for", () =>

@@ -72,6 +72,11 @@ export class Fleet {
     return this.#clock.countTimers();
   }
 
+  /** Only the time of day goes on, as when a machine sleeps. */
+  skip(ticks: number): void {
+    this.#clock.setSystemTime(Date.now() + ticks * tickMs);
+  }
+
   async pass(ticks: number): Promise<void> {
     await this.#clock.tickAsync(ticks * tickMs);
   }
@@ -121,15 +126,18 @@ export class Fleet {
       write: (name, record, over) => send(() => this.shelf.write(name, record, over), name, "write"),
     };
     const onError = (error: unknown): void => void peer.errors.push(error as Error);
-    peer.shards = await spread({ store, name: "orders", keys: [], onError, ...options }, async (key, reign) => {
-      const start: Start = { key, peer, reign, atMs: performance.now(), endedMs: null };
-      this.#check(start);
-      try {
-        await work(key, reign);
-      } finally {
-        start.endedMs = performance.now();
-      }
-    });
+    peer.shards = await spread(
+      { store, name: "orders", keys: [], onError, onWarning() {}, ...options },
+      async (key, reign) => {
+        const start: Start = { key, peer, reign, atMs: performance.now(), endedMs: null };
+        this.#check(start);
+        try {
+          await work(key, reign);
+        } finally {
+          start.endedMs = performance.now();
+        }
+      },
+    );
     return peer;
   }
 
