@@ -41,6 +41,7 @@ const config = {
     "memory.MemoryProcess",
     "memory.Observer",
     "node.Elector",
+    "store.Spread",
     "store.StoreElector",
   ].map((name) => `interregnum/hosts/${name}.[asyncDispose]`),
   validation: {

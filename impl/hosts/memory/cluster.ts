@@ -182,7 +182,7 @@ export class MemoryCluster {
   #inform(): void {
     if (this.#observers.size === 0) return;
     const running = this.processes.filter(({ isUp }) => isUp);
-    // With some algorithms, the followers of a crashed leader name it for ever.
+    // With some algorithms, the followers of a crashed leader keep naming it.
     const reports = running.map(({ leadership }) =>
       running.some(({ id }) => id === leadership.leader) ? leadership : { ...leadership, leader: null },
     );

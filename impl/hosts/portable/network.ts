@@ -240,7 +240,7 @@ export class Network {
     for (const observer of [...this.#observers]) observer.inform(this.#vouchedLeadership);
   }
 
-  /** Observers hear only of a leader that is connected. With some algorithms, followers name a dead one for ever. */
+  /** Observers hear only of a leader that is connected. With some algorithms, followers keep naming a dead one. */
   get #vouchedLeadership(): Leadership {
     const { leader } = this.#leadership;
     const isAlive = leader === this.#options.self || this.connected.some((other) => other === leader);

@@ -42,6 +42,7 @@ export class Spread<Key extends string | number = string> extends Closable {
     return Object.freeze([...this.#keys.values()]);
   }
 
+  /** Replaces the list of keys. */
   set keys(keys: Iterable<Key>) {
     this.#keys = readKeys(keys);
     this.#accept();
@@ -52,6 +53,7 @@ export class Spread<Key extends string | number = string> extends Closable {
     return this.#mayLead;
   }
 
+  /** Steps back, or takes keys again. */
   set mayLead(mayLead: boolean) {
     this.#mayLead = readSwitch("mayLead", mayLead);
     this.#accept();

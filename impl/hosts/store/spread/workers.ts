@@ -44,7 +44,7 @@ export class Workers {
   readonly #calls: Map<string, Call> = new Map();
   readonly #unstarted: Set<Call> = new Set();
   readonly #failures: Map<string, number> = new Map();
-  /** Outcomes are told together, since each step of the reducer goes through all runs. */
+  /** The reducer gets outcomes in batches, since each of its steps goes through all runs. */
   #outcomes: (readonly [Outcome, Call])[] = [];
   #toldMs = 0;
   #cancelTurn: (() => void) | null = null;

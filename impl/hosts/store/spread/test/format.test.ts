@@ -4,11 +4,14 @@ import { expect, test } from "vitest";
 import type { StoredRecord } from "../../store.ts";
 import { Fleet, listKeys } from "./fleet.ts";
 
-const stored: Record<string, StoredRecord> = JSON.parse(readFileSync(new URL("format-1.json", import.meta.url), "utf8"));
+const stored: Record<string, StoredRecord> = JSON.parse(
+  readFileSync(new URL("format-1.json", import.meta.url), "utf8"),
+);
 
 test("A process reads the stored reports, waits for the stored leases, and continues the stored epochs", () =>
   Fleet.run(async (fleet) => {
-    for (const [name, record] of Object.entries(stored)) fleet.shelf.records.set(name, { ...record, version: "stored" });
+    for (const [name, record] of Object.entries(stored))
+      fleet.shelf.records.set(name, { ...record, version: "stored" });
     await fleet.join(1, { keys: listKeys(240) });
     await fleet.pass(5);
     expect(fleet.shares).toEqual([0]);
