@@ -19,7 +19,7 @@ import { mostTicks, Runner } from "../runner.ts";
 import { identityOf, labelOf, numberOf, resignMark, storeId } from "./identity.ts";
 import { checkedOptions, type StoreElectorOptions } from "./options.ts";
 import { explainVacancy, measureToBeat, Questions } from "./questions.ts";
-import { isRequestToResign, judgeHolder, noteRead, type Sighting } from "./sighting.ts";
+import { isOutdated, isRequestToResign, judgeHolder, noteRead, type Sighting } from "./sighting.ts";
 import type { StoredRecord } from "./store.ts";
 import { WakeUps } from "./wake-ups.ts";
 
@@ -97,7 +97,10 @@ export class StoreElector extends Closable implements FullParticipant<AbortSigna
       abstain: (abstains) => {
         this.#abstains = abstains;
       },
-      catchUp: () => this.#clock.catchUp(),
+      catchUp: () => {
+        this.#clock.catchUp();
+        this.#forgetOutdatedLeader();
+      },
       explainVacancy: () => explainVacancy(this.#questions.failure),
       fail: onError,
       report: onError,
@@ -258,6 +261,15 @@ export class StoreElector extends Closable implements FullParticipant<AbortSigna
     const name = this.#findName(after);
     if (before.leader !== after.leader || before.epoch !== after.epoch) this.#lifecycle.tell(after, name);
     else if (name !== null) this.#lifecycle.confirmLeader(name);
+  }
+
+  /** After a pause, a call can come before the timer that ends the lease of another process. */
+  #forgetOutdatedLeader(): void {
+    const sighting = this.#sighting;
+    if (!sighting?.record || this.#told.leader === null || this.#told.leader === this.#id) return;
+    if (!isOutdated(sighting, sighting.record, hostTime.steadyMs(), this.#options.tickMs)) return;
+    this.#told = { leader: null };
+    this.#lifecycle.tell(this.#told);
   }
 
   /** The label to which calls may go; `null` if there is none. */

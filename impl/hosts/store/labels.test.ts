@@ -70,3 +70,18 @@ test("A follower forgets its leader in an outage, and does not call one that has
   await pass(9);
   expect(await call).toBe("new");
 });
+
+test("After a pause, a call waits until the leader was seen alive again", async () => {
+  const store = new Memory();
+  await createStoreElector({ ...common, store, label: "leader" });
+  await pass(0.5);
+  const elector = await createStoreElector({ ...common, store, label: "paused" });
+  await pass(2);
+  const call = vi.fn();
+  const clock = vi.spyOn(performance, "now").mockReturnValue(performance.now() + 20 * common.tickMs);
+  void elector.withLeader(call);
+  clock.mockRestore();
+  expect(call).not.toHaveBeenCalled();
+  await pass(2);
+  expect(call.mock.calls).toMatchObject([[{ name: "leader" }]]);
+});

@@ -18,6 +18,7 @@ interface View {
   readonly share: Share;
   readonly assignment: Assignment;
   readonly keys: ReadonlyMap<string, unknown>;
+  readonly isUnsteady: boolean;
 }
 
 export class Monitor {
@@ -46,7 +47,7 @@ export class Monitor {
   get isHealthy(): boolean {
     const { stage, runs } = this.#look().share;
     const isLeftOut = this.#ticks - this.#memberAt >= vacancyTicks && !this.#isMember();
-    return stage === "open" && !isLeftOut && !runs.some(({ status }) => status === "stuck");
+    return stage === "open" && !isLeftOut && !this.#look().isUnsteady && !runs.some(({ status }) => status === "stuck");
   }
 
   get isReady(): boolean {
@@ -105,6 +106,13 @@ export class Monitor {
     const cause = `this process could not renew its lease within ${tenureTicks * this.#settings.tickMs} ms, and has aborted all its work`;
     const remedy = "Check whether it was paused, its event loop was blocked, or the store is slow; or raise tickMs.";
     this.#settings.onWarning(new HostError("store", `${cause}\n${remedy}`));
+  }
+
+  reportUnsteadiness(): void {
+    const cause = "this process renews its lease too late again and again, so it leaves its keys to others if it can";
+    this.report(
+      new HostError("store", `${cause}\nCheck its connection to the store and its event loop; or raise tickMs.`),
+    );
   }
 
   report(error: unknown): void {

@@ -7,7 +7,7 @@ import { Assignments } from "./assignments.ts";
 import { Documents } from "./documents.ts";
 import { Monitor } from "./monitor.ts";
 import type { Settings } from "./options.ts";
-import { Probation } from "./probation.ts";
+import { mostLapses, Probation } from "./probation.ts";
 import { Records } from "./records.ts";
 import {
   noRound,
@@ -46,16 +46,17 @@ export class SpreadRunner {
   readonly #seat: SeatRunner;
   readonly #reports: Reports;
   readonly #assignments: Assignments;
-  readonly #probation: Probation = new Probation();
+  readonly #probation: Probation;
   readonly #effects: ShareEffect[] = [];
   #isCarryingOut = false;
   #share: Share;
   #round: Round = noRound;
+  #lastSeat: number | undefined;
   #failedRounds = 0;
   /** Whether another round follows this one at once, and how many more may begin before the next tick. */
   #isRoundWanted = false;
   #roundsLeft = 0;
-  /** No round begins before this time. */
+  /** No round begins and no lease is written before this time. */
   #absentUntilMs = 0;
   #cancelTick: () => void = () => {};
   #cancelExpiry: () => void = () => {};
@@ -67,11 +68,13 @@ export class SpreadRunner {
     const { clock } = this;
     this.#tickMs = tickMs;
     this.#program = program;
+    this.#probation = new Probation(tickMs);
     this.#share = { ...newShare, seen: (firstEpoch ?? 1) - 1 };
     this.monitor = new Monitor(settings, () => ({
       share: this.#share,
       assignment: this.#assignments.last,
       keys: program.getKeys(),
+      isUnsteady: this.#probation.isUnsteady,
     }));
     const onError = (error: unknown): void => this.monitor.report(error);
     this.#records = new Records(store, name, tickMs, {
@@ -91,12 +94,16 @@ export class SpreadRunner {
     this.#seat = new SeatRunner(this.#seats, clock, tickMs, {
       seated: (member) => {
         this.#seats.forget();
+        this.#lastSeat = member.seat;
         this.feed({ type: "seated", member });
       },
       unseated: () => {
         this.feed({ type: "unseated" });
-        this.monitor.warnOfLapse();
+        if (!this.#isAbsent()) this.monitor.warnOfLapse();
+        this.#noteLapse();
       },
+      missed: () => this.#noteLapse(),
+      isAbsent: () => this.#isAbsent(),
       renewed: () => this.monitor.noteRenewal(),
       late: () => this.#records.reportSlowness(),
     });
@@ -169,6 +176,23 @@ export class SpreadRunner {
     this.monitor.tick();
   }
 
+  #isAbsent(): boolean {
+    return hostTime.steadyMs() < this.#absentUntilMs;
+  }
+
+  /** An unsteady process may not be able to report anything in time. So it gives up its keys by falling silent. */
+  #noteLapse(): void {
+    const lapses = this.#probation.noteLapse();
+    if (lapses % mostLapses !== 0) return;
+    const { members, entries } = this.#assignments.last;
+    const isNeeded =
+      members[0]?.seat === this.#lastSeat ||
+      entries.some(({ home, owner }) => home === this.#lastSeat || owner === this.#lastSeat);
+    if (isNeeded && members.length > 1 && !this.#isAbsent()) this.#withdraw(2 * leaseTicks);
+    this.feed({ type: "probation", isNew: true });
+    if (lapses === mostLapses) this.monitor.reportUnsteadiness();
+  }
+
   /** Ends the tenure early, and takes no seat for some ticks. */
   #withdraw(ticks: number): void {
     this.#failedRounds = 0;
@@ -180,7 +204,7 @@ export class SpreadRunner {
   /** A round may begin at any time. One begins in each tick, and after this process has changed something. */
   #beginRound(): void {
     this.#isRoundWanted = this.#round.phase !== "idle";
-    if (this.#isRoundWanted || this.#roundsLeft === 0 || hostTime.steadyMs() < this.#absentUntilMs) return;
+    if (this.#isRoundWanted || this.#roundsLeft === 0 || this.#isAbsent()) return;
     this.#roundsLeft -= 1;
     this.#feedRound({ type: "tick" });
   }
@@ -229,8 +253,8 @@ export class SpreadRunner {
         return { type: "seats", seats: [await this.#seats.read(request.seat)].filter((seen) => seen !== undefined) };
       case "survey": {
         const seats = await this.#seats.survey(request.seats);
-        this.#probation.note(seats);
-        if (this.#share.isNew && this.#probation.isOver) this.feed({ type: "established" });
+        this.#probation.note(seats, this.#seats.hasSeenEviction);
+        if (this.#share.isNew && this.#probation.isOver) this.feed({ type: "probation", isNew: false });
         this.#awaitExpiry(this.#seats.measureToExpiry(seats));
         return { type: "seats", seats };
       }
@@ -251,7 +275,7 @@ export class SpreadRunner {
   }
 
   async #evict(places: readonly Place[]): Promise<void> {
-    const versions = await this.#records.map(places, (place) => this.#seats.write(place, null));
+    const versions = await this.#records.map(places, (place) => this.#seats.evict(place));
     const freed = versions.filter((version) => typeof version === "string").length;
     this.monitor.noteEvictions(freed);
     if (freed > 0) this.#beginRound();

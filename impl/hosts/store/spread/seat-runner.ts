@@ -10,6 +10,10 @@ interface Listeners {
   renewed(): void;
   /** A tenure was over before a write was answered. */
   late(): void;
+  /** The seat has the lease, but the process has learned that too late to rely on it. */
+  missed(): void;
+  /** While this is true, the lease is not written. For the reducer, those writes are lost. */
+  isAbsent(): boolean;
 }
 
 interface Tenure {
@@ -80,6 +84,7 @@ export class SeatRunner {
   async #write({ attempt, frees }: SeatEffect & { readonly type: "write" }): Promise<void> {
     // A second request may get a better connection. More would only add to the load of a slow store.
     if (this.#waiting >= 2) return;
+    if (!frees && this.#listeners.isAbsent()) return;
     const lease = frees ? null : attempt.lease;
     const tenure = this.#beginTenure();
     this.#waiting += 1;
@@ -97,5 +102,7 @@ export class SeatRunner {
       this.feed({ type: "answer", attempt, lease: found.lease, version: found.version, isInTime: false });
     }
     if (this.#tenure !== tenure) tenure.cancel();
+    const isWritten = typeof version === "string" || found?.lease === attempt.lease;
+    if (isWritten && isCurrent && this.#state.phase === "taking") this.#listeners.missed();
   }
 }

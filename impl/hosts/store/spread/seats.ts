@@ -16,7 +16,17 @@ interface Watch {
   readonly leaseMs: number;
 }
 
+/**
+ * The epoch of a seat is 1, or the time of day at which its lease was ended, in tenths of a second. That is only a hint
+ * for new processes, so a wrong clock does no harm.
+ */
+function stampNow(): number {
+  return 2 + (Math.floor(Math.abs(hostTime.wallMs()) / 100) % 1e9);
+}
+
 export class Seats {
+  /** Whether a seat was read whose lease had expired less than five leases before. */
+  hasSeenEviction = false;
   readonly #records: Records;
   readonly #label: string;
   readonly #leaseMs: number;
@@ -50,14 +60,24 @@ export class Seats {
     return this.#records.writeRecord(this.#locate(seat), { epoch: 1, holder, leaseMs: this.#leaseMs }, over);
   }
 
+  /** Frees the seat of a process whose lease has expired. */
+  evict({ seat, over }: Place): Promise<string | null | undefined> {
+    return this.#records.writeRecord(
+      this.#locate(seat),
+      { epoch: stampNow(), holder: null, leaseMs: this.#leaseMs },
+      over,
+    );
+  }
+
   /** Returns `undefined` if there was no answer. */
   async read(seat: number): Promise<SeenSeat | undefined> {
     const askedMs = hostTime.steadyMs();
     const record = await this.#records.readRecord(this.#locate(seat));
     if (record === undefined) return undefined;
-    const { holder = null, version = null } = record ?? {};
+    const { holder = null, version = null, epoch = 1 } = record ?? {};
     const lease = holder === null ? null : /^seat ([\da-f-]{36}\.\d+) /.exec(holder)?.[1];
     if (lease === undefined) return this.#records.reportForeign(this.#locate(seat));
+    this.hasSeenEviction ||= epoch > 1 && 100 * Math.abs(stampNow() - epoch) < 5 * this.#leaseMs;
     const before = this.#watches.get(seat);
     if (before?.version !== version) {
       const leaseMs = record?.leaseMs ?? Math.max(this.#leaseMs, before?.leaseMs ?? 0);

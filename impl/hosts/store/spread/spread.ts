@@ -82,12 +82,12 @@ export class Spread<Key extends string | number = string> extends Closable {
     return this.#catchUp().monitor.metrics;
   }
 
-  /** For a probe: `false` if this process is closed, has stuck work, or has not been able to take part for 18 ticks. */
+  /** For a probe: `false` if this process is closed, has stuck work, keeps renewing too late, or cannot take part. */
   get isHealthy(): boolean {
     return this.#catchUp().monitor.isHealthy;
   }
 
-  /** For a rolling restart: `true` while this process is healthy, and the others would give it keys. */
+  /** For a rolling restart: `true` while this process is healthy, and would get keys if `mayLead` is `true`. */
   get isReady(): boolean {
     return this.#catchUp().monitor.isReady;
   }

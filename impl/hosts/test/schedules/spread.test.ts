@@ -46,7 +46,8 @@ function createElection(start: typeof spread, hasFaults: boolean): Election<{ sh
     connectionTimeoutMs: Number.POSITIVE_INFINITY,
     slowClockRate: 0.8,
     windowMs: 10 * tickMs,
-    recoveryMs: 80 * tickMs,
+    // A process that has renewed too late several times waits for 60 ticks.
+    recoveryMs: 120 * tickMs,
     shared: () => ({ shelf: new Shelf(), witness: new Witness() }),
     async process({ shelf }, self) {
       const { witness } = self.direct;

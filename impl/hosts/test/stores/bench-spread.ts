@@ -99,6 +99,8 @@ async function measureReal(setup: SpreadSetup, size: number): Promise<readonly s
 async function measureSimulated(fleet: Fleet, keys: readonly string[], size: number): Promise<readonly string[]> {
   const settle = async (): Promise<Change> => {
     const change = await fleet.settle();
+    // A process that replaces a dead one waits for its share.
+    if (fleet.shares.includes(0)) await fleet.pass(15);
     const { shares } = fleet;
     const isEven = Math.max(...shares) - Math.min(...shares) < 2 && shares.reduce((a, b) => a + b) === keys.length;
     if (!isEven) throw new Error(`the shares are ${shares}`);

@@ -31,7 +31,14 @@ const settings = {
     isCoarse: true,
   },
   changes: { keys: ["ab", "ab"], settled: 1, kinds: ["closes", "drops a key", "returns"], faults: 2, isCoarse: true },
-  "new processes": { keys: ["ab", "ab"], settled: 0, kinds: ["crashes"], faults: 1, isCoarse: true, areNew: true },
+  "new processes": {
+    keys: ["ab", "ab"],
+    settled: 0,
+    kinds: ["crashes", "is new again"],
+    faults: 1,
+    isCoarse: true,
+    areNew: true,
+  },
   "bad work": { keys: ["a", "a"], settled: 2, kinds: ["pauses", "throws", "hangs"], faults: 2, isCoarse: true },
 } as const satisfies Record<string, Setting>;
 type Name = keyof typeof settings | "seat";

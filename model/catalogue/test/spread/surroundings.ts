@@ -63,6 +63,7 @@ export type Fault =
   | "crashes"
   | "pauses"
   | "is quiet"
+  | "is new again"
   | "closes"
   | "drops a key"
   | "gets no answer"
@@ -265,6 +266,7 @@ const faults: Readonly<Record<Fault, (turn: Turn) => void>> = {
   "is quiet"({ own }) {
     own.isQuiet = true;
   },
+  "is new again": (turn) => turn.feed({ type: "probation", isNew: true }),
   closes(turn) {
     turn.own.keys = [];
     turn.feed({ type: "close" });
@@ -361,7 +363,7 @@ export function surround(
             at,
             "is established",
             (own) => own.share.isNew,
-            (turn) => turn.feed({ type: "established" }),
+            (turn) => turn.feed({ type: "probation", isNew: false }),
           ),
         ]
       : []),

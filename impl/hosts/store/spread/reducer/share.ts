@@ -32,7 +32,8 @@ export type Outcome = "returned" | "failed" | "overdue" | "rested";
 
 export type ShareEvent =
   | { readonly type: "seated"; readonly member: Member }
-  | { readonly type: "unseated" | "established" | "close" }
+  | { readonly type: "unseated" | "close" }
+  | { readonly type: "probation"; readonly isNew: boolean }
   | { readonly type: "accept"; readonly keys: readonly string[] }
   | { readonly type: "follow"; readonly assignment: Assignment }
   | { readonly type: "work"; readonly outcome: Outcome; readonly keys: readonly string[] };
@@ -62,8 +63,8 @@ function react(share: Share, event: ShareEvent): ShareStep {
       return [{ ...share, member: event.member }];
     case "unseated":
       return stop({ ...share, member: null }, "not-confirmed", () => true);
-    case "established":
-      return [{ ...share, isNew: false }];
+    case "probation":
+      return [{ ...share, isNew: event.isNew }];
     case "close":
       return stop({ ...share, stage: "closing", keys: [] }, "closed", () => true);
     case "accept":

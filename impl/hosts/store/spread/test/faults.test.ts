@@ -67,6 +67,45 @@ test.each([1, 3, 5, "its first work"] as const)(
     }),
 );
 
+test("A process that restarts just after its lease has expired waits, too", () =>
+  withFour(async (fleet) => {
+    fleet.kill(fleet.peers[3]!);
+    await fleet.pass(12);
+    const { shards } = await fleet.join(1, { keys });
+    await fleet.pass(15);
+    expect([fleet.shares, shards.isReady]).toEqual([[40, 40, 40, 0], false]);
+    await fleet.pass(7);
+    expect([fleet.shares, shards.isReady]).toEqual([[30, 30, 30, 30], true]);
+  }));
+
+test.each([
+  [0, 2.2],
+  [1, 2.2],
+  [0, 3.5],
+  [1, 4.5],
+  [1, 5.5],
+])(
+  "If process %i needs %f ticks for each request, the others work on its keys until that is over",
+  { tags: "long" },
+  (at, ticks) =>
+    withFour(async (fleet) => {
+      const slow = fleet.peers[at]!;
+      slow.deliver = (act) => sleep(ticks * tickMs).then(act);
+      await fleet.pass(60);
+      const before = fleet.starts.length;
+      await fleet.pass(100);
+      expect([fleet.shares, fleet.starts.length, slow.shards.isHealthy]).toEqual([
+        [40, 40, 40, 40].with(at, 0),
+        before,
+        false,
+      ]);
+      expect(slow.errors.join()).toContain("too late again and again");
+      slow.deliver = deliverSoon;
+      await fleet.pass(75);
+      expect([fleet.shares, slow.shards.isHealthy]).toEqual([[30, 30, 30, 30], true]);
+    }),
+);
+
 test("A lease that was renewed too late causes a warning, and slow work then holds up only its own key", () =>
   Fleet.run(async (fleet) => {
     const warnings: string[] = [];
@@ -256,7 +295,7 @@ test("After any faults and changes, each key has an owner, and the shares are ev
         peer.deliver = deliverSoon;
         Object.assign(peer.shards, { keys, mayLead: true });
       }
-      await fleet.pass(50);
+      await fleet.pass(85);
       expect((await fleet.settle()).moves).toBe(0);
       expect(fleet.peers.flatMap(({ shards }) => shards.owned).sort()).toEqual(keys.toSorted());
       expect(Math.max(...fleet.shares) - Math.min(...fleet.shares)).toBeLessThan(2);
