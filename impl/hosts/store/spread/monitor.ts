@@ -33,7 +33,7 @@ export class Monitor {
   /** The last error of the store that was reported, and the last tick with any such error. */
   #failure = "";
   #failedAt: number = Number.NEGATIVE_INFINITY;
-  /** The last tick in which the process was a member. */
+  /** The last tick in which the process took part. */
   #memberAt = 0;
   /** The keys without an owner, each with the tick in which that began, and the view that they were computed from. */
   #unowned: ReadonlyMap<string, number> = new Map();
@@ -46,7 +46,7 @@ export class Monitor {
 
   get isHealthy(): boolean {
     const { stage, runs } = this.#look().share;
-    const isLeftOut = this.#ticks - this.#memberAt >= vacancyTicks && !this.#isMember();
+    const isLeftOut = this.#ticks - this.#memberAt >= vacancyTicks && !this.#takesPart();
     return stage === "open" && !isLeftOut && !this.#look().isUnsteady && !runs.some(({ status }) => status === "stuck");
   }
 
@@ -130,7 +130,7 @@ export class Monitor {
     if (this.#look().share.stage !== "open") return;
     this.#ticks += 1;
     const duration = `${vacancyTicks * this.#settings.tickMs} ms`;
-    if (!this.#isMember()) {
+    if (!this.#takesPart()) {
       this.#viewed = null;
       this.#unowned = new Map();
       if (this.#ticks - this.#memberAt === vacancyTicks) this.report(this.#describeAbsence(duration));
@@ -143,6 +143,15 @@ export class Monitor {
     if (overdue.length === 0) return;
     const cause = `no process has owned ${describeKeys(overdue)} for ${duration}`;
     this.report(new HostError("no-leader", `${cause}: ${this.#explain(overdue[0]!)}`));
+  }
+
+  /** A member that has its lease only for moments never gets as far as starting its keys. */
+  #takesPart(): boolean {
+    const { share, assignment } = this.#look();
+    if (!this.#isMember()) return false;
+    return (
+      share.runs.length > 0 || !assignment.entries.some(({ home, owner }) => (owner ?? home) === share.member!.seat)
+    );
   }
 
   #isMember(): boolean {

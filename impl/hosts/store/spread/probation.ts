@@ -8,7 +8,7 @@
  * its keys without working on them. So it counts as new again until its renewals have been in time for a while.
  */
 import { hostTime } from "../../portable/time.ts";
-import type { SeenSeat } from "./reducer/vocabulary.ts";
+import type { Assignment, SeenSeat } from "./reducer/vocabulary.ts";
 import { leaseTicks } from "./seats.ts";
 
 /** The keys of a dead predecessor work again after about one lease. This leaves them two more. */
@@ -21,6 +21,7 @@ const steadyTicks = 10 * leaseTicks;
 export class Probation {
   readonly #tickMs: number;
   #lapses = 0;
+  #epochOfLapse = 0;
   #steadyFromMs = 0;
   /** The versions of the seats that were held at the start and have not changed since; `null` before the first look. */
   #unchanged: Map<number, string | null> | null = null;
@@ -45,7 +46,12 @@ export class Probation {
   }
 
   /** A renewal has come too late. Returns how many have in a row. */
-  noteLapse(): number {
+  noteLapse({ epoch, entries }: Assignment, seat: number | undefined): number {
+    // If all keys of the others have started anew since the last time, the store had failed for them, too.
+    const others = entries.filter(({ owner }) => owner !== null && owner !== seat);
+    const wasShared = others.length > 0 && others.every((entry) => entry.epoch > this.#epochOfLapse);
+    if (wasShared && !this.isUnsteady) this.#lapses = 0;
+    this.#epochOfLapse = epoch;
     const nowMs = hostTime.steadyMs();
     this.#lapses = nowMs < this.#steadyFromMs ? this.#lapses + 1 : 1;
     this.#steadyFromMs = nowMs + steadyTicks * this.#tickMs;

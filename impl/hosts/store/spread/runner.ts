@@ -182,7 +182,7 @@ export class SpreadRunner {
 
   /** An unsteady process may not be able to report anything in time. So it gives up its keys by falling silent. */
   #noteLapse(): void {
-    const lapses = this.#probation.noteLapse();
+    const lapses = this.#probation.noteLapse(this.#assignments.last, this.#lastSeat);
     if (lapses % mostLapses !== 0) return;
     const { members, entries } = this.#assignments.last;
     const isNeeded =

@@ -185,6 +185,30 @@ describe("If the store fails", () => {
     }),
   );
 
+  test("again and again for all, no process takes itself for too slow", () =>
+    withFour(async (fleet) => {
+      for (let outages = 0; outages < 4; outages++) {
+        for (const peer of fleet.peers) peer.deliver = refuse;
+        await fleet.pass(4);
+        for (const peer of fleet.peers) peer.deliver = deliverSoon;
+        await fleet.pass(5);
+        expect([fleet.shares, fleet.peers.every(({ shards }) => shards.isHealthy)]).toEqual([[30, 30, 30, 30], true]);
+      }
+    }));
+
+  test("so often that a process has its lease only for moments, no-leader says so in time", () =>
+    Fleet.run(async (fleet) => {
+      const peer = await fleet.join(1, { keys: ["a"] });
+      await fleet.pass(3);
+      for (let outages = 0; outages < 4; outages++) {
+        peer.deliver = refuse;
+        await fleet.pass(4);
+        peer.deliver = (act) => sleep(0.6 * tickMs).then(act);
+        await fleet.pass(2);
+      }
+      expect([fleet.starts.length, fleet.codes.includes("no-leader")]).toEqual([1, true]);
+    }));
+
   test("for two ticks, no work stops", () =>
     withFour(async (fleet) => {
       for (const peer of fleet.peers) peer.deliver = refuse;
