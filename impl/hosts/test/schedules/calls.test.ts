@@ -43,7 +43,11 @@ describe("A planted fault is found", () => {
       callClaims.permitted,
       ["lifecycle.ts", "!life.mayLead || life.isResting", "life.isResting"],
     ],
-    ["a label counts as an identity", callClaims.own, [elector, "versionsOfProof = 3", "versionsOfProof = 0"]],
+    [
+      "a label counts as an identity",
+      callClaims.own,
+      [elector, " || this.#mayFollowPredecessor()) return null;", ") return null; return labelOf(this.#holder);"],
+    ],
     ["a call outlasts the reign", callClaims.aborts, ["leader-calls.ts", "[ofReign, given]", "[given]"]],
     ["a call is not woken", callClaims.served, ["leader-calls.ts", "this.#waiting.add(wake);", ""]],
     ["nothing waits for a call", givenBack, ["local-calls.ts", 'this.#feed({ type: "called" });', ""]],
