@@ -26,7 +26,7 @@ test.skipIf(isPassedOver)("No order is lost or doubled if processes are paused, 
   const server = await startPostgres();
   onTestFinished(() => server.close());
   const ask = (statement: string): Promise<unknown> => askPostgres(server.port, statement);
-  await ask(findBlock("sql"));
+  await ask(findBlock("text"));
   const command = ["--import", "tsx", "--input-type=module", "--eval", atHome(code, clientsFolder)];
   const env = { ...process.env, DATABASE_URL: `postgres://postgres:none@127.0.0.1:${server.port}/postgres` };
   const shares = new Map<ChildProcess, unknown>();
