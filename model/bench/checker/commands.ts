@@ -92,7 +92,7 @@ export const commands: readonly MeasuredCommand[] = [
   { name: "npx interregnum", words: "the first screen: 28 cells" },
   { name: "npx interregnum --nodes 4", words: "how many lead, in 60 cells", isLong: true },
   { name: "npx interregnum --nodes 5", words: "how many lead, in 60 cells", isLong: true },
-  { name: "npx interregnum matrix raft-production", words: "15 cells, none undecided", isLong: true },
+  { name: "npx interregnum matrix raft-production", words: "one algorithm under its crises", isLong: true },
   ...ownMatrices,
   { name: firstMatrix, words: `the ${firstCells} cells of the first release`, isLong: true },
   { name: "npx interregnum --all", words: "the whole matrix", isLong: true },
