@@ -14,6 +14,9 @@ import { showValue } from "./trace.ts";
 /** The time of day at which every run begins. */
 const beginMs = Date.UTC(2030, 0, 1);
 
+/** Success, and the statuses that stand for SIGINT and SIGTERM. */
+const stopStatuses: readonly number[] = [0, 130, 143];
+
 /** What a process loses in a crash. */
 interface Memory {
   contender: Contender | null;
@@ -50,6 +53,19 @@ function createMemory(): Memory {
     exitCode: undefined,
     raised: null,
   };
+}
+
+/** Returns whether a listener has handled the error. A monitor only sees it. */
+function emitUncaught(events: EventEmitter | null, error: unknown, origin: string): boolean {
+  events?.emit("uncaughtExceptionMonitor", error, origin);
+  return events?.emit("uncaughtException", error, origin) ?? false;
+}
+
+/** Node gives `uncaughtException` an error even if a promise was rejected with another value. */
+function wrapReason(reason: unknown): unknown {
+  if (typeof reason === "object" && reason !== null && Object.hasOwn(reason, "stack")) return reason;
+  const error = new Error(`A promise was rejected with ${showValue(reason)}.`);
+  return Object.assign(error, { name: "UnhandledPromiseRejection", code: "ERR_UNHANDLED_REJECTION" });
 }
 
 export class SimulatedProcess implements Machine {
@@ -151,6 +167,8 @@ export class SimulatedProcess implements Machine {
 
   raise(error: unknown, promise?: unknown): void {
     if (error === exited || !this.isUp) return;
+    // A value that was set earlier in this step is no result of this error.
+    this.keepExitCode(process.exitCode);
     this.memory.raised = { error };
     const origin = promise === undefined ? "uncaughtException" : "unhandledRejection";
     try {
@@ -159,10 +177,10 @@ export class SimulatedProcess implements Machine {
       try {
         if (promise !== undefined && events?.emit(origin, error, promise)) return;
       } catch (thrown) {
-        if (this.isUp && events?.emit("uncaughtException", thrown, "uncaughtException")) return;
+        if (this.isUp && emitUncaught(events, thrown, "uncaughtException")) return;
         throw thrown;
       }
-      if (events?.emit("uncaughtException", error, origin)) return;
+      if (emitUncaught(events, promise === undefined ? error : wrapReason(error), origin)) return;
     } catch {
       // The listener has thrown or exited, so the error does end the process.
       this.#timeline.claim(this.id, builtInClaims.throws, false, showValue(error), error);
@@ -193,12 +211,24 @@ export class SimulatedProcess implements Machine {
   exit(status?: number): void {
     if (this.isUp && status !== undefined) this.ownExit = { status, hasLeft: this.memory.hasLeft };
     this.note(() => "exits");
-    const { raised } = this.memory;
-    if (raised !== null && status !== undefined) {
-      const why = `the process exits after its listener got ${showValue(raised.error)}`;
-      this.#timeline.claim(this.id, builtInClaims.throws, false, why, raised.error);
-    }
+    if (status !== undefined) this.#blameRaisedError("exits", status);
     this.crash();
+  }
+
+  /** Keeps `process.exitCode` until the next step. Code that sets it ends without a call of `process.exit`. */
+  keepExitCode(code: typeof process.exitCode): void {
+    if (!this.isUp || code === this.memory.exitCode) return;
+    this.memory.exitCode = code;
+    const status = Number(code ?? 0);
+    if (status !== 0) this.#blameRaisedError("sets exitCode", status);
+  }
+
+  /** An error that a listener got counts as the cause of an end, except of the usual end after `stop`. */
+  #blameRaisedError(deed: string, status: number): void {
+    const { raised, isStopping, hasStopped } = this.memory;
+    if (raised === null || ((isStopping || hasStopped) && stopStatuses.includes(status))) return;
+    const why = `the process ${deed} after its listener got ${showValue(raised.error)}`;
+    this.#timeline.claim(this.id, builtInClaims.throws, false, why, raised.error);
   }
 
   crash(): void {

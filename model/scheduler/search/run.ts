@@ -179,7 +179,8 @@ export class Run {
     timeline.add({ ...task, process: old.id, act: end, text: "is told to end" });
   }
 
-  async #stop({ memory, id }: SimulatedProcess): Promise<void> {
+  async #stop(process: SimulatedProcess): Promise<void> {
+    const { memory, id } = process;
     memory.kinds = memory.kinds!.filter((kind) => kind !== "stop");
     memory.hasLeft = memory.isStopping = true;
     // An exit is now expected, so no earlier error is taken for its cause.
@@ -189,7 +190,7 @@ export class Run {
       await memory.contender!.stop!();
     } catch (error) {
       // It may report a fault to its caller, such as a release that has failed.
-      if (this.#timeline.taken.every(({ kind }) => kind === "stop" || kind === racingStop)) throw error;
+      if (this.#timeline.taken.every(({ kind }) => kind === "stop" || kind === racingStop)) return process.fail(error);
       outcome = `stop throws ${showValue(error)}`;
     }
     [memory.isStopping, memory.hasStopped] = [false, true];
@@ -293,8 +294,7 @@ export class Run {
 
   /** Runs code as a process, and then all microtasks that follow from it. */
   #enter(process: SimulatedProcess, code: () => void): void {
-    const { memory } = process;
-    const realExitCode = swapExitCode(memory.exitCode);
+    const realExitCode = swapExitCode(process.memory.exitCode);
     running.machine = process;
     withGlobals(process.memory.globals, this.#globals, () => {
       for (let next: (() => void) | undefined = code; next !== undefined; next = process.finishing.shift()) {
@@ -306,7 +306,7 @@ export class Run {
         drainMicrotasks();
       }
     });
-    memory.exitCode = swapExitCode(realExitCode);
+    process.keepExitCode(swapExitCode(realExitCode));
     [running.machine, serving.connections] = [null, null];
     serving.isReplyLost = false;
   }

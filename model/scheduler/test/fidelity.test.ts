@@ -19,6 +19,10 @@ async function judge<T>(shared: () => T, start: (shared: T, self: Self<T>) => un
 
 function ignore(): void {}
 
+function setExitCode(): void {
+  process.exitCode = 1;
+}
+
 function rethrow(error: unknown): never {
   throw error;
 }
@@ -133,6 +137,20 @@ test.each<[string, boolean, () => unknown]>([
     false,
     () => process.on("uncaughtException", () => setTimeout(() => process.exit(), 5)),
   ],
+  ["a listener that sets exitCode", false, () => process.on("unhandledRejection", setExitCode)],
+  ["one that sets exitCode later", false, () => process.on("uncaughtException", () => setTimeout(setExitCode, 5))],
+  ["an exitCode that was set before", true, () => process.on("unhandledRejection", ignore) && setExitCode()],
+  [
+    "an exitCode that was set before, in the same step",
+    true,
+    () => process.on("unhandledRejection", ignore) && void Promise.reject(setExitCode()),
+  ],
+  ["only a monitor", false, () => process.on("uncaughtExceptionMonitor", ignore)],
+  [
+    "a monitor that exits",
+    false,
+    () => process.on("uncaughtException", ignore).on("uncaughtExceptionMonitor", () => process.exit(1)),
+  ],
   ["a failed start", false, () => process.on("unhandledRejection", ignore) && Promise.reject(new Error("no start"))],
 ])("A rejection with %s is handled: %s", async (_, isHandled, listen) => {
   const verdict = await judge(ignore, () => {
@@ -140,6 +158,43 @@ test.each<[string, boolean, () => unknown]>([
     return listen();
   });
   expect(verdict).toBe(isHandled ? "passes" : "no error is left uncaught");
+});
+
+test.each(["text", undefined, { code: 1 }])(
+  "A rejection with %j reaches uncaughtException as an error",
+  async (reason) => {
+    const codes = new Set<unknown>();
+    const verdict = await judge(ignore, () => {
+      process.on("uncaughtException", (error: NodeJS.ErrnoException) => codes.add(error.code));
+      setTimeout(() => Promise.reject(reason), 5);
+    });
+    expect([verdict, ...codes]).toEqual(["passes", "ERR_UNHANDLED_REJECTION"]);
+  },
+);
+
+test.each<[string, string | undefined, () => void]>([
+  ["exits with 0", undefined, () => process.exit(0)],
+  ["exits with 143", undefined, () => process.exit(143)],
+  ["exits with 1", "no error is left uncaught", () => process.exit(1)],
+  ["throws", "no error is left uncaught", () => rethrow(new Error("no stop"))],
+])("A stop that logs a rejection and then %s violates: %s", async (_, claim, end) => {
+  let hasStopped = false;
+  async function stop(): Promise<void> {
+    hasStopped = true;
+    void Promise.reject(new Error("no connection"));
+    await new Promise((resolve) => setTimeout(resolve, 5));
+    end();
+  }
+  const { counterexample } = await exploreElection({
+    ...{ leaseMs: 100, processes: 2, walks: 0, faults: [] },
+    process(_, { id }) {
+      process.on("unhandledRejection", ignore);
+      setTimeout(ignore, 10);
+      return id === 1 ? { leads: () => true } : { leads: () => false, stop };
+    },
+  });
+  expect(hasStopped).toBe(true);
+  expect(counterexample?.claim).toBe(claim);
 });
 
 test("Each process has its own exitCode, which is the status of its exit", async () => {
