@@ -65,6 +65,7 @@ export class Ending {
     const isInDoubt = this.#leaders.isEpochInDoubt() && nowMs < deadlineMs + 2 * setting.leaseMs;
     if (isInDoubt || (isSettled ? this.#awaitsSharedTimer() : hasTime)) return false;
     this.#timeline.hasLeftProcessTimer = up.some((process) => process.listTimers().some(({ isLong }) => isLong));
+    this.#timeline.hasOutlivedError = up.some(({ memory }) => memory.raised !== null);
     this.#timeline.hasDiedOut = leaders === 0 && !isExpected && this.#hasQuorum(this.#listExited());
     this.#checkClaims(up, leaders, isExpected);
     // Two leaders remain without any fault. Faults in all the time that this took to see would add minutes, and no news.

@@ -83,6 +83,8 @@ export class Timeline {
   hasLeftProcessTimer = false;
   /** Whether the run needed no leader, since processes had called `process.exit`. */
   hasDiedOut = false;
+  /** Whether a process was still up at the end, after its listener had got an uncaught error. */
+  hasOutlivedError = false;
   /** Whether a message was sent that is neither a request, a reply nor an event of a fake client. */
   hasMessages = false;
   /** Whether choice points and timers are recorded. */

@@ -43,8 +43,16 @@ function emitEvent(machine: Machine, name: string, ...args: unknown[]): unknown 
   return (name !== "warning" && emitOwn(machine, name, args)) || emit.call(mainGlobal.process, name, ...args);
 }
 
-function emitOwn({ events }: Machine, name: string, args: readonly unknown[]): boolean {
-  return events.listenerCount(name) > 0 && events.emit(name, ...args);
+function emitOwn(machine: Machine, name: string, args: readonly unknown[]): boolean {
+  if (machine.events.listenerCount(name) === 0) return false;
+  try {
+    machine.events.emit(name, ...args);
+  } catch (error) {
+    if (error === exited || !Object.hasOwn(os.constants.signals, name)) throw error;
+    // A real signal has no caller that could catch the error of its handler.
+    machine.raise(error);
+  }
+  return true;
 }
 
 /** Jest gives a test a copy of `process`. */
@@ -66,8 +74,10 @@ function readHighResolutionTime(machine: Machine, [seconds, nanoseconds] = [0, 0
   return [Math.floor(since / 1e9), since % 1e9];
 }
 
-function exitProcess(machine: Machine, status: unknown): never {
-  machine.exit(Number(status ?? process.exitCode ?? 0));
+function exitProcess(machine: Machine, status: typeof process.exitCode): never {
+  // The assignment throws for a status that Node refuses.
+  if (status !== undefined) process.exitCode = status;
+  machine.exit(Number(process.exitCode ?? 0));
   throw exited;
 }
 

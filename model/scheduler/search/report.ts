@@ -128,6 +128,8 @@ function describeLeftOut(
         "Calls and messages stayed in order behind a late one. If they can overtake, as in a pool of connections, also try ordered: false.",
       search.hasDiedOut &&
         "Some runs ended without a leader, since processes had called process.exit. Something must start them again.",
+      search.hasOutlivedError &&
+        "A listener got an uncaught error, and its process was still up when the run ended. If that listener ends your program, leave it out of the test to see the error.",
       search.hasLeftProcessTimer &&
         "Some runs ended while a process had a long timer. To wait for it in every run, raise windowMs.",
       search.hasLeftTimer &&

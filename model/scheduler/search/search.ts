@@ -25,6 +25,8 @@ export class Search {
   hasLeftProcessTimer = false;
   /** Whether a run needed no leader, since processes had called `process.exit`. */
   hasDiedOut = false;
+  /** Whether a process was still up at the end of a run, after its listener had got an uncaught error. */
+  hasOutlivedError = false;
   /** Whether `budgetMs` has ended the search. */
   isCutShort = false;
   /** The kinds of deviation that have struck. */
@@ -121,6 +123,7 @@ export class Search {
     this.hasLeftTimer ||= run.hasLeftTimer;
     this.hasLeftProcessTimer ||= run.hasLeftProcessTimer;
     this.hasDiedOut ||= run.hasDiedOut;
+    this.hasOutlivedError ||= run.hasOutlivedError;
     this.onRun(run);
     return run.failure !== null;
   }

@@ -197,6 +197,33 @@ test.each<[string, string | undefined, () => void]>([
   expect(counterexample?.claim).toBe(claim);
 });
 
+test.each([
+  ["SIGTERM", "no error is left uncaught"],
+  ["shutdown", "passes"],
+])("A handler of %s throws, and the code that has emitted it catches errors: %s", async (name, expected) => {
+  async function emit(events: NodeJS.EventEmitter): Promise<void> {
+    events.once(name, rethrow).emit(name, new Error("no connection"));
+  }
+  expect(await judge(ignore, () => emit(process).catch(ignore))).toBe(expected);
+});
+
+test("An exit with a status that Node refuses throws", async () => {
+  expect(await judge(ignore, () => setTimeout(() => process.exit("SIGTERM"), 5))).toBe("no error is left uncaught");
+});
+
+test.each([true, false])("A pass says whether a listener got an error: %s", async (isRejected) => {
+  const { text } = await exploreElection({
+    ...{ leaseMs: 100, processes: 1, walks: 0, faults: [] },
+    process() {
+      process.on("unhandledRejection", ignore);
+      if (isRejected) void Promise.reject(new Error("no connection"));
+      return { leads: () => true };
+    },
+  });
+  expect(text).toContain("No claim is violated");
+  expect(text.includes("A listener got an uncaught error")).toBe(isRejected);
+});
+
 test("Each process has its own exitCode, which is the status of its exit", async () => {
   const before = process.exitCode;
   const { counterexample } = await exploreElection({
