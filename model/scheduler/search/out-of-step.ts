@@ -79,7 +79,8 @@ export class OutOfStep {
       for (const [run, sent] of act(this.#runner, apart, point)) {
         yield run.failure === null ? null : run;
         for (const next of sent.filter(({ timeMs }) => timeMs <= sent[0]!.timeMs + actionMs).slice(0, 4)) {
-          // A late reply has the effect of a delay of the next request. The search in step refuses the first call.
+          // A late reply has the effect of a delay of the next request. The last call has no next request, and its
+          // late reply is left to the walks. The search in step refuses the first call.
           const delay = next.kinds.find(isDelay);
           const kinds = next.kinds.filter((kind) => kind === delay || (kind === "refusal" && next !== sent[0]));
           yield* this.#tryTakeovers(run, { ...next, kinds }, turn);

@@ -43,7 +43,7 @@ const here = /control\.test\.ts:\d+/.source;
 const kept = {
   ...{ setInterval, setImmediate, clearTimeout, sleep: timers.setTimeout },
   ...{ now: Date.now, steady: performance.now.bind(performance), random: Math.random },
-  ...{ randomBytes: crypto.randomBytes, randomUUID: crypto.randomUUID },
+  ...{ randomBytes: crypto.randomBytes, randomUUID: crypto.randomUUID, exit: process.exit },
 };
 const socket = new Socket();
 
@@ -59,6 +59,8 @@ test.each([
   ["a real clock \\(Date.now\\)", () => kept.now() > 0, false],
   ["a real clock \\(performance.now\\)", () => kept.steady() > 0, false],
   ["real random numbers \\(Math.random\\)", () => kept.random() < 1, false],
+  ["the exit of the test runner \\(process.exit\\)", () => kept.exit(1), true],
+  ["the exit of the test runner \\(process.exit\\)", () => (async () => kept.exit(1))().catch(() => {}), false],
 ])("There is no verdict if the code uses %s", async (what, code, isRare) => {
   await expect(explore(code, isRare)).rejects.toMatchObject({
     code: "scheduler-escape",
