@@ -41,7 +41,7 @@ import { match, P } from "ts-pattern";
 import type { RecordLease, RecordLeaseState } from "../../../spec/algorithms/record-lease/vocabulary.ts";
 import type { Event } from "../../../spec/event.ts";
 import type { Leadership, Protocol, Step } from "../../../spec/protocol.ts";
-import type { ProcessId } from "../../../spec/vocabulary.ts";
+import type { Cluster, ProcessId } from "../../../spec/vocabulary.ts";
 import * as requirements from "../requirements.ts";
 import { consider, forget, lead, read, returnFrom, runOut, takeAgain, yieldTo } from "./candidate.ts";
 import { keep, leave, release, renew, renewAgain, resign, rest, stop, yieldLead } from "./leader.ts";
@@ -55,52 +55,97 @@ export const recordLease: Protocol<RecordLease> = {
     return { role: "store", ...(durable ?? { epoch: 0, version: 0, holder: null }) };
   },
 
-  step: (cell, state, event) =>
-    match<[RecordLeaseState, Event<RecordLease>], Step<RecordLease>>([state, event])
-      .with([store, arrival("read")], ([record, { from }]) => show(record, from))
-      .with([store, arrival("write")], ([record, { from, message }]) => write(cell, record, from, message))
-
-      .with([reading, { type: "start" }], ([candidate]) => read(cell, candidate))
-      .with([idle, timeout("beat")], ([candidate]) => read(cell, candidate))
-      .with([idle, arrival("record")], ([candidate, { message }]) => consider(cell, candidate, message.record))
-      .with([watching, timeout("lease")], ([candidate]) => runOut(cell, candidate))
-      .with([watching, timeout("memory")], ([candidate]) => forget(candidate))
-
-      .with([taking, arrival("written")], ([candidate, { message }]) => lead(cell, candidate, message))
-      .with([taking, arrival("record")], ([candidate, { message }]) => yieldTo(cell, candidate, message.record))
-      .with([taking, timeout("beat")], ([candidate]) => takeAgain(cell, candidate))
-      .with([taking, timeout("tenure")], ([candidate]) => runOut(cell, candidate))
-
-      .with([holding, timeout("beat")], ([leader]) => renew(cell, leader))
-      .with([renewing, timeout("beat")], ([leader]) => renewAgain(cell, leader))
-      .with([renewing, arrival("written")], ([leader, { message }]) => keep(leader, message))
-      .with([renewing, arrival("record")], ([leader, { message }]) => yieldLead(cell, leader, message.record))
-      .with([leading, timeout("tenure")], ([leader]) => stop(cell, leader))
-      .with([leading, timeout("extension")], ([leader]) => stop(cell, leader))
-
-      .with([idle, asked("wake")], ([candidate]) => read(cell, candidate))
-      .with([watching, asked("gone")], ([candidate]) =>
-        cell.parameters.disconnects ? runOut(cell, candidate) : [state],
-      )
-      .with([leading, asked("gone")], ([leader]) => (cell.parameters.disconnects ? stop(cell, leader) : [state]))
-      .with([leading, asked("wake")], () => [state])
-      .with([leading, { type: "request" }], ([leader]) => resign(cell, leader))
-
-      .with([leaving, arrival("written")], ([leaver, { message }]) => leave(cell, leaver, message.record))
-      .with([leaving, arrival("record")], ([leaver, { message }]) => leave(cell, leaver, message.record))
-      .with([leaving, timeout("beat")], ([leaver]) => release(cell, leaver))
-      .with([leaving, timeout("tenure")], ([leaver]) => rest(leaver))
-      .with([resting, timeout("rest")], ([rested]) => returnFrom(cell, rested))
-
-      // Everything else arrives too late or is for another role, so it is ignored.
-      .otherwise(() => [state]),
-
+  step: (cell, state, event) => chooseStep(state)(cell, state, event),
   durable: (state) => (state.role === "store" ? recordOf(state) : null),
   leadership: ({ self }, state) => leadershipOf(self, state),
   // A tenure outlasts two lost renewals, and ends two ticks before the lease.
   timers: () => ({ beat: 1, tenure: 4, extension: 4, lease: 6, memory: 4, rest: 3 }),
   hostRequirements: requirements.recordLease,
 };
+
+/**
+ * Each role tries only its own rules, since a process may run a thousand elections. An event without a rule arrives
+ * too late or is for another role, so it is ignored.
+ */
+function chooseStep({ role }: RecordLeaseState): Protocol<RecordLease>["step"] {
+  if (role === "store") return stepAsStore;
+  if (role === "reading" || role === "watching") return stepAsWatcher;
+  if (role === "taking") return stepAsTaker;
+  if (role === "holding" || role === "renewing") return stepAsLeader;
+  return stepAsLeaver;
+}
+
+function stepAsStore(
+  cell: Cluster<RecordLease>,
+  state: RecordLeaseState,
+  event: Event<RecordLease>,
+): Step<RecordLease> {
+  return match<[RecordLeaseState, Event<RecordLease>], Step<RecordLease>>([state, event])
+    .with([store, arrival("read")], ([record, { from }]) => show(record, from))
+    .with([store, arrival("write")], ([record, { from, message }]) => write(cell, record, from, message))
+    .otherwise(() => [state]);
+}
+
+function stepAsWatcher(
+  cell: Cluster<RecordLease>,
+  state: RecordLeaseState,
+  event: Event<RecordLease>,
+): Step<RecordLease> {
+  return match<[RecordLeaseState, Event<RecordLease>], Step<RecordLease>>([state, event])
+    .with([idle, timeout("beat")], ([candidate]) => read(cell, candidate))
+    .with([idle, arrival("record")], ([candidate, { message }]) => consider(cell, candidate, message.record))
+    .with([reading, { type: "start" }], ([candidate]) => read(cell, candidate))
+    .with([watching, timeout("lease")], ([candidate]) => runOut(cell, candidate))
+    .with([watching, timeout("memory")], ([candidate]) => forget(candidate))
+    .with([idle, asked("wake")], ([candidate]) => read(cell, candidate))
+    .with([watching, asked("gone")], ([candidate]) => (cell.parameters.disconnects ? runOut(cell, candidate) : [state]))
+    .otherwise(() => [state]);
+}
+
+function stepAsTaker(
+  cell: Cluster<RecordLease>,
+  state: RecordLeaseState,
+  event: Event<RecordLease>,
+): Step<RecordLease> {
+  return match<[RecordLeaseState, Event<RecordLease>], Step<RecordLease>>([state, event])
+    .with([taking, arrival("written")], ([candidate, { message }]) => lead(cell, candidate, message))
+    .with([taking, arrival("record")], ([candidate, { message }]) => yieldTo(cell, candidate, message.record))
+    .with([taking, timeout("beat")], ([candidate]) => takeAgain(cell, candidate))
+    .with([taking, timeout("tenure")], ([candidate]) => runOut(cell, candidate))
+    .otherwise(() => [state]);
+}
+
+function stepAsLeader(
+  cell: Cluster<RecordLease>,
+  state: RecordLeaseState,
+  event: Event<RecordLease>,
+): Step<RecordLease> {
+  return match<[RecordLeaseState, Event<RecordLease>], Step<RecordLease>>([state, event])
+    .with([holding, timeout("beat")], ([leader]) => renew(cell, leader))
+    .with([renewing, timeout("beat")], ([leader]) => renewAgain(cell, leader))
+    .with([renewing, arrival("written")], ([leader, { message }]) => keep(leader, message))
+    .with([renewing, arrival("record")], ([leader, { message }]) => yieldLead(cell, leader, message.record))
+    .with([leading, timeout("tenure")], ([leader]) => stop(cell, leader))
+    .with([leading, timeout("extension")], ([leader]) => stop(cell, leader))
+    .with([leading, asked("gone")], ([leader]) => (cell.parameters.disconnects ? stop(cell, leader) : [state]))
+    .with([leading, asked("wake")], () => [state])
+    .with([leading, { type: "request" }], ([leader]) => resign(cell, leader))
+    .otherwise(() => [state]);
+}
+
+function stepAsLeaver(
+  cell: Cluster<RecordLease>,
+  state: RecordLeaseState,
+  event: Event<RecordLease>,
+): Step<RecordLease> {
+  return match<[RecordLeaseState, Event<RecordLease>], Step<RecordLease>>([state, event])
+    .with([leaving, arrival("written")], ([leaver, { message }]) => leave(cell, leaver, message.record))
+    .with([leaving, arrival("record")], ([leaver, { message }]) => leave(cell, leaver, message.record))
+    .with([leaving, timeout("beat")], ([leaver]) => release(cell, leaver))
+    .with([leaving, timeout("tenure")], ([leaver]) => rest(leaver))
+    .with([resting, timeout("rest")], ([rested]) => returnFrom(cell, rested))
+    .otherwise(() => [state]);
+}
 
 const store = { role: "store" } as const;
 const reading = { role: "reading" } as const;
@@ -118,12 +163,20 @@ const timeout = <const T>(timer: T) => ({ type: "timeout", timer }) as const;
 
 /** The leader as this process knows it. A candidate in the record does not lead until its write is answered. */
 function leadershipOf(self: ProcessId, state: RecordLeaseState): Leadership {
-  return match(state)
-    .with(store, ({ holder, epoch }) => ({ leader: holder, epoch }))
-    .with({ role: P.union("reading", "resting") }, () => ({ leader: null }))
-    .with(watching, ({ seen }) => ({ leader: seen.holder === self ? null : seen.holder, epoch: seen.epoch }))
-    .with(taking, ({ epoch }) => ({ leader: null, epoch }))
-    .with(leading, ({ seen }) => ({ leader: self, epoch: seen.epoch }))
-    .with(leaving, ({ seen }) => ({ leader: null, epoch: seen.epoch }))
-    .exhaustive();
+  switch (state.role) {
+    case "store":
+      return { leader: state.holder, epoch: state.epoch };
+    case "reading":
+    case "resting":
+      return { leader: null };
+    case "watching":
+      return { leader: state.seen.holder === self ? null : state.seen.holder, epoch: state.seen.epoch };
+    case "taking":
+      return { leader: null, epoch: state.epoch };
+    case "holding":
+    case "renewing":
+      return { leader: self, epoch: state.seen.epoch };
+    case "leaving":
+      return { leader: null, epoch: state.seen.epoch };
+  }
 }

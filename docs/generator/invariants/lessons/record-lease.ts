@@ -32,11 +32,12 @@ export const recordLease: Lessons = {
       "counts its tenure": [
         ["take", "return ["],
         ["renew", "const other", "return ["],
-        ["recordLease", '[leading, timeout("tenure")]', 'timeout("extension")'],
+        ["stepAsLeader", '[leading, timeout("tenure")]', 'timeout("extension")'],
       ],
       "unchanged for a lease": [
         ["consider", "if ((record.holder", 'setTimer("lease")'],
-        ["recordLease", 'timeout("lease")', "timers:"],
+        ["stepAsWatcher", 'timeout("lease")'],
+        ["recordLease", "timers:"],
         ["runOut", "return ["],
       ],
     },
@@ -58,13 +59,20 @@ export const recordLease: Lessons = {
     lines: {
       "the store has answered": [
         ["lead", "if (!isSame", 'role: "holding"'],
-        ["leadershipOf", ".with(taking", ".with(leading"],
+        [
+          "leadershipOf",
+          'case "taking"',
+          "leader: null, epoch: state.epoch",
+          'case "holding"',
+          'case "renewing"',
+          "leader: self",
+        ],
       ],
     },
     change: {
       suppose: "Suppose that a candidate leads as soon as it has sent its write.",
       in: "leadershipOf",
-      replace: ["({ leader: null, epoch })", "({ leader: self, epoch })"],
+      replace: ["leader: null, epoch: state.epoch", "leader: self, epoch: state.epoch"],
       entry: "record-lease, calm",
       story:
         "Process 2 reads the free record, sends its write, and leads in epoch 1. The record still has epoch 0, and another candidate may yet take it.",
@@ -77,7 +85,7 @@ export const recordLease: Lessons = {
   },
   "followers agree": {
     lines: {
-      "only the holder": [["leadershipOf", ".with(watching"]],
+      "only the holder": [["leadershipOf", 'case "watching"', "state.seen.holder"]],
       "renews or clears": [
         ["renew", "return ["],
         ["release", "return ["],

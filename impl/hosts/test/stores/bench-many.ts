@@ -1,4 +1,4 @@
-/** The part of `npm run bench:stores` with many elections in each of three processes, at the default tick. */
+/** The part of `npm run bench:stores` with many elections in each of three processes. */
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
 import { fileURLToPath } from "node:url";
@@ -7,7 +7,7 @@ import type { ManySetup, Tally } from "./processes/many-member.ts";
 import { startProxy } from "./servers/proxy.ts";
 
 const program = fileURLToPath(new URL("./processes/many-member.ts", import.meta.url));
-const [size, tickMs, roundTripMs] = [3, 350, 30];
+const [size, roundTripMs] = [3, 30];
 
 /** The headings of the cells that `measureMany` returns. */
 export const manyHeadings = [
@@ -37,7 +37,7 @@ export async function measureMany(setup: ManySetup, seconds: number): Promise<re
     );
   try {
     await Promise.all(children.map(hear));
-    await later(15 * tickMs);
+    await later(15 * setup.tickMs);
     const [before, begunMs] = [await tally(), performance.now()];
     await later(seconds * 1_000);
     const [after, ms] = [await tally(), performance.now() - begunMs];
@@ -48,7 +48,7 @@ export async function measureMany(setup: ManySetup, seconds: number): Promise<re
       String(led.filter((election) => led.indexOf(election) === led.lastIndexOf(election)).length),
       ...[grow("lost"), grow("errors")].map((counts) => String(counts.reduce((sum, count) => sum + count))),
       String(Math.max(...proxies.map(({ connections }) => connections))),
-      ((Math.max(...grow("roundTrips")) * tickMs) / ms).toFixed(1),
+      ((Math.max(...grow("roundTrips")) * setup.tickMs) / ms).toFixed(1),
       `${Math.round((100 * Math.max(...grow("processorMs"))) / ms)}%`,
     ];
   } finally {

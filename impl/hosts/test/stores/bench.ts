@@ -92,15 +92,15 @@ const servers: Readonly<Partial<Record<Way, typeof onRedis>>> = {
   "advisory lock": onPostgres,
 };
 
-console.log("Elections in each of 3 processes, at a round trip of 30 ms and the default tick\n");
+console.log(`Elections in each of 3 processes, at a round trip of 30 ms and a tick of ${tickMs} ms\n`);
 console.log(row("", "elections", ...manyHeadings));
 console.log(row("---", "--:", ...manyHeadings.map(() => "--:")));
 for (const [kind, { port }] of [
   ["PostgreSQL with pg", onPostgres],
   ["Redis with ioredis", onRedis],
 ] as const) {
-  for (const elections of [10, 1_000]) {
-    console.log(row(kind, `${elections}`, ...(await measureMany({ kind, port, elections }, seconds))));
+  for (const elections of [10, 500, 1_000]) {
+    console.log(row(kind, `${elections}`, ...(await measureMany({ kind, port, elections, tickMs }, seconds))));
   }
 }
 

@@ -8,6 +8,7 @@ export interface ManySetup {
   readonly kind: string;
   readonly port: number;
   readonly elections: number;
+  readonly tickMs: number;
 }
 
 /** The elections that a process leads now, and its counts since the start. */
@@ -18,7 +19,7 @@ export interface Tally {
   readonly processorMs: number;
 }
 
-const { kind, port, elections } = JSON.parse(process.argv[2]!) as ManySetup;
+const { kind, port, elections, tickMs } = JSON.parse(process.argv[2]!) as ManySetup;
 const counts = { lost: 0, errors: 0 };
 
 endWithParent();
@@ -28,7 +29,12 @@ const electors = await Promise.all(
   Array.from({ length: elections }, async (_, index) => {
     // Elections begin at different moments of a tick, as those of tenants do.
     await new Promise((resolve) => setTimeout(resolve, 1_000 * Math.random()));
-    const elector = await createStoreElector({ store, name: `${elections}-${index}`, onError: () => counts.errors++ });
+    const elector = await createStoreElector({
+      store,
+      name: `${elections}-${index}`,
+      tickMs,
+      onError: () => counts.errors++,
+    });
     elector.on("lost", () => counts.lost++);
     return elector;
   }),
