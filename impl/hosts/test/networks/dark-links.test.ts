@@ -47,14 +47,21 @@ class Experiment {
     return child;
   }
 
-  /** Starts an election between all machines. */
-  begin(setupOf: (machine: number) => MemberSetup): void {
-    for (const machine of all) {
-      this.run(machine, "member", setupOf(machine)).on("message", (sight: Sight) => {
-        this.reigns.see(machine, sight);
-        this.#lastSights.set(machine, sight);
+  /** Starts an election between all machines. It waits for their programs, since a busy machine loads them slowly. */
+  async begin(setupOf: (machine: number) => MemberSetup): Promise<void> {
+    await Promise.all(all.map((machine) => this.#startMember(machine, setupOf(machine))));
+  }
+
+  #startMember(machine: number, setup: MemberSetup): Promise<void> {
+    return new Promise((resolve, reject) => {
+      const child = this.run(machine, "member", setup);
+      child.on("exit", () => reject(new Error(`the process on machine ${machine} has ended before it started`)));
+      child.on("message", (message: Sight | "started") => {
+        if (message === "started") return resolve();
+        this.reigns.see(machine, message);
+        this.#lastSights.set(machine, message);
       });
-    }
+    });
   }
 
   /** Waits until one of these machines leads, and returns which. */
@@ -97,7 +104,7 @@ describe
     test("between processes: the others have a leader, and it goes on when the link is back", () =>
       tried(size, async (x) => {
         const processes = Object.fromEntries(all.map((each) => [`web-${each}`, `${x.network.address(each)}:7000`]));
-        x.begin((machine) => ({ id: `web-${machine}`, processes, dataDir: x.directory }));
+        await x.begin((machine) => ({ id: `web-${machine}`, processes, dataDir: x.directory }));
         const first = await x.leaderAmong(all, "processes, at the beginning");
         x.network.darken(first);
         await x.leaderAmong(others(first), "processes, the leader's link is dark");
@@ -115,7 +122,7 @@ describe
       tried(storeMachine, async (x) => {
         expect(storeKinds.find(({ name }) => name === store)!.missing).toBeNull();
         await once(x.run(storeMachine, "serve", { store, port: 7000 }), "message");
-        x.begin(() => ({ store, host: x.network.address(storeMachine), port: 7000 }));
+        await x.begin(() => ({ store, host: x.network.address(storeMachine), port: 7000 }));
         const first = await x.leaderAmong(all, `${store}, at the beginning`);
         x.network.darken(first);
         await x.leaderAmong(others(first), `${store}, the leader's link is dark`);

@@ -1,4 +1,4 @@
-/** One process of an election, on its own machine. It reports each time it finds that it leads. */
+/** One process of an election, on its own machine. It reports its start, and each time it finds that it leads. */
 import { createElector } from "../../../node/index.ts";
 import { createStoreElector } from "../../../store/index.ts";
 import { endWithParent } from "../../end-with-parent.ts";
@@ -22,3 +22,4 @@ async function elector(): Promise<Parameters<typeof reportReigns>[0]> {
 }
 
 reportReigns(await elector(), 10);
+process.send?.("started");

@@ -59,13 +59,21 @@ export async function startPostgresReplica(of: number): Promise<Server> {
 }
 
 function postgresIn(directory: string, owner: Owner): Promise<Server> {
-  return started(directory, (port) =>
+  const run = (port: number): ChildProcess =>
     spawn(programOf("postgres")!, ["-D", directory, "-p", `${port}`, "-h", "127.0.0.1", "-k", directory], {
       ...owner,
       stdio: "ignore",
       cwd: directory,
-    }),
-  );
+    });
+  return started(directory, run, servesPostgres);
+}
+
+/** Whether PostgreSQL is ready. It opens its port before that, and answers that it is starting up. */
+function servesPostgres(port: number): Promise<boolean> {
+  const program = programOf("pg_isready")!;
+  return new Promise((resolve) => {
+    execFile(program, ["-h", "127.0.0.1", "-p", `${port}`, "-U", "postgres"], (error) => resolve(error === null));
+  });
 }
 
 /**
