@@ -1,13 +1,14 @@
 import { fileURLToPath } from "node:url";
 import { defineConfig } from "vitest/config";
 import { BaseSequencer, type TestSpecification } from "vitest/node";
+import { plainExports } from "./plain-exports.ts";
 
 /**
  * The test files that take longest. They start first, because one of them at the end would leave all other
  * processors idle.
  */
 const longest =
-  /\/(catalogue|matrix|earned|damaged-files|pins|pages|schedules|tabs|stores|watchdog|run|symmetric-epochs|liveness|symmetry|reduction|workers|checkpoint|diagrams|retake|costs|museum|recorded|main|weakened|link|portable)\.test\.ts$/;
+  /\/(catalogue|matrix|earned|damaged-files|pins|pages|schedules|tabs|stores|watchdog|run|symmetric-epochs|liveness|symmetry|reduction|workers|checkpoint|diagrams|retake|costs|museum|recorded|main|weakened|link|portable|explored|tutorial|ticks|own-proof)\.test\.ts$/;
 
 /**
  * The test files that use the scheduler. Each of its checks starts a debugger, which reads all modules that the worker
@@ -29,6 +30,7 @@ class CostlyFirst extends BaseSequencer {
 
 export default defineConfig({
   root: fileURLToPath(new URL("..", import.meta.url)),
+  plugins: [plainExports],
   test: {
     include: ["{spec,impl,model,proofs,docs,.ci}/**/*.test.ts"],
     setupFiles: [".config/seed.ts"],
@@ -52,7 +54,7 @@ export default defineConfig({
     // By default, Vitest would leave one of two processors idle.
     maxWorkers: "100%",
     // Only tests that hang are stopped. A busy machine may take several times as long, and no test is about speed.
-    testTimeout: 600_000,
+    testTimeout: 1_800_000,
     hookTimeout: 600_000,
   },
 });

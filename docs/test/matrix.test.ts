@@ -56,10 +56,9 @@ function expectPinnedRecoveries(part: string): void {
   }
 }
 
-// Beside another test on two processors, this takes nearly the usual ten minutes.
-const slow = { tags: "long", timeout: 1_800_000 };
-
-test("`interregnum --all` prints the pinned matrix, and commands for its failures", slow, async ({ signal }) => {
+test("`interregnum --all` prints the pinned matrix, and commands for its failures", { tags: "long" }, async ({
+  signal,
+}) => {
   // A part has the results as data, and `merge` prints them. So one computation serves both comparisons.
   const part = await runCommand(["--all", "--shard", "1/1"], signal);
   expectPinnedRecoveries(part);

@@ -5,6 +5,7 @@
 import { describe, expect } from "vitest";
 import { finish } from "../checker/explore/explore.ts";
 import { type Exploration, exploring } from "../checker/index.ts";
+import { sharingChecks } from "../checker/semantics/checked-calls.ts";
 import { plainly } from "../cli/process/terminal.ts";
 import { type CellResult, leadersOf, shownOf } from "../matrix/cell-result.ts";
 import { testAnswer } from "../matrix/trial.ts";
@@ -24,7 +25,9 @@ const pins = { file: pinnedFile, keys: catalogue.map(({ id }) => id) };
 const recoveries = { file: recoveriesFile, keys: catalogue.filter(({ row }) => row !== null).map(({ id }) => id) };
 
 describe("the results are the recorded ones, and no claim is violated:", () => {
-  testEach(catalogue, async (id, entry) => {
+  testEach(catalogue, async (id, given) => {
+    // A record is made without shared checks, so that it confirms the results with them.
+    const entry = isRecording() ? given : { ...given, model: sharingChecks(given.model) };
     const exploration = finish(exploring(entry.model, entry.scenario, { ...optionsOf(entry), toTheEnd: true }));
     expect(exploration.stopped).toBeNull();
     const failing = exploration.verdicts.filter(({ claimed, verdict }) => claimed && verdict === "violated");

@@ -6,6 +6,7 @@ import { circumstances } from "../checker/index.ts";
 import type { Entry } from "./entry.ts";
 import { rows } from "./rows.ts";
 
+const aboutOne = atMostOneLeads().name;
 const aboutEpochs = [oneLeaderPerEpoch().name, epochsTellLeadersApart().name];
 
 /**
@@ -20,7 +21,7 @@ export function isPromisedIn({ row, crisis, scenario, model, own = model }: Entr
     (claim) => claim.kind !== "sometimes" && !isLiveness(claim) && claim.under.length > 0,
   );
   const fencing = claims.filter(({ name }) => aboutEpochs.includes(name));
-  const alone = claims.filter(({ name }) => name === atMostOneLeads().name);
+  const alone = claims.filter(({ name }) => name === aboutOne);
   const faults = circumstances(scenario);
   if (alone.some((claim) => isClaimed(claim, { ...faults, times: Number.POSITIVE_INFINITY }))) return true;
   if (rows.find(({ id }) => id === row)?.luckUnder?.includes(crisis!) === true) return false;
@@ -35,11 +36,11 @@ export function isPromisedIn({ row, crisis, scenario, model, own = model }: Entr
 export function isOnePromisedIn(entry: Entry): boolean {
   // The matrix adds the claim, without premises, to a model that lacks it.
   const claims = entry.own?.claims ?? entry.model.claims.filter(({ under }) => under.length > 0);
-  const alone = claims.find(({ name }) => name === atMostOneLeads().name);
+  const alone = claims.find(({ name }) => name === aboutOne);
   return isPromisedIn(entry) && (alone === undefined || isClaimed(alone, circumstances(entry.scenario)));
 }
 
 /** Whether the matrix has a good result for this claim in brackets. A page of invariants then has them, too. */
 export function isLuckIn(entry: Entry, claim: string): boolean {
-  return entry.crisis !== null && claim === atMostOneLeads().name && !isOnePromisedIn(entry);
+  return entry.crisis !== null && claim === aboutOne && !isOnePromisedIn(entry);
 }

@@ -17,9 +17,11 @@ export function isProvedIn(claim: string, { algorithm, scenario, model, paramete
   return isProvedUnder(algorithm, claim, circumstances(scenario).hazards, { scenario, hasOwnParameters });
 }
 
+const aboutLeaders = [atMostOneLeads().name, oneLeaderPerEpoch().name];
+
 /** The strongest claim about the number of leaders that is proved for a cell of the matrix, if there is one. */
 export function findProvedClaim(entry: Entry): string | undefined {
-  return [atMostOneLeads().name, oneLeaderPerEpoch().name].find((claim) => isProvedIn(claim, entry));
+  return aboutLeaders.find((claim) => isProvedIn(claim, entry));
 }
 
 /** Several times the states of the largest cell. A changed reducer may have far more, and is then undecided. */

@@ -6,6 +6,7 @@
 import { describe, expect, test } from "vitest";
 import { isLiveness } from "../../spec/claim.ts";
 import { explore } from "../checker/index.ts";
+import { sharingChecks } from "../checker/semantics/checked-calls.ts";
 import { catalogue } from "./index.ts";
 import { pinned } from "./pins.ts";
 import type { AlgorithmName } from "./registry.ts";
@@ -63,7 +64,7 @@ describe("with reduction, every verdict is the same", { tags: "long" }, () => {
   testEach(reducible, (id, { model, scenario, parameters }) => {
     const options = { reduction: true, toTheEnd: true, ...(parameters === undefined ? {} : { parameters }) };
     const { states, verdicts } = pinned[id]!;
-    const found = explore(model, scenario, options);
+    const found = explore(sharingChecks(model), scenario, options);
     expect(found.states).toBeLessThanOrEqual(states);
     expect(Object.fromEntries(found.verdicts.map(({ claim, verdict }) => [claim, verdict]))).toEqual(
       Object.fromEntries(Object.entries(verdicts).map(([claim, pin]) => [claim, withoutSteps(pin)])),

@@ -77,6 +77,7 @@ export function surround(
   calls: number,
 ): Protocol<InSurroundings> {
   const events = listEvents(works);
+  const durations = Object.fromEntries([...events.keys()].map((name) => [name, 1]));
   const seen: Seen = {
     holds: false,
     hasReign: false,
@@ -111,7 +112,7 @@ export function surround(
     },
     durable: () => null,
     leadership: ({ self }, state) => ({ leader: state.seen.hasReign ? self : null }),
-    timers: () => Object.fromEntries([...events.keys()].map((name) => [name, 1])),
+    timers: () => durations,
   };
 }
 

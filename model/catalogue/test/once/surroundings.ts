@@ -148,6 +148,7 @@ export function surround({ newOnce, stepOnce }: Reducer, setting: Setting): Prot
     [`work ${at} is given up`, (whole) => giveUp(whole, at)],
   ];
   const actions = new Map(slots.flatMap((_, at) => listActions(at)));
+  const durations = Object.fromEntries([...actions.keys()].map((name) => [name, 1]));
   const caller: Caller = {
     state: newOnce,
     flight: null,
@@ -167,7 +168,7 @@ export function surround({ newOnce, stepOnce }: Reducer, setting: Setting): Prot
         : [whole, ...[...actions.keys()].map((name) => setTimer(name))],
     durable: () => null,
     leadership: () => ({ leader: null }),
-    timers: () => Object.fromEntries([...actions.keys()].map((name) => [name, 1])),
+    timers: () => durations,
   };
 }
 

@@ -26,20 +26,27 @@ interface Parts<Whole> {
   readonly steps: Actions<Whole>;
   /** These are requests, so they never have to happen. */
   readonly faults?: Actions<Whole>;
+  /** Gives the state that stands for all equivalent ones. It must leave that state as it is. */
+  readonly normalize?: (whole: Whole) => Whole;
   readonly invariants: readonly Statement<Whole>[];
   /** These must become true and stay true. */
   readonly goals?: readonly Statement<Whole>[];
 }
 
 export function createMachine<Whole>(name: string, parts: Parts<Whole>): Model<Machine> {
-  const { first, steps, faults = {}, invariants, goals = [] } = parts;
+  const { first, steps, faults = {}, invariants, goals = [], normalize } = parts;
   const timers = Object.keys(steps);
+  const durations = Object.fromEntries(timers.map((timer) => [timer, 1]));
   const states: { readonly whole: Whole; readonly next: Map<unknown, number> }[] = [];
   const numbers = new Map<string, number>();
   const numberOf = (whole: Whole): number => {
     const text = JSON.stringify(whole);
-    if (!numbers.has(text)) numbers.set(text, states.push({ whole, next: new Map() }) - 1);
-    return numbers.get(text)!;
+    const known = numbers.get(text);
+    if (known !== undefined) return known;
+    const normal = normalize?.(whole) ?? whole;
+    const number = normal === whole ? states.push({ whole, next: new Map() }) - 1 : numberOf(normal);
+    numbers.set(text, number);
+    return number;
   };
   const take = (action: (whole: Whole) => Whole, state: number): number => {
     const { whole, next } = states[state]!;
@@ -72,7 +79,7 @@ export function createMachine<Whole>(name: string, parts: Parts<Whole>): Model<M
       },
       durable: () => null,
       leadership: () => ({ leader: null }),
-      timers: () => Object.fromEntries(timers.map((timer) => [timer, 1])),
+      timers: () => durations,
     },
     requests: () => Object.keys(faults).map((type) => ({ type })),
     claims: [...state(always, invariants), ...state(eventuallyAlways, goals)],

@@ -316,7 +316,7 @@ function rankEpochs(whole: Whole): Whole {
 export function surround(
   reducers: Reducers,
   setting: Setting,
-): { first: Whole; steps: Actions<Whole>; faults: Actions<Whole> } {
+): { first: Whole; normalize: (whole: Whole) => Whole; steps: Actions<Whole>; faults: Actions<Whole> } {
   type Action = readonly [string, (whole: Whole) => Whole];
   const act = (
     at: number,
@@ -329,7 +329,7 @@ export function surround(
       if (!isPossible(whole.processes[at]!)) return whole;
       const turn = new Turn(reducers, whole, at);
       change(turn);
-      return rankEpochs(turn.whole);
+      return turn.whole;
     },
   ];
   const isAlive = (own: Process): boolean => own.isAlive;
@@ -380,9 +380,10 @@ export function surround(
   const processes = setting.keys.map((keys) => createProcess(reducers, [...keys], setting.areNew));
   let first: Whole = { assignment: emptyAssignment, seats: [], reports: [], processes, starts: {}, wrong: null };
   const settling = setting.keys.slice(0, setting.settled).flatMap(listSteps);
-  for (let rounds = 0; rounds < 60; rounds++) for (const [, step] of settling) first = step(first);
+  for (let rounds = 0; rounds < 60; rounds++) for (const [, step] of settling) first = rankEpochs(step(first));
   return {
     first,
+    normalize: rankEpochs,
     steps: Object.fromEntries(setting.keys.flatMap(listSteps)),
     faults: Object.fromEntries(
       processes.flatMap((_, at) => setting.kinds.map((kind) => act(at, kind, isAlive, faults[kind]))),

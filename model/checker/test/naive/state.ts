@@ -51,14 +51,23 @@ export interface NaiveState {
 
 /** The JSON text of `value` with sorted keys in every object. Sets and maps keep their order, and `undefined` stays. */
 export function canonical(value: unknown): string {
+  if (typeof value === "string") return quote(value);
+  if (value === null || typeof value === "boolean" || Number.isFinite(value)) return String(value);
   if (Array.isArray(value)) return `[${value.map(canonical).join(",")}]`;
   if (value instanceof Set || value instanceof Map) return `${value.constructor.name}${canonical([...value])}`;
-  if (value === null || typeof value !== "object") return JSON.stringify(value);
+  if (typeof value !== "object") return JSON.stringify(value);
   const fields = value as Readonly<Record<string, unknown>>;
   const texts = Object.keys(fields)
     .sort()
-    .map((key) => `${JSON.stringify(key)}:${canonical(fields[key])}`);
+    .map((key) => `${quote(key)}:${canonical(fields[key])}`);
   return `{${texts.join(",")}}`;
+}
+
+const quoted = new Map<string, string>();
+
+/** A string as JSON. The same few strings occur again and again. */
+function quote(text: string): string {
+  return quoted.get(text) ?? quoted.set(text, JSON.stringify(text)).get(text)!;
 }
 
 /** Remembers the result for each object. A step changes one or two processes and keeps the other objects. */
@@ -70,7 +79,8 @@ function once<Part extends object, Known>(find: (part: Part) => Known): (part: P
   };
 }
 
-const textOf = once<object, string>(canonical);
+/** {@link canonical} for a part of a state, which never changes. */
+export const textOf: (part: object) => string = once(canonical);
 
 /** A text that is the same for equal states only. */
 export function keyOf({ configuration, processes, left, cut, histories }: NaiveState): string {
@@ -112,7 +122,7 @@ export function inFlight(state: NaiveState): number {
 export function tidy(setting: Setting, state: NaiveState): NaiveState {
   const fifo = setting.scenario.network === "fifo";
   const gone = state.left.restarts === 0 && state.left.amnesia === 0;
-  const order = (a: Letter, b: Letter): number => (fifo ? a.from - b.from : canonical(a) < canonical(b) ? -1 : 1);
+  const order = (a: Letter, b: Letter): number => (fifo ? a.from - b.from : textOf(a) < textOf(b) ? -1 : 1);
   const processes = state.processes.map((process): NaiveProcess => {
     const inbox = process.inbox.toSorted(order);
     if (gone && "durable" in process) return { status: "down", timers: {}, inbox };

@@ -1,7 +1,15 @@
 import type { Event } from "../../../../spec/event.ts";
 import type { ProcessId, Ticks } from "../../../../spec/vocabulary.ts";
 import type { StepView } from "../../../../spec/world.ts";
-import { canonical, clusterOf, type NaiveProcess, type NaiveState, type Setting, withProcess } from "./state.ts";
+import {
+  canonical,
+  clusterOf,
+  type NaiveProcess,
+  type NaiveState,
+  type Setting,
+  textOf,
+  withProcess,
+} from "./state.ts";
 
 /** The result of a step: the state after it, and the messages that it sent, in their order. */
 export interface Taken {
@@ -67,8 +75,9 @@ export function* tornStep(setting: Setting, state: NaiveState, index: number, ev
 
 /** The durable state that a step overwrites, if it must be remembered. Nothing if the step writes nothing. */
 function written({ model, scenario }: Setting, before: unknown, after: unknown): Pick<NaiveProcess, "overwritten"> {
+  if (scenario.lostWrites === 0) return {};
   const durable = model.protocol.durable(before);
-  if (scenario.lostWrites === 0 || canonical(durable) === canonical(model.protocol.durable(after))) return {};
+  if (canonical(durable) === canonical(model.protocol.durable(after))) return {};
   return { overwritten: { durable } };
 }
 
@@ -88,7 +97,7 @@ function sent(setting: Setting, state: NaiveState, from: ProcessId, to: ProcessI
   const receiver = state.processes[index]!;
   const letter = { from, message };
   const once = setting.scenario.network === "set" || setting.scenario.network === "duplicating";
-  if (once && receiver.inbox.some((other) => canonical(other) === canonical(letter))) return state;
+  if (once && receiver.inbox.some((other) => textOf(other) === textOf(letter))) return state;
   return withProcess(state, index, { ...receiver, inbox: [...receiver.inbox, letter] });
 }
 
@@ -105,8 +114,11 @@ function everyValue(ticks: Ticks): readonly number[] {
 function everyCombination(
   choices: readonly (readonly [string, readonly (number | null)[]])[],
 ): readonly Record<string, number | null>[] {
-  const [first, ...others] = choices;
-  if (first === undefined) return [{}];
-  const [timer, values] = first;
-  return everyCombination(others).flatMap((rest) => values.map((ticks) => ({ ...rest, [timer]: ticks })));
+  let all: Record<string, number | null>[] = [{}];
+  for (const [timer, values] of choices.toReversed()) {
+    // Most timers have one value, and need no copy.
+    if (values.length === 1) for (const timers of all) timers[timer] = values[0]!;
+    else all = all.flatMap((timers) => values.map((ticks) => ({ ...timers, [timer]: ticks })));
+  }
+  return all;
 }

@@ -1,7 +1,7 @@
 import type { Event } from "../../../../spec/event.ts";
 import type { ProcessId } from "../../../../spec/vocabulary.ts";
 import type { Cause, Move, Row } from "./moves.ts";
-import { canonical, isWhole, type Letter, type NaiveState, type Setting, spent, tidy, withProcess } from "./state.ts";
+import { isWhole, type Letter, type NaiveState, type Setting, spent, textOf, tidy, withProcess } from "./state.ts";
 import { booted, step, type Taken, tornStep } from "./step.ts";
 import { ticks } from "./ticks.ts";
 import { remembered } from "./view.ts";
@@ -184,7 +184,7 @@ function begin(setting: Setting, state: NaiveState, index: number): Generator<Ta
  * sender under `fifo`.
  */
 function deliverable(setting: Setting, inbox: readonly Letter[]): readonly number[] {
-  const sameness = (letter: Letter) => (setting.scenario.network === "fifo" ? `${letter.from}` : canonical(letter));
+  const sameness = (letter: Letter) => (setting.scenario.network === "fifo" ? `${letter.from}` : textOf(letter));
   const all = inbox.map(sameness);
   return [...all.keys()].filter((place) => all.indexOf(all[place]!) === place);
 }

@@ -20,7 +20,7 @@ function lookAt(setting: Setting, state: NaiveState, index: number): View {
   const seen = { process: cluster.self, cluster, inbox };
   if (process.status === "up") {
     const leadership = protocol.leadership(cluster, process.state);
-    return { ...seen, status: "up", leadership, state: process.state };
+    return { status: "up", leadership, state: process.state, ...seen };
   }
   const nobody = { ...seen, leadership: { leader: null } };
   if (process.status === "waiting") return { ...nobody, status: "waiting", state: process.state };
@@ -57,7 +57,8 @@ export function worldOf(setting: Setting, state: NaiveState, history: string | u
 
 /** Whether a process looks different after a step. */
 export function differs(before: View, after: View): boolean {
-  return before.status !== after.status || canonical(before.state ?? null) !== canonical(after.state ?? null);
+  if (before.status !== after.status) return true;
+  return before.state !== after.state && canonical(before.state ?? null) !== canonical(after.state ?? null);
 }
 
 /** `after` with every history variable updated for the step of the process at `index`. */
