@@ -4,8 +4,8 @@ import { mkdtempSync } from "node:fs";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
 import type * as Host from "../../impl/hosts/node/index.ts";
+import { freePorts } from "../../impl/hosts/test/ports.ts";
 import { registry } from "../../model/catalogue/registry.ts";
-import { freePorts } from "../../model/cli/cluster/cluster.ts";
 import { recorded } from "../../model/cli/test/fixtures/recorder.ts";
 import { importEntry, scratch, type Version, waitUntil } from "./packages.ts";
 

@@ -6,7 +6,7 @@ import { testSnippets } from "./run-snippets.ts";
 const before = `import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { freePorts } from "/model/cli/cluster/cluster.ts";
+import { freePorts } from "/impl/hosts/test/ports.ts";
 import { createAuthority, issueCertificate } from "/model/cli/cluster/x509.ts";
 const authority = await createAuthority("authority", 1);
 const credentials = { ...(await issueCertificate(authority, "process-a", 1)), ca: authority.cert };

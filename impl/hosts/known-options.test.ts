@@ -2,7 +2,6 @@ import { mkdtempSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, describe, expect, test, vi } from "vitest";
-import { freePorts } from "../../model/cli/cluster/cluster.ts";
 import { raftModel } from "../algorithms/raft/model.ts";
 import { createTabElector } from "./browser/index.ts";
 import { type Kind, readOptions } from "./known-options.ts";
@@ -10,6 +9,7 @@ import { createMemoryCluster } from "./memory/index.ts";
 import { createElector, createObserver } from "./node/index.ts";
 import { createStoreElector, createStoreObserver, postgres } from "./store/index.ts";
 import { pageWith } from "./test/page.ts";
+import { freePorts } from "./test/ports.ts";
 import { Memory } from "./test/stores/servers/memory.ts";
 
 afterEach(() => {

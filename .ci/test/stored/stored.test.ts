@@ -27,9 +27,9 @@ import { raftModel } from "../../../impl/algorithms/raft/model.ts";
 import { createTabElector } from "../../../impl/hosts/browser/index.ts";
 import { createElector, type Elector } from "../../../impl/hosts/node/index.ts";
 import { pageWith } from "../../../impl/hosts/test/page.ts";
+import { freePorts } from "../../../impl/hosts/test/ports.ts";
 import { registry } from "../../../model/catalogue/registry.ts";
 import type { Exploration } from "../../../model/checker/index.ts";
-import { freePorts } from "../../../model/cli/cluster/cluster.ts";
 import { until } from "../../../model/cli/cluster/leader-watch.ts";
 import { recorded } from "../../../model/cli/test/fixtures/recorder.ts";
 

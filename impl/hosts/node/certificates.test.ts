@@ -6,8 +6,8 @@ import { connect } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeAll, describe, expect, test } from "vitest";
-import { freePorts } from "../../../model/cli/cluster/cluster.ts";
 import { until } from "../../../model/cli/cluster/leader-watch.ts";
+import { freePorts } from "../test/ports.ts";
 import { type Credentials, createElector, createObserver, type Elector, type HostError } from "./index.ts";
 
 const directory = mkdtempSync(join(tmpdir(), "interregnum-certificates-"));

@@ -4,10 +4,10 @@ import { mkdtempSync, readFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, describe, expect, test } from "vitest";
-import { freePorts } from "../../../model/cli/cluster/cluster.ts";
 import { until } from "../../../model/cli/cluster/leader-watch.ts";
 import { isRaftMessage } from "../../../spec/algorithms/raft/messages.ts";
 import { raftModel } from "../../algorithms/raft/model.ts";
+import { freePorts } from "../test/ports.ts";
 import { type Credentials, createElector, type Elector } from "./index.ts";
 
 const hasOpenssl = spawnSync("openssl", ["version"]).status === 0;

@@ -2,12 +2,12 @@ import { mkdtempSync, readdirSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, describe, expect, test } from "vitest";
-import { freePorts } from "../../../model/cli/cluster/cluster.ts";
 import { until } from "../../../model/cli/cluster/leader-watch.ts";
 import { isBullyMessage } from "../../../spec/algorithms/bully/messages.ts";
 import { isRaftMessage } from "../../../spec/algorithms/raft/messages.ts";
 import { bullyModel } from "../../algorithms/bully/model.ts";
 import { raftModel } from "../../algorithms/raft/model.ts";
+import { freePorts } from "../test/ports.ts";
 import { createElector, type Elector, type ElectorOptions } from "./index.ts";
 
 const open: Elector[] = [];

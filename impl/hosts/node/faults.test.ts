@@ -4,12 +4,12 @@ import { connect, createServer, type Server, type Socket } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, describe, expect, test } from "vitest";
-import { freePorts } from "../../../model/cli/cluster/cluster.ts";
 import { until } from "../../../model/cli/cluster/leader-watch.ts";
 import { plainParameters } from "../../algorithms/raft-production/index.ts";
 import { type Frame, greeting } from "../portable/frames.ts";
 import { hostTime } from "../portable/time.ts";
 import { encoded, FrameReader } from "../test/frames.ts";
+import { freePorts } from "../test/ports.ts";
 import { createElector, type DefaultElectorOptions, type Elector } from "./index.ts";
 
 const cleanups: (() => unknown)[] = [];

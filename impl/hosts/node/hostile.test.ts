@@ -5,12 +5,12 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import fc from "fast-check";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { freePorts } from "../../../model/cli/cluster/cluster.ts";
 import { until } from "../../../model/cli/cluster/leader-watch.ts";
 import { isRaftMessage } from "../../../spec/algorithms/raft/messages.ts";
 import { raftModel } from "../../algorithms/raft/model.ts";
 import { type Frame, mostBytes } from "../portable/frames.ts";
 import { encoded } from "../test/frames.ts";
+import { freePorts } from "../test/ports.ts";
 import { createElector, type Elector } from "./index.ts";
 
 /** Process 2 of three. Its timers are so long that only incoming frames have an effect. */

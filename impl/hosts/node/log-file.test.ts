@@ -5,11 +5,11 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from "vitest";
 import { registry } from "../../../model/catalogue/registry.ts";
-import { freePorts } from "../../../model/cli/cluster/cluster.ts";
 import { until } from "../../../model/cli/cluster/leader-watch.ts";
 import { readLog } from "../../../model/cli/cluster/read-log.ts";
 import { journalOf, journalsOf, type Validation, validated } from "../../../model/cli/cluster/validate.ts";
 import { LogWriter } from "../log.ts";
+import { freePorts } from "../test/ports.ts";
 import { createElector, type Elector } from "./index.ts";
 
 /** Gives the disk of the logs a number of free bytes, until the test ends. `vi.mock` would miss modules that are loaded. */

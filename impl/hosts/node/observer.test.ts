@@ -3,10 +3,10 @@ import { createServer } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, describe, expect, test } from "vitest";
-import { freePorts } from "../../../model/cli/cluster/cluster.ts";
 import { until } from "../../../model/cli/cluster/leader-watch.ts";
 import { isSynodMessage } from "../../algorithms/synod/index.ts";
 import { synodModel } from "../../algorithms/synod/model.ts";
+import { freePorts } from "../test/ports.ts";
 import { createElector, createObserver, type Elector, type Observer, type ObserverOptions } from "./index.ts";
 
 const open: { close(): Promise<void> }[] = [];

@@ -4,7 +4,6 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, expect, test } from "vitest";
 import { registry } from "../../../model/catalogue/registry.ts";
-import { freePorts } from "../../../model/cli/cluster/cluster.ts";
 import { until } from "../../../model/cli/cluster/leader-watch.ts";
 import { isClaimed } from "../../../spec/claim.ts";
 import { atMostOneLeads, oneLeaderPerEpoch } from "../../../spec/claims/election.ts";
@@ -16,6 +15,7 @@ import { findRequirements } from "../needs.ts";
 import { Names } from "../portable/names.ts";
 import { chooseTickPolicy, Ticks } from "../portable/ticks.ts";
 import { requirementsByName } from "../test/algorithms/requirements.ts";
+import { freePorts } from "../test/ports.ts";
 import { createElector, type DefaultElectorOptions, type Elector, type HostError } from "./index.ts";
 
 const open: Elector[] = [];

@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { createElector, createObserver, type Elector } from "../../../impl/hosts/node/index.ts";
-import { freePorts } from "../cluster/cluster.ts";
+import { freePorts } from "../../../impl/hosts/test/ports.ts";
 import { until } from "../cluster/leader-watch.ts";
 import { recorded } from "../test/fixtures/recorder.ts";
 

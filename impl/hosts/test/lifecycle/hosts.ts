@@ -3,7 +3,6 @@ import { mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { onTestFinished, vi } from "vitest";
-import { freePorts } from "../../../../model/cli/cluster/cluster.ts";
 import { raftProductionModel } from "../../../algorithms/raft-production/model.ts";
 import { createTabElector } from "../../browser/index.ts";
 import { createMemoryCluster } from "../../memory/index.ts";
@@ -11,6 +10,7 @@ import { createElector } from "../../node/index.ts";
 import type { FullParticipant } from "../../participant.ts";
 import { createStoreElector } from "../../store/index.ts";
 import { pageWith } from "../page.ts";
+import { freePorts } from "../ports.ts";
 import { Memory } from "../stores/servers/memory.ts";
 
 export type Member = FullParticipant<AbortSignal> & {

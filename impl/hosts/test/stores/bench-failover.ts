@@ -9,12 +9,12 @@ import type { ChildProcess } from "node:child_process";
 import { once } from "node:events";
 import { availableParallelism, loadavg } from "node:os";
 import { parseArgs } from "node:util";
+import { freePort } from "../ports.ts";
 import { later, until } from "./election.ts";
 import { Group } from "./processes/group.ts";
 import type { Way } from "./processes/ways.ts";
 import { storeKinds, testDirectory } from "./servers/kinds.ts";
 import { startScheduler } from "./servers/kubernetes.ts";
-import { freePort } from "./servers/servers.ts";
 import { compareRafts } from "./simulated/compare.ts";
 
 const { values } = parseArgs({

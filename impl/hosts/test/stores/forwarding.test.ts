@@ -5,7 +5,7 @@ import { once } from "node:events";
 import { setTimeout as sleep } from "node:timers/promises";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { atHome } from "../../../../docs/test/snippets.ts";
-import { freePorts } from "../../../../model/cli/cluster/cluster.ts";
+import { freePorts } from "../ports.ts";
 import { readRecipe } from "../recipe.ts";
 import { postgresKinds } from "./servers/kinds/postgres.ts";
 import { clientsFolder } from "./servers/kinds.ts";

@@ -2,11 +2,12 @@
 /** What is special about MongoDB, in a replica set of two. The rules for all stores are tested elsewhere. */
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
 import { type MongoOptions, mongodb, type Store } from "../../store/index.ts";
+import { freePort } from "../ports.ts";
 import { Election, later, until } from "./election.ts";
 import { askMongodb, type MongoClient, mongodbKinds, openMongoClient } from "./servers/kinds/mongodb.ts";
 import { startMongodb } from "./servers/mongodb.ts";
 import { startProxy } from "./servers/proxy.ts";
-import { freePort, type Server } from "./servers/servers.ts";
+import type { Server } from "./servers/servers.ts";
 import { awkwardNames, eventually, isPassedOver, never, record, writeAndReadNames } from "./servers/tools.ts";
 
 describe.skipIf(isPassedOver(mongodbKinds[0]!))("MongoDB", () => {

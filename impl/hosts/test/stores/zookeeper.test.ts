@@ -6,8 +6,9 @@
 import { createServer } from "node:net";
 import { afterAll, afterEach, beforeAll, describe, expect, test } from "vitest";
 import { type Store, type ZooKeeperOptions, zookeeper } from "../../store/index.ts";
+import { freePort } from "../ports.ts";
 import { startProxy, type TestProxy } from "./servers/proxy.ts";
-import { freePort, hasZooKeeper, type Server, startZooKeeper } from "./servers/servers.ts";
+import { hasZooKeeper, type Server, startZooKeeper } from "./servers/servers.ts";
 
 const isPassedOver = process.env["INTERREGNUM_RUNTIMES"] !== "all" && !hasZooKeeper();
 const { signal } = new AbortController();

@@ -5,7 +5,8 @@
 import { once } from "node:events";
 import { createServer, type IncomingMessage } from "node:http";
 import { text } from "node:stream/consumers";
-import { freePort, type Server } from "./servers.ts";
+import { freePort } from "../../ports.ts";
+import type { Server } from "./servers.ts";
 
 interface Stored {
   readonly generation: string;

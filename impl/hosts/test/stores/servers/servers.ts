@@ -1,10 +1,11 @@
 /** Real servers for tests. Each uses a free port of this machine and its own data directory. */
 import { type ChildProcess, execFile, execFileSync, spawn } from "node:child_process";
 import { accessSync, chownSync, constants, existsSync, mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
-import { connect, createServer } from "node:net";
+import { connect } from "node:net";
 import { tmpdir } from "node:os";
 import { delimiter, join } from "node:path";
 import { promisify } from "node:util";
+import { freePort } from "../../ports.ts";
 
 /** A server that can be killed and restarted with the same data. */
 export interface Server {
@@ -187,18 +188,6 @@ function endWithThisProcess(kill: () => void): void {
     }
   }
   running.add(kill);
-}
-
-/** A port that is not in use. */
-export function freePort(): Promise<number> {
-  return new Promise((resolve, reject) => {
-    const server = createServer();
-    server.once("error", reject);
-    server.listen(0, "127.0.0.1", () => {
-      const { port } = server.address() as { readonly port: number };
-      server.close(() => resolve(port));
-    });
-  });
 }
 
 /** @param isUp - whether the server at a port answers its clients */

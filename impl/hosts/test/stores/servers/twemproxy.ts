@@ -1,8 +1,9 @@
 import { spawn } from "node:child_process";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { freePort } from "../../ports.ts";
 import { requireServer } from "./installed.ts";
-import { freePort, newDirectory, type Server, started } from "./servers.ts";
+import { newDirectory, type Server, started } from "./servers.ts";
 
 /** twemproxy before the servers of Redis at these ports. It sends a script to the shard of its first key. */
 export async function startTwemproxy(shards: readonly number[]): Promise<Server> {
