@@ -1,32 +1,25 @@
-/** What processes say about wrong certificates, and their renewal. The certificates are created by openssl. */
-import { execFileSync, spawnSync } from "node:child_process";
+/** What processes say about wrong certificates, and their renewal. */
 import { once } from "node:events";
-import { mkdtempSync, readFileSync, writeFileSync } from "node:fs";
+import { mkdtempSync } from "node:fs";
 import { connect } from "node:net";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { afterEach, beforeAll, describe, expect, test } from "vitest";
+import { afterEach, describe, expect, test } from "vitest";
 import { until } from "../../../model/cli/cluster/leader-watch.ts";
+import { type CertificateOptions, createTestAuthority } from "../test/certificates.ts";
 import { freePorts } from "../test/ports.ts";
 import { type Credentials, createElector, createObserver, type Elector, type HostError } from "./index.ts";
 
 const directory = mkdtempSync(join(tmpdir(), "interregnum-certificates-"));
-const openssl = (line: string): unknown => execFileSync("openssl", line.split(" "), { cwd: directory, stdio: "pipe" });
-const read = (file: string): Buffer => readFileSync(join(directory, file));
-const newKey = "-newkey ec -pkeyopt ec_paramgen_curve:prime256v1 -nodes";
+const authorities = { ours: await createTestAuthority("ours"), other: await createTestAuthority("other") };
 const patienceMs = 60_000;
 
 /** Credentials as cert-manager issues them: the subject is empty, and the name is an alternative name. */
-function issue(
+async function issue(
   alternative: string,
-  { by = "ours", days = 2, usage = "serverAuth,clientAuth", subject = "/" } = {},
-): Credentials {
-  writeFileSync(join(directory, "extensions"), `subjectAltName=critical,${alternative}\nextendedKeyUsage=${usage}\n`);
-  openssl(`req ${newKey} -keyout key -out request -subj ${subject}`);
-  openssl(
-    `x509 -req -in request -CA ${by}.pem -CAkey ${by}.key -CAcreateserial -days ${days} -extfile extensions -out cert`,
-  );
-  return { cert: read("cert"), key: read("key"), ca: read("ours.pem") };
+  { by = "ours", ...options }: CertificateOptions & { readonly by?: keyof typeof authorities } = {},
+): Promise<Credentials> {
+  return { ...(await authorities[by].issue({ alternative, ...options })), ca: authorities.ours.cert };
 }
 
 const open: { close(): unknown }[] = [];
@@ -49,30 +42,26 @@ async function startPair(...all: readonly (Credentials | (() => Credentials))[])
   return { electors, said, processes, ports, hasLeader };
 }
 
-describe.skipIf(spawnSync("openssl", ["version"]).status !== 0)("with credentials", () => {
-  beforeAll(() => {
-    for (const name of ["ours", "other"])
-      openssl(`req -x509 ${newKey} -keyout ${name}.key -out ${name}.pem -subj /CN=${name}`);
-  });
-
+describe("with credentials", () => {
   test.each([
     ["DNS:1", "DNS:process-2"],
     ["IP:127.0.0.1", "DNS:localhost"],
   ])("the alternative names %s and %s are enough", async (one, two) => {
-    const { hasLeader, said } = await startPair(issue(one), issue(two));
+    const { hasLeader, said } = await startPair(await issue(one), await issue(two));
     expect([await until(hasLeader, patienceMs), said]).toEqual([true, [[], []]]);
   });
 
   const faults = [
     ["has expired", { days: -1 }],
     ["is not signed by the authority in ca", { by: "other" }],
-    ["lacks", { usage: "codeSigning" }],
+    ["lacks", { usages: ["codeSigning"] }],
   ] as const;
 
   test.each(faults.flatMap(([what, how]) => [0, 1].map((bad) => [what, bad, how] as const)))(
     "both ends say once that a certificate %s, in place %d",
     async (what, bad, how) => {
-      const { said, electors } = await startPair(...[0, 1].map((i) => issue(`DNS:${i + 1}`, i === bad ? how : {})));
+      const both = await Promise.all([0, 1].map((i) => issue(`DNS:${i + 1}`, i === bad ? how : {})));
+      const { said, electors } = await startPair(...both);
       await until(() => said[1 - bad]!.length > 0 && (electors[1]!.counters.refused.stranger ?? 0) >= 3, patienceMs);
       const whose = bad === 0 ? "a program that connects to process 2" : "process 2";
       expect(said[1 - bad]).toEqual([expect.stringContaining(`the certificate of ${whose} ${what}`)]);
@@ -82,11 +71,11 @@ describe.skipIf(spawnSync("openssl", ["version"]).status !== 0)("with credential
   );
 
   test.each([
-    ["a wildcard", "DNS:*.example.test", "/O=test"],
-    ["the name of the other process", "DNS:2", "/O=test"],
-    ["the common name of the other process", "DNS:1", "/CN=process-2"],
+    ["a wildcard", "DNS:*.example.test", "O=test"],
+    ["the name of the other process", "DNS:2", "O=test"],
+    ["the common name of the other process", "DNS:1", "CN=process-2"],
   ])("%s does not name a process", async (_, alternative, subject) => {
-    const { said, electors } = await startPair(issue(alternative, { subject }), issue("DNS:2"));
+    const { said, electors } = await startPair(await issue(alternative, { subject }), await issue("DNS:2"));
     await until(() => said[1]!.length > 0, patienceMs);
     const message = expect.stringMatching(
       /process 1 does not name it: .*\n.*alternative names process-1, 1, 127.0.0.1/,
@@ -95,8 +84,8 @@ describe.skipIf(spawnSync("openssl", ["version"]).status !== 0)("with credential
   });
 
   test("expired certificates are renewed without a restart, even if the key comes first", async () => {
-    const current = [1, 2].map((id) => issue(`DNS:${id}`, { days: -1 }));
-    const renewed = [1, 2].map((id) => issue(`DNS:${id}`));
+    const current = await Promise.all([1, 2].map((id) => issue(`DNS:${id}`, { days: -1 })));
+    const renewed = await Promise.all([1, 2].map((id) => issue(`DNS:${id}`)));
     const { said, hasLeader } = await startPair(
       () => current[0]!,
       () => current[1]!,
@@ -109,7 +98,7 @@ describe.skipIf(spawnSync("openssl", ["version"]).status !== 0)("with credential
   });
 
   test("a key that does not belong to the certificate is refused at once", async () => {
-    const mixed = { ...issue("DNS:1"), key: issue("DNS:1").key };
+    const mixed = { ...(await issue("DNS:1")), key: (await issue("DNS:1")).key };
     await expect(startPair(mixed)).rejects.toMatchObject({
       code: "certificate",
       message: expect.stringMatching(/cannot be used/),
@@ -117,22 +106,22 @@ describe.skipIf(spawnSync("openssl", ["version"]).status !== 0)("with credential
   });
 
   test("an observer follows the election, and names a certificate that it refuses", async () => {
-    const { processes, hasLeader } = await startPair(issue("DNS:1"), issue("DNS:2"));
+    const { processes, hasLeader } = await startPair(await issue("DNS:1"), await issue("DNS:2"));
     await until(hasLeader, patienceMs);
     const said: string[] = [];
     const onError = (error: unknown): unknown => said.push((error as Error).message);
-    const credentials = issue("DNS:observer");
+    const credentials = await issue("DNS:observer");
     const trusting = await createObserver({ processes, credentials: () => credentials });
     open.push(
       trusting,
-      await createObserver({ processes, onError, credentials: { ...credentials, ca: read("other.pem") } }),
+      await createObserver({ processes, onError, credentials: { ...credentials, ca: authorities.other.cert } }),
     );
     expect(await until(() => trusting.leaderName !== null && said.length === 2, patienceMs)).toBe(true);
     expect(said.sort()[0]).toContain("the certificate of process 1 is not signed by the authority in ca");
   });
 
   test("close ends a connection that is in the handshake, and does not wait for its timeout", async () => {
-    const { electors, ports } = await startPair(issue("DNS:1"));
+    const { electors, ports } = await startPair(await issue("DNS:1"));
     const socket = connect(ports[0]!, "127.0.0.1").on("error", () => {});
     const closed = new Promise((resolve) => socket.resume().on("close", resolve));
     await once(socket, "connect");

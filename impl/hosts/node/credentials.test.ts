@@ -1,47 +1,22 @@
-/** Mutual authentication. The certificates are created by openssl, so these tests require it. */
-import { execFileSync, spawnSync } from "node:child_process";
-import { mkdtempSync, readFileSync } from "node:fs";
+/** Mutual authentication. */
+import { mkdtempSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, describe, expect, test } from "vitest";
 import { until } from "../../../model/cli/cluster/leader-watch.ts";
 import { isRaftMessage } from "../../../spec/algorithms/raft/messages.ts";
 import { raftModel } from "../../algorithms/raft/model.ts";
+import { createTestAuthority, type TestAuthority } from "../test/certificates.ts";
 import { freePorts } from "../test/ports.ts";
 import { type Credentials, createElector, type Elector } from "./index.ts";
 
-const hasOpenssl = spawnSync("openssl", ["version"]).status === 0;
 const directory = mkdtempSync(join(tmpdir(), "interregnum-credentials-"));
-const ec = ["-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:prime256v1", "-nodes", "-days", "2"];
-const openssl = (...args: readonly string[]): void =>
-  void execFileSync("openssl", args, { cwd: directory, stdio: "ignore" });
+const good = await createTestAuthority("good");
+const bad = await createTestAuthority("bad");
 
-/** An authority of this name. */
-function authority(name: string): void {
-  openssl("req", "-x509", ...ec, "-keyout", `${name}.key`, "-out", `${name}.pem`, "-subj", `/CN=${name}`);
-}
-
-/** Credentials with this common name, signed by `by`. They trust `ca`. */
-function credentials(commonName: string, by: string, ca = by): Credentials {
-  const name = `${by}-${commonName}`;
-  openssl("req", ...ec.slice(0, -2), "-keyout", `${name}.key`, "-out", `${name}.csr`, "-subj", `/CN=${commonName}`);
-  openssl(
-    "x509",
-    "-req",
-    "-in",
-    `${name}.csr`,
-    "-CA",
-    `${by}.pem`,
-    "-CAkey",
-    `${by}.key`,
-    "-CAcreateserial",
-    "-days",
-    "2",
-    "-out",
-    `${name}.pem`,
-  );
-  const read = (file: string): Buffer => readFileSync(join(directory, file));
-  return { cert: read(`${name}.pem`), key: read(`${name}.key`), ca: read(`${ca}.pem`) };
+/** Credentials with this common name, signed by `by`. They trust the good authority. */
+async function credentials(commonName: string, by: TestAuthority): Promise<Credentials> {
+  return { ...(await by.issue({ subject: `CN=${commonName}` })), ca: good.cert };
 }
 
 const open: Elector[] = [];
@@ -62,21 +37,18 @@ async function electors(all: readonly (Credentials | null)[]): Promise<readonly 
   return [...open];
 }
 
-describe.skipIf(!hasOpenssl)("with credentials", () => {
+describe("with credentials", () => {
   test("processes with certificates of the same authority elect a leader", async () => {
-    authority("good");
-    const all = await electors([1, 2, 3].map((id) => credentials(`process-${id}`, "good")));
+    const all = await electors(await Promise.all([1, 2, 3].map((id) => credentials(`process-${id}`, good))));
     expect(await until(() => all.some(({ reign }) => reign !== null), 20_000)).toBe(true);
   });
 
   test.each([
-    ["one with the certificate of another process", () => credentials("process-7", "good")],
-    ["one with a certificate of another authority", () => credentials("process-2", "bad", "good")],
+    ["one with the certificate of another process", () => credentials("process-7", good)],
+    ["one with a certificate of another authority", () => credentials("process-2", bad)],
     ["one without credentials", () => null],
   ])("%s is sent away by those that have them", async (_, other) => {
-    authority("good");
-    authority("bad");
-    const [first, second] = await electors([credentials("process-1", "good"), other()]);
+    const [first, second] = await electors([await credentials("process-1", good), await other()]);
     const refused = (): number =>
       [first!, second!].reduce((sum, { counters }) => sum + Object.keys(counters.refused).length, 0);
     await until(() => refused() > 0 || first!.connected.length > 0, 1_500);
