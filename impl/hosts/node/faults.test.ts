@@ -193,7 +193,10 @@ describe("two processes with the same number", () => {
     expect(errors).not.toContain("duplicate");
   });
 
-  test("with the same directory: the later one is refused", async () => {
+  // Other systems have no such lock. There only the guards above apply.
+  const hasLock = process.platform === "linux" || process.platform === "win32";
+
+  test.runIf(hasLock)("with the same directory: the later one is refused", async () => {
     const processes = await addresses(2);
     const dataDir = scratch();
     await begun({ id: 1, processes: only(processes, 1), dataDir });
