@@ -162,9 +162,19 @@ export class Cluster {
     rmSync(join(this.#options.directory, "disks", `process-${id}.json`), { force: true });
   }
 
-  /** Pauses a process with SIGSTOP. The process does not notice it. */
+  /**
+   * Pauses a process with SIGSTOP. The process does not notice it.
+   *
+   * @throws InputError `pause-unsupported` on Windows
+   */
   pause(id: ProcessId): void {
     if (this.#members.get(id)!.status !== "up") return;
+    if (process.platform === "win32") {
+      throw new InputError(
+        "pause-unsupported",
+        `process ${id} cannot be paused: Windows has no signal SIGSTOP\nRun this command in WSL, or use “interregnum run” without pauses.`,
+      );
+    }
     this.#children.get(id)?.kill("SIGSTOP");
     this.#become(id, { status: "paused" });
   }

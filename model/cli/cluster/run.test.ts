@@ -2,7 +2,7 @@
 import { mkdtempSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { describe, expect, test } from "vitest";
+import { describe, expect, onTestFinished, test } from "vitest";
 import { registry } from "../../catalogue/registry.ts";
 import { afterRunKey } from "../commands/run-live.ts";
 import { recorded } from "../test/fixtures/recorder.ts";
@@ -117,6 +117,18 @@ describe("interregnum run", () => {
     expect(await recorded(["validate", join(out, "logs"), "--crashed"], { algorithms: registry })).toMatchObject({
       status: 0,
     });
+  });
+
+  test("ends with 2 at a pause on Windows, and says why", async () => {
+    const directory = mkdtempSync(join(tmpdir(), "interregnum-run-"));
+    writeFileSync(join(directory, "faults.txt"), "pause 1");
+    const { platform } = process;
+    onTestFinished(() => void Object.defineProperty(process, "platform", { value: platform }));
+    Object.defineProperty(process, "platform", { value: "win32" });
+    const args = ["run", "raft", "--nodes", "2", "--script", "faults.txt"];
+    const { status, err } = await recorded(args, { algorithms: registry, directory });
+    expect(err).toContain("[pause-unsupported]");
+    expect(status).toBe(2);
   });
 
   test("shows the leader on a terminal, and reacts to keys", async () => {
