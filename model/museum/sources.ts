@@ -27,7 +27,8 @@ export interface Sources {
  */
 export function sourcesOf({ name, place, ground = [], bug }: Exhibit): Sources {
   const where = `${place.file}, of which the exhibit ${name} is made`;
-  const own = readFileSync(join(packageRoot(), place.file), "utf8");
+  // An editor may have saved the file with CRLF, and the replacements have LF.
+  const own = readFileSync(join(packageRoot(), place.file), "utf8").replaceAll("\r\n", "\n");
   const mended = patched(own, ground, where);
   return { own, mended, buggy: patched(mended, bug, where) };
 }
