@@ -49,6 +49,12 @@ export function arbitraryRuns<V extends Vocabulary>(model: Model<V>, options: Ru
   const { Arbitrary, Stream, Value } = loadFastCheck();
   type Context = readonly [Stepper, Cursor?];
   const wrap = (context: Context) => new Value(source.present(context[0]), context);
+  function* listValues(context: Context | undefined): Generator<ReturnType<typeof wrap>> {
+    if (context === undefined) return;
+    for (const smaller of listSmaller(source.plan, ...context)) {
+      if (smaller[0].broken === null) yield wrap(smaller);
+    }
+  }
   class RunsArbitrary extends Arbitrary<Run> {
     generate(random: import("fast-check").Random) {
       return wrap([source.generate(random.nextInt(0, 2 ** 31 - 1), 0)]);
@@ -59,8 +65,9 @@ export function arbitraryRuns<V extends Vocabulary>(model: Model<V>, options: Ru
     }
 
     shrink(_run: Run, context: Context | undefined) {
-      if (context === undefined) return Stream.nil<never>();
-      return new Stream(listSmaller(source.plan, ...context)).filter(([{ broken }]) => broken === null).map(wrap);
+      const values = listValues(context);
+      // Version 5 of fast-check has no `Stream`, and takes the iterator itself.
+      return Stream === undefined ? (values as never) : new Stream(values);
     }
   }
   return new RunsArbitrary();
