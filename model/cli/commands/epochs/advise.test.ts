@@ -10,10 +10,11 @@ afterAll(() => rmSync(directory, { recursive: true }));
 let files = 0;
 
 /** Process 1 leads, and begins term after term. Only a request makes it send `note`. */
-function writeModel({ next = "s.term + 1", disk = "s.term", epochs = "" } = {}): string {
+function writeModel({ next = "s.term + 1", disk = "s.term", epochs = "", top = "" } = {}): string {
   const file = `./model-${++files}.mjs`;
   const code = `const send = (message) => ({ type: "send", to: 2, message });
 const wait = { type: "setTimer", timer: "next" };
+${top}
 export default { ${epochs} claims: [], requests: () => ["note"], protocol: {
   name: "renewals",
   init: (_, term) => ({ term: term ?? 0, limit: 500 }),
@@ -61,6 +62,17 @@ test.each([
   expect(status).toBe(3);
   expect(out).toContain(shown);
   expect(out).not.toContain(absent);
+});
+
+test("The advice is the same if the program gets no processor for three seconds", { tags: "long" }, async () => {
+  const top = `let hasStalled = false;
+function stall(term) {
+  if (hasStalled || term < 1e9) return;
+  hasStalled = true;
+  Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 3_000);
+}`;
+  const { out } = await check(writeModel({ top, next: "stall(s.term) ?? s.term + 1" }));
+  expect(out).toContain("saturation: 2,");
 });
 
 test("The matrix prints the declaration too, but not into JSON", async () => {

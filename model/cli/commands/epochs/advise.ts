@@ -1,19 +1,14 @@
 /** Prints a declaration of epochs to paste, if a claim about infinite runs is undecided for lack of one. */
-import { setImmediate } from "node:timers/promises";
-import { createContext, runInContext } from "node:vm";
 import { livenessKinds } from "../../../../spec/claim.ts";
-import { type Exploration, InputError } from "../../../checker/index.ts";
+import type { Exploration } from "../../../checker/index.ts";
 import { type CellResult, hasRecovery, recoveryOf } from "../../../matrix/cell-result.ts";
 import { wrapped } from "../../../output/text/layout.ts";
 import { listed } from "../../../output/text/words.ts";
 import type { Subject } from "../../load/subject.ts";
 import { isForeignLoaded } from "../../process/calls.ts";
-import { readProcessorTime } from "../../process/pace.ts";
 import type { Terminal } from "../../process/terminal.ts";
 import { type Proposal, proposeEpochs } from "./propose.ts";
-
-/** The last resorts for a slow protocol, in milliseconds: processor time for all tests, and real time for one part. */
-const patience = { all: 4_000, part: 2_000 } as const;
+import { takeLast } from "./take-last.ts";
 
 /** Prints the advice for these searches, if there is any. After Ctrl-C it prints nothing. */
 export async function adviseEpochs(
@@ -24,7 +19,7 @@ export async function adviseEpochs(
   if (isBuiltIn || model.epochs !== undefined || isForeignLoaded()) return;
   const open = searches.filter(mayNeedEpochs);
   if (open.length === 0 || searches.some(({ stopped }) => stopped === "interrupted")) return;
-  const proposal = await terminal.interruptible((signal) => takeLast(proposeEpochs(model, open), signal));
+  const proposal = await terminal.interruptible((signal) => takeLast(() => proposeEpochs(model, open), signal));
   if (proposal === null || proposal.growing.length === 0) return;
   terminal.out(["", ...describeProposal(proposal, terminal.width)].join("\n"));
 }
@@ -41,30 +36,6 @@ function mayNeedEpochs({ verdicts, scenario, growth, cut, stopped }: Exploration
   );
   const mayBeRelative = scenario.amnesia === 0 && scenario.network !== "duplicating";
   return isOpen && mayBeRelative && (growth === undefined ? cut > 0 || stopped === "states" : growth.field !== null);
-}
-
-/** The last proposal within the time; `null` after Ctrl-C. */
-async function takeLast(
-  proposals: Generator<Proposal, void>,
-  signal: { readonly aborted: boolean },
-): Promise<Proposal | null> {
-  const end = readProcessorTime() + patience.all;
-  const context = createContext({ proposals });
-  let last: Proposal | null = null;
-  try {
-    while (!signal.aborted && readProcessorTime() < end) {
-      // The tests use huge epochs. A reducer that counts up to its epoch would never return.
-      const next: IteratorResult<Proposal> = runInContext("proposals.next()", context, { timeout: patience.part });
-      if (next.done === true) break;
-      last = next.value;
-      await setImmediate();
-    }
-  } catch (error) {
-    // The user has not asked for these runs, so a protocol that fails in them must not change the exit status.
-    const isTimeout = (error as NodeJS.ErrnoException).code === "ERR_SCRIPT_EXECUTION_TIMEOUT";
-    if (!isTimeout && !(error instanceof InputError)) throw error;
-  }
-  return signal.aborted ? null : last;
 }
 
 function describeProposal(proposal: Proposal, width: number): readonly string[] {
