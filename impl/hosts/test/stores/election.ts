@@ -1,5 +1,6 @@
 /** An election in a test: its processes, each with its own client, and what must never happen among them. */
 import { randomUUID } from "node:crypto";
+import { monitorEventLoopDelay } from "node:perf_hooks";
 import { createStoreElector, type Store, type StoreElector, type StoreElectorOptions } from "../../store/index.ts";
 
 /** A process of the election, with the errors that it has reported. */
@@ -17,6 +18,24 @@ export async function until(what: string | (() => string), isTrue: () => unknown
   while (!(await isTrue())) {
     if (Date.now() > limit) throw new Error(`it did not happen that ${typeof what === "string" ? what : what()}`);
     await later(20);
+  }
+}
+
+/** The clients of these tests give up after 300 ms, so a stall of about this length can cause an error. */
+const stallMs = 250;
+
+/** Runs some work, and returns the longest time in milliseconds for which this process could run no timer. */
+async function measureStall(work: () => Promise<unknown>): Promise<number> {
+  const delays = monitorEventLoopDelay({ resolution: 10 });
+  delays.enable();
+  try {
+    // The monitor sees only what lies between two of its samples.
+    await later(30);
+    await work();
+    await later(30);
+    return Math.round(delays.max / 1e6);
+  } finally {
+    delays.disable();
   }
 }
 
@@ -85,22 +104,27 @@ export class Election {
   }
 
   /**
-   * Shows that a fault need not cost these processes their reigns, nor cause an error. A busy machine can do both, so
-   * the fault is repeated until they outlast it once.
+   * Shows that a fault neither costs these processes their reigns, nor causes an error. A busy machine can do both,
+   * so the fault is repeated if this process has stalled meanwhile.
    *
    * @param mayFail - whether errors are allowed
    */
   async outlast(members: readonly Member[], fault: () => Promise<unknown>, mayFail = false): Promise<void> {
     const countErrors = (): string =>
       members.map(({ elector }) => /^interregnum_errors_total.*/m.exec(elector.metrics)![0]).join();
+    const listErrors = (): string => members.flatMap(({ errors }) => errors).join("; ");
     await until(
-      () => `the reigns outlast the fault: ${members.flatMap(({ errors }) => errors).join("; ")}`,
+      () => `the reigns outlast the fault: ${listErrors()}`,
       async () => {
-        const [reigns, errors] = [members.map(({ elector }) => elector.reign), countErrors()];
+        const reigns = members.map(({ elector }) => elector.reign);
+        const errors = countErrors();
         if (reigns.includes(null)) return false;
-        await fault();
+        const longestMs = await measureStall(fault);
         const areKept = members.every(({ elector }, index) => elector.reign === reigns[index]);
-        return areKept && (mayFail || countErrors() === errors);
+        if (areKept && (mayFail || countErrors() === errors)) return true;
+        if (longestMs >= stallMs) return false;
+        const harm = areKept ? "caused an error" : "ended a reign";
+        throw new Error(`the fault has ${harm}, and the longest stall was only ${longestMs} ms: ${listErrors()}`);
       },
     );
   }
