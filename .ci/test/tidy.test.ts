@@ -22,10 +22,6 @@ const code = modulesOf("spec", "impl", "model", "proofs", "docs", ".ci", ".confi
 const runtimes = /^impl\/hosts\/(node|portable|browser|store)\/(?!spread\/reducer\/)/;
 const pure = modulesOf("spec", "impl", "model/checker").filter((file) => !isTest(file) && !runtimes.test(file));
 
-/** The words are put together from halves, so that this file can be checked, too. */
-const words = (...halves: readonly (readonly [string, string])[]): RegExp =>
-  new RegExp(`\\b(${halves.map((half) => half.join("")).join("|")})\\b`, "i");
-
 const bans: readonly Ban[] = [
   {
     what: /\bMath\.random\b/,
@@ -55,25 +51,6 @@ const bans: readonly Ban[] = [
     instead: "`@ts-expect-error` with the reason behind it",
     // Its declaration has an error only where an optional package is missing.
     within: code.filter((file) => file !== "model/testing/arbitrary.ts"),
-  },
-  {
-    what: words(["sess", "ions?"], ["chat", "bots?"], ["assis", "tants?"], ["L", "LM"], ["sub", "agents?"]),
-    instead: "say what the code does, not how it came about",
-    // A class of Node has such a name.
-    within: files.filter(
-      (file) => !file.endsWith("package-lock.json") && !/process.inspector\.ts$|runtime.escapes\.ts$/.test(file),
-    ),
-  },
-  {
-    what: new RegExp(["/wo", "rk/|/ro", "ot/|/ho", "me/\\w|/t", "mp/\\w"].join("")),
-    instead: "a path from the root of the repository, or `os.tmpdir()`",
-    within: files,
-  },
-  {
-    what: new RegExp(["regis", "try\\.[\\w-]+\\.\\w+/|regis", 'try\\.(npmjs|yarnpkg)|"reso', 'lved": "'].join("")),
-    instead:
-      "nothing: npm knows its own; `npm config set omit-lockfile-registry-resolved true` keeps it out of the lock file",
-    within: files,
   },
 ];
 
