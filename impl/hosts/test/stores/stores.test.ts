@@ -25,8 +25,7 @@ function expectClearErrors({ errors }: Member): void {
   expect(new Set(errors.map(({ message }) => message)).size).toBe(errors.length);
 }
 
-// Most tests only wait, so all stores are tested at the same time.
-describe.concurrent.each(storeKinds.map((kind) => [kind.name, kind] as const))("%s", (_name, kind: StoreKind) => {
+function describeStore(kind: StoreKind): void {
   const why = kind.missing === null || (mustBeThere && !kind.name.includes("node:sqlite")) ? null : kind.missing;
   describe.skipIf(why !== null)(why === null ? "in an election" : `passed over, since ${why}`, () => {
     const directory = testDirectory();
@@ -64,7 +63,7 @@ describe.concurrent.each(storeKinds.map((kind) => [kind.name, kind] as const))("
       return election.findLeader();
     };
 
-    describe("beside other elections,", () => {
+    describe("beside other elections,", { concurrent: true }, () => {
       rule("passes checkStore", true, async (election) => {
         const remove = (name: string): unknown => kind.remove!(port, directory.path, name);
         const check = (): Promise<unknown> =>
@@ -334,4 +333,11 @@ describe.concurrent.each(storeKinds.map((kind) => [kind.name, kind] as const))("
       });
     });
   });
+}
+
+// Most tests only wait, so two stores are tested at a time. More servers would take the processors from each other.
+describe.concurrent.each([1, 2])("Lane %d:", (lane) => {
+  for (const kind of storeKinds.filter((_, index) => index % 2 === lane - 1)) {
+    describe(kind.name, { concurrent: false }, () => describeStore(kind));
+  }
 });
