@@ -3,28 +3,19 @@ import { execFileSync, spawnSync } from "node:child_process";
 import { cpSync, mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { transform } from "esbuild";
+import { type Release, releases } from "./table.ts";
 
 export const root: string = join(import.meta.dirname, "../..");
-
-/** The commit of each release. */
-export const releases = {
-  first: "79de08ad8df822cd58ade6a2d3452d84510a21cd",
-  second: "6bd138828269c3d9c02c536a2f36d83f330f8c08",
-  third: "e04b141de60ccf11855b652209d2950ea8c65cb9",
-  fourth: "02314f0ae1ee6782d59edd25ac0db7d9cfa32fb3",
-} as const;
-
-export type Release = keyof typeof releases;
 
 /**
  * Builds a release in a new directory. Its own build would install its tools and check its types, which takes
  * minutes. This one only removes the types, and uses today's copies of its dependencies.
  */
 export async function buildRelease(release: Release, directory: string): Promise<void> {
-  const commit = releases[release];
+  const { commit, version } = releases[release];
   if (spawnSync("git", ["cat-file", "-e", `${commit}^{commit}`], { cwd: root }).status !== 0) {
     throw new Error(
-      `The ${release} release, commit ${commit}, is not in the git history of ${root}.\nUse a complete clone. A shallow one becomes complete with: git fetch --unshallow`,
+      `The ${release} release (${version}, commit ${commit}) is not in the git history of ${root}.\nUse a complete clone. A shallow one becomes complete with: git fetch --unshallow`,
     );
   }
   mkdirSync(directory, { recursive: true });
@@ -39,14 +30,14 @@ export async function buildRelease(release: Release, directory: string): Promise
     readdirSync(join(directory, room), { recursive: true }).map((file) => join(room, String(file))),
   );
   const sources = files.filter((file) => file.endsWith(".ts") && !/\.(test|d)\.ts$/.test(file));
-  for (const file of files.filter((each) => each.endsWith(".json")))
+  for (const file of files.filter((each) => /\.jsonl?$/.test(each)))
     cpSync(join(directory, file), join(directory, "dist", file));
   await Promise.all(sources.map((file) => compileFile(directory, file)));
 }
 
 /** Bundles the command line of a built release with its own script, so that it starts as fast as it did for users. */
 export function bundleRelease(release: Release, directory: string): void {
-  const input = execFileSync("git", ["archive", releases[release], ".scripts"], { cwd: root });
+  const input = execFileSync("git", ["archive", releases[release].commit, ".scripts"], { cwd: root });
   execFileSync("tar", ["-xf", "-"], { cwd: directory, input });
   execFileSync(process.execPath, [".scripts/bundle.js"], { cwd: directory, stdio: "pipe" });
 }

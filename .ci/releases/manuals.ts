@@ -6,8 +6,9 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { transformSync } from "esbuild";
 import { asserting, snippetsOfText } from "../../docs/test/snippets.ts";
-import { type Release, releases, root } from "./build.ts";
+import { root } from "./build.ts";
 import { createProject, findPackage, type Version } from "./packages.ts";
+import { allReleases } from "./table.ts";
 
 const helpers = readFileSync(join(root, "docs/test/same.ts"), "utf8").replace(
   /function (same|shows)/g,
@@ -41,7 +42,7 @@ const corrected = [
 
 const seen = new Set<string>();
 
-for (const release of Object.keys(releases) as Release[]) {
+for (const release of allReleases) {
   test(`The programs in the manual of the ${release} release`, async (context) => {
     const pages = readdirSync(join(findPackage(release), "docs"), { recursive: true }).map((file) => `docs/${file}`);
     const snippets = ["README.md", ...pages.filter((page) => page.endsWith(".md") && !page.includes("/invariants/"))]

@@ -1,4 +1,4 @@
-/** A seed gives the same run in memory as in the fourth release. Users' tests rely on who leads when. */
+/** A seed gives the same run in memory as in each release from the fourth on. Users' tests rely on who leads when. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { chances } from "../../impl/hosts/memory/agenda.ts";
@@ -6,6 +6,7 @@ import type * as Memory from "../../impl/hosts/memory/index.ts";
 import { registry } from "../../model/catalogue/registry.ts";
 import type { Model } from "../../spec/model.ts";
 import { importEntry, type Version } from "./packages.ts";
+import { listReleasesFrom } from "./table.ts";
 
 /** Who leads in which epoch, and the number of messages so far, after each tick of a run with all kinds of faults. */
 async function record(version: Version, name: string, seed: number): Promise<readonly string[]> {
@@ -55,14 +56,16 @@ async function record(version: Version, name: string, seed: number): Promise<rea
   return lines;
 }
 
-for (const name of Object.keys(registry)) {
-  test(`Seeded runs of ${name} in memory are those of the fourth release`, async () => {
-    const runs = new Set<string>();
-    for (const seed of [1, 2, 3]) {
-      const released = await record("fourth", name, seed);
-      assert.deepEqual(await record("today", name, seed), released, `seed ${seed}`);
-      runs.add(released.join());
-    }
-    assert.equal(runs.size, 3);
-  });
+for (const release of listReleasesFrom("fourth")) {
+  for (const name of Object.keys(registry)) {
+    test(`Seeded runs of ${name} in memory are those of the ${release} release`, async () => {
+      const runs = new Set<string>();
+      for (const seed of [1, 2, 3]) {
+        const released = await record(release, name, seed);
+        assert.deepEqual(await record("today", name, seed), released, `seed ${seed}`);
+        runs.add(released.join());
+      }
+      assert.equal(runs.size, 3);
+    });
+  }
 }

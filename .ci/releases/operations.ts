@@ -7,6 +7,7 @@ import { test } from "node:test";
 import { type Build, type Harm, measure, tickMs } from "./operations/cluster.ts";
 import { killLeader, operations, restartFollowers, restarts, withoutOwnAddress } from "./operations/routine.ts";
 import { importEntry, type Version } from "./packages.ts";
+import { listReleasesFrom, type Release } from "./table.ts";
 
 async function load(version: Version): Promise<Build> {
   const host = await importEntry<Build["host"]>(version, "hosts/portable");
@@ -14,7 +15,8 @@ async function load(version: Version): Promise<Build> {
 }
 
 const today = await load("today");
-const released = { third: await load("third"), fourth: await load("fourth") };
+const released = new Map<Release, Build>();
+for (const release of listReleasesFrom("third")) released.set(release, await load(release));
 
 function add(runs: readonly Harm[]): Harm {
   const sum = (key: keyof Harm): number => Math.round(runs.reduce((total, harm) => total + harm[key], 0));
@@ -34,7 +36,7 @@ for (const [name, operation] of Object.entries(operations)) {
   test(`No release does better if ${name}`, async (context) => {
     const harm = add(await measure(operation, today));
     context.diagnostic(describe("today", harm));
-    for (const [release, build] of Object.entries(released)) {
+    for (const [release, build] of released) {
       const earlier = add(await measure(operation, build));
       context.diagnostic(describe(release, earlier));
       assert.deepEqual(findWorse(harm, earlier), [], `worse than the ${release} release`);
@@ -42,7 +44,7 @@ for (const [name, operation] of Object.entries(operations)) {
   });
 }
 
-for (const [release, build] of Object.entries(released)) {
+for (const [release, build] of released) {
   for (const [name, operation] of Object.entries(restarts)) {
     test(`An upgrade from the ${release} release does no more harm than its restart, if ${name}`, async (context) => {
       const upgrade = add(await measure(operation, build, today));
@@ -60,8 +62,8 @@ for (const [name, worse] of [
   ["the followers restart in turn", "changes"],
 ] as const) {
   test(`The comparison finds that the fourth release is worse than the third if ${name}`, async () => {
-    const third = add(await measure(operations[name]!, released.third));
-    const fourth = add(await measure(operations[name]!, released.fourth));
+    const third = add(await measure(operations[name]!, released.get("third")!));
+    const fourth = add(await measure(operations[name]!, released.get("fourth")!));
     assert.ok(findWorse(fourth, third).includes(worse));
   });
 }

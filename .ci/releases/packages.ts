@@ -4,14 +4,15 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { pathToFileURL } from "node:url";
-import { buildRelease, type Release, releases, root } from "./build.ts";
+import { buildRelease, root } from "./build.ts";
+import { allReleases, type Release } from "./table.ts";
 
 export type Version = Release | "today";
 
 export const scratch: string = mkdtempSync(join(tmpdir(), "interregnum-releases-"));
 process.on("exit", () => rmSync(scratch, { recursive: true, force: true }));
 
-for (const release of Object.keys(releases) as Release[]) await buildRelease(release, findPackage(release));
+for (const release of allReleases) await buildRelease(release, findPackage(release));
 
 export function findPackage(version: Version): string {
   return version === "today" ? root : join(scratch, version);

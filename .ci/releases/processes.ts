@@ -8,6 +8,7 @@ import { freePorts } from "../../impl/hosts/test/ports.ts";
 import { registry } from "../../model/catalogue/registry.ts";
 import { recorded } from "../../model/cli/test/fixtures/recorder.ts";
 import { importEntry, scratch, type Version, waitUntil } from "./packages.ts";
+import { allReleases } from "./table.ts";
 
 /** Three processes of one program. Each can be replaced by another version, which finds its files. */
 async function createCluster(context: TestContext, name: "raft" | "lease", options: object = {}) {
@@ -40,7 +41,7 @@ async function createCluster(context: TestContext, name: "raft" | "lease", optio
   return { start, close, agree, findLeaders, running, errors, epochs, logDir };
 }
 
-for (const release of ["first", "second", "third", "fourth"] as const) {
+for (const release of allReleases) {
   for (const [name, options] of [
     ["raft", {}],
     ["lease", { tickMs: 50 }],
@@ -71,7 +72,7 @@ for (const release of ["first", "second", "third", "fourth"] as const) {
   }
 }
 
-for (const release of ["first", "second", "third", "fourth"] as const) {
+for (const release of allReleases) {
   // The first release has no default algorithm.
   const options = release === "first" ? {} : { algorithm: undefined, isMessage: undefined };
   test(`Processes that may not lead elect a process of the ${release} release, and take over later`, async (context) => {

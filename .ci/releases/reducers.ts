@@ -15,6 +15,7 @@ import { canonical } from "../../model/checker/index.ts";
 import type { Model } from "../../spec/model.ts";
 import type { Protocol } from "../../spec/protocol.ts";
 import { findPackage, importEntry } from "./packages.ts";
+import { allReleases } from "./table.ts";
 
 const all = { preVote: true, checkQuorum: true, leaderLease: true, transfer: true, resign: true };
 
@@ -76,7 +77,7 @@ function compareWith(released: Protocol, kept: Protocol, differences: string[]):
   return { ...released, init, step, durable, leadership: check("leadership"), timers: check("timers") };
 }
 
-for (const [i, release] of (["first", "second", "third", "fourth"] as const).entries()) {
+for (const [i, release] of allReleases.entries()) {
   const { exports } = JSON.parse(readFileSync(join(findPackage(release), "package.json"), "utf8"));
   for (const [name, { model, exported }] of Object.entries(registry)) {
     if (!(`./${name}/model` in exports)) continue;

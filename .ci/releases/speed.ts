@@ -1,16 +1,25 @@
 /**
- * The commands in the manual of the last release take at most three times its processor time. Their counts of states
- * would be steadier, but they leave out the searches that a command adds by itself.
+ * `npm run bench -- release`: the commands in the manual of the last release take at most three times its processor
+ * time. Their counts of states would be steadier, but they leave out the searches that a command adds by itself.
+ *
+ * A command fails if it takes more than two processor seconds and exceeds its factor, in two measurements of both sides.
+ * It is never compared if it needs a server, a browser, the real clock or a file that its page does not show in full.
+ * Neither are `new`, `certificates`, and commands inside a sentence.
+ *
+ * - `INTERREGNUM_COMMANDS=all` compares over 200 commands, with the whole matrix.
+ * - `INTERREGNUM_COMMANDS=prove` compares those that contain this text.
+ * - `INTERREGNUM_RELEASE=third` compares with an earlier release.
  */
 import assert from "node:assert/strict";
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
-import { bundleRelease, type Release, releases } from "./build.ts";
+import { bundleRelease } from "./build.ts";
 import { createProject, findPackage, type Version } from "./packages.ts";
 import { type Command, findCommands } from "./speed/commands.ts";
 import { compare } from "./speed/compare.ts";
 import { type Measurement, measure } from "./speed/measure.ts";
+import { latestRelease, type Release, releases } from "./table.ts";
 
 interface Limit {
   readonly factorMax: number;
@@ -29,7 +38,7 @@ const exceptions: { readonly [release in Release]?: Readonly<Record<string, Limi
 /** The manual has this only for four processes. With three its own search is short, so an added search stands out. */
 const smallCheck: Command = { page: "docs/check/large-models.md", args: "check raft --relative-epochs --symmetry" };
 
-/** All commands would take too long for CI. `docs/architecture.md` names this selection. */
+/** The pages whose commands are compared unless INTERREGNUM_COMMANDS is set. They take a few minutes. */
 const usualPages: readonly string[] = [
   "README.md",
   "docs/check/checking.md",
@@ -46,7 +55,7 @@ function isUsual({ page, args }: Command): boolean {
 }
 
 const { INTERREGNUM_COMMANDS: wanted, INTERREGNUM_RELEASE: named } = process.env;
-const release = (named ?? Object.keys(releases).at(-1)) as Release;
+const release = (named ?? latestRelease) as Release;
 
 /** This only ends a command that runs away. */
 const todaySecondsMax = wanted === undefined ? 120 : 3_600;

@@ -7,9 +7,9 @@ import { pathToFileURL } from "node:url";
 import type * as Host from "../../impl/hosts/store/index.ts";
 import { kubernetesKinds, openLeases } from "../../impl/hosts/test/stores/servers/kinds/kubernetes.ts";
 import { clientsFolder, type StoreKind, storeKinds } from "../../impl/hosts/test/stores/servers/kinds.ts";
-import type { Release } from "./build.ts";
 import { findPackage, importEntry, scratch, waitUntil } from "./packages.ts";
 import { restoreRecord, storedRecord } from "./records.ts";
+import { allReleases, listReleasesFrom, type Release } from "./table.ts";
 
 /** A release opens its adapters as its own tests did, with today's clients. */
 async function loadKinds(release: Release, clients: string, file: string): Promise<readonly StoreKind[]> {
@@ -19,7 +19,6 @@ async function loadKinds(release: Release, clients: string, file: string): Promi
 }
 
 const second = await loadKinds("second", "proofs/stores", "proofs/testing/stores/kinds.js");
-const third = await loadKinds("third", "impl/hosts/test/stores", "impl/hosts/test/stores/servers/kinds.js");
 
 /** The second release was tested against a stand-in for Kubernetes. Here its adapter gets the real server. */
 const overKubernetes: StoreKind = {
@@ -30,16 +29,22 @@ const overKubernetes: StoreKind = {
   },
 };
 
-// The stores that the third release added are mixed with that one.
-const released = [
-  ...second.map((kind) => ["second", kind.name.includes("Kubernetes") ? overKubernetes : kind] as const),
-  ...third.filter(({ name }) => !second.some((kind) => kind.name === name)).map((kind) => ["third", kind] as const),
-];
+// Each store is mixed with the release that added it, and with the latest two.
+const released: (readonly [Release, StoreKind])[] = second.map((kind) => [
+  "second",
+  kind.name.includes("Kubernetes") ? overKubernetes : kind,
+]);
+for (const release of listReleasesFrom("third")) {
+  for (const kind of await loadKinds(release, "impl/hosts/test/stores", "impl/hosts/test/stores/servers/kinds.js")) {
+    const isNew = !released.some(([, { name }]) => name === kind.name);
+    if (isNew || allReleases.slice(-2).includes(release)) released.push([release, kind]);
+  }
+}
 
 for (const [release, before] of released) {
   const kind = storeKinds.find(({ name }) => name === before.name)!;
   const mustRun = process.env["INTERREGNUM_RUNTIMES"] === "all" && !kind.name.includes("node:sqlite");
-  test(kind.name, { skip: !mustRun && (kind.missing ?? false) }, async (context) => {
+  test(`${kind.name}, with the ${release} release`, { skip: !mustRun && (kind.missing ?? false) }, async (context) => {
     const server = await kind.serve?.();
     const [port, directory] = [server?.port ?? 0, mkdtempSync(join(scratch, "store-"))];
     const cleanups: (() => unknown)[] = [() => server?.close()];

@@ -3,10 +3,11 @@
  * `save`, which refuses a lower epoch than that of the last write. The page on etcd is missing here, since it was right.
  */
 import { execFileSync } from "node:child_process";
+import { releases } from "../../../../../.ci/releases/table.ts";
 import { type Snippet, snippetsOfText } from "../../../../../docs/test/snippets.ts";
 import { clientsFolder } from "../servers/kind.ts";
 
-const release = "02314f0a";
+const release = releases.fourth.commit;
 
 /** The pages did not show how to read the total. */
 const reads: Readonly<Record<string, string>> = {

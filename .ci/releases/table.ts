@@ -1,0 +1,19 @@
+/** The releases, the oldest first. Every test that compares today's code with a release takes it from here. */
+export const releases = {
+  first: { version: "0.1.0", commit: "79de08ad8df822cd58ade6a2d3452d84510a21cd" },
+  second: { version: "0.1.0", commit: "6bd138828269c3d9c02c536a2f36d83f330f8c08" },
+  third: { version: "0.1.0", commit: "e04b141de60ccf11855b652209d2950ea8c65cb9" },
+  fourth: { version: "0.2.0", commit: "02314f0ae1ee6782d59edd25ac0db7d9cfa32fb3" },
+  fifth: { version: "0.3.0", commit: "a677b47d85dfc37e465d2896be4b6f3bb002bc94" },
+} as const;
+
+export type Release = keyof typeof releases;
+
+export const allReleases: readonly Release[] = Object.keys(releases) as Release[];
+
+export const latestRelease: Release = allReleases.at(-1)!;
+
+/** A release and all later ones. */
+export function listReleasesFrom(release: Release): readonly Release[] {
+  return allReleases.slice(allReleases.indexOf(release));
+}
