@@ -6,6 +6,7 @@
 import { spawn, spawnSync } from "node:child_process";
 import { existsSync, statSync } from "node:fs";
 import { delimiter, resolve } from "node:path";
+import { endWith } from "./end-with.js";
 
 const [, , folder, ...command] = process.argv;
 const changed = (file) => (existsSync(`${folder}/${file}`) ? statSync(`${folder}/${file}`).mtimeMs : 0);
@@ -20,9 +21,4 @@ const path = [resolve(folder, "node_modules/.bin"), process.env.PATH].join(delim
 const quoted = command.map((word) => (/^[\w./:=@-]+$/.test(word) ? word : JSON.stringify(word)));
 const shell = process.platform === "win32" ? "" : "exec ";
 const child = spawn(shell + quoted.join(" "), { stdio: "inherit", shell: true, env: { ...process.env, PATH: path } });
-// The command may have started others, which it has to end. npm passes a signal on to its shell
-// alone, which leaves this process behind.
-for (const signal of ["SIGINT", "SIGTERM"]) process.on(signal, () => child.kill(signal));
-const parent = process.ppid;
-setInterval(() => process.ppid === parent || child.kill("SIGTERM"), 500).unref();
-child.on("exit", (status) => process.exit(status ?? 1));
+endWith(child);

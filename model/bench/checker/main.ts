@@ -58,7 +58,7 @@ for (const { name, alone, speedUp } of teams)
 const spin = hasSpin() ? select(twins).map((twin) => compareWithSpin(twin, repetitions)) : [];
 if (!hasSpin()) console.log("\nSpin is not installed (package spin, and gcc): no comparison");
 const hasAdapter = existsSync(join(packageRoot(), etcdAdapter));
-if (!hasAdapter) console.log(`\n${etcdAdapter} is not built (npm run test:foreign): it is not measured`);
+if (!hasAdapter) console.log(`\n${etcdAdapter} is not built (run the script build beside it): it is not measured`);
 const commandTimes = select(commands)
   .filter(({ name }) => hasAdapter || name !== etcdCheck)
   .map((command) => timed(command, repetitions));

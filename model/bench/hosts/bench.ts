@@ -1,5 +1,5 @@
 /**
- * `npm run bench:hosts`: measures the host for Node. It prints the results and writes them to
+ * `npm run bench -- hosts`: measures the host for Node. It prints the results and writes them to
  * `dist/bench-hosts.json`. `-- --kills 200 --ticks 100,20,5,1` sets the number of leaders
  * that are killed for each length of a tick, in milliseconds.
  */

@@ -1,5 +1,5 @@
 /**
- * `npm run bench:scheduler`: measures `checkElection` with its default settings on a plain lease, with and without
+ * `npm run bench -- scheduler`: measures `checkElection` with its default settings on a plain lease, with and without
  * bugs. Each search has a new process, as in a test, so its time includes the warm-up.
  */
 import { execFileSync } from "node:child_process";

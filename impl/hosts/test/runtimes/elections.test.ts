@@ -81,7 +81,7 @@ test("The example for WebSockets has at most 20 lines", () => {
 });
 
 for (const { name, missing: noRuntime, run } of runtimes.filter((one) => /Node|Bun|Deno|Chromium/.test(one.name))) {
-  const missing = noRuntime ?? (ws === null ? "`npm run test:runtimes` has not installed ws" : null);
+  const missing = noRuntime ?? (ws === null ? "`.ci/install tools` has not installed ws" : null);
   if (missing !== null && process.env["INTERREGNUM_RUNTIMES"] !== "all") {
     test.skip(`The portable host in ${name}: passed over, since ${missing}`, () => {});
     continue;

@@ -81,7 +81,7 @@ function packaged(
   run: (binary: string, script: string) => Promise<string>,
 ): Runtime {
   const binary = places.map(installed).find((path) => path !== null) ?? null;
-  const missing = binary === null ? `\`npm run test:runtimes\` has not installed ${places.join(" or ")}` : null;
+  const missing = binary === null ? `\`.ci/install tools\` has not installed ${places.join(" or ")}` : null;
   return { name, userAgent, missing, run: (script) => run(binary!, script) };
 }
 

@@ -1,5 +1,5 @@
 /**
- * `npm run bench:failover` measures the time without a leader, beside the locks that people use instead. Each row has
+ * `npm run bench -- failover` measures the time without a leader, beside the locks that people use instead. Each row has
  * three real processes on this machine with default options. Then it simulates Raft at several latencies.
  *
  * The defaults are `-- --times 9 --runs 1000 --only ""`: how often a leader is replaced in each row, the runs of each

@@ -1,4 +1,4 @@
-/** The part of `npm run bench:stores` with many elections in each of three processes. */
+/** The part of `npm run bench -- stores` with many elections in each of three processes. */
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
 import { fileURLToPath } from "node:url";

@@ -1,5 +1,5 @@
 /**
- * `npm run bench:spread` measures `spread` at the default tick: with real processes over PostgreSQL and Redis, and with
+ * `npm run bench -- spread` measures `spread` at the default tick: with real processes over PostgreSQL and Redis, and with
  * many processes in simulated time. Each cell is the worst of four tries; in two of them the coordinator is the victim.
  */
 import { type ChildProcess, spawn } from "node:child_process";

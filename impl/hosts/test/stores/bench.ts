@@ -1,5 +1,5 @@
 /**
- * `npm run bench:stores` compares the elector over Redis and PostgreSQL with a lock of each, on the same servers.
+ * `npm run bench -- stores` compares the elector over Redis and PostgreSQL with a lock of each, on the same servers.
  * Before that, it runs up to 1,000 elections in each of three processes. `--times 0` leaves out the comparison.
  *
  * The defaults are `-- --times 10 --pauses 3 --seconds 10 --tick 350`: how often a leader is killed and stopped,

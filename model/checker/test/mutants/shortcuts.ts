@@ -2,7 +2,7 @@
 /**
  * The shortcuts of the checker, as docs/reference/correctness.md lists them. That page says why those are sound that
  * users choose; the comments here say it of the others. `npm run mutants:shortcuts` weakens the condition of each,
- * and `npm run bench:shortcuts` turns each off.
+ * and `npm run bench -- shortcuts` turns each off.
  */
 
 /** A change of a file of `model/checker`. The original text stands there once. */

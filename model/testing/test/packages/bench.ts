@@ -1,4 +1,4 @@
-/** `npm run bench:packages`: a default check of redlock 5 over the fake Redis, with the warm-up. */
+/** `npm run bench -- packages`: a default check of redlock 5 over the fake Redis, with the warm-up. */
 import { checkElection } from "../../index.ts";
 import { overRedlock } from "./elections.ts";
 
