@@ -1,14 +1,30 @@
-// Runs every `npx interregnum` command in the `sh` blocks of the pages named, as
-// many at once as there are processors. A command fails if it ends with anything but
-// 0 (as claimed), 1 (a claim fails) or 3 (not finished, as with random walks), or if
-// it does not print the lines of a `text` block directly below it. The program that
-// npx would start is started directly: npx itself takes as long as most of the
-// commands, and .ci/run has tried it.
+// `node .ci/commands.js [--record] [PAGE...]` runs every `npx interregnum` command in the `sh` blocks of these pages, as
+// many at once as there are processors. A command must end with the status and the verdict in `.ci/commands.json`, and
+// print the lines of a `text` block directly below it. A status alone would not do: a crash and a violated claim both
+// end with 1. `--record` writes that file instead; review its diff.
+//
+// The program that npx would start is started directly: npx itself takes as long as most of the commands, and .ci/run
+// has tried it.
 import { execFile } from "node:child_process";
-import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { availableParallelism } from "node:os";
+import { isDeepStrictEqual, parseArgs } from "node:util";
 
 const started = `"${process.execPath}" model/cli/bin.js`;
+const recordFile = ".ci/commands.json";
+
+/** The pages whose commands need no server, and no file that the page does not show. */
+function listPages() {
+  const algorithms = readdirSync("docs/algorithms").filter((file) => file.endsWith(".md"));
+  return [
+    "README.md",
+    "docs/check/checking.md",
+    "docs/check/large-models.md",
+    "docs/check/proofs.md",
+    "docs/reference/costs.md",
+    ...algorithms.map((file) => `docs/algorithms/${file}`),
+  ];
+}
 
 /** The commands of a page, each with the line that runs it here. */
 function commandsOf(page, index) {
@@ -24,9 +40,12 @@ function commandsOf(page, index) {
   }
   return blocks
     .filter(([, language]) => ["sh", "bash", "console", "shell"].includes(language ?? ""))
-    .flatMap(([, , code = "", output = ""]) => code.split("\n").map((line) => ({ command: line.trim(), output })))
+    .flatMap(([, , code = "", output = ""]) =>
+      code.split("\n").map((line) => ({ command: line.replace(/^npm ci && | #.*/g, "").trim(), output })),
+    )
     .filter(({ command }) => command.startsWith("npx interregnum"))
     .map(({ command, output }) => ({
+      page,
       command,
       output: output.split("\n"),
       line: command.replace("npx interregnum", started).replaceAll(/\.\/[\w-]+\.ts\b/g, `./${protocol}`),
@@ -42,24 +61,69 @@ function ended(line) {
   });
 }
 
-const pages = process.argv.slice(2).filter((file) => existsSync(file));
+/** The verdict of each claim without the length of its trace, the rows of tables with verdicts, and costs. */
+function readVerdict(stdout) {
+  const ofClaim = /^[^:.]+: (holds( within bounds| with probability 1)?|violated|undecided)/;
+  const ofTable = /^[✓✗] | [✓✗] +([✓✗]|stuck|loops)|^messages(, worst case| on average)/;
+  return stdout
+    .split("\n")
+    .map((line) => line.trim().replaceAll(/ +/g, " "))
+    .flatMap((line) => ofClaim.exec(line)?.[0] ?? (ofTable.test(line) ? line : []));
+}
+
+const { values, positionals } = parseArgs({ options: { record: { type: "boolean" } }, allowPositionals: true });
+const pages = positionals.length > 0 ? positionals : listPages();
+const absent = pages.find((page) => !existsSync(page));
+if (absent !== undefined) {
+  console.error(`There is no page ${absent}. Give its path from the root of the repository.`);
+  process.exit(2);
+}
+const recorded = existsSync(recordFile) ? JSON.parse(readFileSync(recordFile, "utf8")) : {};
+const remedy = "If that is intended, run: node .ci/commands.js --record";
+
+/** What is wrong with the result of a command; `null` if nothing is. */
+function findFault({ page, command, output }, result, { stdout, stderr }) {
+  if (/^ +at .*:\d+:\d+\)?$/m.test(stderr)) return "it prints the stack of an error";
+  if (result.verdict.length === 0 || ![0, 1, 3].includes(result.status)) return "it ends without a verdict";
+  const missing = output.find((line) => !stdout.includes(line));
+  if (missing !== undefined) return `it does not print: ${missing}`;
+  const expected = recorded[page]?.[command];
+  if (values.record || isDeepStrictEqual(result, expected)) return null;
+  return `it gives ${JSON.stringify(result)}\nrecorded ${JSON.stringify(expected) ?? "is nothing"}\n${remedy} ${page}`;
+}
+
 const commands = pages.flatMap(commandsOf);
-// Two pages may have the same command.
-const left = [...new Map(commands.map((one) => [one.line, one])).values()];
-let failures = 0;
+const left = [...commands];
+const results = new Map();
+
+function fail(text) {
+  console.log(`FAILED ${text}`);
+  process.exitCode = 1;
+}
 
 async function work() {
   for (let next = left.shift(); next !== undefined; next = left.shift()) {
     const { status, stdout, stderr } = await ended(next.line);
-    const missing = next.output.find((line) => !stdout.includes(line));
-    const isFine = [0, 1, 3].includes(status) && missing === undefined;
-    console.log(`${isFine ? "ok" : "FAILED"} (${status}): ${next.command}`);
-    if (isFine) continue;
-    if (missing !== undefined) console.log(`it does not print: ${missing}`);
-    failures += 1;
-    console.log(stdout, stderr);
+    const result = { status, verdict: readVerdict(stdout) };
+    results.set(next, result);
+    const fault = findFault(next, result, { stdout, stderr });
+    if (fault === null) console.log(`ok (${status}): ${next.command}`);
+    else fail(`(${status}): ${next.command}\n${fault}\n${stdout}${stderr}`);
   }
 }
 
 await Promise.all(Array.from({ length: availableParallelism() }, work));
-process.exitCode = failures === 0 ? 0 : 1;
+
+const found = {};
+for (const one of commands) found[one.page] = { ...found[one.page], [one.command]: results.get(one) };
+
+// A command that is no longer found must not drop out of this check unnoticed.
+for (const page of positionals.length > 0 ? pages : Object.keys(recorded)) {
+  const gone = Object.keys(recorded[page] ?? {}).filter((command) => found[page]?.[command] === undefined);
+  if (gone.length > 0 && !values.record) fail(`${page} no longer has: ${gone.join("; ")}\n${remedy}`);
+}
+if (commands.length === 0) fail(`there is no command in: ${pages.join(", ")}`);
+if (values.record && process.exitCode === undefined) {
+  const kept = positionals.length > 0 ? recorded : {};
+  writeFileSync(recordFile, `${JSON.stringify({ ...kept, ...found }, null, 2)}\n`);
+}
