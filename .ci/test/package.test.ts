@@ -8,7 +8,8 @@ import { bundled, bundleOf, entries, entryNamed } from "./entries.ts";
 import { contents, files } from "./sources.ts";
 
 const root = fileURLToPath(new URL("../..", import.meta.url));
-const { bin } = JSON.parse(readFileSync(join(root, "package.json"), "utf8")) as {
+const { bin, version } = JSON.parse(readFileSync(join(root, "package.json"), "utf8")) as {
+  version: string;
   bin: Readonly<Record<string, string>>;
 };
 const algorithms = Object.keys(registry);
@@ -83,11 +84,15 @@ test("A name stands for the same value in every entry", async () => {
   expect(elsewhere).toEqual([]);
 });
 
-/** The most bytes of each entry, minified and compressed, as docs/reference/sizes.md states them. */
+const sizesPage = contents.get("docs/reference/sizes.md")!;
+
+test("Names and sizes were recorded for this version: if not, `npx tsx .ci/releases/baseline.ts`", () => {
+  expect(sizesPage).toContain(`measured for version ${version},`);
+});
+
+/** The most bytes of each entry, minified and compressed: 1.5 times its size in the last release. */
 const heaviest: Readonly<Record<string, number>> = Object.fromEntries(
-  [...readFileSync(join(root, "docs/reference/sizes.md"), "utf8").matchAll(/^\| `(.+?)` \|.*\| ([\d.]+) \|$/gm)].map(
-    ([, name, kB]) => [name, Number(kB) * 1000],
-  ),
+  [...sizesPage.matchAll(/^\| `(.+?)` \|.*\| ([\d.]+) \|$/gm)].map(([, name, kB]) => [name, 1.5 * Number(kB) * 1000]),
 );
 
 /** Files that the bundle of a reducer may contain: no claim, no model, no host. */
