@@ -1,4 +1,5 @@
 // @module-tag long
+// @module-tag gate
 /** `raiseFence` over each of its clients, with real servers. The programs of the pages run in `page.test.ts`. */
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -130,6 +131,21 @@ describe.skipIf(isPassedOver)("raiseFence", () => {
       expect(await findCode(raiseFence(pool, name, { epoch: 2 }))).toBe("fenced");
       await next.transaction(add);
       expect(await read()).toBe(2);
+    });
+
+    test("continues from the table and the rows that 0.3.0 stored", async () => {
+      const { ask, pool, name, read, add } = await setUp(place, driver);
+      const table = `${name}_fences`;
+      const columns = isMysql
+        ? "name varbinary(750) not null, connection_id bigint unsigned not null, epoch bigint not null, transactions bigint not null default 0, primary key (name, connection_id)"
+        : "name text primary key, epoch bigint not null";
+      const rows = isMysql ? "('größe', 0, 41, 0), ('größe', 5, 41, 1)" : "('größe', 41)";
+      await ask(pool, `create table ${table} (${columns})`);
+      await ask(pool, `insert into ${table} values ${rows}`);
+      expect(await findCode(raiseFence(pool, "größe", { epoch: 40 }, { table }))).toBe("fenced");
+      const fence = await raiseFence(pool, "größe", { epoch: 42 }, { table });
+      await fence.transaction(add);
+      expect(await read()).toBe(1);
     });
 
     test.each(isDirect ? isolations : [undefined])(
