@@ -38,6 +38,6 @@ export default class ShortReporter extends DefaultReporter {
     super.reportTestSummary(files.filter(isShown).map(withoutLongTests), errors, leakCount);
     const long = files.flatMap(listTests).filter(isLong).length;
     if (long > 0)
-      this.log(`Longer tests that were not run: ${long.toLocaleString("en")}. Run them with: npm run test:long\n`);
+      this.log(`Longer tests that were not run: ${long.toLocaleString("en")}. Run them with: .ci/run --full\n`);
   }
 }

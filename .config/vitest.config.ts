@@ -4,24 +4,16 @@ import { BaseSequencer, type TestSpecification } from "vitest/node";
 import { plainExports } from "./plain-exports.ts";
 
 /**
- * The test files that take longest. They start first, because one of them at the end would leave all other
- * processors idle.
- */
-const longest =
-  /\/(catalogue|matrix|earned|damaged-files|pins|pages|schedules|tabs|stores|watchdog|run|symmetric-epochs|liveness|symmetry|reduction|workers|checkpoint|diagrams|retake|costs|museum|recorded|main|weakened|link|portable|explored|tutorial|ticks|own-proof)\.test\.ts$/;
-
-/**
  * The test files that use the scheduler. Each of its checks starts a debugger, which reads all modules that the worker
  * has loaded. So these files start before all others: at the end of `npm test` they would take four times as long.
  */
 const scheduled = /\/(scheduler\/test|test\/schedules|test\/packages|test\/mistakes)\/|\/stored\/third\.test\.ts$/;
 
 function rankOf({ moduleId }: TestSpecification): number {
-  if (scheduled.test(moduleId)) return 0;
-  return longest.test(moduleId) ? 1 : 2;
+  return scheduled.test(moduleId) ? 0 : 1;
 }
 
-class CostlyFirst extends BaseSequencer {
+class ScheduledFirst extends BaseSequencer {
   override async sort(files: TestSpecification[]): Promise<TestSpecification[]> {
     const sorted = await super.sort(files);
     return sorted.toSorted((a, b) => rankOf(a) - rankOf(b));
@@ -33,19 +25,23 @@ export default defineConfig({
   plugins: [plainExports],
   test: {
     include: ["{spec,impl,model,proofs,docs,.ci}/**/*.test.ts"],
-    setupFiles: [".config/seed.ts"],
+    setupFiles: [".config/seed.ts", ".config/slice.ts"],
     // A missing expected file fails its test. Only `npm run record` writes them.
     update: "none",
-    sequence: { sequencer: CostlyFirst },
+    // Many tests provoke warnings, which would bury a failure.
+    silent: "passed-only",
+    sequence: { sequencer: ScheduledFirst },
     // With `npm test`, the test files of a worker share their modules (`--no-isolate`), which saves two
     // fifths of the time, and the long tests are left out.
     //
-    // `npm run test:long` runs the long tests, and the random tests again. Each file has its own modules.
+    // In all other runs, each file has its own modules. A shared process keeps what earlier searches have cached,
+    // and then spends up to two fifths of its time on collecting garbage.
     tags: [
       {
         name: "long",
         description: "takes a third of a second of a processor, or is one of many cases that take seconds together",
       },
+      { name: "gate", description: "a long test that `.ci/run` runs for each commit" },
       { name: "random", description: "tries INTERREGNUM_RUNS random cases, or a share of them" },
     ],
     // Searches make many short-lived objects, and most tests are too short for much inlining to pay.

@@ -4,7 +4,7 @@ import { fileURLToPath } from "node:url";
 
 const root = fileURLToPath(new URL("../..", import.meta.url));
 const passedOver =
-  /(^|\/)node_modules(\/|$)|^(\.git|dist|coverage|docs\/site|docs\/generated)(\/|$)|\/stores\/generated$|\.tsbuildinfo$|\/etcd\/adapter$/;
+  /(^|\/)node_modules(\/|$)|^(\.git|\.ci\/results|dist|coverage|docs\/site|docs\/generated)(\/|$)|\/stores\/generated$|\.tsbuildinfo$|\/etcd\/adapter$/;
 
 function filesIn(directory: string): readonly string[] {
   return readdirSync(join(root, directory), { withFileTypes: true }).flatMap((entry) => {

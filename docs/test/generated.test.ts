@@ -1,4 +1,5 @@
 // @module-tag long
+// @module-tag gate
 /** The committed pages are what the generator writes today. Nothing is explored: results are pinned, traces stored. */
 import { existsSync, readFileSync } from "node:fs";
 import { expect, test } from "vitest";

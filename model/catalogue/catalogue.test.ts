@@ -24,27 +24,32 @@ import { isLeftToCommand, recoveryPinOf } from "./test/recovery-pin.ts";
 const pins = { file: pinnedFile, keys: catalogue.map(({ id }) => id) };
 const recoveries = { file: recoveriesFile, keys: catalogue.filter(({ row }) => row !== null).map(({ id }) => id) };
 
+/** The most states of an entry in `npm test` and in the gate. If the gate takes too long, lower its number first. */
+const mostStates = { short: 500, gate: 20_000 } as const;
+
 describe("the results are the recorded ones, and no claim is violated:", () => {
-  testEach(catalogue, async (id, given) => {
-    // A record is made without shared checks, so that it confirms the results with them.
-    const entry = isRecording() ? given : { ...given, model: sharingChecks(given.model) };
-    const exploration = finish(exploring(entry.model, entry.scenario, { ...optionsOf(entry), toTheEnd: true }));
-    expect(exploration.stopped).toBeNull();
-    const failing = exploration.verdicts.filter(({ claimed, verdict }) => claimed && verdict === "violated");
-    expect(failing.map(({ claim }) => claim)).toEqual([]);
-    expectRecorded(pins, id, pinOf(exploration));
-
-    const failures = nonClaims.filter((one) => one.entry === id);
-    const found = addTracesOnFifo(entry, exploration, failures);
-    for (const failure of failures) await expectTrace(found, failure);
-    if (entry.row === null) return;
-    if (!isRecording() && isLeftToCommand(entry)) return;
-
-    const recovery = finish(recovering(entry));
-    const trial = finish(testAnswer(found, {}));
-    expectRecorded(recoveries, id, recoveryPinOf({ ...found, recovery, ...(trial && { trial }) }, recovery));
-  });
+  testEach(catalogue, expectRecordedResults, mostStates.short, (states) => (states <= mostStates.gate ? ["gate"] : []));
 });
+
+async function expectRecordedResults(id: string, given: Entry): Promise<void> {
+  // A record is made without shared checks, so that it confirms the results with them.
+  const entry = isRecording() ? given : { ...given, model: sharingChecks(given.model) };
+  const exploration = finish(exploring(entry.model, entry.scenario, { ...optionsOf(entry), toTheEnd: true }));
+  expect(exploration.stopped).toBeNull();
+  const failing = exploration.verdicts.filter(({ claimed, verdict }) => claimed && verdict === "violated");
+  expect(failing.map(({ claim }) => claim)).toEqual([]);
+  expectRecorded(pins, id, pinOf(exploration));
+
+  const failures = nonClaims.filter((one) => one.entry === id);
+  const found = addTracesOnFifo(entry, exploration, failures);
+  for (const failure of failures) await expectTrace(found, failure);
+  if (entry.row === null) return;
+  if (!isRecording() && isLeftToCommand(entry)) return;
+
+  const recovery = finish(recovering(entry));
+  const trial = finish(testAnswer(found, {}));
+  expectRecorded(recoveries, id, recoveryPinOf({ ...found, recovery, ...(trial && { trial }) }, recovery));
+}
 
 /** Looks for easier traces of the known failures, and of the claim that the matrix shows. */
 function addTracesOnFifo(entry: Entry, exploration: Exploration, failures: readonly NonClaim[]): CellResult {

@@ -49,16 +49,18 @@ test("every exhibit has a unique name and an existing claim, and says where it w
 });
 
 describe("the corrected protocol keeps the claim, and the bug violates it as pinned", () => {
-  test.each(each)("%s", async (name, exhibit) => {
-    const { mended } = sourcesOf(exhibit);
-    expect(isKept(found(exhibit, await modelFrom(mended, exhibit)))).toBe(true);
+  for (const [name, exhibit] of each) {
+    test(name, { tags: exhibit === exhibits[0] ? ["gate"] : [] }, async () => {
+      const { mended } = sourcesOf(exhibit);
+      expect(isKept(found(exhibit, await modelFrom(mended, exhibit)))).toBe(true);
 
-    const { verdict, steps, trace } = (await asShipped(exhibit)).finding;
-    expect({ verdict, steps }).toEqual({ verdict: "violated", steps: exhibit.steps });
-    const head = [`${exhibit.title}: not “${exhibit.claim}”, in ${steps} steps`, ""];
-    const text = `${[...head, ...traceLines(trace!, { width: 100, paint: plainly })].join("\n")}\n`;
-    await expect(text).toMatchFileSnapshot(`traces/${name}.txt`);
-  });
+      const { verdict, steps, trace } = (await asShipped(exhibit)).finding;
+      expect({ verdict, steps }).toEqual({ verdict: "violated", steps: exhibit.steps });
+      const head = [`${exhibit.title}: not “${exhibit.claim}”, in ${steps} steps`, ""];
+      const text = `${[...head, ...traceLines(trace!, { width: 100, paint: plainly })].join("\n")}\n`;
+      await expect(text).toMatchFileSnapshot(`traces/${name}.txt`);
+    });
+  }
 });
 
 describe("the naive explorer can follow the trace, and finds the bug after as many steps", () => {

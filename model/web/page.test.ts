@@ -144,7 +144,7 @@ describe.skipIf(isPassedOver)(`The page, opened from disk${why}`, () => {
     expect(await page.getByLabel("Algorithm").inputValue()).toBe("bully");
   });
 
-  test("Two processes can be made to lead at once in Bully, but not in Raft", async () => {
+  test("Two processes can be made to lead at once in Bully, but not in Raft", { tags: "gate" }, async () => {
     const page = await opened("#bully");
     await press(page, "Process 3 leads");
     await page.getByRole("dialog").getByRole("button", { name: "Process 3 crashes" }).click();

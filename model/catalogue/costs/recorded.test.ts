@@ -1,8 +1,7 @@
 // @module-tag long
 /**
- * Checks the record of costs: the quick elections are computed again, and must have exactly the same costs.
- *
- * `npm run record` computes all of them, which takes a quarter of an hour of processor time.
+ * Checks the record of costs: the elections are computed again, and must have exactly the same costs. That takes a
+ * quarter of an hour of processor time.
  */
 import { fileURLToPath } from "node:url";
 import { describe, expect, test } from "vitest";
@@ -18,9 +17,6 @@ import {
 } from "../test/costs/record.ts";
 import { expectRecorded, isRecording } from "../test/recording.ts";
 
-/** Elections with more states are only computed when they are recorded. */
-const fewStates = 2_500;
-
 const elections = recordings.flatMap((recording) =>
   [3, 4, 5, 6]
     .filter((nodes) => nodes <= recording[2])
@@ -28,17 +24,15 @@ const elections = recordings.flatMap((recording) =>
 );
 const file = fileURLToPath(recordUrl);
 const keys = elections.map(([key]) => key);
-const isQuick = (key: string): boolean => (readRecord().exact[key]?.states ?? Infinity) <= fewStates;
 
-test.for(elections)("%s has the recorded costs", { timeout: 3_600_000 }, ([key, recording, nodes], { skip }) => {
-  skip(!isRecording() && !isQuick(key), "only computed when it is recorded");
+test.for(elections)("%s has the recorded costs", { timeout: 3_600_000 }, ([key, recording, nodes]) => {
   expectRecorded({ file, section: "exact", keys }, key, costToRecord(recording, nodes) ?? undefined);
 });
 
-test("The record contains only elections of the list, and many of them are computed here", () => {
+test("The record contains only elections of the list, and many of them", () => {
   const record = readRecord();
   expect(Object.keys(record.exact).filter((key) => !keys.includes(key))).toEqual([]);
-  expect(keys.filter(isQuick).length).toBeGreaterThan(25);
+  expect(Object.keys(record.exact).length).toBeGreaterThan(25);
   expect(Object.keys(record.means)).toEqual(simulatedRings);
 });
 

@@ -1,4 +1,5 @@
-/** The examples in Python and Go. `npm run test:foreign` runs them. */
+// @module-tag long
+/** The examples in Python and Go. They run with INTERREGNUM_RUNTIMES=all, as in `.ci/run --full servers`. */
 import { execFileSync } from "node:child_process";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
@@ -15,8 +16,8 @@ function check(directory: string, line: string): Decision & { readonly status: n
   return { ...(JSON.parse(stdout) as Decision), status };
 }
 
-describe.skipIf(process.env["INTERREGNUM_EXAMPLES"] === undefined)("The example", () => {
-  test("of the guide has its counterexample, and its correction holds", () => {
+describe.skipIf(process.env["INTERREGNUM_RUNTIMES"] !== "all")("The example", () => {
+  test("of the guide has its counterexample, and its correction holds", { tags: "gate" }, () => {
     const page = readFileSync(join(root, "docs/check/other-languages.md"), "utf8");
     const block = (language: string): string => new RegExp(`\`\`\`${language}\n(.*?)\`\`\``, "s").exec(page)![1]!;
     const directory = makeDirectory();

@@ -1,10 +1,9 @@
 /**
- * Checks the record of breaking points. The rows take turns in being searched again, and all are compared with the
- * matrix. `runs.test.ts` replays their counterexamples.
+ * Checks the record of breaking points. All rows are searched again, and compared with the matrix.
+ * `runs.test.ts` replays their counterexamples.
  *
- * `npm run record` searches all rows. Their times add up to an hour on a busy machine.
+ * The searches add up to an hour on a busy machine, so the full run divides this file into many parts.
  */
-import { spawnSync } from "node:child_process";
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { changed } from "../../catalogue/entry.ts";
@@ -21,18 +20,13 @@ import { findBreakingPoints, planSearch, type Search } from "./search.ts";
 const keys = rows.map(({ id }) => id);
 const recordedKeys = keys.filter((id) => id in readPoints());
 
-/** Each commit has its row. Without the history, it is the first. */
-const commits = Number(spawnSync("git", ["rev-list", "--count", "HEAD"], { encoding: "utf8" }).stdout ?? 0);
-const inTurn = keys[commits % keys.length];
-
 function planRow(id: string): Search {
   const entries = catalogue.filter(({ row }) => row === id);
   const plan = planSearch(entries, { maxStates: chooseLimit(id) });
   return { ...plan, setting: { ...plan.setting, model: sharingChecks(plan.setting.model) } };
 }
 
-test.for(keys)("the row %s has the recorded breaking points", { tags: "long", timeout: 3_600_000 }, (id, { skip }) => {
-  skip(!isRecording() && id !== inTurn, "it is not its turn");
+test.for(keys)("the row %s has the recorded breaking points", { tags: "long", timeout: 3_600_000 }, (id) => {
   const search = findBreakingPoints(planRow(id));
   let next = search.next();
   while (next.done !== true) next = search.next();

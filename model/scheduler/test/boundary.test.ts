@@ -1,4 +1,5 @@
 // @module-tag long
+// @module-tag gate
 /** What the boundary refuses, and what crosses it besides calls. */
 import { AsyncLocalStorage } from "node:async_hooks";
 import { EventEmitter } from "node:events";

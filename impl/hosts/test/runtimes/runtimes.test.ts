@@ -99,7 +99,7 @@ describe("The reducers that were built take every step of the golden traces", ()
       test.skip(`in ${name}: passed over, since ${missing}`, () => {});
       continue;
     }
-    test(`in ${name}`, async () => {
+    test(`in ${name}`, { tags: "gate" }, async () => {
       expect(missing).toBeNull();
       const result = JSON.parse(await run(script)) as Report & { readonly userAgent: string | null };
       expect(result.differs).toBeNull();

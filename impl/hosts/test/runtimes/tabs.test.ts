@@ -51,7 +51,7 @@ describe.skipIf(isPassedOver)(`Tabs of a browser${why}`, () => {
     expect(tabs.deeds.filter(({ what }) => what === "leader")).toHaveLength(1);
   });
 
-  test("have another leader at once when the leader is closed, or crashes", async () => {
+  test("have another leader at once when the leader is closed, or crashes", { tags: "gate" }, async () => {
     const pages = await opened(4, patient);
     const first = await tabs.leaderAmong(pages);
     await first.close();

@@ -30,7 +30,7 @@ describe.each([
     expect(report.checked).toEqual(expect.arrayContaining(Object.values(callClaims)));
   });
 
-  test("no random schedule violates a claim", { tags: "random" }, async () => {
+  test("no random schedule violates a claim", { tags: ["random", "gate"] }, async () => {
     await check({ deviations: 0, walks: sampleWalks(0.2) });
   });
 });

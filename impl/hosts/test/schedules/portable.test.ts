@@ -69,7 +69,7 @@ test.each(["replaced", "replacedPlain"] as const)(
 
 test.each(["withFaults", "refused", "lease"] as const)(
   "No random schedule violates a claim: %s",
-  { tags: ["random", "long"] },
+  { tags: ["random", "long", "gate"] },
   async (name) => {
     await checkElection({ ...elections[name](real), deviations: 0, walks: sampleWalks(0.3) });
   },

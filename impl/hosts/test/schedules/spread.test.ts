@@ -103,11 +103,11 @@ test("No schedule with one deviation violates a claim", async () => {
   expect(report.checked).toEqual(expect.arrayContaining([claims.rises, claims.even]));
 });
 
-test("No random schedule of three processes violates a claim", { tags: "random" }, async () => {
+test("No random schedule of three processes violates a claim", { tags: ["random", "gate"] }, async () => {
   await checkElection({ ...createElection(spread, true), processes: 3, deviations: 0, walks: sampleWalks(0.5) });
 });
 
-test("Without faults, two processes never work on one key", { tags: "random" }, async () => {
+test("Without faults, two processes never work on one key", { tags: ["random", "gate"] }, async () => {
   const { checked } = await checkElection({ ...createElection(spread, false), walks: sampleWalks(0.5) });
   expect(checked).toEqual(expect.arrayContaining(Object.values(claims)));
 });

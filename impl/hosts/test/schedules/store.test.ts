@@ -20,13 +20,13 @@ test("No schedule with one deviation violates a claim", { tags: ["long"] }, asyn
   expect(report.checked).toEqual(expect.arrayContaining(expected));
 });
 
-test("No random schedule violates a claim", { tags: ["random", "long"] }, async () => {
+test("No random schedule violates a claim", { tags: ["random", "long", "gate"] }, async () => {
   await checkElection({ ...withFaults, processes: 3, deviations: 0, walks: sampleWalks(0.5) });
 });
 
 test.each(["releases", "disconnects"] as const)(
   "No random schedule violates a claim if the store tells of %s",
-  { tags: ["random", "long"] },
+  { tags: ["random", "long", "gate"] },
   async (news) => {
     await checkElection({
       ...createStoreElection(createStoreElector, true, news),
@@ -37,7 +37,7 @@ test.each(["releases", "disconnects"] as const)(
 );
 
 test("If the lead changes only voluntarily, two processes never work at once", {
-  tags: ["random", "long"],
+  tags: ["random", "long", "gate"],
 }, async () => {
   const { checked } = await checkElection({ ...voluntary, walks: sampleWalks(0.3) });
   expect(checked).toContain(claims.alone);

@@ -45,6 +45,8 @@ function describeStore(kind: StoreKind): void {
 
     const rule = (name: string, applies: unknown, check: (election: Election) => Promise<unknown>): void =>
       test.skipIf(!applies)(name, () => Election.run(check, tickMs));
+    const ruleOfGate: typeof rule = (name, applies, check) =>
+      test.skipIf(!applies)(name, { tags: "gate" }, () => Election.run(check, tickMs));
     const openClient = async (election: Election, at = port): Promise<OpenStore> => {
       const opened = await kind.open(at, directory.path);
       election.defer(opened.close);
@@ -64,7 +66,7 @@ function describeStore(kind: StoreKind): void {
     };
 
     describe("beside other elections,", { concurrent: true }, () => {
-      rule("passes checkStore", true, async (election) => {
+      ruleOfGate("passes checkStore", true, async (election) => {
         const remove = (name: string): unknown => kind.remove!(port, directory.path, name);
         const check = (): Promise<unknown> =>
           checkStore(() => open(election), { timeoutMs: 120_000, ...(kind.remove === undefined ? {} : { remove }) });
@@ -73,7 +75,7 @@ function describeStore(kind: StoreKind): void {
         await until("all is answered", () => check().catch((error) => (isLate(error) ? false : Promise.reject(error))));
       });
 
-      rule("has one leader, and a new one after it is closed", true, async (election) => {
+      ruleOfGate("has one leader, and a new one after it is closed", true, async (election) => {
         const first = await gather(election, 5);
         await first.elector.close();
         expect(await election.findLeader()).not.toBe(first);
@@ -89,7 +91,7 @@ function describeStore(kind: StoreKind): void {
         });
       });
 
-      rule("runs each slot of a job once, and repeats a run that has thrown", true, async (election) => {
+      ruleOfGate("runs each slot of a job once, and repeats a run that has thrown", true, async (election) => {
         const stores = [await open(election), await open(election)];
         const runs: { readonly at: number; readonly epoch: number }[] = [];
         const options = { name: election.name, tickMs: 2_500, onError() {}, onWarning() {} };
@@ -103,7 +105,7 @@ function describeStore(kind: StoreKind): void {
         expect(runs).toEqual([0, 60_000, 60_000].map((at, index) => ({ at, epoch: runs[0]!.epoch + index })));
       });
 
-      rule("spreads keys that need several records", true, async (election) => {
+      ruleOfGate("spreads keys that need several records", true, async (election) => {
         const keys = Array.from({ length: 120 }, () => `Ü/${randomUUID()}`);
         const reigns = new Map<string, { readonly epoch: number; readonly signal: AbortSignal }>();
         const errors: unknown[] = [];
@@ -324,13 +326,17 @@ function describeStore(kind: StoreKind): void {
         expect(opened).toBeLessThanOrEqual(store.gathersRequests ? 16 : 64);
       });
 
-      rule("continues in no lower epoch after the server was killed and restarted", hasServer, async (election) => {
-        await gather(election, 3);
-        await server!.kill();
-        await later(8 * tickMs);
-        await server!.start();
-        await election.findLeader();
-      });
+      ruleOfGate(
+        "continues in no lower epoch after the server was killed and restarted",
+        hasServer,
+        async (election) => {
+          await gather(election, 3);
+          await server!.kill();
+          await later(8 * tickMs);
+          await server!.start();
+          await election.findLeader();
+        },
+      );
     });
   });
 }

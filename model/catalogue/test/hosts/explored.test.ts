@@ -37,7 +37,7 @@ describe("a probe in its host keeps the claims about the interpreter in every st
       10_242,
       25_882,
     ],
-  ])("%s", (_, scenario, states, transitions) => {
+  ])("%s", { tags: "gate" }, (_, scenario, states, transitions) => {
     const found = explore(model, scenario);
     const broken = found.verdicts.filter(({ claimed, verdict }) => claimed && verdict !== "holds");
     expect({ broken, states: found.states, transitions: found.transitions, isAll: found.exhaustive }).toEqual({

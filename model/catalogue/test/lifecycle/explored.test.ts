@@ -30,7 +30,7 @@ function expectAllClaims(
 }
 
 describe("every claim holds and has its witness, and the naive explorer counts the same states", () => {
-  test("with one work and two calls", { tags: "long" }, () =>
+  test("with one work and two calls", { tags: ["long", "gate"] }, () =>
     expectAllClaims(1, 2, { states: 2_700, transitions: 67_500 }),
   );
   test("with two works and one call", { tags: "long" }, () =>

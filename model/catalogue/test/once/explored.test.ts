@@ -25,17 +25,21 @@ const settings = {
 type Name = keyof typeof settings;
 
 describe("every claim holds and has its witness, in as many states as the page says", { tags: "long" }, () => {
-  test.each(Object.keys(settings) as Name[])("%s", (name) => {
-    const model = anyModel(createOnceModel(once, settings[name]));
-    const { verdicts, states, transitions, exhaustive } = explore(model, scenario);
-    expect(verdicts.filter(({ verdict }) => verdict !== "holds").map(({ claim }) => claim)).toEqual([]);
-    const decided = verdicts.map(({ claim }) => claim);
-    expect(decided).toEqual(expect.arrayContaining(model.claims.flatMap(({ name, witness }) => [name, witness!.name])));
-    expect(exhaustive).toBe(true);
-    expect(page).toContain(`| ${name} | ${settings[name].writes} | ${states.toLocaleString("en")} |`);
-    // The naive checker takes several times as long.
-    if (name === "one slot") expect(exploreNaively(model, scenario)).toMatchObject({ states, transitions });
-  });
+  for (const name of Object.keys(settings) as Name[]) {
+    test(name, { tags: name === "one slot" ? ["gate"] : [] }, () => {
+      const model = anyModel(createOnceModel(once, settings[name]));
+      const { verdicts, states, transitions, exhaustive } = explore(model, scenario);
+      expect(verdicts.filter(({ verdict }) => verdict !== "holds").map(({ claim }) => claim)).toEqual([]);
+      const decided = verdicts.map(({ claim }) => claim);
+      expect(decided).toEqual(
+        expect.arrayContaining(model.claims.flatMap(({ name, witness }) => [name, witness!.name])),
+      );
+      expect(exhaustive).toBe(true);
+      expect(page).toContain(`| ${name} | ${settings[name].writes} | ${states.toLocaleString("en")} |`);
+      // The naive checker takes several times as long.
+      if (name === "one slot") expect(exploreNaively(model, scenario)).toMatchObject({ states, transitions });
+    });
+  }
 });
 
 /** A mistake, its setting, the first words of the claim that detects it, and the change of the reducer. */

@@ -55,17 +55,19 @@ function describeSetting({ keys, settled, kinds, faults, isCoarse, areNew }: Set
 }
 
 describe("every claim holds and has its witness, in as many states as the page says", { tags: "long" }, () => {
-  test.each(["seat", ...Object.keys(settings)] as Name[])("%s", (name) => {
-    const { model, scenario } = prepare(name, reducers);
-    const { verdicts, states, transitions, exhaustive } = explore(model, scenario);
-    expect(verdicts.filter(({ verdict }) => verdict !== "holds").map(({ claim }) => claim)).toEqual([]);
-    expect([verdicts.length, exhaustive]).toEqual([2 * model.claims.length, true]);
-    expect(exploreNaively({ ...model, claims: [] }, scenario)).toMatchObject({ states, transitions });
-    const count = states.toLocaleString("en");
-    expect(page).toContain(
-      name === "seat" ? `4 writes and ${count} states` : `${describeSetting(settings[name])} ${count} |`,
-    );
-  });
+  for (const name of ["seat", ...Object.keys(settings)] as Name[]) {
+    test(name, { tags: name === "seat" || name === "start" ? ["gate"] : [] }, () => {
+      const { model, scenario } = prepare(name, reducers);
+      const { verdicts, states, transitions, exhaustive } = explore(model, scenario);
+      expect(verdicts.filter(({ verdict }) => verdict !== "holds").map(({ claim }) => claim)).toEqual([]);
+      expect([verdicts.length, exhaustive]).toEqual([2 * model.claims.length, true]);
+      expect(exploreNaively({ ...model, claims: [] }, scenario)).toMatchObject({ states, transitions });
+      const count = states.toLocaleString("en");
+      expect(page).toContain(
+        name === "seat" ? `4 writes and ${count} states` : `${describeSetting(settings[name])} ${count} |`,
+      );
+    });
+  }
 });
 
 /** A mistake, its setting, the first words of the claim that detects it, and the file with its change. */

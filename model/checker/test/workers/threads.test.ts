@@ -26,7 +26,7 @@ describe("several threads find the same as one", () => {
     expect(counted(together)).toEqual(counted(explore(raftElection, scenario, options)));
   });
 
-  test("the same violations, with the same traces", async () => {
+  test("the same violations, with the same traces", { tags: "gate" }, async () => {
     const source = { module: new URL("../../../cli/test/fixtures/hasty.ts", import.meta.url).href };
     const alone = explore(hasty, calmScenario);
     const together = await exploreInThreads(source, calmScenario, { workers: 2, isAwaited: true });

@@ -124,7 +124,7 @@ describe.skipIf(why !== null)(why === null ? "Through a queue" : `passed over, s
     expect(await asking.ended).toBe(1);
   });
 
-  test("the command reports the violations of a run, with the same exit status", async () => {
+  test("the command reports the violations of a run, with the same exit status", { tags: "gate" }, async () => {
     const own = machine(protocol.replace('["leads"]', "undefined"));
     // With several runs, any of them may be the first to report one.
     const oneRun = sweepOf(1);

@@ -64,10 +64,13 @@ describe.each(corpus)("$title", (family) => {
     mistake.styles.map((style) => [mistake.name, style, mistake] as const),
   );
 
-  test.each(cases)("is worse if it %s, with a %s", async (_, style, mistake) => {
-    expect(await compare(family, style, mistake, narrow(mistake.row))).toSatisfy(isWorse);
-    if (hasDefaults) expect(await compare(family, style, mistake, {})).toSatisfy(isWorse);
-  });
+  for (const [name, style, mistake] of cases) {
+    const tags = mistake === corpus[0]!.mistakes[0] ? ["gate"] : [];
+    test(`is worse if it ${name}, with a ${style}`, { tags }, async () => {
+      expect(await compare(family, style, mistake, narrow(mistake.row))).toSatisfy(isWorse);
+      if (hasDefaults) expect(await compare(family, style, mistake, {})).toSatisfy(isWorse);
+    });
+  }
 
   test.each(styles)("the right version with a %s has at most a short overlap, and only with a flag", async (style) => {
     const { rows } = await explore(family, style, undefined, hasDefaults ? {} : { deviations: 0, walks: 30 });

@@ -57,7 +57,7 @@ describe.skipIf(isMissing)("With npm run test:packages", () => {
   });
 
   // It emits `elected` at the reply, however late that is.
-  test("redis-leader has two leaders if a reply is late", async () => {
+  test("redis-leader has two leaders if a reply is late", { tags: "gate" }, async () => {
     const { counterexample, text } = await exploreElection(await overRedisLeader());
     expect(counterexample?.schedule.deviations.map(({ kind }) => kind)).toEqual(["late reply"]);
     expect(text).toMatch(/node_modules.redis-leader.\S*\.js:\d+/);
