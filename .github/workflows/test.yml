@@ -1,4 +1,4 @@
-# Runs `.ci/run`: all tests and checks of a clean clone.
+# For each commit: the gate on Node 20, and the README's commands on the newest Node.
 name: Test
 
 on:
@@ -15,22 +15,16 @@ concurrency:
   cancel-in-progress: ${{ github.event_name == 'pull_request' }}
 
 jobs:
-  test:
+  gate:
+    uses: ./.github/workflows/run.yml
+
+  newest-node:
     runs-on: ubuntu-latest
-    timeout-minutes: 75
-    # `.ci/run` installs Debian's packages, as root. Its tests of networks create namespaces.
-    container:
-      image: node:20-bookworm
-      options: --init --privileged --shm-size 1g
+    timeout-minutes: 20
     steps:
       - uses: actions/checkout@v4
+      - uses: actions/setup-node@v4
         with:
-          # The earlier releases are built from the history.
-          fetch-depth: 0
-      - name: Let git read the checkout, which belongs to another user
-        run: git config --global --add safe.directory '*'
-      - uses: mamba-org/setup-micromamba@v2
-        with:
-          init-shell: none
-          micromamba-binary-path: /usr/local/bin/micromamba
-      - run: .ci/run
+          node-version: latest
+      - run: npm ci && npx interregnum
+      - run: npm test
