@@ -1,16 +1,18 @@
-/** The files that the page on the architecture names exist. */
+/** The files that the pages for contributors name exist. */
 import { existsSync, readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
 
 const root = fileURLToPath(new URL("../..", import.meta.url));
-const page = readFileSync(`${root}docs/architecture.md`, "utf8");
+const pages = ["docs/architecture.md", ".github/CONTRIBUTING.md"]
+  .map((file) => readFileSync(root + file, "utf8"))
+  .join("");
 /** Paths in code quotes: with a folder, and without a placeholder in capitals. */
-const paths = [...page.matchAll(/`([\w.-]+\/[\w./-]*)`/g)]
+const paths = [...pages.matchAll(/`([\w.-]+\/[\w./-]*)`/g)]
   .map(([, path]) => path!)
   .filter((path) => !/[A-Z]{2}/.test(path));
 
-test("It names files", () => {
+test("They name files", () => {
   expect(paths.length).toBeGreaterThan(30);
 });
 

@@ -7,7 +7,7 @@ import { contents, files } from "../../.ci/test/sources.ts";
 const markdown = new MarkdownIt({ html: true });
 const pages = new Map(
   files
-    .filter((file) => /^(README|docs\/.*)\.md$/.test(file))
+    .filter((file) => /^(README|\.github\/.*|docs\/.*)\.md$/.test(file))
     .map((file) => [file, markdown.render(contents.get(file)!)]),
 );
 
