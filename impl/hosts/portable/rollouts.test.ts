@@ -76,7 +76,7 @@ const withLearners = (...learners: readonly number[]): object => ({ parameters: 
 test.each([
   ["voters become learners", {}, withLearners(4, 5), five],
   ["learners become voters", withLearners(4, 5), {}, [5, 4, 3, 2, 1]],
-])("One process leads at a time while %s", async (_, before, after, order) => {
+])("One process leads at a time while %s", { tags: "long" }, async (_, before, after, order) => {
   await start(five, five, before);
   for (const id of order) await start([id], five, after, 3_000);
   expectOrderlyLeaders();
@@ -259,46 +259,50 @@ test("Other voters cause one warning at each end, and other priorities cause non
 
 const seeds = [1, 2, 3, 4, 5, 6];
 
-test.each(seeds)("Random changes that follow the rules of the manual are safe, with seed %i", async (seed) => {
-  const random = seedRandom(seed);
-  const draw = (count: number): number => Math.floor(random() * count);
-  const shuffle = (ids: readonly number[]): number[] => {
-    const left = [...ids];
-    return ids.flatMap(() => left.splice(draw(left.length), 1));
-  };
-  const isLease = seed % 3 === 0;
-  let list = three;
-  let learners: readonly number[] = [];
-  const findOptions = (): object => ({
-    ...(isLease ? pickAlgorithm("lease") : withLearners(...learners)),
-    ...(seed % 2 === 0 ? { firstEpoch: 0 } : {}),
-  });
-  await start(list, list, findOptions());
-  for (let change = 0; change < 3; change++) {
-    const voters = list.filter((id) => !learners.includes(id));
-    const free = five.filter((id) => id > list.at(-1)!);
-    let added: readonly number[] = [];
-    if (!isLease && draw(3) === 0) learners = shuffle(list).slice(0, draw(list.length));
-    else if (free.length > 0 && (voters.length < 3 || draw(3) > 0)) added = free.slice(0, 1 + draw(voters.length));
-    else {
-      const most = Math.ceil(voters.length / 2) - 1;
-      const removed = shuffle(list.slice(isLease ? 1 : 0)).slice(0, Math.min(most, 1 + draw(2)));
-      await stop(...removed);
-      for (const id of removed) disks.set(id, createMemoryStorage());
-      list = list.filter((id) => !removed.includes(id));
-      learners = learners.filter((id) => list.includes(id));
+test.each(seeds)(
+  "Random changes that follow the rules of the manual are safe, with seed %i",
+  { tags: "long" },
+  async (seed) => {
+    const random = seedRandom(seed);
+    const draw = (count: number): number => Math.floor(random() * count);
+    const shuffle = (ids: readonly number[]): number[] => {
+      const left = [...ids];
+      return ids.flatMap(() => left.splice(draw(left.length), 1));
+    };
+    const isLease = seed % 3 === 0;
+    let list = three;
+    let learners: readonly number[] = [];
+    const findOptions = (): object => ({
+      ...(isLease ? pickAlgorithm("lease") : withLearners(...learners)),
+      ...(seed % 2 === 0 ? { firstEpoch: 0 } : {}),
+    });
+    await start(list, list, findOptions());
+    for (let change = 0; change < 3; change++) {
+      const voters = list.filter((id) => !learners.includes(id));
+      const free = five.filter((id) => id > list.at(-1)!);
+      let added: readonly number[] = [];
+      if (!isLease && draw(3) === 0) learners = shuffle(list).slice(0, draw(list.length));
+      else if (free.length > 0 && (voters.length < 3 || draw(3) > 0)) added = free.slice(0, 1 + draw(voters.length));
+      else {
+        const most = Math.ceil(voters.length / 2) - 1;
+        const removed = shuffle(list.slice(isLease ? 1 : 0)).slice(0, Math.min(most, 1 + draw(2)));
+        await stop(...removed);
+        for (const id of removed) disks.set(id, createMemoryStorage());
+        list = list.filter((id) => !removed.includes(id));
+        learners = learners.filter((id) => list.includes(id));
+      }
+      // One process restarts twice.
+      const order = [...added, ...shuffle([...list, list[draw(list.length)]!])];
+      list = [...list, ...added];
+      for (const id of order) await start([id], list, findOptions(), [0, 300, 3_000][draw(3)]);
+      const isFinished = (): boolean => list.every((id) => open.get(id)!.isReady);
+      for (let i = 0; i < 40 && !isFinished(); i++) await advance(500);
+      expect(isFinished()).toBe(true);
     }
-    // One process restarts twice.
-    const order = [...added, ...shuffle([...list, list[draw(list.length)]!])];
-    list = [...list, ...added];
-    for (const id of order) await start([id], list, findOptions(), [0, 300, 3_000][draw(3)]);
-    const isFinished = (): boolean => list.every((id) => open.get(id)!.isReady);
-    for (let i = 0; i < 40 && !isFinished(); i++) await advance(500);
-    expect(isFinished()).toBe(true);
-  }
-  await advance(3_000);
-  expectOrderlyLeaders();
-});
+    await advance(3_000);
+    expectOrderlyLeaders();
+  },
+);
 
 test.each([false, true])("Bad parameters are refused before the process listens (has a file: %s)", async (hasFile) => {
   if (hasFile) await start([1], three, {}, 2_000);
@@ -309,6 +313,7 @@ test.each([false, true])("Bad parameters are refused before the process listens 
 
 test.each(["omni-paxos", "zookeeper"])(
   "With %s, the last process that gets a longer list becomes ready",
+  { tags: "long" },
   async (name) => {
     await start(three, three, pickAlgorithm(name));
     await start([4, 5, 1, 2], five, pickAlgorithm(name), 8_000);

@@ -61,7 +61,7 @@ test.each([
   ["are correct", 'processes.map(() => "done")', 0, "✓ The reducer"],
   ["are correct, and only for three processes", '["done", "new", "new"]', 0, "✓ The reducer"],
   ["fit no cluster", "[]", 2, "initialStates fails"],
-])("initial states are compared with the proof: they %s", (_, states, expected, words) =>
+])("initial states are compared with the proof: they %s", { tags: "long" }, (_, states, expected, words) =>
   inDirectory(async (directory) => {
     writeProof(directory, states);
     const { status, out, err } = await recorded(["prove", "./own.mjs"], { directory });
@@ -165,7 +165,7 @@ test.each([
   expect(err.replaceAll(/\s+/g, " ")).toContain(remedy);
 });
 
-test("a violation of the claim that an own invariant proves is printed", () =>
+test("a violation of the claim that an own invariant proves is printed", { tags: "long" }, () =>
   inDirectory(async (directory) => {
     const claim = `import { always } from "${new URL("../../../spec/index.ts", import.meta.url)}";
       export const claims = [always("never done", ({ processes }) => processes.every(({ state }) => state !== "done"))];
@@ -174,9 +174,10 @@ test("a violation of the claim that an own invariant proves is printed", () =>
     const { status, out } = await recorded(["prove", "./own.mjs"], { directory, width: 400 });
     expect(out).toMatch(/✗ .* In the checker, this is violated/);
     expect(status).toBe(1);
-  }));
+  }),
+);
 
-test.each([0, 1])("the initial states of configuration %i are compared with the proof", (bad) =>
+test.each([0, 1])("the initial states of configuration %i are compared with the proof", { tags: "long" }, (bad) =>
   inDirectory(async (directory) => {
     const configurations = `export const configurations = (length) =>
       [0, 1].map((parameters) => ({ processes: Array.from({ length }, (_, i) => i + 1), parameters }));`;

@@ -48,7 +48,7 @@ function writeBackup(limit: number, isArmed = true): string {
 
 const paused = "--nodes 2 --crisis paused-process";
 
-test("requests are also made in a long pause", async () => {
+test("requests are also made in a long pause", { tags: "long" }, async () => {
   const { status, out } = await run(
     `matrix ${save("armed", write(alone, writeBackup(7, false), requests))} ${paused} --safe`,
   );
@@ -125,9 +125,12 @@ test("a voluntary handover does not keep the pause short", async () => {
   expect(out).toContain("up to 75 ticks for claims about states and steps");
 });
 
-test.each([6, 30])("a failover that begins after %i missed beats counts for recovery", async (limit) => {
-  // The standby asks the leader to yield, but a late heartbeat cancels its takeover.
-  const protocol = `init: ({ self }) => self === 1 ? "leads" : 0,
+test.each([6, 30])(
+  "a failover that begins after %i missed beats counts for recovery",
+  { tags: "long" },
+  async (limit) => {
+    // The standby asks the leader to yield, but a late heartbeat cancels its takeover.
+    const protocol = `init: ({ self }) => self === 1 ? "leads" : 0,
     leadership: ({ self }, state) => ({ leader: state === "leads" ? self : null }),
     step({ self }, state, { type, message }) {
       if (state === "idle") return [state];
@@ -137,12 +140,13 @@ test.each([6, 30])("a failover that begins after %i missed beats counts for reco
       if (state === "leads") return [state, send(3 - self, "beat"), setTimer("beat")];
       return state === ${limit} ? ["asks", send(1, "yield")] : [state + 1, setTimer("beat")];
     },`;
-  const file = save(`yields-${limit}`, write("oneLeadsForGood(everythingBut())", protocol));
-  const { status, out } = await run(`matrix ${file} ${paused}`);
-  expect(out).toMatch(/paused process +one +stuck/);
-  expect(out).toContain(`up to ${limit < 21 ? 21 : 75} ticks for recovery`);
-  expect(status).toBe(1);
-});
+    const file = save(`yields-${limit}`, write("oneLeadsForGood(everythingBut())", protocol));
+    const { status, out } = await run(`matrix ${file} ${paused}`);
+    expect(out).toMatch(/paused process +one +stuck/);
+    expect(out).toContain(`up to ${limit < 21 ? 21 : 75} ticks for recovery`);
+    expect(status).toBe(1);
+  },
+);
 
 test("matrix and docs say which link was missing", async () => {
   const file = save("link", write(alone, writeBackup(1)));

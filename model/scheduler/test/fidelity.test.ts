@@ -264,6 +264,7 @@ test("A handler reaches an object that a method has just returned", async () => 
 
 test.each([{}, { table: {} }])(
   "A process that goes wrong after 50 leases fails with %j, also in a replay",
+  { tags: "long" },
   async (options) => {
     const election = {
       ...{ leaseMs: 100, processes: 2, walks: 0, faults: [], ...options },

@@ -91,7 +91,7 @@ test.for(hidings)("a needle at a gap of $name is there: the simple checker finds
 });
 
 describe("a protocol that ignores an epoch at some gaps", () => {
-  test("lacks epochs.saturation, also where no walk sees that the gap grows", () => {
+  test("lacks epochs.saturation, also where no walk sees that the gap grows", long, () => {
     expect(summarize(decideWithDefaultBounds(inProtocol([7, 7]), down))).toEqual(butLast("epochs.saturation"));
   });
 
@@ -129,7 +129,7 @@ describe("a protocol that ignores an epoch at some gaps", () => {
 });
 
 describe("a claim that reads the gap", () => {
-  test("lacks saturation, although the mark would pass its test", () => {
+  test("lacks saturation, although the mark would pass its test", long, () => {
     expect(summarize(decideWithDefaultBounds(inClaim([7, 7], relative), cutOff))).toEqual(butLast("saturation"));
   });
 

@@ -65,7 +65,7 @@ function expectCoverage(cases: readonly (readonly Answer[])[]): void {
 }
 
 test("a claim has one verdict: beside any others, in any order, under any name, with shared parts, and by every entry", {
-  tags: "random",
+  tags: ["random", "long", "gate"],
 }, async () => {
   const cases: (readonly Answer[])[] = [];
   const examples = fixedCases.map((given): [Case] => [given]);
