@@ -20,7 +20,7 @@ test("Each test file is in one part, or in all the shards or slices of one suite
   const listed: readonly { file: string }[] = JSON.parse(callVitest(["list", "--filesOnly", "--json"]));
   const known = listed.map(({ file }) => relative(".", file).replaceAll("\\", "/"));
   // A file with another ending, or in another folder, would never run.
-  expect(known.toSorted()).toEqual(files.filter((file) => /\.(test|spec)\.\w+$/.test(file)).toSorted());
+  expect(known.toSorted()).toEqual(files.filter((file) => /\.(test|spec)\.[cm]?[jt]sx?$/.test(file)).toSorted());
   for (const file of known) {
     // Vitest runs each file whose path contains one of the given paths.
     const shares = calls
