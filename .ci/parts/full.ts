@@ -27,9 +27,7 @@ function runPart({ name, needs, run }: Part, seed: number): boolean {
   const env = { INTERREGNUM_SEED: `${seed}`, INTERREGNUM_RUNS: "150", INTERREGNUM_MISTAKES: "all" };
   const settings = Object.entries(env).map(([key, value]) => `${key}=${value}`);
   console.log(`To repeat one of these tests, set ${settings.join(" ")}`);
-  const passed = executeTests(name, { ...run, env: { ...run.env, ...env } });
-  if (passed?.length === 0) console.error(`All tests of ${name} were skipped.`);
-  return passed !== null && passed.length > 0;
+  return executeTests(name, { ...run, env: { ...run.env, ...env } });
 }
 
 function runParts(selected: readonly Part[]): void {

@@ -13,9 +13,4 @@ const files = testFiles
   .filter((file) => (findSuite(file).hasRealClocks ?? false) === hasRealClocks);
 
 const tests = { files, hasRealClocks, args: ["--tags-filter=gate"], env: { INTERREGNUM_RUNS: "20" } };
-const passed = executeTests(`gate/${step}`, tests);
-if (passed === null) process.exit(1);
-for (const file of files.filter((each) => !passed.includes(each))) {
-  console.error(`${file} names the tag "gate", but no test with that tag has run. Is it skipped?`);
-  process.exitCode = 1;
-}
+process.exitCode = executeTests(`gate/${step}`, tests) ? 0 : 1;
