@@ -5,25 +5,20 @@
 //
 // The program that npx would start is started directly: npx itself takes as long as most of the commands, and .ci/run
 // has tried it.
-import { execFile } from "node:child_process";
+import { execFile, spawnSync } from "node:child_process";
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { availableParallelism } from "node:os";
+import { relative } from "node:path";
 import { isDeepStrictEqual, parseArgs } from "node:util";
 
 const started = `"${process.execPath}" model/cli/bin.js`;
 const recordFile = ".ci/commands.json";
+const recorded = existsSync(recordFile) ? JSON.parse(readFileSync(recordFile, "utf8")) : {};
 
-/** The pages whose commands need no server, and no file that the page does not show. */
+/** The pages that are checked if none is named: all recorded ones, and those of new algorithms. */
 function listPages() {
   const algorithms = readdirSync("docs/algorithms").filter((file) => file.endsWith(".md"));
-  return [
-    "README.md",
-    "docs/check/checking.md",
-    "docs/check/large-models.md",
-    "docs/check/proofs.md",
-    "docs/reference/costs.md",
-    ...algorithms.map((file) => `docs/algorithms/${file}`),
-  ];
+  return [...new Set([...Object.keys(recorded), ...algorithms.map((file) => `docs/algorithms/${file}`)])];
 }
 
 /** The commands of a page, each with the line that runs it here. */
@@ -72,13 +67,14 @@ function readVerdict(stdout) {
 }
 
 const { values, positionals } = parseArgs({ options: { record: { type: "boolean" } }, allowPositionals: true });
-const pages = positionals.length > 0 ? positionals : listPages();
+const pages = positionals.length > 0 ? positionals.map((page) => relative(".", page)) : listPages();
 const absent = pages.find((page) => !existsSync(page));
 if (absent !== undefined) {
-  console.error(`There is no page ${absent}. Give its path from the root of the repository.`);
+  console.error(
+    `There is no page ${absent}. Give its path from the root. If it was moved or deleted, correct ${recordFile}.`,
+  );
   process.exit(2);
 }
-const recorded = existsSync(recordFile) ? JSON.parse(readFileSync(recordFile, "utf8")) : {};
 const remedy = "If that is intended, run: node .ci/commands.js --record";
 
 /** What is wrong with the result of a command; `null` if nothing is. */
@@ -112,18 +108,18 @@ async function work() {
   }
 }
 
+if (spawnSync(process.execPath, [".scripts/prepare.js"], { stdio: "inherit" }).status !== 0) fail("to build");
 await Promise.all(Array.from({ length: availableParallelism() }, work));
 
-const found = {};
-for (const one of commands) found[one.page] = { ...found[one.page], [one.command]: results.get(one) };
+const found = Object.fromEntries(pages.map((page) => [page, {}]));
+for (const one of commands) found[one.page][one.command] = results.get(one);
 
 // A command that is no longer found must not drop out of this check unnoticed.
-for (const page of positionals.length > 0 ? pages : Object.keys(recorded)) {
-  const gone = Object.keys(recorded[page] ?? {}).filter((command) => found[page]?.[command] === undefined);
-  if (gone.length > 0 && !values.record) fail(`${page} no longer has: ${gone.join("; ")}\n${remedy}`);
+for (const page of pages) {
+  const gone = Object.keys(recorded[page] ?? {}).filter((command) => found[page][command] === undefined);
+  if (gone.length > 0 && !values.record) fail(`${page} no longer has: ${gone.join("; ")}\n${remedy} ${page}`);
 }
 if (commands.length === 0) fail(`there is no command in: ${pages.join(", ")}`);
 if (values.record && process.exitCode === undefined) {
-  const kept = positionals.length > 0 ? recorded : {};
-  writeFileSync(recordFile, `${JSON.stringify({ ...kept, ...found }, null, 2)}\n`);
+  writeFileSync(recordFile, `${JSON.stringify({ ...recorded, ...found }, null, 2)}\n`);
 }

@@ -27,7 +27,11 @@ function isBuilt() {
   const main = "dist/cli/main.js";
   // The page is bundled last.
   if (![main, "dist/page/index.html"].every((file) => existsSync(join(root, file)))) return false;
-  return changed(main) > Math.max(changed("tsconfig.json"), ...["spec", "impl", "model", "proofs"].map(lastChange));
+  const settings = ["tsconfig.json", "package.json", "package-lock.json"].filter((file) =>
+    existsSync(join(root, file)),
+  );
+  const folders = ["spec", "impl", "model", "proofs", ".scripts"];
+  return changed(main) > Math.max(...settings.map(changed), ...folders.map(lastChange));
 }
 
 function hasCompiler() {

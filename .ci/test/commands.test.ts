@@ -23,7 +23,8 @@ function check(program: string, ...args: readonly string[]): number | null {
 
 beforeEach(() => {
   cwd = mkdtempSync(join(tmpdir(), "interregnum-commands-"));
-  for (const folder of [".ci", "model/cli"]) mkdirSync(join(cwd, folder), { recursive: true });
+  for (const folder of [".ci", ".scripts", "model/cli"]) mkdirSync(join(cwd, folder), { recursive: true });
+  writeFileSync(join(cwd, ".scripts/prepare.js"), "");
   writePage("a", "b");
   expect(check(violates, "--record")).toBe(0);
   return () => rmSync(cwd, { recursive: true });
@@ -47,5 +48,10 @@ test("A missing page, a missing command and a new command fail", () => {
   writePage("a");
   expect(check(violates)).toBe(1);
   writePage("a", "b", "c");
+  expect(check(violates)).toBe(1);
+});
+
+test("An earlier build does not pass for sources that cannot be built", () => {
+  writeFileSync(join(cwd, ".scripts/prepare.js"), "process.exit(1);");
   expect(check(violates)).toBe(1);
 });
