@@ -19,6 +19,11 @@ describe("A measurement", { tags: ["long"] }, () => {
     expect(measure("sleep 1", tmpdir(), 10).seconds).toBeLessThan(0.5);
   });
 
+  test("of a crash does not count as fast", () => {
+    const crash = (): Measurement => measure(`"${process.execPath}" -e "throw new Error()"`, tmpdir(), 10);
+    expect(() => compare({ today: crash, released: crash, factorMax: 3 })).toThrow("status 1");
+  });
+
   test("stops at its limit", () => {
     expect(measure(spin(10), tmpdir(), 0.5).status).toBe("stopped");
   });
