@@ -1,3 +1,5 @@
+import { realpathSync } from "node:fs";
+import { tmpdir } from "node:os";
 import { fileURLToPath } from "node:url";
 import { defineConfig } from "vitest/config";
 import { BaseSequencer, type TestSpecification } from "vitest/node";
@@ -26,6 +28,9 @@ export default defineConfig({
   test: {
     include: ["{spec,impl,model,proofs,docs,.ci}/**/*.test.ts"],
     setupFiles: [".config/seed.ts", ".config/slice.ts"],
+    // Tests give a temporary folder to commands as their current directory, whose path never has a link in it. On
+    // macOS, the path of the temporary folder has one.
+    env: { TMPDIR: realpathSync(tmpdir()) },
     // A missing expected file fails its test. Only `npm run record` writes them.
     update: "none",
     // Many tests provoke warnings, which would bury a failure.
