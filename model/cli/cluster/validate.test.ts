@@ -263,7 +263,7 @@ describe("interregnum validate", () => {
     const { out, status } = await run(logs.with(0, wrong), "--crashed");
     expect(status).toBe(1);
     expect(out.replaceAll(/\s+/g, " ")).toMatch(
-      /✗ \S*log-0\.ndjson, line 4: process 1 took a step that raft does not take/,
+      /✗ [^✗]*log-0\.ndjson, line 4: process 1 took a step that raft does not take/,
     );
   });
 
