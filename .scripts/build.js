@@ -1,7 +1,7 @@
 // Compiles the rooms into dist: the files that `tsc -b` writes, but no type is checked,
 // since everybody who installs from a clone waits for this. `npm run check:types` checks
 // types, and `.ci/run` compares the files of both. The command line is then bundled.
-import { existsSync, readdirSync, rmSync } from "node:fs";
+import { existsSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { dirname, join, relative } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -57,6 +57,10 @@ function removeOutdated(directory) {
   }
 }
 
+/** `prepare.js` takes the build for complete only if this file is newer than all sources. */
+const stamp = join(root, "dist/built");
+rmSync(stamp, { force: true });
+
 const { options, projectReferences } = projectOf(join(root, "tsconfig.json"));
 const files = projectReferences
   .map(({ path }) => ts.resolveProjectReferencePath({ path }))
@@ -74,7 +78,7 @@ const programs = [
   // No program imports the command line, so that nobody needs its declarations.
   programOf(files.filter(isCommand), { ...options, declaration: false }),
 ];
-// Where one file cannot be read, none is written: `prepare.js` takes what is there for complete.
+// Where one file cannot be read, none is written, so the last build stays whole.
 let errors = programs.flatMap((program) => program.getSyntacticDiagnostics());
 if (errors.length === 0) errors = programs.flatMap((program) => program.emit(undefined, writeFile).diagnostics);
 if (errors.length === 0) {
@@ -82,5 +86,6 @@ if (errors.length === 0) {
   await import("./commonjs.js");
   await import("./bundle.js");
   await import("./page.js");
+  writeFileSync(stamp, "");
 } else console.error(ts.formatDiagnostics(errors, host));
 process.exitCode = errors.length === 0 ? 0 : 1;

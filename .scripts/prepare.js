@@ -24,14 +24,14 @@ function lastChange(directory) {
 }
 
 function isBuilt() {
-  const main = "dist/cli/main.js";
-  // The page is bundled last.
-  if (![main, "dist/page/index.html"].every((file) => existsSync(join(root, file)))) return false;
+  // Only a build that has reached its end leaves this file.
+  const stamp = "dist/built";
+  if (![stamp, "dist/cli/main.js", "dist/page/index.html"].every((file) => existsSync(join(root, file)))) return false;
   const settings = ["tsconfig.json", "package.json", "package-lock.json"].filter((file) =>
     existsSync(join(root, file)),
   );
   const folders = ["spec", "impl", "model", "proofs", ".scripts"];
-  return changed(main) > Math.max(...settings.map(changed), ...folders.map(lastChange));
+  return changed(stamp) > Math.max(...settings.map(changed), ...folders.map(lastChange));
 }
 
 function hasCompiler() {
