@@ -43,9 +43,9 @@ function compareOnce({ today, released, factorMax }: Comparison): Outcome {
   return { isSlower: before.seconds < enoughSeconds, times: `${timeNow}, ${timeBefore}` };
 }
 
-/** A result has the status 0 (as claimed), 1 (a claim fails) or 3 (not finished). A crash has 1, too, but prints a stack. */
-function requireResult({ status, seconds, stderr }: Measurement, subject: string): void {
+/** A result has the status 0 (as claimed), 1 (a claim fails) or 3 (not finished). A crash has 1, too, but prints no report. */
+function requireResult({ status, seconds, hasOutput, stderr }: Measurement, subject: string): void {
   if (status === "stopped") throw new Error(`${subject} was stopped after ${seconds.toFixed(0)} processor seconds.`);
-  const hasCrashed = /^ +at .*:\d+:\d+\)?$/m.test(stderr);
+  const hasCrashed = status === 1 && !hasOutput;
   if (hasCrashed || ![0, 1, 3].includes(status)) throw new Error(`${subject} ended with status ${status}: ${stderr}`);
 }

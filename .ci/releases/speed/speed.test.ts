@@ -20,12 +20,15 @@ describe("A measurement", { tags: ["long"] }, () => {
   });
 
   test("of a crash does not count as fast", () => {
-    const crash = (): Measurement => measure(`"${process.execPath}" -e "throw new Error()"`, tmpdir(), 10);
+    const crash = (): Measurement => measure(`"${process.execPath}" -e "throw 1"`, tmpdir(), 10);
     expect(() => compare({ today: crash, released: crash, factorMax: 3 })).toThrow("status 1");
+    const violation = (): Measurement => measure("echo violated; exit 1", tmpdir(), 10);
+    expect(compare({ today: violation, released: violation, factorMax: 3 }).isSlower).toBe(false);
   });
 
   test("stops at its limit", () => {
     expect(measure(spin(10), tmpdir(), 0.5).status).toBe("stopped");
+    expect(measure("sh -c 'kill -9 $$'", tmpdir(), 10).status).toBe(137);
   });
 });
 
@@ -36,7 +39,12 @@ describe("A command", () => {
     return (secondsMax = 100) => {
       const seconds = left.shift() ?? expect.unreachable("it ran too often");
       const limit = Math.ceil(secondsMax);
-      return { seconds: Math.min(seconds, limit), status: seconds > limit ? "stopped" : status, stderr: "" };
+      return {
+        seconds: Math.min(seconds, limit),
+        status: seconds > limit ? "stopped" : status,
+        hasOutput: true,
+        stderr: "",
+      };
     };
   }
 
