@@ -16,7 +16,7 @@ export interface RunOnceOptions extends WarningOptions {
   readonly name: string;
   /**
    * The slot: the time for which this run was scheduled, or else the present time, as a date or in milliseconds since
-   * 1970. It may be at most one interval and 5 minutes ahead; without `everyMs`, 32 days.
+   * 1970. With `everyMs`, it may be at most one interval and 5 minutes ahead.
    */
   readonly at: Date | number;
   /**
@@ -24,7 +24,8 @@ export interface RunOnceOptions extends WarningOptions {
    * The job then runs once per interval, also if processes are late or their timers are out of phase.
    *
    * @remarks
-   * It decides which times are one slot, unless you give `toleranceMs`. It also sets the default of `maxRunMs`, and how long a run outlasts an outage of the store.
+   * It decides which times are one slot, unless you give `toleranceMs`. It also sets how long a run outlasts an
+   * outage of the store. A run that takes longer than the interval goes on, with a warning.
    */
   readonly everyMs?: number;
   /**
@@ -35,7 +36,7 @@ export interface RunOnceOptions extends WarningOptions {
   readonly takeOver?: boolean;
   /**
    * After how many milliseconds the signal of the work aborts. `graceMs` later, the run is recorded as failed even if
-   * it has not ended, and the next one may begin. By default `everyMs` and 18 ticks; without `everyMs`, `Infinity`.
+   * it has not ended, and the next one may begin. By default there is no limit.
    */
   readonly maxRunMs?: number;
   /** How long the work may go on after its signal has aborted, until `onError` gets `work-stuck`: 6 ticks by default. */
@@ -105,7 +106,7 @@ export type OnceSettings = ReturnType<typeof checkedOptions> & {
   /** Whether the program has said nothing about its interval. */
   readonly isToleranceDefault: boolean;
   readonly repair: boolean;
-  /** A slot that is further ahead of the clock is a mistake. */
+  /** A slot that is further ahead of the clock is no time of a schedule. */
   readonly mostAheadMs: number;
   readonly signal: AbortSignal | undefined;
 };
@@ -149,50 +150,65 @@ export function checkOnceOptions(given: RunOnceOptions, work: unknown): OnceSett
   const settings: OnceSettings = {
     ...checked,
     ...{ takeOver, repair, signal, mostAheadMs },
-    atMs: readSlot(at, mostAheadMs),
+    atMs: readSlot(at),
     everyMs: everyMs ?? 0,
-    maxRunMs: maxRunMs ?? (everyMs ?? Number.POSITIVE_INFINITY) + patienceTicks * checked.tickMs,
+    maxRunMs: maxRunMs ?? Number.POSITIVE_INFINITY,
     graceMs: graceMs ?? checked.graceMs,
     toleranceMs: toleranceMs ?? (everyMs === undefined ? 30_000 : mostEarly * everyMs),
     slotEveryMs: toleranceMs === undefined ? (everyMs ?? 0) : 0,
     isToleranceDefault: (toleranceMs ?? everyMs) === undefined,
   };
   if (everyMs === undefined) warnOfSlot(settings);
+  else checkSlot(settings);
   return settings;
 }
 
-/** @throws HostError `option` unless `at` is a time that a scheduler can have meant */
-function readSlot(at: unknown, mostAheadMs: number): number {
+/** @throws HostError `option` unless `at` is a time */
+function readSlot(at: unknown): number {
   const isTime = typeof at === "number" || typeof Object(at).getTime === "function";
-  const [atMs, nowMs] = [isTime ? new Date(Number(at)).getTime() : Number.NaN, Date.now()];
+  const atMs = isTime ? new Date(Number(at)).getTime() : Number.NaN;
   if (Number.isNaN(atMs)) {
     throw fail(`at is ${typeof at === "string" ? "a text" : String(at)}\nGive the time of the slot as a Date.`);
-  }
-  if (atMs > nowMs + mostAheadMs) {
-    throw fail(
-      `at is ${formatTime(atMs)}, far in the future, so no slot before that could run\nGive the time of the present slot, and check the clock.`,
-    );
-  }
-  // Other small numbers are fine: a migration may count its slots from 1. So is all on a test's clock that begins at 0.
-  const yearsMs = 5 * 365 * dayMs;
-  if (nowMs > 2 * yearsMs && Math.abs(1_000 * atMs - nowMs) < yearsMs) {
-    throw fail(
-      `at is ${formatTime(atMs)}, which looks like a time in seconds\nGive a Date, or milliseconds since 1970.`,
-    );
   }
   return atMs;
 }
 
+/** Other small numbers are fine: a migration may count its slots from 1. So is all on a test's clock that begins at 0. */
+function looksLikeSeconds(atMs: number): boolean {
+  const yearsMs = 5 * 365 * dayMs;
+  return Date.now() > 2 * yearsMs && Math.abs(1_000 * atMs - Date.now()) < yearsMs;
+}
+
+const timeRemedy = "Give a Date, or milliseconds since 1970.";
+
+/** @throws HostError `option` if a job with this interval would lose its next slots */
+function checkSlot({ atMs, mostAheadMs }: OnceSettings): void {
+  if (atMs > Date.now() + mostAheadMs) {
+    throw fail(
+      `at is ${formatTime(atMs)}, far in the future, so no slot before that could run\nGive the time of the present slot, and check the clock.`,
+    );
+  }
+  if (looksLikeSeconds(atMs))
+    throw fail(`at is ${formatTime(atMs)}, which looks like a time in seconds\n${timeRemedy}`);
+}
+
 /** Warns of a slot that may be a mistake, or not: only the interval could tell. */
 function warnOfSlot({ name, atMs, toleranceMs, onWarning }: OnceSettings): void {
-  const warn = (cause: string): void =>
-    onWarning(new HostError("option", `runOnce ${cause}\nGive everyMs, the interval of the job.`));
-  if (atMs > Date.now() + skewMs)
-    warn(`has a time in the future for ${JSON.stringify(name)}, so no slot before that runs`);
+  const job = JSON.stringify(name);
+  const warn = (cause: string, remedy: string): void =>
+    onWarning(new HostError("option", `runOnce ${cause}\n${remedy}`));
+  if (atMs > Date.now() + skewMs) {
+    const remedy = "That is fine for a stamp that only rises. Otherwise check the clock, and give everyMs.";
+    warn(`has a time in the future for ${job}, so no slot before that runs`, remedy);
+  }
+  if (looksLikeSeconds(atMs)) {
+    warn(`seems to have a time in seconds for ${job}, so calls within ${toleranceMs} seconds are one slot`, timeRemedy);
+  }
   const sinceMs = atMs - (lastSlots.get(name) ?? atMs);
   if (lastSlots.size >= 10_000) lastSlots.clear();
   lastSlots.set(name, atMs);
   if (sinceMs > 0 && sinceMs <= toleranceMs) {
-    warn(`takes two calls for ${JSON.stringify(name)} as one slot, since they are within ${toleranceMs} ms`);
+    const remedy = "Give everyMs, the interval of the job.";
+    warn(`takes two calls for ${job} as one slot, since they are within ${toleranceMs} ms`, remedy);
   }
 }

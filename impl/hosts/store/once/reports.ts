@@ -74,7 +74,9 @@ export class Reports {
   noteTooOld(record: JobRecord): HostError | null {
     const { atMs, mostAheadMs } = this.#settings;
     const cause = `${this.#job} does not run for ${formatTime(atMs)}, since it has run for ${formatTime(record.slot)}`;
-    if (record.slot > Date.now() + mostAheadMs) return new HostError("record", `${cause}\n${repairRemedy}`);
+    // If the call is far ahead too, the job counts in stamps of its own, and this call is merely an earlier one.
+    const latestMs = Date.now() + mostAheadMs;
+    if (record.slot > latestMs && atMs <= latestMs) return new HostError("record", `${cause}\n${repairRemedy}`);
     const late = "Unless another process has run that slot, it is lost. Check the clock, and how long runs take.";
     this.#warn("job", cause, record.slot > Date.now() ? repairRemedy : late);
     return null;
@@ -87,6 +89,16 @@ export class Reports {
       "job",
       cause,
       "If that run hangs, end its process, and set maxRunMs. If it has died, let this call wait: a new call would begin the wait again.",
+    );
+  }
+
+  /** The work of this call has taken a whole interval. */
+  noteLongRun(): void {
+    const { atMs, everyMs } = this.#settings;
+    this.#warn(
+      "job",
+      `the run of ${this.#job} for ${formatTime(atMs)} takes longer than its interval of ${everyMs} ms`,
+      "It goes on, and later slots wait for it. To give up a run that hangs, set maxRunMs.",
     );
   }
 
@@ -124,7 +136,7 @@ export class Reports {
     const cause = `the work of ${this.#job} still runs ${this.#settings.graceMs} ms after its signal has aborted`;
     return new HostError(
       "work-stuck",
-      `${cause}\nLet it stop on the signal, or raise graceMs. It holds up later slots until maxRunMs.`,
+      `${cause}\nLet it stop on the signal, or raise graceMs. It holds up later slots until it ends, or reaches maxRunMs.`,
     );
   }
 

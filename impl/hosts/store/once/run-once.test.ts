@@ -332,7 +332,9 @@ test("readLastRun throws if the store fails, or has other data", async () => {
 });
 
 test("A run that hangs is aborted at its limit, given up, and recorded as failed. The next slot runs", async () => {
-  const a = call("a", { everyMs: 60_000 }, () => later(100_000).then(() => Promise.reject(new Error("late"))));
+  const a = call("a", { everyMs: 60_000, maxRunMs: 78_000 }, () =>
+    later(100_000).then(() => Promise.reject(new Error("late"))),
+  );
   await pass(60);
   const b = call("b", { at: Date.now(), everyMs: 60_000 });
   await pass(17);
@@ -342,6 +344,31 @@ test("A run that hangs is aborted at its limit, given up, and recorded as failed
   expect(a.result).toMatch(/still runs 6000 ms after its signal has aborted/);
   expect(errors).toEqual([expect.stringMatching(/has taken 78000 ms/), a.result, "Error: late"]);
   expect(warnings).toEqual([expect.stringMatching(/has not ended, so the slot .* waits/)]);
+});
+
+test("A run that takes longer than its interval keeps its lease, and is reported", async () => {
+  const a = call("a", { everyMs: 300_000 }, () => later(720_000));
+  await pass(301);
+  expect(warnings).toEqual([expect.stringMatching(/takes longer than its interval of 300000 ms\n.*maxRunMs/)]);
+  const b = call("b", { at: Date.now(), everyMs: 300_000 });
+  await pass(440);
+  expect([log, a.result, b.result, errors]).toEqual([["a starts", "a ends", "b starts", "b ends"], "a", "b", []]);
+});
+
+test.each([
+  ["seconds", at / 1_000 - 86_400, at / 1_000, /a time in seconds/],
+  ["the stamps of migrations", 20261229030000, 20261230110000, /a time in the future/],
+  ["dates that are years ahead", at + 1_000 * dayMs, at + 1_001 * dayMs, /a time in the future/],
+])("Without everyMs, a job runs with %s, and warns", async (_, first, next, warning) => {
+  const calls = [];
+  for (const slot of [first, first, next, first]) {
+    calls.push(call("runs", { at: slot }, () => {}));
+    await pass(1);
+  }
+  expect(calls.map(({ result }) => result)).toEqual(["runs", "done", "runs", "too-old"]);
+  expect([warnings[0], warnings.at(-1)]).toEqual(
+    [warning, /does not run for/].map((text) => expect.stringMatching(text)),
+  );
 });
 
 test("Without a limit, work that ignores its signal is reported, and keeps its slot", async () => {
@@ -360,9 +387,9 @@ test.each([
   [{ at: "03:00" }, /at is a text/],
   [{ at: new Date("never") }, /at is Invalid Date/],
   [{ toleranceMs: -1 }, /toleranceMs is -1/],
-  [{ at: at + 365 * dayMs }, /at is 2027-01-01T03:00:00.000Z, far in the future/],
+  [{ at: at + 365 * dayMs, everyMs: dayMs }, /at is 2027-01-01T03:00:00.000Z, far in the future/],
   [{ at: at + 2 * hourMs, everyMs: hourMs }, /far in the future/],
-  [{ at: at / 1_000 }, /looks like a time in seconds/],
+  [{ at: at / 1_000, everyMs: dayMs }, /looks like a time in seconds/],
   [{ everyMs: 0 }, /everyMs is 0/],
   [{ everyMs: 1_000, toleranceMs: 1_000 }, /toleranceMs is 1000/],
   [{ maxRunMs: 0 }, /maxRunMs is 0/],

@@ -263,8 +263,13 @@ class OnceRunner<Value> {
   }
 
   async #run(epoch: number): Promise<void> {
-    const [work, { signal }, { maxRunMs, onError }] = [this.#work, this.#controller, this.#settings];
-    const cancelLimit = Number.isFinite(maxRunMs) ? this.#clock.arm(maxRunMs, () => this.#reachLimit()) : null;
+    const work = this.#work;
+    const { signal } = this.#controller;
+    const { everyMs, maxRunMs, onError } = this.#settings;
+    const isUnlimited = maxRunMs === Number.POSITIVE_INFINITY;
+    const cancelReport =
+      everyMs > 0 && isUnlimited ? this.#clock.arm(everyMs, () => this.#reports.noteLongRun()) : null;
+    const cancelLimit = isUnlimited ? null : this.#clock.arm(maxRunMs, () => this.#reachLimit());
     let hasFailed = false;
     try {
       const value = await work({ epoch, signal });
@@ -276,6 +281,7 @@ class OnceRunner<Value> {
       this.#settle ??= () => this.#reject(error);
       hasFailed = true;
     }
+    cancelReport?.();
     cancelLimit?.();
     // No overdue timer runs first: work that has blocked the event loop to its end is complete.
     this.#feed({ type: "ended", hasFailed });
