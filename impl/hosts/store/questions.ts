@@ -4,7 +4,10 @@ import { hostTime } from "../portable/time.ts";
 import { type Listeners, Requests } from "./requests.ts";
 import type { ElectionRecord, Store, StoredRecord } from "./store.ts";
 
-/** The maximum number of requests that wait at a time. A second one may get a better connection. */
+/**
+ * The most requests of an election that wait at a time. It asks once in a tick, so it has one request in flight, and
+ * repeats that if a tick passes without an answer. Without the repetition, one silent connection would end a reign.
+ */
 const mostWaiting = 2;
 
 /** The milliseconds until the next tick begins. All elections of a process with this tick agree on it. */

@@ -11,7 +11,6 @@ import {
   objectTickMs,
   parseMetadata,
 } from "../../objects.ts";
-import { shareWindow } from "../../request-window.ts";
 import type { Store } from "../../store.ts";
 
 /** The fields of an answer of Azure Blob Storage that are used. */
@@ -98,7 +97,7 @@ export function azureBlob(container: AzureContainer, options: AzureBlobOptions =
   };
 
   const checkName = (election: string): void => void locate(election);
-  return shareWindow(container, { defaultTickMs: objectTickMs, warnings, checkName, read, write });
+  return { defaultTickMs: objectTickMs, warnings, checkName, read, write };
 }
 
 /** The answer to `HEAD` has its code only in a header. */

@@ -4,7 +4,6 @@ import { checkClient, codeOf, describeFailure, readAdapterOptions } from "../../
 import { checkLabel } from "../../limits.ts";
 import { checkPrefix, formatMetadata, locateObject, objectTickMs, parseMetadata } from "../../objects.ts";
 import { untilAborted } from "../../own-connection.ts";
-import { shareWindow } from "../../request-window.ts";
 import { type Store, ticksOfRequests } from "../../store.ts";
 
 /** The methods of a `Bucket` of the package `@google-cloud/storage` that are used. */
@@ -96,7 +95,7 @@ export function gcs(bucket: GcsBucket, options: GcsOptions = {}): Store {
     }
   };
 
-  return shareWindow(bucket, { defaultTickMs: objectTickMs, checkName: findPath, read, write });
+  return { defaultTickMs: objectTickMs, checkName: findPath, read, write };
 }
 
 /** The client would repeat a request for minutes. An election asks again by itself. */

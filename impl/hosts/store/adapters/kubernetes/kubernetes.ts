@@ -1,7 +1,6 @@
 import { HostError } from "../../../portable/error.ts";
 import { checkClient, codeOf, readAdapterOptions } from "../../adapter.ts";
 import { LastSeen } from "../../last-seen.ts";
-import { shareWindow } from "../../request-window.ts";
 import type { ElectionRecord, Store, StoredRecord } from "../../store.ts";
 import { findWatch } from "./kubernetes-releases.ts";
 import { describeKubernetesError, endOnAbort } from "./kubernetes-request.ts";
@@ -96,7 +95,7 @@ export function kubernetes(api: KubernetesLeases, options: KubernetesOptions = {
 
   const watch = findWatch(api, namespace);
   const watching: Partial<Store> = watch ? { watchReleases: (name, wake) => watch(checkName(name), wake) } : {};
-  return shareWindow(api, { othersCreateRecords: true, checkName, read, write, ...watching });
+  return { othersCreateRecords: true, checkName, read, write, ...watching };
 }
 
 /** Each method also takes the options of a call. Their type differs between versions of the client. */

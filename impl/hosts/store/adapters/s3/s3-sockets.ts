@@ -48,7 +48,8 @@ export class S3Sockets<Client extends object> {
   #copy(agent: unknown): unknown {
     const Class = [Agent, SecureAgent].find((each) => Object(agent).constructor === each);
     if (Class === undefined || Object.hasOwn(agent as object, "createConnection")) return agent;
-    const limits = { maxSockets: 256, maxTotalSockets: Number.POSITIVE_INFINITY };
+    // Each election limits its own requests. A limit here would let renewals queue until their leases run out.
+    const limits = { maxSockets: Number.POSITIVE_INFINITY, maxTotalSockets: Number.POSITIVE_INFINITY };
     if (!this.#agents.has(agent)) this.#agents.set(agent, new Class({ ...Object(agent).options, ...limits }));
     return this.#agents.get(agent);
   }

@@ -3,7 +3,6 @@ import { HostError } from "../../../portable/error.ts";
 import { checkClient, describeFailure, readAdapterOptions } from "../../adapter.ts";
 import { checkLabel } from "../../limits.ts";
 import { checkPrefix, describeVersions, locateObject, objectTickMs } from "../../objects.ts";
-import { shareWindow } from "../../request-window.ts";
 import { describeForeignRecord, type ElectionRecord, parseRecord, type Store, type StoredRecord } from "../../store.ts";
 import { S3Sockets } from "./s3-sockets.ts";
 
@@ -104,7 +103,7 @@ export function s3(client: S3Objects, options: S3Options): Store {
     return answer === null ? null : (answer.ETag ?? "");
   };
 
-  return shareWindow(client, {
+  return {
     defaultTickMs: objectTickMs,
     checkName: (election) => void locate(election),
     warnings,
@@ -134,7 +133,7 @@ export function s3(client: S3Objects, options: S3Options): Store {
       proven.add(condition);
       return version;
     },
-  });
+  };
 }
 
 function describeIgnoredCondition(): HostError {
