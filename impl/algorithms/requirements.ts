@@ -5,7 +5,7 @@
 import type { RaftProduction } from "../../spec/algorithms/raft-production/vocabulary.ts";
 import type { TokenRing } from "../../spec/algorithms/token-ring/vocabulary.ts";
 import type { HostRequirements } from "../../spec/host-requirements.ts";
-import type { Cluster } from "../../spec/vocabulary.ts";
+import type { Cluster, ProcessId } from "../../spec/vocabulary.ts";
 
 const quorum: HostRequirements = { needs: [], lacks: [] };
 const granted: HostRequirements = { needs: ["equal ticks", "first process", "one order"], lacks: [] };
@@ -59,4 +59,30 @@ export function tokenRing({ parameters }: Cluster<TokenRing>): HostRequirements 
   const { skip, generations } = parameters ?? {};
   const lacks = [...(skip ? [] : ["failover" as const]), ...(generations ? [] : ["rising epochs" as const])];
   return { of: "token-ring", needs: ["answers in time", "one order"], lacks };
+}
+
+/** What a process must hold back after its start, since a leader may still count on its answers from before. */
+export interface StartRule {
+  /** After this many ticks without answers, a leader has stepped down. */
+  readonly ticks: number;
+  /** A key if this message asks for help to lead, and otherwise `null`. It replaces an earlier message with that key. */
+  findPlea(from: ProcessId, message: Readonly<Record<string, unknown>>): string | null;
+}
+
+const startRules: Readonly<Record<string, StartRule>> = {
+  "raft-production": {
+    ticks: 3,
+    // To answer several candidates at once would split the vote. A successor that the leader has chosen need not wait.
+    findPlea: (_from, { type, disruptsLeader }) =>
+      type === "RequestPreVote" || (type === "RequestVote" && disruptsLeader !== true) ? "vote" : null,
+  },
+  zookeeper: {
+    ticks: 3,
+    findPlea: (from, { type }) => (type === "leaderInfo" || type === "followerInfo" ? `${type} ${from}` : null),
+  },
+};
+
+/** The rule for an algorithm whose leader steps down without a majority; `null` for any other. */
+export function findStartRule({ of = "" }: HostRequirements): StartRule | null {
+  return Object.hasOwn(startRules, of) ? startRules[of]! : null;
 }

@@ -1,5 +1,6 @@
 import type { Leadership, Protocol } from "../../../spec/protocol.ts";
 import type { Cluster, ProcessId, Vocabulary } from "../../../spec/vocabulary.ts";
+import { findStartRule } from "../../algorithms/requirements.ts";
 import { canAbstain, checkCanAbstain, restrictCandidacy } from "../candidacy.ts";
 import { Clock } from "../clock.ts";
 import { markFatal } from "../error.ts";
@@ -24,6 +25,7 @@ import { Network } from "./network.ts";
 import type { Checked, CommonOptions } from "./options.ts";
 import { arrangeCluster } from "./order.ts";
 import { Reporter } from "./reporter.ts";
+import { Restraint } from "./restraint.ts";
 import { Revival } from "./revival.ts";
 import type { Services } from "./services.ts";
 import { Skips } from "./skips.ts";
@@ -51,6 +53,7 @@ export class Member {
   readonly #transfer: Transfer;
   readonly #requirements: Requirements;
   readonly #premises: Premises;
+  readonly #restraint: Restraint;
   readonly #revival: Revival;
   readonly #skips: Skips;
   readonly #herald: Herald;
@@ -90,6 +93,7 @@ export class Member {
       warn: errors.warn,
     });
     this.#skips = new Skips(requirements);
+    this.#restraint = new Restraint(findStartRule(requirements));
     this.#revival = new Revival(id);
     this.#premises = new Premises(id, requirements, {
       rest: (then) => this.#clock.arm(this.#restMs, then),
@@ -304,6 +308,7 @@ export class Member {
     const runner: Runner<Vocabulary> = new Runner(this.#protocol, this.#cluster, restricted);
     this.#runner = runner;
     this.#files.beginLog(this.#cluster, incarnation, durable, () => findResumption(this.#protocol, runner.hosted));
+    this.#restraint.begin(this.#clock, this.#tickMs, (frame) => this.#guarded(() => this.#receive(frame)));
     runner.boot(incarnation, durable);
     if (this.#admission.change !== null || this.#skips.least > 0) this.#skips.note(this.#epoch() ?? 0);
     for (const frame of frames) this.#receive(frame);
@@ -408,6 +413,7 @@ export class Member {
 
   #tell(leadership: Leadership): void {
     this.#leadership = leadership;
+    if (leadership.leader !== null) this.#restraint.end();
     this.#transfer.wish = undefined;
     this.#network.inform(leadership);
     this.#reporter.logLeader(leadership);
@@ -448,7 +454,7 @@ export class Member {
     if (runner === null) return;
     if (!this.#options.isMessage(this.#cluster, content)) this.#reporter.refuse("not a message");
     else if (runner.backlog >= mostWaiting) this.#reporter.refuse("too busy");
-    else {
+    else if (!this.#restraint.hold(frame)) {
       this.#reporter.count.received += 1;
       this.#errors.meter.noteMessage(from, this.id);
       runner.feed({ type: "arrival", from, incarnation, to, message: content });

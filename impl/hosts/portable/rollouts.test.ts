@@ -1,13 +1,14 @@
 /** Restarts that change the settings of a running election, on a virtual clock. */
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { registry } from "../../../model/catalogue/registry.ts";
+import { Wire } from "../test/algorithms/wire.ts";
 import { Bus, createMemoryStorage, seedRandom } from "../test/bus.ts";
 import { createElector, type DefaultPortableOptions, type Elector, type HostError, type Storage } from "./index.ts";
 
 const three = [1, 2, 3];
 const five = [1, 2, 3, 4, 5];
 const paxos = { algorithm: registry["paxos"]!.model, isMessage: registry["paxos"]!.isMessage };
-let bus: Bus;
+let bus: Bus | Wire;
 let open: Map<number, Elector>;
 let disks: Map<number, Storage>;
 let errors: string[];
@@ -230,6 +231,49 @@ function pickAlgorithm(name: string): object {
   return { algorithm: registry[name]!.model, isMessage: registry[name]!.isMessage };
 }
 
+/** A new wire stands for new certificates: the restarted processes reach only each other. */
+test.each([
+  ["a new priority", {}, { parameters: { priority: { 1: 1, 2: 1, 3: 1 } } }],
+  ["new certificates", {}, null],
+  ["new certificates and no pre-votes", { parameters: { preVote: false } }, null],
+  ["new certificates and zookeeper", pickAlgorithm("zookeeper"), null],
+  ["new certificates and a lease", pickAlgorithm("lease"), null],
+])("One process leads at a time if the followers restart at once, with %s", async (_, before, after) => {
+  bus = new Wire();
+  for (const gapMs of [1_200, 1_450, 1_700]) {
+    await start(three, three, before, 3_000);
+    const [old] = listLeaders();
+    const [first, second] = three.filter((id) => id !== old);
+    if (after === null) bus = new Wire();
+    await start([first!], three, after ?? before, gapMs);
+    await start([second!], three, after ?? before, 3_000);
+    expectOrderlyLeaders();
+    expect(listLeaders()).not.toEqual([old]);
+  }
+});
+
+test("A candidate that has asked a restarted process wins as soon as that may help", async () => {
+  bus = new Wire();
+  await start(three, three);
+  await stop(...three);
+  await start([1], three, {}, 400);
+  await start([2], three, { mayLead: false }, 740);
+  expect(listLeaders()).toEqual([]);
+  await advance(100);
+  expect(listLeaders()).toEqual([1]);
+});
+
+test("A handover does not wait for followers that have just restarted", async () => {
+  bus = new Wire();
+  await start(three, three);
+  const [old] = listLeaders();
+  const followers = three.filter((id) => id !== old);
+  await start(followers, three, {}, 100);
+  open.get(old!)!.resign();
+  await advance(100);
+  expect(followers).toContain(listLeaders()[0]);
+});
+
 test("New processes that elect alone cause a warning, although no old process connects to them", async () => {
   await start(three, three);
   await start([4, 5], five, withLearners(1, 2), 9_000);
@@ -331,16 +375,16 @@ test("A process without a leader does not ask for the start of removed processes
   expect([...errors, ...warnings]).toContainEqual(expect.stringContaining(text));
 });
 
-test.each([
-  [200, 2],
-  [1_000, 1],
-])("If each process is down for %i ms in a change of the parameters, up to %i lead at once", async (downMs, most) => {
-  await start(three, three);
-  const old = listLeaders();
-  for (const id of [...three.filter((each) => !old.includes(each)), ...old]) {
-    await stop(id);
-    await advance(downMs);
-    await start([id], three, { parameters: { priority: { 1: 1 } } }, 1_500);
-  }
-  expect([mostLeaders, listLeaders().length, new Set(epochs).size]).toEqual([most, 1, epochs.length]);
-});
+test.each([200, 1_000])(
+  "If each process is down for %i ms in a change of the parameters, one leads at a time",
+  async (downMs) => {
+    await start(three, three);
+    const old = listLeaders();
+    for (const id of [...three.filter((each) => !old.includes(each)), ...old]) {
+      await stop(id);
+      await advance(downMs);
+      await start([id], three, { parameters: { priority: { 1: 1 } } }, 1_500);
+    }
+    expect([mostLeaders, listLeaders().length, new Set(epochs).size]).toEqual([1, 1, epochs.length]);
+  },
+);
