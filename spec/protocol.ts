@@ -48,3 +48,26 @@ export interface Protocol<V extends Vocabulary = Vocabulary> {
    */
   hostRequirements?(cluster: Cluster<V>): HostRequirements;
 }
+
+/** A cluster that may leave out its parameters, or some of them. */
+export interface PartialCluster<V extends Vocabulary = Vocabulary> extends Omit<Cluster<V>, "parameters"> {
+  readonly parameters?: Partial<V["Parameters"]> | null | undefined;
+}
+
+/**
+ * A protocol whose parameters have defaults, as those of all algorithms of this package do.
+ *
+ * @remarks
+ * Its `init` takes `null` for an empty disk, too. It throws a RangeError if the algorithm cannot work with the cluster,
+ * for example if `self` is `"1"` and `processes` is `[1, 2, 3]`.
+ */
+export type ProtocolWithDefaults<V extends Vocabulary = Vocabulary> = {
+  /** The state in which a process starts, or restarts with its durable value. */
+  init(cluster: PartialCluster<V>, durable?: V["Durable"] | null): V["State"];
+  /** The reaction to one event, an atomic step. */
+  step(cluster: PartialCluster<V>, state: V["State"], event: Event<V>): Step<V>;
+  /** The leader as this process knows it. */
+  leadership(cluster: PartialCluster<V>, state: V["State"]): Leadership;
+  /** The duration of each timer in ticks. */
+  timers(cluster: PartialCluster<V>): Readonly<Record<V["Timer"], Ticks>>;
+} & Protocol<V>;

@@ -108,11 +108,11 @@ const allowed: Readonly<Record<string, RegExp>> = {
   "interregnum/testing": /^(spec|model\/(checker|output|scheduler|testing))\/|^node_modules\/(.*ansi.*|.*-width)\//,
   "interregnum/hosts/memory": /^spec\/|^impl\/hosts\/|^impl\/algorithms\/requirements\./,
   "interregnum/hosts/node":
-    /^spec\/|^impl\/(hosts|algorithms\/raft-production)\/|^impl\/algorithms\/requirements|^node_modules\/ts-pattern\//,
+    /^spec\/|^impl\/(hosts|algorithms\/raft-production)\/|^impl\/algorithms\/[^/]+$|^node_modules\/ts-pattern\//,
   "interregnum/hosts/portable":
-    /^spec\/|^impl\/(hosts(?!\/node)|algorithms\/raft-production)\/|^impl\/algorithms\/requirements|^node_modules\/ts-pattern\//,
+    /^spec\/|^impl\/(hosts(?!\/node)|algorithms\/raft-production)\/|^impl\/algorithms\/[^/]+$|^node_modules\/ts-pattern\//,
   "interregnum/hosts/store":
-    /^spec\/|^impl\/(hosts|algorithms\/record-lease)\/|^impl\/algorithms\/requirements|^node_modules\/ts-pattern\//,
+    /^spec\/|^impl\/(hosts|algorithms\/record-lease)\/|^impl\/algorithms\/[^/]+$|^node_modules\/ts-pattern\//,
   "interregnum/hosts/browser": /^(spec|impl)\/|^node_modules\/ts-pattern\//,
 };
 

@@ -21,7 +21,7 @@ const randomShare = 0.01;
 
 /** Whether a protocol is Raft with pre-votes. A process then cannot begin a term without a majority. */
 export function hasPreVotes({ of }: HostRequirements, { parameters }: Pick<Cluster, "parameters">): boolean {
-  return of === "raft-production" && Object(parameters).preVote === true;
+  return of === "raft-production" && Object(parameters).preVote !== false;
 }
 
 /** The draws of one process. */
@@ -139,7 +139,11 @@ export function pace(
   chance: () => number,
 ): Paced {
   if (!hasPreVotes(requirements, cluster)) return given;
-  const [pacing, state] = [new Pacing(cluster as Raft, chance), findState as () => ProductionState];
+  // The reducer has defaults, so a cluster may leave these out.
+  const { preVote = true, priority = {}, learners = [], witnesses = [], ...others } = Object(cluster.parameters);
+  const complete: Raft = { ...cluster, parameters: { ...others, preVote, priority, learners, witnesses } };
+  const pacing = new Pacing(complete, chance);
+  const state = findState as () => ProductionState;
   /** The latest setting of each timer. Whichever of its alarms rings first counts. */
   const settings = new Map<string, { readonly ring: () => void; readonly stops: (() => void)[] }>();
   return {
@@ -168,7 +172,7 @@ export function pace(
     },
     noteRefusals(refusals) {
       if (settings.size === 0) return;
-      for (const [timer, ticks] of listEarlyTimers(cluster as Raft, state(), refusals)) {
+      for (const [timer, ticks] of listEarlyTimers(complete, state(), refusals)) {
         const setting = settings.get(timer);
         setting?.stops.push(given.arm(timer, ticks, setting.ring));
       }

@@ -1,6 +1,6 @@
 /** The source of a reducer: quotes its lines, and compiles it with a change. */
 import { readFileSync } from "node:fs";
-import { basename, join } from "node:path";
+import { basename, dirname, join } from "node:path";
 import { runInThisContext } from "node:vm";
 import { build } from "esbuild";
 import { registry } from "../../../model/catalogue/registry.ts";
@@ -70,9 +70,9 @@ function findReducer(algorithm: string): readonly [file: string, exported: strin
 /** The declarations of a reducer and of what it imports. */
 export async function listDeclarations(algorithm: string): Promise<readonly Declaration[]> {
   const { files } = await compile(algorithm);
-  // The requirements of hosts have the names of the reducers.
+  // What all algorithms share has no steps, but it has some of the same names.
   return files
-    .filter((file) => basename(file) !== "requirements.ts")
+    .filter((file) => dirname(file) !== "impl/algorithms")
     .flatMap((file) => {
       const text = readSource(file);
       return [...findDeclarations(parseFile(file, text)!.program)]

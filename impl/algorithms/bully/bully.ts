@@ -23,12 +23,13 @@ import { match, P } from "ts-pattern";
 import type { Bully, BullyState } from "../../../spec/algorithms/bully/vocabulary.ts";
 import { broadcast, cancelTimer, send, setTimer } from "../../../spec/effect.ts";
 import type { Event } from "../../../spec/event.ts";
-import type { Protocol, Step } from "../../../spec/protocol.ts";
+import type { ProtocolWithDefaults, Step } from "../../../spec/protocol.ts";
 import type { Cluster, ProcessId } from "../../../spec/vocabulary.ts";
+import { defineAlgorithm } from "../define.ts";
 import * as requirements from "../requirements.ts";
 
 /** The Bully algorithm as a pure reducer. */
-export const bully: Protocol<Bully> = {
+export const bully: ProtocolWithDefaults<Bully> = defineAlgorithm<Bully>({
   name: "bully",
   // A process starts as a candidate. The `start` event begins the election.
   init: () => ({ role: "candidate" }),
@@ -39,7 +40,8 @@ export const bully: Protocol<Bully> = {
   }),
   timers: () => ({ heartbeat: 1, answer: 1, coordinator: 2, silence: 3 }),
   hostRequirements: requirements.bully,
-};
+  usesList: ["numbers"],
+});
 
 /** The timer of each role. A follower has `silence`. */
 const timerOf = { candidate: "answer", deferring: "coordinator", leader: "heartbeat" } as const;

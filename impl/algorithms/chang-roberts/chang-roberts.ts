@@ -23,8 +23,9 @@ import type {
 } from "../../../spec/algorithms/chang-roberts/vocabulary.ts";
 import { send } from "../../../spec/effect.ts";
 import type { Event } from "../../../spec/event.ts";
-import type { Protocol, Step } from "../../../spec/protocol.ts";
+import type { ProtocolWithDefaults, Step } from "../../../spec/protocol.ts";
 import type { Cluster, ProcessId } from "../../../spec/vocabulary.ts";
+import { defineAlgorithm } from "../define.ts";
 import * as requirements from "../requirements.ts";
 import { hearOfTheElected } from "../ring/news.ts";
 import { successor } from "../ring/ring.ts";
@@ -32,7 +33,7 @@ import { successor } from "../ring/ring.ts";
 type State = ChangRobertsState;
 
 /** Election in a ring by Chang and Roberts: the highest process that takes part is elected. */
-export const changRoberts: Protocol<ChangRoberts> = {
+export const changRoberts: ProtocolWithDefaults<ChangRoberts> = defineAlgorithm<ChangRoberts>({
   name: "chang-roberts",
   init: (cluster) => ({ role: isInitiator(cluster) ? "candidate" : "lost" }),
 
@@ -50,7 +51,10 @@ export const changRoberts: Protocol<ChangRoberts> = {
   leadership: (cluster, state) => ({ leader: leaderOf(cluster, state) }),
   timers: () => ({}),
   hostRequirements: requirements.changRoberts,
-};
+  usesList: ["numbers", "places"],
+  defaults: { initiators: null, announce: true },
+  notFilled: ["initiators", "announce"],
+});
 
 /** A candidate, or the elected process: it drops lower ids. */
 const racing = { role: P.union("candidate", "elected") } as const;

@@ -24,8 +24,9 @@ import type {
 } from "../../../spec/algorithms/dolev-klawe-rodeh/vocabulary.ts";
 import { send } from "../../../spec/effect.ts";
 import type { Event } from "../../../spec/event.ts";
-import type { Protocol, Step } from "../../../spec/protocol.ts";
+import type { ProtocolWithDefaults, Step } from "../../../spec/protocol.ts";
 import type { Cluster, ProcessId } from "../../../spec/vocabulary.ts";
+import { defineAlgorithm } from "../define.ts";
 import * as requirements from "../requirements.ts";
 import { successor } from "../ring/ring.ts";
 
@@ -33,7 +34,7 @@ type Ring = Cluster<DolevKlaweRodeh>;
 type State = DolevKlaweRodehState;
 
 /** Election in a ring by Dolev, Klawe and Rodeh: the process with the highest id is elected. */
-export const dolevKlaweRodeh: Protocol<DolevKlaweRodeh> = {
+export const dolevKlaweRodeh: ProtocolWithDefaults<DolevKlaweRodeh> = defineAlgorithm<DolevKlaweRodeh>({
   name: "dolev-klawe-rodeh",
   init: ({ self }) => ({ role: "active", maximum: self, left: null }),
 
@@ -52,7 +53,8 @@ export const dolevKlaweRodeh: Protocol<DolevKlaweRodeh> = {
   leadership: ({ self }, state) => ({ leader: leaderOf(self, state) }),
   timers: () => ({}),
   hostRequirements: requirements.dolevKlaweRodeh,
-};
+  usesList: ["numbers", "places"],
+});
 
 const active = { role: "active" } as const;
 

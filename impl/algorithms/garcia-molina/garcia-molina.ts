@@ -30,12 +30,13 @@ import type {
 } from "../../../spec/algorithms/garcia-molina/vocabulary.ts";
 import { broadcast, cancelTimer, type Effect, send, setTimer } from "../../../spec/effect.ts";
 import type { Event } from "../../../spec/event.ts";
-import type { Leadership, Protocol, Step } from "../../../spec/protocol.ts";
+import type { Leadership, ProtocolWithDefaults, Step } from "../../../spec/protocol.ts";
 import type { Cluster, ProcessId } from "../../../spec/vocabulary.ts";
+import { defineAlgorithm } from "../define.ts";
 import * as requirements from "../requirements.ts";
 
 /** Garcia-Molina's Bully algorithm as a pure reducer. */
-export const garciaMolina: Protocol<GarciaMolina> = {
+export const garciaMolina: ProtocolWithDefaults<GarciaMolina> = defineAlgorithm<GarciaMolina>({
   name: "garcia-molina",
   // Recovery: a process starts as a candidate. The `start` event begins the election.
   init: () => ({ role: "candidate" }),
@@ -45,7 +46,8 @@ export const garciaMolina: Protocol<GarciaMolina> = {
   // An election takes one tick for each process that is down.
   timers: ({ processes: { length } }) => ({ answer: 1, check: 1, silence: Math.max(3, length) }),
   hostRequirements: requirements.garciaMolina,
-};
+  usesList: ["numbers"],
+});
 
 /**
  * The timers of each role. A process that knows its coordinator has `answer` while it asks whether

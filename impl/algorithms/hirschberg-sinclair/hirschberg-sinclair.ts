@@ -24,8 +24,9 @@ import type {
 } from "../../../spec/algorithms/hirschberg-sinclair/vocabulary.ts";
 import { send } from "../../../spec/effect.ts";
 import type { Event } from "../../../spec/event.ts";
-import type { Protocol, Step } from "../../../spec/protocol.ts";
+import type { ProtocolWithDefaults, Step } from "../../../spec/protocol.ts";
 import type { Cluster, ProcessId } from "../../../spec/vocabulary.ts";
+import { defineAlgorithm } from "../define.ts";
 import * as requirements from "../requirements.ts";
 import { hearOfTheElected } from "../ring/news.ts";
 import { predecessor, successor } from "../ring/ring.ts";
@@ -35,7 +36,7 @@ type State = HirschbergSinclairState;
 type Message<T extends HirschbergSinclairMessage["type"]> = Extract<HirschbergSinclairMessage, { readonly type: T }>;
 
 /** Election in a ring by Hirschberg and Sinclair: the process whose value gets all the way round is elected. */
-export const hirschbergSinclair: Protocol<HirschbergSinclair> = {
+export const hirschbergSinclair: ProtocolWithDefaults<HirschbergSinclair> = defineAlgorithm<HirschbergSinclair>({
   name: "hirschberg-sinclair",
   init: () => ({ role: "candidate", maxnum: 1, replied: null }),
 
@@ -56,7 +57,8 @@ export const hirschbergSinclair: Protocol<HirschbergSinclair> = {
   leadership: ({ self }, state) => ({ leader: leaderOf(self, state) }),
   timers: () => ({}),
   hostRequirements: requirements.hirschbergSinclair,
-};
+  usesList: ["numbers", "places"],
+});
 
 const candidate = { role: "candidate" } as const;
 const lost: State = { role: "lost" };

@@ -31,12 +31,13 @@ import type {
 } from "../../../spec/algorithms/invitation/vocabulary.ts";
 import { broadcast, cancelTimer, type Effect, send, setTimer } from "../../../spec/effect.ts";
 import type { Event } from "../../../spec/event.ts";
-import type { Leadership, Protocol, Step } from "../../../spec/protocol.ts";
+import type { Leadership, ProtocolWithDefaults, Step } from "../../../spec/protocol.ts";
 import type { Cluster, ProcessId } from "../../../spec/vocabulary.ts";
+import { defineAlgorithm } from "../define.ts";
 import * as requirements from "../requirements.ts";
 
 /** The Invitation algorithm as a pure reducer. */
-export const invitation: Protocol<Invitation> = {
+export const invitation: ProtocolWithDefaults<Invitation> = defineAlgorithm<Invitation>({
   name: "invitation",
   init: (_cluster, counter = 0) => ({ role: "coordinator", counter, members: [], others: [] }),
   step,
@@ -45,7 +46,8 @@ export const invitation: Protocol<Invitation> = {
   // Higher processes look for others more often. The answer to an invitation takes one tick.
   timers: ({ processes, self }) => ({ check: processes.length - processes.indexOf(self), answer: 1, ready: 2 }),
   hostRequirements: requirements.invitation,
-};
+  usesList: ["places"],
+});
 
 /** The timer of each role. A member also has `answer` while it waits for its coordinator's answer. */
 const timersOf = {

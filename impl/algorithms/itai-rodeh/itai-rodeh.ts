@@ -31,8 +31,9 @@ import type {
 } from "../../../spec/algorithms/itai-rodeh/vocabulary.ts";
 import { cancelTimer, type Effect, send, setTimer } from "../../../spec/effect.ts";
 import type { Event } from "../../../spec/event.ts";
-import type { Protocol, Step } from "../../../spec/protocol.ts";
+import type { ProtocolWithDefaults, Step } from "../../../spec/protocol.ts";
 import type { Cluster, ProcessId } from "../../../spec/vocabulary.ts";
+import { defineAlgorithm } from "../define.ts";
 import * as requirements from "../requirements.ts";
 import { place, successor } from "../ring/ring.ts";
 
@@ -45,7 +46,7 @@ type Drawing = Extract<State, { readonly role: "drawing" }>;
  * Election in an anonymous ring by Itai and Rodeh: a process with the highest identity is elected
  * once no other has the same.
  */
-export const itaiRodeh: Protocol<ItaiRodeh> = {
+export const itaiRodeh: ProtocolWithDefaults<ItaiRodeh> = defineAlgorithm<ItaiRodeh>({
   name: "itai-rodeh",
   init: (ring) => {
     checkParameters(ring);
@@ -64,7 +65,10 @@ export const itaiRodeh: Protocol<ItaiRodeh> = {
   leadership: (ring, state) => ({ leader: leaderOf(ring, state) }),
   timers: (ring) => Object.fromEntries(identities(ring).map((identity) => [identity, [1, 2]])),
   hostRequirements: requirements.itaiRodeh,
-};
+  usesList: ["places"],
+  defaults: { identities: 2, rounds: true, uncounted: 0 },
+  notFilled: ["rounds"],
+});
 
 const arrival = <const T>(type: T) => ({ type: "receive", message: { type } }) as const;
 

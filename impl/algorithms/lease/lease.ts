@@ -27,15 +27,16 @@
 import { match, P } from "ts-pattern";
 import type { Lease, LeaseState } from "../../../spec/algorithms/lease/vocabulary.ts";
 import type { Event } from "../../../spec/event.ts";
-import type { Leadership, Protocol, Step } from "../../../spec/protocol.ts";
+import type { Leadership, ProtocolWithDefaults, Step } from "../../../spec/protocol.ts";
 import type { ProcessId } from "../../../spec/vocabulary.ts";
+import { defineAlgorithm } from "../define.ts";
 import * as requirements from "../requirements.ts";
 import { ask, claim, claimAgain, giveWay, lead, resign, succeed, wait } from "./candidate.ts";
 import { decide, extend, honour, runOut, takeBack } from "./grantor.ts";
 import { keep, renew, renewAgain } from "./leader.ts";
 
 /** Election by a lease: the process that holds it leads, for a limited time. */
-export const lease: Protocol<Lease> = {
+export const lease: ProtocolWithDefaults<Lease> = defineAlgorithm<Lease>({
   name: "lease",
   init: ({ self, processes }, durable) => {
     const { epoch, holder } = durable ?? { epoch: 0, holder: null };
@@ -77,7 +78,8 @@ export const lease: Protocol<Lease> = {
   // A tenure outlasts two lost renewals, and ends two ticks before the lease.
   timers: () => ({ renewal: 1, answer: 1, patience: 2, tenure: 4, extension: 4, lease: 6 }),
   hostRequirements: requirements.lease,
-};
+  usesList: ["first"],
+});
 
 const grantor = { role: "grantor" } as const;
 const waiting = { role: "waiting" } as const;

@@ -16,8 +16,9 @@ import { match, P } from "ts-pattern";
 import type { LeLann, LeLannState } from "../../../spec/algorithms/lelann/vocabulary.ts";
 import { send } from "../../../spec/effect.ts";
 import type { Event } from "../../../spec/event.ts";
-import type { Protocol, Step } from "../../../spec/protocol.ts";
+import type { ProtocolWithDefaults, Step } from "../../../spec/protocol.ts";
 import type { Cluster, ProcessId } from "../../../spec/vocabulary.ts";
+import { defineAlgorithm } from "../define.ts";
 import * as requirements from "../requirements.ts";
 import { successor } from "../ring/ring.ts";
 
@@ -25,7 +26,7 @@ type Ring = Cluster<LeLann>;
 type State = LeLannState;
 
 /** Election in a ring by Le Lann: every process learns all ids, and the highest is elected. */
-export const leLann: Protocol<LeLann> = {
+export const leLann: ProtocolWithDefaults<LeLann> = defineAlgorithm<LeLann>({
   name: "lelann",
   init: ({ self }) => ({ role: "collecting", highest: self }),
 
@@ -41,7 +42,8 @@ export const leLann: Protocol<LeLann> = {
   leadership: ({ self }, state) => ({ leader: leaderOf(self, state) }),
   timers: () => ({}),
   hostRequirements: requirements.lelann,
-};
+  usesList: ["numbers", "places"],
+});
 
 /** The arrival of an id. */
 const id = <const I>(id: I) => ({ type: "receive", message: { type: "id", id } }) as const;

@@ -33,9 +33,10 @@ import type {
 } from "../../../spec/algorithms/omni-paxos/vocabulary.ts";
 import { broadcast, setTimer } from "../../../spec/effect.ts";
 import type { Event } from "../../../spec/event.ts";
-import type { Leadership, Protocol, Step } from "../../../spec/protocol.ts";
+import type { Leadership, ProtocolWithDefaults, Step } from "../../../spec/protocol.ts";
 import { isQuorum } from "../../../spec/quorum.ts";
 import type { Cluster, ProcessId } from "../../../spec/vocabulary.ts";
+import { defineAlgorithm } from "../define.ts";
 import * as requirements from "../requirements.ts";
 import { ballotAfter, ownerOf } from "./ballots.ts";
 
@@ -43,7 +44,7 @@ type Cell = Cluster<OmniPaxos>;
 type State = OmniPaxosState;
 
 /** Omni-Paxos' ballot leader election as a pure reducer. */
-export const omniPaxos: Protocol<OmniPaxos> = {
+export const omniPaxos: ProtocolWithDefaults<OmniPaxos> = defineAlgorithm<OmniPaxos>({
   name: "omni-paxos",
   // After a restart, a process does not lead in its ballot from before the crash.
   init: (cluster, ballot) =>
@@ -63,7 +64,9 @@ export const omniPaxos: Protocol<OmniPaxos> = {
   leadership,
   timers: () => ({ heartbeat: 1, round: 2 }),
   hostRequirements: requirements.omniPaxos,
-};
+  usesList: ["places", "majorities"],
+  defaults: { priority: {} },
+});
 
 /** A process knows the leader if it leads itself, or hears from a leader that is happy. */
 function leadership(cluster: Cell, { role, ballot, happy }: State): Leadership {

@@ -21,13 +21,15 @@ import type { Paxos, PaxosState } from "../../../spec/algorithms/paxos/vocabular
 import type { Proposal, Synod } from "../../../spec/algorithms/synod/vocabulary.ts";
 import { broadcast, cancelTimer, type Effect, send, setTimer } from "../../../spec/effect.ts";
 import type { Event, Receive } from "../../../spec/event.ts";
-import type { Protocol, Step } from "../../../spec/protocol.ts";
+import type { ProtocolWithDefaults, Step } from "../../../spec/protocol.ts";
 import type { Cluster, ProcessId } from "../../../spec/vocabulary.ts";
+import { defineAlgorithm } from "../define.ts";
 import * as requirements from "../requirements.ts";
+import { usualParameters } from "../synod/clusters.ts";
 import { rank, synod } from "../synod/synod.ts";
 
 /** Election by Paxos as a pure reducer. */
-export const paxos: Protocol<Paxos> = {
+export const paxos: ProtocolWithDefaults<Paxos> = defineAlgorithm<Paxos>({
   name: "paxos",
   init: (cluster, durable) => ({ epoch: durable?.epoch ?? 1, synod: synod.init(asSynod(cluster), durable?.synod) }),
   step,
@@ -36,7 +38,10 @@ export const paxos: Protocol<Paxos> = {
   // `silence` outlasts a lost heartbeat, and differs between processes, so that they do not all time out at once.
   timers: (cluster) => ({ ...synod.timers(asSynod(cluster)), heartbeat: 1, silence: 3 + rank(cluster) }),
   hostRequirements: requirements.paxos,
-};
+  usesList: ["places", "majorities"],
+  defaults: usualParameters,
+  notFilled: ["backOff"],
+});
 
 function step(cluster: Cluster<Paxos>, state: PaxosState, event: Event<Paxos>): Step<Paxos> {
   if (isMatching(anyMessage, event)) {

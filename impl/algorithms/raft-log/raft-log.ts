@@ -34,8 +34,9 @@ import type {
 } from "../../../spec/algorithms/raft-log/vocabulary.ts";
 import { cancelTimer, send, setTimer } from "../../../spec/effect.ts";
 import type { Event, Receive } from "../../../spec/event.ts";
-import type { Protocol, Step } from "../../../spec/protocol.ts";
+import type { ProtocolWithDefaults, Step } from "../../../spec/protocol.ts";
 import type { Cluster, ProcessId } from "../../../spec/vocabulary.ts";
+import { defineAlgorithm } from "../define.ts";
 import * as requirements from "../requirements.ts";
 import { countVote, standForElection, vote } from "./elections.ts";
 import { countHeartbeat, reconfigure } from "./membership.ts";
@@ -44,7 +45,7 @@ import { appendEntries, learn, proceed, replicate } from "./replication.ts";
 import { compact, installSnapshot } from "./snapshot.ts";
 
 /** Raft with its log as a pure reducer. */
-export const raftLog: Protocol<RaftLog> = {
+export const raftLog: ProtocolWithDefaults<RaftLog> = defineAlgorithm<RaftLog>({
   name: "raft-log",
   init: boot,
   step,
@@ -55,7 +56,10 @@ export const raftLog: Protocol<RaftLog> = {
   }),
   timers: () => ({ election: [3, 4], heartbeat: 1 }),
   hostRequirements: requirements.raftLog,
-};
+  usesList: ["majorities"],
+  defaults: { voters: null, membership: "fixed", emptyEntry: true, logs: {} },
+  notFilled: ["emptyEntry", "maxEntries"],
+});
 
 function step(cluster: Cluster<RaftLog>, state: RaftLogState, event: Event<RaftLog>): Step<RaftLog> {
   const laterTerm = { type: "receive", message: { term: P.number.gt(state.term) } } as const;

@@ -264,7 +264,7 @@ describe("contradictory options are refused, with the remedy", () => {
   test.each<[Readonly<Record<string, unknown>>, RegExp]>([
     [{ preVot: true }, /there is no option preVot: there are log, preVote, checkQuorum/],
     [{ preVote: 1 }, /preVote is 1: give something like false/],
-    [{ checkQuorum: undefined }, /checkQuorum is missing: give something like false/],
+    [{ checkQuorum: null }, /checkQuorum is null: give something like false/],
     [{ learners: { 3: true } }, /learners is {"3":true}: give something like \[\]/],
     [{ learners: ["3"] }, /learners names the process "3", and there is none: the processes are 1, 2, 3/],
     [{ priority: [1] }, /priority is \[1\]: give something like {}/],

@@ -33,16 +33,17 @@ import type {
 } from "../../../spec/algorithms/raft-production/vocabulary.ts";
 import { send, setTimer } from "../../../spec/effect.ts";
 import type { Event, Receive } from "../../../spec/event.ts";
-import type { Protocol, Step } from "../../../spec/protocol.ts";
+import type { ProtocolWithDefaults, Step } from "../../../spec/protocol.ts";
 import type { Cluster, ProcessId } from "../../../spec/vocabulary.ts";
+import { defineAlgorithm } from "../define.ts";
 import * as requirements from "../requirements.ts";
-import { electionTicks, isVoter, mayLead } from "./cluster.ts";
+import { electionTicks, hostParameters, isVoter, mayLead } from "./cluster.ts";
 import { acknowledge, atRest, following, heartbeat, stepDown } from "./leading.ts";
 import { checkSetup } from "./setup.ts";
 import { campaign, countPreVote, countVote, standForElection } from "./standing.ts";
 
 /** Raft's election with options, as a pure reducer. `init` throws a RangeError if the options contradict each other. */
-export const raftProduction: Protocol<RaftProduction> = {
+export const raftProduction: ProtocolWithDefaults<RaftProduction> = defineAlgorithm<RaftProduction>({
   name: "raft-production",
   init(cluster, durable) {
     checkSetup(cluster);
@@ -68,7 +69,9 @@ export const raftProduction: Protocol<RaftProduction> = {
     transfer: 3,
   }),
   hostRequirements: requirements.raftProduction,
-};
+  usesList: ["majorities"],
+  defaults: hostParameters,
+});
 
 type Voting = Receive<RaftProduction> & {
   readonly message: { readonly type: "RequestVote" | "RequestPreVote" };

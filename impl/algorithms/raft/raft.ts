@@ -30,13 +30,14 @@ import {
 } from "../../../spec/algorithms/raft/vocabulary.ts";
 import { broadcast, cancelTimer, type Effect, send, setTimer } from "../../../spec/effect.ts";
 import type { Event, Receive } from "../../../spec/event.ts";
-import type { Protocol, Step } from "../../../spec/protocol.ts";
+import type { ProtocolWithDefaults, Step } from "../../../spec/protocol.ts";
 import { tally } from "../../../spec/quorum.ts";
 import type { Cluster, ProcessId } from "../../../spec/vocabulary.ts";
+import { defineAlgorithm } from "../define.ts";
 import * as requirements from "../requirements.ts";
 
 /** Raft's election as a pure reducer. */
-export const raft: Protocol<Raft> = {
+export const raft: ProtocolWithDefaults<Raft> = defineAlgorithm<Raft>({
   name: "raft",
   init({ self, parameters }, durable) {
     if (durable !== undefined) return { role: "follower", leader: null, ...durable };
@@ -52,7 +53,9 @@ export const raft: Protocol<Raft> = {
   }),
   timers: () => ({ election: [3, 4], heartbeat: 1 }),
   hostRequirements: requirements.raft,
-};
+  usesList: ["majorities"],
+  defaults: { log: {} },
+});
 
 function step(cluster: Cluster<Raft>, state: RaftState, event: Event<Raft>): Step<Raft> {
   if (isMatching(anyMessage, event)) {

@@ -40,15 +40,16 @@
 import { match, P } from "ts-pattern";
 import type { RecordLease, RecordLeaseState } from "../../../spec/algorithms/record-lease/vocabulary.ts";
 import type { Event } from "../../../spec/event.ts";
-import type { Leadership, Protocol, Step } from "../../../spec/protocol.ts";
+import type { Leadership, ProtocolWithDefaults, Step } from "../../../spec/protocol.ts";
 import type { Cluster, ProcessId } from "../../../spec/vocabulary.ts";
+import { defineAlgorithm } from "../define.ts";
 import * as requirements from "../requirements.ts";
 import { consider, forget, lead, read, returnFrom, runOut, takeAgain, yieldTo } from "./candidate.ts";
 import { keep, leave, release, renew, renewAgain, resign, rest, stop, yieldLead } from "./leader.ts";
 import { recordOf, show, write } from "./store.ts";
 
 /** Election over a record: the process that is named there leads, as long as it renews the record. */
-export const recordLease: Protocol<RecordLease> = {
+export const recordLease: ProtocolWithDefaults<RecordLease> = defineAlgorithm<RecordLease>({
   name: "record-lease",
   init: ({ self, processes }, durable) => {
     if (self !== processes[0]) return { role: "reading", epoch: null };
@@ -61,7 +62,10 @@ export const recordLease: Protocol<RecordLease> = {
   // A tenure outlasts two lost renewals, and ends two ticks before the lease.
   timers: () => ({ beat: 1, tenure: 4, extension: 4, lease: 6, memory: 4, rest: 3 }),
   hostRequirements: requirements.recordLease,
-};
+  usesList: ["first"],
+  defaults: { versions: 2 ** 31 },
+  notFilled: ["disconnects"],
+});
 
 /**
  * Each role tries only its own rules, since a process may run a thousand elections. An event without a rule arrives

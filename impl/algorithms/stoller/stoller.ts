@@ -39,12 +39,13 @@ import type {
 } from "../../../spec/algorithms/stoller/vocabulary.ts";
 import { broadcast, cancelTimer, type Effect, send, setTimer } from "../../../spec/effect.ts";
 import type { Event } from "../../../spec/event.ts";
-import type { Leadership, Protocol, Step } from "../../../spec/protocol.ts";
+import type { Leadership, ProtocolWithDefaults, Step } from "../../../spec/protocol.ts";
 import type { Cluster, ProcessId } from "../../../spec/vocabulary.ts";
+import { defineAlgorithm } from "../define.ts";
 import * as requirements from "../requirements.ts";
 
 /** Stoller's Bully as a pure reducer. */
-export const stoller: Protocol<Stoller> = {
+export const stoller: ProtocolWithDefaults<Stoller> = defineAlgorithm<Stoller>({
   name: "stoller",
   init: (_cluster, held = 0) => ({ role: "elec1", held }),
   step,
@@ -59,7 +60,8 @@ export const stoller: Protocol<Stoller> = {
     silence: Math.max(3, length),
   }),
   hostRequirements: requirements.stoller,
-};
+  usesList: ["numbers", "places"],
+});
 
 /** The timer of each role. */
 const timerOf = {

@@ -35,15 +35,17 @@ import {
 } from "../../../spec/algorithms/synod/vocabulary.ts";
 import { broadcast, cancelTimer, send, setTimer } from "../../../spec/effect.ts";
 import type { Event } from "../../../spec/event.ts";
-import type { Protocol, Step } from "../../../spec/protocol.ts";
+import type { ProtocolWithDefaults, Step } from "../../../spec/protocol.ts";
 import { checkQuorumSystem, includesQuorum } from "../../../spec/quorum-system.ts";
 import type { Cluster, ProcessId } from "../../../spec/vocabulary.ts";
+import { defineAlgorithm } from "../define.ts";
 import * as requirements from "../requirements.ts";
+import { usualParameters } from "./clusters.ts";
 
 type Undecided = Exclude<SynodState, { readonly role: "learner" }>;
 
 /** Single-decree Paxos as a pure reducer. It decides which process is chosen. */
-export const synod: Protocol<Synod> = {
+export const synod: ProtocolWithDefaults<Synod> = defineAlgorithm<Synod>({
   name: "synod",
   init({ processes, parameters }, durable = { promised: 0, accepted: null }) {
     checkQuorumSystem(processes, parameters.quorums);
@@ -56,7 +58,10 @@ export const synod: Protocol<Synod> = {
   leadership: (_cluster, state) => ({ leader: state.role === "learner" ? state.chosen.value : null }),
   timers: (cluster) => ({ proposal: 1 + rank(cluster) }),
   hostRequirements: requirements.synod,
-};
+  usesList: ["places", "majorities"],
+  defaults: usualParameters,
+  notFilled: ["backOff"],
+});
 
 function step(cluster: Cluster<Synod>, state: SynodState, event: Event<Synod>): Step<Synod> {
   return match<[SynodState, Event<Synod>], Step<Synod>>([state, event])

@@ -31,8 +31,9 @@ import { match, P } from "ts-pattern";
 import type { TokenRing, TokenRingState, TokenRingTimer } from "../../../spec/algorithms/token-ring/vocabulary.ts";
 import { broadcast, cancelTimer, type Effect, send, setTimer } from "../../../spec/effect.ts";
 import type { Event } from "../../../spec/event.ts";
-import type { Leadership, Protocol, Step } from "../../../spec/protocol.ts";
+import type { Leadership, ProtocolWithDefaults, Step } from "../../../spec/protocol.ts";
 import type { Cluster, ProcessId, Ticks } from "../../../spec/vocabulary.ts";
+import { defineAlgorithm } from "../define.ts";
 import * as requirements from "../requirements.ts";
 import { distance, successor } from "../ring/ring.ts";
 
@@ -40,7 +41,7 @@ type Ring = Cluster<TokenRing>;
 type State = TokenRingState;
 
 /** Election by a token: the process that receives it leads, and the next one in the ring succeeds it. */
-export const tokenRing: Protocol<TokenRing> = {
+export const tokenRing: ProtocolWithDefaults<TokenRing> = defineAlgorithm<TokenRing>({
   name: "token-ring",
   init: (_ring, generation = 0) => ({ role: "waiting", generation }),
 
@@ -59,7 +60,10 @@ export const tokenRing: Protocol<TokenRing> = {
   // An acknowledgement may take two ticks. So if the first heartbeat is lost, the second one still arrives in time.
   timers: ({ processes }) => ({ heartbeat: 1, acknowledgement: 2, ...silences(processes.length) }),
   hostRequirements: requirements.tokenRing,
-};
+  usesList: ["places"],
+  defaults: { generations: true, skip: true, regenerate: true },
+  notFilled: ["generations", "skip", "regenerate"],
+});
 
 const arrival = <const T>(type: T) => ({ type: "receive", message: { type } }) as const;
 const timeout = <const T>(timer: T) => ({ type: "timeout", timer }) as const;

@@ -34,15 +34,16 @@ import type {
 } from "../../../spec/algorithms/viewstamped/vocabulary.ts";
 import { setTimer } from "../../../spec/effect.ts";
 import type { Event } from "../../../spec/event.ts";
-import type { Protocol, Step } from "../../../spec/protocol.ts";
+import type { ProtocolWithDefaults, Step } from "../../../spec/protocol.ts";
 import type { ProcessId } from "../../../spec/vocabulary.ts";
+import { defineAlgorithm } from "../define.ts";
 import * as requirements from "../requirements.ts";
 import { type Cell, count, follow, isPrimary, lead, primaryOf, propose, tell } from "./normal.ts";
 import { answer, ask, recover } from "./recovery.ts";
 import { join, loseHope } from "./view-change.ts";
 
 /** Viewstamped Replication as a pure reducer. */
-export const viewstamped: Protocol<Viewstamped> = {
+export const viewstamped: ProtocolWithDefaults<Viewstamped> = defineAlgorithm<Viewstamped>({
   name: "viewstamped",
   init: (_cluster, durable) =>
     durable === undefined
@@ -65,7 +66,8 @@ export const viewstamped: Protocol<Viewstamped> = {
   }),
   timers: () => ({ heartbeat: 1, progress: 3 }),
   hostRequirements: requirements.viewstamped,
-};
+  usesList: ["places", "majorities"],
+});
 
 /** All processes begin in the first view, except those that restart. */
 function begin(cluster: Cell, state: ViewstampedState): Step<Viewstamped> {

@@ -32,9 +32,10 @@ import {
 } from "../../../spec/algorithms/zookeeper/vocabulary.ts";
 import { broadcast, cancelTimer, type Effect, send, setTimer } from "../../../spec/effect.ts";
 import type { Event } from "../../../spec/event.ts";
-import type { Protocol, Step } from "../../../spec/protocol.ts";
+import type { ProtocolWithDefaults, Step } from "../../../spec/protocol.ts";
 import { isQuorum } from "../../../spec/quorum.ts";
 import type { Cluster, ProcessId } from "../../../spec/vocabulary.ts";
+import { defineAlgorithm } from "../define.ts";
 import * as requirements from "../requirements.ts";
 import {
   acceptEpoch,
@@ -49,7 +50,7 @@ import {
 } from "./discovery.ts";
 
 /** ZooKeeper's fast leader election as a pure reducer. */
-export const zookeeper: Protocol<Zookeeper> = {
+export const zookeeper: ProtocolWithDefaults<Zookeeper> = defineAlgorithm<Zookeeper>({
   name: "zookeeper",
   init(cluster, durable) {
     const zxid = cluster.parameters.log[cluster.self] ?? noTransaction;
@@ -65,7 +66,9 @@ export const zookeeper: Protocol<Zookeeper> = {
   },
   timers: () => ({ notification: 3, finalize: 1, heartbeat: 1, patience: 3 }),
   hostRequirements: requirements.zookeeper,
-};
+  usesList: ["majorities"],
+  defaults: { log: {} },
+});
 
 function step(cluster: Cluster<Zookeeper>, state: ZookeeperState, event: Event<Zookeeper>): Step<Zookeeper> {
   const looking = { role: "looking" } as const;

@@ -78,3 +78,33 @@ test("Raft seldom splits its votes after a crash", () => {
   }
   expect(splits).toBeLessThan(10);
 });
+
+describe("If the outside fails once,", () => {
+  const fail = (): never => {
+    throw new Error("broken");
+  };
+
+  /** The highest process of Bully, which leads from its start. */
+  function create(outside: object): readonly [Hosted, Agenda] {
+    const agenda = new Agenda();
+    const usual = { load() {}, save() {}, send() {}, wake: agenda.after.bind(agenda) };
+    return [host(registry["bully"]!.model.protocol, { self: 3, processes }, { ...usual, ...outside }), agenda];
+  }
+
+  test.each([fail, async () => fail()])("a send is a lost message: %s", async (failing) => {
+    const warn = vi.spyOn(console, "warn").mockImplementation(() => {});
+    const send = vi.fn().mockImplementationOnce(failing);
+    const [hosted, agenda] = create({ send });
+    hosted.happen({ type: "start" });
+    agenda.advance(3.5);
+    expect([hosted.leader(), send.mock.calls.length]).toEqual([3, 8]);
+    await vi.waitFor(() => expect(warn).toHaveBeenCalledOnce());
+  });
+
+  test.each(["save", "wake"])("%s ends the host, which then names no leader", (name) => {
+    const [hosted] = create({ [name]: vi.fn().mockImplementationOnce(fail) });
+    expect(() => hosted.happen({ type: "start" })).toThrow("broken");
+    hosted.happen({ type: "start" });
+    expect(hosted.leader()).toBeNull();
+  });
+});
