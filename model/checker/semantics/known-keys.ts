@@ -2,7 +2,8 @@
  * The gate for keys and names that the checker does not know. Their author believes that they have an effect.
  *
  * @remarks
- * A key that resembles a known one is refused if it is probably a slip that changes a verdict. Any other key is reported.
+ * Users also have keys of their own. So a key is refused only if both its name and its value fit a known key on which a
+ * verdict depends. Any other key is reported.
  */
 import { type Claim, isLiveness } from "../../../spec/claim.ts";
 import { everythingBut } from "../../../spec/crisis.ts";
@@ -38,20 +39,38 @@ const ofPrograms = ["foreign", "close"];
 const ofEpochs = ["state", "message", "durable", "period", "saturation", "areMadeByFirst"];
 const ofSymmetries = ["state", "message", "durable", "request", "parameters"];
 const ofHistories = ["name", "words", "initial", "next", "rename", "shift"];
-const descriptions = ["words", "formula", "reason", "source"];
 const ofClaims = [
   ...["kind", "name", "words", "formula", "under", "holds", "parts", "calls", "fairness", "history", "witness"],
   ...["needs", "relativeEpochs", "mayForget", "saturation", "reason", "source"],
 ];
 
+/** Without these, a verdict is just as true: they describe something, or choose how to search and what to show. */
+const harmless = [
+  ...["words", "formula", "reason", "source", "processName", "examples", "traces", "lassos", "profile"],
+  ...["symmetry", "reduction", "generate", "rounds", "seed", "checkpoints", "resume", "disk", "crew"],
+  ...["maxStates", "maxCells", "maxDepth", "memory", "signal"],
+];
+
+/** The types of the keys that may be absent. */
+const optionalTypes: Readonly<Record<string, readonly string[]>> = {
+  function: ["configurations", "initialStates", "requests", "period", "rename", "shift", "durable", "request"],
+  object: ["parameters", "bounds", "epochs", "plainState", "witness", "history", "needs", "parts", "calls", "under"],
+  number: ["store", "saturation", "walks", "steps", ...budgetNames],
+};
+
 /** The known name of which `typed` is probably a slip: another spelling, its beginning, or one or two wrong letters. */
 export function findResembling(typed: string, known: readonly string[]): string | undefined {
+  const given = simplify(typed);
+  const isBegun = (name: string): boolean => given.length >= 4 && simplify(name).startsWith(given);
+  return findMisspelt(typed, known) ?? known.find(isBegun);
+}
+
+function findMisspelt(typed: string, known: readonly string[]): string | undefined {
   const given = simplify(typed);
   const mostEdits = given.length < 4 ? 0 : given.length < 7 ? 1 : 2;
   const ranked = known.map((name) => ({ name, edits: editDistance(given, simplify(name)) }));
   const [nearest] = ranked.toSorted((a, b) => a.edits - b.edits);
-  if (nearest !== undefined && nearest.edits <= mostEdits) return nearest.name;
-  return given.length < 4 ? undefined : known.find((name) => simplify(name).startsWith(given));
+  return nearest !== undefined && nearest.edits <= mostEdits ? nearest.name : undefined;
 }
 
 function simplify(name: string): string {
@@ -69,15 +88,22 @@ export function readKeys(value: object, known: readonly string[], owner: string)
   return listUnknown(value, known).map((key) => {
     const meant = findResembling(key, known);
     if (meant !== undefined && isHarmfulSlip(value, key, meant)) throw refuseKey(key, owner, meant);
-    return `The key ${shown(key)} of ${owner} is unknown.`;
+    const hint = meant === undefined ? "" : ` Did you mean ${shown(meant)}?`;
+    return `The key ${shown(key)} of ${owner} is unknown.${hint}`;
   });
 }
 
-/** `notes: "…"` beside `nodes: 3` is no slip, and no verdict depends on `source`. */
-function isHarmfulSlip(owner: object, key: string, meant: string): boolean {
-  if (descriptions.includes(meant)) return false;
+/** Whether a key stands for `meant`, and a verdict without it would be wrong. `rounds: 3` cannot stand for `bounds`. */
+export function isHarmfulSlip(owner: object, key: string, meant: string): boolean {
+  if (harmless.includes(meant)) return false;
+  const type = typeof Reflect.get(owner, key);
+  // Beside a model, people keep settings and functions of their own, with names such as `config` or `initialState`.
+  const isOwnWord = findMisspelt(key, [meant]) === undefined || key === "initialState";
+  if (isOwnWord && ofModels.includes(meant)) return false;
   const present: unknown = Reflect.get(owner, meant);
-  return present === undefined || present === null || typeof present === typeof Reflect.get(owner, key);
+  if (present !== undefined && present !== null) return typeof present === type;
+  const types = Object.keys(optionalTypes).filter((each) => optionalTypes[each]!.includes(meant));
+  return types.length === 0 || types.includes(type);
 }
 
 function refuseKey(key: string, owner: string, meant: string): InputError {

@@ -69,6 +69,7 @@ describe.each(Object.entries(ways))("%s", (_name, check) => {
 describe.each([explore, decide])("%o", (search) => {
   test.each<readonly [object, object]>([
     [{ crashs: 1 }, {}],
+    [{ crash: 1 }, {}],
     [{ partition: 1 }, {}],
     [{ relativeEpochs: true }, {}],
     [{}, { crashes: 1 }],
@@ -99,6 +100,20 @@ describe.each([explore, decide])("%o", (search) => {
   test("only reports keys on which no verdict depends", () => {
     const model = change(idle, { claims: [change(claim, { sources: [] })] });
     expect(search(model, change(calmScenario, { notes: "a note", seed: 1 })).unused).toHaveLength(3);
+  });
+
+  test.each<readonly [object, object]>([
+    [{ config: { heartbeatMs: 100 } }, {}],
+    [{ config: same }, {}],
+    [{ configuration: { heartbeatMs: 100 } }, {}],
+    [{ initialState: same }, {}],
+    [{ rounds: 3 }, {}],
+    [{ epoch: 1 }, {}],
+    [{ story: "an outage" }, {}],
+    [{}, { trace: false }],
+  ])("gives a verdict with the own keys %o of a model and %o of the options, and reports them", (own, options) => {
+    const { verdicts, unused } = search(change(idle, own), calmScenario, options);
+    expect([verdicts[0]!.verdict, unused]).toEqual(["holds", [expect.stringContaining("is unknown. Did you mean")]]);
   });
 
   test("takes one object as the scenario and the options", () => {
