@@ -4,7 +4,7 @@ import { EventEmitter } from "node:events";
 import { currentLink, type Link, runInClient } from "../run/caller.ts";
 import type { FakePgClient, FakePgQuery, FakePgResult, Settings } from "./postgres-types.ts";
 import type { Claim, LockQueue } from "./queue.ts";
-import { refuseUnknown } from "./unknown.ts";
+import { ignoreOptions, refuseUnknown } from "./unknown.ts";
 
 export interface Lock extends Claim {
   readonly isOfTransaction: boolean;
@@ -146,7 +146,8 @@ export class Client extends EventEmitter implements FakePgClient {
 
   query(query: FakePgQuery, ...rest: readonly unknown[]): Promise<FakePgResult> {
     this.#notice?.();
-    refuseOptions(query, ["query_timeout", "types", "binary", "callback", "submit"]);
+    refuseOptions(query, ["callback", "submit"]);
+    ignoreOptions(query, ["query_timeout", "types", "binary"], "pg");
     const { text, values = Array.isArray(rest[0]) ? rest[0] : [] } =
       typeof query === "string" ? { text: query } : query;
     return answer(rest.at(-1), () => {

@@ -5,7 +5,7 @@ import { currentLink, runInClient } from "../run/caller.ts";
 import { answer, Client, emitError, type Lock, refuseOptions } from "./postgres-client.ts";
 import type { FakePg, FakePgClient, FakePgPool, FakePgQuery, FakePgResult, Settings } from "./postgres-types.ts";
 import { LockQueue } from "./queue.ts";
-import { createUnknownMethod, refuseMembers, refuseUnknown } from "./unknown.ts";
+import { createUnknownMethod, ignoreOptions, refuseMembers, refuseUnknown } from "./unknown.ts";
 
 class Pool extends EventEmitter implements FakePgPool {
   readonly #locks: LockQueue<Lock>;
@@ -150,9 +150,13 @@ for (const name of "cancel escapeIdentifier escapeLiteral getTransactionStatus g
   Reflect.set(Client.prototype, name, createUnknownMethod(name, "pg"));
 refuseMembers(Client.prototype, ["connection"], "pg");
 
-/** The options of `pg` 8 that can change what a lock does, and that the fake lacks. Like `pg`, it ignores other names. */
-const unknownOptions: readonly string[] = [
-  ...["query_timeout", "idle_in_transaction_session_timeout", "maxLifetimeSeconds", "options", "onConnect", "verify"],
+/** These end a connection, and its locks, without any fault. A pass without them would be wrong. */
+const endingOptions: readonly string[] = ["idle_in_transaction_session_timeout", "maxLifetimeSeconds"];
+const endingSettings = /(session|transaction)[_-]timeout=(?!0\b)/i;
+
+/** The other options of `pg` 8 that can matter to a lock, and that the fake lacks. */
+const ignoredOptions: readonly string[] = [
+  ...["query_timeout", "options", "onConnect", "verify"],
   ...["types", "binary", "pipeline", "replication", "stream", "connection"],
 ];
 
@@ -167,7 +171,9 @@ function readSettings(options: unknown): Settings {
   const otherSettings = String(parameters["options"] || given.options || "")
     .replace(harmlessSettings, "")
     .trim();
-  refuseOptions({ ...given, ...parameters, options: otherSettings }, unknownOptions);
+  const all = { ...given, ...parameters, options: otherSettings || undefined };
+  refuseOptions(all, endingSettings.test(otherSettings) ? ["options"] : endingOptions);
+  ignoreOptions(all, ignoredOptions, "pg");
   const readMs = (name: string): number => Number.parseInt(parameters[name] ?? given[name], 10);
   return { ...given, statement_timeout: readMs("statement_timeout"), lock_timeout: readMs("lock_timeout") };
 }

@@ -1,6 +1,6 @@
 /** Turns a call of a client of Redis into the command that the real client would send. */
 import { encodeArgument } from "./redis-bytes.ts";
-import { refuseUnknown } from "./unknown.ts";
+import { ignoreOptions, refuseUnknown } from "./unknown.ts";
 
 type Bag = Readonly<Record<string, unknown>>;
 
@@ -71,8 +71,11 @@ export function translateForRedis(method: string, given: readonly unknown[]): re
   }
   const [first, second, third] = args;
   if (name === "scriptload") return toTexts(["script", "load", first]);
-  // This timeout only rejects a command that is not sent yet, as the fault `refusal` does.
-  if (name === "sendcommand") readOptions(method, second, ["timeout"]);
+  if (name === "sendcommand") {
+    // This timeout only rejects a command that is not sent yet, as the fault `refusal` does.
+    const { timeout: _, ...others } = Object(second);
+    ignoreOptions(others, Object.keys(others), method);
+  }
   if (name === "sendcommand" || name === "addcommand") return toTexts(demandTexts([first].flat()));
   if (name === "eval" || name === "evalsha") {
     const { keys = [], arguments: values = [] } = readOptions(method, second, ["keys", "arguments"]);

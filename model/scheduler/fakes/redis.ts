@@ -10,7 +10,7 @@ import { commands, type Reply, ReplyError } from "./redis-commands.ts";
 import { type ConnectionEvents, RedisConnection } from "./redis-connection.ts";
 import { isOfIoRedis, isOfNodeRedis, knownCamelNames, knownCommands } from "./redis-names.ts";
 import { RedisServer } from "./redis-server.ts";
-import { createUnknownMethod, refuseEvents, refuseMembers, refuseUnknown } from "./unknown.ts";
+import { createUnknownMethod, ignoreEvents, ignoreOptions, refuseMembers, refuseUnknown } from "./unknown.ts";
 
 /** A client with the commands that locks use. Cast it to the type of your client. */
 export type FakeRedis = {
@@ -53,7 +53,7 @@ abstract class Client extends EventEmitter {
     this.#isWaiting = isOpen && isLazy;
     // Each process adds its own listeners.
     this.setMaxListeners(0);
-    refuseEvents(this, unknownEvents, "Redis");
+    ignoreEvents(this, unknownEvents, "Redis");
     this.on("newListener", (event: string, listener: () => void) => this.#connection.addListener(event, listener));
   }
 
@@ -88,8 +88,8 @@ abstract class Client extends EventEmitter {
 
   duplicate({ db, database, keyPrefix, ...others }: Readonly<Record<string, unknown>> = {}): this {
     if (db || database || keyPrefix) refuseUnknown("has only the database 0 of Redis, and no keyPrefix");
-    const unknown = Object.keys(others).find((name) => others[name] !== undefined && !harmlessOptions.test(name));
-    if (unknown !== undefined) refuseUnknown(`does not know the option ${unknown} of duplicate`);
+    const unknown = Object.keys(others).filter((name) => !harmlessOptions.test(name));
+    ignoreOptions(others, unknown, "duplicate");
     // A client of `ioredis` connects by itself.
     return Reflect.construct(this.constructor, [this.#server, "status" in this, Boolean(others["lazyConnect"])]);
   }

@@ -27,13 +27,15 @@ export function refuseMembers(owner: object, names: readonly string[], client: s
     Object.defineProperty(owner, name, { get: () => refuseUnknown(`does not know ${name} of ${client}`) });
 }
 
-/** Refuses a listener for events that only the real client emits. */
-export function refuseEvents(emitter: NodeJS.EventEmitter, events: RegExp, client: string): void {
+/** The real client has these options, and the fake goes on without them. The verdict names those that are set. */
+export function ignoreOptions(options: unknown, names: readonly string[], owner: string): void {
+  for (const name of names)
+    if (Object(options)[name] !== undefined) running.machine?.noteIgnored(`the option ${name} of ${owner}`);
+}
+
+/** Only the real client emits these events. The verdict names those that have a listener. */
+export function ignoreEvents(emitter: NodeJS.EventEmitter, events: RegExp, client: string): void {
   emitter.on("newListener", (event: unknown) => {
-    if (events.test(String(event)))
-      refuseUnknown(
-        `never emits the event ${String(event)} of ${client}`,
-        "Remove the listener, or use a fake of your own.",
-      );
+    if (events.test(String(event))) running.machine?.noteIgnored(`the event ${String(event)} of ${client}`);
   });
 }

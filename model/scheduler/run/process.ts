@@ -68,6 +68,15 @@ function wrapReason(reason: unknown): unknown {
   return Object.assign(error, { name: "UnhandledPromiseRejection", code: "ERR_UNHANDLED_REJECTION" });
 }
 
+function adviseOnEscape(what: string): string {
+  const load = "Load it with loadUnderControl(() => import(…)).";
+  if (!what.startsWith("real I/O")) return `The code has kept the function since it was loaded. ${load}`;
+  const fake =
+    "Put it behind a method of the shared object, and use a fake there. Let a logger write to the standard output.";
+  if (!what.includes("FSREQ")) return fake;
+  return `If this is readFile or readdir, the code has kept the function since it was loaded. ${load}\nOtherwise: ${fake}`;
+}
+
 export class SimulatedProcess implements Machine {
   /** Its number in schedules and traces. A replacement gets the next free one. */
   readonly id: number;
@@ -197,14 +206,16 @@ export class SimulatedProcess implements Machine {
   }
 
   escape(what: string, stack: Error = captureStack()): void {
-    const remedy = what.startsWith("real I/O")
-      ? "Put it behind a method of the shared object, and use a fake there. Let a logger write to the standard output."
-      : "The code has kept the function since it was loaded. Load it with loadUnderControl(() => import(…)).";
+    const remedy = adviseOnEscape(what);
     this.#timeline.refusal ??= { code: "scheduler-escape", process: this.id, what: `uses ${what}`, remedy, stack };
   }
 
   refuse(code: string, what: string, remedy: string): void {
     this.#timeline.refusal ??= { code, process: this.id, what, remedy, stack: captureStack() };
+  }
+
+  noteIgnored(what: string): void {
+    this.#timeline.ignored.add(what);
   }
 
   /** @param status - is given if the code itself exits */

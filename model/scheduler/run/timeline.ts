@@ -96,6 +96,8 @@ export class Timeline {
   failure: string | null = null;
   /** The first use of something that the scheduler does not control. */
   refusal: Refusal | null = null;
+  /** The options and events that a fake has ignored. */
+  readonly ignored: Set<string> = new Set();
   /** The last one is due first. */
   readonly tasks: Task[] = [];
   readonly #counts: Map<string, { count: number }>[] = [];

@@ -49,10 +49,6 @@ export function watchEventLoop(): () => void {
   };
 }
 
-/** A kept `exit` of Node is simulated. But Vitest has put its own in that place, which only throws. */
-const { exit } = mainGlobal.process;
-const isNodesExit = String(exit).includes("reallyExit");
-
 /** The functions that code may have kept in a variable before they were replaced. */
 const originals: readonly (readonly [what: string, original: unknown])[] = [
   ["a real clock (Date.now)", Date.now],
@@ -60,7 +56,6 @@ const originals: readonly (readonly [what: string, original: unknown])[] = [
   ["a real clock (process.hrtime)", process.hrtime],
   ["a real clock (process.hrtime.bigint)", process.hrtime.bigint],
   ["real random numbers (Math.random)", Math.random],
-  ...(isNodesExit ? [] : [["the exit of the test runner (process.exit)", exit] as const]),
 ];
 
 /**
@@ -75,12 +70,7 @@ export function watchOriginals(): () => void {
   // A plain name, since `globalThis` and `Symbol` mean something else within the functions of Node.
   const exposed = "interregnumOriginals";
   const report = (index: number): boolean => {
-    if (running.machine === null) return false;
-    const [what, original] = originals[index]!;
-    const stack = captureStack();
-    // The message must name the caller, and not a line of the test runner.
-    if (original === exit) Error.captureStackTrace(stack, exit);
-    running.machine.escape(what, stack);
+    running.machine?.escape(originals[index]![0]);
     return false;
   };
   for (const owner of [globalThis, mainGlobal]) Reflect.set(owner, exposed, { originals, report });

@@ -8,6 +8,8 @@ import os from "node:os";
 import promises from "node:timers/promises";
 import { format, promisify, types } from "node:util";
 import { BroadcastChannel, MessagePort } from "node:worker_threads";
+import { isExiting } from "./exit-guard.ts";
+import { fileReplacements } from "./files.ts";
 import { type Machine, mainGlobal, type Replacement, running } from "./machine.ts";
 import { ownNames } from "./own-globals.ts";
 import { randomReplacements } from "./random.ts";
@@ -36,29 +38,12 @@ function guardCallback(machine: Machine, callback: AnyFunction, args: readonly u
   };
 }
 
-/** Whether {@link emitEvent} handles an event, and does not pass it on to the real process. */
-function isSimulatedEvent(machine: Machine, name: string): boolean {
-  if (name === "unhandledRejection" || name === "rejectionHandled") return true;
-  if (name === "exit" && Reflect.get(mainGlobal.process, "_exiting")) return true;
-  return name !== "warning" && machine.events.listenerCount(name) > 0;
-}
-
 function emitEvent(machine: Machine, name: string, ...args: unknown[]): unknown {
   if (name === "unhandledRejection") machine.raise(args[0], args[1]);
   if (name === "unhandledRejection" || name === "rejectionHandled") return true;
-  if (name === "exit") divertRealExit(machine, Number(args[0] ?? 0));
   // Node emits many warnings only once, so a replay would differ if a process saw them.
-  return (name !== "warning" && emitOwn(machine, name, args)) || emit.call(mainGlobal.process, name, ...args);
-}
-
-/**
- * A module may have kept the real `process.exit` since it was loaded. That would end the test, perhaps with success.
- * Node first sets `_exiting` and emits `exit`, so a throw at that point prevents it.
- */
-function divertRealExit(machine: Machine, status: number): void {
-  if (!Reflect.get(mainGlobal.process, "_exiting")) return;
-  Reflect.set(mainGlobal.process, "_exiting", false);
-  exitProcess(machine, status);
+  const isReal = name === "warning" || isExiting();
+  return (!isReal && emitOwn(machine, name, args)) || emit.call(mainGlobal.process, name, ...args);
 }
 
 function emitOwn(machine: Machine, name: string, args: readonly unknown[]): boolean {
@@ -142,6 +127,7 @@ function forbid(owner: object, ...names: readonly string[]): Replacement[] {
 const replacements: readonly Replacement[] = [
   ...timerReplacements,
   ...randomReplacements,
+  ...fileReplacements,
   [Date, "now", (machine) => machine.wallMs()],
   [performance, "now", (machine) => machine.steadyMs()],
   [process.hrtime, "bigint", (machine) => BigInt(Math.round(machine.steadyMs() * 1e6))],
@@ -159,7 +145,6 @@ const replacements: readonly Replacement[] = [
   [os, "hostname", (machine) => `host-${machine.id}`],
   [process, "exit", exitProcess],
   [process, "reallyExit", exitProcess],
-  [process, "abort", (machine) => exitProcess(machine, 128 + os.constants.signals.SIGABRT)],
   [process.stdout, "write", writeOutput],
   [process.stderr, "write", writeOutput],
   catchOutput("write"),
@@ -246,38 +231,6 @@ function replaceProperty(owner: object, name: string, by: PropertyDescriptor): v
   undoing.push(() => (before ? Object.defineProperty(owner, name, before) : Reflect.deleteProperty(owner, name)));
 }
 
-/**
- * Packages such as signal-exit put back the `emit` that they found when they were loaded. Errors and exits would then
- * reach the real process. The real `emit` looks for its listeners in `_events`, so they are diverted there, too.
- */
-function divertListeners(owner: object): void {
-  let real: object = Reflect.get(owner, "_events");
-  const divert = (machine: Machine): object =>
-    new Proxy(real, {
-      get: (_, name: string) =>
-        isSimulatedEvent(machine, name) ? emitEvent.bind(null, machine, name) : Reflect.get(real, name),
-      set: (_, name: string, listeners) => isSimulatedEvent(machine, name) || Reflect.set(real, name, listeners),
-    });
-  undoing.push(() => Reflect.set(owner, "_events", real));
-  replaceProperty(owner, "_events", {
-    get: () => (running.machine === null ? real : divert(running.machine)),
-    set(value: object) {
-      real = value;
-    },
-  });
-}
-
-/** Those packages also put back the undocumented `reallyExit`, which emits nothing. So that assignment is ignored. */
-function protectReallyExit(owner: object): void {
-  let method: unknown = Reflect.get(owner, "reallyExit");
-  replaceProperty(owner, "reallyExit", {
-    get: () => method,
-    set(value: unknown) {
-      if (running.machine === null) method = value;
-    },
-  });
-}
-
 /** Replaces the globals. Each call needs a call of `restoreGlobals`, even if it throws. */
 export function replaceGlobals(): void {
   if (users++ > 0) return;
@@ -286,10 +239,6 @@ export function replaceGlobals(): void {
     replaceProperty(globalThis, name, { value: Reflect.get(globalThis, name), writable: true });
   for (const each of [...replacements, ...listTemporalReplacements()]) {
     replaceProperty(each[0], each[1], { value: createDispatcher(each), writable: true });
-  }
-  for (const owner of new Set([process, mainGlobal.process])) {
-    divertListeners(owner);
-    protectReallyExit(owner);
   }
   replaceProperty(globalThis, "Date", { value: createDate(), writable: true });
   replaceProperty(Date.prototype, "constructor", { value: Date, writable: true });

@@ -37,6 +37,8 @@ export interface Machine {
   escape(what: string, stack?: Error): void;
   /** Ends the check without a verdict. `what` follows the name of the process. */
   refuse(code: string, what: string, remedy: string): void;
+  /** Called when a fake goes on without something that the real client has. The verdict names it. */
+  noteIgnored(what: string): void;
 }
 
 /**

@@ -5,10 +5,11 @@ import { describeDeviation, type Schedule } from "../run/schedule.ts";
 import type { Timeline } from "../run/timeline.ts";
 import { readRealMs, runUnderControl } from "../runtime/control.ts";
 import { watchOriginals } from "../runtime/escapes.ts";
+import { guardExit } from "../runtime/exit-guard.ts";
 import { loadInspector } from "../runtime/inspector.ts";
 import { listTolerated } from "./expected.ts";
 import { completeOptions, type Options, type SearchOptions } from "./options.ts";
-import { type Counterexample, createReport, type ElectionReport } from "./report.ts";
+import { type Counterexample, createReport, type ElectionReport, listCaveats } from "./report.ts";
 import { Runner, relearn, type Tolerance } from "./runner.ts";
 import { Search } from "./search.ts";
 import { identify, otherRows, type Row, Table } from "./table.ts";
@@ -24,12 +25,12 @@ const longRunPatience = 50;
  * or a real clock, `scheduler-boundary` for an ambiguous call, `scheduler-replay` for a replay that differs, `scheduler-endless` for an endless loop
  */
 export async function exploreElection<Shared>(election: Election<Shared> & SearchOptions): Promise<ElectionReport> {
-  const report = await searchPatiently(election);
+  const report = await searchAndWarn(election);
   const isOpen =
     report.safety === "fenced" && election.safety === undefined && (election.replay ?? election.table) === undefined;
   if (!isOpen) return report;
   const { diagram: _, ...rest } = election;
-  const { safety, leaderReturns, counterexample, text } = await searchPatiently({ ...rest, safety: "fenced" });
+  const { safety, leaderReturns, counterexample, text } = await searchAndWarn({ ...rest, safety: "fenced" });
   const haveEpochsFailed =
     counterexample?.claim === builtInClaims.fenced || counterexample?.claim === builtInClaims.rises;
   return {
@@ -38,6 +39,17 @@ export async function exploreElection<Shared>(election: Election<Shared> & Searc
     leaderReturns,
     text: `${report.text}\n\nWith safety: "fenced":\n${text}`,
   };
+}
+
+/** Tests seldom look at the text of a pass, so what makes a pass doubtful is also printed. */
+async function searchAndWarn<Shared>(election: Election<Shared> & SearchOptions): Promise<ElectionReport> {
+  const report = await guardExit(
+    () => searchPatiently(election),
+    ({ counterexample }) => counterexample !== null,
+  );
+  if (report.counterexample !== null) return report;
+  for (const caveat of listCaveats(report, election.budgetMs)) console.warn(`interregnum: ${caveat}`);
+  return report;
 }
 
 /** The time limit is one of real time. If other programs have used that up, the search begins again with a longer one. */
@@ -208,7 +220,7 @@ class Check {
  * @throws Error with the trace and the way to replay it, if a claim is violated. Its `cause` is the report
  */
 export async function checkElection<Shared>(election: Election<Shared> & SearchOptions): Promise<ElectionReport> {
-  const report = await searchPatiently(election);
+  const report = await searchAndWarn(election);
   if (report.counterexample === null) return report;
   throw Object.defineProperty(new Error(report.text), "cause", { value: report });
 }

@@ -32,6 +32,8 @@ export interface ElectionReport {
   readonly isCutShort: boolean;
   /** The faults that no run has had: they were not asked for, or the code gave no occasion. */
   readonly notTried: readonly string[];
+  /** The options and events of a client that a fake has ignored, if there are any. */
+  readonly ignored?: readonly string[];
   /** The claims that some run has checked. A claim of yours that is missing here was never reached. */
   readonly checked: readonly string[];
   /** With `table`: a row for each kind of deviation that was tried. */
@@ -65,14 +67,16 @@ export function createReport(options: Options, findings: Findings): ElectionRepo
   const notTried = knownFaults.filter((fault) => !search.tried.has(fault));
   const tried = count(search.schedules, "schedule");
   const scope = `${tried} (${describeScope(options, search)})`;
-  const leftOut = options.replay === undefined ? describeLeftOut(options, findings, notTried) : [];
+  const ignored = [...search.ignored];
+  const caveats = listCaveats({ isCutShort, ignored }, options.budgetMs);
+  const leftOut = [...caveats, ...(options.replay === undefined ? describeLeftOut(options, findings, notTried) : [])];
   const failure = counterexample === null ? [] : describeCounterexample(counterexample, tried, options, safety);
   const passed = [`No claim is violated in ${scope}. Leaders at a time: ${safety}.`, ...leftOut];
   const lines =
     rows === undefined
       ? counterexample === null
         ? passed
-        : failure
+        : [...failure, ...caveats]
       : [...failure, ...(failure.length > 0 ? [""] : []), ...describeRows(rows, scope), ...leftOut];
   return {
     safety,
@@ -81,11 +85,24 @@ export function createReport(options: Options, findings: Findings): ElectionRepo
     isThinned,
     isCutShort,
     notTried,
+    ...(ignored.length > 0 && { ignored }),
     checked: [...search.checked].sort(),
     ...(rows && { rows }),
     counterexample,
     text: lines.join("\n"),
   };
+}
+
+/** The sentences about what the search has left out although the test has asked for it. */
+export function listCaveats(
+  { isCutShort, ignored = [] }: Pick<ElectionReport, "isCutShort" | "ignored">,
+  budgetMs = 0,
+): readonly string[] {
+  return [
+    isCutShort &&
+      `The search is incomplete: it ended after ${count(budgetMs, "millisecond")} (budgetMs). An unfinished search can miss a bug that a faster machine finds, so limit walks, mostDelays or faults instead.`,
+    ignored.length > 0 && `The fake ignores ${printable(ignored.join(", "))}. The verdict is for code without that.`,
+  ].filter((line) => line !== false);
 }
 
 function describeScope(
@@ -102,7 +119,7 @@ function describeScope(
 }
 
 function describeLeftOut(
-  { faults, budgetMs, processes, table }: Options,
+  { faults, processes, table }: Options,
   { search, immediate }: Findings,
   notTried: readonly string[],
 ): readonly string[] {
@@ -110,9 +127,6 @@ function describeLeftOut(
   const list = (heading: string, names: readonly string[]): readonly string[] =>
     names.length === 0 ? [] : [`${heading}: ${printable(names.join(", "))}.`];
   return [
-    ...(search.isCutShort
-      ? [`The search is incomplete: it ended after ${count(budgetMs, "millisecond")} (budgetMs).`]
-      : []),
     ...list(
       "Not tried, since faults does not name them",
       notTried.filter((fault) => !isAsked(fault)),

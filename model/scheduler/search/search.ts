@@ -33,6 +33,7 @@ export class Search {
   readonly tried: Set<string> = new Set();
   /** Is called with each run that is recorded. */
   onRun: (run: Timeline) => void = () => {};
+  readonly ignored: Set<string> = new Set();
   readonly checked: Set<string> = new Set();
   readonly violated: Set<string> = new Set();
   readonly #options: Options;
@@ -117,6 +118,7 @@ export class Search {
   record(run: Timeline): boolean {
     for (const claim of run.checked) this.checked.add(claim);
     for (const claim of run.violated.keys()) this.violated.add(claim);
+    for (const what of run.ignored) this.ignored.add(what);
     for (const { kind } of run.taken) this.tried.add(generalize(kind));
     if (run.schedule.startsMs !== undefined) this.apart += 1;
     this.hasKeptOrder ||= run.heldUp.other || (run.heldUp.fetch && this.#options.isAlwaysOrdered);

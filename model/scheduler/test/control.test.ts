@@ -4,13 +4,14 @@
  * @module-tag long
  */
 import crypto from "node:crypto";
-import { openSync, writeFileSync } from "node:fs";
+import fs, { openSync, writeFileSync } from "node:fs";
 import { access } from "node:fs/promises";
 import { Socket } from "node:net";
 import { devNull } from "node:os";
 import timers from "node:timers/promises";
+import { promisify } from "node:util";
 import { gunzipSync, gzip, gzipSync } from "node:zlib";
-import { afterEach, expect, test } from "vitest";
+import { afterEach, expect, onTestFinished, test, vi } from "vitest";
 import { type ElectionReport, exploreElection, loadUnderControl, type SearchOptions } from "../../testing/index.ts";
 
 const readGlobals = (): unknown[] => [
@@ -20,6 +21,8 @@ const readGlobals = (): unknown[] => [
   ...[process.pid, process.on, fetch, openSync, Socket.prototype.write],
   process.hasUncaughtExceptionCaptureCallback(),
 ];
+// The first check that fails leaves the guard of the exit status in `process.emit`.
+await exploreElection({ leaseMs: 100, process: () => ({ leads: () => true }) });
 const before = readGlobals();
 afterEach(() => expect(readGlobals().filter((each, i) => each !== before[i])).toEqual([]));
 
@@ -43,7 +46,7 @@ const here = /control\.test\.ts:\d+/.source;
 const kept = {
   ...{ setInterval, setImmediate, clearTimeout, sleep: timers.setTimeout },
   ...{ now: Date.now, steady: performance.now.bind(performance), random: Math.random },
-  ...{ randomBytes: crypto.randomBytes, randomUUID: crypto.randomUUID, exit: process.exit },
+  ...{ randomBytes: crypto.randomBytes, randomUUID: crypto.randomUUID },
 };
 const socket = new Socket();
 
@@ -59,13 +62,33 @@ test.each([
   ["a real clock \\(Date.now\\)", () => kept.now() > 0, false],
   ["a real clock \\(performance.now\\)", () => kept.steady() > 0, false],
   ["real random numbers \\(Math.random\\)", () => kept.random() < 1, false],
-  ["the exit of the test runner \\(process.exit\\)", () => kept.exit(1), true],
-  ["the exit of the test runner \\(process.exit\\)", () => (async () => kept.exit(1))().catch(() => {}), false],
 ])("There is no verdict if the code uses %s", async (what, code, isRare) => {
   await expect(explore(code, isRare)).rejects.toMatchObject({
     code: "scheduler-escape",
     message: expect.stringMatching(new RegExp(`^no verdict: process 1 uses ${what} at .*${here}\n`)),
   });
+});
+
+const ownFile = new URL(import.meta.url);
+const readUnderControl = await loadUnderControl(() => promisify(fs.readFile));
+
+test.each<[string, () => Promise<unknown>, string]>([
+  ["a promise", () => fs.promises.readFile(ownFile, "utf8"), "ownFile"],
+  ["a callback", () => new Promise((resolve) => fs.readFile(ownFile, (_, bytes) => resolve(bytes))), "ownFile"],
+  ["a function that was kept under control", () => readUnderControl(ownFile), "ownFile"],
+  ["a wrong path", () => readUnderControl(new URL("none", ownFile)).catch(String), "ENOENT"],
+  ["a folder", () => fs.promises.readdir(new URL(".", ownFile)), "control.test.ts"],
+])("A read with %s gives a verdict, even if its result is kept for later runs", async (_, read, text) => {
+  let found: unknown;
+  const { counterexample } = await explore(async () => void (found ??= await read()));
+  expect([counterexample, String(found)]).toEqual([null, expect.stringContaining(text)]);
+});
+
+test("A search says so if budgetMs ends it, and only then", async () => {
+  const warn = vi.spyOn(console, "warn").mockImplementation(() => {});
+  onTestFinished(() => warn.mockRestore());
+  for (const budgetMs of [1, 600_000]) await explore(() => {}, false, { budgetMs, walks: 50 });
+  expect(warn.mock.calls).toEqual([[expect.stringMatching(/incomplete: it ended after 1 millisecond .*walks/)]]);
 });
 
 test("Synchronous compression is no I/O", async () => {

@@ -1,6 +1,6 @@
 // @module-tag long
 /** What the fakes refuse, and when they tell of a lost connection. `impl/hosts/test/stores` has the real clients. */
-import { describe, expect, test } from "vitest";
+import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { exploreElection, type FakePg, fakePostgres, loadFakeRedis } from "../../testing/index.ts";
 
 type Client = Record<string, (...args: unknown[]) => unknown>;
@@ -13,16 +13,13 @@ const fakes = {
 
 test.each<[keyof typeof fakes, string, unknown[], string]>([
   ["ioredis", "hkeys", ["a"], "method hkeys"],
-  ["ioredis", "on", ["monitor", () => {}], "event monitor"],
   ["ioredis", "subscribe", ["a"], "method subscribe"],
-  ["ioredis", "duplicate", [{ commandTimeout: 5 }], "option commandTimeout"],
   ["ioredis", "set", ["a", "b", "IFEQ", "c"], "option IFEQ"],
   ["redis", "zRangeWithScores", ["a"], "method zRangeWithScores"],
   ["redis", "set", ["a", "b", { nx: true }], "option nx"],
   ["redis", "set", ["a", "b", "PX", 5], "arguments of set"],
   ["redis", "eval", ["return 1", { args: [] }], "option args"],
   ["pg", "escapeLiteral", ["a"], "method escapeLiteral"],
-  ["pg", "query", [{ text: "select 1", query_timeout: 5 }], "option query_timeout"],
 ])(
   "With the fake of %s, %s%j gives no verdict, even if the code catches the error",
   async (name, method, args, word) => {
@@ -36,6 +33,27 @@ test.each<[keyof typeof fakes, string, unknown[], string]>([
     await expect(report).rejects.toMatchObject({ code: "scheduler-fake", message: expect.stringContaining(word) });
   },
 );
+
+test.each<[keyof typeof fakes, string, unknown[], string]>([
+  ["ioredis", "on", ["monitor", () => {}], "event monitor"],
+  ["ioredis", "duplicate", [{ commandTimeout: 5 }], "option commandTimeout"],
+  ["pg", "query", [{ text: "select 1", query_timeout: 5 }], "option query_timeout"],
+  ["redis", "duplicate", [{ socket: { reconnectStrategy: false } }], "option socket"],
+  ["redis", "sendCommand", [["PING"], { asap: true }], "option asap"],
+])("With the fake of %s, %s%j gives a verdict that says what is ignored", async (name, method, args, word) => {
+  const warn = vi.spyOn(console, "warn").mockImplementation(() => {});
+  onTestFinished(() => warn.mockRestore());
+  const { text, ignored } = await exploreElection<unknown>({
+    ...{ leaseMs: 100, processes: 1, faults: [], walks: 0, shared: fakes[name] },
+    async process(client, { id }) {
+      await (client as Client)["connect"]!();
+      await (client as Client)[method]!(...args);
+      return { leads: () => id === 1 };
+    },
+  });
+  expect(text).toMatch(new RegExp(`^No claim is violated.*\nThe fake ignores the ${word}`));
+  expect([ignored, warn.mock.calls.flat()]).toEqual(Array(2).fill([expect.stringContaining(word)]));
+});
 
 test.each([
   [20, null],
@@ -55,7 +73,9 @@ test.each([
 });
 
 test("An option of pg is also refused within an address", () => {
-  expect(() => new (fakePostgres().Client)("postgres://db/jobs?options=-c%20lock_timeout=5")).toThrow(/option options/);
+  expect(() => new (fakePostgres().Client)("postgres://db/jobs?options=-c%20idle_session_timeout=5")).toThrow(
+    /option options/,
+  );
 });
 
 test.each(["$1, 1", "$1::int"])("A key of pg that does not fit into (%s) is refused", async (key) => {

@@ -3,28 +3,19 @@
 import { readFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { describe, expect, onTestFinished, test } from "vitest";
-import { checkElection, type Election, exploreElection, type SearchOptions } from "../../index.ts";
+import { checkElection, exploreElection } from "../../index.ts";
 import { corpus } from "../mistakes/corpus.ts";
 import { emptyTable } from "../mistakes/sql.ts";
 import { isMissing } from "./elections.ts";
 
 const require = createRequire(import.meta.url);
 
-/** Runs the program of the manual with a change, and a search that does not depend on the speed of the machine. */
+/** Runs the program of the manual with a change. */
 async function runExample(change: (code: string) => string): Promise<void> {
   const page = readFileSync(new URL("../../../../docs/check/fakes.md", import.meta.url), "utf8");
   const code = /```js\n(import \{ PGlite.+?)```/s.exec(page)![1]!.replace(/^import .*/gm, "");
-  const check = (election: Election<unknown> & SearchOptions): Promise<unknown> =>
-    checkElection({
-      ...election,
-      budgetMs: 600_000,
-      processes: 2,
-      faults: ["crash", "late reply"],
-      mostDelays: 1,
-      walks: 0,
-    });
   const run = new Function("PGlite", "checkElection", `return (async () => {${change(code)}})()`);
-  await run(require("@electric-sql/pglite").PGlite, check);
+  await run(require("@electric-sql/pglite").PGlite, checkElection);
 }
 
 describe.skipIf(isMissing)("With PGlite", () => {
