@@ -61,13 +61,25 @@ export interface PartialCluster<V extends Vocabulary = Vocabulary> extends Omit<
  * Its `init` takes `null` for an empty disk, too. It throws a RangeError if the algorithm cannot work with the cluster,
  * for example if `self` is `"1"` and `processes` is `[1, 2, 3]`.
  */
-export type ProtocolWithDefaults<V extends Vocabulary = Vocabulary> = {
+export interface ProtocolWithDefaults<V extends Vocabulary = Vocabulary> extends Protocol<V> {
   /** The state in which a process starts, or restarts with its durable value. */
-  init(cluster: PartialCluster<V>, durable?: V["Durable"] | null): V["State"];
+  init<const C, D>(cluster: GivenCluster<C, V>, durable?: Also<D, null | V["Durable"], V["Durable"]>): V["State"];
   /** The reaction to one event, an atomic step. */
-  step(cluster: PartialCluster<V>, state: V["State"], event: Event<V>): Step<V>;
+  step<const C>(cluster: GivenCluster<C, V>, state: V["State"], event: Event<V>): Step<V>;
   /** The leader as this process knows it. */
-  leadership(cluster: PartialCluster<V>, state: V["State"]): Leadership;
+  leadership<const C>(cluster: GivenCluster<C, V>, state: V["State"]): Leadership;
   /** The duration of each timer in ticks. */
-  timers(cluster: PartialCluster<V>): Readonly<Record<V["Timer"], Ticks>>;
-} & Protocol<V>;
+  timers<const C>(cluster: GivenCluster<C, V>): Readonly<Record<V["Timer"], Ticks>>;
+}
+
+/** @inline */
+type GivenCluster<C, V extends Vocabulary> = Also<C, PartialCluster<V>, Cluster<V>>;
+
+/**
+ * A caller may give a `Loose` value, while a function that replaces the method still sees a `Strict` one. So a wrapper
+ * with the type `typeof raft` can read `cluster.parameters`, which a union or an overload would forbid.
+ *
+ * @inline
+ */
+// biome-ignore lint/suspicious/noExplicitAny: while `Given` is unknown, TypeScript ignores a branch only if it is `any`.
+type Also<Given, Loose, Strict> = Given & ([Given] extends [Loose] ? any : Strict);

@@ -21,7 +21,7 @@ export function findClusterMistake(cluster: Omit<Cluster, "parameters">, uses: r
   if (!Array.isArray(processes)) return "processes is no array\nGive all processes, such as [1, 2, 3].";
   if (isMissing(self)) return `self is ${show(self)}\nGive the number of this process, such as 1.`;
   if (processes.some(isMissing)) return `processes is ${show(processes)}\nGive a number for each process.`;
-  if (uses.includes("numbers") && (typeof self !== "number" || processes.map(Number).includes(Number.NaN))) {
+  if (uses.includes("numbers") && !areComparable(self, processes)) {
     const remedy = "This algorithm compares processes, so give numbers, such as 1 and [1, 2, 3].";
     return `self is ${show(self)}, and processes is ${show(processes)}\n${remedy}`;
   }
@@ -46,6 +46,12 @@ function findRepetition({ self, processes }: Omit<Cluster, "parameters">, uses: 
   const keepsMajority = repeated.length === 1 && repeated[0] === self && processes.length % 2 === 0;
   if (keepsMajority && !uses.includes("places")) return null;
   return `processes ${show(processes)} has ${show(repeated[0])} twice\nList each process once.`;
+}
+
+/** JavaScript compares a number with a numeral such as `"10"` rightly, but not two texts. */
+function areComparable(self: unknown, processes: readonly unknown[]): boolean {
+  if ([self, ...processes].map(Number).includes(Number.NaN)) return false;
+  return typeof self === "number" || processes.every((process) => typeof process === "number");
 }
 
 function isMissing(process: unknown): boolean {

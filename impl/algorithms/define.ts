@@ -28,7 +28,16 @@ export function defineAlgorithm<V extends Vocabulary>(definition: Definition<V>)
     }
     return protocol.init(cluster, durable);
   }
-  return { ...protocol, init };
+  const mayHaveTextAsSelf = usesList.every((use) => use === "numbers");
+  return { ...protocol, init, ...(mayHaveTextAsSelf && { step: readSenderAsNumber(protocol.step) }) };
+}
+
+/** Bully works with `self: "1"`. But a host then often passes that text on as the sender, which the reducer would ignore. */
+function readSenderAsNumber<V extends Vocabulary>(step: Protocol<V>["step"]): Protocol<V>["step"] {
+  return (cluster, state, event) => {
+    const isText = event.type === "receive" && typeof event.from === "string";
+    return step(cluster, state, isText ? { ...event, from: Number(event.from) } : event);
+  };
 }
 
 type Completion<V extends Vocabulary> = (cluster: PartialCluster<V>) => Cluster<V>;
@@ -66,9 +75,9 @@ function createCompletion<V extends Vocabulary>(definition: Definition<V>): Comp
   };
 }
 
-/** Whether this is what an empty storage gives: `undefined`, `null` or `{}`. */
+/** Whether this is what an empty storage gives: `undefined`, `null`, `false`, `""` or `{}`. */
 function isEmpty(durable: unknown): boolean {
-  if (durable === undefined || durable === null) return true;
+  if (durable === undefined || durable === null || durable === false || durable === "") return true;
   return durable.constructor === Object && Object.keys(durable).length === 0;
 }
 

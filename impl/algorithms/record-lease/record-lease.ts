@@ -40,7 +40,7 @@
 import { match, P } from "ts-pattern";
 import type { RecordLease, RecordLeaseState } from "../../../spec/algorithms/record-lease/vocabulary.ts";
 import type { Event } from "../../../spec/event.ts";
-import type { Leadership, ProtocolWithDefaults, Step } from "../../../spec/protocol.ts";
+import type { Leadership, Protocol, ProtocolWithDefaults, Step } from "../../../spec/protocol.ts";
 import type { Cluster, ProcessId } from "../../../spec/vocabulary.ts";
 import { defineAlgorithm } from "../define.ts";
 import * as requirements from "../requirements.ts";

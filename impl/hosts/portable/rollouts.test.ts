@@ -352,7 +352,7 @@ test.each([false, true])("Bad parameters are refused before the process listens 
   if (hasFile) await start([1], three, {}, 2_000);
   const refusal = { code: "option", message: expect.stringContaining("learners names the process 4") };
   await expect(start([1], three, withLearners(4))).rejects.toMatchObject(refusal);
-  expect(bus.listeners.size).toBe(0);
+  expect((bus as Bus).listeners.size).toBe(0);
 });
 
 test.each(["omni-paxos", "zookeeper"])(

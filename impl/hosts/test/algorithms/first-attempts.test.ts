@@ -32,7 +32,9 @@ function countLeaders(protocol: Protocol, { processes = three, change, disk }: A
     process.state = state;
     for (const effect of effects) {
       if (effect.type === "send") {
-        agenda.after(0.05, () => take(effect.to, { type: "receive", from: self, message: effect.message }));
+        agenda.after(0.05, () =>
+          take(effect.to, { type: "receive", from: process.cluster.self, message: effect.message }),
+        );
         continue;
       }
       const { timer } = effect;
@@ -52,7 +54,9 @@ function countLeaders(protocol: Protocol, { processes = three, change, disk }: A
   }
   return [40, 40].map((ticks) => {
     agenda.advance(ticks);
-    const leaders = [...up].filter(([self, { cluster, state }]) => protocol.leadership(cluster, state).leader === self);
+    const leaders = [...up].filter(
+      ([, { cluster, state }]) => protocol.leadership(cluster, state).leader === cluster.self,
+    );
     up.delete(leaders[0]?.[0]);
     return leaders.length;
   });
@@ -66,11 +70,11 @@ const leases = ["lease", "record-lease"];
 const voting = ["raft", "raft-log", "raft-production", "zookeeper"];
 
 describe.each<readonly [string, Attempt, worksWith: readonly string[], remedy: RegExp | undefined]>([
-  ["no parameters", {}, all, undefined],
+  ["no parameters, and false on the disk", { disk: false }, all, undefined],
   ["null as the parameters and on the disk", { change: () => ({ parameters: null }), disk: null }, all, undefined],
   ["numbers from 0, and {} on the disk", { processes: [0, 1, 2], disk: {} }, all, undefined],
   ["names", { processes: ["a", "b", "c"] }, except(...rings, ...bullies, "stoller"), /give numbers/],
-  ["self as a text", { change: (self) => ({ self: `${self}` }) }, [], /give numbers|same type/],
+  ["self as a text", { change: (self) => ({ self: `${self}` }) }, bullies, /same type/],
   ["self from a variable that is not set", { change: () => ({ self: Number.NaN }) }, [], /Give the number/],
   ["a set of processes", { change: () => ({ processes: new Set(three) }) }, [], /no array/],
   ["a process that is listed twice", { change: () => ({ processes: [1, 2, 2, 3] }) }, [...bullies, ...leases], /once/],
@@ -118,4 +122,15 @@ test("Some parameters are enough, and a misspelt one does not get a default", ()
 test("A switch of the token ring that an object leaves out stays off", () => {
   const cluster = { self: 1, processes: three, parameters: { skip: true } };
   expect(tokenRing.leadership(cluster, tokenRing.init(cluster))).toEqual({ leader: null });
+});
+
+test("A wrapper with the type of our protocol sees a whole cluster, and a caller's types are checked", () => {
+  const wrapper: typeof raftProduction = {
+    ...raftProduction,
+    init: (cluster, durable) => raftProduction.init(cluster, durable && { ...durable, term: durable.term + 1 }),
+    timers: (cluster) => ({ ...raftProduction.timers(cluster), silence: cluster.parameters.learners.length }),
+  };
+  expect(wrapper.init({ self: 1, processes: three }, null).term).toBe(0);
+  // @ts-expect-error: a process is a number.
+  expect(() => wrapper.init({ self: "1", processes: three })).toThrow(RangeError);
 });
