@@ -97,8 +97,8 @@ export function readKeys(value: object, known: readonly string[], owner: string)
 export function isHarmfulSlip(owner: object, key: string, meant: string): boolean {
   if (harmless.includes(meant)) return false;
   const type = typeof Reflect.get(owner, key);
-  // Beside a model, people keep settings and functions of their own, with names such as `config` or `initialState`.
-  const isOwnWord = findMisspelt(key, [meant]) === undefined || key === "initialState";
+  // Beside a model, people keep settings and functions of their own, such as `config`, `protocols` or `initialState`.
+  const isOwnWord = findMisspelt(key, [meant]) === undefined || key.startsWith(meant) || key === "initialState";
   if (isOwnWord && ofModels.includes(meant)) return false;
   const present: unknown = Reflect.get(owner, meant);
   if (present !== undefined && present !== null) return typeof present === type;

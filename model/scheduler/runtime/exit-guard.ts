@@ -2,7 +2,7 @@
  * Keeps the checked code from ending the real process with success. That code can reach the real `process` in many ways,
  * so this guards the one place where they all end: the status.
  *
- * A test may expect a check to fail. So after a failed check, the status 0 stays if the program has caught all errors.
+ * A test may expect a check to fail. So after a failed check, the status 0 stays if the program has caught the failure.
  */
 import { writeSync } from "node:fs";
 import { inspect } from "node:util";
@@ -12,7 +12,9 @@ const { process } = mainGlobal;
 
 let runningChecks = 0;
 let hasFailed = false;
-/** The first error that nothing has caught since a check has failed. A listener of the checked code may swallow it. */
+/** The errors of checks, and the reports of those that have failed. */
+const failures = new WeakSet<object>();
+/** The first failure that nothing has caught. A listener of the checked code may swallow it. */
 let uncaught: { readonly error: unknown } | null = null;
 
 const duringCheck = `no verdict: the real process has exited during a check
@@ -28,10 +30,10 @@ export async function guardExit<T>(check: () => Promise<T>, isFailure: (result: 
   if (runningChecks++ === 0 && !hasFailed) process.prependListener("exit", fixStatus);
   try {
     const result = await check();
-    if (isFailure(result)) noteFailure();
+    if (isFailure(result)) noteFailure(result);
     return result;
   } catch (error) {
-    noteFailure();
+    noteFailure(error);
     throw error;
   } finally {
     if (--runningChecks === 0 && !hasFailed) process.off("exit", fixStatus);
@@ -39,15 +41,22 @@ export async function guardExit<T>(check: () => Promise<T>, isFailure: (result: 
 }
 
 /** This wraps `emit`, since Node and Vitest would take a listener for one that handles the error. */
-function noteFailure(): void {
+function noteFailure(failure: unknown): void {
+  failures.add(Object(failure));
   if (hasFailed) return;
   hasFailed = true;
   const { emit } = process;
   Reflect.set(process, "emit", (...args: readonly unknown[]): unknown => {
     const [name, error] = args;
-    if (name === "uncaughtException" || name === "unhandledRejection") uncaught ??= { error };
+    const isUncaught = name === "uncaughtException" || name === "unhandledRejection";
+    if (isUncaught && tellsOfFailure(Object(error))) uncaught ??= { error };
     return Reflect.apply(emit, process, args);
   });
+}
+
+/** `checkElection` throws an error whose cause is the report. With `exploreElection`, the test makes an assertion. */
+function tellsOfFailure(error: Error): boolean {
+  return failures.has(error) || failures.has(Object(error.cause)) || error.name === "AssertionError";
 }
 
 function fixStatus(given: unknown): void {

@@ -44,7 +44,7 @@ test.each([
 test.each([
   "await Promise.all([pass(), pass()]); exit(0)",
   "await pass(() => process.emit('exit', 0))",
-  "await fail().catch(() => {})",
+  "await fail().catch(() => {}); on('unhandledRejection', () => {}); Promise.reject(new Error())",
   "await fail().catch(() => {}); await pass(); exit(0)",
 ])("The status is 0 after: %s", (program) => {
   expect(run(program)).toEqual([0, ""]);

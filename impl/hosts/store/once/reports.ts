@@ -98,7 +98,7 @@ export class Reports {
     this.#warn(
       "job",
       `the run of ${this.#job} for ${formatTime(atMs)} takes longer than its interval of ${everyMs} ms`,
-      "It goes on, and later slots wait for it. To give up a run that hangs, set maxRunMs.",
+      "It goes on, and later slots wait for it. Only maxRunMs ends a run that hangs.",
     );
   }
 

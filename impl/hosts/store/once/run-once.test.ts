@@ -343,7 +343,10 @@ test("A run that hangs is aborted at its limit, given up, and recorded as failed
   expect([log, b.result]).toEqual([["a starts", "a aborts", "b starts", "b ends"], "b"]);
   expect(a.result).toMatch(/still runs 6000 ms after its signal has aborted/);
   expect(errors).toEqual([expect.stringMatching(/has taken 78000 ms/), a.result, "Error: late"]);
-  expect(warnings).toEqual([expect.stringMatching(/has not ended, so the slot .* waits/)]);
+  expect(warnings).toEqual([
+    expect.stringMatching(/longer than its interval/),
+    expect.stringMatching(/has not ended, so the slot .* waits/),
+  ]);
 });
 
 test("A run that takes longer than its interval keeps its lease, and is reported", async () => {

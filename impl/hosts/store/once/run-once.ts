@@ -266,10 +266,9 @@ class OnceRunner<Value> {
     const work = this.#work;
     const { signal } = this.#controller;
     const { everyMs, maxRunMs, onError } = this.#settings;
-    const isUnlimited = maxRunMs === Number.POSITIVE_INFINITY;
     const cancelReport =
-      everyMs > 0 && isUnlimited ? this.#clock.arm(everyMs, () => this.#reports.noteLongRun()) : null;
-    const cancelLimit = isUnlimited ? null : this.#clock.arm(maxRunMs, () => this.#reachLimit());
+      everyMs > 0 && everyMs < maxRunMs ? this.#clock.arm(everyMs, () => this.#reports.noteLongRun()) : null;
+    const cancelLimit = Number.isFinite(maxRunMs) ? this.#clock.arm(maxRunMs, () => this.#reachLimit()) : null;
     let hasFailed = false;
     try {
       const value = await work({ epoch, signal });

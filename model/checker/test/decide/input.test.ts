@@ -107,6 +107,7 @@ describe.each([explore, decide])("%o", (search) => {
     [{ config: same }, {}],
     [{ configuration: { heartbeatMs: 100 } }, {}],
     [{ initialState: same }, {}],
+    [{ protocols: {} }, {}],
     [{ rounds: 3 }, {}],
     [{ epoch: 1 }, {}],
     [{ story: "an outage" }, {}],
