@@ -63,7 +63,10 @@ export interface PartialCluster<V extends Vocabulary = Vocabulary> extends Omit<
  */
 export interface ProtocolWithDefaults<V extends Vocabulary = Vocabulary> extends Protocol<V> {
   /** The state in which a process starts, or restarts with its durable value. */
-  init<const C, D>(cluster: GivenCluster<C, V>, durable?: Also<D, null | V["Durable"], V["Durable"]>): V["State"];
+  init<const C, D>(
+    cluster: GivenCluster<C, V>,
+    durable?: V["Durable"] | ForCallers<D, V["Durable"] | null>,
+  ): V["State"];
   /** The reaction to one event, an atomic step. */
   step<const C>(cluster: GivenCluster<C, V>, state: V["State"], event: Event<V>): Step<V>;
   /** The leader as this process knows it. */
@@ -73,13 +76,24 @@ export interface ProtocolWithDefaults<V extends Vocabulary = Vocabulary> extends
 }
 
 /** @inline */
-type GivenCluster<C, V extends Vocabulary> = Also<C, PartialCluster<V>, Cluster<V>>;
+type GivenCluster<C, V extends Vocabulary> = Cluster<V> | ForCallers<C, PartialCluster<V> & WithoutOtherKeys<C, V>>;
 
 /**
- * A caller may give a `Loose` value, while a function that replaces the method still sees a `Strict` one. So a wrapper
- * with the type `typeof raft` can read `cluster.parameters`, which a union or an overload would forbid.
+ * A default must not take the place of something that is misspelt.
+ *
+ * @inline
+ */
+type WithoutOtherKeys<C, V extends Vocabulary> = { readonly [Key in Exclude<keyof C, keyof Cluster>]: never } & {
+  readonly parameters?: C extends { readonly parameters: infer Given extends object }
+    ? { readonly [Key in Exclude<keyof Given, keyof V["Parameters"]>]: never }
+    : unknown;
+};
+
+/**
+ * A further type that a caller may give, and that a function which replaces the method does not see. So a wrapper with
+ * the type `typeof raft` can read `cluster.parameters`, which a plain union or an overload would forbid.
  *
  * @inline
  */
 // biome-ignore lint/suspicious/noExplicitAny: while `Given` is unknown, TypeScript ignores a branch only if it is `any`.
-type Also<Given, Loose, Strict> = Given & ([Given] extends [Loose] ? any : Strict);
+type ForCallers<Given, Allowed> = Given & ([Given] extends [Allowed] ? any : never);

@@ -18,13 +18,13 @@ export function defineAlgorithm<V extends Vocabulary>(definition: Definition<V>)
   const protocol = defaults === undefined ? bare : supplyDefaults(bare, createCompletion(definition));
 
   function init(cluster: Cluster<V>, durable?: V["Durable"]): V["State"] {
-    const mistake = findClusterMistake(cluster, usesList);
+    const mistake = findClusterMistake(cluster, usesList) ?? findMisplaced(cluster, defaults);
     if (mistake !== null) refuse(protocol, mistake);
-    if (isEmpty(durable)) return protocol.init(cluster);
-    // A process that stores nothing ignores what it gets.
-    if (isUnread(durable) && protocol.durable(protocol.init(cluster)) !== null) {
-      const remedy = "Give the value that durable() has returned: await it, and parse it with JSON.parse.";
-      refuse(protocol, `the stored state is still a text, a buffer or a promise\n${remedy}`);
+    const first = protocol.init(cluster);
+    if (isEmpty(durable)) return first;
+    if (!isStoredBy(protocol, cluster, protocol.durable(first), durable)) {
+      const remedy = "Give that value itself. Await a promise, take it out of a row, and read a text with JSON.parse.";
+      refuse(protocol, `the stored state is not what durable() has returned\n${remedy}`);
     }
     return protocol.init(cluster, durable);
   }
@@ -75,14 +75,38 @@ function createCompletion<V extends Vocabulary>(definition: Definition<V>): Comp
   };
 }
 
+/** Parameters under another name, or beside `self`, would silently give way to the defaults. */
+function findMisplaced({ parameters, ...others }: Cluster, defaults: unknown): string | null {
+  if (defaults === undefined || (parameters !== undefined && parameters !== null)) return null;
+  const misplaced = Object.keys(others).find((key) => /^param/i.test(key) || Object.hasOwn(Object(defaults), key));
+  return misplaced === undefined ? null : `the cluster has ${misplaced}\nGive { self, processes, parameters }.`;
+}
+
 /** Whether this is what an empty storage gives: `undefined`, `null`, `false`, `""` or `{}`. */
 function isEmpty(durable: unknown): boolean {
   if (durable === undefined || durable === null || durable === false || durable === "") return true;
   return durable.constructor === Object && Object.keys(durable).length === 0;
 }
 
-function isUnread(durable: unknown): boolean {
-  return typeof durable === "string" || ArrayBuffer.isView(durable) || typeof Object(durable).then === "function";
+/**
+ * Whether a process can have stored this value. From another one it would read nothing, and forget its votes.
+ *
+ * @param first - what it stores at its first start
+ */
+function isStoredBy<V extends Vocabulary>(
+  protocol: Protocol<V>,
+  cluster: Cluster<V>,
+  first: V["Durable"],
+  given: V["Durable"],
+): boolean {
+  // A process that stores nothing ignores what it gets.
+  if (first === null) return true;
+  if (typeof first !== "object" || typeof given !== "object") return typeof first === typeof given;
+  try {
+    return Object.keys(Object(protocol.durable(protocol.init(cluster, given)))).some((key) => key in Object(given));
+  } catch {
+    return false;
+  }
 }
 
 function refuse({ name }: { readonly name: string }, what: string): never {

@@ -43,6 +43,9 @@ export const paxos: ProtocolWithDefaults<Paxos> = defineAlgorithm<Paxos>({
   notFilled: ["backOff"],
 });
 
+/** The synod with which each epoch begins. It is the same in every cluster, so a step need not check the cluster again. */
+const newSynod: PaxosState["synod"] = { role: "acceptor", promised: 0, accepted: null };
+
 function step(cluster: Cluster<Paxos>, state: PaxosState, event: Event<Paxos>): Step<Paxos> {
   if (isMatching(anyMessage, event)) {
     if (event.message.epoch > state.epoch) return enterEpoch(cluster, state, event);
@@ -104,7 +107,7 @@ function decide(cluster: Cluster<Paxos>, state: PaxosState, event: Event<Synod>)
  * handles the message.
  */
 function enterEpoch(cluster: Cluster<Paxos>, state: PaxosState, received: Receive<Paxos>): Step<Paxos> {
-  const entered: PaxosState = { epoch: received.message.epoch, synod: synod.init(asSynod(cluster)) };
+  const entered: PaxosState = { epoch: received.message.epoch, synod: newSynod };
   const [next, ...effects] = step(cluster, entered, received);
   // A process that knew no leader keeps its timer, since it still waits for one.
   if (state.synod.role !== "learner") return [next, ...effects];
@@ -113,7 +116,7 @@ function enterEpoch(cluster: Cluster<Paxos>, state: PaxosState, received: Receiv
 
 /** The leader has fallen silent: begins the next epoch, and is the first to propose in it. */
 function succeed(cluster: Cluster<Paxos>, { epoch }: PaxosState): Step<Paxos> {
-  const begun: PaxosState = { epoch: epoch + 1, synod: synod.init(asSynod(cluster)) };
+  const begun: PaxosState = { epoch: epoch + 1, synod: newSynod };
   return decide(cluster, begun, { type: "timeout", timer: "proposal" });
 }
 

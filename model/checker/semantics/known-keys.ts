@@ -55,7 +55,7 @@ const harmless = [
 const optionalTypes: Readonly<Record<string, readonly string[]>> = {
   function: ["configurations", "initialStates", "requests", "period", "rename", "shift", "durable", "request"],
   object: ["parameters", "bounds", "epochs", "plainState", "witness", "history", "needs", "parts", "calls", "under"],
-  number: ["store", "saturation", "walks", "steps", ...budgetNames],
+  number: ["saturation", "walks", "steps", ...budgetNames],
 };
 
 /** The known name of which `typed` is probably a slip: another spelling, its beginning, or one or two wrong letters. */
@@ -96,14 +96,22 @@ export function readKeys(value: object, known: readonly string[], owner: string)
 /** Whether a key stands for `meant`, and a verdict without it would be wrong. `rounds: 3` cannot stand for `bounds`. */
 export function isHarmfulSlip(owner: object, key: string, meant: string): boolean {
   if (harmless.includes(meant)) return false;
-  const type = typeof Reflect.get(owner, key);
+  const value: unknown = Reflect.get(owner, key);
+  const type = typeof value;
   // Beside a model, people keep settings and functions of their own, such as `config`, `protocols` or `initialState`.
   const isOwnWord = findMisspelt(key, [meant]) === undefined || key.startsWith(meant) || key === "initialState";
   if (isOwnWord && ofModels.includes(meant)) return false;
+  if (isSetting(value) && ofModels.includes(meant) && !["claims", "parameters"].includes(meant)) return false;
   const present: unknown = Reflect.get(owner, meant);
   if (present !== undefined && present !== null) return typeof present === type;
   const types = Object.keys(optionalTypes).filter((each) => optionalTypes[each]!.includes(meant));
   return types.length === 0 || types.includes(type);
+}
+
+/** Whether a value is data, and neither a function nor a table of functions, as most parts of a model are. */
+function isSetting(value: unknown): boolean {
+  const parts = isRecord(value) ? Object.values(value) : [value];
+  return parts.length > 0 && parts.every((part) => typeof part !== "function");
 }
 
 function refuseKey(key: string, owner: string, meant: string): InputError {

@@ -24,7 +24,7 @@ export const paxos: Lessons = {
     change: {
       suppose: "Suppose that a process that hears of a later epoch keeps the state of its old synod.",
       in: "enterEpoch",
-      replace: ["synod.init(asSynod(cluster))", "state.synod"],
+      replace: ["newSynod", "state.synod"],
       entry: "paxos, calm",
       scenario: { timing: "asynchronous", bounds: { epoch: 2, ballot: 2 } },
       story:

@@ -91,6 +91,7 @@ describe.each<readonly [string, Attempt, worksWith: readonly string[], remedy: R
     [...bullies, ...leases],
     /this one included/,
   ],
+  ["a stored row", { disk: { value: 1 } }, [...rings, ...bullies, "itai-rodeh"], /out of a row/],
   ["a stored text", { disk: "{}" }, [...rings, ...bullies, "itai-rodeh"], /JSON.parse/],
 ])("With %s,", (_, attempt, worksWith, remedy) => {
   // A lease needs three processes for a failover.
@@ -114,9 +115,10 @@ test.each(except("raft-production", "record-lease"))("The defaults of %s are tho
 test("Some parameters are enough, and a misspelt one does not get a default", () => {
   const cluster = { self: 1, processes: three };
   expect(raftProduction.init({ ...cluster, parameters: { leaderLease: true } })).toMatchObject({ heard: true });
-  expect(() => raftProduction.init({ ...cluster, parameters: { lease: true } as object })).toThrow(
-    /no parameter lease/,
-  );
+  // @ts-expect-error: the compiler refuses this, too.
+  expect(() => raftProduction.init({ ...cluster, parameters: { preVote: true, lease: true } })).toThrow(/no parameter/);
+  // @ts-expect-error: and this.
+  expect(() => raftProduction.init({ ...cluster, leaderLease: true })).toThrow(/the cluster has leaderLease/);
 });
 
 test("A switch of the token ring that an object leaves out stays off", () => {
