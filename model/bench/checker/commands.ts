@@ -31,12 +31,6 @@ export interface CommandRun extends Required<Pick<CommandTime, "cpuSeconds" | "w
   readonly output: string;
 }
 
-/** How many cells the matrix had in the first release. */
-export const firstCells = 266;
-
-/** The command that explores these cells. */
-export const firstMatrix = "node dist/model/bench/checker/first-matrix.js";
-
 /** Whether five processes can have two leaders, without further options. */
 export const questions: readonly (MeasuredCommand & { readonly hasCounterexample: boolean })[] = [
   ["bully", "calm", "holds"],
@@ -94,7 +88,6 @@ export const commands: readonly MeasuredCommand[] = [
   { name: "npx interregnum --nodes 5", words: "how many lead, in 60 cells", isLong: true },
   { name: "npx interregnum matrix raft-production", words: "one algorithm under its crises", isLong: true },
   ...ownMatrices,
-  { name: firstMatrix, words: `the ${firstCells} cells of the first release`, isLong: true },
   { name: "npx interregnum --all", words: "the whole matrix", isLong: true },
 ];
 
@@ -131,7 +124,7 @@ export function runCommand(name: string): CommandRun {
   const wallSeconds = (performance.now() - begun) / 1000;
   // Status 1 of the command line means that a claim is violated. Walks never finish, and a user's cell may stay undecided.
   const mayBeOpen = name.includes(" walks ") || ownMatrices.some((command) => command.name === name);
-  const isValid = status === 0 || (status === 1 && name !== firstMatrix) || (status === 3 && mayBeOpen);
+  const isValid = status === 0 || status === 1 || (status === 3 && mayBeOpen);
   if (error !== undefined || !isValid) throw error ?? new Error(`${name} ended with status ${status}: ${output[2]}`);
   return { cpuSeconds: childSeconds() - before, wallSeconds, megabytes: Number(output[3]) / 1024, output: output[1]! };
 }

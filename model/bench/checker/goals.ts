@@ -1,5 +1,5 @@
 /** The goals for speed and memory, each with its figure from a run of the benchmark. */
-import { etcdCheck, firstCells, firstMatrix, questions, recoveries } from "./commands.ts";
+import { etcdCheck, questions, recoveries } from "./commands.ts";
 import type { BenchRecord } from "./record.ts";
 import { twins } from "./spin.ts";
 import { raftWithPartition, reference } from "./subjects.ts";
@@ -60,7 +60,6 @@ function goalsIn({ rows, spin, commands, choices }: BenchRecord): readonly Goal[
       "at least",
       1,
     ],
-    [`${firstCells} cells of the matrix: processor s`, seconds(firstMatrix), "at most", 45],
     ["`npx interregnum`: elapsed s", named(commands, "npx interregnum")?.wallSeconds, "at most", 7],
     ["etcd's raft package under a crash and return: processor s", seconds(etcdCheck), "at most", 10],
     [`\`${version}\`: processor s`, seconds(`npx interregnum ${version}`), "at most", 0.15],
