@@ -15,6 +15,7 @@ const benchmarks = {
   stores: withPackages("impl/hosts/test/stores", "bench.ts"),
   failover: withPackages("impl/hosts/test/stores", "bench-failover.ts"),
   spread: withPackages("impl/hosts/test/stores", "bench-spread.ts"),
+  planner: source(".ci/releases/planner.ts"),
   release: source(".ci/releases/speed.ts"),
 };
 

@@ -54,7 +54,7 @@ export const recoveries: readonly MeasuredCommand[] = ["token-ring", "bully", "r
 );
 
 /** Elections as users write them, with and without declarations. No search has a plan for them. */
-const ownMatrices: readonly MeasuredCommand[] = [
+export const ownMatrices: readonly MeasuredCommand[] = [
   ["prevote-transfer", "bounds, epochs and requests"],
   ["stale-log", "bounds and epochs"],
   ["paxos-ballots", "bounds and epochs"],
@@ -112,7 +112,7 @@ const reportMemory = `data:text/javascript,${encodeURIComponent(`
   if (isMainThread) process.on("exit", () => writeSync(3, String(process.resourceUsage().maxRSS)));`)}`;
 
 /** Runs a command once. Not through npx, which takes longer to start than the program. */
-export function runCommand(name: string): CommandRun {
+export function runCommand(name: string, cwd: string = packageRoot()): CommandRun {
   const [before, begun] = [childSeconds(), performance.now()];
   const args = [
     "--import",
@@ -120,10 +120,15 @@ export function runCommand(name: string): CommandRun {
     ...name.replace("npx interregnum", "node model/cli/bin.js").split(" ").slice(1),
   ];
   const stdio: StdioOptions = ["ignore", "pipe", "pipe", "pipe"];
-  const { error, status, output } = spawnSync(process.execPath, args, { encoding: "utf8", cwd: packageRoot(), stdio });
+  const { error, status, output } = spawnSync(process.execPath, args, {
+    encoding: "utf8",
+    cwd,
+    stdio,
+    maxBuffer: 1 << 28,
+  });
   const wallSeconds = (performance.now() - begun) / 1000;
   // Status 1 of the command line means that a claim is violated. Walks never finish, and a user's cell may stay undecided.
-  const mayBeOpen = name.includes(" walks ") || ownMatrices.some((command) => command.name === name);
+  const mayBeOpen = name.includes(" walks ") || name.includes("/elections/");
   const isValid = status === 0 || status === 1 || (status === 3 && mayBeOpen);
   if (error !== undefined || !isValid) throw error ?? new Error(`${name} ended with status ${status}: ${output[2]}`);
   return { cpuSeconds: childSeconds() - before, wallSeconds, megabytes: Number(output[3]) / 1024, output: output[1]! };
