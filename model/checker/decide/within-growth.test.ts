@@ -1,5 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { always, type Model, recoverable, send, setTimer, sometimes, type Vocabulary } from "../../../spec/index.ts";
+import preVote from "../../bench/checker/elections/prevote-transfer.ts";
 import { calmScenario, type Decision, decide, explore, judge } from "../index.ts";
 
 interface Turns extends Vocabulary {
@@ -73,6 +74,17 @@ describe("Bounds that the checker chooses", { tags: "long" }, () => {
   ])("decide nothing if %s", (_, handover, states) => {
     expect(decideWith(createModel(handover), states).verdicts).toMatchObject([{ verdict: "undecided" }]);
   });
+});
+
+test("A user who accepts the chosen bounds keeps the verdict", { tags: "long" }, () => {
+  const faults = { crashes: 1, network: "unordered" } as const;
+  const choice = { goesOnAtLimit: true, hasWalks: false, statesUntilFailover: 10_000_000 };
+  const options = { maxStates: 1_000, triesRequests: false, choice };
+  const chosen = decide(preVote, { ...calmScenario, ...faults }, options);
+  const { bounds, states } = chosen.covered!;
+  const accepted = decide(preVote, { ...calmScenario, ...faults, bounds }, options);
+  expect([bounds, chosen.verdicts[0]!.verdict]).toEqual([{ term: 2 }, "holds within bounds"]);
+  expect([judge(accepted).outcome, accepted.states]).toEqual(["passed", states]);
 });
 
 describe("A bound on a field", () => {

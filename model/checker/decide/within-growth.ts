@@ -14,6 +14,7 @@ import { Attempt, isRefusal, withOnly } from "./attempt.ts";
 import { type ChoiceOptions, isBrief, statesPerMillisecond } from "./choice-options.ts";
 import type { Decision } from "./decision.ts";
 import { raiseBounds } from "./failover.ts";
+import { isFinished } from "./judge.ts";
 import { findReplacement, isReplacedWithin } from "./replacement.ts";
 
 /** The states for all these searches together, unless the caller gives a limit. */
@@ -209,17 +210,22 @@ class RisingBounds {
   *#searchingFar(states: number): Generator<Progress, number | null> {
     // Diagrams have no limit on states, so they are used only if the caller allows more than its own limit.
     const isAllowed = this.#choice.statesUntilFailover! > (this.#options.maxStates ?? 0);
+    // It must not matter who has chosen the bounds, or a user who accepts ours would lose the verdict.
+    const isBounded = Object.keys(this.#narrow.bounds).length > 0;
     // Without ticks, all states are in one round, which can take minutes.
-    const mayUseSets = isAllowed && this.#hasBounds && this.#suitsRounds && this.#scenario.timing === "timely";
+    const mayUseSets = isAllowed && isBounded && this.#suitsRounds && this.#scenario.timing === "timely";
     const maxCells = this.#options.maxCells ?? Math.max(leastCost, states) / statesPerCell;
-    const time = states / statesPerMillisecond;
-    const inSets = mayUseSets
-      ? yield* this.#searching({ ...inRounds, maxStates: mostStatesInSets, maxCells }, time)
-      : null;
     const maxStates = Math.min(Math.ceil(states), usualMostStates);
-    const { result, milliseconds } = inSets ?? (yield* this.#searching({ maxStates, maxCells }))!;
-    if (result!.stopped !== null) return null;
-    return Math.max(leastCost, inSets === null ? result!.states : milliseconds * statesPerMillisecond);
+    const onDiagrams = { ...inRounds, maxStates: mostStatesInSets, maxCells };
+    const inSets = mayUseSets ? yield* this.#searching(onDiagrams, states / statesPerMillisecond) : null;
+    if (inSets !== null) {
+      const result = inSets.result!;
+      if (result.stopped === null) return Math.max(leastCost, inSets.milliseconds * statesPerMillisecond);
+      // Breadth first gets its turn only if it may still end within its limit.
+      if (isFinished(result) || result.states >= maxStates) return null;
+    }
+    const { result } = (yield* this.#searching({ maxStates, maxCells }))!;
+    return result!.stopped === null ? Math.max(leastCost, result!.states) : null;
   }
 
   /** Searches within the bounds, keeps the results, and raises the bounds if it has ended; `null` if diagrams refuse it. */
