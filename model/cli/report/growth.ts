@@ -9,19 +9,23 @@ import { quoted } from "./check-command.ts";
 /** The milliseconds before the warning. An exploration that ends earlier says the same in its report. */
 const patience = 2_000;
 
-/** What seems to grow, the step that makes it grow, and how to bound it. */
-export function growthInWords({ field, of, most, step, bound }: Growth): string {
-  if (field === null) {
-    return `The number of states seems to grow without end: one process has up to ${grouped(most)} messages in its inbox, and more arrive. To explore only states with up to 6 messages in flight, use --bound inflight=6.`;
-  }
+/**
+ * What seems to grow, the step that makes it grow, and the name of its bound. It advises no number: a bound that was not
+ * tested may end every run before a second process can lead.
+ */
+export function growthInWords(growth: Growth): string {
+  const { field, of, bound } = growth;
+  const name = field === null ? "inflight" : of === undefined ? (bound ?? nameBound(field)) : "depth";
+  const advice = `To limit it, use --bound ${quoted(`${name}=N`)}. N must leave room to replace a leader.`;
+  return `The number of states seems to grow without end: ${describeCause(growth)}. ${advice}`;
+}
+
+function describeCause({ field, of, most, step }: Growth): string {
+  if (field === null) return `one process has up to ${grouped(most)} messages in its inbox, and more arrive`;
   const place = { state: "the state", message: "a message", history: "a history variable" }[of ?? "state"];
   const what = field === "" ? `${place} itself` : `“${printable(field)}” in ${place}`;
   const when = step === null ? "" : ` when ${actionInWords(step)}`;
-  if (of !== undefined) {
-    return `The number of states seems to grow without end: ${what} keeps taking new values${when}. To explore only runs of up to 20 steps, use --bound depth=20.`;
-  }
-  const grows = `The number of states seems to grow without end: ${what} keeps growing, to ${grouped(most)} so far${when}.`;
-  return `${grows} To explore only values up to 3, use --bound ${quoted(`${bound ?? nameBound(field)}=3`)}.`;
+  return `${what} ${of === undefined ? `keeps growing, to ${grouped(most)} so far` : "keeps taking new values"}${when}`;
 }
 
 /** Warns once during an exploration if the state space seems to be infinite. */

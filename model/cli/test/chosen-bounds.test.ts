@@ -27,3 +27,9 @@ test("`docs` names its bound on the page", async () => {
   expect(page).toMatch(/^\| partition \| ✓\s≤ \|$/m);
   expect(page).toMatch(/all states with state&#46;seen&#46;ballot ≤ \d+/);
 });
+
+test("`check` advises no number for a bound that it has not tested", async () => {
+  const text = (await recorded(["check", ...ballots, ...few])).out.replace(/\s+/g, " ");
+  expect(text).toContain("use --bound state.seen.ballot=N. N must leave room to replace a leader.");
+  expect(text).not.toMatch(/--bound \S+=\d/);
+});
