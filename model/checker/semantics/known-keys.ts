@@ -84,28 +84,35 @@ function simplify(name: string): string {
  * @returns a sentence for each unknown key
  * @throws InputError `key-unknown` for a key that resembles a known one
  */
-export function readKeys(value: object, known: readonly string[], owner: string): readonly string[] {
+export function readKeys(
+  value: object,
+  known: readonly string[],
+  owner: string,
+  isSlip: typeof isHarmfulSlip = isHarmfulSlip,
+): readonly string[] {
   return listUnknown(value, known).map((key) => {
     const meant = findResembling(key, known);
-    if (meant !== undefined && isHarmfulSlip(value, key, meant)) throw refuseKey(key, owner, meant);
+    if (meant !== undefined && isSlip(value, key, meant)) throw refuseKey(key, owner, meant);
     const hint = meant === undefined ? "" : ` Did you mean ${shown(meant)}?`;
     return `The key ${shown(key)} of ${owner} is unknown.${hint}`;
   });
 }
 
-/** Whether a key stands for `meant`, and a verdict without it would be wrong. `rounds: 3` cannot stand for `bounds`. */
-export function isHarmfulSlip(owner: object, key: string, meant: string): boolean {
+/** Whether a key stands for `meant`, and a verdict without it would be wrong. `notes: "…"` cannot stand for `nodes`. */
+function isHarmfulSlip(owner: object, key: string, meant: string): boolean {
   if (harmless.includes(meant)) return false;
-  const value: unknown = Reflect.get(owner, key);
-  const type = typeof value;
-  // Beside a model, people keep settings and functions of their own, such as `config`, `protocols` or `initialState`.
-  const isOwnWord = findMisspelt(key, [meant]) === undefined || key.startsWith(meant) || key === "initialState";
-  if (isOwnWord && ofModels.includes(meant)) return false;
-  if (isSetting(value) && ofModels.includes(meant) && !["claims", "parameters"].includes(meant)) return false;
+  const type = typeof Reflect.get(owner, key);
   const present: unknown = Reflect.get(owner, meant);
   if (present !== undefined && present !== null) return typeof present === type;
   const types = Object.keys(optionalTypes).filter((each) => optionalTypes[each]!.includes(meant));
   return types.length === 0 || types.includes(type);
+}
+
+/** The same in a model, where people keep settings and functions of their own, such as `config` or `protocols`. */
+export function isSlipInModel(model: object, key: string, meant: string): boolean {
+  const isOwnWord = findMisspelt(key, [meant]) === undefined || key.startsWith(meant) || key === "initialState";
+  const isOwnValue = isSetting(Reflect.get(model, key)) && !["claims", "parameters"].includes(meant);
+  return !isOwnWord && !isOwnValue && isHarmfulSlip(model, key, meant);
 }
 
 /** Whether a value is data, and neither a function nor a table of functions, as most parts of a model are. */
@@ -137,7 +144,7 @@ export function listUnused(model: Model): readonly string[] {
   // A protocol may keep helpers and settings beside its functions. These are all required, so none can be misspelt.
   const others = isPlainObject(protocol) ? listUnknown(protocol, [...ofProtocols, ...ofPrograms, ...ofModels]) : [];
   const sentences = [
-    ...readKeys(model, ofModels, "the model"),
+    ...readKeys(model, ofModels, "the model", isSlipInModel),
     ...ofModels
       .filter(isMisplaced)
       .map((name) => `The protocol has ${shown(name)}: move it to the model, beside the protocol.`),

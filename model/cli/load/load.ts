@@ -6,7 +6,7 @@ import { pathToFileURL } from "node:url";
 import type { Model } from "../../../spec/model.ts";
 import { editDistance } from "../../../spec/spelling.ts";
 import { checkModel, InputError, withWitnesses } from "../../checker/index.ts";
-import { findResembling, isHarmfulSlip, optionalParts } from "../../checker/semantics/known-keys.ts";
+import { findResembling, isSlipInModel, optionalParts } from "../../checker/semantics/known-keys.ts";
 import { said } from "../../checker/util/errors.ts";
 import { listed } from "../../output/text/words.ts";
 import { isUtf16 } from "../input/read-text.ts";
@@ -90,7 +90,7 @@ function listUnusedExports(exports: Exports, model: Model, path: string): readon
       if (meant === undefined) return [];
       const problem = `export ${name} is no part of a model`;
       // A shorter name, such as `initial`, is more often that of a helper than a slip.
-      const isSlip = editDistance(name, meant) <= 1 && isHarmfulSlip(exports, name, meant);
+      const isSlip = editDistance(name, meant) <= 1 && isSlipInModel(exports, name, meant);
       if (!isSlip) return `The ${problem}. Did you mean ${meant}?`;
       throw new InputError(
         "key-unknown",

@@ -70,6 +70,8 @@ describe.each([explore, decide])("%o", (search) => {
   test.each<readonly [object, object]>([
     [{ crashs: 1 }, {}],
     [{ crash: 1 }, {}],
+    [{ request: 1 }, {}],
+    [{ bound: { depth: 1 } }, {}],
     [{ partition: 1 }, {}],
     [{ relativeEpochs: true }, {}],
     [{}, { crashes: 1 }],
