@@ -61,7 +61,7 @@ export function tokenRing({ parameters }: Cluster<TokenRing>): HostRequirements 
   return { of: "token-ring", needs: ["answers in time", "one order"], lacks };
 }
 
-/** What a process must hold back after its start, since a leader may still count on its answers from before. */
+/** What a process must hold back after a restart, since a leader may still count on its answers from before. */
 export interface StartRule {
   /** After this many ticks without answers, a leader has stepped down. */
   readonly ticks: number;

@@ -308,6 +308,8 @@ export class Member {
     const runner: Runner<Vocabulary> = new Runner(this.#protocol, this.#cluster, restricted);
     this.#runner = runner;
     this.#files.beginLog(this.#cluster, incarnation, durable, () => findResumption(this.#protocol, runner.hosted));
+    // No leader counts on a process that has never taken part.
+    if (kept?.durable === undefined) this.#restraint.end();
     this.#restraint.begin(this.#clock, this.#tickMs, (frame) => this.#guarded(() => this.#receive(frame)));
     runner.boot(incarnation, durable);
     if (this.#admission.change !== null || this.#skips.least > 0) this.#skips.note(this.#epoch() ?? 0);

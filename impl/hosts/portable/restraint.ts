@@ -1,5 +1,5 @@
 /**
- * Keeps a program that has just started from helping a candidate. Its predecessor may have answered a leader a moment
+ * Keeps a program that has just restarted from helping a candidate. Its predecessor may have answered a leader a moment
  * ago. With other settings it no longer hears that leader, which needs some ticks to notice and to step down.
  *
  * The reducer is not changed: to it, a message is late or lost. Raft's `leaderLease` has the same effect, but it cannot

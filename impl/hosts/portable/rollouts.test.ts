@@ -263,6 +263,14 @@ test("A candidate that has asked a restarted process wins as soon as that may he
   expect(listLeaders()).toEqual([1]);
 });
 
+test("At their first start, processes help a candidate at once", async () => {
+  bus = new Wire();
+  await start(three, three, { parameters: { campaign: true } }, 100);
+  open.get(1)!.ask({ type: "campaign" });
+  await advance(100);
+  expect(listLeaders()).toEqual([1]);
+});
+
 test("A handover does not wait for followers that have just restarted", async () => {
   bus = new Wire();
   await start(three, three);
