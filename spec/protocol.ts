@@ -58,25 +58,38 @@ export interface PartialCluster<V extends Vocabulary = Vocabulary> extends Omit<
  * A protocol whose parameters have defaults, as those of all algorithms of this package do.
  *
  * @remarks
- * Its `init` takes `null` for an empty disk, too. It throws a RangeError if the algorithm cannot work with the cluster,
+ * Its `init` throws a RangeError if the algorithm cannot work with the cluster,
  * for example if `self` is `"1"` and `processes` is `[1, 2, 3]`.
  */
 export interface ProtocolWithDefaults<V extends Vocabulary = Vocabulary> extends Protocol<V> {
   /** The state in which a process starts, or restarts with its durable value. */
-  init<const C, D>(
-    cluster: GivenCluster<C, V>,
-    durable?: V["Durable"] | ForCallers<D, V["Durable"] | null>,
-  ): V["State"];
+  init<const C extends object>(cluster: GivenCluster<C, V>, durable?: V["Durable"]): V["State"];
   /** The reaction to one event, an atomic step. */
-  step<const C>(cluster: GivenCluster<C, V>, state: V["State"], event: Event<V>): Step<V>;
+  step<const C extends object>(cluster: GivenCluster<C, V>, state: V["State"], event: Event<V>): Step<V>;
   /** The leader as this process knows it. */
-  leadership<const C>(cluster: GivenCluster<C, V>, state: V["State"]): Leadership;
+  leadership<const C extends object>(cluster: GivenCluster<C, V>, state: V["State"]): Leadership;
   /** The duration of each timer in ticks. */
-  timers<const C>(cluster: GivenCluster<C, V>): Readonly<Record<V["Timer"], Ticks>>;
+  timers<const C extends object>(cluster: GivenCluster<C, V>): Readonly<Record<V["Timer"], Ticks>>;
 }
 
-/** @inline */
-type GivenCluster<C, V extends Vocabulary> = Cluster<V> | ForCallers<C, PartialCluster<V> & WithoutOtherKeys<C, V>>;
+/**
+ * A caller may give a partial cluster, while a function that replaces the method still sees a whole one. So a wrapper
+ * with the type `typeof raft` can read `cluster.parameters`, which a plain union or an overload would forbid.
+ *
+ * In such a function, TypeScript evaluates this with `object` for `C`.
+ *
+ * @inline
+ */
+type GivenCluster<C, V extends Vocabulary> = Cluster<V> | (C & (C extends object ? Demanded<C, V> : never));
+
+/**
+ * Without the second places, TypeScript would take both branches for `object`, since some objects are clusters.
+ *
+ * @inline
+ */
+type Demanded<C, V extends Vocabulary> = [C, null] extends [PartialCluster<V>, unknown]
+  ? WithoutOtherKeys<C, V>
+  : Cluster<V>;
 
 /**
  * A default must not take the place of something that is misspelt.
@@ -88,12 +101,3 @@ type WithoutOtherKeys<C, V extends Vocabulary> = { readonly [Key in Exclude<keyo
     ? { readonly [Key in Exclude<keyof Given, keyof V["Parameters"]>]: never }
     : unknown;
 };
-
-/**
- * A further type that a caller may give, and that a function which replaces the method does not see. So a wrapper with
- * the type `typeof raft` can read `cluster.parameters`, which a plain union or an overload would forbid.
- *
- * @inline
- */
-// biome-ignore lint/suspicious/noExplicitAny: while `Given` is unknown, TypeScript ignores a branch only if it is `any`.
-type ForCallers<Given, Allowed> = Given & ([Given] extends [Allowed] ? any : never);

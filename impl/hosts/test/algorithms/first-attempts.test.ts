@@ -132,7 +132,7 @@ test("A wrapper with the type of our protocol sees a whole cluster, and a caller
     init: (cluster, durable) => raftProduction.init(cluster, durable && { ...durable, term: durable.term + 1 }),
     timers: (cluster) => ({ ...raftProduction.timers(cluster), silence: cluster.parameters.learners.length }),
   };
-  expect(wrapper.init({ self: 1, processes: three }, null).term).toBe(0);
+  expect(wrapper.init({ self: 1, processes: three }).term).toBe(0);
   // @ts-expect-error: a process is a number.
   expect(() => wrapper.init({ self: "1", processes: three })).toThrow(RangeError);
 });
