@@ -1,4 +1,5 @@
 import type { Model } from "../../spec/model.ts";
+import type { Facts } from "../checker/decide/facts.ts";
 import type { Exploration, Scenario } from "../checker/index.ts";
 import type { Graph } from "./graphs.ts";
 
@@ -31,6 +32,8 @@ export interface Entry {
   readonly own?: Model;
   /** For an entry that is not recorded: the fields of its scenario that the user has set. */
   readonly given?: readonly string[];
+  /** While such an entry is decided: what the searches of its protocol have learned. */
+  readonly facts?: Facts;
   /** The claim that decides whether its row is safe. Absent if it belongs to no row. */
   readonly promise?: string;
   /** Why it is in the catalogue. Absent for cells of the matrix. */

@@ -10,6 +10,7 @@ import { needsRuns, steppingDownClaims } from "../catalogue/leaders.ts";
 import { lookedAtForRecovery, modelOf, type RecoveryEvidence, recoveryIn, stayingIn } from "../catalogue/recoveries.ts";
 import { type ChoiceOptions, statesOfFirstLevels, usualStatesUntilFailover } from "../checker/decide/choice-options.ts";
 import { addRefutations, findSource, isRefutable, listRefutations } from "../checker/decide/decision.ts";
+import { createFacts } from "../checker/decide/facts.ts";
 import { raiseBounds } from "../checker/decide/failover.ts";
 import { hasRequests, listLongPauses, mostRequests } from "../checker/decide/inputs.ts";
 import { isFinished } from "../checker/decide/judge.ts";
@@ -68,7 +69,7 @@ export function withinSeconds(seconds: number, signal: Limits["signal"]): { read
  */
 export function* decideClaims(
   model: Model,
-  { scenario, parameters, given = [] }: Entry,
+  { scenario, parameters, given = [], facts }: Entry,
   limits: Limits,
   { testsBounds = true, isTooLarge = false }: { readonly testsBounds?: boolean; readonly isTooLarge?: boolean } = {},
 ): Generator<Progress, Decision> {
@@ -78,7 +79,7 @@ export function* decideClaims(
     ...tries,
     parameters,
     testsBounds,
-    choice: chooseEffort(limits, isTooLarge),
+    choice: { ...chooseEffort(limits, isTooLarge), facts },
   });
   const lifted = yield* liftBoundsWithRequests(model, decision, limits);
   // A cell has one mark for the runs with and without requests, so a bound that cuts off either counts.
@@ -231,9 +232,9 @@ function* recoveringInLongPauses(
 ): Generator<Progress, { readonly found: RecoveryEvidence; readonly tried: number }> {
   const { model, scenario, parameters } = entry;
   const wordOf = (recovery: RecoveryEvidence): string => recoveryOf({ recovery }).word;
-  const { maxStates: _, ...ofWalks } = limits;
+  const subject = { model, options: { ...limits, parameters }, choice: { facts: entry.facts ?? createFacts() } };
   const isReplaced = (missedTicks: number): Generator<Progress, boolean> =>
-    isReplacedInWalks(model, { ...scenario, missedTicks }, { ...ofWalks, parameters });
+    isReplacedInWalks(subject, { ...scenario, missedTicks });
   let decided = scenario.missedTicks;
   if (wordOf(usual) !== "recovers") return { found: usual, tried: decided };
   for (const missedTicks of pauses.filter((ticks) => ticks > scenario.missedTicks)) {
@@ -280,7 +281,11 @@ function* decideRecoveryOf(given: Entry, limits: Limits, keepsLimit = false): Ge
   const model = modelOf(entry);
   // The real epochs mostly have no end, so relative ones get their turn early.
   const isEarly = model.epochs !== undefined && scenario.timing === "timely";
-  const choice = { ...chooseEffort(limits, keepsLimit), ...(isEarly && { from: statesOfFirstLevels }) };
+  const choice = {
+    ...chooseEffort(limits, keepsLimit),
+    facts: given.facts,
+    ...(isEarly && { from: statesOfFirstLevels }),
+  };
   const options = { ...limits, parameters, staysAfter: true, testsBounds: true, triesRequests: false, choice };
   const refused = steppingDownClaims(scenario.nodes);
   const { trial, ...decision } = yield* decideWithAcceptance(

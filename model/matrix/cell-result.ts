@@ -25,9 +25,13 @@ export interface CellResult extends Evidence, Pick<Answer, "own" | "trial"> {
   readonly milder?: readonly CellResult[];
 }
 
+/** A cell with the runs of some milder ones. A growing table asks after each row, and replays are slow. */
+const replayed = new WeakMap<Answer, { readonly from: string; readonly cell: CellResult }>();
+
 /** Combines entries with their results, and each with the milder cells among them. */
 export function foundIn(
   gathered: readonly { readonly entry: Entry; readonly answer: Answer }[],
+  isWanted: (entry: Entry) => boolean = () => true,
 ): readonly CellResult[] {
   const all = gathered.map(({ entry, answer }): CellResult => {
     const recovery = recoveryEvidenceIn(answer, entry);
@@ -39,14 +43,18 @@ export function foundIn(
       ...(trial && { trial }),
     };
   });
-  return all.map((found) => {
+  return all.flatMap((found, i) => {
+    if (!isWanted(gathered[i]!.entry)) return [];
     const { row, crisis } = found.entry;
     const isMilder = ({ entry }: CellResult): boolean =>
       entry.row === row && isIncludedIn(findCrisis(entry.crisis!), findCrisis(crisis!));
     const milder = all.filter(isMilder);
     if (found.entry.given === undefined) return { ...found, milder };
+    const { answer } = gathered[i]!;
+    const from = milder.map(({ entry }) => entry.id).join();
+    if (replayed.get(answer)?.from !== from) replayed.set(answer, { from, cell: shareCounterexamples(found, milder) });
     // Changed options may take the milder faults out of a crisis. Then only a run that can be taken again counts.
-    return { ...shareCounterexamples(found, milder), milder: found.entry.given.length === 0 ? milder : [] };
+    return { ...replayed.get(answer)!.cell, milder: found.entry.given.length === 0 ? milder : [] };
   });
 }
 

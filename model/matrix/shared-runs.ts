@@ -2,7 +2,7 @@
 import type { Model } from "../../spec/model.ts";
 import type { Evidence } from "../catalogue/entry.ts";
 import { modelOf, type RecoveryEvidence, recoveryIn, stayingIn } from "../catalogue/recoveries.ts";
-import { countRuns } from "../checker/decide/decide.ts";
+import { countRuns } from "../checker/decide/count-runs.ts";
 import type { Decision, Exploration } from "../checker/index.ts";
 import { checkModel } from "../checker/semantics/check-model.ts";
 import type { Answer } from "./answer.ts";

@@ -9,14 +9,13 @@ import type { DecidedBy, Exploration, Verdict } from "../explore/result.ts";
 import { markUntested } from "../explore/tested.ts";
 import { configurationsOf } from "../semantics/check-model.ts";
 import type { Scenario } from "../semantics/scenario.ts";
+import { selectedClaims } from "../state-space/claims.ts";
 import type { Progress } from "../state-space/limits.ts";
 import { InputError } from "../util/errors.ts";
-import type { ChoiceOptions } from "./choice-options.ts";
+import { type ChoiceOptions, hasLowLimit } from "./choice-options.ts";
+import { createFacts, type Facts, isTooLarge, recallGrowth, type Space } from "./facts.ts";
 import { findGrowingRun, type GrowingRun } from "./growing-run.ts";
 import { isFinished } from "./judge.ts";
-
-/** How the time of a search is measured. Without a clock, work is counted, so that every run is the same. */
-export type Clocks = Pick<ChoiceOptions, "now" | "lastResort">;
 
 /** The clock of the last resort counts only if a search takes this many times as long as its counted work. */
 const mostSlowdown = 5;
@@ -27,7 +26,10 @@ const timeBeforeGrowth = 2_000;
 /** It looks earlier if it gets this deep. Few finite models do. */
 export const depthBeforeGrowth = 500;
 
-/** A search that can be left, continued, or ended early. */
+/** A search with this many levels and states has been through many elections. */
+const deep = { depth: 100, states: 50_000 } as const;
+
+/** A search that can be left, continued, or ended early. It reads the table of facts, and adds to it. */
 export class Attempt {
   /** Set once it has ended. */
   result: Exploration | null = null;
@@ -38,11 +40,13 @@ export class Attempt {
   growing: GrowingRun | null = null;
 
   readonly #search: Generator<Progress, Exploration>;
-  readonly #clocks: Clocks;
-  readonly #isInSets: boolean;
-  /** Looks for a growing run; `null` once it has looked, and if nothing is to be looked for. */
-  #findGrowingRun: Generator<void, GrowingRun | null> | null;
-  readonly #findBriefly: Generator<void, GrowingRun | null>;
+  readonly #model: Model;
+  readonly #scenario: Scenario;
+  readonly #options: ExploreOptions;
+  readonly #choice: ChoiceOptions;
+  readonly #facts: Facts;
+  /** Whether walks are still to look for growth. */
+  #mayWalk: boolean;
   /** Asks the search itself. */
   #findGrowth: Progress["growth"];
   #nextLook = timeBeforeGrowth;
@@ -51,7 +55,7 @@ export class Attempt {
   #counted = 0;
   #timed = 0;
 
-  constructor(model: Model, scenario: Scenario, options: ExploreOptions, clocks: Clocks = {}) {
+  constructor(model: Model, scenario: Scenario, options: ExploreOptions, choice: ChoiceOptions = {}) {
     const isAborted = (): boolean => options.signal?.aborted === true || this.#isEnded;
     const signal = {
       get aborted(): boolean {
@@ -59,16 +63,36 @@ export class Attempt {
       },
     };
     this.#search = exploring(model, scenario, { findsGrowth: false, ...options, signal });
-    this.#clocks = clocks;
-    this.#isInSets = options.strategy === "diagrams";
-    const hasEnd = options.strategy === "walk" || options.saturation !== undefined || options.findsGrowth === false;
-    this.#findGrowingRun = hasEnd ? null : findGrowingRun(model, scenario, options);
-    this.#findBriefly = findGrowingRun(model, scenario, { ...options, isBrief: true });
+    this.#model = model;
+    this.#scenario = scenario;
+    this.#options = options;
+    this.#choice = choice;
+    this.#facts = choice.facts ?? createFacts();
+    this.#mayWalk = options.strategy !== "walk" && options.saturation === undefined && options.findsGrowth !== false;
+  }
+
+  /** Whether it has been through so many elections that further ones are unlikely to differ. */
+  get isDeep(): boolean {
+    return this.progress.depth > deep.depth && this.progress.states > deep.states;
+  }
+
+  /** Whether it is known not to end within its limit on states and this work. */
+  isTooLargeFor(work: number = Number.POSITIVE_INFINITY): boolean {
+    return isTooLarge(this.#facts, this.#space, { states: this.#options.maxStates ?? Number.POSITIVE_INFINITY, work });
+  }
+
+  /** Its result after at most this work, or once it `isEnough`. Yields progress. */
+  *spending(
+    work: number = Number.POSITIVE_INFINITY,
+    isEnough: () => boolean = () => false,
+  ): Generator<Progress, Exploration> {
+    yield* this.running(() => this.milliseconds > work || isEnough());
+    return yield* this.ending();
   }
 
   /** Runs until it ends, or until `isEnough`. Yields progress. */
   *running(isEnough: () => boolean = () => false): Generator<Progress, void> {
-    const { now, lastResort } = this.#clocks;
+    const { now, lastResort } = this.#choice;
     const read = now ?? lastResort ?? (() => 0);
     while (this.result === null && !isEnough()) {
       const begun = read();
@@ -76,48 +100,34 @@ export class Attempt {
       this.#timed += read() - begun;
       if (next.done !== true) this.#counted += this.#estimate(next.value);
       this.milliseconds = now === undefined ? Math.max(this.#counted, this.#timed / mostSlowdown) : this.#timed;
-      if (next.done === true) this.result = next.value;
+      if (next.done === true) this.#end(next.value);
       else {
         this.progress = next.value;
-        this.#findGrowth = next.value.growth ?? this.#findGrowth;
-        const isDeep = this.#findGrowingRun !== null && next.value.depth > depthBeforeGrowth;
-        if ((isDeep || this.milliseconds > this.#nextLook) && !this.#isEnded) {
+        if (this.#options.findsGrowth !== false) this.#findGrowth = next.value.growth ?? this.#findGrowth;
+        const isSuspect = this.#mayWalk && (this.isDeep || next.value.depth > depthBeforeGrowth);
+        if ((isSuspect || this.milliseconds > this.#nextLook) && !this.#isEnded) {
           this.#nextLook = Math.max(this.#nextLook, 4 * this.milliseconds);
           yield* this.lookForGrowth();
         }
-        yield this.growing === null ? this.progress : { ...this.progress, endless: this.growing.growth };
+        yield this.progress;
       }
     }
   }
 
-  /** Sets {@link growing} if a walk or the search so far shows that something grows without end. Yields progress. */
-  *lookForGrowth(): Generator<Progress, void> {
-    // Only the counts are repeated: the search may have ended, and can then make no trace.
-    const { states, transitions, depth, frontier } = this.progress;
-    while (this.#findGrowingRun !== null) {
-      const next = this.#findGrowingRun.next();
-      if (next.done === true) {
-        this.growing = next.value;
-        this.#findGrowingRun = null;
-      } else yield { states, transitions, depth, frontier };
-    }
+  /**
+   * Sets {@link growing} if a walk or the search so far shows that something grows without end. Yields progress.
+   *
+   * @param isBrief - whether far shorter walks are enough, since the search is not given up for what they find
+   */
+  *lookForGrowth(isBrief: boolean = hasLowLimit(this.#options, this.#choice)): Generator<Progress, void> {
+    if (this.#mayWalk) this.growing = yield* this.#walk(isBrief);
+    this.#mayWalk = false;
     // A search that is only deep has seen too little to be asked: a counter of a few hundred would seem to grow.
     if (this.growing !== null || (this.result === null && this.milliseconds < timeBeforeGrowth)) return;
     const growth = this.#findGrowth?.();
     if (growth) this.growing = { growth };
     // A search that has ended would give the same answer again.
     if (this.result !== null) this.#findGrowth = undefined;
-  }
-
-  /** Does the same with far shorter walks. That is enough to choose a bound, but not to give a search up. */
-  *lookForBound(): Generator<Progress, void> {
-    this.shortenWalks();
-    yield* this.lookForGrowth();
-  }
-
-  /** Uses these shorter walks whenever it looks for growth. */
-  shortenWalks(): void {
-    if (this.#findGrowingRun !== null) this.#findGrowingRun = this.#findBriefly;
   }
 
   /** Its result. If it has not ended yet, it is interrupted. */
@@ -127,11 +137,41 @@ export class Attempt {
     return this.result!;
   }
 
+  *#walk(isBrief: boolean): Generator<Progress, GrowingRun | null> {
+    const way = `${isBrief ? "short" : "long"} walks${this.#options.relativeEpochs === true ? " relativeEpochs" : ""}`;
+    const space = { ...this.#space, way };
+    const known = recallGrowth(this.#facts, space);
+    if (known !== undefined) return known && { growth: known };
+    // Only the counts are repeated: the search may have ended, and can then make no trace.
+    const { states, transitions, depth, frontier } = this.progress;
+    const walks = findGrowingRun(this.#model, this.#scenario, { ...this.#options, isBrief });
+    let next = walks.next();
+    for (; next.done !== true; next = walks.next()) yield { states, transitions, depth, frontier };
+    if (this.#options.signal?.aborted !== true)
+      this.#facts.growths.push({ ...space, growth: next.value?.growth ?? null });
+    return next.value;
+  }
+
+  #end(result: Exploration): void {
+    this.result = result;
+    const { states, stopped, depth } = result;
+    this.#facts.sizes.push({ ...this.#space, states, work: this.milliseconds, hasEnded: stopped === null, depth });
+  }
+
+  get #space(): Space {
+    const options = this.#options;
+    const reductions = (["rounds", "relativeEpochs", "saturation", "symmetry", "reduction"] as const).filter(
+      (key) => options[key],
+    );
+    const histories = selectedClaims(this.#model, options.claims).flatMap(({ history }) => history?.name ?? []);
+    return { scenario: this.#scenario, way: [options.strategy ?? "breadth", ...reductions].join(" "), histories };
+  }
+
   /** The work since the last progress, in about the milliseconds that it takes. */
   #estimate({ transitions, walks, work = this.#work }: Progress): number {
     const learning = Math.max(0, work - this.#work);
     this.#work = work;
-    if (this.#isInSets) return 2 + learning;
+    if (this.#options.strategy === "diagrams") return 2 + learning;
     return 0.3 + learning + Math.max(0, transitions - this.progress.transitions) / (walks === undefined ? 2_000 : 50);
   }
 }
@@ -155,6 +195,16 @@ export function withOnly(model: Model, claims: readonly Claim[]): Model {
  */
 export function isRefusal(error: unknown): error is InputError {
   return error instanceof InputError && !(error instanceof StepError);
+}
+
+/** What a search returns; `null` if it does not suit the model. Yields progress. */
+export function* unlessRefused<R>(search: Generator<Progress, R>): Generator<Progress, R | null> {
+  try {
+    return yield* search;
+  } catch (error) {
+    if (isRefusal(error)) return null;
+    throw error;
+  }
 }
 
 /** The kind of a search. */

@@ -1,9 +1,25 @@
-/** When `choosing` tries other searches than breadth first. */
-import { type Claim, isLiveness } from "../../../spec/claim.ts";
-import type { Model } from "../../../spec/model.ts";
+/** The options of the planner, and the budgets that several stages share. All work is in counted milliseconds. */
 import type { ExploreOptions } from "../explore/options.ts";
 import type { Scenario } from "../semantics/scenario.ts";
-import type { Progress } from "../state-space/limits.ts";
+import type { Facts } from "./facts.ts";
+
+/** The options of {@link decide}. Those that name a search, such as `strategy` or `symmetry`, turn the choice off. */
+export interface DecideOptions extends ExploreOptions {
+  /** Whether what holds within the bounds is also tried beyond them; `false` by default. */
+  readonly testsBounds?: boolean;
+  /** Whether requests are tried if the model declares some and the scenario has none; `true` by default. */
+  readonly triesRequests?: boolean;
+  /** Whether a pause is also tried at several times its length; `false` by default. */
+  readonly triesLongPause?: boolean;
+  /**
+   * Whether a dead end, and a failover within the given bounds, are looked for; `true` by default.
+   *
+   * @internal
+   */
+  readonly findsDeadEnd?: boolean;
+  /** When other searches are tried. */
+  readonly choice?: ChoiceOptions;
+}
 
 /** When other searches are tried, and for how long. Times are in milliseconds. */
 export interface ChoiceOptions {
@@ -35,6 +51,12 @@ export interface ChoiceOptions {
    * them off, since they hide faults of the others.
    */
   readonly hasWalks?: boolean | undefined;
+  /**
+   * What earlier decisions have learned about this protocol with these parameters. This decision adds to it.
+   *
+   * @internal
+   */
+  readonly facts?: Facts | undefined;
 }
 
 /** The number of states at which other searches are tried. Up to three processes, breadth first mostly ends soon. */
@@ -45,8 +67,8 @@ export function countManyStates({ nodes }: Scenario): number {
 /** The same for claims about infinite runs, if diagrams can go in rounds. */
 export const manyStatesInAGraph = 200_000;
 
-/** The limit of a graph with merged gaps, unless the caller gives one. */
-export const mostStatesWithMergedGaps = 1_000_000;
+/** The limit of a search with relative epochs or symmetry, unless the caller gives one. */
+export const mostRepresentatives = 5_000_000;
 
 /** With up to three processes: the number of states at which the first levels may show that diagrams will be faster. */
 export const statesOfFirstLevels = 20_000;
@@ -57,29 +79,23 @@ export const usualStatesUntilFailover = 10_000_000;
 /** The number of aimed walks that come first. */
 export const fewWalks = 30;
 
-/** The time after which another search leaves room for more walks. */
-export const timeBeforeMoreWalks = 500;
+/** The default of `grace`. */
+export const usualGrace = 1_000;
 
-/**
- * The search on diagrams that gets a short turn before all others, or `null`. With many processes it goes in rounds, if
- * no epochs can grow. With few and without time it goes by levels, if these still widen fast.
- */
-export function chooseGlance(
-  { epochs }: Model,
-  claims: readonly Claim[],
-  { nodes, timing, bounds }: Scenario,
-  { frontier, states }: Progress,
-  isCounting: boolean,
-): ExploreOptions | null {
-  if (claims.some(isLiveness) || ["inflight", "depth", "spread"].some((name) => name in bounds)) return null;
-  if (nodes <= 3) return timing === "asynchronous" && frontier > states / 5 ? { strategy: "diagrams" } : null;
-  const isPlain = epochs === undefined && claims.every(({ history }) => history === undefined);
-  return isPlain && !isCounting ? { strategy: "diagrams", rounds: true } : null;
-}
+/** The default of `patience`. */
+export const usualPatience = 180_000;
+
+/** The work that a search gets although something grows without end: a long counter may still have an end. */
+export const workDespiteGrowth = 5_000;
 
 /** Whether the limit on states is so low that most models reach it, and then need a bound at once. */
 export function isBrief({ goesOnAtLimit, statesUntilFailover }: ChoiceOptions): boolean {
   return goesOnAtLimit === true && statesUntilFailover !== undefined;
+}
+
+/** Whether each search ends soon, so that none must be given up for what grows. */
+export function hasLowLimit({ maxStates }: ExploreOptions, choice: ChoiceOptions): boolean {
+  return isBrief(choice) && maxStates !== undefined;
 }
 
 /** For each this many of the `statesUntilFailover`, diagrams get a millisecond. */

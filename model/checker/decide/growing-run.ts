@@ -84,8 +84,9 @@ export function* findGrowingRun(
   if (options.relativeEpochs === true) return yield* walkWith(() => [], model, scenario, options);
   // The walks evaluate no claim, but its history variable may be what grows.
   const listAll = (): readonly Claim[] => selectedClaims(model, options.claims).filter(({ history }) => history);
+  if (options.isBrief === true) return yield* walkWith(listAll, model, scenario, options);
   // One that shifts with epochs makes each step slow if these rise. Then the states show it, so it comes last.
-  const isSlow = ({ history }: Claim): boolean => model.epochs !== undefined && history?.shift !== undefined;
+  const isSlow = ({ history }: Claim): boolean => history?.shift !== undefined;
   const found = yield* walkWith(() => listAll().filter((claim) => !isSlow(claim)), model, scenario, options);
   return found ?? (model.claims.some(isSlow) ? yield* walkWith(listAll, model, scenario, options) : null);
 }

@@ -1,4 +1,4 @@
-/** Chooses how decision diagrams decide claims about infinite runs. */
+/** Chooses how decision diagrams search, above all for claims about infinite runs. */
 
 import { type Claim, isLiveness } from "../../../spec/claim.ts";
 import type { Model } from "../../../spec/model.ts";
@@ -6,10 +6,18 @@ import type { ExploreOptions } from "../explore/options.ts";
 import type { Exploration } from "../explore/result.ts";
 import { mostGraphStates } from "../liveness/state-graph.ts";
 import { allowShortcut, type Shortcut, suitsShortcut } from "../reduction/epochs/allowed.ts";
-import type { Scenario } from "../semantics/scenario.ts";
+import { asymmetryOf } from "../reduction/symmetry/asymmetry.ts";
+import { hazards, type Scenario } from "../semantics/scenario.ts";
 import type { Progress } from "../state-space/limits.ts";
 import { Attempt, withOnly } from "./attempt.ts";
-import { type ChoiceOptions, isBrief, statesPerMillisecond } from "./choice-options.ts";
+import {
+  type ChoiceOptions,
+  isBrief,
+  statesPerMillisecond,
+  usualPatience,
+  workDespiteGrowth,
+} from "./choice-options.ts";
+import { isPartOf, type Size } from "./facts.ts";
 import { Refusals } from "./refusals.ts";
 
 /** How long the searches may take. Each gets the whole `patience`. */
@@ -24,12 +32,26 @@ const maxCells = 200_000;
 /** The time for diagrams beside a graph. */
 const timeBesideRival = 1_500;
 
-/** The time that a search gets although something grows without end: a long counter may still have an end. */
-export const timeDespiteGrowth = 5_000;
-
 /** Whether diagrams can decide a claim about infinite runs. */
 export function isForSets(claim: Claim): boolean {
   return isLiveness(claim) && claim.kind !== "eventually" && claim.kind !== "leadsTo";
+}
+
+/** Whether some of these claims are about infinite runs that diagrams can decide in rounds. */
+export function hasRunsForSets(claims: readonly Claim[], { timing, bounds }: Scenario): boolean {
+  return timing === "timely" && claims.some(isForSets) && !("inflight" in bounds);
+}
+
+/** Whether the bounds of a scenario allow rounds. */
+export function suitsRounds({ bounds }: Scenario): boolean {
+  return bounds["inflight"] === undefined && bounds["depth"] === undefined;
+}
+
+/** The options of diagrams for claims about states and steps. */
+export function chooseDiagrams(model: Model, scenario: Scenario): ExploreOptions {
+  const rounds = suitsRounds(scenario);
+  const symmetry = rounds && hazards(scenario).length > 0 && asymmetryOf(model, scenario) === null;
+  return { strategy: "diagrams", rounds, symmetry };
 }
 
 /** Whether epochs are likely to drift apart: a process that is down or cut off keeps its epoch while the others go on. */
@@ -57,27 +79,32 @@ export function* decideInSets(
   const { hasRival = false, statesUntilFailover: states = 0 } = effort;
   // A low limit on states would make diagrams useless. If the caller allows more work, each gets half of that.
   const isByWork = isBrief(effort) && states > (maxStates ?? 0);
-  const patience = isByWork ? states / statesPerMillisecond / 2 : (effort.patience ?? 180_000);
+  const patience = isByWork ? states / statesPerMillisecond / 2 : (effort.patience ?? usualPatience);
   const limit = isByWork || maxStates === undefined ? {} : { maxStates };
   let best: Exploration | null = null;
-  let isTooLarge = false;
+  // If rounds have not got through the first elections with twice the work, they will not get through all.
+  const exceeds = ({ way, work, scenario: part }: Size): boolean =>
+    way === "diagrams rounds" && work >= 2 * patience && isPartOf(part, scenario);
+  let isTooLarge = !mayDrift(scenario) && effort.facts?.sizes.some(exceeds) === true;
   let hasNoEnd = false;
   /** Returns `true`: the search was possible. */
   function* trying(claims: readonly Claim[], way: ExploreOptions): Generator<Progress, true> {
     if (countDecided(best) >= claims.length || isTooLarge || options.signal?.aborted === true) return true;
     const inSets = { maxCells, ...shared, ...limit, ...way, strategy: "diagrams" } as const;
     const attempt = new Attempt(withOnly(model, claims), scenario, inSets, effort);
+    isTooLarge = attempt.isTooLargeFor(patience);
+    if (isTooLarge) return true;
     if (isBrief(effort) && way.saturation === undefined) {
       // There is no time for a search that is unlikely to end.
       const drifts = way.relativeEpochs === true && mayDrift(scenario);
-      if (!drifts) yield* attempt.lookForBound();
+      if (!drifts) yield* attempt.lookForGrowth(true);
       hasNoEnd ||= drifts || attempt.growing !== null;
       if (hasNoEnd) return true;
     }
     yield* attempt.running(() => {
       const { milliseconds, progress, growing } = attempt;
       if (hasRival && progress.states <= mostGraphStates && milliseconds > timeBesideRival) return true;
-      return milliseconds > (growing === null ? patience : timeDespiteGrowth);
+      return milliseconds > (growing === null ? patience : workDespiteGrowth);
     });
     const found = refusals.dropWithheld(yield* attempt.ending());
     isTooLarge = found.stopped !== null && attempt.growing === null;

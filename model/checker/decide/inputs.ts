@@ -4,19 +4,20 @@ import type { Model } from "../../../spec/model.ts";
 import { exploring } from "../explore/explore.ts";
 import type { ExploreOptions } from "../explore/options.ts";
 import type { Exploration, Verdict } from "../explore/result.ts";
+import { asymmetryOf } from "../reduction/symmetry/asymmetry.ts";
 import { configurationsOf } from "../semantics/check-model.ts";
 import { ProtocolCache } from "../semantics/protocol-cache.ts";
 import { circumstances, type Scenario } from "../semantics/scenario.ts";
 import type { Progress } from "../state-space/limits.ts";
-import { Attempt, isRefusal } from "./attempt.ts";
-import { choosing } from "./choice.ts";
-import type { ChoiceOptions } from "./choice-options.ts";
+import { Attempt, isRefusal, unlessRefused } from "./attempt.ts";
+import { statesOfFirstLevels } from "./choice-options.ts";
 import { addRefutations, type Decision, isRefutable, keepOnly, listRefutations } from "./decision.ts";
 import { countWalkSteps, mostStatesForAProbe } from "./failover.ts";
+import type { Inquiry } from "./inquiry.ts";
 import { isFinished } from "./judge.ts";
 import { refuteBeyondBounds } from "./refute.ts";
 import { isReplacedInWalks } from "./replacement.ts";
-import type { Shared } from "./test-bounds.ts";
+import { share } from "./test-bounds.ts";
 
 /** The most requests in one run. */
 export const mostRequests = 3;
@@ -52,18 +53,11 @@ export function hasRequests(
   );
 }
 
-/**
- * Looks for counterexamples with one request, and with more while all states can be seen; then by walks. Yields progress.
- *
- * @param isRelative - whether the caller has asked for relative epochs
- */
-export function* tryRequests(
-  model: Model,
-  given: Decision,
-  shared: Shared,
-  choice: ChoiceOptions,
-  isRelative: boolean,
-): Generator<Progress, Decision> {
+/** Looks for counterexamples with one request, and with more while all states can be seen; then by walks. Yields progress. */
+export function* tryRequests(inquiry: Inquiry, given: Decision): Generator<Progress, Decision> {
+  const { model, choice } = inquiry;
+  const shared = share(inquiry.options);
+  const isRelative = inquiry.options.relativeEpochs === true && inquiry.options.saturation === undefined;
   const { scenario } = given.trial?.raised ?? given;
   const { symmetry = false, maxStates: limit = mostStatesWithRequests, ...common } = shared;
   const maxStates = Math.min(limit, mostStatesWithRequests, Math.max(mostStatesForAProbe, 10 * given.states));
@@ -79,19 +73,12 @@ export function* tryRequests(
   for (let claims = open(); claims.length > 0 && mayEnd && tried < mostRequests; claims = open()) {
     const options = { ...common, claims, maxStates, staysAfter: false };
     const asked = { ...scenario, requests: ++tried };
-    const plain = {
-      ...choice,
-      statesUntilFailover: 0,
-      from: Number.POSITIVE_INFINITY,
-      goesOnAtLimit: true,
-      hasWalks: false,
-    };
     const isTooLarge = isRelative && leastGrowth * (searches.at(-1)?.states ?? 0) > maxStates;
     const relative =
       isRelative && !isTooLarge ? yield* exploreRelatively(model, asked, { ...options, symmetry }) : null;
     const found = isTooLarge
       ? yield* exploring(model, asked, { ...options, findsGrowth: false })
-      : (relative ?? (yield* choosing(model, asked, options, plain)));
+      : (relative ?? (yield* searchWithRequests(inquiry, asked, options, searches.at(-1) ?? given)));
     decision = addSightings(addRefutations(decision, listRefutations(found, claims)), found);
     // A claim whose history variable has forgotten epochs may be violated with the real ones.
     // These also get further for the same work.
@@ -139,6 +126,29 @@ export function* tryRequests(
   return { ...decision, verdicts, requests: { explored, tried } };
 }
 
+/**
+ * The searches with one more request. Many states go to symmetry at once, which leaves a sixth of them with three processes.
+ *
+ * @param before - the search with one request fewer
+ */
+function* searchWithRequests(
+  { model, choice, ask }: Inquiry,
+  scenario: Scenario,
+  options: ExploreOptions & { readonly maxStates: number },
+  before: Exploration,
+): Generator<Progress, Exploration> {
+  const least = leastGrowth * before.states;
+  const isLargeAndFinite = before.stopped === null && !before.relativeEpochs && least > statesOfFirstLevels;
+  if (isLargeAndFinite && asymmetryOf(model, scenario) === null) {
+    const found = yield* unlessRefused(exploring(model, scenario, { ...options, symmetry: true, findsGrowth: false }));
+    if (found !== null && (isFinished(found) || (before.symmetry && least > options.maxStates))) return found;
+  }
+  // What holds within rising bounds counts, but no far search is made for it.
+  const statesUntilFailover = Math.min(1, choice.statesUntilFailover ?? 0);
+  const brief = { statesUntilFailover, from: Number.POSITIVE_INFINITY, goesOnAtLimit: true, hasWalks: false };
+  return yield* ask(model, scenario, options, { ...choice, ...brief });
+}
+
 /** A search with one counterexample, in the scenario with only the requests that this needs. */
 function fitRequests(search: Exploration): Exploration {
   const requests = search.verdicts[0]!.trace!.steps.filter(({ action }) => action.type === "request").length;
@@ -170,11 +180,17 @@ function* exploreRelatively(
  * @param searches - with one request, with two, and so on
  */
 function countDecided(given: Verdict, searches: readonly Exploration[]): NonNullable<Verdict["withRequests"]> {
-  const found = searches.map(({ verdicts }) => verdicts.find(({ claim }) => claim === given.claim)?.verdict);
+  const all = searches.map(({ verdicts }) => verdicts.find(({ claim }) => claim === given.claim));
+  const isNarrower = (one: Verdict | undefined): boolean =>
+    one?.verdict === "holds within bounds" &&
+    Object.entries(one.bounds ?? {}).some(([name, most]) => most < (given.bounds?.[name] ?? Number.POSITIVE_INFINITY));
+  const found = all.map((one) => (isNarrower(one) ? "undecided" : one?.verdict));
+  const last = all.at(-1);
   // More requests include the runs with fewer. Bounds that leave nothing out without requests may do so with them.
   return {
     same: found.findLastIndex((verdict) => verdict === "holds" || verdict === given.verdict) + 1,
     withinBounds: found.findLastIndex((verdict) => verdict?.startsWith("holds")) + 1,
+    ...(isNarrower(last) && { narrower: { requests: all.length, bounds: last!.bounds! } }),
   };
 }
 
@@ -213,7 +229,7 @@ function settleUntested(given: Verdict, found: readonly Verdict[]): Verdict {
   const { notTested, ...tested } = given;
   if (notTested === undefined) return given;
   const holding = found.filter(({ verdict }) => verdict.startsWith("holds"));
-  if (holding.some((one) => one.claim === given.claim && one.notTested === undefined)) return tested;
+  if (holding.some((one) => one.claim === given.claim && (one.notTested ?? one.bounds) === undefined)) return tested;
   const isSeen = "witness" in notTested && holding.some(({ claim }) => claim === notTested.witness);
   const { claim, kind, claimed, under } = given;
   return isSeen ? { claim, kind, claimed, under, verdict: "undecided" } : given;
@@ -226,13 +242,13 @@ function settleUntested(given: Verdict, found: readonly Verdict[]): Verdict {
  * @param requests - the most requests in a walk
  */
 export function* tryLongPause(
-  model: Model,
+  inquiry: Inquiry,
   given: Decision,
-  shared: Shared,
   requests: number = given.scenario.requests,
 ): Generator<Progress, Decision> {
   const { pauseWithoutFailover: _, ...before } = given;
-  const { parameters, signal, memory } = shared;
+  const { model } = inquiry;
+  const { parameters, signal, memory } = inquiry.options;
   const limits = { parameters, ...(signal && { signal }), ...(memory && { memory }) };
   let decision: Decision = before;
   const pauses = listLongPauses(given.scenario).map((missedTicks) => ({ ...given.scenario, requests, missedTicks }));
@@ -242,12 +258,12 @@ export function* tryLongPause(
     decision = { ...decision, longPauses: { walks: long.missedTicks } };
   }
   if (!decision.verdicts.some(isRefutable) || !mayTimeOut(model, given)) return decision;
-  for (const long of pauses) if ((yield* isReplacedInWalks(model, long, limits)) || signal?.aborted) return decision;
+  for (const long of pauses) if ((yield* isReplacedInWalks(inquiry, long)) || signal?.aborted) return decision;
   return { ...decision, pauseWithoutFailover: pauses.at(-1)!.missedTicks };
 }
 
 /** Whether a timeout could replace a leader: there is a leader, another process and a timer. */
-function mayTimeOut(model: Model, { scenario, parameters, leaderless }: Decision): boolean {
+export function mayTimeOut(model: Model, { scenario, parameters, leaderless }: Decision): boolean {
   if (leaderless === true || scenario.nodes === 1) return false;
   return configurationsOf(model, scenario.nodes, parameters).some((configuration) =>
     configuration.processes.some((self) => Object.keys(model.protocol.timers({ ...configuration, self })).length > 0),
@@ -259,7 +275,7 @@ function* refuteInPause(
   model: Model,
   given: Decision,
   long: Scenario,
-  limits: Pick<Shared, "parameters" | "signal" | "memory">,
+  limits: Pick<ExploreOptions, "parameters" | "signal" | "memory">,
 ): Generator<Progress, Decision> {
   const { scenario } = given;
   const claims = given.verdicts.filter(isRefutable).map(({ claim }) => claim);

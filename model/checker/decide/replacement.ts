@@ -1,4 +1,4 @@
-/** Whether bounds that the checker has chosen are wide enough: a leader must be replaced within them. */
+/** Whether bounds are wide enough: a leader must be replaced within them. */
 import type { Model } from "../../../spec/model.ts";
 import { exploring } from "../explore/explore.ts";
 import type { ExploreOptions } from "../explore/options.ts";
@@ -7,10 +7,19 @@ import { calmScenario, hazards, type Scenario } from "../semantics/scenario.ts";
 import type { Progress } from "../state-space/limits.ts";
 import { InputError } from "../util/errors.ts";
 import { withOnly } from "./attempt.ts";
+import { areAlike, type Facts } from "./facts.ts";
 import { countWalkSteps, leaderStaysAfterFaults } from "./failover.ts";
 import { fitBounds } from "./refute.ts";
 
-type Options = Pick<ExploreOptions, "parameters" | "signal" | "memory" | "maxStates">;
+/** A protocol, the options of its searches, and what is known about it. */
+interface Subject {
+  readonly model: Model;
+  readonly options: Pick<ExploreOptions, "parameters" | "signal" | "memory">;
+  readonly choice: { readonly facts: Facts };
+}
+
+/** The usual limit of the search that follows if walks see no leader replaced. */
+const fewStates = 400_000;
 
 /** The number of aimed walks in each scenario. */
 const walks = 30;
@@ -24,11 +33,7 @@ const walks = 30;
  *
  * @returns the walks that have found the run, with their scenario; `null` if none has
  */
-export function* findReplacement(
-  model: Model,
-  given: Scenario,
-  options: Options,
-): Generator<Progress, Exploration | null> {
+export function* findReplacement(subject: Subject, given: Scenario): Generator<Progress, Exploration | null> {
   const { nodes, start, requests } = given;
   const calm = { ...calmScenario, nodes, start, requests };
   const harsher: readonly Scenario[] = [
@@ -36,49 +41,69 @@ export function* findReplacement(
     { ...calm, timing: "asynchronous" },
   ];
   for (const scenario of hazards(given).length === 0 ? harsher : [{ ...given, bounds: {} }, ...harsher]) {
-    const found = yield* search(model, scenario, { ...options, ...walkIn(scenario) });
+    const found = yield* search(subject, scenario, walkIn(scenario));
     if (found !== null) return found;
   }
   return null;
 }
 
-/**
- * Whether a leader is also replaced within bounds. Yields progress.
- *
- * @param known - the result of {@link findReplacement}
- */
+/** Whether a leader is also replaced within the bounds of a scenario. Yields progress. */
 export function* isReplacedWithin(
-  model: Model,
-  known: Exploration,
-  bounds: Scenario["bounds"],
-  options: Options,
+  subject: Subject,
+  given: Scenario,
+  maxStates: number = fewStates,
 ): Generator<Progress, boolean> {
-  const scenario = { ...known.scenario, bounds };
-  const needed = fitBounds(model, { ...known, scenario }).scenario.bounds;
+  const { bounds } = given;
+  const known = yield* findReplacement(subject, given);
+  if (known === null) return false;
+  const scenario = { ...known.scenario, requests: given.requests, bounds };
+  const needed = fitBounds(subject.model, { ...known, scenario }).scenario.bounds;
   if (Object.entries(bounds).every(([name, most]) => needed[name] === most)) return true;
-  for (const way of [walkIn(scenario), {}])
-    if ((yield* search(model, scenario, { ...options, ...way, traces: false })) !== null) return true;
+  for (const way of [walkIn(scenario), { maxStates }])
+    if ((yield* search(subject, scenario, { ...way, traces: false })) !== null) return true;
   return false;
 }
 
+/** Whether walks within the bounds of a scenario see a leader replaced. If they do, that is the quickest test. Yields progress. */
+export function* isSoonReplaced(subject: Subject, given: Scenario): Generator<Progress, boolean> {
+  const scenario = hazards(given).length === 0 ? { ...given, crashes: 1 } : given;
+  return (yield* search(subject, scenario, { ...walkIn(scenario), traces: false })) !== null;
+}
+
 /** Whether walks without bounds see a leader replaced after the faults of a scenario. Yields progress. */
-export function* isReplacedInWalks(model: Model, given: Scenario, options: Options): Generator<Progress, boolean> {
+export function* isReplacedInWalks(subject: Subject, given: Scenario): Generator<Progress, boolean> {
   const scenario = { ...given, bounds: {} };
-  return (yield* search(model, scenario, { ...options, ...walkIn(scenario), traces: false })) !== null;
+  return (yield* search(subject, scenario, { ...walkIn(scenario), traces: false })) !== null;
 }
 
 function walkIn(scenario: Scenario): ExploreOptions {
   return { strategy: "walk", aimed: true, walks, steps: Math.max(200, countWalkSteps(scenario)) };
 }
 
-function* search(model: Model, scenario: Scenario, options: ExploreOptions): Generator<Progress, Exploration | null> {
+/** The search that has seen a leader replaced, or `null`. A run with fewer requests counts, too. */
+function* search(
+  { model, options, choice }: Subject,
+  scenario: Scenario,
+  how: ExploreOptions,
+): Generator<Progress, Exploration | null> {
+  const { failovers } = choice.facts;
+  const way = JSON.stringify(how);
+  const known = failovers.find((fact) => {
+    const requests = Math.max(fact.scenario.requests, fact.found === null ? 0 : scenario.requests);
+    return fact.way === way && areAlike({ ...fact.scenario, requests }, scenario);
+  });
+  if (known !== undefined) return known.found;
+  const { parameters, signal, memory } = options;
+  const limits = { parameters, ...(signal && { signal }), ...(memory && { memory }) };
   const asked = withOnly(model, [leaderStaysAfterFaults(scenario)]);
+  let found: Exploration | null = null;
   try {
-    const found = yield* exploring(asked, scenario, { ...options, endAtViolation: true, findsGrowth: false });
-    return found.verdicts[0]!.verdict === "violated" ? found : null;
+    const result = yield* exploring(asked, scenario, { ...limits, ...how, endAtViolation: true, findsGrowth: false });
+    if (result.verdicts[0]!.verdict === "violated") found = result;
   } catch (error) {
     // Nobody has asked about these faults, so a step may throw under them.
-    if (error instanceof InputError) return null;
-    throw error;
+    if (!(error instanceof InputError)) throw error;
   }
+  if (signal?.aborted !== true) failovers.push({ scenario, way, found });
+  return found;
 }

@@ -15,6 +15,8 @@ import { withOnly } from "./attempt.ts";
 /** A run, and the fairness that it has if it is infinite. */
 export interface KnownRun {
   readonly trace: Trace;
+  /** The claim for which it was found. */
+  readonly claim?: string;
   readonly liveness?: Verdict["liveness"] | undefined;
 }
 
@@ -71,7 +73,9 @@ export function replayRuns(
       ...more,
     });
   };
-  for (const { trace, liveness } of runs.toSorted((a, b) => a.trace.steps.length - b.trace.steps.length)) {
+  for (const { claim: refuted, trace, liveness } of runs.toSorted(
+    (a, b) => a.trace.steps.length - b.trace.steps.length,
+  )) {
     const open = claims.filter(({ name, kind }) => kind !== "sometimes" && !found.has(name));
     const schedule = fitSchedule(scheduleOf(shortenLoop(trace, scenario)), scenario);
     const finite = open.filter((claim) => !isLiveness(claim));
@@ -82,13 +86,20 @@ export function replayRuns(
       add(claim, take([claim], { ...schedule, steps: schedule.steps.slice(0, step) })!.trace);
     }
     const { repeatsFrom, epochsRise, saturation } = trace;
+    if (repeatsFrom === undefined || schedule.steps.length < trace.steps.length) continue;
+    const shifts = { ...(epochsRise && { epochsRise }), ...(saturation && { saturation }) };
     // Only a loop to the very same state is certain to look the same to another claim in each pass.
-    if (saturation !== undefined) continue;
-    if (repeatsFrom === undefined || epochsRise !== undefined || schedule.steps.length < trace.steps.length) continue;
-    for (const claim of open.filter(isLiveness).filter(({ kind }) => kind !== "recoverable")) {
-      const again = take([claim], schedule, { endless: { claim: claim.name, repeatsFrom } });
+    const isJudge = ({ name, kind }: Claim): boolean =>
+      kind !== "recoverable" && (name === refuted || (epochsRise ?? saturation) === undefined);
+    for (const claim of open.filter(isLiveness).filter(isJudge)) {
+      const endless = { claim: claim.name, repeatsFrom, ...shifts, epochsRise: epochsRise !== undefined };
+      const again = take([claim], schedule, { endless });
       if (again?.doubt === null)
-        add(claim, { ...again.trace, repeatsFrom }, { liveness: { ...liveness!, fairness: claim.fairness } });
+        add(
+          claim,
+          { ...again.trace, repeatsFrom, ...shifts },
+          { liveness: { ...liveness!, fairness: claim.fairness } },
+        );
     }
   }
   return [...found.values()];
@@ -96,8 +107,8 @@ export function replayRuns(
 
 /** The runs of a search that violate a claim. */
 export function listCounterexamples({ verdicts }: Exploration): readonly KnownRun[] {
-  return verdicts.flatMap(({ verdict, trace, liveness }) =>
-    verdict === "violated" && trace ? [{ trace, liveness }] : [],
+  return verdicts.flatMap(({ claim, verdict, trace, liveness }) =>
+    verdict === "violated" && trace ? [{ claim, trace, liveness }] : [],
   );
 }
 

@@ -10,17 +10,18 @@ import { configurationsOf } from "../semantics/check-model.ts";
 import { withWitnesses } from "../state-space/claims.ts";
 import type { Progress } from "../state-space/limits.ts";
 import { Attempt, depthBeforeGrowth } from "./attempt.ts";
-import { choosing } from "./choice.ts";
 import { type ChoiceOptions, statesOfFirstLevels } from "./choice-options.ts";
 import { type Decision, listRefutations, type Trial } from "./decision.ts";
 import { countWalkSteps, mostStatesForAProbe, raiseBoundsUntilFailover } from "./failover.ts";
 import { decideInSets, isForSets } from "./in-sets.ts";
+import type { Inquiry } from "./inquiry.ts";
 import { isFinished } from "./judge.ts";
 import { Refusals } from "./refusals.ts";
 import { fitBounds, refuteBeyondBounds } from "./refute.ts";
+import { isReplacedWithin } from "./replacement.ts";
 
 /** The options that the further searches share with the first. */
-export const sharedKeys = [
+const sharedKeys = [
   "parameters",
   "fairness",
   "staysAfter",
@@ -33,7 +34,12 @@ export const sharedKeys = [
 ] as const;
 
 /** The values of {@link sharedKeys}. */
-export type Shared = Pick<ExploreOptions, (typeof sharedKeys)[number]>;
+type Shared = Pick<ExploreOptions, (typeof sharedKeys)[number]>;
+
+/** Those options of the first search that apply in other scenarios, too. */
+export function share(options: ExploreOptions): Shared {
+  return Object.fromEntries(sharedKeys.flatMap((key) => (options[key] === undefined ? [] : [[key, options[key]]])));
+}
 
 /** The limit of the search with raised bounds, unless the user gave one. */
 const mostStatesWithRaisedBounds = 1_000_000;
@@ -66,12 +72,9 @@ function lacksNeed({ notTested }: Verdict): boolean {
  *
  * @returns the exploration with its own counts and the new verdicts, and the searches that they come from
  */
-export function* testBounds(
-  model: Model,
-  first: Decision,
-  shared: Shared,
-  choice: ChoiceOptions,
-): Generator<Progress, Decision> {
+export function* testBounds(inquiry: Inquiry, first: Decision): Generator<Progress, Decision> {
+  const { model, choice } = inquiry;
+  const shared = share(inquiry.options);
   let claims = first.verdicts.filter(isOpen).map(({ claim }) => claim);
   const keepOpen = (found: Exploration): Exploration => ({
     ...found,
@@ -115,7 +118,7 @@ export function* testBounds(
   const { scenario, chance } = yield* raiseBoundsUntilFailover(model, first.scenario, probing);
   // With more processes the search above rarely ends, and nothing else can decide if no leader is ever replaced.
   if (chance === "missing" && first.scenario.nodes > 3 && whole === null) {
-    const found = yield* chooseInAllEpochs(model, first, { ...shared, claims }, choice);
+    const found = yield* chooseInAllEpochs(inquiry, { ...shared, claims });
     if (found !== null) return end({ inAllEpochs: keepOpen(found), refutations: [] });
   }
   const steps = countWalkSteps(scenario);
@@ -124,9 +127,15 @@ export function* testBounds(
   const refutations = yield* refuteBeyondBounds(model, scenario, { ...probing, claims, walks, steps, maxStates });
   const left = claims.filter((name) => !refutations.some(({ verdicts }) => verdicts[0]!.claim === name));
   const isLeft = first.verdicts.some(({ claim, kind }) => kind !== "sometimes" && left.includes(claim));
-  if (scenario === first.scenario || !isLeft) return end({ chance, refutations });
-  const raised = yield* exploring(model, scenario, { maxStates: mostStatesWithRaisedBounds, ...shared, claims: left });
-  return end({ chance, raised: keepOpen(raised), refutations });
+  const raised =
+    scenario !== first.scenario && isLeft
+      ? keepOpen(yield* exploring(model, scenario, { maxStates: mostStatesWithRaisedBounds, ...shared, claims: left }))
+      : undefined;
+  // Bounds that would be enough if the checker had chosen them are enough for a user, too.
+  const isLost = chance === "missing" || (raised !== undefined && !isFinished(raised));
+  if (isLeft && isLost && (yield* isReplacedWithin(inquiry, first.scenario)))
+    return end({ chance: "had", refutations: [...refutations, ...(raised ? listRefutations(raised, left) : [])] });
+  return end({ chance, ...(raised && { raised }), refutations });
 }
 
 /**
@@ -149,7 +158,7 @@ function* exploreAllEpochs(
     );
   }
   const real = begin({});
-  yield* real.lookForBound();
+  yield* real.lookForGrowth(true);
   return yield* runUnlessGrowing(real);
 }
 
@@ -216,13 +225,11 @@ function* refuteRuns(
 
 /** The same by the searches that the checker chooses; `null` unless they have seen all states for every claim. */
 function* chooseInAllEpochs(
-  model: Model,
-  { scenario }: Exploration,
+  { model, scenario, choice, ask }: Inquiry,
   options: ExploreOptions & { readonly claims: readonly string[] },
-  choice: ChoiceOptions,
 ): Generator<Progress, Exploration | null> {
   if (allowShortcut("lowered rounds", model, scenario, listNamed(model, options.claims)) === null) return null;
-  const found = yield* choosing(model, { ...scenario, bounds: {} }, { ...options, symmetry: false }, choice);
+  const found = yield* ask(model, { ...scenario, bounds: {} }, { ...options, symmetry: false }, choice);
   return found.exhaustive ? found : null;
 }
 

@@ -84,6 +84,7 @@ export function* diagrams<V extends Vocabulary>(job: Job<V>): Generator<Progress
   for (const _ of isRefused ? [] : search.counting()) {
     yield describe(false);
     if (options.signal?.aborted === true) stopped = "interrupted";
+    if (options.countsAll === false && (counts.cut > 0 || stopped !== null)) break;
     const isLimited = stopped !== null && stopped !== "decided" && stopped !== "violated";
     if (isLimited && ++yields >= mostYieldsAfterLimit) break;
   }

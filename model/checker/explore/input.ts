@@ -9,7 +9,7 @@ import type { ExploreOptions } from "./options.ts";
 
 const switches = [
   ...["toTheEnd", "endAtViolation", "examples", "traces", "lassos", "staysAfter", "profile", "findsGrowth"],
-  ...["relativeEpochs", "needsMark", "symmetry", "reduction", "generate", "aimed", "rounds"],
+  ...["relativeEpochs", "needsMark", "symmetry", "reduction", "generate", "aimed", "rounds", "countsAll"],
 ] as const satisfies readonly (keyof ExploreOptions)[];
 
 /** The options that change what is checked. In a scenario, any other one is only reported. */

@@ -153,6 +153,13 @@ export interface JobOptions extends Limits, LivenessOptions {
    */
   readonly findsGrowth?: boolean;
   /**
+   * Whether diagrams count all transitions although a bound or a limit has left some out; `true` by default. That takes
+   * a fifth of their time.
+   *
+   * @internal
+   */
+  readonly countsAll?: boolean;
+  /**
    * With `relativeEpochs`: the width from which on gaps between epochs are merged, an
    * integer of at least 2; none by default. Epochs may then drift apart without
    * bound. A claim that holds for the merged states holds for the protocol. One about infinite

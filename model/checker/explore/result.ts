@@ -36,9 +36,13 @@ export interface Verdict {
   /**
    * Set by {@link decide} on a claim that holds, if it has tried requests that the scenario lacks. The verdict is the
    * same with up to `same` requests, and the claim holds at least within bounds with up to `withinBounds`. With more
-   * requests it is undecided.
+   * requests it is undecided, unless it holds within `narrower` bounds that the checker has chosen.
    */
-  readonly withRequests?: { readonly same: number; readonly withinBounds: number };
+  readonly withRequests?: {
+    readonly same: number;
+    readonly withinBounds: number;
+    readonly narrower?: { readonly requests: number; readonly bounds: Scenario["bounds"] };
+  };
   /** Whether the model claims it in this scenario: whether the crises of `under` cover the hazards of the scenario. */
   readonly claimed: boolean;
   readonly under: readonly Crisis[];

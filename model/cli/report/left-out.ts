@@ -12,7 +12,18 @@ export function qualifyRequests({ withRequests }: Verdict, { requests }: Pick<De
   if (requests === undefined) return "";
   if (requests.tried === 0 || withRequests === undefined) return " without requests";
   if (withRequests.same > 0) return `, also with ${countRequests(withRequests.same)}`;
+  const { narrower } = withRequests;
+  if (narrower !== undefined)
+    return ` without requests; with ${countRequests(narrower.requests)}, within ${describeBounds(narrower.bounds)}`;
   return withRequests.withinBounds > 0 ? " without requests" : " without requests; undecided with them";
+}
+
+/** What stands beside a verdict if the given bounds leave no room for a second leader. */
+export function describeNarrowBounds({ boundsWithoutFailover, scenario, trial }: Decision): string | undefined {
+  if (boundsWithoutFailover === undefined) return undefined;
+  const given = describeBounds(boundsWithoutFailover);
+  const explored = describeBounds((trial?.raised?.scenario ?? scenario).bounds);
+  return `no leader was seen to be replaced within ${given}${explored === given ? "" : `, so this is for ${explored}`}`;
 }
 
 function countRequests(most: number): string {
@@ -131,10 +142,17 @@ function describeRequests(all: readonly Decision[]): string {
   const describe = (name: string): string => {
     const same = countLeast(name, "same");
     const withinBounds = countLeast(name, "withinBounds");
+    const counts = holding.filter(({ claim }) => claim === name).map(({ withRequests }) => withRequests!);
+    const further = counts.filter((one) => (one.narrower?.requests ?? one.withinBounds) > withinBounds);
+    const which = further.length < counts.length ? " in some rows" : "";
+    const next = countRequests(withinBounds + 1);
+    const hasNarrower = counts.some(({ narrower }) => narrower?.requests === withinBounds + 1);
+    const rest = hasNarrower ? "undecided otherwise" : `undecided with ${withinBounds === 0 ? "any request" : "more"}`;
     return [
       ...(same > 0 ? [`the same verdict with ${countRequests(same)}`] : []),
       ...(withinBounds > same ? [`no violation within bounds with ${countRequests(withinBounds)}`] : []),
-      ...(withinBounds < tried ? [`undecided with ${withinBounds === 0 ? "any request" : "more"}`] : []),
+      ...(hasNarrower ? [`no violation within narrower bounds with ${next}${which}`] : []),
+      ...(withinBounds < tried ? [rest] : []),
     ].join("; ");
   };
   const results = [...new Set(claims.map(describe))];

@@ -11,7 +11,7 @@ import type { Page } from "../../output/trace/lines.ts";
 import { breachInWords, remarkOn, soonInWords } from "../options/fairness.ts";
 import type { Format } from "../process/terminal.ts";
 import { partsInWords } from "./failed-parts.ts";
-import { qualifyRequests } from "./left-out.ts";
+import { describeNarrowBounds, qualifyRequests } from "./left-out.ts";
 import { howToClaim } from "./own-claims.ts";
 import type { Advice } from "./summary.ts";
 
@@ -102,9 +102,12 @@ function describeClaim(result: Verdict, decision: Decision, { isNamed = false }:
   const remark = liveness === undefined ? "" : remarkOn(liveness);
   const soon = remark === "" && liveness?.staysAfter ? soonInWords(liveness.staysAfter) : "";
   const requests = result.verdict.startsWith("holds") ? qualifyRequests(result, decision) : "";
+  // The report on default bounds says by itself that they were raised.
+  const isNarrow = result.verdict === "holds within bounds" && decision.trial?.raised === undefined;
+  const narrow = (isNarrow && describeNarrowBounds(decision)) || "";
   // A claim without premises is only a question.
   const premises = claimed || (isNamed && under.length === 0) ? "" : describeGap(under, scenario);
-  return [outcomeOf(result) + conditionOf(result, scenario) + requests, remark, soon, premises]
+  return [outcomeOf(result) + conditionOf(result, scenario) + requests, narrow, remark, soon, premises]
     .filter((part) => part !== "")
     .join("; ");
 }

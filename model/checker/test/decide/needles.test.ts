@@ -3,7 +3,7 @@ import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { countRuns } from "../../../../.config/runs.ts";
 import type { Model } from "../../../../spec/model.ts";
-import { choosing } from "../../decide/choice.ts";
+import { choosing } from "../../decide/plan.ts";
 import { finish } from "../../explore/explore.ts";
 import {
   decide,

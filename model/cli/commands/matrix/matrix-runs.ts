@@ -1,10 +1,11 @@
 /** Explores the entries of the matrix, one after the other or in several threads. */
 
 import type { Worker } from "node:worker_threads";
-import { storeCrash } from "../../../../spec/crisis.ts";
+import { calm, storeCrash } from "../../../../spec/crisis.ts";
 import { disconnectsRow } from "../../../catalogue/algorithms/lease.ts";
 import { raftPrioritiesRow } from "../../../catalogue/algorithms/raft-production.ts";
 import { catalogue, type Entry } from "../../../catalogue/index.ts";
+import { createFacts, type Facts, isPartOf } from "../../../checker/decide/facts.ts";
 import type { Progress } from "../../../checker/index.ts";
 import { beginThread } from "../../../checker/threads/begin.ts";
 import type { Answer } from "../../../matrix/answer.ts";
@@ -134,17 +135,48 @@ interface Gathering {
 
 type Signal = Parameters<Parameters<Terminal["interruptible"]>[0]>[0];
 
+/** The answer for one entry, and what its searches have learned if other entries begin with that. */
+interface Answered {
+  readonly answer: PageAnswer;
+  readonly facts?: Facts;
+}
+
+/** What a thread is asked. */
+export interface Task extends PageQuestion {
+  readonly index: number;
+  readonly known: Facts | undefined;
+}
+
 /** Answers the question for one entry, in any thread. Yields progress. */
-export function answerQuestion(entry: Entry, question: PageQuestion, signal: Signal): Generator<Progress, PageAnswer> {
+export function* answerQuestion(
+  entry: Entry,
+  question: PageQuestion,
+  known: Facts | undefined,
+  signal: Signal,
+): Generator<Progress, Answered> {
   const decide = question.page === undefined ? decideEntry : decideForPage;
-  return decide(entry, question, { signal, memory: memoryTaken });
+  const facts = createFacts(known);
+  const answer = yield* decide({ ...entry, facts }, question, { signal, memory: memoryTaken });
+  return { answer, ...(entry.crisis === calm.name && { facts }) };
+}
+
+/**
+ * The entry whose facts another one begins with: the calm one, if the other has all its runs. So an answer depends
+ * neither on the number of threads nor on their timing. Recorded entries have a fixed plan, and need no facts.
+ */
+function findTeacher(entries: readonly Entry[], entry: Entry): Entry | undefined {
+  const first = entries.find(({ row, crisis, given }) => row === entry.row && crisis === calm.name && given);
+  return first !== undefined && first !== entry && isPartOf(first.scenario, entry.scenario) ? first : undefined;
 }
 
 async function oneByOne({ entries, question, onFound }: Gathering, terminal: Terminal, signal: Signal): Promise<void> {
+  const learned = new Map<Entry | undefined, Facts | undefined>();
   for (const [index, entry] of entries.entries()) {
     if (signal.aborted) break;
-    const answer = answerQuestion(entry, question, signal);
-    onFound({ entry, answer: await watched(answer, terminal, { what: place(entries, index), patience: 0 }) });
+    const search = answerQuestion(entry, question, learned.get(findTeacher(entries, entry)), signal);
+    const { answer, facts } = await watched(search, terminal, { what: place(entries, index), patience: 0 });
+    learned.set(entry, facts);
+    onFound({ entry, answer });
   }
 }
 
@@ -170,7 +202,9 @@ async function sideBySide(
     const width = terminal.width - what.length;
     terminal.progress?.(what + progressLine(progress, running.get(index)!, process.memoryUsage.rss(), width));
   };
-  let next = 0;
+  const waiting = [...entries];
+  const begun = new Map<Entry | undefined, Promise<Answered>>();
+  const ended = new Set<Entry | undefined>([undefined]);
   const threads = Array.from({ length: Math.min(terminal.processors, entries.length) }, () => {
     const workerData: ThreadData = { stop, ...(source && { source }) };
     const thread = beginThread("matrix-thread", import.meta.url, { workerData, stdout: true });
@@ -179,13 +213,22 @@ async function sideBySide(
     return thread;
   });
   const workThrough = async (thread: Worker): Promise<void> => {
-    while (next < entries.length && !look()) {
-      const index = next++;
+    while (waiting.length > 0 && !look()) {
+      // A thread waits for facts only if every entry that is left needs them.
+      const ready = waiting.findIndex((one) => ended.has(findTeacher(entries, one)));
+      const entry = waiting.splice(Math.max(0, ready), 1)[0]!;
+      const teacher = begun.get(findTeacher(entries, entry));
+      const task = { ...question, index: known.indexOf(entry), known: teacher && (await teacher).facts };
+      if (look()) return;
+      const index = entries.indexOf(entry);
       running.set(index, new Pace());
-      const entry = entries[index]!;
-      const number = known.indexOf(entry);
-      const answer = await asked(thread, { ...question, index: number }, (...told) => show(index, ...told));
+      begun.set(
+        entry,
+        asked(thread, task, (...told) => show(index, ...told)),
+      );
+      const { answer } = await begun.get(entry)!;
       running.delete(index);
+      ended.add(entry);
       onFound({ entry, answer });
     }
   };
@@ -201,13 +244,13 @@ async function sideBySide(
 /** Sends a question to a thread. The promise rejects if the thread fails. */
 function asked(
   thread: Worker,
-  question: PageQuestion & { readonly index: number },
+  question: Task,
   onProgress: (progress: Progress, seconds: number) => void,
-): Promise<PageAnswer> {
+): Promise<Answered> {
   return new Promise((resolve, reject) => {
     thread.removeAllListeners();
     thread.on("message", (message: Message) => {
-      if ("answer" in message) resolve(message.answer);
+      if ("answer" in message) resolve(message);
       else onProgress(message.progress, message.seconds);
     });
     thread.on("error", reject);
@@ -222,4 +265,4 @@ function place(entries: readonly Entry[], index: number): string {
 }
 
 /** A message from a thread: its progress with an entry and the seconds since the start, or the results. */
-export type Message = { readonly progress: Progress; readonly seconds: number } | { readonly answer: PageAnswer };
+export type Message = { readonly progress: Progress; readonly seconds: number } | Answered;

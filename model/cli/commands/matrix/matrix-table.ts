@@ -4,11 +4,12 @@ import { findCrisis, isIncludedIn } from "../../../catalogue/crises.ts";
 import type { Entry } from "../../../catalogue/index.ts";
 import { findProvedClaim } from "../../../catalogue/proved.ts";
 import { type CellResult, foundIn, safetyOf } from "../../../matrix/cell-result.ts";
-import { layOutTable, wrapped } from "../../../output/text/layout.ts";
+import { hanging, layOutTable, wrapped } from "../../../output/text/layout.ts";
 import { counted, printable } from "../../../output/text/words.ts";
 import type { Subject } from "../../load/subject.ts";
 import type { Paint, Terminal } from "../../process/terminal.ts";
 import { describeTicks, marksOf, paintMark } from "../../report/answers.ts";
+import { describeNarrowBounds } from "../../report/left-out.ts";
 import { claimsMark } from "../../report/own-claims.ts";
 import type { Gathered } from "./matrix-runs.ts";
 
@@ -55,9 +56,15 @@ export function drawTable(subject: Subject, all: readonly CellResult[], terminal
       ...(i === 0 ? [] : [""]),
       ...wrapped(nameTable(subject, some[0]!.entry), width),
       ...linesOf(titles).map((line) => paint("dim", line)),
-      ...some.flatMap((found) => linesOf(cellsOf(found))),
+      ...some.flatMap((found) => [...linesOf(cellsOf(found)), ...noteBounds(found, width)]),
     ];
   });
+}
+
+/** The lines below a row whose bounds leave no room for a second leader. */
+function noteBounds({ exploration, own }: CellResult, width: number): readonly string[] {
+  const note = describeNarrowBounds(exploration) ?? (own && describeNarrowBounds(own));
+  return note === undefined ? [] : hanging("  ", note, width);
 }
 
 function nameTable({ title }: Subject, { row, scenario }: Entry): string {
@@ -110,8 +117,8 @@ export class GrowingTable {
       );
     const firstOpen = this.#entries.findIndex(isOpen);
     const ready = firstOpen < 0 ? this.#entries : this.#entries.slice(0, firstOpen);
-    const all = foundIn(this.#entries.flatMap((entry) => this.#found.get(entry) ?? []));
-    this.#print(all.filter(({ entry }) => ready.some(({ id }) => id === entry.id)));
+    const all = this.#entries.flatMap((entry) => this.#found.get(entry) ?? []);
+    this.#print(foundIn(all, (entry) => ready.includes(entry)));
   }
 
   /** Prints the rows that were still waiting when the work was interrupted. */
@@ -132,7 +139,8 @@ export class GrowingTable {
           ];
       this.#printed.add(entry);
       progress?.(null);
-      out([...head, ...this.#linesOf(this.#titles.map((title) => columns[title](found, paint)))].join("\n"));
+      const cells = this.#titles.map((title) => columns[title](found, paint));
+      out([...head, ...this.#linesOf(cells), ...noteBounds(found, width)].join("\n"));
     }
   }
 }

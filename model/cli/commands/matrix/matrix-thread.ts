@@ -1,8 +1,7 @@
 /** Runs in each thread that explores entries of the matrix. */
 
 import { parentPort, workerData } from "node:worker_threads";
-import type { PageQuestion } from "../docs-fault.ts";
-import { answerQuestion, entriesOfTheMatrix, type Message, type ThreadData } from "./matrix-runs.ts";
+import { answerQuestion, entriesOfTheMatrix, type Message, type Task, type ThreadData } from "./matrix-runs.ts";
 import { loadEntries } from "./matrix-source.ts";
 
 /** The time between two progress messages, in milliseconds. */
@@ -16,13 +15,13 @@ const signal = {
   },
 };
 
-parentPort!.on("message", ({ index, ...question }: PageQuestion & { readonly index: number }) => {
-  const answer = answerQuestion(entries[index]!, question, signal);
+parentPort!.on("message", ({ index, known, ...question }: Task) => {
+  const answer = answerQuestion(entries[index]!, question, known, signal);
   const begun = performance.now();
   let due = begun;
   for (;;) {
     const { done, value } = answer.next();
-    if (done === true) return tell({ answer: value });
+    if (done === true) return tell(value);
     const now = performance.now();
     if (now < due) continue;
     due = now + pause;

@@ -12,8 +12,8 @@ import raftElection from "../../catalogue/known/raft-election.ts";
 import { finish } from "../explore/explore.ts";
 import { calmScenario, type Exploration, type ExploreOptions, explore, type Scenario } from "../index.ts";
 import { expectWalk } from "../test/support/expect-walk.ts";
-import { choosing } from "./choice.ts";
 import type { ChoiceOptions } from "./choice-options.ts";
+import { choosing } from "./plan.ts";
 
 const four: Scenario = { ...calmScenario, nodes: 4 };
 const anytime: Scenario = { ...calmScenario, timing: "asynchronous", network: "set" };

@@ -1,9 +1,10 @@
 import { describe, expect, test } from "vitest";
-import { always, broadcast, calm, type Model, setTimer, type Vocabulary } from "../../../spec/index.ts";
-import { finish } from "../explore/explore.ts";
-import { calmScenario, type Decision, decide, explore, type Scenario } from "../index.ts";
-import { expectWalk } from "../test/support/expect-walk.ts";
-import { refuteInLowestBounds } from "./narrow-bounds.ts";
+import { always, broadcast, calm, type Model, setTimer, type Vocabulary } from "../../../../spec/index.ts";
+import { calmScenario, type Decision, decide, explore, type Scenario } from "../../index.ts";
+import { expectWalk } from "../../test/support/expect-walk.ts";
+import { Inquiry } from "../inquiry.ts";
+import { choosing } from "../plan.ts";
+import { lowestBounds } from "./runs.ts";
 
 interface Chatter extends Vocabulary {
   readonly State: { readonly heard: number };
@@ -54,9 +55,10 @@ describe("The search within the lowest bounds", () => {
   const crash: Scenario = { ...calmScenario, crashes: 1, bounds: { heard: 5 } };
   const refute = (badCount: number, scenario = crash): readonly unknown[] => {
     const model = createModel(badCount) as unknown as Model;
-    const effort = { patience: 1_000 };
-    const found = finish(refuteInLowestBounds(model, scenario, { strategy: "diagrams", rounds: true }, effort));
-    return found.flatMap(({ verdicts }) => verdicts);
+    const inquiry = new Inquiry(model, scenario, {}, choosing);
+    inquiry.mayConclude = "runs";
+    for (const _ of lowestBounds.run(inquiry));
+    return inquiry.found.flatMap(({ verdicts }) => verdicts);
   };
 
   test("names these bounds beside a violation", () => {

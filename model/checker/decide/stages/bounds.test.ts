@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
-import { always, type Model, recoverable, send, setTimer, sometimes, type Vocabulary } from "../../../spec/index.ts";
-import preVote from "../../bench/checker/elections/prevote-transfer.ts";
-import { calmScenario, type Decision, decide, explore, judge } from "../index.ts";
+import { always, type Model, recoverable, send, setTimer, sometimes, type Vocabulary } from "../../../../spec/index.ts";
+import preVote from "../../../bench/checker/elections/prevote-transfer.ts";
+import { calmScenario, type Decision, decide, explore, judge } from "../../index.ts";
 
 interface Turns extends Vocabulary {
   readonly State: { readonly vote: { readonly term: number } };

@@ -1,0 +1,253 @@
+/** The stages that search within bounds on what grows. These give a verdict only if a leader can be replaced within them. */
+
+import { mostStatesInSets } from "../../explore/diagrams.ts";
+import type { Exploration } from "../../explore/result.ts";
+import { nameBound } from "../../semantics/measures.ts";
+import { calmScenario, type Scenario } from "../../semantics/scenario.ts";
+import type { Growth } from "../../state-space/growth.ts";
+import { type Progress, usualMostStates } from "../../state-space/limits.ts";
+import { Attempt, unlessRefused, withOnly } from "../attempt.ts";
+import { isBrief, statesPerMillisecond } from "../choice-options.ts";
+import { findPlainSize, hasMoreStates, type Size } from "../facts.ts";
+import { mostStatesForAProbe, raiseBounds } from "../failover.ts";
+import { suitsRounds } from "../in-sets.ts";
+import type { Inquiry, Stage } from "../inquiry.ts";
+import { isFinished } from "../judge.ts";
+import { findReplacement, isReplacedWithin } from "../replacement.ts";
+
+type Bounds = Scenario["bounds"];
+
+/** The most states and the most work of the rising bounds together, unless the caller gives a limit. */
+const mostStates = 3_000_000;
+const mostWork = 10_000;
+
+/** Once they have had this many states, the bounds rise only to three times what a failover needs. */
+const fewStates = 90_000;
+
+/** The most things that are bounded. */
+const mostBounds = 4;
+
+/** The bounds are raised at most this often to let a leader be replaced. */
+const mostRaises = 20;
+
+/** A far search and the walks that test its bounds count as at least this many states. */
+const leastCost = 200_000;
+
+/** One more message in flight gives about this many times the states. A search that would not end is not begun. */
+const growthPerMessage = 8;
+
+const inRounds = { strategy: "diagrams", rounds: true } as const;
+
+/** Begins with the lowest bounds, and raises them while that is quick. */
+export const risingBounds: Stage = {
+  applies: needsBounds,
+  *run(inquiry) {
+    yield* chooseBounds(inquiry);
+    if (!hasBounds(inquiry)) return;
+    const { scenario, options } = inquiry;
+    // A graph within the widest bounds that are known to fit has the runs of all narrower ones.
+    while (inquiry.finite.length === 0 && recall(inquiry, raise(inquiry.nextBounds))?.hasEnded)
+      inquiry.nextBounds = raise(inquiry.nextBounds);
+    const limit =
+      options.maxStates ?? (inquiry.drifts && inquiry.finite.length === 0 ? mostStatesForAProbe : mostStates);
+    const left = { states: limit, cells: options.maxCells ?? Number.POSITIVE_INFINITY, work: mostWork };
+    let isInSets = scenario.nodes > 3 && options.maxStates === undefined && suitsDiagrams(inquiry);
+    while (!inquiry.isOver && Object.values(left).every((amount) => amount > 0)) {
+      const bounds = inquiry.nextBounds;
+      if (isInVain(inquiry, bounds, left.states)) return;
+      const way = isInSets ? inRounds : { maxStates: left.states };
+      const attempt = inquiry.begin(inquiry.open, { ...way, findsGrowth: false }, bounds);
+      const result: Exploration | null = yield* isInSets
+        ? unlessRefused(attempt.spending(left.work))
+        : attempt.spending(left.work);
+      isInSets &&= result !== null;
+      if (result === null) continue;
+      inquiry.keep(result, bounds);
+      if (result.stopped !== null || result.exhaustive) return;
+      inquiry.nextBounds = raise(bounds);
+      // The floor ends a long row of tiny searches.
+      left.states -= Math.max(100, isInSets ? 0 : result.states);
+      left.cells -= result.cells;
+      left.work -= attempt.milliseconds;
+      if (options.maxStates === undefined && limit - left.states > fewStates && (yield* isAmple(inquiry, bounds)))
+        return;
+    }
+  },
+};
+
+/** If no leader is replaced within those bounds, searches the narrowest ones in which one is, with far more work. */
+export const failoverBounds: Stage = {
+  applies: needsVerdict,
+  *run(inquiry) {
+    if (!hasBounds(inquiry)) {
+      if (maySearchFar(inquiry)) yield* searchFar(inquiry, inquiry.choice.statesUntilFailover!);
+      return;
+    }
+    const covered = inquiry.coverage?.bounds;
+    inquiry.isCoverageEnough = covered !== undefined && (yield* isWideEnough(inquiry, covered));
+    if (inquiry.isCoverageEnough || !maySearchFar(inquiry)) return;
+    if (yield* widen(inquiry)) yield* searchFar(inquiry, inquiry.choice.statesUntilFailover!);
+    if (inquiry.isCoverageEnough || inquiry.isOver || covered === undefined) return;
+    inquiry.isCoverageEnough = yield* isWideEnough(inquiry, covered, mostStates);
+  },
+};
+
+/** The last resort: a bound on the messages in flight is added. It must let a leader be replaced, too. */
+export const boundedMessages: Stage = {
+  applies(inquiry) {
+    const { bounds } = inquiry.narrow(inquiry.nextBounds);
+    return needsVerdict(inquiry) && maySearchFar(inquiry) && hasBounds(inquiry) && !("inflight" in bounds);
+  },
+  *run(inquiry) {
+    const { nodes, network, timing } = inquiry.scenario;
+    const known = yield* findReplacement(inquiry, inquiry.scenario);
+    // A run on another network says nothing about the number of messages that this one needs.
+    if (known?.scenario.network !== network || known.scenario.timing !== timing) return;
+    inquiry.nextBounds = { ...inquiry.nextBounds, inflight: nodes };
+    if (!(yield* widen(inquiry, ["inflight"]))) return;
+    for (let states = inquiry.choice.statesUntilFailover!; !inquiry.isOver; ) {
+      const cost = yield* searchFar(inquiry, states);
+      states -= cost;
+      if (cost * growthPerMessage > states) return;
+      inquiry.nextBounds = raise(inquiry.nextBounds, ["inflight"]);
+    }
+  },
+};
+
+/** Whether searches within bounds follow the others. */
+export function needsBounds({ first, options, choice, hasWholeGraph, finite }: Inquiry): boolean {
+  const mayEnd = first.growing !== null || (choice.statesUntilFailover ?? 0) > (options.maxStates ?? 0);
+  // For infinite runs, bounds can only show a run, and rarely one that a whole graph with merged gaps has missed.
+  const isSeen = isBrief(choice) && hasWholeGraph && finite.length === 0;
+  return mayEnd && options.toTheEnd !== true && !isSeen;
+}
+
+/** Whether the caller wants verdicts within bounds, and a claim lacks one. */
+function needsVerdict(inquiry: Inquiry): boolean {
+  const isWanted = (inquiry.choice.statesUntilFailover ?? 0) > 0 && !inquiry.isCoverageEnough;
+  return isWanted && needsBounds(inquiry) && inquiry.finite.some(({ kind }) => kind !== "sometimes");
+}
+
+function maySearchFar({ choice, options }: Inquiry): boolean {
+  return choice.statesUntilFailover! > 1 || options.maxStates === undefined;
+}
+
+function hasBounds({ nextBounds }: Inquiry): boolean {
+  return Object.keys(nextBounds).length > 0;
+}
+
+function suitsDiagrams(inquiry: Inquiry): boolean {
+  const scenario = inquiry.narrow(inquiry.nextBounds);
+  return suitsRounds(scenario) && !("spread" in scenario.bounds);
+}
+
+function raise(bounds: Bounds, names?: readonly string[]): Bounds {
+  return raiseBounds({ ...calmScenario, bounds }, names).bounds;
+}
+
+/** Sets the lowest bound on each thing that grows. If nothing is seen to, it takes the measures that the model declares. */
+function* chooseBounds(inquiry: Inquiry): Generator<Progress, void> {
+  const { model, scenario, first, choice } = inquiry;
+  const { nodes, bounds } = scenario;
+  const add = (name: string): boolean => {
+    const chosen = inquiry.nextBounds;
+    if (name in bounds || name in chosen || Object.keys(chosen).length === mostBounds) return false;
+    inquiry.nextBounds = { ...chosen, [name]: name === "inflight" ? nodes : 1 };
+    return true;
+  };
+  function* findGrowth(where: Scenario): Generator<Progress, Growth | undefined> {
+    const attempt = new Attempt(
+      withOnly(model, inquiry.hasLowLimit ? inquiry.finite : inquiry.open),
+      where,
+      inquiry.shared,
+      choice,
+    );
+    yield* attempt.lookForGrowth();
+    return attempt.growing?.growth;
+  }
+  // Walks can miss a rise that needs rare timing. On a slow network, elections fail again and again.
+  const slow: Scenario = {
+    ...calmScenario,
+    nodes,
+    bounds: { inflight: 2 * nodes * nodes, ...bounds },
+    timing: "asynchronous",
+  };
+  let growth = first.growing?.growth ?? (yield* findGrowth(slow));
+  while (growth !== undefined && add(growth.bound ?? nameBound(growth.field!))) {
+    const isFarAhead = needsVerdict(inquiry) && maySearchFar(inquiry);
+    if (!isFarAhead && isInVain(inquiry, inquiry.nextBounds, inquiry.options.maxStates ?? mostStates)) return;
+    growth = yield* findGrowth(inquiry.narrow(inquiry.nextBounds));
+  }
+  if (!hasBounds(inquiry)) for (const name of Object.keys(model.bounds ?? {})) add(name);
+}
+
+function recall(inquiry: Inquiry, bounds: Bounds): Size | undefined {
+  return findPlainSize(inquiry.choice.facts, inquiry.narrow(bounds));
+}
+
+/**
+ * Whether a search within bounds would neither give a verdict nor get deeper than the first search has. Where its depth
+ * is not known, it is left out if it is known not to end.
+ */
+function isInVain(inquiry: Inquiry, bounds: Bounds, maxStates: number): boolean {
+  const within = recall(inquiry, bounds);
+  const without = recall(inquiry, {});
+  if (within === undefined || without === undefined)
+    return inquiry.hasLowLimit && hasMoreStates(inquiry.choice.facts, inquiry.narrow(bounds), maxStates);
+  const givesVerdicts = within.hasEnded && inquiry.finite.length > 0;
+  return !givesVerdicts && within.depth <= without.depth;
+}
+
+/** Whether a leader is replaced within a third of these bounds. */
+function* isAmple(inquiry: Inquiry, bounds: Bounds): Generator<Progress, boolean> {
+  const thirds = Object.entries(bounds).map(([name, most]) => [name, Math.floor(most / 3)] as const);
+  return thirds.every(([, most]) => most > 1) && (yield* isWideEnough(inquiry, Object.fromEntries(thirds)));
+}
+
+function isWideEnough(inquiry: Inquiry, bounds: Bounds, maxStates?: number): Generator<Progress, boolean> {
+  return isReplacedWithin(inquiry, inquiry.narrow(bounds), maxStates);
+}
+
+/** Raises the next bounds, or the named ones, until a leader is replaced within them. Returns whether one is. */
+function* widen(inquiry: Inquiry, names?: readonly string[]): Generator<Progress, boolean> {
+  for (let raises = 0; raises < mostRaises && !inquiry.isInterrupted; raises++) {
+    if (yield* isWideEnough(inquiry, inquiry.nextBounds)) return true;
+    inquiry.nextBounds = raise(inquiry.nextBounds, names);
+  }
+  return false;
+}
+
+/**
+ * Searches within the next bounds, which must be wide enough, with the work of this many states.
+ *
+ * @returns the work that it took, in states; all of it if the search did not end
+ */
+function* searchFar(inquiry: Inquiry, states: number): Generator<Progress, number> {
+  const { scenario, options, choice, nextBounds: bounds } = inquiry;
+  const keep = (result: Exploration, cost: number): number => {
+    inquiry.keep(result, bounds);
+    inquiry.isCoverageEnough ||= inquiry.coverage?.bounds === bounds;
+    return result.stopped === null ? Math.max(leastCost, cost) : states;
+  };
+  // A new state of a single process takes about as long as fifty global states.
+  const { maxCells = Math.max(leastCost, states) / 50 } = options;
+  const limits = { maxStates: Math.min(Math.ceil(states), usualMostStates), maxCells, findsGrowth: false };
+  // Diagrams have no limit on states, so they are used only if the caller allows more than its own limit.
+  const isAllowed = choice.statesUntilFailover! > (options.maxStates ?? 0);
+  // It must not matter who has chosen the bounds, or a user who accepts ours would lose the verdict.
+  const isBounded = Object.keys(inquiry.narrow(bounds).bounds).length > 0;
+  if (isAllowed && isBounded && suitsDiagrams(inquiry)) {
+    // Without ticks all states are in one round, so diagrams go by levels. They then end soon, or fill the memory.
+    const rounds = scenario.timing === "timely";
+    const way = { ...limits, ...inRounds, rounds, maxStates: mostStatesInSets };
+    const attempt = inquiry.begin(inquiry.finite, way, bounds);
+    const result = yield* unlessRefused(attempt.spending(states / statesPerMillisecond / (rounds ? 1 : 4)));
+    const cost = result && keep(result, attempt.milliseconds * statesPerMillisecond);
+    // Breadth first gets its turn only if it may still end within its limit.
+    if (result !== null && (isFinished(result) || result.states >= limits.maxStates)) return cost!;
+  }
+  const attempt = inquiry.begin(inquiry.finite, limits, bounds);
+  if (inquiry.isOver || inquiry.finite.length === 0) return states;
+  const result = yield* attempt.spending();
+  return keep(result, result.states);
+}
