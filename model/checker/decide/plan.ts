@@ -58,7 +58,8 @@ export function* followPlan(inquiry: Inquiry, last?: Stage): Generator<Progress,
   const done = new Set<Stage>();
   for (const [, stage, concludes] of plan) {
     if (concludes !== "revises") {
-      if (inquiry.decision !== null || (inquiry.isOver && done.size > 0)) continue;
+      // The first search always begins. Until it reads the signal, Ctrl-C ends a step that never returns.
+      if (inquiry.decision !== null || (done.size > 0 && inquiry.isOver)) continue;
       inquiry.mayConclude = concludes;
     }
     if (done.has(stage) || !stage.applies(inquiry)) continue;

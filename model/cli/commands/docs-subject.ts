@@ -28,7 +28,7 @@ import { importedFiles } from "../load/imported-files.ts";
 import type { Subject as Protocol } from "../load/subject.ts";
 import { isShortest } from "../options/strategy.ts";
 import { checkCommand, listChanges, quoted } from "../report/check-command.ts";
-import { describeBounds } from "../report/left-out.ts";
+import { describeBounds, describeNarrowBounds } from "../report/left-out.ts";
 import type { Found } from "./docs-explore.ts";
 import { origin } from "./docs-files.ts";
 
@@ -115,6 +115,7 @@ function describeFault({ entry, decision }: Found["faults"][number], claims: Fou
       stopped:
         covered === undefined ? describeStop(stopped) : `unfinished: all states with ${describeBounds(covered.bounds)}`,
     }),
+    narrow: describeNarrowBounds(decision),
     findings: verdicts.map(({ claim, kind, verdict, notTested, claimed, steps = null }) => ({
       ...{ claim, claimed, steps, isLuck: isLuckIn(entry, claim) },
       ...(notTested === undefined || kind === "sometimes" ? { verdict } : { verdict: "not tested", reason: notTested }),

@@ -100,7 +100,7 @@ const budgets = {
 } as const;
 
 /** The conditions of an exploration, as plain text. */
-export function listConditions({ scenario, cut, relativeEpochs, stopped }: Explored): readonly string[] {
+export function listConditions({ scenario, cut, relativeEpochs, stopped, narrow }: Explored): readonly string[] {
   const faults = (Object.keys(budgets) as (keyof typeof budgets)[]).flatMap((budget) => {
     const [times = 0, [one, many]] = [scenario[budget], budgets[budget]];
     return times > 0 ? [counted(times, one, many)] : [];
@@ -117,6 +117,6 @@ export function listConditions({ scenario, cut, relativeEpochs, stopped }: Explo
     ...(scenario.cutMessages === "wait" ? ["messages on cut links may wait"] : []),
     ...(relativeEpochs ? ["relative epochs"] : []),
     ...(bounds.length === 0 ? [] : [`${bounds.join(", ")}${cut === 0 ? " (never reached)" : ""}`]),
-    ...(stopped === undefined ? [] : [stopped]),
+    ...[stopped, narrow].filter((words) => words !== undefined),
   ];
 }

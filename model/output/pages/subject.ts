@@ -37,6 +37,8 @@ export interface Explored {
   readonly cut: number;
   /** Why it ended before all states were explored, if it did. */
   readonly stopped?: string;
+  /** Set if no leader was seen to be replaced within the bounds that the user gave: the words for that. */
+  readonly narrow?: string | undefined;
   readonly findings: readonly Finding[];
   /** The command that explores the same and decides one claim; `null` if there is none. */
   writeCommand(claim: string): string | null;

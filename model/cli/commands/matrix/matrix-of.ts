@@ -175,7 +175,7 @@ function describeChosenBounds(all: readonly CellResult[]): readonly string[] {
   return [
     "The checker has chosen these bounds, within which a leader can be replaced:",
     ...[...rows].map(([bounds, names]) => `${bounds}: ${names.join(", ")}.`),
-    ...(areRequestsLeftOut ? ["These bounds do not cover runs with further requests."] : []),
+    ...(areRequestsLeftOut ? ["These bounds are for runs without further requests."] : []),
     "For more effort, raise --max-states. Only bounds that you give with --bound can lead to status 0.",
   ];
 }
