@@ -12,7 +12,7 @@ import type { Scenario } from "../semantics/scenario.ts";
 import { selectedClaims } from "../state-space/claims.ts";
 import type { Progress } from "../state-space/limits.ts";
 import { InputError } from "../util/errors.ts";
-import { type ChoiceOptions, hasLowLimit } from "./choice-options.ts";
+import { type ChoiceOptions, hasLowLimit, isFirstCheck } from "./choice-options.ts";
 import { createFacts, type Facts, isTooLarge, recallGrowth, type Space } from "./facts.ts";
 import { findGrowingRun, type GrowingRun } from "./growing-run.ts";
 import { isFinished } from "./judge.ts";
@@ -71,9 +71,10 @@ export class Attempt {
     this.#mayWalk = options.strategy !== "walk" && options.saturation === undefined && options.findsGrowth !== false;
   }
 
-  /** Whether it has been through so many elections that further ones are unlikely to differ. */
+  /** Whether it has been through enough elections for a first check. */
   get isDeep(): boolean {
-    return this.progress.depth > deep.depth && this.progress.states > deep.states;
+    if (this.progress.depth <= deep.depth || this.progress.states <= deep.states) return false;
+    return isFirstCheck(selectedClaims(this.#model, this.#options.claims), this.#scenario, this.#options);
   }
 
   /** Whether it is known not to end within its limit on states and this work. */

@@ -1,6 +1,8 @@
 /** The options of the planner, and the budgets that several stages share. All work is in counted milliseconds. */
+
+import { type Claim, isLiveness } from "../../../spec/claim.ts";
 import type { ExploreOptions } from "../explore/options.ts";
-import type { Scenario } from "../semantics/scenario.ts";
+import { hazards, type Scenario } from "../semantics/scenario.ts";
 import type { Facts } from "./facts.ts";
 
 /** The options of {@link decide}. Those that name a search, such as `strategy` or `symmetry`, turn the choice off. */
@@ -91,6 +93,16 @@ export const workDespiteGrowth = 5_000;
 /** Whether the limit on states is so low that most models reach it, and then need a bound at once. */
 export function isBrief({ goesOnAtLimit, statesUntilFailover }: ChoiceOptions): boolean {
   return goesOnAtLimit === true && statesUntilFailover !== undefined;
+}
+
+/**
+ * Whether it is the check that people run after each edit: without faults, a limit or claims about infinite runs. If it
+ * has no end, it stops after a few elections. Any other question gets as many as its work allows.
+ */
+export function isFirstCheck(claims: readonly Claim[], scenario: Scenario, { maxStates }: ExploreOptions): boolean {
+  return (
+    maxStates === undefined && hazards(scenario).length === 0 && scenario.requests === 0 && !claims.some(isLiveness)
+  );
 }
 
 /** Whether each search ends soon, so that none must be given up for what grows. */

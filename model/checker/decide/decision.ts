@@ -34,7 +34,7 @@ export interface Decision extends Exploration {
   readonly longPauses?: { readonly walks?: number; readonly liveness?: number; readonly recovery?: number };
   /** Set if longer pauses were tried, and none was seen to replace a leader: the ticks of the longest. */
   readonly pauseWithoutFailover?: number;
-  /** The bounds of the scenario, if a claim holds within them and no leader was seen to be replaced within them. */
+  /** The bounds of the scenario, if a verdict depends on them and no leader was seen to be replaced within them. */
   readonly boundsWithoutFailover?: Scenario["bounds"];
   /** The claims that were not decided for all epochs, because they read one and lack the mark `relativeEpochs`. */
   readonly unmarked?: readonly string[];

@@ -19,7 +19,10 @@ interface Subject {
 }
 
 /** The usual limit of the search that follows if walks see no leader replaced. */
-const fewStates = 400_000;
+export const statesForAFailover = 400_000;
+
+/** It may have one state of a single process for this many global ones, since those take most of the time. */
+const statesPerCell = 8;
 
 /** The number of aimed walks in each scenario. */
 const walks = 30;
@@ -51,17 +54,25 @@ export function* findReplacement(subject: Subject, given: Scenario): Generator<P
 export function* isReplacedWithin(
   subject: Subject,
   given: Scenario,
-  maxStates: number = fewStates,
+  maxStates: number = statesForAFailover,
 ): Generator<Progress, boolean> {
   const { bounds } = given;
   const known = yield* findReplacement(subject, given);
   if (known === null) return false;
+  if (hasRoomFor(subject.model, known, bounds)) return true;
   const scenario = { ...known.scenario, requests: given.requests, bounds };
-  const needed = fitBounds(subject.model, { ...known, scenario }).scenario.bounds;
-  if (Object.entries(bounds).every(([name, most]) => needed[name] === most)) return true;
-  for (const way of [walkIn(scenario), { maxStates }])
-    if ((yield* search(subject, scenario, { ...way, traces: false })) !== null) return true;
-  return false;
+  if ((yield* search(subject, scenario, { ...walkIn(scenario), traces: false })) !== null) return true;
+  // Without time, heartbeats pile up in a queue, and each state would be slower than the one before.
+  const { nodes, timing, network } = scenario;
+  const pilesUp = timing === "asynchronous" && (network === "fifo" || network === "unordered");
+  const narrow = pilesUp ? { ...scenario, bounds: { inflight: 2 * nodes * nodes, ...bounds } } : scenario;
+  return (yield* search(subject, narrow, { maxStates, maxCells: maxStates / statesPerCell, traces: false })) !== null;
+}
+
+/** Whether the run of {@link findReplacement} stays within bounds. */
+export function hasRoomFor(model: Model, known: Exploration, bounds: Scenario["bounds"]): boolean {
+  const needed = fitBounds(model, { ...known, scenario: { ...known.scenario, bounds } }).scenario.bounds;
+  return Object.entries(bounds).every(([name, most]) => needed[name] === most);
 }
 
 /** Whether walks within the bounds of a scenario see a leader replaced. If they do, that is the quickest test. Yields progress. */

@@ -102,8 +102,9 @@ function describeClaim(result: Verdict, decision: Decision, { isNamed = false }:
   const remark = liveness === undefined ? "" : remarkOn(liveness);
   const soon = remark === "" && liveness?.staysAfter ? soonInWords(liveness.staysAfter) : "";
   const requests = result.verdict.startsWith("holds") ? qualifyRequests(result, decision) : "";
-  // The report on default bounds says by itself that they were raised.
-  const isNarrow = result.verdict === "holds within bounds" && decision.trial?.raised === undefined;
+  // The report on default bounds says by itself that they were too low.
+  const isSaid = decision.trial?.raised !== undefined || decision.trial?.chance === "missing";
+  const isNarrow = ["holds within bounds", "undecided"].includes(result.verdict) && !isSaid;
   const narrow = (isNarrow && describeNarrowBounds(decision)) || "";
   // A claim without premises is only a question.
   const premises = claimed || (isNamed && under.length === 0) ? "" : describeGap(under, scenario);

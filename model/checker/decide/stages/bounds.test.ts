@@ -1,7 +1,9 @@
 import { describe, expect, test } from "vitest";
+import { raftModel } from "../../../../impl/algorithms/raft/model.ts";
 import { always, type Model, recoverable, send, setTimer, sometimes, type Vocabulary } from "../../../../spec/index.ts";
+import forgottenVote from "../../../bench/checker/elections/forgotten-vote.ts";
 import preVote from "../../../bench/checker/elections/prevote-transfer.ts";
-import { calmScenario, type Decision, decide, explore, judge } from "../../index.ts";
+import { calmScenario, type Decision, decide, deciding, explore, judge } from "../../index.ts";
 
 interface Turns extends Vocabulary {
   readonly State: { readonly vote: { readonly term: number } };
@@ -85,6 +87,20 @@ test("A user who accepts the chosen bounds keeps the verdict", { tags: "long" },
   const accepted = decide(preVote, { ...calmScenario, ...faults, bounds }, options);
   expect([bounds, chosen.verdicts[0]!.verdict]).toEqual([{ term: 2 }, "holds within bounds"]);
   expect([judge(accepted).outcome, accepted.states]).toEqual(["passed", states]);
+});
+
+test("With a fault, the searches go far beyond the first changes of leader", { tags: "long" }, () => {
+  const early = always("early", ({ processes }) => processes.every(({ leadership }) => leadership.epoch! < 30));
+  const model = { ...forgottenVote, claims: [early] } as unknown as Model;
+  const options = { triesRequests: false, choice: { hasWalks: false } };
+  expect(decide(model, { ...calmScenario, crashes: 1 }, options).verdicts).toMatchObject([{ verdict: "violated" }]);
+});
+
+test("The note on a low bound takes few states, although heartbeats would pile up without time", () => {
+  const search = deciding(raftModel, { ...two, bounds: { term: 1 } }, { triesRequests: false });
+  let next = search.next();
+  for (; next.done !== true; next = search.next()) expect(next.value.states).toBeLessThan(50_000);
+  expect(next.value.boundsWithoutFailover).toEqual({ term: 1 });
 });
 
 describe("A bound on a field", () => {

@@ -7,13 +7,13 @@ import { calmScenario, type Scenario } from "../../semantics/scenario.ts";
 import type { Growth } from "../../state-space/growth.ts";
 import { type Progress, usualMostStates } from "../../state-space/limits.ts";
 import { Attempt, unlessRefused, withOnly } from "../attempt.ts";
-import { isBrief, statesPerMillisecond } from "../choice-options.ts";
+import { isBrief, isFirstCheck, statesPerMillisecond } from "../choice-options.ts";
 import { findPlainSize, hasMoreStates, type Size } from "../facts.ts";
 import { mostStatesForAProbe, raiseBounds } from "../failover.ts";
 import { suitsRounds } from "../in-sets.ts";
 import type { Inquiry, Stage } from "../inquiry.ts";
 import { isFinished } from "../judge.ts";
-import { findReplacement, isReplacedWithin } from "../replacement.ts";
+import { findReplacement, hasRoomFor, isReplacedWithin } from "../replacement.ts";
 
 type Bounds = Scenario["bounds"];
 
@@ -21,7 +21,7 @@ type Bounds = Scenario["bounds"];
 const mostStates = 3_000_000;
 const mostWork = 10_000;
 
-/** Once they have had this many states, the bounds rise only to three times what a failover needs. */
+/** After this many states, the bounds of a first check rise only to three times what a failover needs. */
 const fewStates = 90_000;
 
 /** The most things that are bounded. */
@@ -69,8 +69,8 @@ export const risingBounds: Stage = {
       left.states -= Math.max(100, isInSets ? 0 : result.states);
       left.cells -= result.cells;
       left.work -= attempt.milliseconds;
-      if (options.maxStates === undefined && limit - left.states > fewStates && (yield* isAmple(inquiry, bounds)))
-        return;
+      const isLongEnough = isFirstCheck(inquiry.claims, scenario, options) && limit - left.states > fewStates;
+      if (isLongEnough && (yield* isAmple(inquiry, bounds))) return;
     }
   },
 };
@@ -86,7 +86,8 @@ export const failoverBounds: Stage = {
     const covered = inquiry.coverage?.bounds;
     inquiry.isCoverageEnough = covered !== undefined && (yield* isWideEnough(inquiry, covered));
     if (inquiry.isCoverageEnough || !maySearchFar(inquiry)) return;
-    if (yield* widen(inquiry)) yield* searchFar(inquiry, inquiry.choice.statesUntilFailover!);
+    if (!(yield* widen(inquiry))) return;
+    yield* searchFar(inquiry, inquiry.choice.statesUntilFailover!);
     if (inquiry.isCoverageEnough || inquiry.isOver || covered === undefined) return;
     inquiry.isCoverageEnough = yield* isWideEnough(inquiry, covered, mostStates);
   },
@@ -103,6 +104,7 @@ export const boundedMessages: Stage = {
     const known = yield* findReplacement(inquiry, inquiry.scenario);
     // A run on another network says nothing about the number of messages that this one needs.
     if (known?.scenario.network !== network || known.scenario.timing !== timing) return;
+    if (!(yield* isWideEnough(inquiry, inquiry.nextBounds))) return;
     inquiry.nextBounds = { ...inquiry.nextBounds, inflight: nodes };
     if (!(yield* widen(inquiry, ["inflight"]))) return;
     for (let states = inquiry.choice.statesUntilFailover!; !inquiry.isOver; ) {
@@ -210,8 +212,13 @@ function isWideEnough(inquiry: Inquiry, bounds: Bounds, maxStates?: number): Gen
 
 /** Raises the next bounds, or the named ones, until a leader is replaced within them. Returns whether one is. */
 function* widen(inquiry: Inquiry, names?: readonly string[]): Generator<Progress, boolean> {
+  const known = yield* findReplacement(inquiry, inquiry.scenario);
+  if (known === null) return false;
   for (let raises = 0; raises < mostRaises && !inquiry.isInterrupted; raises++) {
     if (yield* isWideEnough(inquiry, inquiry.nextBounds)) return true;
+    // Then another bound is too low, such as one of the user.
+    const rising = Object.entries(inquiry.nextBounds).filter(([name]) => names?.includes(name) ?? true);
+    if (hasRoomFor(inquiry.model, known, Object.fromEntries(rising))) return false;
     inquiry.nextBounds = raise(inquiry.nextBounds, names);
   }
   return false;

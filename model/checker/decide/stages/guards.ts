@@ -3,13 +3,14 @@ import type { Verdict } from "../../explore/result.ts";
 import { confirmForeign } from "../../semantics/foreign.ts";
 import { hazards } from "../../semantics/scenario.ts";
 import type { Progress } from "../../state-space/limits.ts";
+import { statesOfFirstLevels } from "../choice-options.ts";
 import { countRuns } from "../count-runs.ts";
 import { findDeadEnd } from "../dead-end.ts";
 import { type Decision, findSource } from "../decision.ts";
 import { hasRequests, mayTimeOut, mostRequests, tryLongPause, tryRequests } from "../inputs.ts";
 import type { Inquiry, Stage } from "../inquiry.ts";
 import { isFinished } from "../judge.ts";
-import { isReplacedWithin, isSoonReplaced } from "../replacement.ts";
+import { isReplacedWithin, isSoonReplaced, statesForAFailover } from "../replacement.ts";
 import { listCounterexamples } from "../replay.ts";
 import { dependsOnBounds, testBounds } from "../test-bounds.ts";
 
@@ -51,8 +52,12 @@ export const requests: Stage = {
 export const givenBounds: Stage = {
   applies(inquiry) {
     const decision = inquiry.decision!;
-    const isAtStake = decision.verdicts.some(restsOnBounds) || decision.trial?.chance === "missing";
-    return wantsNotes(inquiry) && isAtStake && mayTimeOut(inquiry.model, decision);
+    const isUnearned = decision.trial?.chance === "missing" || (decision.covered && !inquiry.isCoverageEnough);
+    const isAtStake =
+      decision.verdicts.some(({ verdict }) => verdict === "undecided" && isUnearned) ||
+      decision.verdicts.some(restsOnBounds);
+    const hasBounds = Object.keys(inquiry.scenario.bounds).length > 0;
+    return wantsNotes(inquiry) && hasBounds && isAtStake && mayTimeOut(inquiry.model, decision);
   },
   *run(inquiry) {
     if (!(yield* hasFailover(inquiry)))
@@ -90,7 +95,9 @@ function* hasFailover(inquiry: Inquiry): Generator<Progress, boolean> {
   if (chance === "missing" || raised !== undefined) return false;
   // Without faults, the test of the bounds has only seen that somebody leads.
   if (chance === "had" && hazards(scenario).length > 0) return true;
-  return (yield* isSoonReplaced(inquiry, scenario)) || (yield* isReplacedWithin(inquiry, scenario));
+  // A note must not take far longer than the verdict.
+  const maxStates = Math.min(statesForAFailover, Math.max(statesOfFirstLevels, 10 * inquiry.decision!.states));
+  return (yield* isSoonReplaced(inquiry, scenario)) || (yield* isReplacedWithin(inquiry, scenario, maxStates));
 }
 
 function mayGoOn({ decision }: Inquiry): boolean {

@@ -233,7 +233,7 @@ async function sideBySide(
     }
   };
   try {
-    await Promise.all(threads.map(workThrough));
+    await Promise.race([Promise.all(threads.map(workThrough)), ...threads.map(awaitFailure)]);
   } finally {
     clearInterval(looking);
     terminal.progress?.(null);
@@ -241,20 +241,26 @@ async function sideBySide(
   }
 }
 
-/** Sends a question to a thread. The promise rejects if the thread fails. */
+/** Rejects if a thread fails. It can do so while it waits for facts, since it loads the protocol meanwhile. */
+function awaitFailure(thread: Worker): Promise<never> {
+  return new Promise((_, reject) => {
+    thread.on("error", reject);
+    thread.on("exit", (status) => reject(new Error(`a thread ended with status ${status} before it had answered`)));
+  });
+}
+
+/** Sends a question to a thread. */
 function asked(
   thread: Worker,
   question: Task,
   onProgress: (progress: Progress, seconds: number) => void,
 ): Promise<Answered> {
-  return new Promise((resolve, reject) => {
-    thread.removeAllListeners();
+  return new Promise((resolve) => {
+    thread.removeAllListeners("message");
     thread.on("message", (message: Message) => {
       if ("answer" in message) resolve(message);
       else onProgress(message.progress, message.seconds);
     });
-    thread.on("error", reject);
-    thread.on("exit", (status) => reject(new Error(`a thread ended with status ${status} before it had answered`)));
     thread.postMessage(question);
   });
 }
