@@ -156,6 +156,8 @@ export class Attempt {
   #end(result: Exploration): void {
     this.result = result;
     const { states, stopped, depth } = result;
+    // A search that has ended at its verdicts says nothing about how far it could get.
+    if (stopped !== null && isFinished(result)) return;
     this.#facts.sizes.push({ ...this.#space, states, work: this.milliseconds, hasEnded: stopped === null, depth });
   }
 

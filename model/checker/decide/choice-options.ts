@@ -78,6 +78,9 @@ export const statesOfFirstLevels = 20_000;
 /** The commands give this as `statesUntilFailover`, unless the user has set a limit. */
 export const usualStatesUntilFailover = 10_000_000;
 
+/** With this as `statesUntilFailover`, what holds within the rising bounds counts, but no far search is made for it. */
+export const withoutFarSearch = 1;
+
 /** The number of aimed walks that come first. */
 export const fewWalks = 30;
 

@@ -10,7 +10,7 @@ import { ProtocolCache } from "../semantics/protocol-cache.ts";
 import { circumstances, type Scenario } from "../semantics/scenario.ts";
 import type { Progress } from "../state-space/limits.ts";
 import { Attempt, isRefusal, unlessRefused } from "./attempt.ts";
-import { statesOfFirstLevels } from "./choice-options.ts";
+import { statesOfFirstLevels, withoutFarSearch } from "./choice-options.ts";
 import { addRefutations, type Decision, isRefutable, keepOnly, listRefutations } from "./decision.ts";
 import { countWalkSteps, mostStatesForAProbe } from "./failover.ts";
 import type { Inquiry } from "./inquiry.ts";
@@ -143,8 +143,7 @@ function* searchWithRequests(
     const found = yield* unlessRefused(exploring(model, scenario, { ...options, symmetry: true, findsGrowth: false }));
     if (found !== null && (isFinished(found) || (before.symmetry && least > options.maxStates))) return found;
   }
-  // What holds within rising bounds counts, but no far search is made for it.
-  const statesUntilFailover = Math.min(1, choice.statesUntilFailover ?? 0);
+  const statesUntilFailover = Math.min(withoutFarSearch, choice.statesUntilFailover ?? 0);
   const brief = { statesUntilFailover, from: Number.POSITIVE_INFINITY, goesOnAtLimit: true, hasWalks: false };
   return yield* ask(model, scenario, options, { ...choice, ...brief });
 }

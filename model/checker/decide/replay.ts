@@ -10,7 +10,7 @@ import { configurationsOf } from "../semantics/check-model.ts";
 import type { Scenario } from "../semantics/scenario.ts";
 import type { Trace } from "../semantics/trace-types.ts";
 import { type Schedule, scheduleOf } from "../trace/schedule.ts";
-import { withOnly } from "./attempt.ts";
+import { isRefusal, withOnly } from "./attempt.ts";
 
 /** A run, and the fairness that it has if it is infinite. */
 export interface KnownRun {
@@ -48,6 +48,8 @@ export function replayRuns(
     } catch (error) {
       // Some step beside the run throws. A search of this scenario reports that.
       if (isException(error)) return null;
+      // Gaps that could be merged where the loop was found may fail their test here.
+      if (options.endless?.saturation !== undefined && isRefusal(error)) return null;
       throw error;
     }
   };

@@ -12,11 +12,14 @@ export function commandOf(found: CellResult, claim: string): string {
   return `${checkCommand(withBoundsOf(entry, verdict))} --claim ${plainName(claim)}`;
 }
 
-/** The command that shows why a cell does not recover; `undefined` if no such run is known. */
+/** The command that shows why a cell does not recover; `undefined` if there is none. */
 export function breachCommandOf(found: RecoveryResult): string | undefined {
   const { word, because } = recoveryOf(found);
   if (because === null) return undefined;
   const { entry, exploration } = found.recovery;
+  // No search of this row may be able to find a loop in which epochs rise. The row that has found it has a command.
+  const { decidedBy, trace } = exploration.verdicts.find(({ claim }) => claim === because) ?? {};
+  if (decidedBy === "replay" && (trace?.epochsRise ?? trace?.saturation) !== undefined) return undefined;
   if (word !== "refused") {
     const verdict = exploration.verdicts.find(({ claim }) => claim === because)!;
     return commandForRun(entry, verdict, recoveryCommand);

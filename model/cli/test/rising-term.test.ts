@@ -5,6 +5,12 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, onTestFinished, test, vi } from "vitest";
+import { type Model, setTimer } from "../../../spec/index.ts";
+import { finish } from "../../checker/explore/explore.ts";
+import { decideAnyEntry } from "../../matrix/any-entry.ts";
+import { entriesFor } from "../../matrix/any-protocol.ts";
+import { foundIn, hasRecovery, recoveryOf } from "../../matrix/cell-result.ts";
+import { breachCommandOf } from "../report/found.ts";
 import model from "./fixtures/lonely-candidate.ts";
 import { recorded } from "./fixtures/recorder.ts";
 
@@ -45,4 +51,28 @@ test("with it, `matrix` says stuck, and its command shows the loop", async () =>
     status: 1,
     out: expect.stringContaining("some epochs higher"),
   });
+});
+
+test("a loop of the calm row counts with a lost disk, too, and only the calm row has a command for it", () => {
+  const protocol = {
+    name: "restless",
+    init: () => 0,
+    durable: () => null,
+    leadership: (_: unknown, epoch: number) => ({ leader: null, epoch }),
+    timers: () => ({ next: 1 }),
+    step: (_: unknown, epoch: number) => [epoch + 1, setTimer("next")],
+  };
+  const epochs = { state: (epoch: number, shift: (epoch: number) => number) => shift(epoch), message: () => null };
+  const restless = { protocol, epochs, claims: [] } as unknown as Model;
+  const entries = entriesFor({ name: "restless", model: restless, nodes: 2, bounds: {}, parameters: undefined });
+  const gathered = entries
+    .filter(({ crisis }) => crisis === "calm" || crisis === "amnesia")
+    .map((entry) => ({ entry, answer: finish(decideAnyEntry(entry, true, { maxStates: 100 })) }));
+  const answers = foundIn(gathered)
+    .filter(hasRecovery)
+    .map((cell) => [recoveryOf(cell).word, breachCommandOf(cell)]);
+  expect(answers).toEqual([
+    ["stuck", expect.stringContaining("--relative-epochs")],
+    ["loops", undefined],
+  ]);
 });

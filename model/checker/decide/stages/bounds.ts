@@ -7,7 +7,7 @@ import { calmScenario, type Scenario } from "../../semantics/scenario.ts";
 import type { Growth } from "../../state-space/growth.ts";
 import { type Progress, usualMostStates } from "../../state-space/limits.ts";
 import { Attempt, unlessRefused, withOnly } from "../attempt.ts";
-import { isBrief, isFirstCheck, statesPerMillisecond } from "../choice-options.ts";
+import { isBrief, isFirstCheck, statesPerMillisecond, withoutFarSearch } from "../choice-options.ts";
 import { findPlainSize, hasMoreStates, type Size } from "../facts.ts";
 import { mostStatesForAProbe, raiseBounds } from "../failover.ts";
 import { suitsRounds } from "../in-sets.ts";
@@ -130,8 +130,8 @@ function needsVerdict(inquiry: Inquiry): boolean {
   return isWanted && needsBounds(inquiry) && inquiry.finite.some(({ kind }) => kind !== "sometimes");
 }
 
-function maySearchFar({ choice, options }: Inquiry): boolean {
-  return choice.statesUntilFailover! > 1 || options.maxStates === undefined;
+function maySearchFar({ choice }: Inquiry): boolean {
+  return choice.statesUntilFailover! > withoutFarSearch;
 }
 
 function hasBounds({ nextBounds }: Inquiry): boolean {
@@ -248,13 +248,18 @@ function* searchFar(inquiry: Inquiry, states: number): Generator<Progress, numbe
     const rounds = scenario.timing === "timely";
     const way = { ...limits, ...inRounds, rounds, maxStates: mostStatesInSets };
     const attempt = inquiry.begin(inquiry.finite, way, bounds);
-    const result = yield* unlessRefused(attempt.spending(states / statesPerMillisecond / (rounds ? 1 : 4)));
+    const work = states / statesPerMillisecond / (rounds ? 1 : 4);
+    // Within a user's bounds, the transitions are counted at the end. That must not cost the verdict.
+    const hasAllStates = (): boolean => attempt.progress.depth > 0 && attempt.progress.frontier === 0;
+    const isEnough = (): boolean => attempt.milliseconds > work && !hasAllStates();
+    const result = yield* unlessRefused(attempt.spending(Number.POSITIVE_INFINITY, isEnough));
     const cost = result && keep(result, attempt.milliseconds * statesPerMillisecond);
     // Breadth first gets its turn only if it may still end within its limit.
     if (result !== null && (isFinished(result) || result.states >= limits.maxStates)) return cost!;
   }
   const attempt = inquiry.begin(inquiry.finite, limits, bounds);
-  if (inquiry.isOver || inquiry.finite.length === 0) return states;
+  const repeatsFirst = !hasBounds(inquiry) && inquiry.first.progress.states >= limits.maxStates;
+  if (inquiry.isOver || inquiry.finite.length === 0 || repeatsFirst) return states;
   const result = yield* attempt.spending();
   return keep(result, result.states);
 }

@@ -60,7 +60,7 @@ export const givenBounds: Stage = {
     return wantsNotes(inquiry) && hasBounds && isAtStake && mayTimeOut(inquiry.model, decision);
   },
   *run(inquiry) {
-    if (!(yield* hasFailover(inquiry)))
+    if (!(yield* hasFailover(inquiry)) && !inquiry.isInterrupted)
       inquiry.decision = { ...inquiry.decision!, boundsWithoutFailover: inquiry.scenario.bounds };
   },
 };

@@ -30,10 +30,13 @@ export const firstWalks: Stage = {
   comesAgain: ({ isFirstOver }) => !isFirstOver,
 };
 
-/** Fewer are enough if searches within bounds follow. */
+/** Fewer are enough if the first search was short, and searches within bounds follow. */
 export const moreWalks: Stage = {
   applies: (inquiry) => hasTurn(inquiry) && inquiry.isFirstOver,
-  run: (inquiry) => walk(inquiry, (needsBounds(inquiry) ? 2 : 9) * fewWalks),
+  run(inquiry) {
+    const wasShort = inquiry.hasLowLimit || inquiry.first.growing !== null;
+    return walk(inquiry, (wasShort && needsBounds(inquiry) ? 2 : 9) * fewWalks);
+  },
 };
 
 /** Takes again the run in which something grows, and the counterexamples of milder scenarios. */
