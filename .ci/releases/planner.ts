@@ -2,35 +2,88 @@
  * `npm run bench -- planner [TEXT]`: runs commands that choose their own searches, in turn with the latest release. It
  * prints their processor time and peak memory, and each answer that differs. It fails if an answer has become weaker.
  *
- * All commands take about half an hour of processor time. With a text, it runs only those that contain it.
+ * It does the same for a sample of mutants of the bench's elections, and for the museum's bugs without their bounds.
+ *
+ * All this takes about 45 minutes of processor time. With a text, such as `mutant` or `museum`, it runs only the
+ * questions that contain it.
  */
 import { ownMatrices, runCommand } from "../../model/bench/checker/commands.ts";
+import type * as Checker from "../../model/checker/index.ts";
+import { chooseEffort, usualStatesOfACell } from "../../model/matrix/any-entry.ts";
+import { type Exhibit, exhibits, modelFrom, sourcesOf } from "../../model/museum/index.ts";
 import { bundleRelease } from "./build.ts";
-import { findPackage } from "./packages.ts";
-import { listChanges } from "./speed/answers.ts";
+import { findPackage, importEntry, scratch, type Version } from "./packages.ts";
+import { listChanges, type Result } from "./speed/answers.ts";
+import { writeMutants } from "./speed/mutants.ts";
 import { latestRelease } from "./table.ts";
 
-const all: readonly string[] = [
+/** The answer of one version to a question, and what it has cost. */
+interface Measured {
+  readonly result: Result;
+  readonly cpuSeconds: number;
+  readonly megabytes?: number;
+}
+
+interface Question {
+  readonly name: string;
+  ask(version: Version): Promise<Measured>;
+}
+
+function askCommand(command: string): Question {
+  return {
+    name: command,
+    async ask(version) {
+      const { output, ...costs } = runCommand(`${command} --json`, findPackage(version));
+      return { ...costs, result: JSON.parse(output) };
+    },
+  };
+}
+
+/** The planner must find the bug with the effort of a cell of the matrix. */
+function askAboutExhibit(exhibit: Exhibit): Question {
+  return {
+    name: `museum: ${exhibit.name}`,
+    async ask(version) {
+      const { decide } = await importEntry<typeof Checker>(version, "model");
+      const model = await modelFrom(sourcesOf(exhibit).buggy, exhibit);
+      const limits = { maxStates: usualStatesOfACell };
+      const options = { ...limits, claims: [exhibit.claim], choice: chooseEffort(limits) };
+      const begun = process.cpuUsage();
+      const result = decide(model, { ...exhibit.scenario, bounds: {} }, options);
+      const { user, system } = process.cpuUsage(begun);
+      return { result, cpuSeconds: (user + system) / 1e6 };
+    },
+  };
+}
+
+const commands: readonly string[] = [
   "npx interregnum check raft",
   "npx interregnum check ./dist/model/bench/checker/elections/forgotten-vote.js",
   ...ownMatrices.map(({ name }) => name),
+  ...writeMutants(scratch),
 ];
+const all = [...commands.map(askCommand), ...exhibits.map(askAboutExhibit)];
 const [text = ""] = process.argv.slice(2);
-const commands = all.filter((command) => command.includes(text));
-if (commands.length === 0) throw new Error(`No command contains “${text}”. There are:\n${all.join("\n")}`);
+const questions = all.filter(({ name }) => name.includes(text));
+if (questions.length === 0)
+  throw new Error(`No question contains “${text}”. There are:\n${all.map(({ name }) => name).join("\n")}`);
 
 function compare(before: number, after: number, unit: string): string {
   return `${before.toFixed(1)} → ${after.toFixed(1)} ${unit} (${(after / before).toFixed(2)} times)`;
 }
 
 bundleRelease(latestRelease, findPackage(latestRelease));
-for (const command of commands) {
-  const released = runCommand(`${command} --json`, findPackage(latestRelease));
-  const today = runCommand(`${command} --json`);
-  const time = compare(released.cpuSeconds, today.cpuSeconds, "processor s");
-  console.log(`${command}\n  ${time}, ${compare(released.megabytes, today.megabytes, "MB")}`);
-  const changes = listChanges(JSON.parse(released.output), JSON.parse(today.output));
-  for (const { question, before, after, isWeaker } of changes) {
+for (const { name, ask } of questions) {
+  console.log(name);
+  const released = await ask(latestRelease).catch((error: Error) => {
+    if (!name.includes("mutant") || !error.message.includes("[protocol")) throw error;
+    console.log("  It breaks the contract of a protocol, so there is nothing to compare.");
+  });
+  if (released === undefined) continue;
+  const today = await ask("today");
+  const memory = released.megabytes === undefined ? "" : `, ${compare(released.megabytes, today.megabytes!, "MB")}`;
+  console.log(`  ${compare(released.cpuSeconds, today.cpuSeconds, "processor s")}${memory}`);
+  for (const { question, before, after, isWeaker } of listChanges(released.result, today.result)) {
     console.log(`  ${isWeaker ? "WEAKER" : "stronger"}: ${question}: ${before} → ${after}`);
     if (isWeaker) process.exitCode = 1;
   }
