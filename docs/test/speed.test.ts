@@ -18,7 +18,7 @@ test.each([
   [9.9, 7.1, "**no**"],
   [10.1, 6.9, "yes"],
 ])("goals are reached by a ratio of %d and %d seconds: %s", (spinSeconds, wallSeconds, answer) => {
-  const counts = { states: 1, transitions: 1, runs: 1 };
+  const counts = { states: 1, transitions: 1, runs: 1, range: [1, 1], processor: "" } as const;
   const spin = [{ name: twins.at(-1)!.name, ...counts, spinSeconds, compileSeconds: 1, commandSeconds: 1 }];
   const commands = [{ name: "npx interregnum", words: "", runs: 1, cpuSeconds: 1, wallSeconds }];
   const lines = goalsTable({ machine: "", rows: [], teams: [], spin, commands, choices: [] }).split("\n").slice(2);

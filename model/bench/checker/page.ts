@@ -13,11 +13,12 @@ export function speedPage({ machine, rows, spin, commands }: BenchRecord): strin
       round(cpuSeconds),
       megabytes === undefined ? "" : group(megabytes),
     ]);
-  const spinRows = spin.map(({ name, states, runs, spinSeconds, compileSeconds, commandSeconds }) => [
+  const spinRows = spin.map(({ name, states, runs, spinSeconds, compileSeconds, commandSeconds, range }) => [
     name,
     group(states),
     runs,
     ...[compileSeconds, spinSeconds, commandSeconds, spinSeconds / commandSeconds].map(round),
+    range.map(round).join(" to "),
   ]);
   const spinCommands = spin.map(({ name }) => twins.find((twin) => twin.name === name)!.command);
   const modelRows = rows.filter(({ name }) => /term 2|diagrams/.test(name)).map(cellsOf);
@@ -31,7 +32,7 @@ title: Speed
 
 \`npm run bench\` measures these tables. They were recorded on ${machine}.
 
-All times are seconds of processor time, for all threads together. Other programs on the machine can make a run take half as long again, so compare only figures of one row. The ratios to Spin depend on the processor, too.
+All times are seconds of processor time, for all threads together. Other programs on the machine can make a run take half as long again, so compare only figures of one row.
 
 ## Commands
 
@@ -41,9 +42,9 @@ ${writeTable(["command", "result or size", "runs:", "time:", "peak MB:"], comman
 
 ## Compared with Spin
 
-The bench has Promela versions of some models (\`model/bench/checker/promela*.ts\`). It runs Spin's verifier and a whole command in turn, and takes the medians. Both must count the same states and transitions.
+The bench has Promela versions of some models (\`model/bench/checker/promela*.ts\`). It runs Spin's verifier and a whole command in turn, and takes the medians. The range is that of the ratios in single turns. Both must count the same states and transitions. The ratios depend on the processor, which for this table was: ${[...new Set(spin.map(({ processor }) => processor))].join("; ")}.
 
-${writeTable(["model", "states:", "runs:", "Spin compiles:", "Spin searches:", "`check`:", "search ÷ `check`:"], spinRows)}
+${writeTable(["model", "states:", "runs:", "Spin compiles:", "Spin searches:", "`check`:", "search ÷ `check`:", "range:"], spinRows)}
 
 The verifier is compiled with \`${compilerOptions.join(" ")}\`, and searches depth first, with a hash table of about two slots per state. \`check\` [chooses its search](../check/large-models.md#what-check-chooses), so it need not visit the states one by one:
 

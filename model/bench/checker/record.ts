@@ -43,6 +43,10 @@ export interface BesideSpin {
   /** Generating and compiling the verifier. */
   readonly compileSeconds: number;
   readonly commandSeconds: number;
+  /** The least and the greatest ratio of the two times in one turn. */
+  readonly range: readonly [number, number];
+  /** The ratios depend on it. */
+  readonly processor: string;
 }
 
 /** A command without options for its search, and with the fastest ones that were tried. */

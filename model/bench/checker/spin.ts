@@ -1,7 +1,7 @@
 /** Runs Spin on the Promela versions of some models, in turn with `check`. It needs Spin and a C compiler. */
 import { type ExecFileSyncOptionsWithStringEncoding, execFileSync, spawnSync } from "node:child_process";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { cpus, tmpdir } from "node:os";
 import { join } from "node:path";
 import { childSeconds } from "./child-time.ts";
 import { findMedian, runCommand } from "./commands.ts";
@@ -95,7 +95,9 @@ export function compareWithSpin({ name, promela, command, bits }: Twin, runs: nu
     });
     const spinSeconds = findMedian(all.map((one) => one.spinSeconds));
     const commandSeconds = findMedian(all.map((one) => one.commandSeconds));
-    return { name, ...all[0]!, runs, spinSeconds, compileSeconds, commandSeconds };
+    const ratios = all.map((one) => one.spinSeconds / one.commandSeconds);
+    const range = [Math.min(...ratios), Math.max(...ratios)] as const;
+    return { name, ...all[0]!, runs, spinSeconds, compileSeconds, commandSeconds, range, processor: cpus()[0]!.model };
   } finally {
     rmSync(folder, { recursive: true, force: true });
   }

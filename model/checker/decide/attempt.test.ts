@@ -3,9 +3,10 @@ import { bullyModel } from "../../../impl/algorithms/bully/model.ts";
 import type { Model } from "../../../spec/model.ts";
 import { finish } from "../explore/explore.ts";
 import { calmScenario } from "../index.ts";
-import { Attempt, type Clocks } from "./attempt.ts";
+import { Attempt } from "./attempt.ts";
+import type { ChoiceOptions } from "./choice-options.ts";
 
-function measure(clocks?: Clocks): number {
+function measure(clocks?: ChoiceOptions): number {
   const attempt = new Attempt(bullyModel as unknown as Model, { ...calmScenario, nodes: 4 }, {}, clocks);
   finish(attempt.running());
   return attempt.milliseconds;
