@@ -4,11 +4,11 @@
  * @remarks
  * No verdict is copied from this table. A fact can spare a search or choose a bound, and a run counts only after a replay.
  */
-import type { Exploration } from "../explore/result.ts";
+import type { Exploration, Verdict } from "../explore/result.ts";
 import { calmScenario, type Scenario } from "../semantics/scenario.ts";
+import type { Trace } from "../semantics/trace-types.ts";
 import type { Growth } from "../state-space/growth.ts";
 import { canonical } from "../util/canonical-json.ts";
-import type { KnownRun } from "./replay.ts";
 
 /** The facts about one protocol with one set of parameters. They are plain data, so that a thread can hand them on. */
 export interface Facts {
@@ -18,6 +18,14 @@ export interface Facts {
   readonly drifts: Scenario[];
   readonly failovers: FailoverFact[];
   readonly runs: (KnownRun & { readonly scenario: Scenario })[];
+}
+
+/** A run, and the fairness that it has if it is infinite. */
+export interface KnownRun {
+  readonly trace: Trace;
+  /** The claim for which it was found. */
+  readonly claim?: string;
+  readonly liveness?: Verdict["liveness"] | undefined;
 }
 
 /** What the number of states of a search depends on. */

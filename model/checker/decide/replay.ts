@@ -11,14 +11,7 @@ import type { Scenario } from "../semantics/scenario.ts";
 import type { Trace } from "../semantics/trace-types.ts";
 import { type Schedule, scheduleOf } from "../trace/schedule.ts";
 import { isRefusal, withOnly } from "./attempt.ts";
-
-/** A run, and the fairness that it has if it is infinite. */
-export interface KnownRun {
-  readonly trace: Trace;
-  /** The claim for which it was found. */
-  readonly claim?: string;
-  readonly liveness?: Verdict["liveness"] | undefined;
-}
+import type { KnownRun } from "./facts.ts";
 
 /**
  * Takes runs again in a scenario, and looks at some claims on the way.
