@@ -17,7 +17,7 @@ test("The table has the pinned answers of the matrix", async () => {
 test("The comparison with Spin is the one that the bench recorded", () => {
   const [raft, bully] = readRecord().spin.map(({ spinSeconds, commandSeconds }) => round(spinSeconds / commandSeconds));
   expect(readme).toContain(`is ${raft} and ${bully} times as fast as Spin`);
-  expect(readme).toContain(readRecord().machine);
+  expect(readme).toContain(readRecord().spin[0]!.processor);
 });
 
 test("It gives the number of algorithms", () => {
