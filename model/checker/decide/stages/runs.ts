@@ -30,13 +30,10 @@ export const firstWalks: Stage = {
   comesAgain: ({ isFirstOver }) => !isFirstOver,
 };
 
-/** Fewer are enough if the first search was short, and searches within bounds follow. */
+/** Fewer are enough if something was seen to grow, since searches within bounds follow. */
 export const moreWalks: Stage = {
   applies: (inquiry) => hasTurn(inquiry) && inquiry.isFirstOver,
-  run(inquiry) {
-    const wasShort = inquiry.hasLowLimit || inquiry.first.growing !== null;
-    return walk(inquiry, (wasShort && needsBounds(inquiry) ? 2 : 9) * fewWalks);
-  },
+  run: (inquiry) => walk(inquiry, (inquiry.first.growing !== null && needsBounds(inquiry) ? 2 : 9) * fewWalks),
 };
 
 /** Takes again the run in which something grows, and the counterexamples of milder scenarios. */
