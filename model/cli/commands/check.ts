@@ -25,7 +25,6 @@ import {
   StepError,
   withWitnesses,
 } from "../../checker/index.ts";
-import { sharingChecks } from "../../checker/semantics/checked-calls.ts";
 import { decideWithAcceptance } from "../../matrix/accepted-leader.ts";
 import { wrapped } from "../../output/text/layout.ts";
 import { plainName } from "../../output/text/words.ts";
@@ -267,8 +266,7 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
   const search: Search = function* (scenario, { strategy: name, ...all }) {
     const options = { ...all, ...tries, ...(isChosen && { strategy: name! }) };
     const decideModel = function* (decided: Model): Generator<Progress, Decision> {
-      if (vectors === undefined)
-        return yield* deciding(subject.isBuiltIn && !isChosen ? sharingChecks(decided) : decided, scenario, options);
+      if (vectors === undefined) return yield* deciding(decided, scenario, options);
       // The vectors are the steps of one plain search: a reduction could leave some out, and other searches add some.
       const noting = changed(vectors.model, { claims: decided.claims });
       return yield* tryWhatIsLeftOut(decided, yield* exploring(noting, scenario, { ...all, strategy: name! }), options);
