@@ -17,6 +17,9 @@ import { expectWalk } from "../support/expect-walk.ts";
 
 const runs = countRuns(400);
 
+/** Two tests demand that rare kinds of results occur. With fewer cases, they fail for some seeds. */
+const manyRuns = Math.max(1_000, runs);
+
 const arbitraryOptions = fc.record({
   from: fc.constantFrom("beginning" as const, "beginning" as const, "crash" as const, "crash at rest" as const),
   until: arbitrarySubject
@@ -43,12 +46,12 @@ test("the explorer and the naive implementation agree on the highest and lowest 
         seen.set(what, (seen.get(what) ?? 0) + 1);
       }
     }),
-    { numRuns: runs },
+    { numRuns: manyRuns },
   );
   for (const kind of ["exact", "unbounded", "open", "never"]) {
-    expect(seen.get(`messages ${kind}`) ?? 0, kind).toBeGreaterThan(runs / 60);
+    expect(seen.get(`messages ${kind}`) ?? 0, kind).toBeGreaterThan(manyRuns / 60);
   }
-  expect(seen.get("ticks exact") ?? 0).toBeGreaterThan(runs / 400);
+  expect(seen.get("ticks exact") ?? 0).toBeGreaterThan(manyRuns / 400);
 });
 
 /** Scenarios that a reduction accepts, without the rarer faults, which leave few transitions silent. */
@@ -100,12 +103,12 @@ test("with a reduction they agree on the highest cost, on whether it is bounded,
         }
       }
     }),
-    { numRuns: runs },
+    { numRuns: manyRuns },
   );
-  expect(smaller).toBeGreaterThan(runs / 10);
-  expect(ended).toBeGreaterThan(runs / 80);
-  expect(dearerThanLeast).toBeGreaterThan(runs / 40);
-  for (const kind of ["exact", "unbounded", "open"]) expect(seen.get(kind) ?? 0, kind).toBeGreaterThan(runs / 80);
+  expect(smaller).toBeGreaterThan(manyRuns / 10);
+  expect(ended).toBeGreaterThan(manyRuns / 80);
+  expect(dearerThanLeast).toBeGreaterThan(manyRuns / 40);
+  for (const kind of ["exact", "unbounded", "open"]) expect(seen.get(kind) ?? 0, kind).toBeGreaterThan(manyRuns / 80);
 });
 
 test("they agree on games that cost time only", { tags: ["random", "long"] }, () => {
