@@ -13,7 +13,7 @@ import type { SetSearch } from "../symbolic/search.ts";
 import { SetTruth } from "../symbolic/truth.ts";
 import { canonical } from "../util/canonical-json.ts";
 import type { Job } from "./options.ts";
-import { examineSuspects } from "./suspects.ts";
+import { examineSuspects, hasWayBack } from "./suspects.ts";
 
 /** The limit of the search that only tells *holds* from *holds almost surely*. */
 const mostStatesToBeSure = 5_000;
@@ -70,6 +70,11 @@ export class RunsInSets<V extends Vocabulary> {
     const found = yield* examineSuspects(this.#search, suspects, question, fairness, options);
     if (typeof found === "object") return { ...found, about: this.#conclude(question, "violated").about };
     if (found !== "none" && found !== "unknown") Object.assign(this.findings, { unfinished: found });
+    if (isAboutReaching && found === "none" && counts.cut > 0) {
+      const failing = (states: States): Generator<false, States> => this.#truth.failing(states, 1 << question.good);
+      if (yield* hasWayBack(this.#search, failing, question.good))
+        return this.#conclude(question, "holds within bounds");
+    }
     if (found !== "none" || counts.cut > 0) return this.#conclude(question, "undecided");
     if (isAboutReaching || fairness.durations === "none" || !sets.groups.hasChoices)
       return this.#conclude(question, "holds");

@@ -2,11 +2,14 @@
 import type { Fairness } from "../../../spec/fairness.ts";
 import type { Vocabulary } from "../../../spec/vocabulary.ts";
 import { decide, type LivenessFinding } from "../liveness/decide.ts";
+import { truthOf } from "../liveness/marks.ts";
+import { canRecoverPastBounds } from "../liveness/past-bounds.ts";
 import { Graph, mostGraphStates, type Scope, type Unfinished } from "../liveness/state-graph.ts";
 import type { LivenessQuestion } from "../state-space/claims.ts";
 import { end, none, type States } from "../symbolic/decision-diagrams.ts";
 import type { SetSearch } from "../symbolic/search.ts";
 import type { StateSets } from "../symbolic/state-sets.ts";
+import { WayBack } from "../symbolic/way-back.ts";
 import type { Path } from "../trace/path.ts";
 import type { ExploreOptions } from "./options.ts";
 
@@ -52,6 +55,36 @@ export function* examineSuspects<V extends Vocabulary>(
     if (limit < effort.states && limit <= effort.suspects) break;
   }
   return open.size === 0 ? "none" : "states";
+}
+
+/** How many states the diagrams try to leave to a search state by state, how many it takes, and how many it may add. */
+const wayBack = { few: 50, most: 20_000, expanded: 40_000 } as const;
+
+/**
+ * Whether a way to a good state was found from every state of a search. As in a graph, it may lead beyond the bounds.
+ *
+ * @param failing - gives the states of a set in which the predicate `good` is false
+ */
+export function* hasWayBack<V extends Vocabulary>(
+  { sets, all }: SetSearch<V>,
+  failing: (states: States) => Generator<false, States>,
+  good: number,
+): Generator<false, boolean> {
+  const { space } = sets;
+  const isPlain = space.normalisation === null && space.symmetry === null;
+  if (!isPlain || space.scenario.timing !== "timely") return false;
+  const left = yield* new WayBack(sets).leading(all, failing, wayBack.few);
+  if (sets.sizeOf(left) > wayBack.most) return false;
+  const graph = new Graph(space, null, {
+    *initial(take) {
+      for (const state of sample(sets, left, wayBack.most))
+        yield take(state.subarray(0, space.size), state[space.size]!);
+    },
+    canonicalise: () => 0,
+    isEnd: () => true,
+  });
+  for (const _ of graph.build(1 << good, {})) yield false;
+  return graph.unfinished === null && canRecoverPastBounds(graph, truthOf(graph, good), good, wayBack.expanded);
 }
 
 /** About this many states of a set, evenly spread; or all. */

@@ -10,9 +10,6 @@ const mostInARow = 8;
 /** A path is left if it has this many more messages in flight than its first state. Each of them makes a step slower. */
 const mostAddedMessages = 200;
 
-/** At most this many states are expanded beyond the bounds: this takes about as long as the search within them. */
-const mostExpanded = ({ size }: { readonly size: number }): number => 2_000 + 4 * size;
-
 /**
  * Whether every state of a graph can reach a good state if bounds are ignored.
  *
@@ -25,15 +22,17 @@ const mostExpanded = ({ size }: { readonly size: number }): number => 2_000 + 4 
  *
  * @param recovers - by state: 1 if a good one can be reached within the bounds
  * @param good - the number of the predicate that is true in good states
+ * @param mostExpanded - the limit of states; the default takes about as long as the search within the bounds
  * @returns false if some state has no such path, or none was found
  */
 export function canRecoverPastBounds<V extends Vocabulary>(
   graph: Graph<V>,
   recovers: Uint8Array,
   good: number,
+  mostExpanded: number = 2_000 + 4 * graph.size,
 ): boolean {
   const paths = new PathsBeyondBounds(graph, recovers, good);
-  return recovers.every((can, state) => can === 1 || paths.existFrom(state));
+  return recovers.every((can, state) => can === 1 || paths.existFrom(state, mostExpanded));
 }
 
 /** The states of a graph and those that were found beyond the bounds, whose numbers continue those of the graph. */
@@ -66,7 +65,7 @@ class PathsBeyondBounds<V extends Vocabulary> {
    * that no state is left out. Taking the two in turn expanded eight times as many states for the
    * synod on a slow network.
    */
-  existFrom(start: number): boolean {
+  existFrom(start: number, mostExpanded: number): boolean {
     const countMessages = (state: number): number => this.#graph.space.inFlight(this.#states.at(state));
     const mostMessages = countMessages(start) + mostAddedMessages;
     const waiting = [start];
@@ -74,7 +73,7 @@ class PathsBeyondBounds<V extends Vocabulary> {
     for (let nearest = 0, turn = 1; nearest < waiting.length && !this.#recovers[start]; turn++) {
       const state = turn % mostInARow === 0 ? waiting[nearest++]! : waiting.pop()!;
       if (this.#recovers[state] || countMessages(state) > mostMessages) continue;
-      if (this.#expanded > mostExpanded(this.#graph)) return false;
+      if (this.#expanded > mostExpanded) return false;
       for (const target of this.#targets[state] ?? this.#expand(state)) {
         if (seen.has(target)) continue;
         seen.add(target);

@@ -96,8 +96,11 @@ export class TransitionGroups<V extends Vocabulary> {
   readonly #transitions: Transitions<V>;
   /** By position: the relation on cores that forgets all processes that are down. */
   readonly #forget: readonly Relation[];
+  readonly #isBounded: boolean;
 
-  constructor(space: StateSpace<V>, fields: VectorLayout<V>, relations: Relations) {
+  /** @param isBounded - whether the bounds of the scenario apply */
+  constructor(space: StateSpace<V>, fields: VectorLayout<V>, relations: Relations, isBounded = true) {
+    this.#isBounded = isBounded;
     this.byKind = this.#byKind;
     this.#space = space;
     this.#fields = fields;
@@ -157,7 +160,7 @@ export class TransitionGroups<V extends Vocabulary> {
   #learn(kind: TransitionKind, position: number, core: number, transition: Transition, envelope: number): CoreStep {
     const { cells, evaluator } = this.#space;
     const { target } = transition;
-    const isBeyond = cells.exceeded(target) !== undefined;
+    const isBeyond = this.#isBounded && cells.exceeded(target) !== undefined;
     const toSelf = isBeyond ? [] : this.#sentToSelf(kind, position, target, envelope);
     const sends = isBeyond ? [] : [...transition.sends].sort(([a], [b]) => a - b);
     const after = isBeyond ? core : this.#fields.core(position, target);
