@@ -111,7 +111,9 @@ export class StepClaims<V extends Vocabulary> {
   ): number {
     const historyValues = this.#environments.historyValues[environment]!;
     const plain = this.#plain[change]!;
-    if (plain !== 0 && plain !== change) {
+    // Without its call, a torn step is an ordinary crash. A claim may hold for that just because it has no event.
+    const isTorn = this.#changes[change]!.sent >= 0;
+    if (plain !== 0 && plain !== change && !isTorn) {
       // What holds without a look at the call holds for every call.
       this.#closed[change]! |= this.#closed[plain]!;
       const closed = this.#closedWithHistory.bits(historyValues, plain);

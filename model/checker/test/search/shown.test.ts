@@ -6,6 +6,7 @@ import fc from "fast-check";
 import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { countRuns } from "../../../../.config/runs.ts";
 import { everyStep, monotone } from "../../../../spec/claim.ts";
+import { send } from "../../../../spec/effect.ts";
 import type { Model } from "../../../../spec/model.ts";
 import { Layout } from "../../explicit/visited/packing.ts";
 import { calmScenario, type Exploration, explore, exploring, InputError, type Scenario } from "../../index.ts";
@@ -222,3 +223,28 @@ describe("a large space, in which tables grow and the layout of states changes,"
     expect(expected.length).toBeGreaterThan(1_024);
   });
 });
+
+test.for(["interpreted", "compiled", "diagrams", "rounds"] as const)(
+  "a claim sees a torn step that ends like an ordinary crash: %s",
+  (name) => {
+    const model: Model = {
+      protocol: {
+        name: "echo",
+        init: () => 0,
+        durable: () => null,
+        leadership: () => ({ leader: null }),
+        timers: () => ({}),
+        step: ({ self }, state, { type }) => (type === "request" ? [state, send(self, "echo")] : [state]),
+      },
+      requests: () => ["call"],
+      claims: [
+        everyStep(
+          "a call is answered",
+          (_before, _after, _world, step) => step?.event?.type !== "request" || step.effects.length > 0,
+        ),
+      ],
+    };
+    const found = searches[name](model, { ...calmScenario, nodes: 1, crashes: 1, tornSteps: 1, requests: 1 });
+    expect(found).toMatchObject({ verdicts: [{ verdict: "violated", steps: 1 }] });
+  },
+);
