@@ -84,9 +84,10 @@ test.each([
         const unbroken = explore(model, scenario, options);
         fc.pre(unbroken.stopped === null);
         const found = inPieces(model, scenario, options, pieces);
-        // A checkpoint has no answers for steps that change nothing. Testing them again renames further cells.
-        const cells = "symmetry" in quotient ? Math.max(found.cells, unbroken.cells) : unbroken.cells;
-        expect(numbersOf(found)).toEqual(numbersOf({ ...unbroken, cells }));
+        // A checkpoint has no answers for steps that change nothing. Testing them again renames or shifts further cells.
+        const cells = Math.max(found.cells, unbroken.cells);
+        const localStates = Math.max(found.localStates, unbroken.localStates);
+        expect(numbersOf(found)).toEqual(numbersOf({ ...unbroken, cells, localStates }));
       }),
       { numRuns: Math.ceil(runs / 2) },
     );

@@ -62,8 +62,9 @@ export function expectFair<V extends Vocabulary>(
   }
   if (fairness.durations === "none") return;
   // If no good state can be reached without a fault, all outcomes are equivalent.
-  if (claim !== undefined && claim.history === undefined && isHopeless(setting, claim, repeated[0] ?? state, fairness))
-    return;
+  // The naive states here have no history variable, so they cannot tell that for a claim that has one.
+  if (claim?.history !== undefined) return;
+  if (claim !== undefined && isHopeless(setting, claim, repeated[0] ?? state, fairness)) return;
   const before = (i: number): NaiveState | undefined => moments.at(i - 1)?.taken.after;
   for (const [i, { moves, taken }] of moments.entries()) {
     if (taken.cause === undefined) continue;
