@@ -63,6 +63,12 @@ export interface Need<V extends Vocabulary = Vocabulary> {
    * @param hasEpochs - whether a leader with an epoch was seen; if no process led, the epoch of any process counts
    */
   isMet(configuration: Configuration<V>, circumstances: Circumstances, hasEpochs: () => boolean): boolean;
+  /**
+   * Set if a request can also meet the need. Its lack is then reported, but changes no search and no exit status.
+   *
+   * @internal
+   */
+  readonly isCondition?: true;
 }
 
 /** A claim about states: the predicate is true in all of them, in none, or in at least one. */

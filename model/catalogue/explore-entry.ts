@@ -18,7 +18,11 @@ export function* exploreEntry(
 }
 
 /** The options for exploring an entry. */
-export function optionsOf({ parameters, relativeEpochs = false, symmetry }: Entry): ExploreOptions {
+export function optionsOf({
+  parameters,
+  relativeEpochs = false,
+  symmetry,
+}: Pick<Entry, "parameters" | "relativeEpochs" | "symmetry">): ExploreOptions {
   return { relativeEpochs, ...(symmetry && { symmetry }), ...(parameters === undefined ? {} : { parameters }) };
 }
 

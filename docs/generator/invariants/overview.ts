@@ -78,4 +78,4 @@ A few ticks have no ≤ although their scenario has a bound. There, a second sea
 
 A tick still does not show that every bug would be caught in that scenario. If a claim holds only within bounds and outside its premises, and a further scenario refutes it with the same fault, the result is *undecided*.
 
-\`interregnum check\` demands only the witness, and knows only the scenario that you give it. So it can say *holds* where a page says *not tested* or *undecided*. [Semantics](../reference/semantics.md) defines states, steps and faults.`;
+\`interregnum check\` says *not tested* by the same rules, but a condition that does not occur leaves its exit status as it is. The command knows only the scenario that you give it, so it can say *holds* where a page says *undecided*. [Semantics](../reference/semantics.md) defines states, steps and faults.`;

@@ -28,16 +28,22 @@ function deny(claim: Claim, { occurs }: Condition): Claim {
 
 /** The names of those claims whose conditions occur in no run of an entry that a search with these limits sees. */
 export function listUnmet(
-  entry: Entry,
+  entry: Pick<Entry, "algorithm" | "model" | "scenario" | "parameters" | "relativeEpochs" | "symmetry">,
   claims: readonly Claim[],
-  limits: Pick<ExploreOptions, "maxStates"> = {},
+  limits: Pick<ExploreOptions, "maxStates" | "signal"> = {},
 ): readonly string[] {
   let open = claims.flatMap((claim) => {
     const condition = findCondition(entry.algorithm, claim);
     return condition === undefined ? [] : deny(claim, condition);
   });
   // Most conditions occur in the first few random runs.
-  const walks: ExploreOptions = { strategy: "walk", walks: 100, steps: 150, parameters: entry.parameters };
+  const walks: ExploreOptions = {
+    strategy: "walk",
+    walks: 100,
+    steps: 150,
+    parameters: entry.parameters,
+    ...(limits.signal && { signal: limits.signal }),
+  };
   for (const options of [walks, { ...optionsOf(entry), ...limits }]) {
     if (open.length === 0) break;
     const model = sharingChecks(changed(entry.model, { claims: open }));

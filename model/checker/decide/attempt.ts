@@ -6,7 +6,7 @@ import { StepError } from "../explore/exception.ts";
 import { exploring } from "../explore/explore.ts";
 import type { ExploreOptions } from "../explore/options.ts";
 import type { DecidedBy, Exploration, Verdict } from "../explore/result.ts";
-import { markUntested } from "../explore/tested.ts";
+import { lacksNeed, markUntested } from "../explore/tested.ts";
 import { configurationsOf } from "../semantics/check-model.ts";
 import type { Scenario } from "../semantics/scenario.ts";
 import { selectedClaims } from "../state-space/claims.ts";
@@ -253,7 +253,5 @@ export function markAgain(
 ): readonly Verdict[] {
   const configurations = configurationsOf(model, scenario.nodes, parameters);
   const marked = markUntested(verdicts, claims, { scenario, configurations });
-  return verdicts.map((verdict, i) =>
-    verdict.notTested !== undefined && "needs" in verdict.notTested ? verdict : marked[i]!,
-  );
+  return verdicts.map((verdict, i) => (lacksNeed(verdict) ? verdict : marked[i]!));
 }

@@ -1,5 +1,6 @@
 /** The one rule for a pass. */
 import type { Exploration, Verdict } from "../explore/result.ts";
+import { findLack } from "../explore/tested.ts";
 import { findResembling, readKeys } from "../semantics/known-keys.ts";
 import { InputError, shown } from "../util/errors.ts";
 
@@ -62,8 +63,9 @@ export function judge<T extends Judged>(
   const uncounted = result.verdicts.filter((one) => !isCounted(one, policy) && one.witnessOf === undefined);
   const counted = result.verdicts.filter((verdict) => isCounted(verdict, policy));
   const failed = counted.filter(({ verdict }) => verdict === "violated");
-  const isOpen = ({ claim, verdict, notTested }: T): boolean =>
-    verdict === "undecided" || (verdict !== "violated" && notTested !== undefined && mustBeTested.includes(claim));
+  const isOpen = (one: T): boolean =>
+    one.verdict === "undecided" ||
+    (one.verdict !== "violated" && findLack(one) !== undefined && mustBeTested.includes(one.claim));
   const open = counted.filter(isOpen);
   const isEnough = isSmoke ? result.stopped !== "interrupted" : open.length === 0 && isFinished(result);
   const outcome = failed.length > 0 ? "failed" : isEnough && absent.length === 0 ? "passed" : "open";

@@ -4,7 +4,7 @@ import type { Model } from "../../../spec/model.ts";
 import { exploring } from "../explore/explore.ts";
 import type { ExploreOptions } from "../explore/options.ts";
 import type { Exploration, Verdict } from "../explore/result.ts";
-import { markUntested } from "../explore/tested.ts";
+import { findLack, lacksNeed, markUntested } from "../explore/tested.ts";
 import { allowShortcut } from "../reduction/epochs/allowed.ts";
 import { configurationsOf } from "../semantics/check-model.ts";
 import { withWitnesses } from "../state-space/claims.ts";
@@ -60,10 +60,6 @@ export function dependsOnBounds({ stopped, verdicts, cut }: Exploration): boolea
 
 function isOpen(result: Verdict): boolean {
   return !lacksNeed(result) && (result.verdict === "holds within bounds" || result.verdict === "undecided");
-}
-
-function lacksNeed({ notTested }: Verdict): boolean {
-  return notTested !== undefined && "needs" in notTested;
 }
 
 /**
@@ -244,7 +240,7 @@ function conclude(model: Model, first: Decision, trial: Trial, { signal }: Share
       ...(witnessOf && { witnessOf }),
     };
     const saysNothing = last.verdict === "holds within bounds" && (trial.chance === "missing" || isInterrupted);
-    return saysNothing && last.notTested === undefined ? { ...last, verdict: "undecided" } : last;
+    return saysNothing && findLack(last) === undefined ? { ...last, verdict: "undecided" } : last;
   });
   const all = withWitnesses(model.claims);
   const claims = verdicts.map(({ claim }) => all.find(({ name }) => name === claim)!);

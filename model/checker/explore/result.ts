@@ -11,8 +11,11 @@ import type { Growth } from "../state-space/growth.ts";
 import type { Stopped } from "../state-space/limits.ts";
 import type { StrategyName } from "./options.ts";
 
-/** Why a claim was not tested: what it needs is missing, or its witness was not reached. */
-export type NotTested = { readonly needs: string } | { readonly witness: string };
+/**
+ * Why a claim was not tested: what it needs is missing, or its witness was not reached. With `isCondition`, only the
+ * situation that the claim speaks of has not occurred. {@link judge} counts such a claim by its verdict.
+ */
+export type NotTested = { readonly needs: string; readonly isCondition?: true } | { readonly witness: string };
 
 /**
  * A kind of search: breadth first with all states, or with symmetry or relative epochs; aimed walks; decision diagrams

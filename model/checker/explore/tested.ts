@@ -32,9 +32,20 @@ export function whyNotTested<V extends Vocabulary>(
   const holds = verdictOf(claim.name)?.startsWith("holds") === true;
   if (holds === (claim.kind === "sometimes")) return undefined;
   const needs = unmetNeedOf(claim, explored);
-  if (needs !== undefined) return { needs };
+  if (needs !== undefined && claim.needs!.isCondition !== true) return { needs };
   const { witness } = claim;
-  return witness === undefined || !holds || verdictOf(witness.name) === "holds" ? undefined : { witness: witness.name };
+  if (witness !== undefined && holds && verdictOf(witness.name) !== "holds") return { witness: witness.name };
+  return needs === undefined ? undefined : { needs, isCondition: true };
+}
+
+/** Why a claim was not tested, unless only its condition has not occurred. Searches and exit statuses go by this. */
+export function findLack({ notTested }: Pick<Verdict, "notTested">): NotTested | undefined {
+  return notTested !== undefined && "isCondition" in notTested ? undefined : notTested;
+}
+
+/** Whether the options or the faults make a claim trivial, so that no further search can test it. */
+export function lacksNeed(verdict: Verdict): boolean {
+  return "needs" in (findLack(verdict) ?? {});
 }
 
 /** The verdicts on `claims`, in the same order, with the reason on each that was not tested. */
@@ -55,7 +66,7 @@ export function unmetNeedOf<V extends Vocabulary>(
   { name, needs }: Claim<V>,
   { scenario, configurations, hasEpochs = () => true }: Explored<V>,
 ): string | undefined {
-  if (needs === undefined) return undefined;
+  if (needs === undefined || (needs.isCondition && scenario.requests > 0)) return undefined;
   const faults = circumstances(scenario);
   const isMet = configurations.some((configuration) =>
     answered(name, () => needs.isMet(configuration, faults, hasEpochs)),

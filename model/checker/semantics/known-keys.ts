@@ -161,7 +161,7 @@ function listUnusedIn(claim: Claim): readonly string[] {
   return [
     ...readKeys(claim, ofClaims, `the claim ${shown(name)}`),
     ...listUnknownHazards(claim),
-    ...readKeys(needs, ["words", "isMet"], `needs of the claim ${shown(name)}`),
+    ...readKeys(needs, ["words", "isMet", "isCondition"], `needs of the claim ${shown(name)}`),
     ...(history === undefined ? [] : readKeys(history, ofHistories, `the history variable ${shown(history.name)}`)),
     ...(!isLiveness(claim) && "fairness" in claim
       ? [`The claim ${shown(name)} has fairness, but it is not about infinite runs.`]

@@ -69,6 +69,7 @@ import {
   writeTrace,
 } from "../report/trace-output.ts";
 import { VectorFile } from "../report/vectors.ts";
+import { markUnmet } from "./check-conditions.ts";
 import { writeException } from "./check-exception.ts";
 import { checkHelp } from "./check-help.ts";
 import { adviseEpochs } from "./epochs/advise.ts";
@@ -293,7 +294,8 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
         const together = { ...chosen, signal, ...(crew === undefined ? {} : { crew }) };
         const exploration = resumeOrRestart(search, scenario, together, fallbacks);
         const found = await watched(exploration, terminal, { ...watching, ...telling }).finally(() => crew?.dismiss());
-        const result = subject.isBuiltIn && hasDefaultBounds ? countKnownRuns(model, found) : found;
+        const known = subject.isBuiltIn && hasDefaultBounds ? countKnownRuns(model, found) : found;
+        const result = markUnmet(asked, known, { signal });
         const own = result.verdicts.filter(({ claim }) => findSource(claim, result.trial) === undefined);
         const options = { ...limits, parameters, symmetry: given.symmetry, signal };
         const easier = isEasier ? exploringOnFifo(model, { ...result, verdicts: own }, options) : null;

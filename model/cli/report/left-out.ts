@@ -26,7 +26,7 @@ export function describeNarrowBounds({ boundsWithoutFailover, scenario, trial }:
   return `no leader was seen to be replaced within ${given}${explored === given ? "" : `, so this is for ${explored}`}`;
 }
 
-function countRequests(most: number): string {
+export function countRequests(most: number): string {
   return most === 1 ? "1 request" : `up to ${most} requests`;
 }
 

@@ -11,7 +11,7 @@ import type { Page } from "../../output/trace/lines.ts";
 import { breachInWords, remarkOn, soonInWords } from "../options/fairness.ts";
 import type { Format } from "../process/terminal.ts";
 import { partsInWords } from "./failed-parts.ts";
-import { describeNarrowBounds, qualifyRequests } from "./left-out.ts";
+import { countRequests, describeNarrowBounds, qualifyRequests } from "./left-out.ts";
 import { howToClaim } from "./own-claims.ts";
 import type { Advice } from "./summary.ts";
 
@@ -98,7 +98,13 @@ function explainBrackets(shown: readonly Verdict[], advice: Advice): readonly st
 function describeClaim(result: Verdict, decision: Decision, { isNamed = false }: Advice): string {
   const { scenario } = decision;
   const { claimed, under, liveness, notTested } = result;
-  if (notTested !== undefined) return `not tested: ${reasonInWords(notTested)}`;
+  if (notTested !== undefined) {
+    const most = "isCondition" in notTested ? (result.withRequests?.withinBounds ?? 0) : 0;
+    const reason = reasonInWords(notTested);
+    return most === 0
+      ? `not tested: ${reason}`
+      : `not tested without requests: ${reason}; no violation with ${countRequests(most)}`;
+  }
   const remark = liveness === undefined ? "" : remarkOn(liveness);
   const soon = remark === "" && liveness?.staysAfter ? soonInWords(liveness.staysAfter) : "";
   const requests = result.verdict.startsWith("holds") ? qualifyRequests(result, decision) : "";

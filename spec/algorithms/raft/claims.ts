@@ -72,6 +72,11 @@ export const leadersAreUpToDate: StepClaim<Raft> = everyStep<Raft, readonly Vote
     under: everythingBut(),
     history: votes,
     witness: somebodyLeads,
+    needs: {
+      words: "an election among processes with different logs",
+      isMet: ({ parameters }) => Object.keys(parameters.log).length > 0,
+      isCondition: true,
+    },
     source: "Ongaro and Ousterhout 2014, section 5.4.1",
     relativeEpochs: true,
     mayForget: true,

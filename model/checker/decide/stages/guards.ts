@@ -1,5 +1,6 @@
 /** The stages that test the verdicts against what the scenario has left out. */
 import type { Verdict } from "../../explore/result.ts";
+import { findLack } from "../../explore/tested.ts";
 import { confirmForeign } from "../../semantics/foreign.ts";
 import { hazards } from "../../semantics/scenario.ts";
 import type { Progress } from "../../state-space/limits.ts";
@@ -109,6 +110,6 @@ function wantsNotes(inquiry: Inquiry): boolean {
 }
 
 /** A verdict with `bounds` rests on those that the checker has chosen, and these were tested already. */
-function restsOnBounds({ verdict, bounds, notTested }: Verdict): boolean {
-  return verdict === "holds within bounds" && bounds === undefined && notTested === undefined;
+function restsOnBounds(one: Verdict): boolean {
+  return one.verdict === "holds within bounds" && one.bounds === undefined && findLack(one) === undefined;
 }

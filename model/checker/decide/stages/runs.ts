@@ -2,6 +2,7 @@
 import { type Claim, isClaimed } from "../../../../spec/claim.ts";
 import type { ExploreOptions } from "../../explore/options.ts";
 import type { Exploration } from "../../explore/result.ts";
+import { findLack } from "../../explore/tested.ts";
 import { allowForAll } from "../../reduction/epochs/allowed.ts";
 import { asymmetryOf } from "../../reduction/symmetry/asymmetry.ts";
 import { circumstances } from "../../semantics/scenario.ts";
@@ -116,7 +117,7 @@ function mayRefute(inquiry: Inquiry): boolean {
 
 /** The claims about states and steps that would otherwise stay undecided, without their witnesses. */
 function listRefutable({ finite, coverage, isCoverageEnough }: Inquiry): readonly Claim[] {
-  const holding = isCoverageEnough ? coverage!.holding.filter(({ notTested }) => notTested === undefined) : [];
+  const holding = isCoverageEnough ? coverage!.holding.filter((one) => findLack(one) === undefined) : [];
   return finite
     .filter(({ name, kind }) => kind !== "sometimes" && !holding.some(({ claim }) => claim === name))
     .map(({ witness: _, ...claim }) => claim);
