@@ -11,7 +11,9 @@ test("Claims do not read “holds” if one of them is violated or was not teste
   expect(mark({}, { claimed: false })).toBe("holds");
   expect(mark({ claimed: false })).toBe("(holds)");
   expect(mark({ claimed: false }, { kind: "sometimes" })).toBe("(holds)");
-  expect(mark({ claimed: false, verdict: "undecided" }, { kind: "sometimes" })).toBe("undecided");
+  expect(mark({ claimed: false, verdict: "undecided" }, { kind: "sometimes" })).toBe("(undecided)");
+  expect(mark({}, { claimed: false, verdict: "undecided" })).toBe("(undecided)");
+  expect(mark({}, { claimed: false, verdict: "holds within bounds" })).toBe("holds ≤");
   expect(mark({ kind: "sometimes" })).toBe("holds");
   expect(mark({}, { claimed: false, verdict: "violated" })).toBe("(violated)");
   expect(mark({}, { notTested: { witness: "b" } })).toBe("1 not tested");

@@ -18,7 +18,12 @@ export function howToClaim(verdicts: readonly Verdict[]): string {
   return `To claim ${names.length === 1 ? "it" : "them"} under every fault, set “under” to everythingBut()${example}.`;
 }
 
-/** All claims together: the first failed one, or else the worst verdict. */
+/** Whether a claim holds only because nothing has put it to the test. */
+export function isUntested({ verdict, notTested, liveness }: Verdict): boolean {
+  return notTested !== undefined || (verdict.startsWith("holds") && liveness?.vacuous === "never called for");
+}
+
+/** All claims together: the first failed one, or else the worst verdict, also of a claim outside its premises. */
 export function claimsMark(exploration: Exploration, paint: Paint): string {
   const { failed, open } = judge(exploration);
   const [first, ...others] = failed;
@@ -30,11 +35,12 @@ export function claimsMark(exploration: Exploration, paint: Paint): string {
   // A witness is made under every fault, even if its claim is not.
   const refutable = exploration.verdicts.filter(({ kind }) => kind !== "sometimes");
   const isPromised = (refutable.length > 0 ? refutable : exploration.verdicts).some(({ claimed }) => claimed);
-  const shown = exploration.verdicts.filter(({ claimed, kind }) => (isPromised ? claimed : kind !== "sometimes"));
+  const shown = exploration.verdicts.filter(({ claimed, kind }) => kind !== "sometimes" || (claimed && isPromised));
   if (shown.length === 0) return "";
-  if (open.length > 0 || shown.some(({ verdict }) => verdict === "undecided")) return paint("yellow", "undecided");
+  if (open.length > 0) return paint("yellow", "undecided");
+  if (shown.some(({ verdict }) => verdict === "undecided")) return paint("yellow", "(undecided)");
   const claims = shown.filter(({ kind }) => kind !== "sometimes");
-  const untested = claims.filter(({ notTested }) => notTested !== undefined).length;
+  const untested = claims.filter(isUntested).length;
   if (untested > 0) return paint("yellow", untested === claims.length ? "not tested" : `${untested} not tested`);
   const holds = shown.some(({ verdict }) => verdict === "holds within bounds") ? "holds ≤" : "holds";
   return paint(isPromised ? "green" : "yellow", bracket(holds, isPromised));
