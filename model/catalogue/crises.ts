@@ -27,7 +27,7 @@ const changes: Readonly<Record<Hazard, Partial<Scenario>>> = {
   partition: { partitions: 1 },
   "torn step": { tornSteps: 1 },
   "lost write": { lostWrites: 1 },
-  // The least: see `fitCrisis`.
+  // The least: see `fitCrisis` and `fitTicks`.
   pause: { missedTicks: 3 },
   "fast clock": { extraTicks: 3 },
   // A heartbeat that is two ticks late arrives after the timeout of most failure detectors.
@@ -85,6 +85,16 @@ export function fitCrisis(crisis: Crisis, model: Model, nodes: number, parameter
   return crisis === leaderCrash && others.length > 0 ? { crashing: others } : {};
 }
 
+/**
+ * The ticks of late messages and of a fast clock for a user's protocol. Like a pause, they outlast its longest timer by
+ * a tick. The built-in algorithms keep the amounts with which their results and breaking points are recorded.
+ */
+export function fitTicks({ hazards }: Crisis, model: Model, nodes: number, parameters?: unknown): Partial<Scenario> {
+  const outlast = (least: number): number => Math.max(least, findLongestTimer(model, nodes, parameters) + 1);
+  if (hazards.includes("delay")) return { lateTicks: outlast(changes.delay.lateTicks!) };
+  return hazards.includes("fast clock") ? { extraTicks: outlast(changes["fast clock"].extraTicks!) } : {};
+}
+
 /** If a link is missing: all links except the one between processes 2 and 3. */
 export function linksIn({ hazards }: Crisis, nodes: number): Partial<Scenario> {
   if (!hazards.includes("missing link")) return {};
@@ -94,7 +104,7 @@ export function linksIn({ hazards }: Crisis, nodes: number): Partial<Scenario> {
 }
 
 /** In ticks; 0 if there is none, or if the model is invalid: the explorer then says what is wrong with it. */
-function findLongestTimer(model: Model, nodes: number, parameters: unknown): number {
+export function findLongestTimer(model: Model, nodes: number, parameters: unknown): number {
   try {
     const ticks = configurationsOf(model, nodes, parameters ?? model.parameters ?? null).flatMap((configuration) =>
       configuration.processes.flatMap((self) =>

@@ -1,4 +1,5 @@
 import type { Model } from "../../spec/model.ts";
+import type { HeldWithin } from "../checker/decide/choice-options.ts";
 import type { Facts } from "../checker/decide/facts.ts";
 import type { Exploration, Scenario } from "../checker/index.ts";
 import type { Graph } from "./graphs.ts";
@@ -32,12 +33,23 @@ export interface Entry {
   readonly own?: Model;
   /** For an entry that is not recorded: the fields of its scenario that the user has set. */
   readonly given?: readonly string[];
+  /** The ticks that such an entry has from the timers of its protocol, unless they are those of a pause. */
+  readonly fitted?: "lateTicks" | "extraTicks" | undefined;
   /** While such an entry is decided: what the searches of its protocol have learned. */
   readonly facts?: Facts;
+  /** Set if such an entry is decided for an expected table. It is empty while that table is written. */
+  readonly recorded?: RecordedBounds;
   /** The claim that decides whether its row is safe. Absent if it belongs to no row. */
   readonly promise?: string;
   /** Why it is in the catalogue. Absent for cells of the matrix. */
   readonly why?: string;
+}
+
+/** The bounds that the checker has chosen for a row of an expected table. */
+export interface RecordedBounds {
+  readonly leaders?: HeldWithin | undefined;
+  readonly own?: HeldWithin | undefined;
+  readonly recovery?: Scenario["bounds"] | undefined;
 }
 
 /**

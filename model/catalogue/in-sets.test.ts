@@ -25,8 +25,10 @@ describe("diagrams find the recorded verdicts on recovery:", { tags: "long" }, (
     const options = { parameters, relativeEpochs, traces: false, ...(saturation && { saturation }) };
     const { verdicts } = explore(modelOf(entry), scenario, { ...options, strategy: "diagrams" });
     const found = verdicts.map(({ verdict, liveness }) => verdict + (liveness!.almostSurely ? " almost surely" : ""));
+    // Diagrams look for a way back only with real epochs and with time.
+    const withinBounds = relativeEpochs || scenario.timing !== "timely" ? "undecided" : "holds within bounds";
     const recorded = Object.values(pinnedRecoveries[id]!.verdicts).map((text) =>
-      text.replace(/,.*/, "").replace("holds within bounds", "undecided"),
+      text.replace(/,.*/, "").replace("holds within bounds", withinBounds),
     );
     expect(found).toEqual(recorded);
   });

@@ -3,11 +3,13 @@
 import type { Claim, LivenessClaim } from "../../spec/claim.ts";
 import { oneCanLeadAgain, oneLeadsAgainAndAgain, oneLeadsForGood } from "../../spec/claims/recovery.ts";
 import type { Model } from "../../spec/model.ts";
+import type { LongRun } from "../checker/decide/long-run.ts";
 import {
   type Exploration,
   type ExploreOptions,
   exploring,
   type Progress,
+  type Scenario,
   type StaysAfter,
   type Verdict,
 } from "../checker/index.ts";
@@ -49,6 +51,10 @@ export interface RecoveryEvidence {
   readonly exploration: Exploration;
   /** Set if it recovers here, and requests were tried: the most requests with which it is known to recover. */
   readonly withRequests?: number;
+  /** If it is undecided: a scenario from each of whose states a way to one leader exists, if one was searched. */
+  readonly wayBack?: Scenario;
+  /** If it is undecided: a long run without a lasting leader, if a walk has found one. */
+  readonly longRun?: LongRun & { readonly scenario: Scenario };
 }
 
 /** The limit on states if bounds cut off successors. A counterexample may be found, but recovery cannot be shown. */
@@ -114,6 +120,12 @@ export function areEnoughForSafety(given: Entry): boolean {
   const isBounded = Object.keys(other.bounds).length > 0;
   const isCovered = relativeEpochs === areOthersRelative && !isBounded;
   return isAlike && isCovered && isToTheEnd(given) && saturation === undefined && !isLong;
+}
+
+/** Whether a recorded entry has room to replace a leader when its recovery is decided. `earned.test.ts` checks that. */
+export function hasWideBounds({ given, lookForRecovery }: Entry): boolean {
+  // A bound on the depth is only meant to leave room for a counterexample.
+  return given === undefined && lookForRecovery?.bounds?.["depth"] === undefined;
 }
 
 /** Whether the fault of an entry lasts fewer ticks when its recovery is decided. */

@@ -2,20 +2,16 @@
 
 import { livenessKinds } from "../../spec/claim.ts";
 import { atMostOneLeads, somebodyLeads } from "../../spec/claims/election.ts";
-import { oneLeadsForGood } from "../../spec/claims/recovery.ts";
 import type { Model } from "../../spec/model.ts";
 import { changed, type Entry } from "../catalogue/entry.ts";
 import { exploringOnFifo } from "../catalogue/explore-entry.ts";
 import { needsRuns, steppingDownClaims } from "../catalogue/leaders.ts";
-import { lookedAtForRecovery, modelOf, type RecoveryEvidence, recoveryIn, stayingIn } from "../catalogue/recoveries.ts";
-import { type ChoiceOptions, statesOfFirstLevels, usualStatesUntilFailover } from "../checker/decide/choice-options.ts";
 import { addRefutations, findSource, isRefutable, listRefutations } from "../checker/decide/decision.ts";
-import { createFacts } from "../checker/decide/facts.ts";
 import { raiseBounds } from "../checker/decide/failover.ts";
-import { hasRequests, listLongPauses, mostRequests } from "../checker/decide/inputs.ts";
+import { listLongPauses } from "../checker/decide/inputs.ts";
 import { isFinished } from "../checker/decide/judge.ts";
-import { isReplacedInWalks } from "../checker/decide/replacement.ts";
 import {
+  type DecideOptions,
   type Decision,
   deciding,
   type Exploration,
@@ -24,43 +20,16 @@ import {
   type Scenario,
   type Verdict,
 } from "../checker/index.ts";
-import { decideWithAcceptance } from "./accepted-leader.ts";
 import { type Answer, asExplored, asWhole, without } from "./answer.ts";
-import { decideRecovery } from "./cell.ts";
-import { recoveryOf } from "./cell-result.ts";
+import { decideRecoveryOf, recoveringInLongPauses, recoveringWithRequests } from "./any-recovery.ts";
+import { chooseEffort, limitTime, shorten } from "./effort.ts";
 import { joinClaims, takePart } from "./joint-claims.ts";
+import { lengthenFault } from "./lengthen.ts";
+import { addOutlook } from "./outlook.ts";
 import { addRuns, type Trial } from "./trial.ts";
 
-/** The default of `--max-states` in `matrix` and `docs`. */
-export const usualStatesOfACell = 100_000;
-
-/** How many times the usual work is wanted. Below 1, no search goes beyond the limit on states. */
-function measureEffort({ maxStates = usualStatesOfACell }: Limits): number {
-  return maxStates / usualStatesOfACell;
-}
-
-/** How `decide` spends the effort. With `keepsLimit`, no search goes beyond the limit on states. */
-export function chooseEffort(limits: Limits, keepsLimit = false): ChoiceOptions {
-  const effort = measureEffort(limits);
-  const statesUntilFailover = effort < 1 || keepsLimit ? limits.maxStates : effort * usualStatesUntilFailover;
-  return { goesOnAtLimit: true, statesUntilFailover };
-}
-
-/** The words for a protocol that does not recover, with the worst one last. */
-const failures: readonly string[] = ["loops", "refused", "stuck"];
-
-/** The last resort for each question, in seconds. Work is counted, but even a few states may be very large. */
-const mostSeconds = 120;
-
-/** A signal that is also set after this many seconds, counted from the first time that it is read. */
-export function withinSeconds(seconds: number, signal: Limits["signal"]): { readonly aborted: boolean } {
-  let end = 0;
-  return {
-    get aborted() {
-      end ||= performance.now() + seconds * 1000;
-      return signal?.aborted === true || performance.now() > end;
-    },
-  };
+interface Manner extends Pick<DecideOptions, "testsBounds" | "recorded"> {
+  readonly isTooLarge?: boolean;
 }
 
 /**
@@ -71,7 +40,7 @@ export function* decideClaims(
   model: Model,
   { scenario, parameters, given = [], facts }: Entry,
   limits: Limits,
-  { testsBounds = true, isTooLarge = false }: { readonly testsBounds?: boolean; readonly isTooLarge?: boolean } = {},
+  { testsBounds = true, isTooLarge = false, recorded }: Manner = {},
 ): Generator<Progress, Decision> {
   const tries = { triesRequests: !given.includes("requests"), triesLongPause: !given.includes("missedTicks") };
   const decision = yield* deciding(model, scenario, {
@@ -79,7 +48,8 @@ export function* decideClaims(
     ...tries,
     parameters,
     testsBounds,
-    choice: { ...chooseEffort(limits, isTooLarge), facts },
+    recorded,
+    choice: { ...chooseEffort(limits, isTooLarge && recorded === undefined), facts },
   });
   const lifted = yield* liftBoundsWithRequests(model, decision, limits);
   // A cell has one mark for the runs with and without requests, so a bound that cuts off either counts.
@@ -117,11 +87,6 @@ function* liftBoundsWithRequests(model: Model, given: Decision, limits: Limits):
   return addRefutations({ ...given, verdicts }, violated);
 }
 
-/** The limits of a search in a longer pause, which is not expected to end for a large protocol. */
-function shorten(limits: Limits): Limits {
-  return { ...limits, maxStates: Math.ceil((limits.maxStates ?? usualStatesOfACell) / 5) };
-}
-
 /**
  * Looks for counterexamples in the longer pause in which two lead, and in those that walks have tried. Walks cannot
  * refute a claim about infinite runs. Yields progress.
@@ -152,26 +117,36 @@ export function* refuteInWider(
 }
 
 /** Decides how many can lead, the protocol's own claims and, if asked, whether it recovers. Yields progress. */
-export function* decideAnyEntry(asked: Entry, isRecoveryAsked: boolean, limits: Limits): Generator<Progress, Answer> {
-  const seconds = mostSeconds * Math.max(1, measureEffort(limits));
-  const limit = (): Limits => ({ ...limits, signal: withinSeconds(seconds, limits.signal) });
+export function* decideAnyEntry(row: Entry, isRecoveryAsked: boolean, limits: Limits): Generator<Progress, Answer> {
+  const asked = yield* lengthenFault(row, limits);
+  // A table that is compared with a file must not depend on how busy the machine is.
+  const limit = (): Limits => (asked.recorded === undefined ? limitTime(limits) : limits);
   const { model, parameters } = asked;
   let widened = asked;
   const joint = asked.own === undefined ? null : joinClaims(model, asked.own);
-  const both = yield* decideClaims(joint ?? model, asked, limit());
+  const { leaders: ofLeaders, own: ofOwn } = asked.recorded ?? {};
+  const ofBoth =
+    joint === null || ofOwn === undefined
+      ? ofLeaders
+      : { ...ofOwn, claims: [...ofOwn.claims, ...(ofLeaders?.claims ?? [])] };
+  const both = yield* decideClaims(joint ?? model, asked, limit(), { recorded: ofBoth });
   let decision = joint === null ? both : takePart(both, model);
   // If two lead only with requests or in a longer pause, all else is asked about that scenario.
   const { requests, missedTicks } = (findSource(atMostOneLeads().name, decision.trial) ?? asked).scenario;
   const earlier = decision.trial?.refutations ?? [];
   if (requests > asked.scenario.requests || missedTicks > asked.scenario.missedTicks) {
     widened = { ...asked, scenario: { ...asked.scenario, requests, missedTicks } };
-    decision = yield* decideClaims(model, { ...widened, given: ["requests", "missedTicks"] }, limit());
+    decision = yield* decideClaims(model, { ...widened, given: ["requests", "missedTicks"] }, limit(), {
+      recorded: ofLeaders,
+    });
   }
   const isTooLarge =
     widened === asked && decision.verdicts.some((one) => isRefutable(one) && one.verdict === "undecided");
   const ownAsAsked =
     asked.own &&
-    (joint === null ? yield* decideClaims(asked.own, asked, limit(), { isTooLarge }) : takePart(both, asked.own));
+    (joint === null
+      ? yield* decideClaims(asked.own, asked, limit(), { isTooLarge, recorded: ofOwn })
+      : takePart(both, asked.own));
   let own = ownAsAsked && (yield* refuteInWider(asked.own!, ownAsAsked, widened.scenario, limit()));
   const { trial: tried, verdicts } = decision;
   const exploration = asWhole(decision);
@@ -199,7 +174,8 @@ export function* decideAnyEntry(asked: Entry, isRecoveryAsked: boolean, limits: 
   if (isRecoveryAsked) {
     const usual = yield* recoveringWithRequests(entry, limit());
     const longer = both.longPauses === undefined ? [] : listLongPauses(asked.scenario);
-    const { found, tried: ticks } = yield* recoveringInLongPauses(entry, usual, longer, limit());
+    const { found: inAllEpochs, tried: ticks } = yield* recoveringInLongPauses(entry, usual, longer, limit());
+    const found = yield* addOutlook(widened, { recovery: inAllEpochs, exploration, trial }, limit());
     if (ticks > scenario.missedTicks) {
       const noted: Decision = { ...exploration, longPauses: { ...both.longPauses, recovery: ticks } };
       safety = { ...safety, exploration: noted };
@@ -216,89 +192,4 @@ export function* decideAnyEntry(asked: Entry, isRecoveryAsked: boolean, limits: 
   }
   if (isFenced) trial = addRuns(trial, (yield* decideRecoveryOf(entry, limit(), true)).exploration);
   return answer();
-}
-
-/**
- * If an entry recovers, looks for a longer pause after which it does not. A search that stays undecided counts if only
- * a longer pause is seen to replace a leader. Yields progress.
- *
- * @returns the evidence that counts, and the ticks of the longest pause that was tried
- */
-function* recoveringInLongPauses(
-  entry: Entry,
-  usual: RecoveryEvidence,
-  pauses: readonly number[],
-  limits: Limits,
-): Generator<Progress, { readonly found: RecoveryEvidence; readonly tried: number }> {
-  const { model, scenario, parameters } = entry;
-  const wordOf = (recovery: RecoveryEvidence): string => recoveryOf({ recovery }).word;
-  const subject = { model, options: { ...limits, parameters }, choice: { facts: entry.facts ?? createFacts() } };
-  const isReplaced = (missedTicks: number): Generator<Progress, boolean> =>
-    isReplacedInWalks(subject, { ...scenario, missedTicks });
-  let decided = scenario.missedTicks;
-  if (wordOf(usual) !== "recovers") return { found: usual, tried: decided };
-  for (const missedTicks of pauses.filter((ticks) => ticks > scenario.missedTicks)) {
-    const long = { ...entry, scenario: { ...scenario, missedTicks } };
-    let found = yield* decideRecoveryOf(long, shorten(limits), true);
-    if (!["recovers", ...failures].includes(wordOf(found)) && !limits.signal?.aborted) {
-      const isNeeded = !(yield* isReplaced(decided)) && (yield* isReplaced(pauses.at(-1)!));
-      if (!isNeeded && !limits.signal?.aborted) return { found: usual, tried: missedTicks };
-      found = yield* decideRecoveryOf(long, limits);
-    }
-    if (wordOf(found) !== "recovers") return { found, tried: missedTicks };
-    decided = missedTicks;
-  }
-  return { found: usual, tried: decided };
-}
-
-/** Decides whether an entry recovers. If the model declares requests and the user has set no number, a few are tried. */
-function* recoveringWithRequests(entry: Entry, limits: Limits): Generator<Progress, RecoveryEvidence> {
-  let worst = yield* decideRecoveryOf(entry, limits);
-  if (entry.given?.includes("requests") || !hasRequests(entry.model, worst.exploration)) return worst;
-  const wordOf = (recovery: RecoveryEvidence): string => recoveryOf({ recovery }).word;
-  const rank = (recovery: RecoveryEvidence): number => {
-    const failure = failures.indexOf(wordOf(recovery));
-    return failure >= 0 ? 2 + failure : Number(recovery.exploration.verdicts.some(({ longRun }) => longRun));
-  };
-  let last = worst;
-  let withRequests = entry.scenario.requests;
-  for (let requests = withRequests + 1; requests <= mostRequests; requests++) {
-    if (last.exploration.stopped !== null || worst.recovery === "never again") break;
-    const more = { ...entry, scenario: { ...entry.scenario, requests } };
-    // The first request decides whether the cell may say that it recovers, so it gets every search.
-    last = yield* decideRecoveryOf(more, limits, requests > 1 || wordOf(worst) !== "recovers");
-    if (rank(last) > rank(worst)) worst = last;
-    if (wordOf(last) === "recovers") withRequests = requests;
-  }
-  return wordOf(worst) === "recovers" ? { ...worst, withRequests } : worst;
-}
-
-/** Decides the claims of `check --recovers` in the scenario of an entry, with its number of requests. */
-function* decideRecoveryOf(given: Entry, limits: Limits, keepsLimit = false): Generator<Progress, RecoveryEvidence> {
-  const { lookForRecovery: _, ...plain } = given;
-  const entry = lookedAtForRecovery(plain);
-  const { scenario, parameters } = entry;
-  const model = modelOf(entry);
-  // The real epochs mostly have no end, so relative ones get their turn early.
-  const isEarly = model.epochs !== undefined && scenario.timing === "timely";
-  const choice = {
-    ...chooseEffort(limits, keepsLimit),
-    facts: given.facts,
-    ...(isEarly && { from: statesOfFirstLevels }),
-  };
-  const options = { ...limits, parameters, staysAfter: true, testsBounds: true, triesRequests: false, choice };
-  const refused = steppingDownClaims(scenario.nodes);
-  const { trial, ...decision } = yield* decideWithAcceptance(
-    { model, scenario, options, refused, bounds: {} },
-    (asked) => deciding(asked, scenario, options),
-  );
-  const { verdicts } = decision;
-  const { because } = decideRecovery({ recovery: verdicts, others: [], isUnearned: false, hasEpochs: true });
-  const exploration = { ...decision, ...findSource(because ?? oneLeadsForGood().name, trial), verdicts };
-  return {
-    entry: asExplored(entry, exploration),
-    exploration,
-    recovery: recoveryIn(decision),
-    stays: stayingIn(decision),
-  };
 }

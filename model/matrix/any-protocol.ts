@@ -4,18 +4,20 @@ import { sometimes } from "../../spec/claim.ts";
 import { oneLeaderPerEpoch } from "../../spec/claims/election.ts";
 import type { Crisis, Hazard } from "../../spec/crisis.ts";
 import type { Model } from "../../spec/model.ts";
-import { fitCrisis, linksIn, listCrises, scenarioOf } from "../catalogue/crises.ts";
+import { fitCrisis, fitTicks, linksIn, listCrises, scenarioOf } from "../catalogue/crises.ts";
 import { changed, type Entry } from "../catalogue/entry.ts";
 import { leadersClaims } from "../catalogue/leaders.ts";
 import { recoveryClaims } from "../catalogue/recoveries.ts";
 import { calmScenario, checkScenario, explore, InputError, type Scenario } from "../checker/index.ts";
-import { withinSeconds } from "./any-entry.ts";
+import { withinSeconds } from "./effort.ts";
 
 /** A protocol, and how it is explored under each crisis. */
 export interface AnyProtocol {
   /** The name on the command line: an algorithm or a file. */
   readonly name: string;
   readonly model: Model;
+  /** `false` by default. */
+  readonly isBuiltIn?: boolean;
   readonly nodes: number;
   /**
    * How many ticks may pass while messages are in flight, in the crisis *late messages*. The default is in
@@ -24,8 +26,8 @@ export interface AnyProtocol {
   readonly lateTicks?: number | undefined;
   readonly bounds: Scenario["bounds"];
   readonly parameters: unknown;
-  /** The name of the only crisis; all by default. */
-  readonly crisis?: string | undefined;
+  /** The names of the only crises. Without any, all are explored. */
+  readonly crises?: readonly string[];
   /** What replaces the fields of each crisis's scenario. */
   readonly changes?: Partial<Scenario>;
 }
@@ -36,10 +38,10 @@ export interface AnyProtocol {
  * @remarks
  * The claims that apply to every protocol are decided separately from those of the model.
  *
- * @throws InputError if no crisis is possible
+ * @throws InputError if no crisis is possible, or a named one is not
  */
 export function entriesFor(protocol: AnyProtocol): readonly Entry[] {
-  const { name, model, nodes, lateTicks, bounds, parameters, changes = {} } = protocol;
+  const { name, model, nodes, lateTicks, bounds, parameters, changes = {}, crises = [] } = protocol;
   // Claim nothing about the protocol, not even that somebody leads.
   const claims = leadersClaims().map((claim) => {
     return claim.witness === undefined ? claim : { ...claim, witness: { ...claim.witness, under: [] } };
@@ -47,7 +49,7 @@ export function entriesFor(protocol: AnyProtocol): readonly Entry[] {
   const asked = changed(model, { claims });
   const isPossible = ({ hazards }: Crisis): boolean => hazards.every((hazard) => nodes >= (leastNodes[hazard] ?? 1));
   const entries = listCrises(model)
-    .filter((crisis) => (protocol.crisis === undefined ? isPossible(crisis) : crisis.name === protocol.crisis))
+    .filter((crisis) => (crises.length === 0 ? isPossible(crisis) : crises.includes(crisis.name)))
     .map(
       (crisis): Entry => ({
         id: `${name}, ${crisis.name}`,
@@ -58,11 +60,13 @@ export function entriesFor(protocol: AnyProtocol): readonly Entry[] {
         scenario: {
           ...scenarioOf(crisis),
           ...fitCrisis(crisis, model, nodes, parameters),
+          ...(protocol.isBuiltIn !== true && fitTicks(crisis, model, nodes, parameters)),
           ...linksIn(crisis, nodes),
           ...(lateTicks !== undefined && crisis.hazards.includes("delay") ? { lateTicks } : {}),
           ...{ ...changes, nodes, bounds },
         },
         given: Object.keys(changes),
+        fitted: findFitted(protocol, crisis),
         parameters,
         model: asked,
         ...(model.claims.length === 0 ? {} : { own: model }),
@@ -70,8 +74,15 @@ export function entriesFor(protocol: AnyProtocol): readonly Entry[] {
       }),
     );
   const problems = entries.map(({ scenario }) => findProblem(model, scenario));
-  if (problems.every((problem) => problem !== null)) throw problems[0];
+  const first = problems.find((problem) => problem !== null);
+  if (first !== undefined && (crises.length > 0 || !problems.includes(null))) throw first;
   return entries.filter((_, i) => problems[i] === null);
+}
+
+function findFitted({ isBuiltIn, lateTicks, changes = {} }: AnyProtocol, { hazards }: Crisis): Entry["fitted"] {
+  if (isBuiltIn === true) return undefined;
+  if (hazards.includes("delay")) return lateTicks === undefined ? "lateTicks" : undefined;
+  return hazards.includes("fast clock") && changes.extraTicks === undefined ? "extraTicks" : undefined;
 }
 
 /** Why a scenario is invalid; `null` if it is valid. */

@@ -3,7 +3,7 @@ import { findCrisis, isIncludedIn } from "../catalogue/crises.ts";
 import type { Entry, Evidence } from "../catalogue/entry.ts";
 import { isOnePromisedIn, isPromisedIn } from "../catalogue/promised.ts";
 import { findProvedClaim } from "../catalogue/proved.ts";
-import type { RecoveryEvidence } from "../catalogue/recoveries.ts";
+import { hasWideBounds, type RecoveryEvidence } from "../catalogue/recoveries.ts";
 import type { Exploration, Verdict } from "../checker/index.ts";
 import { type Answer, asExplored, evidenceIn, recoveryEvidenceIn } from "./answer.ts";
 import {
@@ -78,9 +78,19 @@ export function recoveryOf({ recovery, exploration, trial }: RecoveryResult): Re
     isUnearned: trial?.isUnearned === true,
     hasEpochs: recovery.entry.model.epochs !== undefined,
     isMilder: recovery.entry.isMilder === true,
+    hasWideBounds: hasWideBounds(recovery.entry),
   });
-  const isOpen = answer.word === "recovers" && recovery.withRequests === 0;
-  return isOpen ? { word: "undecided", isWithinBounds: false, because: null } : answer;
+  const isOpen = answer.word === "undecided" || (answer.word === "recovers" && recovery.withRequests === 0);
+  if (!isOpen) return answer;
+  const mayLoop = findLongRunIn(recovery) !== undefined;
+  const outlook = mayLoop ? "may loop" : recovery.wayBack === undefined ? answer.outlook : "can recover";
+  return { word: "undecided", isWithinBounds: false, because: null, ...(outlook && { outlook }) };
+}
+
+/** A run without a lasting leader that is no counterexample: one whose loop lacks a declaration, or a long walk. */
+export function findLongRunIn({ exploration, longRun }: RecoveryEvidence): RecoveryEvidence["longRun"] {
+  const trace = exploration.verdicts.find((verdict) => verdict.longRun !== undefined)?.longRun;
+  return trace === undefined ? longRun : { trace, steps: trace.steps.length, scenario: exploration.scenario };
 }
 
 /** Whether the recovery of a cell was explored. */

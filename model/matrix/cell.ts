@@ -28,6 +28,8 @@ export interface RecoveryAnswer {
   readonly word: "recovers" | "loops" | "stuck" | "refused" | "undecided";
   /** Whether it may be worse beyond the bounds. */
   readonly isWithinBounds: boolean;
+  /** What is known although the word is `undecided`. Tables show this instead. */
+  readonly outlook?: "can recover" | "may loop";
   /** The claim whose counterexample shows why it does not recover; `null` if there is none. */
   readonly because: string | null;
 }
@@ -104,6 +106,8 @@ export interface RecoveryVerdicts extends Pick<CellVerdicts, "isUnearned"> {
   readonly hasEpochs: boolean;
   /** Whether the fault lasts fewer ticks than for safety; `false` by default. */
   readonly isMilder?: boolean;
+  /** Whether the bounds of the search for recovery let a leader be replaced; `false` by default. */
+  readonly hasWideBounds?: boolean;
 }
 
 /** Whether a cell recovers. */
@@ -127,9 +131,11 @@ export function decideRecovery(cell: RecoveryVerdicts): RecoveryAnswer {
   const isAccepted = stepping.length === 0 ? !hasEpochs : stepping.every(({ verdict }) => verdict.startsWith("holds"));
   const isBounded = known !== "holds" || stepping.some(({ verdict }) => verdict !== "holds");
   const stays = readVerdict(cell, recovery, oneLeadsForGood().name) === "holds";
-  return stays && isAccepted && known.startsWith("holds")
-    ? { word: "recovers", isWithinBounds: isBounded || cell.isMilder === true, because: null }
-    : { word: "undecided", isWithinBounds: false, because: null };
+  if (stays && isAccepted && known.startsWith("holds"))
+    return { word: "recovers", isWithinBounds: isBounded || cell.isMilder === true, because: null };
+  const hasWayBack =
+    cell.hasWideBounds === true && readVerdict(cell, recovery, oneCanLeadAgain().name).startsWith("holds");
+  return { word: "undecided", isWithinBounds: false, because: null, ...(hasWayBack && { outlook: "can recover" }) };
 }
 
 /** The verdict that a claim is violated, if there is one. */

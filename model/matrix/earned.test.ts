@@ -5,12 +5,16 @@ import { atMostOneLeads } from "../../spec/claims/election.ts";
 import { epochsTellLeadersApart } from "../../spec/claims/fencing.ts";
 import { catalogue, type Entry } from "../catalogue/index.ts";
 import { pinned, pinnedRecoveries } from "../catalogue/pins.ts";
+import { lookedAtForRecovery } from "../catalogue/recoveries.ts";
+import { createFacts } from "../checker/decide/facts.ts";
 import { countWalkSteps, findFailover } from "../checker/decide/failover.ts";
 import { refuteBeyondBounds } from "../checker/decide/refute.ts";
+import { isReplacedWithin } from "../checker/decide/replacement.ts";
 import { finish } from "../checker/explore/explore.ts";
 import { asymmetryOf } from "../checker/reduction/symmetry/asymmetry.ts";
 import { plainName } from "../output/text/words.ts";
 import { type MapCell, mapOf } from "./map.ts";
+import { walkLong } from "./outlook.ts";
 
 const map = mapOf(pinned, pinnedRecoveries);
 const cellOf = ({ row, crisis }: Entry): MapCell => map[row!]![plainName(crisis!)]!;
@@ -50,5 +54,15 @@ describe("where a pause gives one leader, a far longer one does, too:", () => {
     const scenario = { ...entry.scenario, missedTicks: 30 };
     const options = { parameters: entry.parameters, claims: [atMostOneLeads().name], steps: 300, raisesBounds: false };
     expect(finish(refuteBeyondBounds(entry.model, scenario, options))).toEqual([]);
+  });
+});
+
+describe("where a cell can recover, a leader is replaced within the bounds, and lasts in each long walk:", () => {
+  const entries = catalogue.filter((entry) => entry.row !== null && cellOf(entry).marks[1] === "can recover ≤");
+  test.for(entries.map(lookedAtForRecovery))("$id", (entry) => {
+    const { model, scenario, parameters } = entry;
+    const subject = { model, options: { parameters }, choice: { facts: createFacts() } };
+    expect(finish(isReplacedWithin(subject, scenario))).toBe(true);
+    expect(finish(walkLong(entry, scenario, {}))?.steps).toBeUndefined();
   });
 });

@@ -1,6 +1,6 @@
 /** The questions that the matrix asks about an entry. */
 import { ledEpochsAreKnown } from "../../spec/claims/fencing.ts";
-import type { Entry } from "../catalogue/entry.ts";
+import type { Entry, RecordedBounds } from "../catalogue/entry.ts";
 import { exploreEntry, optionsOf } from "../catalogue/explore-entry.ts";
 import { needsRuns } from "../catalogue/leaders.ts";
 import { modelOf, recovering } from "../catalogue/recoveries.ts";
@@ -29,6 +29,8 @@ export interface Question {
   readonly isTimed?: boolean;
   /** For a built-in entry: a greater number of processes. Then it is only decided how many can lead. */
   readonly nodes?: number;
+  /** For an expected table: the bounds of each row, by crisis. */
+  readonly recorded?: ReadonlyMap<string, RecordedBounds> | undefined;
 }
 
 /** Answers a question about an entry, and yields progress. A missing part was interrupted before it started. */

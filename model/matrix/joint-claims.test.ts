@@ -10,7 +10,14 @@ import { joinClaims, takePart } from "./joint-claims.ts";
 
 function createEntry(claims: readonly Claim[], crisis = "calm"): Entry {
   const model = changed(registry["raft"]!.model, { claims });
-  return entriesFor({ name: "mine", model, nodes: 2, bounds: { term: 2 }, parameters: model.parameters, crisis })[0]!;
+  return entriesFor({
+    name: "mine",
+    model,
+    nodes: 2,
+    bounds: { term: 2 },
+    parameters: model.parameters,
+    crises: [crisis],
+  })[0]!;
 }
 
 function summarize(decision: Decision): unknown {

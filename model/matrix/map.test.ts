@@ -23,9 +23,9 @@ test.each([
   expect(map[row]![crisis]!.marks).toEqual(marks);
 });
 
-test("Cells have only the twelve words and four signs of the vocabulary", () => {
+test("Cells have only the fourteen words and four signs of the vocabulary", () => {
   const known = Object.keys(vocabulary);
-  expect([/\w/, /^\W+$/].map((kind) => known.filter((one) => kind.test(one)).length)).toEqual([12, 4]);
+  expect([/\w/, /^\W+$/].map((kind) => known.filter((one) => kind.test(one)).length)).toEqual([14, 4]);
   const text = rows.flatMap(([, cells]) => cells.flatMap(({ marks }) => marks)).join(" ");
   const words = [...known, "(", ")", " or "].toSorted((a, b) => b.length - a.length);
   expect(words.reduce((rest, word) => rest.replaceAll(word, " "), text).trim()).toBe("");

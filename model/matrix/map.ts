@@ -6,7 +6,7 @@ import { isSteppingDown } from "../catalogue/leaders.ts";
 import type { RecoveryPin } from "../catalogue/pins.ts";
 import { isOnePromisedIn, isPromisedIn } from "../catalogue/promised.ts";
 import { findProvedClaim } from "../catalogue/proved.ts";
-import { isMilderForRecovery, lookedAtForRecovery } from "../catalogue/recoveries.ts";
+import { hasWideBounds, isMilderForRecovery, lookedAtForRecovery } from "../catalogue/recoveries.ts";
 import { plainName } from "../output/text/words.ts";
 import { decideRecovery, decideSafety, type RecoveryAnswer, type SafetyAnswer, type SafetyVerdicts } from "./cell.ts";
 import { type Amount, countTicks, markRecovery, markSafety } from "./words.ts";
@@ -44,6 +44,7 @@ export function mapOf(
       const leaders = decideSafety(row[i]!, row);
       const after = decideRecovery({
         isMilder: isMilderForRecovery(entry),
+        hasWideBounds: hasWideBounds(entry),
         ...row[i]!,
         recovery: readVerdicts(pin.verdicts),
         others: row[i]!.safety,

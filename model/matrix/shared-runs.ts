@@ -1,8 +1,9 @@
 /** A counterexample of any search counts for every claim that it violates, and for every crisis that includes its own. */
 import type { Model } from "../../spec/model.ts";
 import type { Evidence } from "../catalogue/entry.ts";
-import { modelOf, type RecoveryEvidence, recoveryIn, stayingIn } from "../catalogue/recoveries.ts";
+import { modelOf, mustReturn, type RecoveryEvidence, recoveryIn, stayingIn } from "../catalogue/recoveries.ts";
 import { countRuns } from "../checker/decide/count-runs.ts";
+import { isPartOf } from "../checker/decide/facts.ts";
 import type { Decision, Exploration } from "../checker/index.ts";
 import { checkModel } from "../checker/semantics/check-model.ts";
 import type { Answer } from "./answer.ts";
@@ -15,13 +16,31 @@ export function shareCounterexamples<T extends Cell>(cell: T, milder: readonly C
   const { entry, own, recovery, trial = { isUnearned: false, refutations: [], runs: [] } } = cell;
   const { trial: added, ...exploration } = countAllRuns(entry.model, cell.exploration, searches);
   const runs = recovery && countAllRuns(modelOf(recovery.entry), recovery.exploration, searches, false);
+  const longRun = recovery && (recovery.longRun ?? findMilderLongRun(recovery, milder));
   return {
     ...cell,
     exploration,
     trial: { ...trial, refutations: [...trial.refutations, ...(added?.refutations ?? [])] },
     ...(own && { own: countAllRuns(entry.own!, own, searches) }),
-    ...(runs && { recovery: { ...recovery, exploration: runs, recovery: recoveryIn(runs), stays: stayingIn(runs) } }),
+    ...(runs && {
+      recovery: {
+        ...recovery,
+        exploration: runs,
+        recovery: recoveryIn(runs),
+        stays: stayingIn(runs),
+        ...(longRun && { longRun }),
+      },
+    }),
   };
+}
+
+/** A long run of a milder cell that is also a fair run of this one. */
+function findMilderLongRun({ entry }: RecoveryEvidence, milder: readonly Cell[]): RecoveryEvidence["longRun"] {
+  const runs = milder.flatMap(({ recovery }) => recovery?.longRun ?? []);
+  return runs.find(({ scenario }) => {
+    const isFair = scenario.crashes === 0 || mustReturn({ ...entry, scenario }) === mustReturn(entry);
+    return isFair && isPartOf(scenario, { ...entry.scenario, bounds: {}, requests: scenario.requests });
+  });
 }
 
 /**

@@ -16,7 +16,8 @@ export function withoutProof(mark: string): string {
 }
 
 /** Whether it recovers, as every table shows it. */
-export function markRecovery({ word, isWithinBounds }: RecoveryAnswer): string {
+export function markRecovery({ word, isWithinBounds, outlook }: RecoveryAnswer): string {
+  if (outlook !== undefined) return outlook === "can recover" ? `${outlook} ≤` : outlook;
   return isWithinBounds ? `${word} ≤` : word;
 }
 

@@ -211,7 +211,7 @@ test.each([
           ...[...plain.matchAll(/^([a-z ]+) \(?(one|two)\b[ \d()]*(hold|violated)/gm)].map((cell) =>
             cell.slice(1).join(),
           ),
-          ...plain.match(/^npx .*/gm)!,
+          ...plain.match(/^npx interregnum check .*/gm)!,
         ],
       }[name as "walks"]?.();
       expect(found?.length ?? 17).toBeGreaterThan(16);

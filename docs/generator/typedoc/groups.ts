@@ -45,6 +45,7 @@ export const groups: readonly Group[] = [
     first: [
       "checking",
       "reducers",
+      "ci",
       "documenting",
       "testing-reducers",
       "testing-async",

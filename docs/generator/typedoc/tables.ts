@@ -5,7 +5,7 @@ const tones: readonly (readonly [string, RegExp])[] = [
   ["holds", /^(✓(\s≤)?|proved|(one|recovers)( ≤| proved)?)$/],
   ["fenced", /^(fenced( ≤| proved)?|loops|\(✗\))$/],
   ["refuted", /^(✗|two|stuck|refused)$/],
-  ["open", /^(\((✓|one|fenced)(\s≤)?\)|undecided|not tested|\w+ or \w+)$/],
+  ["open", /^(\((✓|one|fenced)(\s≤)?\)|undecided|can recover ≤|may loop|not tested|\w+ or \w+)$/],
 ];
 
 /** A longer text in a cell may take several lines. */

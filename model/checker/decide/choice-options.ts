@@ -19,8 +19,20 @@ export interface DecideOptions extends ExploreOptions {
    * @internal
    */
   readonly findsDeadEnd?: boolean;
+  /**
+   * What has held in an earlier decision. These claims get the same bounds again.
+   *
+   * @internal
+   */
+  readonly recorded?: HeldWithin | undefined;
   /** When other searches are tried. */
   readonly choice?: ChoiceOptions;
+}
+
+/** The names of some claims, and the bounds of the checker's choice within which they have held. */
+export interface HeldWithin {
+  readonly claims: readonly string[];
+  readonly bounds: Scenario["bounds"];
 }
 
 /** When other searches are tried, and for how long. Times are in milliseconds. */

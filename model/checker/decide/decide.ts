@@ -60,6 +60,7 @@ const decideKeys: readonly (keyof DecideOptions)[] = [
   "triesRequests",
   "triesLongPause",
   "findsDeadEnd",
+  "recorded",
   "choice",
 ];
 const choiceKeys: readonly (keyof ChoiceOptions)[] = [

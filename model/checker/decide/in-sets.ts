@@ -24,6 +24,8 @@ import { Refusals } from "./refusals.ts";
 export interface SetEffort extends ChoiceOptions {
   /** Whether a graph is being built, too. Then diagrams get little time, unless they find more states than it can hold. */
   readonly hasRival?: boolean;
+  /** Whether walks with the real epochs have seen nothing grow. Then these are unlikely to drift apart. */
+  readonly seemsFinite?: boolean;
 }
 
 /** Ends a round in which processes reach ever new states. */
@@ -45,6 +47,11 @@ export function hasRunsForSets(claims: readonly Claim[], { timing, bounds }: Sce
 /** Whether the bounds of a scenario allow rounds. */
 export function suitsRounds({ bounds }: Scenario): boolean {
   return bounds["inflight"] === undefined && bounds["depth"] === undefined;
+}
+
+/** Whether heartbeats can pile up for many ticks. Diagrams then end soon or not at all, and their steps get slow. */
+export function hasLongQueues({ lateTicks = 0 }: Scenario): boolean {
+  return lateTicks > 3;
 }
 
 /** The options of diagrams for claims about states and steps. */
@@ -77,14 +84,16 @@ export function* decideInSets(
   if (isBrief(effort) && scenario.timing !== "timely") return null;
   const { claims: _, crew: __, symmetry: ___, maxStates, ...shared } = options;
   const { hasRival = false, statesUntilFailover: states = 0 } = effort;
-  // A low limit on states would make diagrams useless. If the caller allows more work, each gets half of that.
+  // A low limit on states would make diagrams useless. If the caller allows more work, each gets that.
   const isByWork = isBrief(effort) && states > (maxStates ?? 0);
-  const patience = isByWork ? states / statesPerMillisecond / 2 : (effort.patience ?? usualPatience);
+  const patience = isByWork
+    ? states / statesPerMillisecond / (hasLongQueues(scenario) ? 4 : 1)
+    : (effort.patience ?? usualPatience);
   const limit = isByWork || maxStates === undefined ? {} : { maxStates };
   let best: Exploration | null = null;
-  // If rounds have not got through the first elections with twice the work, they will not get through all.
+  // If rounds have not got through the first elections with this work, they will not get through all.
   const exceeds = ({ way, work, scenario: part }: Size): boolean =>
-    way === "diagrams rounds" && work >= 2 * patience && isPartOf(part, scenario);
+    way === "diagrams rounds" && work >= patience && isPartOf(part, scenario);
   let isTooLarge = !mayDrift(scenario) && effort.facts?.sizes.some(exceeds) === true;
   let hasNoEnd = false;
   /** Returns `true`: the search was possible. */
@@ -96,7 +105,7 @@ export function* decideInSets(
     if (isTooLarge) return true;
     if (isBrief(effort) && way.saturation === undefined) {
       // There is no time for a search that is unlikely to end.
-      const drifts = way.relativeEpochs === true && mayDrift(scenario);
+      const drifts = way.relativeEpochs === true && mayDrift(scenario) && effort.seemsFinite !== true;
       if (!drifts) yield* attempt.lookForGrowth(true);
       hasNoEnd ||= drifts || attempt.growing !== null;
       if (hasNoEnd) return true;

@@ -22,9 +22,13 @@ import { share } from "./test-bounds.ts";
 /** The most requests in one run. */
 export const mostRequests = 3;
 
+/** The ticks of a fault that outlasts several timers in a row, or a small count of them. */
+export function lengthen(ticks: number): number {
+  return 12 + 3 * ticks;
+}
+
 /** The ticks of the two longer pauses that are tried after that of a scenario. */
 export function listLongPauses({ missedTicks }: Scenario): readonly [number, number] {
-  const lengthen = (ticks: number): number => 12 + 3 * ticks;
   return [lengthen(missedTicks), lengthen(lengthen(missedTicks))];
 }
 

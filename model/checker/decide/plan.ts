@@ -6,7 +6,7 @@ import type { Progress } from "../state-space/limits.ts";
 import type { ChoiceOptions } from "./choice-options.ts";
 import type { Decision } from "./decision.ts";
 import { type Conclusion, Inquiry, type Stage } from "./inquiry.ts";
-import { boundedMessages, failoverBounds, risingBounds } from "./stages/bounds.ts";
+import { boundedMessages, failoverBounds, recordedBounds, risingBounds } from "./stages/bounds.ts";
 import { firstLevels, manyStates, namedSearch, restOfBreadth } from "./stages/breadth.ts";
 import { combination } from "./stages/combine.ts";
 import { beyondBounds, givenBounds, longPause, notes, requests } from "./stages/guards.ts";
@@ -44,6 +44,7 @@ export const plan: readonly Step[] = [
   ["rising bounds", risingBounds, "bounds"],
   ["bounds for a failover", failoverBounds, "bounds"],
   ["bounded messages", boundedMessages, "bounds"],
+  ["recorded bounds", recordedBounds, "bounds"],
   ["few messages", fewMessages, "runs"],
   ["combination", combination, "revises"],
   ["beyond the bounds", beyondBounds, "revises"],

@@ -89,7 +89,7 @@ test("with saturation, a witness counts if a real run reaches it", { tags: "long
 test("a violated claim that is not made says so, and how to make it", { tags: "long" }, async () => {
   const source = { ...hasty, claims: [atMostOneLeads()] };
   const algorithms = { mine: { ...registry["bully"]!, model: source } } as never;
-  const { out } = await recorded(["matrix", "mine", "--safe", "--nodes", "2"], { algorithms });
+  const { out } = await recorded(["matrix", "mine", "--safe", "--nodes", "2", "--notes"], { algorithms });
   expect(out).toMatch(/partition +two +\(violated\)\n/);
   expect(out).not.toMatch(/ {2}two .*hold/);
   expect(out.replace(/\s+/g, " ")).toContain("as in atMostOneLeads(everythingBut())");
@@ -105,6 +105,22 @@ test("a claim that only the further scenarios of a page have can be named", asyn
 });
 
 test("A vote that Raft repeats after a lost disk counts with the log that the voter has then", async () => {
-  const { out, status } = await checking("raft --crisis amnesia --requests 1 --nodes 1 --claim leaders-are-up-to-date");
-  expect([out, status]).toEqual([expect.stringContaining("leaders are up to date: holds"), 0]);
+  const found = await checkingAsJson("raft --crisis amnesia --requests 1 --nodes 1 --claim leaders-are-up-to-date");
+  expect([found.verdicts[0]!.verdict, found.status]).toEqual(["holds", 0]);
+});
+
+test.for([
+  "raft --nodes 2 --claim leaders-are-up-to-date",
+  "chang-roberts --crisis missing-link --claim the-others-have-lost",
+])("`check %s` says not tested, as its page does", async (line) => {
+  expect((await checkingAsJson(line)).verdicts[0]).toHaveProperty("notTested");
+});
+
+test("a condition that does not occur leaves the exit status, and `explore` knows that of empty logs", async () => {
+  const line = "raft --bound term=1 --requests 0 --claim leaders-are-up-to-date";
+  expect(await checking(line)).toMatchObject({ status: 0, out: expect.stringContaining("up to date: not tested") });
+  expect((await checking(`${line} --set log={"1":{"term":1,"index":1}}`)).out).toContain("up to date: holds");
+  const scenario = { ...calmScenario, nodes: 2, bounds: { term: 1 } };
+  const { verdicts } = explore(registry["raft"]!.model, scenario, { claims: ["leaders are up to date"] });
+  expect(verdicts[0]!.notTested).toMatchObject({ isCondition: true });
 });

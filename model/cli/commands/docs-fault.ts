@@ -5,8 +5,10 @@ import { catalogue } from "../../catalogue/index.ts";
 import { hasRequests, mostRequests } from "../../checker/decide/inputs.ts";
 import { type Decision, exploring, InputError, type Limits, type Progress } from "../../checker/index.ts";
 import type { Answer } from "../../matrix/answer.ts";
-import { decideClaims, refuteInWider, usualStatesOfACell } from "../../matrix/any-entry.ts";
+import { decideClaims, refuteInWider } from "../../matrix/any-entry.ts";
+import { usualStatesOfACell } from "../../matrix/effort.ts";
 import { decideEntry, type Question } from "../../matrix/findings.ts";
+import { lengthenFault } from "../../matrix/lengthen.ts";
 import { countAllRuns, listSearches } from "../../matrix/shared-runs.ts";
 import { type Change, recordRoles } from "../../output/pages/pictures/roles.ts";
 
@@ -44,10 +46,11 @@ const mostStatesWithRequests = 10_000;
 
 /** Decides the claims, records the roles and, if asked, decides recovery. Yields progress. */
 export function* decideForPage(
-  entry: Entry,
+  row: Entry,
   question: PageQuestion,
   given: Required<Pick<Limits, "signal" | "memory">>,
 ): Generator<Progress, PageAnswer> {
+  const entry = yield* lengthenFault(row, given);
   const { scenario, parameters, own: model = changed(entry.model, { claims: [] }) } = entry;
   const limits = { ...given, maxStates: question.mostStates ?? usualStatesOfACell };
   const decision = yield* decideClaims(model, entry, limits, { testsBounds: question.page!.testsBounds });

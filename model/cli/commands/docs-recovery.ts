@@ -4,8 +4,10 @@ import { countTicks, markRecovery, tickWords } from "../../matrix/words.ts";
 import { escapeText, writeBlock, writeList, writeTable } from "../../output/pages/markdown.ts";
 import { explainWords } from "../../output/text/vocabulary.ts";
 import { breachCommandOf } from "../report/found.ts";
+import { describeBounds } from "../report/left-out.ts";
 import { findMatrixEntry, type PageQuestion } from "./docs-fault.ts";
-import { describeLoops, describeRecoveryWithRequests } from "./matrix/matrix-of.ts";
+import { listCells } from "./matrix/cells.ts";
+import { describeLoops, describeRecoveryWithRequests } from "./matrix/matrix-notes.ts";
 import type { Gathered } from "./matrix/matrix-runs.ts";
 
 const moreEffort = "A higher `--max-states` adds no effort for recovery here. Give it to `interregnum matrix` instead.";
@@ -34,13 +36,21 @@ export function writeRecovery(faults: readonly Gathered[], question: PageQuestio
   const problems = faults.flatMap(({ entry, answer: { page } }) =>
     page?.problem === undefined ? [] : `Under ${entry.crisis}, the search ended with an error: ${page.problem}`,
   );
+  const outlooks = cells.flatMap(listCells).flatMap(({ crisis, answer, bounds, faults }) => {
+    if (answer === "may loop") return `Under ${crisis}, interregnum matrix with --trace shows the long run.`;
+    const limits = { ...bounds, ...(faults["requests"] && { requests: faults["requests"] }) };
+    const isBounded = answer === "can recover ≤" && Object.keys(limits).length > 0;
+    return isBounded ? `Under ${crisis}, it can recover within ${describeBounds(limits)}.` : [];
+  });
   const commands = cells.flatMap((cell) => breachCommandOf(cell) ?? []);
   return [
     "Does one process lead again after the last fault? These are the answers of `interregnum matrix`.",
     writeTable(["fault", "recovery"], rows, ["---", "---"]),
     writeList(meanings.map(([word, meaning]) => `**${word}**: ${meaning}.`)),
-    ...(rows.some(([, mark]) => mark === "undecided") ? [moreEffort] : []),
-    ...[...describeRecoveryWithRequests(cells), ...describeLoops(cells), ...otherAmounts, ...problems].map(escapeText),
+    ...(rows.some(([, mark]) => /undecided|can recover|may loop/.test(mark)) ? [moreEffort] : []),
+    ...[...describeRecoveryWithRequests(cells), ...describeLoops(cells), ...outlooks, ...otherAmounts, ...problems].map(
+      escapeText,
+    ),
     ...(commands.length === 0 ? [] : ["These commands show the failures:", writeBlock("sh", commands.join("\n"))]),
   ];
 }

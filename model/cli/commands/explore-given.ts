@@ -48,7 +48,7 @@ export async function givenBy(
   context: Context,
   given?: Given<typeof settingOptions>,
 ): Promise<GivenToPage> {
-  const option = given && findGiven({ ...given, "relative-epochs": false });
+  const option = given && findGiven({ ...given, crisis: [given.crisis ?? []].flat(), "relative-epochs": false });
   const isRecorded = argument !== undefined && (argument.endsWith(".json") || isLog(argument, context.terminal));
   if (option !== undefined && (argument === undefined || isRecorded)) {
     throw new InputError(

@@ -8,6 +8,7 @@ import { parsed } from "../options/options.ts";
 import type { ExitStatus } from "../process/stage.ts";
 import { quoted } from "../report/check-command.ts";
 import { exampleProtocol } from "./example-protocol.ts";
+import { nameExpectedTable } from "./matrix/matrix-call.ts";
 
 const options = { ...helpOption } as const;
 
@@ -49,12 +50,18 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
   }
   write(resolve(terminal.directory, path), path, exampleProtocol(basename(path, extension), isTyped));
   const typed = quoted(/^([./]|[a-z]:)/i.test(path) ? path : `./${path}`);
+  const expecting = `npx interregnum matrix ${typed} --expect ${quoted(nameExpectedTable(path))}`;
   terminal.out(
     [
       `${path} contains an election with a bug. Find it, then correct it:`,
       "",
       `  npx interregnum check ${typed}`,
       `  npx interregnum matrix ${typed}`,
+      "",
+      "Then record its table, and let your CI compare with that:",
+      "",
+      `  ${expecting} --update`,
+      `  ${expecting}`,
       "",
       "The tutorial corrects it step by step: docs/start/tutorial.md in the repository.",
     ].join("\n"),

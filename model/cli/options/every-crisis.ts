@@ -10,7 +10,7 @@ import { boundsFrom, changesFrom, crisisOf, scenarioFrom, settingOptions } from 
 /** The options of `check` for scenarios. Each changes the scenario of every crisis. */
 export const everyCrisisOptions = {
   ...settingOptions,
-  crisis: { ...settingOptions.crisis, words: "Explore only this crisis" },
+  crisis: { ...settingOptions.crisis, takes: "words", words: "Explore only this crisis. Repeat the option for more" },
   "late-ticks": {
     takes: "number",
     least: 1,
@@ -41,20 +41,31 @@ export function findGiven(given: Given<typeof everyCrisisOptions>): string | und
  * @throws InputError if an option does not suit it
  */
 export function readProtocol(name: string, subject: Subject, given: Given<typeof everyCrisisOptions>): AnyProtocol {
-  const { nodes = calmScenario.nodes, crisis } = given;
+  const { nodes = calmScenario.nodes } = given;
   const processes = subject.isBuiltIn ? Array.from({ length: Math.min(nodes, 1000) }, (_, i) => i + 1) : undefined;
   const parameters = parametersFrom(given.set, subject.model, processes);
   // This refuses a crisis that the model cannot have.
-  if (crisis !== undefined) scenarioFrom(given, subject);
+  for (const crisis of given.crisis) scenarioFrom({ ...given, crisis }, subject);
   const lateTicks = given["late-ticks"];
   const { nodes: _, ...changes } = changesFrom({
     ...given,
-    "late-ticks": crisis === undefined ? undefined : lateTicks,
+    crisis: undefined,
+    "late-ticks": given.crisis.length === 1 ? lateTicks : undefined,
   });
   const claims = subject.model.claims.map((claim) => ({ ...claim, relativeEpochs: true }));
   const model = given["relative-epochs"] ? changed(subject.model, { claims }) : subject.model;
   const bounds = boundsFrom(given.bound, subject);
-  return { name, model, nodes, lateTicks, bounds, parameters, changes, crisis: crisis && crisisOf(crisis).name };
+  return {
+    name,
+    model,
+    isBuiltIn: subject.isBuiltIn,
+    nodes,
+    lateTicks,
+    bounds,
+    parameters,
+    changes,
+    crises: given.crisis.map((crisis) => crisisOf(crisis).name),
+  };
 }
 
 /** Runs `read`. The functions that read options are those of `check`, and their errors name that command. */

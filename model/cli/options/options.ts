@@ -143,13 +143,22 @@ function textOf({ name, value, inlineValue }: OptionToken, option: Option, fail:
 
 function readValue(name: string, option: Option, texts: readonly string[], fail: Fail): unknown {
   if (option.takes === "flag") return texts.length > 0;
-  if (option.takes === "words") return distinct(name, texts, fail);
+  if (option.takes === "words")
+    return distinct(
+      name,
+      texts.map((text) => readChoice(name, option, text, fail)),
+      fail,
+    );
   if (option.takes === "pairs") return pairs(name, texts, fail);
   const [text] = texts;
   if (text === undefined) return undefined;
   if (option.takes === "number") return wholeNumber(`--${name}`, text, option.least ?? 0, fail);
-  if (option.takes !== "choice") return text;
-  const choices = option.choices ?? [];
+  return readChoice(name, option, text, fail);
+}
+
+/** The choice that a text stands for; the text itself if the option takes any. */
+function readChoice(name: string, { choices }: Option, text: string, fail: Fail): string {
+  if (choices === undefined) return text;
   const chosen = choices.find((choice) => plainName(choice) === plainName(text));
   if (chosen === undefined) {
     throw fail("option-choice", `--${name} cannot be “${text}”\n${insteadOf(text, choices, "choices")}`);

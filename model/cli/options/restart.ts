@@ -32,18 +32,28 @@ interface CrisisGiven {
   readonly crisis: string | undefined;
   readonly crashing: unknown;
   readonly "missed-ticks": number | undefined;
+  readonly "extra-ticks": number | undefined;
+  readonly "late-ticks": number | undefined;
 }
 
+/** The ticks that these crises had before they were derived from the timers. */
+const earlierTicks = [
+  { crisis: "paused-process", option: "missed-ticks", field: "missedTicks", ticks: 3 },
+  { crisis: "fast-clock", option: "extra-ticks", field: "extraTicks", ticks: 3 },
+  { crisis: "late-messages", option: "late-ticks", field: "lateTicks", ticks: 2 },
+] as const;
+
 /**
- * The scenario that a crisis had in the second release, if the checkpoint was refused because it has that one;
- * otherwise `null`. A pause then had three ticks, and a crash could also stop the store of a lease.
+ * The scenario that a crisis had in an earlier release, if the checkpoint was refused because it has that one;
+ * otherwise `null`. Faults then had fixed ticks, and a crash could also stop the store of a lease.
  */
 export function findEarlierScenario(error: unknown, scenario: Scenario, given: CrisisGiven): Scenario | null {
   if (!(error instanceof SubjectDifference)) return null;
   const { aspects, there } = error;
   const { crashing: _, ...anyCrash } = scenario;
-  if (given.crisis === "paused-process" && given["missed-ticks"] === undefined) {
-    return aspects.includes("missedTicks") && there["missedTicks"] === 3 ? { ...scenario, missedTicks: 3 } : null;
+  for (const { crisis, option, field, ticks } of earlierTicks) {
+    if (given.crisis !== crisis || given[option] !== undefined) continue;
+    return aspects.includes(field) && there[field] === ticks ? { ...scenario, [field]: ticks } : null;
   }
   const wasAny = aspects.includes("crashing") && there["crashing"] === undefined;
   return given.crisis === "leader-crash" && given.crashing === undefined && wasAny ? anyCrash : null;

@@ -1,7 +1,7 @@
 /** Makes a scenario from options. */
 
 import type { Crisis } from "../../../spec/crisis.ts";
-import { allCrises, fitCrisis, listCrises, scenarioOf } from "../../catalogue/crises.ts";
+import { allCrises, fitCrisis, fitTicks, listCrises, scenarioOf } from "../../catalogue/crises.ts";
 import { type Budgets, boundsOf, calmScenario, InputError, type Scenario } from "../../checker/index.ts";
 import { findField } from "../../checker/semantics/measures.ts";
 import { linksFrom, linksInWords } from "../../output/text/links.ts";
@@ -114,8 +114,8 @@ export function changesFrom({ links, crashing, ...rest }: Omit<ScenarioGiven, "b
   return { ...linked, ...aimed, ...Object.fromEntries(explicit) };
 }
 
-/** What a crisis means for this model: how long a pause lasts, and who crashes. */
-function fitTo({ name, model }: Subject, crisis: Crisis, given: ScenarioGiven): Partial<Scenario> {
+/** What a crisis means for this model: how many ticks a fault lasts, and who crashes. */
+function fitTo({ name, model, isBuiltIn }: Subject, crisis: Crisis, given: ScenarioGiven): Partial<Scenario> {
   if (!listCrises(model).includes(crisis)) {
     throw new InputError(
       "crisis-store",
@@ -124,12 +124,12 @@ function fitTo({ name, model }: Subject, crisis: Crisis, given: ScenarioGiven): 
   }
   if (given.crashes === 0 && crisis.hazards.includes("crash")) return {};
   const { nodes = calmScenario.nodes, set = {} } = given;
-  return fitCrisis(
-    crisis,
-    model,
-    nodes,
-    crisis.hazards.includes("pause") ? parametersFrom(set, model, undefined) : undefined,
-  );
+  const readsTimers = !isBuiltIn || crisis.hazards.includes("pause");
+  const parameters = readsTimers ? parametersFrom(set, model, undefined) : undefined;
+  return {
+    ...fitCrisis(crisis, model, nodes, parameters),
+    ...(!isBuiltIn && fitTicks(crisis, model, nodes, parameters)),
+  };
 }
 
 /** Reads a list of processes, such as `2,3`. */

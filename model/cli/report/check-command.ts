@@ -8,13 +8,16 @@ import { linksAsTyped } from "../../output/text/links.ts";
 import { plainName, printable } from "../../output/text/words.ts";
 import { budgetOptions, fieldOf, scenarioOptions } from "../options/scenario.ts";
 
+const tickBudgets = ["missedTicks", "extraTicks", "lateTicks"] as const;
+
 /** The command that explores an entry of the matrix, on one line so that it can be copied. */
 export function checkCommand(entry: Entry, inCrisis: (crisis: Crisis) => Scenario = scenarioOf): string {
   const { algorithm, scenario, model, parameters } = entry;
   const crisis = findCrisis(entry.crisis!);
-  // The length of a pause is always shown: it differs between protocols.
   const usual = { ...inCrisis(crisis), ...fitCrisis(crisis, model, scenario.nodes, parameters) };
-  const changes = listChanges(scenario, { ...usual, ...(scenario.missedTicks > 0 && { missedTicks: 0 }) }, entry.given);
+  // Ticks that depend on the timers are always shown: they differ between protocols.
+  const fitted = Object.hasOwn(registry, algorithm) ? ["missedTicks" as const] : tickBudgets;
+  const changes = listChanges(scenario, usual, [...(entry.given ?? []), ...fitted.filter((name) => scenario[name])]);
   const symmetry = entry.symmetry === true ? " --symmetry" : "";
   return (
     [`npx interregnum check ${quoted(algorithm)} --crisis ${plainName(crisis.name)}`, ...changes].join(" ") +

@@ -4,7 +4,7 @@ import { type Decision, type Exploration, judge, type Verdict } from "../../chec
 import { claimInWords } from "../../output/text/claims.ts";
 import { reasonInWords } from "../../output/text/not-tested.ts";
 import { printable } from "../../output/text/words.ts";
-import { traceLines } from "../../output/trace/lines.ts";
+import { type Page, traceLines } from "../../output/trace/lines.ts";
 import { element, text } from "../../output/trace/svg/elements.ts";
 import { plainly } from "../process/terminal.ts";
 import { partsInWords } from "./failed-parts.ts";
@@ -37,24 +37,50 @@ function describeTest(
  */
 export function junitOf(decision: Decision, advice: Advice, seconds: number): string {
   const { algorithm, verdicts } = decision;
-  const outcomes = verdicts.map((verdict) => ({ verdict, ...describeTest(verdict, advice) }));
-  const tests = outcomes.map(({ verdict: { claim, kind, trace }, failed, skipped }) => {
-    const lines = trace === undefined ? [] : traceLines(trace, { width: 100, paint: plainly });
-    return element(
+  const tests = verdicts.map((verdict): Test => {
+    const { claim, kind, trace } = verdict;
+    const lines = trace === undefined ? [] : traceLines(trace, junitPage);
+    return { classname: algorithm, name: claimInWords(claim, kind), lines, ...describeTest(verdict, advice) };
+  });
+  return writeJunit(algorithm, tests, [...describeSkipped(advice), ...describeLeftOut(decision)], seconds);
+}
+
+/** How a counterexample is laid out in the XML. */
+export const junitPage: Page = { width: 100, paint: plainly };
+
+/** A test of a JUnit file. It has passed unless it has one of the two reasons. */
+export interface Test {
+  readonly classname: string;
+  readonly name: string;
+  readonly failed?: string;
+  readonly skipped?: string;
+  /** What shows the failure. */
+  readonly lines?: readonly string[];
+}
+
+/** One suite as JUnit XML. */
+export function writeJunit(
+  title: string,
+  outcomes: readonly Test[],
+  sentences: readonly string[],
+  seconds: number,
+): string {
+  const tests = outcomes.map(({ classname, name, failed, skipped, lines = [] }) =>
+    element(
       "testcase",
-      { classname: algorithm, name: claimInWords(claim, kind) },
+      { classname, name },
       ...(failed === undefined ? [] : [element("failure", { message: failed }, text(lines.join("\n")))]),
       ...(skipped === undefined ? [] : [element("skipped", { message: skipped })]),
-    );
-  });
+    ),
+  );
   const counts = {
-    name: algorithm,
+    name: title,
     tests: tests.length,
     failures: outcomes.filter(({ failed }) => failed !== undefined).length,
     skipped: outcomes.filter(({ skipped }) => skipped !== undefined).length,
     time: seconds,
   };
-  const notes = [...describeSkipped(advice), ...describeLeftOut(decision)].join("\n");
+  const notes = sentences.join("\n");
   const suite = element(
     "testsuite",
     counts,

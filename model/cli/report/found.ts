@@ -31,13 +31,6 @@ export function breachCommandOf(found: RecoveryResult): string | undefined {
   return `${commandForRun(asExplored(entry, search!), verdict)} --claim ${plainName(because)}`;
 }
 
-/** The command that shows a run which only lacks a declaration to be a counterexample; `undefined` without one. */
-export function longRunCommandOf(found: RecoveryResult): string | undefined {
-  const { entry, exploration } = found.recovery;
-  const isSuspected = recoveryOf(found).word === "undecided" && exploration.verdicts.some(({ longRun }) => longRun);
-  return isSuspected ? recoveryCommand({ ...entry, relativeEpochs: false }) : undefined;
-}
-
 /**
  * The command that finds the run of a verdict again. If `decide` has found an infinite run in a graph, the command
  * builds the same graph and no more of it: the whole one may have no end.

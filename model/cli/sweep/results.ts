@@ -118,6 +118,8 @@ const matrix = v.object({
       recovery: v.picklist(Object.keys(recoveries)),
       stays: v.picklist(["surely", "almost surely", "not always", "undecided"]),
       exploration,
+      wayBack: v.exactOptional(scenarioSchema),
+      longRun: v.exactOptional(v.object({ trace, steps: count, scenario: scenarioSchema })),
     }),
   ),
   trial: v.exactOptional(

@@ -138,7 +138,7 @@ function withoutOptions(args: readonly string[], names: readonly string[]): read
 }
 
 /** A terminal that records whether its signal reported a Ctrl-C. */
-function noticingInterruption(terminal: Terminal): {
+export function noticingInterruption(terminal: Terminal): {
   readonly noticed: Terminal;
   readonly wasInterrupted: () => boolean;
 } {

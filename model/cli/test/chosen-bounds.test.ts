@@ -13,9 +13,9 @@ const ballots = ["./ballots.ts", "--nodes", "2", "--crisis", "partition"];
 const few = ["--max-states", "2000"];
 
 test("`matrix` names its bound, which `check` takes and confirms", async () => {
-  const { out, status } = await recorded(["matrix", ...ballots, ...few]);
+  const { out, status } = await recorded(["matrix", ...ballots, ...few, "--notes"]);
   expect(status).toBe(3);
-  expect(out).toMatch(/^partition +\(?fenced ≤.*holds ≤$/m);
+  expect(out).toMatch(/^partition +\(?fenced ≤.*holds ≤ +seen\.ballot ≤ \d+$/m);
   const [, most] = /^state\.seen\.ballot ≤ (\d+): partition\.$/m.exec(out)!;
   const checked = await recordedAsJson(["check", ...ballots, "--bound", `state.seen.ballot=${most}`]);
   expect(checked).toMatchObject({ status: 0, byClaim: { "one leader per epoch": { verdict: "holds within bounds" } } });

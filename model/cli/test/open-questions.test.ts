@@ -33,9 +33,9 @@ describe("A leader that stands again and again after one request", { tags: "long
   });
 
   test("does not recover in the matrix", async () => {
-    const { text } = await run("matrix", source, "--crisis calm --bound term=3 --max-states 3000");
+    const { text } = await run("matrix", source, "--crisis calm --bound term=3 --max-states 3000 --notes");
     expect(text).toContain("It recovers without requests, and is undecided with requests, under: calm.");
-    expect(text).toMatch(/calm one( ≤)? undecided/);
+    expect(text).toMatch(/calm one( ≤)? may loop/);
   });
 });
 
@@ -54,7 +54,7 @@ describe("An election in which nobody ever leads", () => {
   });
 
   test("names a claim that no row counts", async () => {
-    const { text } = await run("matrix", write("oneLeadsForGood([])", nobody), "--crisis calm");
+    const { text } = await run("matrix", write("oneLeadsForGood([])", nobody), "--crisis calm --notes");
     expect(text).toContain("Promised in none of these rows, so not counted: “one leads for good”.");
   });
 

@@ -19,11 +19,12 @@ afterAll(() => rmSync(folder, { recursive: true }));
 
 const lonely = ["./lonely-candidate.ts", "--nodes", "2", "--crisis", "calm"];
 
-test("without the declaration, `matrix` stays undecided and its command shows the long run", async () => {
+test("without the declaration, `matrix` says may loop, and both its command and `check` show the long run", async () => {
   const { out } = await recorded(["matrix", ...lonely, "--max-states", "1000"]);
-  expect(out).toMatch(/^calm .*undecided/m);
-  const [, command] = /See the run:\nnpx interregnum (.*)/.exec(out)!;
-  const checked = await recorded(command!.split(" "));
+  expect(out).toMatch(/^calm .*may loop/m);
+  const [, command] = /^npx interregnum (.*)/m.exec(out)!;
+  expect((await recorded(command!.split(" "))).out).toMatch(/^calm, recovery: may loop\nA loop.*the beginning/ms);
+  const checked = await recorded(["check", ...lonely, "--requests", "1", "--recovers"]);
   expect(checked.status).toBe(3);
   expect(checked.out).toContain("A long run that seems to violate “one leads for good”");
   expect(checked.out).not.toContain("repeat forever");
@@ -46,7 +47,7 @@ test("with it, `matrix` says stuck, and its command shows the loop", async () =>
   writeFileSync(file, "export default globalThis.modelOfTheTest;");
   const { out } = await recorded(["matrix", file, ...lonely.slice(1), "--requests", "1", "--max-states", "1000"]);
   expect(out).toMatch(/^calm .*stuck/m);
-  const [, command] = /counterexample:\nnpx interregnum (.*)/.exec(out)!;
+  const [, command] = /^npx interregnum (.*)/m.exec(out)!;
   expect(await recorded(command!.split(" "))).toMatchObject({
     status: 1,
     out: expect.stringContaining("some epochs higher"),

@@ -1,6 +1,6 @@
 /** The words and signs of all verdicts: in the terminal, the manual, the generated pages and the explorer. */
 
-/** Twelve words and four signs, each with its one meaning. */
+/** Fourteen words and four signs, each with its one meaning. */
 export const vocabulary = {
   holds: "true in every state or run that the checker can reach",
   violated: "false: the checker has a counterexample",
@@ -9,6 +9,9 @@ export const vocabulary = {
     "two may lead, but writes are safe if each leader writes its epoch to your data before its first read, and your data refuses every write of a lower epoch",
   two: "two can lead, and epochs do not protect your data",
   recovers: "after the last fault one process leads for good, and your data accepts its epoch",
+  "can recover":
+    "a way to one leader exists from every state within the bounds, but it is not shown that every run takes it",
+  "may loop": "a long run had no lasting leader, but it is not shown that it can go on forever",
   loops: "elections can go on forever without a lasting leader",
   stuck: "it can reach a state after which there is never exactly one leader again",
   refused: "a leader can stay whose epoch is below that of an earlier one, so your data refuses it for good",
@@ -20,6 +23,22 @@ export const vocabulary = {
   "≤": "within bounds, such as on epochs or messages in flight; beyond them it may be worse",
   "( )": "outside the premises, so not promised: a good result is luck, and more faults may break it",
 } as const;
+
+/** The same in a few words, below a table that must fit a screen. Words that explain themselves are left out. */
+export const glosses: Readonly<Partial<Record<string, string>>> = {
+  one: "never two leaders",
+  fenced: "two may lead, but epochs can protect your data",
+  two: "epochs do not protect your data from two leaders",
+  recovers: "one leads for good after the fault",
+  "can recover": "a way to one leader was found from each state",
+  "may loop": "a long run had no lasting leader",
+  loops: "elections can go on forever",
+  stuck: "no way back to one leader",
+  refused: "a leader with an old epoch can stay",
+  proved: "for any number of processes",
+  "≤": "within the bounds",
+  "( )": "not promised",
+} satisfies Partial<Record<keyof typeof vocabulary, string>>;
 
 /** A verdict in brackets, unless it is promised. */
 export function bracket(verdict: string, isPromised: boolean): string {

@@ -6,7 +6,7 @@ import { recoveryClaims } from "../../catalogue/recoveries.ts";
 import { isFinished } from "../../checker/decide/judge.ts";
 import { deciding, type Verdict } from "../../checker/index.ts";
 import { asWhole } from "../../matrix/answer.ts";
-import { chooseEffort } from "../../matrix/any-entry.ts";
+import { chooseEffort } from "../../matrix/effort.ts";
 import { placesOf } from "./address.ts";
 import { wayAlong } from "./along.ts";
 import { algorithms, boundsFrom, type Game, gameOf, type Setting } from "./game.ts";

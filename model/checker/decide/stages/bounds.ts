@@ -1,16 +1,18 @@
 /** The stages that search within bounds on what grows. These give a verdict only if a leader can be replaced within them. */
 
+import type { Claim } from "../../../../spec/claim.ts";
 import { mostStatesInSets } from "../../explore/diagrams.ts";
 import type { Exploration } from "../../explore/result.ts";
 import { nameBound } from "../../semantics/measures.ts";
 import { calmScenario, type Scenario } from "../../semantics/scenario.ts";
 import type { Growth } from "../../state-space/growth.ts";
 import { type Progress, usualMostStates } from "../../state-space/limits.ts";
+import { canonical } from "../../util/canonical-json.ts";
 import { Attempt, unlessRefused, withOnly } from "../attempt.ts";
 import { isBrief, isFirstCheck, statesPerMillisecond, withoutFarSearch } from "../choice-options.ts";
 import { findPlainSize, hasMoreStates, type Size } from "../facts.ts";
 import { mostStatesForAProbe, raiseBounds } from "../failover.ts";
-import { suitsRounds } from "../in-sets.ts";
+import { hasLongQueues, suitsRounds } from "../in-sets.ts";
 import type { Inquiry, Stage } from "../inquiry.ts";
 import { isFinished } from "../judge.ts";
 import { findReplacement, hasRoomFor, isReplacedWithin } from "../replacement.ts";
@@ -36,13 +38,16 @@ const leastCost = 200_000;
 /** One more message in flight gives about this many times the states. A search that would not end is not begun. */
 const growthPerMessage = 8;
 
+/** Higher bounds mostly come from the rising ones. They have few states in many levels, which does not suit diagrams. */
+const lowBound = 4;
+
 const inRounds = { strategy: "diagrams", rounds: true } as const;
 
 /** Begins with the lowest bounds, and raises them while that is quick. */
 export const risingBounds: Stage = {
-  applies: needsBounds,
+  applies: choosesBounds,
   *run(inquiry) {
-    yield* chooseBounds(inquiry);
+    yield* chooseBounds(inquiry, needsVerdict(inquiry) && maySearchFar(inquiry));
     if (!hasBounds(inquiry)) return;
     const { scenario, options } = inquiry;
     // A graph within the widest bounds that are known to fit has the runs of all narrower ones.
@@ -116,6 +121,33 @@ export const boundedMessages: Stage = {
   },
 };
 
+/** Searches the bounds within which claims have held before. They must still let a leader be replaced. */
+export const recordedBounds: Stage = {
+  applies(inquiry) {
+    const { asked, finite, coverage, isCoverageEnough } = inquiry;
+    if (!finite.some(({ name }) => asked.recorded?.claims.includes(name))) return false;
+    return !isCoverageEnough || canonical(coverage!.bounds) !== canonical(asked.recorded!.bounds);
+  },
+  *run(inquiry) {
+    const { asked, options, choice } = inquiry;
+    const { bounds } = asked.recorded!;
+    inquiry.nextBounds = bounds;
+    inquiry.coverage = null;
+    const hasRisen = Object.entries(bounds).some(([name, most]) => name !== "inflight" && most > lowBound);
+    if (hasRisen || choice.statesUntilFailover === options.maxStates)
+      inquiry.keep(yield* inquiry.begin(inquiry.finite, { findsGrowth: false }, bounds).spending(mostWork), bounds);
+    if (inquiry.coverage === null && !inquiry.isOver) yield* searchFar(inquiry, choice.statesUntilFailover!, true);
+    inquiry.isCoverageEnough = inquiry.coverage !== null && (yield* isWideEnough(inquiry, bounds, mostStates));
+  },
+};
+
+/** Whether bounds must be chosen, since an open claim has no recorded ones. */
+function choosesBounds(inquiry: Inquiry): boolean {
+  const { recorded } = inquiry.asked;
+  const hasBounds = ({ name, kind }: Claim): boolean => kind === "sometimes" || recorded!.claims.includes(name);
+  return needsBounds(inquiry) && (recorded === undefined || !inquiry.open.every(hasBounds));
+}
+
 /** Whether searches within bounds follow the others. */
 export function needsBounds({ first, options, choice, hasWholeGraph, finite }: Inquiry): boolean {
   const mayEnd = first.growing !== null || (choice.statesUntilFailover ?? 0) > (options.maxStates ?? 0);
@@ -127,7 +159,7 @@ export function needsBounds({ first, options, choice, hasWholeGraph, finite }: I
 /** Whether the caller wants verdicts within bounds, and a claim lacks one. */
 function needsVerdict(inquiry: Inquiry): boolean {
   const isWanted = (inquiry.choice.statesUntilFailover ?? 0) > 0 && !inquiry.isCoverageEnough;
-  return isWanted && needsBounds(inquiry) && inquiry.finite.some(({ kind }) => kind !== "sometimes");
+  return isWanted && choosesBounds(inquiry) && inquiry.finite.some(({ kind }) => kind !== "sometimes");
 }
 
 function maySearchFar({ choice }: Inquiry): boolean {
@@ -147,8 +179,12 @@ function raise(bounds: Bounds, names?: readonly string[]): Bounds {
   return raiseBounds({ ...calmScenario, bounds }, names).bounds;
 }
 
-/** Sets the lowest bound on each thing that grows. If nothing is seen to, it takes the measures that the model declares. */
-function* chooseBounds(inquiry: Inquiry): Generator<Progress, void> {
+/**
+ * Sets the lowest bound on each thing that grows. If nothing is seen to, it takes the measures that the model declares.
+ *
+ * @param isFarAhead - whether a search with far more work may follow
+ */
+export function* chooseBounds(inquiry: Inquiry, isFarAhead: boolean): Generator<Progress, void> {
   const { model, scenario, first, choice } = inquiry;
   const { nodes, bounds } = scenario;
   const add = (name: string): boolean => {
@@ -174,9 +210,10 @@ function* chooseBounds(inquiry: Inquiry): Generator<Progress, void> {
     bounds: { inflight: 2 * nodes * nodes, ...bounds },
     timing: "asynchronous",
   };
-  let growth = first.growing?.growth ?? (yield* findGrowth(slow));
+  // The history variable of a claim that is decided needs no bound.
+  const isGone = first.growing?.growth.of === "history" && inquiry.open.every(({ history }) => history === undefined);
+  let growth = (isGone ? yield* findGrowth(scenario) : first.growing?.growth) ?? (yield* findGrowth(slow));
   while (growth !== undefined && add(growth.bound ?? nameBound(growth.field!))) {
-    const isFarAhead = needsVerdict(inquiry) && maySearchFar(inquiry);
     if (!isFarAhead && isInVain(inquiry, inquiry.nextBounds, inquiry.options.maxStates ?? mostStates)) return;
     growth = yield* findGrowth(inquiry.narrow(inquiry.nextBounds));
   }
@@ -211,7 +248,7 @@ function isWideEnough(inquiry: Inquiry, bounds: Bounds, maxStates?: number): Gen
 }
 
 /** Raises the next bounds, or the named ones, until a leader is replaced within them. Returns whether one is. */
-function* widen(inquiry: Inquiry, names?: readonly string[]): Generator<Progress, boolean> {
+export function* widen(inquiry: Inquiry, names?: readonly string[]): Generator<Progress, boolean> {
   const known = yield* findReplacement(inquiry, inquiry.scenario);
   if (known === null) return false;
   for (let raises = 0; raises < mostRaises && !inquiry.isInterrupted; raises++) {
@@ -227,9 +264,10 @@ function* widen(inquiry: Inquiry, names?: readonly string[]): Generator<Progress
 /**
  * Searches within the next bounds, which must be wide enough, with the work of this many states.
  *
+ * @param isLast - whether no search with a bound on messages can follow
  * @returns the work that it took, in states; all of it if the search did not end
  */
-function* searchFar(inquiry: Inquiry, states: number): Generator<Progress, number> {
+function* searchFar(inquiry: Inquiry, states: number, isLast = !hasBounds(inquiry)): Generator<Progress, number> {
   const { scenario, options, choice, nextBounds: bounds } = inquiry;
   const keep = (result: Exploration, cost: number): number => {
     inquiry.keep(result, bounds);
@@ -248,7 +286,7 @@ function* searchFar(inquiry: Inquiry, states: number): Generator<Progress, numbe
     const rounds = scenario.timing === "timely";
     const way = { ...limits, ...inRounds, rounds, maxStates: mostStatesInSets };
     const attempt = inquiry.begin(inquiry.finite, way, bounds);
-    const work = states / statesPerMillisecond / (rounds ? 1 : 4);
+    const work = states / statesPerMillisecond / (rounds && (isLast || !hasLongQueues(scenario)) ? 1 : 4);
     // Within a user's bounds, the transitions are counted at the end. That must not cost the verdict.
     const hasAllStates = (): boolean => attempt.progress.depth > 0 && attempt.progress.frontier === 0;
     const isEnough = (): boolean => attempt.milliseconds > work && !hasAllStates();

@@ -43,7 +43,7 @@ export const runsOnDiagrams: Stage = {
   },
   *run(inquiry) {
     const { model, scenario, options, choice, patience, refusals } = inquiry;
-    const effort = { ...choice, patience, hasRival: inquiry.isFirstAlive };
+    const effort = { ...choice, patience, hasRival: inquiry.isFirstAlive, seemsFinite: inquiry.first.growing === null };
     const found = yield* decideInSets(
       model,
       inquiry.open.filter(isForSets),

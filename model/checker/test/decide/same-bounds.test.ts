@@ -10,8 +10,8 @@ import viewChange from "../../../bench/checker/elections/view-change.ts";
 import type { Entry } from "../../../catalogue/entry.ts";
 import { decideForPage } from "../../../cli/commands/docs-fault.ts";
 import { describeNarrowBounds, qualifyRequests } from "../../../cli/report/left-out.ts";
-import { chooseEffort, usualStatesOfACell } from "../../../matrix/any-entry.ts";
 import { entriesFor } from "../../../matrix/any-protocol.ts";
+import { chooseEffort, usualStatesOfACell } from "../../../matrix/effort.ts";
 import { decideEntry } from "../../../matrix/findings.ts";
 import { finish } from "../../explore/explore.ts";
 import { calmScenario, type Decision, decide, explore, type Scenario } from "../../index.ts";
@@ -23,7 +23,7 @@ const limits = { signal: { aborted: false }, memory: () => 0 };
 
 function createEntry(name: string, crisis: string, bounds: Scenario["bounds"]): Entry {
   const { requests: _, ...model } = elections[name]!;
-  return entriesFor({ name, model, crisis, bounds, nodes: 3, parameters: undefined })[0]!;
+  return entriesFor({ name, model, crises: [crisis], bounds, nodes: 3, parameters: undefined })[0]!;
 }
 
 function askMatrix(entry: Entry): Decision {

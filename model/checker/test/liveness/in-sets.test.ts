@@ -17,6 +17,10 @@ import {
   InputError,
   type Scenario,
 } from "../../index.ts";
+import { openStateSpace } from "../../state-space/open.ts";
+import { RoundSearch } from "../../symbolic/rounds.ts";
+import { SetTruth } from "../../symbolic/truth.ts";
+import { WayBack } from "../../symbolic/way-back.ts";
 import { arbitraryGame } from "../generators/dice.ts";
 import { arbitraryEpochTable, clockOf, type EpochVocabulary, epochModelOf } from "../generators/epoch-protocol.ts";
 import { arbitraryLivenessClaims } from "../generators/random-liveness.ts";
@@ -26,7 +30,7 @@ import { expectWalk } from "../support/expect-walk.ts";
 
 const runs = countRuns(500);
 
-/** Expects the same verdicts, but that diagrams never say *holds within bounds*. Each trace must be a fair run. */
+/** Expects the same verdicts, but either search for a way beyond the bounds may fail. Each trace must be a fair run. */
 function expectSame<V extends Vocabulary>(given: Model<V>, scenario: Scenario, options: ExploreOptions = {}): void {
   const claims = given.claims.filter((claim) => isForSets(claim as Claim) && !claim.name.includes("inbox"));
   const model = { ...given, claims };
@@ -117,6 +121,42 @@ describe("diagrams and the graph agree", { tags: "random" }, () => {
       }),
       { numRuns: Math.ceil(runs / 6) },
     );
+  });
+
+  test("on the way back from every state within a bound, even if diagrams leave no state to a graph", {
+    tags: "long",
+  }, () => {
+    const seen = { withWay: 0, without: 0 };
+    const arbitraryClaim = fc.constantFrom(...aboutModes.filter(({ kind }) => kind === "recoverable"));
+    fc.assert(
+      fc.property(arbitraryRestless, arbitraryClaim, arbitraryTimely, (table, claim, faults) => {
+        const { epochs: _, ...plain } = epochModelOf(table, clockOf(3));
+        const model = { ...plain, claims: [claim] };
+        const scenario = { ...faults, bounds: { "state.epoch": 1 } };
+        // With so few states in all, the graph misses no way beyond the bound.
+        fc.pre(explore(model, faults, { maxStates: 1_500, traces: false }).states < 1_500);
+        const wanted = explore(model, scenario, { traces: false });
+        const { space } = openStateSpace("test", model, scenario, () => [claim]);
+        fc.pre(wanted.cut > 0 && wanted.states > wanted.initial);
+        const search = new RoundSearch(space, [claim]);
+        try {
+          Array.from(search.run());
+        } catch (error) {
+          fc.pre(!(error instanceof InputError && error.code === "diagrams-initial-bound"));
+          throw error;
+        }
+        const truth = new SetTruth(search.sets, 1);
+        const leading = new WayBack(search.sets).leading(search.all, (states) => truth.failing(states, 1), 0);
+        let next = leading.next();
+        while (next.done !== true) next = leading.next();
+        const { verdict } = wanted.verdicts[0]!;
+        if (next.value.size === 0) expect(verdict).toBe("holds within bounds");
+        if (next.value.size === 0) seen.withWay++;
+        if (verdict === "undecided") seen.without++;
+      }),
+      { numRuns: Math.max(100, Math.ceil(runs / 5)) },
+    );
+    expect(Math.min(seen.withWay, seen.without)).toBeGreaterThan(0);
   });
 
   test("with relative epochs, also in a history variable", { tags: "long" }, () => {

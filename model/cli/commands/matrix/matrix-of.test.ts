@@ -1,5 +1,7 @@
+import { mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { describe, expect, test } from "vitest";
+import { describe, expect, onTestFinished, test } from "vitest";
 import { crises } from "../../../../spec/crisis.ts";
 import { registry } from "../../../catalogue/registry.ts";
 import { plainName } from "../../../output/text/words.ts";
@@ -9,12 +11,12 @@ const surroundings = { algorithms: registry, directory: join(import.meta.dirname
 
 describe("the matrix of one protocol", () => {
   test("has a line for each crisis, and commands that show the violations", async () => {
-    const { out, err, status } = await recorded(["matrix", "bully"], surroundings);
+    const { out, err, status } = await recorded(["matrix", "bully", "--notes"], surroundings);
     expect({ err, status }).toEqual({ err: "", status: 0 });
     for (const { name } of crises) expect(out).toMatch(new RegExp(`^${name} +\\(?(one|fenced|two)`, "m"));
     expect(out).toMatch(/^lost message +two +recovers +at most 1$/m);
-    const commands = out.split("\n").filter((line) => line.startsWith("npx interregnum "));
-    expect(commands).toHaveLength(2);
+    const commands = out.split("\n").filter((line) => line.startsWith("npx interregnum check "));
+    expect(new Set(commands).size).toBe(3);
     for (const command of commands) {
       const [, , ...args] = command.split(" ");
       const shown = await recorded(args, surroundings);
@@ -28,6 +30,27 @@ describe("the matrix of one protocol", () => {
     expect(status).toBe(1);
     expect(out).toContain("2 processes");
     expect(out).toMatch(/^calm +two +stuck +✗ at most one leads/m);
+  });
+
+  test("has one next step and few other lines, and its notes stay in the JSON", async () => {
+    const args = ["matrix", "./hasty.ts", "--nodes", "2"];
+    const { out } = await recorded(args, surroundings);
+    expect(out.match(/^npx .*/gm)).toEqual([
+      expect.stringContaining("--crisis calm --nodes 2 --claim at-most-one-leads"),
+    ]);
+    expect(out.slice(out.indexOf("\n\n")).split("\n").length).toBeLessThanOrEqual(10);
+    const { notes } = JSON.parse((await recorded([...args, "--json"], surroundings)).out);
+    expect(notes).toContainEqual(expect.stringContaining("--breaking-points"));
+  });
+
+  test("with --junit fails only the tests of violated claims, in the rows that are named", async () => {
+    const folder = mkdtempSync(join(tmpdir(), "interregnum-junit-"));
+    onTestFinished(() => rmSync(folder, { recursive: true }));
+    const args = "matrix ./lock.ts --nodes 2 --crisis leader-crash --crisis calm --junit".split(" ");
+    expect((await recorded([...args, join(folder, "all.xml")], surroundings)).status).toBe(1);
+    const xml = readFileSync(join(folder, "all.xml"), "utf8");
+    expect(xml).toContain('failures="1"');
+    expect(xml).toMatch(/name="calm, .*name="leader crash, “the lock is safe”">\s*<failure/s);
   });
 
   test("suggests a run within the premises of a claim, although one outside them is shorter", {
@@ -59,7 +82,7 @@ describe("the matrix of one protocol", () => {
   test("says which declaration is missing if recovery stays undecided without it", { tags: "long" }, async () => {
     const args = ["matrix", "../../../bench/checker/elections/stale-log.ts", "--crisis", "calm"];
     const { out } = await recorded(args, surroundings);
-    expect(out).toMatch(/^calm +one ≤ +undecided/m);
+    expect(out).toMatch(/^calm +one ≤ +can recover ≤/m);
     expect(out.replaceAll("\n", " ")).toContain("declare that: add saturation: 2 to epochs.");
   });
 

@@ -156,7 +156,11 @@ export function* answerQuestion(
 ): Generator<Progress, Answered> {
   const decide = question.page === undefined ? decideEntry : decideForPage;
   const facts = createFacts(known);
-  const answer = yield* decide({ ...entry, facts }, question, { signal, memory: memoryTaken });
+  const recorded = question.recorded?.get(entry.crisis!);
+  const answer = yield* decide({ ...entry, facts, ...(recorded && { recorded }) }, question, {
+    signal,
+    memory: memoryTaken,
+  });
   return { answer, ...(entry.crisis === calm.name && { facts }) };
 }
 

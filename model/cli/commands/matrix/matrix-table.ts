@@ -4,13 +4,14 @@ import { findCrisis, isIncludedIn } from "../../../catalogue/crises.ts";
 import type { Entry } from "../../../catalogue/index.ts";
 import { findProvedClaim } from "../../../catalogue/proved.ts";
 import { type CellResult, foundIn, safetyOf } from "../../../matrix/cell-result.ts";
-import { hanging, layOutTable, wrapped } from "../../../output/text/layout.ts";
+import { hanging, layOutTable, padded, wrapped } from "../../../output/text/layout.ts";
 import { counted, printable } from "../../../output/text/words.ts";
 import type { Subject } from "../../load/subject.ts";
 import type { Paint, Terminal } from "../../process/terminal.ts";
 import { describeTicks, marksOf, paintMark } from "../../report/answers.ts";
 import { describeNarrowBounds } from "../../report/left-out.ts";
 import { claimsMark } from "../../report/own-claims.ts";
+import { listCells } from "./cells.ts";
 import type { Gathered } from "./matrix-runs.ts";
 
 /** What each column shows of a cell, by its title. */
@@ -21,11 +22,43 @@ const columns = {
   "in ticks": (found) => (marksOf(found)[1].startsWith("recovers") ? describeTicks(found.recovery!) : ""),
   proved: nameProved,
   "its claims": ({ own }, paint) => (own === undefined ? "" : claimsMark(own, paint)),
+  bounds: describeRowBounds,
 } as const satisfies Readonly<Record<string, (found: CellResult, paint: Paint) => string>>;
 
 type Title = keyof typeof columns;
 
 const allTitles = Object.keys(columns) as readonly Title[];
+
+/** The bounds within which all answers of a row stand. */
+function describeRowBounds(found: CellResult): string {
+  const least = new Map<string, number>();
+  for (const { bounds } of listCells(found))
+    for (const [name, most] of Object.entries(bounds)) least.set(name, Math.min(most, least.get(name) ?? most));
+  return [...least].map(([name, most]) => `${printable(name.replace(/^state\./, ""))} ≤ ${most}`).join(", ");
+}
+
+/** The room for the protocol's claims if bounds follow. The name of a violated claim pushes these to the right. */
+const claimsWidth = "(undecided)".length;
+
+/** Returns how to print a row. Only the last column can wrap, so the two that may be long share it. */
+function layOut(
+  titles: readonly Title[],
+  widest: readonly (readonly string[])[],
+  width: number,
+): ReturnType<typeof layOutTable> {
+  const isShared = titles.includes("its claims") && titles.includes("bounds");
+  const join = (row: readonly string[]): readonly string[] =>
+    isShared ? [...row.slice(0, -2), `${padded(row.at(-2)!, claimsWidth)}  ${row.at(-1)}`.trimEnd()] : row;
+  const linesOf = layOutTable([titles, ...widest].map(join), width);
+  return (row) => {
+    const lines = linesOf(join(row));
+    if (lines.length === 1 || !isShared || row.at(-1) === "") return lines;
+    // Bounds that do not fit get a line of their own, as near to their column as they can.
+    const column = linesOf(join(titles))[0]!.indexOf("bounds");
+    const indent = " ".repeat(Math.max(0, Math.min(column, width - row.at(-1)!.length)));
+    return [...linesOf(join(row.with(-1, ""))), ...wrapped(row.at(-1)!, width).map((line) => indent + line)];
+  };
+}
 
 /** The claim that is proved for a cell, unless its searches have violated that very claim. */
 export function nameProved(found: CellResult): string {
@@ -43,13 +76,19 @@ export function isLeaderless(all: readonly CellResult[]): boolean {
 }
 
 /** The whole table, with a line for each crisis. Columns without content are left out. */
-export function drawTable(subject: Subject, all: readonly CellResult[], terminal: Terminal): readonly string[] {
+export function drawTable(
+  subject: Subject,
+  all: readonly CellResult[],
+  terminal: Terminal,
+  hasNotes = false,
+): readonly string[] {
   const { width, paint } = terminal;
-  const titles = allTitles.filter((title) =>
+  const filled = allTitles.filter((title) =>
     title === "leaders" ? !isLeaderless(all) : all.some((found) => columns[title](found, paint) !== ""),
   );
+  const titles = fitTitles(filled, hasNotes, width);
   const cellsOf = (found: CellResult): readonly string[] => titles.map((title) => columns[title](found, paint));
-  const linesOf = layOutTable([titles, ...all.map(cellsOf)], width);
+  const linesOf = layOut(titles, all.map(cellsOf), width);
   return [...new Set(all.map(({ entry }) => entry.row!))].flatMap((row, i) => {
     const some = all.filter(({ entry }) => entry.row === row);
     return [
@@ -59,6 +98,15 @@ export function drawTable(subject: Subject, all: readonly CellResult[], terminal
       ...some.flatMap((found) => [...linesOf(cellsOf(found)), ...noteBounds(found, width)]),
     ];
   });
+}
+
+/** From this width on, there is room for all columns. */
+const wide = 100;
+
+/** A narrow terminal has no room for both the ticks and the bounds. The notes list the bounds, so they get the ticks. */
+function fitTitles(titles: readonly Title[], hasNotes: boolean, width: number): readonly Title[] {
+  const isCrowded = width < wide && titles.length > 5 && titles.includes("bounds") && titles.includes("in ticks");
+  return isCrowded ? titles.filter((title) => title !== (hasNotes ? "bounds" : "in ticks")) : titles;
 }
 
 /** The lines below a row whose bounds leave no room for a second leader. */
@@ -83,22 +131,31 @@ export class GrowingTable {
   readonly #printed = new Set<Entry>();
 
   /** The columns and their widths are chosen before any result is known. */
-  constructor(subject: Subject, entries: readonly Entry[], hasRecovery: boolean, terminal: Terminal) {
+  constructor(subject: Subject, entries: readonly Entry[], hasRecovery: boolean, terminal: Terminal, hasNotes = false) {
     this.#subject = subject;
     this.#entries = entries;
     this.#terminal = terminal;
     const listWidest = (entry: Entry): Readonly<Record<Title, string>> => ({
       crisis: entry.crisis!,
       leaders: "fenced or two",
-      recovery: hasRecovery ? "recovers ≤" : "",
+      recovery: hasRecovery ? "can recover ≤" : "",
       "in ticks": hasRecovery ? "at most 99" : "",
       proved: findProvedClaim(entry) ?? "",
       "its claims": entry.own === undefined ? "" : "holds",
+      bounds: "term ≤ 2",
     });
     const widest = entries.map(listWidest);
-    const titles = allTitles.filter((title) => widest.some((row) => row[title] !== ""));
+    const titles = fitTitles(
+      allTitles.filter((title) => widest.some((row) => row[title] !== "")),
+      hasNotes,
+      terminal.width,
+    );
     this.#titles = titles;
-    this.#linesOf = layOutTable([titles, ...widest.map((row) => titles.map((title) => row[title]))], terminal.width);
+    this.#linesOf = layOut(
+      titles,
+      widest.map((row) => titles.map((title) => row[title])),
+      terminal.width,
+    );
   }
 
   /** Whether it has printed anything. */

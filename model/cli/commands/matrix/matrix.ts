@@ -1,28 +1,15 @@
 /** `interregnum matrix`: algorithms under every crisis. */
 
-import { type Row, rows } from "../../../catalogue/index.ts";
-import { findProvedClaim } from "../../../catalogue/proved.ts";
-import { isFinished } from "../../../checker/decide/judge.ts";
-import { type Decision, InputError, judge, type Verdict } from "../../../checker/index.ts";
-import { usualMostStates } from "../../../matrix/breaking/search.ts";
+import { InputError } from "../../../checker/index.ts";
 import { isOnePass } from "../../../matrix/brief.ts";
-import {
-  type CellResult,
-  foundIn,
-  hasRecovery,
-  leadersOf,
-  recoveryOf,
-  safetyOf,
-  shownOf,
-} from "../../../matrix/cell-result.ts";
+import { type CellResult, foundIn, hasRecovery, safetyOf, shownOf } from "../../../matrix/cell-result.ts";
 import { mostProcesses } from "../../../matrix/more-processes.ts";
 import { hanging, wrapped } from "../../../output/text/layout.ts";
 import { counted, grouped } from "../../../output/text/words.ts";
 import { traceLines } from "../../../output/trace/lines.ts";
-import type { Subject } from "../../load/subject.ts";
-import { type Command, type Context, helpOption } from "../../options/command.ts";
-import { effortWords, everyCrisisOptions } from "../../options/every-crisis.ts";
-import { type Given, parsed } from "../../options/options.ts";
+import type { Command, Context } from "../../options/command.ts";
+import { parsed } from "../../options/options.ts";
+import { readProcessorTime } from "../../process/pace.ts";
 import type { ExitStatus } from "../../process/stage.ts";
 import type { Terminal } from "../../process/terminal.ts";
 import { amountsLegend } from "../../report/amounts.ts";
@@ -30,57 +17,17 @@ import { legendOf, marksOf, paintMark } from "../../report/answers.ts";
 import { commandOf } from "../../report/found.ts";
 import { grid, gridWidth } from "../../report/grid.ts";
 import { listProved } from "../../report/proved.ts";
-import { sweepOptions, swept } from "../../sweep/sweep.ts";
-import { adviseEpochs, listShownSearches } from "../epochs/advise.ts";
+import { swept } from "../../sweep/sweep.ts";
 import { firstScreen } from "./first-screen.ts";
 import { showBreakingPoints } from "./matrix-breaking.ts";
-import { explainTable, protocolFrom } from "./matrix-of.ts";
-import { breachLines, premises, recoveries, recoveryAsJson, recoveryBreaches } from "./matrix-recoveries.ts";
-import { entriesOfTheMatrix, type Gathered, sweepOf } from "./matrix-runs.ts";
+import { asJson } from "./matrix-json.ts";
+import { checkJunitPath, writeMatrixJunit } from "./matrix-junit.ts";
+import { runOne } from "./matrix-one.ts";
+import { checkOptions, matrixOptions, options, protocolOptions, reportOptions } from "./matrix-options.ts";
+import { breachLines, premises, recoveries, recoveryBreaches } from "./matrix-recoveries.ts";
+import { entriesOfTheMatrix, sweepOf } from "./matrix-runs.ts";
 import { shortMatrix } from "./matrix-short.ts";
-import { drawTable, GrowingTable } from "./matrix-table.ts";
-
-/** The options that only make sense for one protocol. */
-const protocolOptions = {
-  ...everyCrisisOptions,
-  nodes: {
-    takes: "number",
-    least: 1,
-    words: `The number of processes; 3 by default. Without a protocol up to ${mostProcesses}, which takes minutes`,
-  },
-  "max-states": {
-    takes: "number",
-    least: 1,
-    words: effortWords,
-  },
-  "max-call": {
-    takes: "number",
-    value: "SECONDS",
-    least: 1,
-    words: "End with status 2 if one call of your code takes longer; 10 by default",
-  },
-} as const;
-
-const matrixOptions = {
-  all: { takes: "flag", words: "Explore every algorithm and variant, not only the best-known four" },
-  safe: { takes: "flag", words: "Show only how many can lead at the same time" },
-  recovers: {
-    takes: "flag",
-    words: "Show only whether one process leads again after the last fault",
-  },
-  trace: { takes: "flag", words: "Also print every counterexample, step by step" },
-  json: { takes: "flag", words: "Print every result and counterexample as JSON" },
-  "breaking-points": {
-    takes: "flag",
-    words: `For one protocol: find the smallest amount of each fault that breaks it, and pairs that do. --max-states is then ${grouped(usualMostStates)} by default. Status 0 unless interrupted`,
-  },
-  ...sweepOptions,
-  ...helpOption,
-} as const;
-
-const options = { ...matrixOptions, ...protocolOptions } as const;
-
-type GivenToMatrix = Given<typeof options>;
+import { statusOf } from "./matrix-status.ts";
 
 /** The command `matrix`, which also takes options that are given without a command. */
 export const matrix: Command = {
@@ -91,10 +38,11 @@ export const matrix: Command = {
     "Answers two questions under every kind of fault. How many processes can lead at once? Does one lead for good after the last fault, in an epoch that your data accepts?",
     "A result within bounds counts only if a leader can be replaced within them, and searches beyond them find nothing worse.",
     "With --json or --trace it decides every claim, which takes about twice as long. In the JSON, `answers` has both answers; `leaders` joins them, and also says “two” for a refused leader.",
-    "Exit status: 0 no claim is violated, 1 a claim is violated, 2 bad input, 3 not finished, or a claim is undecided. The column on recovery does not count: for that, use check --recovers.",
+    "Exit status: 0 no claim is violated, 1 a claim is violated, 2 bad input, 3 not finished, or a claim is undecided. The column on recovery counts only with --expect, which compares every cell with a file.",
   ],
   options: [
     ["Options", matrixOptions],
+    ["For one protocol: the report", reportOptions],
     ["For one protocol: changes to every crisis", protocolOptions],
   ],
   examples: [
@@ -102,6 +50,10 @@ export const matrix: Command = {
     ["interregnum --nodes 4", "The same with four processes: how many can lead?"],
     ["interregnum --all", "Every algorithm under every crisis."],
     ["interregnum matrix ./my-protocol.ts", "Your own protocol under every crisis."],
+    [
+      "interregnum matrix ./my.ts --expect my.matrix.json",
+      "Fail if a cell has become worse. Add --update to write the file.",
+    ],
     ["interregnum matrix lease --breaking-points", "How much of each fault the lease survives."],
     ["interregnum matrix --trace", "Every algorithm, with every counterexample."],
     ["interregnum --json", "Every algorithm, as JSON."],
@@ -118,12 +70,8 @@ export async function showFirstScreen(terminal: Terminal): Promise<ExitStatus> {
 async function run(args: readonly string[], context: Context): Promise<ExitStatus> {
   const { given, positionals } = parsed("matrix", options, 1, args);
   const { terminal } = context;
-  if (given.recovers && given.safe) {
-    throw new InputError(
-      "matrix-halves",
-      "matrix: --safe and --recovers each show one half of the matrix\nGive one of them, or neither for both halves.",
-    );
-  }
+  checkOptions(given);
+  checkJunitPath(given, terminal.directory);
   const [argument] = positionals;
   const command = ["matrix", ...args];
   if (given["breaking-points"]) return showBreakingPoints(argument, given, context);
@@ -137,7 +85,7 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
       `matrix: without a protocol, --nodes takes 3 to ${mostProcesses}, and no --all, --safe, --recovers, --trace or --json\nName an algorithm or a file: interregnum matrix ./my-protocol.ts --nodes ${nodes}`,
     );
   }
-  for (const name of Object.keys(protocolOptions) as (keyof typeof protocolOptions)[]) {
+  for (const name of Object.keys({ ...protocolOptions, ...reportOptions }) as (keyof typeof given)[]) {
     const value = given[name];
     if (
       name === "nodes" ||
@@ -151,6 +99,11 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
       `matrix: --${name} works only for one protocol\nName an algorithm or a file: interregnum matrix ./my-protocol.ts --${name} …`,
     );
   }
+  if (given.recovers && given.junit !== undefined)
+    throw new InputError(
+      "option-conflict",
+      "matrix: --junit and --recovers do not work together\nLeave out --recovers.",
+    );
   if (given.recovers) return swept(recoveries(given, terminal, context.merged !== undefined), given, command, context);
   if (isShort) {
     if (given.shard !== undefined || given.queue !== undefined || context.merged !== undefined) {
@@ -160,6 +113,11 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
       );
     }
     const { all, count } = await shortMatrix(terminal, hasMore ? { nodes } : {});
+    writeMatrixJunit(given.junit, terminal.directory, {
+      all,
+      seconds: readProcessorTime() / 1000,
+      isCutShort: all.length < count,
+    });
     if (!hasMore) return statusOf(all, count);
     const isOpen = (found: CellResult): boolean =>
       ["undecided", "one or fenced"].includes(safetyOf(found).word) || found.exploration.stopped === "interrupted";
@@ -174,105 +132,11 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
         ? JSON.stringify(asJson(all, seconds), null, 2)
         : asText(all, { seconds, traces: given.trace }, terminal),
     );
-    return statusOf(all, context.merged === undefined ? entriesOfTheMatrix.length : all.length);
+    const count = context.merged === undefined ? entriesOfTheMatrix.length : all.length;
+    writeMatrixJunit(given.junit, terminal.directory, { all, seconds, isCutShort: all.length < count });
+    return statusOf(all, count);
   });
   return swept(sweep, given, command, context);
-}
-
-/** One protocol under every crisis. */
-async function runOne(
-  argument: string,
-  given: GivenToMatrix,
-  command: readonly string[],
-  context: Context,
-): Promise<ExitStatus> {
-  const { terminal } = context;
-  const { subject, question, ...job } = await protocolFrom(argument, given, context, true);
-  const table = new GrowingTable(subject, job.entries, question.recovery, terminal);
-  // Recorded rows may be those of several variants. And only the end shows that a protocol has no leaders.
-  const hasKnownColumns = job.entries.every(({ given, own }) => given !== undefined && (question.recovery || !own));
-  const isGrowing = hasKnownColumns && job.entries.length > 1 && !given.json && given.shard === undefined;
-  const onFound = (found: Gathered): void => (isGrowing ? table.add(found) : undefined);
-  let all: readonly CellResult[] = [];
-  const sweep = sweepOf({ ...question, ...job, onFound }, (gathered, seconds) => {
-    all = foundIn(gathered);
-    if (table.isBegun) table.end(all);
-    terminal.out(
-      given.json
-        ? JSON.stringify(asJson(all, seconds, rowsFor(subject, all)), null, 2)
-        : [...(table.isBegun ? [] : drawTable(subject, all, terminal)), ...explainTable(all, terminal)].join("\n"),
-    );
-    // A violation is certain, even if other cells are unfinished because the protocol is too large.
-    const count = context.merged === undefined ? job.entries.length : all.length;
-    return all.length === count && all.some(isViolated) ? 1 : statusOf(all, count);
-  });
-  const status = await swept(sweep, given, command, context);
-  const isWhole = all.length === job.entries.length && (!question.recovery || all.every(hasRecovery));
-  if (isWhole && !given.json) await adviseEpochs(subject, all.flatMap(listShownSearches), terminal);
-  return status;
-}
-
-/** Whether a claim that is made in the scenario is violated. */
-function isViolated({ exploration, own }: CellResult): boolean {
-  return [exploration, own].some((result) => result !== undefined && judge(result).outcome === "failed");
-}
-
-/** @param count - the number of cells that were to be explored */
-function statusOf(all: readonly CellResult[], count: number): ExitStatus {
-  if (all.length < count || all.some(isUnfinished)) return 3;
-  return all.some(isViolated) ? 1 : 0;
-}
-
-/** Whether a required exploration is unfinished. A recovery with bounds may stop at its limit of states. */
-function isUnfinished({ exploration, recovery, own }: CellResult): boolean {
-  const stopped = recovery?.exploration.stopped;
-  if (own !== undefined && judge(own).outcome === "open") return true;
-  return !isFinished(exploration) || stopped === "interrupted" || stopped === "memory";
-}
-
-type JsonRow = Pick<Row, "id" | "algorithm" | "title" | "promise" | "parameters">;
-
-/** The rows of one protocol. */
-function rowsFor({ title }: Subject, all: readonly CellResult[]): readonly JsonRow[] {
-  const ids = [...new Set(all.map(({ entry }) => entry.row!))];
-  return ids.map((id) => {
-    const { algorithm, promise, parameters } = all.find(({ entry }) => entry.row === id)!.entry;
-    return { id, algorithm, title, promise: promise!, parameters };
-  });
-}
-
-function asJson(all: readonly CellResult[], seconds: number, shown: readonly JsonRow[] = rows): unknown {
-  const cell = (evidence: CellResult): unknown => {
-    const { entry, exploration, recovery } = evidence;
-    const { verdicts, scenario, states, transitions, depth, cut, exhaustive, stopped } = exploration;
-    const { requests }: Decision = evidence.own ?? exploration;
-    const { verdict, exploration: shown } = shownOf(evidence, entry.promise!);
-    return {
-      crisis: entry.crisis,
-      verdict: verdict.verdict === "holds within bounds" && evidence.trial?.isUnearned ? "undecided" : verdict.verdict,
-      ...leadersOf(evidence),
-      proved: findProvedClaim(entry),
-      answers: { safety: safetyOf(evidence), ...(hasRecovery(evidence) && { recovery: recoveryOf(evidence) }) },
-      ...{ states, transitions, depth, cut, exhaustive, stopped, scenario },
-      ...(verdict.trace === undefined
-        ? {}
-        : { counterexample: { network: shown.scenario.network, steps: verdict.steps, trace: verdict.trace } }),
-      verdicts: verdicts.map(briefly),
-      ...(recovery === undefined ? {} : { recovers: recoveryAsJson(recovery) }),
-      ...(evidence.own === undefined ? {} : { own: evidence.own.verdicts.map(briefly) }),
-      ...(requests === undefined ? {} : { requests }),
-    };
-  };
-  const rowOf = ({ id, algorithm, title, promise, parameters }: JsonRow): unknown => ({
-    ...{ id, algorithm, title, promise, parameters: parameters ?? null },
-    cells: all.filter(({ entry }) => entry.row === id).map(cell),
-  });
-  return { rows: shown.map(rowOf), seconds };
-}
-
-/** A verdict without its trace. */
-function briefly({ claim, kind, verdict, claimed, steps, bounds }: Verdict): unknown {
-  return { claim, kind, verdict, claimed, steps, bounds };
 }
 
 function asText(

@@ -42,6 +42,9 @@ export interface LongRunOptions extends Pick<Limits, "signal"> {
 
 const walks = 60;
 
+/** A lease that is never renewed may count many short timers. So in some walks a leader must last far longer. */
+const patient = { every: 30, times: 10 } as const;
+
 /** A run is long if it takes this many times as long as a leader has to last. */
 const longTimes = 25;
 
@@ -82,7 +85,8 @@ export function* findLongRun(
         if (step === null || step === "quiet") break;
         steps.push(step);
       }
-      const rest = yield* walkFairly(space, steps.at(-1)?.state ?? first, choose, options);
+      const reign = options.lasting * (seed % patient.every === 0 ? patient.times : 1);
+      const rest = yield* walkFairly(space, steps.at(-1)?.state ?? first, choose, reign, options);
       if (rest === null) continue;
       const shown = [...steps, ...rest.slice(0, shownSteps * space.size)];
       const trace = traceOfActions(space, [first, ...shown.map(({ state }) => state)], shown);
@@ -96,11 +100,12 @@ export function* findLongRun(
   }
 }
 
-/** The steps of a run without faults; `null` if a leader lasts in it. Yields progress. */
+/** The steps of a run without faults; `null` if a leader lasts for a `reign` in it. Yields progress. */
 function* walkFairly(
   space: StateSpace<Vocabulary>,
   from: Int32Array,
   choose: Choose,
+  reign: number,
   { lasting, mustReturn, signal }: LongRunOptions,
 ): Generator<Progress, readonly WalkStep[] | null> {
   const aim = new FairAim(space, mustReturn);
@@ -128,7 +133,7 @@ function* walkFairly(
       reignBegan = time;
       lastWithoutLeader = steps.length;
     }
-    if (time - reignBegan >= lasting) return null;
+    if (time - reignBegan >= reign) return null;
   }
   return lastWithoutLeader > steps.length / 2 ? steps : null;
 }

@@ -1,0 +1,185 @@
+/** The cells of a table one by one, each with what was explored for it and the run that shows its failure. */
+import type { Entry } from "../../../catalogue/entry.ts";
+import { findSource } from "../../../checker/decide/decision.ts";
+import {
+  type Decision,
+  type Exploration,
+  judge,
+  type Scenario,
+  type Trace,
+  type Verdict,
+} from "../../../checker/index.ts";
+import { budgetIn, budgetNames } from "../../../checker/semantics/scenario.ts";
+import { asExplored } from "../../../matrix/answer.ts";
+import {
+  type CellResult,
+  findLongRunIn,
+  hasRecovery,
+  type RecoveryResult,
+  recoveryOf,
+  safetyOf,
+  shownOf,
+} from "../../../matrix/cell-result.ts";
+import { claimInWords } from "../../../output/text/claims.ts";
+import { wrapped } from "../../../output/text/layout.ts";
+import { reasonInWords } from "../../../output/text/not-tested.ts";
+import { bracket } from "../../../output/text/vocabulary.ts";
+import { counted, plainName, printable } from "../../../output/text/words.ts";
+import { type Page, traceLines } from "../../../output/trace/lines.ts";
+import { breachInWords } from "../../options/fairness.ts";
+import { marksOf } from "../../report/answers.ts";
+import { quoted } from "../../report/check-command.ts";
+import { breachCommandOf, commandForRun, commandOf } from "../../report/found.ts";
+import { isUntested } from "../../report/own-claims.ts";
+
+/** A cell as plain data. An expected table has a line for each. */
+export interface CellRecord {
+  readonly crisis: string;
+  readonly column: "leaders" | "recovery" | "claim";
+  /** The name of the protocol's claim, in that column. */
+  readonly claim?: string;
+  /** As tables show it, such as `(one ≤)`. */
+  readonly answer: string;
+  /** The amount of each fault, and of requests, for which the answer stands. */
+  readonly faults: Readonly<Record<string, number>>;
+  /** Empty unless the answer has the sign ≤. */
+  readonly bounds: Scenario["bounds"];
+}
+
+/** A cell of this run. */
+export interface Cell extends CellRecord {
+  readonly entry: Entry;
+  /** Why the answer is not better, if that is known. */
+  readonly reason?: Reason | undefined;
+}
+
+interface Reason {
+  readonly words: string;
+  readonly trace?: Trace | undefined;
+  /** A command that finds the run again. */
+  readonly command?: string | undefined;
+}
+
+/** The cells of a row. Each claim of the protocol has its own, and so has a witness that fails. */
+export function listCells(found: CellResult): readonly Cell[] {
+  const { entry, own } = found;
+  const claims = own?.verdicts.filter((one) => one.witnessOf === undefined || judge(own).failed.includes(one)) ?? [];
+  return [
+    readLeaders(found),
+    ...(hasRecovery(found) ? [readRecovery(found)] : []),
+    ...claims.map((verdict) => readClaim(entry, own!, verdict)),
+  ];
+}
+
+function readLeaders(found: CellResult): Cell {
+  const { word, because, isWithinBounds } = safetyOf(found);
+  const { entry, exploration } = found;
+  const shown = because === null ? undefined : shownOf(found, because);
+  const chosen = exploration.verdicts.find(({ verdict }) => verdict === "holds within bounds")?.bounds;
+  const holding = word === "two" ? [] : exploration.verdicts.flatMap(({ withRequests }) => withRequests ?? []);
+  return {
+    entry,
+    crisis: entry.crisis!,
+    column: "leaders",
+    answer: marksOf(found)[0],
+    faults: listFaults(
+      exploration.scenario,
+      holding.length === 0 ? 0 : Math.min(...holding.map((one) => one.withinBounds)),
+    ),
+    bounds: isWithinBounds ? { ...exploration.scenario.bounds, ...chosen } : {},
+    reason: shown && explain(shown.verdict, commandOf(found, because!)),
+  };
+}
+
+function readRecovery(found: CellResult & RecoveryResult): Cell {
+  const { entry, recovery } = found;
+  const { because, outlook, isWithinBounds } = recoveryOf(found);
+  const { scenario, acceptedWithin }: Decision = recovery.exploration;
+  const cell: Cell = {
+    entry,
+    crisis: entry.crisis!,
+    column: "recovery",
+    answer: marksOf(found)[1],
+    faults: listFaults(scenario, recovery.withRequests),
+    bounds: isWithinBounds ? (acceptedWithin ?? found.exploration.scenario.bounds) : {},
+  };
+  if (because !== null) return { ...cell, reason: explain(shownOf(found, because).verdict, breachCommandOf(found)) };
+  if (outlook === undefined) return cell;
+  const searched = recovery.wayBack ?? scenario;
+  if (outlook === "can recover") return { ...cell, faults: listFaults(searched), bounds: searched.bounds };
+  const { trace, steps } = findLongRunIn(recovery)!;
+  const words =
+    trace.repeatsFrom === undefined
+      ? `No leader lasted in a fair run of ${counted(steps, "step")}. Its first ${trace.steps.length} have all its faults.`
+      : "A loop without a lasting leader was replayed many times. It could still end at a wider gap between epochs.";
+  return { ...cell, reason: { words, trace } };
+}
+
+function readClaim(entry: Entry, own: Decision, verdict: Verdict): Cell {
+  const { claim, claimed, notTested, withRequests } = verdict;
+  const source: Exploration = findSource(claim, own.trial) ?? own;
+  const isBounded = verdict.verdict === "holds within bounds";
+  // What should happen sometimes need not do so outside its premises.
+  const isExcused = verdict.kind === "sometimes" && verdict.verdict === "violated" && !claimed;
+  const word = isUntested(verdict) || isExcused ? "not tested" : isBounded ? "holds ≤" : verdict.verdict;
+  const cell: Cell = {
+    entry,
+    crisis: entry.crisis!,
+    column: "claim",
+    claim,
+    answer: bracket(word, claimed),
+    faults: listFaults(source.scenario, withRequests?.withinBounds),
+    bounds: word === "holds ≤" ? { ...own.scenario.bounds, ...source.scenario.bounds, ...verdict.bounds } : {},
+  };
+  if (notTested !== undefined) return { ...cell, reason: { words: `It was not tested: ${reasonInWords(notTested)}.` } };
+  if (word !== "violated") return cell;
+  const command = `${commandForRun(asExplored(entry, source), verdict)} --claim ${quoted(plainName(claim) || claim)}`;
+  return { ...cell, reason: explain(verdict, command) };
+}
+
+function listFaults(scenario: Scenario, requests = 0): CellRecord["faults"] {
+  const all = { ...scenario, requests: Math.max(requests, scenario.requests) };
+  return Object.fromEntries(
+    budgetNames.flatMap((name) => (budgetIn(all, name) === 0 ? [] : [[name, budgetIn(all, name)]])),
+  );
+}
+
+function explain(verdict: Verdict, command: string | undefined): Reason {
+  const { claim, kind, steps, liveness, trace } = verdict;
+  const name = `“${printable(claimInWords(claim, kind))}”`;
+  if (kind === "sometimes") return { words: `${name} never happens.`, command };
+  const how =
+    liveness === undefined ? `violated in ${counted(steps ?? 0, "step")}` : trace ? breachInWords(verdict) : "violated";
+  return { words: `${name} is ${how}.`, trace, command };
+}
+
+/** Only the plain data of a cell. */
+export function toRecord({ crisis, column, claim, answer, faults, bounds }: CellRecord): CellRecord {
+  return { crisis, column, ...(claim !== undefined && { claim }), answer, faults, bounds };
+}
+
+/** Where a cell stands, such as `partition, recovery`. */
+export function nameCell({ crisis, column, claim }: CellRecord): string {
+  return printable(`${crisis}, ${claim === undefined ? column : `“${claim}”`}`);
+}
+
+/** The reason of a cell, with its run and its command. */
+export function reasonLines({ reason, answer }: Cell, page: Page): readonly string[] {
+  if (reason === undefined) return [];
+  const { words, trace, command } = reason;
+  return [
+    ...wrapped(words, page.width),
+    ...(trace === undefined ? [] : traceLines(trace, { ...page, isSuspected: answer === "may loop" })),
+    ...(command === undefined ? [] : [command]),
+  ];
+}
+
+/** Whether the answer is a failure, or a run that looks like one. */
+export function isFailure({ answer }: CellRecord): boolean {
+  return /^\(?(two|violated|may loop|loops|refused|stuck)/.test(answer);
+}
+
+/** Whether too little was explored for an answer. */
+export function isOpen({ answer }: CellRecord): boolean {
+  return /undecided|not tested| or /.test(answer);
+}

@@ -1,0 +1,56 @@
+import { expect, test } from "vitest";
+import type { CellRecord } from "../cells.ts";
+import { compareTables } from "./compare.ts";
+
+function cell(column: CellRecord["column"], answer: string, more: Partial<CellRecord> = {}): CellRecord {
+  const bounds = answer.includes("≤") ? { term: 2 } : {};
+  return { crisis: "calm", column, ...(column === "claim" && { claim: "safe" }), answer, faults: {}, bounds, ...more };
+}
+
+const rate = (...given: Parameters<typeof compareTables>): string => compareTables(...given)[0]?.change ?? "the same";
+
+test.each([
+  ["leaders", "one ≤", "one ≤", "the same"],
+  ["leaders", "one", "fenced", "worse"],
+  ["leaders", "one ≤", "fenced or two", "worse"],
+  ["leaders", "fenced or two", "two", "worse"],
+  ["leaders", "one", "not tested", "worse"],
+  ["leaders", "fenced ≤", "fenced or two", "undecided"],
+  ["leaders", "two", "fenced or two", "undecided"],
+  ["leaders", "undecided", "fenced ≤", "better"],
+  ["leaders", "fenced", "one ≤", "better"],
+  ["recovery", "recovers", "stuck", "worse"],
+  ["recovery", "can recover ≤", "may loop", "worse"],
+  ["recovery", "undecided", "may loop", "worse"],
+  ["recovery", "loops", "stuck", "worse"],
+  ["recovery", "recovers", "can recover ≤", "undecided"],
+  ["recovery", "can recover ≤", "undecided", "undecided"],
+  ["recovery", "loops", "may loop", "undecided"],
+  ["recovery", "stuck", "can recover ≤", "better"],
+  ["recovery", "can recover ≤", "recovers ≤", "better"],
+  ["claim", "(holds)", "(violated)", "worse"],
+  ["claim", "holds", "(holds)", "worse"],
+  ["claim", "holds ≤", "not tested", "worse"],
+  ["claim", "(violated)", "violated", "worse"],
+  ["claim", "holds", "holds ≤", "undecided"],
+  ["claim", "holds ≤", "holds", "better"],
+  ["claim", "(holds)", "holds", "changed"],
+] as const)("%s: from “%s” to “%s” is %s", (column, before, now, change) => {
+  expect(rate([cell(column, before)], [cell(column, now)])).toBe(change);
+});
+
+test("narrower or further bounds decide less, and another amount of the fault is only mentioned", () => {
+  const after = (more: Partial<CellRecord>): string =>
+    rate([cell("leaders", "one ≤")], [cell("leaders", "one ≤", more)]);
+  expect(after({ bounds: { term: 1 } })).toBe("undecided");
+  expect(after({ bounds: { term: 2, inflight: 9 } })).toBe("undecided");
+  expect(after({ bounds: { term: 3 } })).toBe("changed");
+  expect(after({ faults: { missedTicks: 9 } })).toBe("changed");
+});
+
+test("a claim must not go, and a new one must keep its promise", () => {
+  expect(rate([cell("claim", "violated")], [])).toBe("worse");
+  expect(rate([cell("claim", "violated")], [], ["safe"])).toBe("better");
+  expect(rate([], [cell("claim", "violated")])).toBe("worse");
+  expect(rate([], [cell("claim", "(violated)")])).toBe("changed");
+});

@@ -1,0 +1,84 @@
+/** `matrix --expect`: compares the table of one protocol with a file, as a snapshot test does, or writes that file. */
+import { atMostOneLeads } from "../../../../../spec/claims/election.ts";
+import { epochsTellLeadersApart } from "../../../../../spec/claims/fencing.ts";
+import type { Entry, RecordedBounds } from "../../../../catalogue/entry.ts";
+import type { HeldWithin } from "../../../../checker/decide/choice-options.ts";
+import type { Scenario } from "../../../../checker/index.ts";
+import type { CellResult } from "../../../../matrix/cell-result.ts";
+import { wrapped } from "../../../../output/text/layout.ts";
+import { printable } from "../../../../output/text/words.ts";
+import type { Page } from "../../../../output/trace/lines.ts";
+import type { ExitStatus } from "../../../process/stage.ts";
+import { type Cell, type CellRecord, listCells } from "../cells.ts";
+import { listSearchesOfRow } from "../matrix-notes.ts";
+import { compareTables, type Difference, wordOf } from "./compare.ts";
+import { checkReplaceable, findOtherOptions, readTable, type TableFile, writeTable } from "./file.ts";
+import { acceptanceLines, differenceLines } from "./report.ts";
+
+/** The end of a run with `--expect`. */
+export interface Comparison {
+  readonly status: ExitStatus;
+  readonly lines: readonly string[];
+  readonly differences: readonly Difference<Cell>[];
+}
+
+/** An expected table during a run. */
+export interface Expectation {
+  /** By crisis: the bounds that are searched again. */
+  readonly recorded: ReadonlyMap<string, RecordedBounds>;
+  /** Compares the rows with the file, or writes it. */
+  conclude(all: readonly CellResult[], page: Page, wasInterrupted: boolean): Comparison;
+}
+
+/**
+ * Reads the file, or checks that it can be written.
+ *
+ * @throws InputError if that fails
+ */
+export function openExpectation(file: TableFile, entries: readonly Entry[], isUpdate: boolean): Expectation {
+  if (isUpdate) checkReplaceable(file);
+  const expected = isUpdate ? [] : readTable(file, entries);
+  const witnesses = (entries[0]!.own?.claims ?? []).flatMap(({ witness }) => witness?.name ?? []);
+  return {
+    recorded: new Map(entries.map((entry) => [entry.crisis!, readBounds(entry, expected)])),
+    conclude(all, page, wasInterrupted) {
+      if (wasInterrupted || all.flatMap(listSearchesOfRow).some(({ stopped }) => stopped === "memory")) {
+        const cause = wasInterrupted ? "The run was interrupted" : "The memory was full";
+        const text = `${cause}, so ${printable(file.path)} was not ${isUpdate ? "written" : "compared"}.`;
+        return { status: 3, lines: wrapped(text, page.width), differences: [] };
+      }
+      const cells = all.flatMap(listCells);
+      if (isUpdate) {
+        const other = findOtherOptions(file);
+        writeTable(file, cells);
+        const replaced =
+          other === undefined
+            ? []
+            : wrapped(`It replaces all cells of a table that was written with ${other}.`, page.width);
+        return { status: 0, lines: [...acceptanceLines(cells, file, page), ...replaced], differences: [] };
+      }
+      const differences = compareTables(expected, cells, witnesses);
+      const changes = differences.map(({ change }) => change);
+      const status = changes.includes("worse") ? 1 : changes.includes("undecided") ? 3 : 0;
+      return { status, lines: differenceLines(differences, cells.length, file, page), differences };
+    },
+  };
+}
+
+/** The bounds that the checker has chosen for a row. Those that the user has given are among the options. */
+function readBounds({ crisis, scenario }: Entry, expected: readonly CellRecord[]): RecordedBounds {
+  const row = expected.filter((cell) => cell.crisis === crisis && cell.answer.includes("≤"));
+  const chosenIn = ({ bounds }: CellRecord): Scenario["bounds"] =>
+    Object.fromEntries(Object.entries(bounds).filter(([name]) => !Object.hasOwn(scenario.bounds, name)));
+  const findHeld = (column: CellRecord["column"]): HeldWithin | undefined => {
+    const cells = row.filter((cell) => cell.column === column && Object.keys(chosenIn(cell)).length > 0);
+    return cells[0] && { claims: cells.flatMap(listHoldingClaims), bounds: chosenIn(cells[0]) };
+  };
+  const recovery = row.find((cell) => wordOf(cell) === "can recover");
+  return { leaders: findHeld("leaders"), own: findHeld("claim"), recovery: recovery && chosenIn(recovery) };
+}
+
+function listHoldingClaims(cell: CellRecord): readonly string[] {
+  if (cell.claim !== undefined) return [cell.claim];
+  return [epochsTellLeadersApart().name, ...(wordOf(cell) === "one" ? [atMostOneLeads().name] : [])];
+}

@@ -1,0 +1,94 @@
+/** What `--expect` prints: the cells that differ, or those that `--update` accepts. */
+import { hanging, wrapped } from "../../../../output/text/layout.ts";
+import { counted, printable } from "../../../../output/text/words.ts";
+import type { Page } from "../../../../output/trace/lines.ts";
+import { describeBounds } from "../../../report/left-out.ts";
+import { type Cell, type CellRecord, isFailure, isOpen, nameCell, reasonLines } from "../cells.ts";
+import type { Change, Difference } from "./compare.ts";
+import { type TableFile, writeUpdateCommand } from "./file.ts";
+
+/** The heading of each kind of change. The most serious comes last, where a log of CI ends. */
+const headings: Readonly<Record<Change, string>> = {
+  better: "Better",
+  changed: "Changed",
+  undecided: "No longer decided",
+  worse: "Worse",
+};
+
+/** How a cell has changed, such as `was recovers, is now stuck`. */
+export function describeDifference({ before, now, change }: Difference): string {
+  if (before === undefined) return `is new: ${now!.answer}`;
+  if (now === undefined) return `was ${before.answer}, ${change === "better" ? "and now happens" : "and has gone"}`;
+  if (change === "worse" && now.answer === `(${before.answer})`) return "is no longer promised";
+  if (before.answer !== now.answer) return `was ${before.answer}, is now ${now.answer}`;
+  return `${now.answer} was for ${describeScope(before)}, is now for ${describeScope(now)}`;
+}
+
+function describeScope({ faults, bounds }: CellRecord): string {
+  return describeBounds({ ...faults, ...bounds }) || "no faults";
+}
+
+/** The runs of the worse cells, then a line for each cell that differs, and what to do. */
+export function differenceLines(
+  all: readonly Difference<Cell>[],
+  cells: number,
+  file: TableFile,
+  page: Page,
+): readonly string[] {
+  const { width, paint } = page;
+  const path = printable(file.path);
+  if (all.length === 0)
+    return wrapped(`${paint("green", "✓")} As expected: ${counted(cells, "cell")} of ${path}.`, width);
+  const lists = Object.entries(headings).flatMap(([kind, heading]) => {
+    const some = all.filter(({ change }) => change === kind);
+    const lines = some.flatMap((one) =>
+      hanging("  ", `${nameCell((one.now ?? one.before)!)}: ${describeDifference(one)}`, width),
+    );
+    return some.length === 0 ? [] : [paint("bold", `${heading}: ${counted(some.length, "cell")}`), ...lines];
+  });
+  const isLost = all.some(({ change }) => change === "undecided");
+  const cause =
+    "A cell is no longer decided if it has too many states now, or if no leader is replaced within its recorded bounds. An update chooses the bounds again.";
+  return [
+    ...runLines(all, page),
+    ...lists,
+    "",
+    ...(isLost ? wrapped(cause, width) : []),
+    ...wrapped(`If you accept these changes, update ${path}:`, width),
+    writeUpdateCommand(file),
+  ];
+}
+
+/** One bug mostly makes several cells worse by the same run, which is printed once. */
+function runLines(all: readonly Difference<Cell>[], page: Page): readonly string[] {
+  const shown = new Map<string, Cell>();
+  return all.flatMap((difference) => {
+    const { change, now } = difference;
+    if (change !== "worse" || now?.reason === undefined) return [];
+    const { words, trace, command } = now.reason;
+    const key = JSON.stringify(trace?.steps.map(({ action }) => action));
+    const earlier = trace && shown.get(key);
+    shown.set(key, earlier ?? now);
+    const reason = earlier ? { words: `${words} The run is that of ${nameCell(earlier)}.`, command } : now.reason;
+    const head = `${nameCell(now)}: ${describeDifference(difference)}`;
+    return [...hanging(`${page.paint("red", "✗")} `, head, page.width), ...reasonLines({ ...now, reason }, page), ""];
+  });
+}
+
+/** The failures and the open cells of a table that was just written. */
+export function acceptanceLines(cells: readonly Cell[], file: TableFile, { width }: Page): readonly string[] {
+  const list = (heading: string, some: readonly Cell[]): readonly string[] => {
+    const rows = new Map<string, readonly string[]>();
+    for (const { crisis, column, claim, answer } of some) {
+      const what = `${claim === undefined ? column : `“${printable(claim)}”`}: ${answer}`;
+      rows.set(what, [...(rows.get(what) ?? []), crisis]);
+    }
+    const lines = [...rows].flatMap(([what, crises]) => hanging("- ", `${what} under ${crises.join(", ")}`, width));
+    return some.length === 0 ? [] : [heading, ...lines];
+  };
+  return [
+    ...wrapped(`Wrote ${counted(cells.length, "cell")} to ${printable(file.path)}.`, width),
+    ...list("It accepts these failures:", cells.filter(isFailure)),
+    ...list("It accepts these open cells:", cells.filter(isOpen)),
+  ];
+}

@@ -1,0 +1,85 @@
+/** `matrix --junit`: a test for each cell. A test fails only if its cell makes the command fail. */
+import { accessSync, constants, existsSync } from "node:fs";
+import { dirname, resolve } from "node:path";
+import { InputError, judge } from "../../../checker/index.ts";
+import type { CellResult } from "../../../matrix/cell-result.ts";
+import { reason } from "../../input/read-bytes.ts";
+import { readAs } from "../../options/every-crisis.ts";
+import { junitPage, type Test, writeJunit } from "../../report/ci.ts";
+import { describeBounds } from "../../report/left-out.ts";
+import { writeTrace } from "../../report/trace-output.ts";
+import { type Cell, isFailure, isOpen, listCells, nameCell, reasonLines } from "./cells.ts";
+import { type Difference, keyOf } from "./expect/compare.ts";
+import { describeDifference } from "./expect/report.ts";
+import type { GivenToMatrix } from "./matrix-options.ts";
+
+/** The result of a run of `matrix`. */
+interface Outcome {
+  readonly all: readonly CellResult[];
+  readonly seconds: number;
+  /** Whether rows or answers are missing. */
+  readonly isCutShort: boolean;
+  /** Set with `--expect`. */
+  readonly differences?: readonly Difference<Cell>[] | undefined;
+  readonly notes?: readonly string[];
+}
+
+/** @throws InputError before the searches if the file cannot be written, or is the expected table */
+export function checkJunitPath({ junit, expect }: GivenToMatrix, directory: string): void {
+  if (junit === undefined) return;
+  const file = resolve(directory, junit);
+  try {
+    if (expect !== undefined && resolve(directory, expect) === file) throw new Error("it is the expected table");
+    accessSync(existsSync(file) ? file : dirname(file), constants.W_OK);
+  } catch (error) {
+    throw new InputError(
+      "trace-out",
+      `matrix: --junit ${junit} cannot be written: ${reason(error)}\nGive the path of a writable file.`,
+    );
+  }
+}
+
+/**
+ * Writes the file, if one was named.
+ *
+ * @throws InputError if it cannot be written
+ */
+export function writeMatrixJunit(path: string | undefined, directory: string, outcome: Outcome): void {
+  if (path === undefined) return;
+  const { all, seconds, isCutShort, differences, notes = [] } = outcome;
+  const cells = all.flatMap(listCells);
+  const classname = cells[0]?.entry.row ?? "matrix";
+  const tests = cells.map((cell): Test => {
+    const result = differences === undefined ? rate(cell) : rateExpected(cell, differences);
+    const lines = result.failed === undefined ? [] : reasonLines(cell, junitPage);
+    return { classname: cell.entry.row!, name: nameCell(cell), lines, ...result };
+  });
+  for (const gone of differences?.filter(({ now, change }) => now === undefined && change === "worse") ?? [])
+    tests.push({ classname, name: nameCell(gone.before!), failed: describeDifference(gone) });
+  // The claims of a recorded row have no cells.
+  for (const { entry, exploration } of all.filter(({ own }) => own === undefined))
+    for (const { claim } of judge(exploration).failed)
+      tests.push({ classname: entry.row!, name: `${entry.crisis}, “${claim}”`, failed: "violated" });
+  const written = isCutShort ? [{ classname, name: "all rows", failed: "the run was not finished" }] : tests;
+  readAs("matrix", () =>
+    writeTrace(writeJunit("matrix", written, notes, seconds), { path, file: resolve(directory, path) }, "--junit"),
+  );
+}
+
+type Result = Pick<Test, "failed" | "skipped">;
+
+function rate(cell: Cell): Result {
+  const { answer, bounds, entry } = cell;
+  if (answer === "violated") return { failed: cell.reason!.words };
+  if (isFailure(cell)) return { skipped: `${answer}, which counts only with --expect` };
+  if (isOpen(cell) || answer === "can recover ≤") return { skipped: answer };
+  const areChosen = Object.keys(bounds).some((name) => !(name in entry.scenario.bounds));
+  return areChosen ? { skipped: `undecided beyond ${describeBounds(bounds)}` } : {};
+}
+
+function rateExpected(cell: Cell, differences: readonly Difference<Cell>[]): Result {
+  const difference = differences.find(({ now }) => now !== undefined && keyOf(now) === keyOf(cell));
+  if (difference?.change === "worse" || difference?.change === "undecided")
+    return { failed: describeDifference(difference) };
+  return isFailure(cell) || isOpen(cell) ? { skipped: `${cell.answer}, which is accepted` } : {};
+}

@@ -1,0 +1,145 @@
+/** What follows the table of one protocol: a short legend, what was left out, and one next step. */
+import { usualPremises } from "../../../../spec/claims/recovery.ts";
+import { isPromisedIn } from "../../../catalogue/promised.ts";
+import { hasRequests } from "../../../checker/decide/inputs.ts";
+import type { CellResult } from "../../../matrix/cell-result.ts";
+import { countTicks, tickWords } from "../../../matrix/words.ts";
+import { wrapped } from "../../../output/text/layout.ts";
+import { explainWords, glosses } from "../../../output/text/vocabulary.ts";
+import { counted, plainName } from "../../../output/text/words.ts";
+import { plainly, type Terminal } from "../../process/terminal.ts";
+import { amountsLegend } from "../../report/amounts.ts";
+import { legendOf, marksOf } from "../../report/answers.ts";
+import { claimsMark } from "../../report/own-claims.ts";
+import { type Cell, isFailure, listCells, nameCell, reasonLines } from "./cells.ts";
+import { type MatrixCall, nameExpectedTable, writeCommand } from "./matrix-call.ts";
+import { listNotes, listWarnings } from "./matrix-notes.ts";
+import { isLeaderless, nameProved } from "./matrix-table.ts";
+
+/** What is printed besides. */
+interface Wanted {
+  readonly notes: boolean;
+  readonly trace: boolean;
+}
+
+/** The lines below the table. */
+export function explainTable(
+  all: readonly CellResult[],
+  { notes, trace }: Wanted,
+  terminal: Terminal,
+): readonly string[] {
+  const { width, paint } = terminal;
+  const failures = all.flatMap(listCells).filter(isFailure);
+  const runs = (trace ? failures : []).flatMap((cell) => [
+    "",
+    ...wrapped(paint("bold", `${nameCell(cell)}: ${cell.answer}`), width),
+    ...reasonLines(cell, terminal),
+  ]);
+  const warnings = listWarnings(all).flatMap((sentence) => wrapped(sentence, width));
+  return ["", ...(notes ? explainFully : explainBriefly)(all, terminal), ...warnings, ...runs];
+}
+
+function explainBriefly(all: readonly CellResult[], { width, paint }: Terminal): readonly string[] {
+  const words = explainWords(listMarks(all)).filter(([word]) => word in glosses);
+  const legend = words.map(([word]) => `${paint("bold", word)}: ${glosses[word]}.`).join(" ");
+  return [legend, describeLeftOut(all)].filter((text) => text !== "").flatMap((text) => wrapped(text, width));
+}
+
+function explainFully(all: readonly CellResult[], terminal: Terminal): readonly string[] {
+  const recoveries = all.flatMap(({ recovery }) => recovery?.entry ?? []);
+  const failures = sortFailures(all);
+  const isFirst = (cell: Cell): boolean =>
+    failures.find(({ claim, answer }) => (cell.claim ?? cell.answer) === (claim ?? answer)) === cell;
+  const commands = failures.filter(isFirst).flatMap(({ reason }) => reason?.command ?? []);
+  return [
+    ...legendOf(listMarks(all), terminal),
+    ...amountsLegend(
+      all.map(({ entry }) => entry),
+      recoveries,
+      terminal,
+    ),
+    "",
+    ...listNotes(all).flatMap((sentence) => wrapped(sentence, terminal.width)),
+    ...(commands.length < 2 ? [] : ["A counterexample for each kind of failure:", ...new Set(commands)]),
+  ];
+}
+
+function listMarks(all: readonly CellResult[]): readonly string[] {
+  return all.flatMap((found) => [
+    ...(isLeaderless(all) ? [] : marksOf(found)),
+    nameProved(found) === "" ? "" : "proved",
+    // The names of claims are no verdicts.
+    found.own === undefined ? "" : claimsMark(found.own, plainly).replace(/^(✗|holds).*?( ≤)?$/, "$2"),
+  ]);
+}
+
+/** One sentence. Where rows differ, it has the least that was explored. */
+function describeLeftOut(all: readonly CellResult[]): string {
+  const ticks = all.filter(({ entry }) => entry.crisis! in tickWords).map(({ entry }) => countTicks(entry.scenario));
+  const least = Math.min(...ticks);
+  const most = Math.max(...ticks);
+  const takesRequests = all.some(({ entry, exploration }) => hasRequests(entry.model, exploration));
+  const good = all.flatMap(listCells).filter((cell) => !isFailure(cell));
+  const requests = Math.min(...good.map(({ faults }) => faults["requests"] ?? 0));
+  const isPauseShort = all.some(({ own, exploration }) => "pauseWithoutFailover" in (own ?? exploration));
+  const parts = [
+    "further faults",
+    ...(ticks.length === 0 ? [] : [`faults over ${least === most ? "" : `${least} to `}${counted(most, "tick")}`]),
+    ...(isPauseShort ? ["a failover after a pause"] : []),
+    ...(takesRequests && good.length > 0
+      ? [requests === 0 ? "most requests" : `more than ${counted(requests, "request")}`]
+      : []),
+  ];
+  return `Left out: ${parts.join(", ")}. See --notes.`;
+}
+
+/** The most serious failure within the premises, with a command for its run. Without one, how to keep the table. */
+export function adviseNextStep(all: readonly CellResult[], call: MatrixCall, { width }: Terminal): readonly string[] {
+  const isNamed = call.options.some(([name]) => name === "crisis");
+  const cell = sortFailures(all).find((one) => isNamed || isWithinPremises(one));
+  if (cell === undefined) {
+    const isRecorded = all.some(({ entry }) => entry.given === undefined);
+    return isRecorded
+      ? [
+          "",
+          "Next, find the smallest faults that break it:",
+          writeCommand({ ...call, options: [] }, "--breaking-points"),
+        ]
+      : [
+          "",
+          "Next, record this table for your CI:",
+          writeCommand(call, "--expect", nameExpectedTable(call.subject), "--update"),
+        ];
+  }
+  // The run may be that of a milder row.
+  const row = all.find(({ entry }) => entry === cell.entry)!;
+  const sources = (row.milder ?? []).filter((one) =>
+    listCells(one).some(({ column, answer }) => column === cell.column && answer === cell.answer),
+  );
+  const crises = [...sources.slice(0, 1), row].flatMap(({ entry }) => ["--crisis", plainName(entry.crisis!)]);
+  const command = cell.reason?.command ?? writeCommand(call, ...(isNamed ? [] : crises), "--trace");
+  return ["", ...wrapped(`Next, see the run for ${nameCell(cell)}: ${cell.answer}`, width), command];
+}
+
+/** The answers that are failures, the most serious first. */
+const bySeriousness: readonly string[] = ["violated", "two", "stuck", "refused", "loops", "may loop", "(violated)"];
+
+/** The failures within the premises come first. Of the same answer, the shortest run does. */
+function sortFailures(all: readonly CellResult[]): readonly Cell[] {
+  const rank = (cell: Cell): number =>
+    bySeriousness.indexOf(cell.answer) + (isWithinPremises(cell) ? 0 : bySeriousness.length);
+  const countSteps = ({ reason }: Cell): number =>
+    (reason?.command === undefined ? undefined : reason.trace?.steps.length) ?? Number.MAX_SAFE_INTEGER;
+  return all
+    .flatMap(listCells)
+    .filter(isFailure)
+    .toSorted((a, b) => rank(a) - rank(b) || countSteps(a) - countSteps(b));
+}
+
+/** Only a claim can promise something for a disk that forgets. Without time, no election is sure to end. */
+function isWithinPremises({ entry, column, answer }: Cell): boolean {
+  if (column === "claim") return answer === "violated";
+  const { amnesia, lostWrites = 0, timing } = entry.scenario;
+  if (amnesia + lostWrites > 0 || (timing !== "timely" && answer.includes("loop"))) return false;
+  return isPromisedIn(entry) || usualPremises.some(({ name }) => name === entry.crisis);
+}
