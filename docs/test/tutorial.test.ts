@@ -66,7 +66,7 @@ test("The tutorial works from its first command to its last", { tags: "long" }, 
   const aboutClaims = readReview().replace(/^## Recovery from faults$.*?(?=^## )/ms, "");
   expect(aboutClaims).not.toMatch(/undecided|unfinished|\| \*\*✗/);
   expect(page.match(/`npx interregnum [^`]*`/g), "A command outside a block is not run").toBeNull();
-  expect(versions.size).toBe(5);
+  expect(versions.size).toBe(6);
   const snippets = [...versions].map((code, i) => ({ where: `version ${i}`, code }));
   expect(complaintsAbout(written(snippets, "tutorial"))).toEqual([]);
 });
