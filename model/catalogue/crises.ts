@@ -95,6 +95,18 @@ export function fitTicks({ hazards }: Crisis, model: Model, nodes: number, param
   return hazards.includes("fast clock") ? { extraTicks: outlast(changes["fast clock"].extraTicks!) } : {};
 }
 
+/** The least ticks that {@link fitTicks} gives. */
+export const leastTicks: Readonly<Record<"lateTicks" | "extraTicks", Partial<Scenario>>> = {
+  lateTicks: changes.delay,
+  extraTicks: changes["fast clock"],
+};
+
+/** The budget that {@link fitTicks} sets in a crisis, unless the user has given it. */
+export function findFitted({ hazards }: Crisis, given: Partial<Scenario>): keyof typeof leastTicks | undefined {
+  const budget = hazards.includes("delay") ? "lateTicks" : hazards.includes("fast clock") ? "extraTicks" : undefined;
+  return budget !== undefined && given[budget] === undefined ? budget : undefined;
+}
+
 /** If a link is missing: all links except the one between processes 2 and 3. */
 export function linksIn({ hazards }: Crisis, nodes: number): Partial<Scenario> {
   if (!hazards.includes("missing link")) return {};

@@ -12,6 +12,8 @@ export interface Answer {
   readonly trial?: Trial;
   /** The results for the claims of a user's own protocol. */
   readonly own?: Decision;
+  /** Set if late messages or a fast clock were not seen to replace a leader, even with more ticks. */
+  readonly isFaultHarmless?: true;
 }
 
 /** The evidence on whether an entry keeps its promises, with the entry as it was explored. */

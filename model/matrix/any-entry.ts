@@ -3,6 +3,7 @@
 import { livenessKinds } from "../../spec/claim.ts";
 import { atMostOneLeads, somebodyLeads } from "../../spec/claims/election.ts";
 import type { Model } from "../../spec/model.ts";
+import { leastTicks } from "../catalogue/crises.ts";
 import { changed, type Entry } from "../catalogue/entry.ts";
 import { exploringOnFifo } from "../catalogue/explore-entry.ts";
 import { needsRuns, steppingDownClaims } from "../catalogue/leaders.ts";
@@ -38,7 +39,7 @@ interface Manner extends Pick<DecideOptions, "testsBounds" | "recorded"> {
  */
 export function* decideClaims(
   model: Model,
-  { scenario, parameters, given = [], facts }: Entry,
+  { scenario, parameters, given = [], facts, fitted }: Entry,
   limits: Limits,
   { testsBounds = true, isTooLarge = false, recorded }: Manner = {},
 ): Generator<Progress, Decision> {
@@ -49,6 +50,7 @@ export function* decideClaims(
     parameters,
     testsBounds,
     recorded,
+    shortFault: fitted && leastTicks[fitted],
     choice: { ...chooseEffort(limits, isTooLarge && recorded === undefined), facts },
   });
   const lifted = yield* liftBoundsWithRequests(model, decision, limits);
@@ -159,7 +161,12 @@ export function* decideAnyEntry(row: Entry, isRecoveryAsked: boolean, limits: Li
   // If nobody leads within the bounds, they say nothing about the number of leaders.
   const isUnearned = verdicts.some(({ claim, verdict }) => claim === somebodyLeads.name && verdict === "undecided");
   let trial: Trial = { isUnearned, refutations, runs: [] };
-  const answer = (): Answer => ({ safety, trial, ...(own && { own }) });
+  const answer = (): Answer => ({
+    safety,
+    trial,
+    ...(own && { own }),
+    ...(asked.isFaultHarmless && { isFaultHarmless: true }),
+  });
   if (limits.signal?.aborted === true) return answer();
 
   // Infinite runs say nothing on a duplicating network: see `recoveryScenarioOf`.
@@ -172,7 +179,9 @@ export function* decideAnyEntry(row: Entry, isRecoveryAsked: boolean, limits: Li
     if (beyond.verdicts.some(({ verdict }) => verdict === "violated")) trial = addRuns(trial, asWhole(beyond));
   }
   if (isRecoveryAsked) {
-    const usual = yield* recoveringWithRequests(entry, limit());
+    // The recorded bounds take the place of searches that cannot end. A bug often stops the growth, and then they can.
+    const isBrief = asked.recorded?.recovery !== undefined && exploration.growth !== undefined;
+    const usual = yield* recoveringWithRequests(entry, isBrief && !model.epochs ? shorten(limits) : limit(), isBrief);
     const longer = both.longPauses === undefined ? [] : listLongPauses(asked.scenario);
     const { found: inAllEpochs, tried: ticks } = yield* recoveringInLongPauses(entry, usual, longer, limit());
     const found = yield* addOutlook(widened, { recovery: inAllEpochs, exploration, trial }, limit());

@@ -4,7 +4,7 @@ import { sometimes } from "../../spec/claim.ts";
 import { oneLeaderPerEpoch } from "../../spec/claims/election.ts";
 import type { Crisis, Hazard } from "../../spec/crisis.ts";
 import type { Model } from "../../spec/model.ts";
-import { fitCrisis, fitTicks, linksIn, listCrises, scenarioOf } from "../catalogue/crises.ts";
+import { findFitted, fitCrisis, fitTicks, linksIn, listCrises, scenarioOf } from "../catalogue/crises.ts";
 import { changed, type Entry } from "../catalogue/entry.ts";
 import { leadersClaims } from "../catalogue/leaders.ts";
 import { recoveryClaims } from "../catalogue/recoveries.ts";
@@ -66,7 +66,7 @@ export function entriesFor(protocol: AnyProtocol): readonly Entry[] {
           ...{ ...changes, nodes, bounds },
         },
         given: Object.keys(changes),
-        fitted: findFitted(protocol, crisis),
+        fitted: protocol.isBuiltIn ? undefined : findFitted(crisis, { ...changes, ...(lateTicks && { lateTicks }) }),
         parameters,
         model: asked,
         ...(model.claims.length === 0 ? {} : { own: model }),
@@ -77,12 +77,6 @@ export function entriesFor(protocol: AnyProtocol): readonly Entry[] {
   const first = problems.find((problem) => problem !== null);
   if (first !== undefined && (crises.length > 0 || !problems.includes(null))) throw first;
   return entries.filter((_, i) => problems[i] === null);
-}
-
-function findFitted({ isBuiltIn, lateTicks, changes = {} }: AnyProtocol, { hazards }: Crisis): Entry["fitted"] {
-  if (isBuiltIn === true) return undefined;
-  if (hazards.includes("delay")) return lateTicks === undefined ? "lateTicks" : undefined;
-  return hazards.includes("fast clock") && changes.extraTicks === undefined ? "extraTicks" : undefined;
 }
 
 /** Why a scenario is invalid; `null` if it is valid. */

@@ -1,4 +1,5 @@
 import { oneLeadsForGood } from "../../spec/claims/recovery.ts";
+import { leastTicks } from "../catalogue/crises.ts";
 import type { Entry } from "../catalogue/entry.ts";
 import { steppingDownClaims } from "../catalogue/leaders.ts";
 import { lookedAtForRecovery, modelOf, type RecoveryEvidence, recoveryIn, stayingIn } from "../catalogue/recoveries.ts";
@@ -51,8 +52,12 @@ export function* recoveringInLongPauses(
 }
 
 /** Decides whether an entry recovers. If the model declares requests and the user has set no number, a few are tried. */
-export function* recoveringWithRequests(entry: Entry, limits: Limits): Generator<Progress, RecoveryEvidence> {
-  let worst = yield* decideRecoveryOf(entry, limits);
+export function* recoveringWithRequests(
+  entry: Entry,
+  limits: Limits,
+  keepsLimit: boolean,
+): Generator<Progress, RecoveryEvidence> {
+  let worst = yield* decideRecoveryOf(entry, limits, keepsLimit);
   if (entry.given?.includes("requests") || !hasRequests(entry.model, worst.exploration)) return worst;
   const wordOf = (recovery: RecoveryEvidence): string => recoveryOf({ recovery }).word;
   const rank = (recovery: RecoveryEvidence): number => {
@@ -89,7 +94,16 @@ export function* decideRecoveryOf(
     facts: given.facts,
     ...(isEarly && { from: statesOfFirstLevels }),
   };
-  const options = { ...limits, parameters, staysAfter: true, testsBounds: true, triesRequests: false, choice };
+  const shortFault = given.fitted && leastTicks[given.fitted];
+  const options = {
+    ...limits,
+    parameters,
+    shortFault,
+    staysAfter: true,
+    testsBounds: true,
+    triesRequests: false,
+    choice,
+  };
   const refused = steppingDownClaims(scenario.nodes);
   const { trial, ...decision } = yield* decideWithAcceptance(
     { model, scenario, options, refused, bounds: {} },

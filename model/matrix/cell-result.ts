@@ -19,7 +19,7 @@ import { shareCounterexamples } from "./shared-runs.ts";
 import { gatherVerdicts, type Trial } from "./trial.ts";
 
 /** The results for an entry: its safety, its recovery if that was explored, and the claims of the user's protocol. */
-export interface CellResult extends Evidence, Pick<Answer, "own" | "trial"> {
+export interface CellResult extends Evidence, Pick<Answer, "own" | "trial" | "isFaultHarmless"> {
   readonly recovery?: RecoveryEvidence;
   /** The cells of the same row whose crises this one includes. */
   readonly milder?: readonly CellResult[];
@@ -35,12 +35,13 @@ export function foundIn(
 ): readonly CellResult[] {
   const all = gathered.map(({ entry, answer }): CellResult => {
     const recovery = recoveryEvidenceIn(answer, entry);
-    const { own, trial } = answer;
+    const { own, trial, isFaultHarmless } = answer;
     return {
       ...evidenceIn(answer, entry)!,
       ...(recovery && { recovery }),
       ...(own && { own }),
       ...(trial && { trial }),
+      ...(isFaultHarmless && { isFaultHarmless }),
     };
   });
   return all.flatMap((found, i) => {

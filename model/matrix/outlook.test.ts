@@ -1,12 +1,15 @@
 import { expect, test } from "vitest";
+import { never } from "../../spec/claim.ts";
 import { oneCanLeadAgain } from "../../spec/claims/recovery.ts";
 import { send, setTimer } from "../../spec/effect.ts";
 import type { Model } from "../../spec/model.ts";
 import type { Protocol } from "../../spec/protocol.ts";
 import type { Vocabulary } from "../../spec/vocabulary.ts";
+import type { World } from "../../spec/world.ts";
+import { leastTicks } from "../catalogue/crises.ts";
 import { anyModel } from "../catalogue/registry.ts";
 import { finish } from "../checker/explore/explore.ts";
-import { calmScenario, explore } from "../checker/index.ts";
+import { calmScenario, decide, explore } from "../checker/index.ts";
 import { expectWalk } from "../checker/test/support/expect-walk.ts";
 import { type Flaw, withFlaw } from "../cli/test/fixtures/flawed-usurpers.ts";
 import { decideAnyEntry } from "./any-entry.ts";
@@ -85,4 +88,16 @@ test.for(["fast clock", "late messages"])("the crisis %s outlasts a timeout that
 
 test("a leader whose lease runs out after a hundred ticks has not lasted", () => {
   expect(recoveryOf(decideCell(countBeats(100), "calm")).outlook).toBe("may loop");
+});
+
+test("a violation with two late ticks is found, although the longer delay has too many states", () => {
+  const isLate = ({ faults, processes }: World): boolean =>
+    faults.lateTicks === 2 && processes.every(({ leadership }) => leadership.epoch === 6);
+  const model = { ...anyModel(withFlaw("none")), claims: [never("late in the sixth term", isLate)] };
+  const scenario = { ...calmScenario, nodes: 2, lateTicks: 9 };
+  const options = { strategy: "breadth", maxStates: explore(model, { ...scenario, lateTicks: 2 }).states + 1 } as const;
+  expect(decide(model, scenario, options).verdicts[0]!.verdict).toBe("undecided");
+  expect(decide(model, scenario, { ...options, shortFault: leastTicks.lateTicks }).verdicts[0]!.verdict).toBe(
+    "violated",
+  );
 });

@@ -40,7 +40,10 @@ export function* addOutlook(
   if (run !== null && scenario.timing !== "timely") return evidence;
 
   const recorded = asked.recorded?.recovery && { claims: [], bounds: asked.recorded.recovery };
-  const options = { ...limits, parameters, recorded, choice: { ...chooseEffort(limits), facts: asked.facts } };
+  const effort = chooseEffort(limits);
+  // After a long run the cell has its answer, and a search can only turn that into a verdict.
+  const statesUntilFailover = Math.max(limits.maxStates ?? 0, effort.statesUntilFailover! / (run === null ? 1 : 4));
+  const options = { ...limits, parameters, recorded, choice: { ...effort, statesUntilFailover, facts: asked.facts } };
   const bounds = findChosenBounds(known.exploration);
   // As for *recovers*, the first request counts.
   const requests = Math.max(scenario.requests, Number(triesRequests));

@@ -25,6 +25,12 @@ export interface DecideOptions extends ExploreOptions {
    * @internal
    */
   readonly recorded?: HeldWithin | undefined;
+  /**
+   * Fewer ticks, with which counterexamples are also looked for if there are too many states.
+   *
+   * @internal
+   */
+  readonly shortFault?: Partial<Scenario> | undefined;
   /** When other searches are tried. */
   readonly choice?: ChoiceOptions;
 }

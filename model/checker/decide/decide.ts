@@ -61,6 +61,7 @@ const decideKeys: readonly (keyof DecideOptions)[] = [
   "triesLongPause",
   "findsDeadEnd",
   "recorded",
+  "shortFault",
   "choice",
 ];
 const choiceKeys: readonly (keyof ChoiceOptions)[] = [

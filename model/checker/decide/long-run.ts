@@ -40,7 +40,8 @@ export interface LongRunOptions extends Pick<Limits, "signal"> {
   readonly mustReturn: boolean;
 }
 
-const walks = 60;
+/** The walks whose faults begin soon, and those that first let many elections fail, for the bugs of late epochs. */
+const walks = { early: 60, late: 10 } as const;
 
 /** A lease that is never renewed may count many short timers. So in some walks a leader must last far longer. */
 const patient = { every: 30, times: 10 } as const;
@@ -57,6 +58,9 @@ const shownSteps = 20;
 
 /** A walk yields after this many steps. */
 const stepsAtOnce = 500;
+
+/** With this choice, all timers are equally short, and run out before messages arrive. */
+const firstChoice: Choose = () => 0;
 
 /** Each walk has its faults first, and is fair from then on. The result is the same each time. Yields progress. */
 export function* findLongRun(
@@ -75,16 +79,23 @@ export function* findLongRun(
       options.parameters,
     );
     const faulty = new RandomWalker(space, new AimAtLeader(space));
-    for (let seed = 0; seed < walks && options.signal?.aborted !== true; seed++) {
+    const hasty = new RandomWalker(space, new FairAim(space, false));
+    for (let seed = 0; seed < walks.early + walks.late && options.signal?.aborted !== true; seed++) {
       const choose = choosingBy(seed);
-      const first = faulty.begin(choose);
+      const lateness = Math.max(0, seed + 1 - walks.early) / walks.late;
+      const usual = faulty.begin(choose);
+      const first = lateness === 0 ? usual : hasty.begin(firstChoice);
       const steps: WalkStep[] = [];
+      const take = (walker: RandomWalker<Vocabulary>, draw: Choose, share: number): void => {
+        for (let left = share * options.faultySteps; left > 0; left--) {
+          const step = walker.step(steps.at(-1)?.state ?? first, draw);
+          if (step === null || step === "quiet") return;
+          steps.push(step);
+        }
+      };
       // Short beginnings come first, since they are easier to read.
-      while (steps.length < (options.faultySteps * seed) / walks) {
-        const step = faulty.step(steps.at(-1)?.state ?? first, choose);
-        if (step === null || step === "quiet") break;
-        steps.push(step);
-      }
+      take(hasty, firstChoice, 2 * lateness);
+      take(faulty, choose, lateness || seed / walks.early);
       const reign = options.lasting * (seed % patient.every === 0 ? patient.times : 1);
       const rest = yield* walkFairly(space, steps.at(-1)?.state ?? first, choose, reign, options);
       if (rest === null) continue;

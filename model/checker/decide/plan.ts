@@ -9,7 +9,7 @@ import { type Conclusion, Inquiry, type Stage } from "./inquiry.ts";
 import { boundedMessages, failoverBounds, recordedBounds, risingBounds } from "./stages/bounds.ts";
 import { firstLevels, manyStates, namedSearch, restOfBreadth } from "./stages/breadth.ts";
 import { combination } from "./stages/combine.ts";
-import { beyondBounds, givenBounds, longPause, notes, requests } from "./stages/guards.ts";
+import { beyondBounds, givenBounds, longPause, notes, requests, shortFault } from "./stages/guards.ts";
 import { largeGraphs, runsOnDiagrams, smallGraphs } from "./stages/infinite-runs.ts";
 import { fewMessages, firstWalks, knownRuns, lowestBounds, moreWalks } from "./stages/runs.ts";
 import { allEpochs, glance, levels, rounds, symmetry } from "./stages/shortcuts.ts";
@@ -48,6 +48,7 @@ export const plan: readonly Step[] = [
   ["few messages", fewMessages, "runs"],
   ["combination", combination, "revises"],
   ["beyond the bounds", beyondBounds, "revises"],
+  ["shorter fault", shortFault, "revises"],
   ["longer pauses", longPause, "revises"],
   ["requests", requests, "revises"],
   ["given bounds", givenBounds, "revises"],

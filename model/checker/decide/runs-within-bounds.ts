@@ -6,6 +6,7 @@ import type { Scenario } from "../semantics/scenario.ts";
 import type { Progress } from "../state-space/limits.ts";
 import { unlessRefused } from "./attempt.ts";
 import { type DecideOptions, statesPerMillisecond } from "./choice-options.ts";
+import { isPartOf, type Size } from "./facts.ts";
 import { raiseBounds } from "./failover.ts";
 import { hasLongQueues, suitsRounds } from "./in-sets.ts";
 import { Inquiry } from "./inquiry.ts";
@@ -66,7 +67,12 @@ function* search(inquiry: Inquiry): Generator<Progress, Exploration | "too large
   const attempt = inquiry.begin(claims, { ...way, findsGrowth: false }, nextBounds);
   const share = isInSets && hasLongQueues(scenario) ? 1 / 4 : 1;
   const work = isFar ? (share * states) / statesPerMillisecond : Number.POSITIVE_INFINITY;
-  if (attempt.isTooLargeFor(work)) return "too large";
+  // The searches for safety have had about the same states, though with other history variables.
+  const exceeds = (size: Size): boolean =>
+    isInSets
+      ? size.way === "diagrams rounds" && !size.hasEnded && size.work >= work
+      : size.way === "breadth" && size.states > 2 * way.maxStates;
+  if (choice.facts.sizes.some((size) => exceeds(size) && isPartOf(size.scenario, scenario))) return "too large";
   // Once all states are there, the claims get twice as much work again.
   const hasAllStates = (): boolean => attempt.progress.depth > 0 && attempt.progress.frontier === 0;
   const found = yield* unlessRefused(attempt.spending(3 * work, () => attempt.milliseconds > work && !hasAllStates()));

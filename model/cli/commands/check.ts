@@ -2,7 +2,7 @@
 
 import { resolve } from "node:path";
 import type { Model } from "../../../spec/model.ts";
-import { recoveryScenarioOf, scenarioOf } from "../../catalogue/crises.ts";
+import { findFitted, leastTicks, recoveryScenarioOf, scenarioOf } from "../../catalogue/crises.ts";
 import { changed } from "../../catalogue/entry.ts";
 import { exploringOnFifo } from "../../catalogue/explore-entry.ts";
 import { countKnownRuns } from "../../catalogue/known-runs.ts";
@@ -47,7 +47,14 @@ import { limitOptions, limitsFrom, mostMemory } from "../options/limits.ts";
 import { parsed } from "../options/options.ts";
 import { parametersFrom } from "../options/parameters.ts";
 import { type Fallbacks, findEarlierScenario, resumeOrRestart, type Search } from "../options/restart.ts";
-import { boundOptions, budgetOptions, scenarioFrom, scenarioOptions } from "../options/scenario.ts";
+import {
+  boundOptions,
+  budgetOptions,
+  changesFrom,
+  crisisOf,
+  scenarioFrom,
+  scenarioOptions,
+} from "../options/scenario.ts";
 import { strategyFrom, strategyOptions } from "../options/strategy.ts";
 import { workerOptions, workersFrom } from "../options/workers.ts";
 import { prepareForSearch, whatWasFull } from "../process/memory.ts";
@@ -259,7 +266,12 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
   const telling = isShownEarly ? { tell: early.note.bind(early) } : {};
   // Bounds that the user gives keep their meaning.
   const hasDefaultBounds = Object.values(given.bound).every((most) => most === "none");
+  const fitted =
+    subject.isBuiltIn || given.crisis === undefined
+      ? undefined
+      : findFitted(crisisOf(given.crisis), changesFrom(given));
   const tries = {
+    shortFault: fitted && leastTicks[fitted],
     testsBounds: hasDefaultBounds,
     triesRequests: given.requests === undefined,
     choice: { lastResort: readProcessorTime, statesUntilFailover: given["max-states"] ?? usualStatesUntilFailover },

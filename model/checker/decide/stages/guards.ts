@@ -4,10 +4,11 @@ import { findLack } from "../../explore/tested.ts";
 import { confirmForeign } from "../../semantics/foreign.ts";
 import { hazards } from "../../semantics/scenario.ts";
 import type { Progress } from "../../state-space/limits.ts";
-import { statesOfFirstLevels } from "../choice-options.ts";
+import { statesOfFirstLevels, withoutFarSearch } from "../choice-options.ts";
 import { countRuns } from "../count-runs.ts";
 import { findDeadEnd } from "../dead-end.ts";
-import { type Decision, findSource } from "../decision.ts";
+import { addRefutations, type Decision, findSource, isRefutable, listRefutations } from "../decision.ts";
+import { isPartOf } from "../facts.ts";
 import { hasRequests, mayTimeOut, mostRequests, tryLongPause, tryRequests } from "../inputs.ts";
 import type { Inquiry, Stage } from "../inquiry.ts";
 import { isFinished } from "../judge.ts";
@@ -20,6 +21,32 @@ export const beyondBounds: Stage = {
   applies: ({ asked, decision }) => asked.testsBounds === true && dependsOnBounds(decision!),
   *run(inquiry) {
     inquiry.decision = yield* testBounds(inquiry, inquiry.decision!);
+  },
+};
+
+/** A long fault has all runs of a short one, but may have too many states for a search to reach them. */
+export const shortFault: Stage = {
+  applies(inquiry) {
+    const { asked, scenario, decision } = inquiry;
+    const isLonger = asked.shortFault !== undefined && !isPartOf(scenario, { ...scenario, ...asked.shortFault });
+    const isOneSearch = asked.strategy === "walk" || (asked.checkpoints ?? asked.resume ?? asked.disk) !== undefined;
+    return (
+      isLonger &&
+      !isOneSearch &&
+      mayGoOn(inquiry) &&
+      !isFinished(decision!) &&
+      decision!.verdicts.some(isPartlySearched)
+    );
+  },
+  *run(inquiry) {
+    const { model, scenario, asked, shared, choice, decision } = inquiry;
+    const open = decision!.verdicts.filter(isPartlySearched);
+    const claims = open.map(({ claim }) => claim);
+    // A far search that has ended with the long fault has had all runs of one with the short fault.
+    const wasFar = open.every(({ bounds }) => bounds !== undefined && !("inflight" in bounds));
+    const effort = wasFar ? { ...choice, statesUntilFailover: withoutFarSearch } : choice;
+    const found = yield* inquiry.ask(model, { ...scenario, ...asked.shortFault }, { ...shared, claims }, effort);
+    inquiry.decision = addRefutations(decision!, listRefutations(found, claims));
   },
 };
 
@@ -99,6 +126,10 @@ function* hasFailover(inquiry: Inquiry): Generator<Progress, boolean> {
   // A note must not take far longer than the verdict.
   const maxStates = Math.min(statesForAFailover, Math.max(statesOfFirstLevels, 10 * inquiry.decision!.states));
   return (yield* isSoonReplaced(inquiry, scenario)) || (yield* isReplacedWithin(inquiry, scenario, maxStates));
+}
+
+function isPartlySearched(one: Verdict): boolean {
+  return isRefutable(one) && (one.verdict === "undecided" || one.bounds !== undefined);
 }
 
 function mayGoOn({ decision }: Inquiry): boolean {

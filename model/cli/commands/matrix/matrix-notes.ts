@@ -85,12 +85,20 @@ function describeLeftOut(all: readonly CellResult[]): readonly string[] {
     ...(uncounted.length === 0 ? [] : [`Promised in none of these rows, so not counted: ${quoteAll(uncounted)}.`]),
     ...describeChosenBounds(all),
     ...describeRowLeftOut(listDecisions(all)),
+    ...describeHarmlessFaults(all),
     ...describeDeadEnds(all),
     ...describeRecoveryWithRequests(all),
     ...describeLoops(all),
     ...(listOpenRecoveries(all).length === 0 ? [] : [openRecovery]),
     ...(missing.length === 0 ? [] : [`Not explored with these options: ${listed(missing.map(({ name }) => name))}.`]),
   ];
+}
+
+function describeHarmlessFaults(all: readonly CellResult[]): readonly string[] {
+  return (isLeaderless(all) ? [] : all.filter(({ isFaultHarmless }) => isFaultHarmless)).map(({ entry }) => {
+    const option = entry.fitted === "lateTicks" ? "--late-ticks" : "--extra-ticks";
+    return `Under ${entry.crisis}, no leader was seen to be replaced. If the protocol counts a long timeout, its failover was not tested there. Shorten that timeout, or raise ${option}.`;
+  });
 }
 
 /** The first dead end, and the rows that have one. */

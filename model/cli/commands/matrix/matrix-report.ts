@@ -6,7 +6,7 @@ import type { CellResult } from "../../../matrix/cell-result.ts";
 import { countTicks, tickWords } from "../../../matrix/words.ts";
 import { wrapped } from "../../../output/text/layout.ts";
 import { explainWords, glosses } from "../../../output/text/vocabulary.ts";
-import { counted, plainName } from "../../../output/text/words.ts";
+import { counted, listed, plainName } from "../../../output/text/words.ts";
 import { plainly, type Terminal } from "../../process/terminal.ts";
 import { amountsLegend } from "../../report/amounts.ts";
 import { legendOf, marksOf } from "../../report/answers.ts";
@@ -81,11 +81,14 @@ function describeLeftOut(all: readonly CellResult[]): string {
   const takesRequests = all.some(({ entry, exploration }) => hasRequests(entry.model, exploration));
   const good = all.flatMap(listCells).filter((cell) => !isFailure(cell));
   const requests = Math.min(...good.map(({ faults }) => faults["requests"] ?? 0));
-  const isPauseShort = all.some(({ own, exploration }) => "pauseWithoutFailover" in (own ?? exploration));
+  const harmless = all.filter(
+    ({ own, exploration, isFaultHarmless }) => isFaultHarmless || "pauseWithoutFailover" in (own ?? exploration),
+  );
+  const rows = isLeaderless(all) ? [] : harmless.map(({ entry }) => entry.crisis!);
   const parts = [
     "further faults",
     ...(ticks.length === 0 ? [] : [`faults over ${least === most ? "" : `${least} to `}${counted(most, "tick")}`]),
-    ...(isPauseShort ? ["a failover after a pause"] : []),
+    ...(rows.length === 0 ? [] : [`a change of leader under ${listed(rows, "or")}`]),
     ...(takesRequests && good.length > 0
       ? [requests === 0 ? "most requests" : `more than ${counted(requests, "request")}`]
       : []),

@@ -54,3 +54,8 @@ test("a claim must not go, and a new one must keep its promise", () => {
   expect(rate([], [cell("claim", "violated")])).toBe("worse");
   expect(rate([], [cell("claim", "(violated)")])).toBe("changed");
 });
+
+test("a cell is not better if its fault has become shorter", () => {
+  const before = cell("leaders", "two", { faults: { extraTicks: 8 } });
+  expect(rate([before], [cell("leaders", "one", { faults: { extraTicks: 3 } })])).toBe("changed");
+});

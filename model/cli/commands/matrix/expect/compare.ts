@@ -96,7 +96,8 @@ function compareCells(before: CellRecord, now: CellRecord): Change | null {
   if (wordOf(now) === "not tested" && worstBefore < failing) return "worse";
   if (best > worstBefore || (best > bestBefore && best >= failing)) return "worse";
   if (best >= failing && isPromised(now) && !isPromised(before)) return "worse";
-  if (worst < worstBefore) return "better";
+  // A failure may have gone only because its fault is shorter now.
+  if (worst < worstBefore) return isFaultSmaller(before, now) ? "changed" : "better";
   if (worst > worstBefore || (bestBefore === worstBefore && best < worst)) return "undecided";
   const wasBounded = before.answer.includes("≤");
   if (!now.answer.includes("≤") && wasBounded) return "better";
@@ -104,6 +105,13 @@ function compareCells(before: CellRecord, now: CellRecord): Change | null {
   if (now.answer.includes("≤") && wordOf(now) === wordOf(before) && (!wasBounded || isNarrower)) return "undecided";
   const describe = ({ answer, faults, bounds }: CellRecord): string => canonical([answer, faults, bounds]);
   return describe(before) === describe(now) ? null : "changed";
+}
+
+/** Whether the answer now stands for less of some fault. */
+export function isFaultSmaller(before: CellRecord, now: CellRecord): boolean {
+  return Object.entries(before.faults).some(
+    ([name, amount]) => name !== "requests" && (now.faults[name] ?? 0) < amount,
+  );
 }
 
 function rangeOf(cell: CellRecord): Range {

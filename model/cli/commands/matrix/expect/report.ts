@@ -4,7 +4,7 @@ import { counted, printable } from "../../../../output/text/words.ts";
 import type { Page } from "../../../../output/trace/lines.ts";
 import { describeBounds } from "../../../report/left-out.ts";
 import { type Cell, type CellRecord, isFailure, isOpen, nameCell, reasonLines } from "../cells.ts";
-import type { Change, Difference } from "./compare.ts";
+import { type Change, type Difference, isFaultSmaller } from "./compare.ts";
 import { type TableFile, writeUpdateCommand } from "./file.ts";
 
 /** The heading of each kind of change. The most serious comes last, where a log of CI ends. */
@@ -20,8 +20,8 @@ export function describeDifference({ before, now, change }: Difference): string 
   if (before === undefined) return `is new: ${now!.answer}`;
   if (now === undefined) return `was ${before.answer}, ${change === "better" ? "and now happens" : "and has gone"}`;
   if (change === "worse" && now.answer === `(${before.answer})`) return "is no longer promised";
-  if (before.answer !== now.answer) return `was ${before.answer}, is now ${now.answer}`;
-  return `${now.answer} was for ${describeScope(before)}, is now for ${describeScope(now)}`;
+  if (before.answer !== now.answer && !isFaultSmaller(before, now)) return `was ${before.answer}, is now ${now.answer}`;
+  return `was ${before.answer} with ${describeScope(before)}, is now ${now.answer} with ${describeScope(now)}`;
 }
 
 function describeScope({ faults, bounds }: CellRecord): string {
