@@ -57,7 +57,10 @@ export function* addOutlook(
       stays: stayingIn(exploration),
       ...(triesRequests && exploration.exhaustive && { withRequests: most }),
     };
-    if (recoveryOf({ ...known, recovery: found }).word !== "undecided") return found;
+    const { word } = recoveryOf({ ...known, recovery: found });
+    // This search has had neither the further requests of the walks nor a longer pause.
+    const isTooNarrow = word === "recovers" && (run !== null || triesPause);
+    if (word !== "undecided" && !isTooNarrow) return found;
     if (found.recovery !== "undecided") return { ...evidence, wayBack: exploration.scenario };
   }
   return evidence;

@@ -80,7 +80,6 @@ function* search(inquiry: Inquiry): Generator<Progress, Exploration | "too large
   const result = { ...found, stopped: found.stopped === "interrupted" ? "states" : found.stopped } as const;
   const verdicts = found.verdicts.map(({ verdict }) => verdict);
   if (found.exhaustive || verdicts.includes("violated")) return result;
-  if (!verdicts.some((verdict) => verdict.startsWith("holds")))
-    return hasAllStates() || found.stopped === null ? null : "too large";
+  if (!verdicts.some((verdict) => verdict.startsWith("holds"))) return found.stopped === null ? null : "too large";
   return (yield* isReplacedWithin(inquiry, scenario)) ? result : null;
 }
