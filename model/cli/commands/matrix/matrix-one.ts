@@ -3,6 +3,7 @@ import { resolve } from "node:path";
 import { type CellResult, foundIn, hasRecovery } from "../../../matrix/cell-result.ts";
 import type { Context } from "../../options/command.ts";
 import type { ExitStatus } from "../../process/stage.ts";
+import { build } from "../../process/version.ts";
 import { noticingInterruption, swept } from "../../sweep/sweep.ts";
 import { adviseEpochs, listShownSearches } from "../epochs/advise.ts";
 import { toRecord } from "./cells.ts";
@@ -37,8 +38,9 @@ export async function runOne(
       job.mostSeconds,
     );
   }
-  // `merge` takes no options for the report, so it prints all that the parts have.
-  const wanted = { trace: given.trace, notes: given.notes || context.merged !== undefined };
+  // Parts of an earlier version could not ask for the notes, which were always printed then.
+  const isOfOtherVersion = context.merged !== undefined && context.merged.interregnum !== build();
+  const wanted = { trace: given.trace, notes: given.notes || isOfOtherVersion };
   const hasTable = !given.json && (expectation === undefined || given.update || given.notes);
   const table = new GrowingTable(subject, job.entries, question.recovery, terminal, wanted.notes);
   // Recorded rows may be those of several variants. And only the end shows that a protocol has no leaders.
