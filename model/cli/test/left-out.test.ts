@@ -50,7 +50,7 @@ const paused = "--nodes 2 --crisis paused-process";
 
 test("requests are also made in a long pause", { tags: "long" }, async () => {
   const { status, out } = await run(
-    `matrix ${save("armed", write(alone, writeBackup(7, false), requests))} ${paused} --safe`,
+    `matrix ${save("armed", write(alone, writeBackup(7, false), requests))} ${paused} --safe --notes`,
   );
   expect(out).toMatch(/paused process +two/);
   expect(status).toBe(1);
@@ -71,12 +71,12 @@ test("a cell says that a bound has cut off runs with requests", async () => {
   const options = `${file} --nodes 2 --crisis calm --bound term=5 --max-states 500`;
   await run(`docs ${options} --out deep`);
   expect(readFileSync(join(directory, "deep/deep.md"), "utf8")).toMatch(/term ≤ 5(?! \(never reached)/);
-  expect((await run(`matrix ${options} --safe`)).out).toMatch(/calm +one ≤/);
+  expect((await run(`matrix ${options} --safe --notes`)).out).toMatch(/calm +one ≤/);
 });
 
 test("the pause grows if it replaces no leader, and the report says if that was not enough", async () => {
   const ask = async (limit: number): Promise<string> =>
-    (await run(`matrix ${save(`counted-${limit}`, write(alone, writeBackup(limit)))} ${paused} --safe`)).out;
+    (await run(`matrix ${save(`counted-${limit}`, write(alone, writeBackup(limit)))} ${paused} --safe --notes`)).out;
   const near = await ask(30);
   expect(near).toMatch(/paused process +two/);
   expect(near).not.toContain("No leader was seen");
@@ -86,7 +86,7 @@ test("the pause grows if it replaces no leader, and the report says if that was 
 test("the pause in which two lead also counts for claims about infinite runs", async () => {
   const options = `${save("missed", write("oneLeadsForGood(everythingBut())", writeBackup(7)))} ${paused}`;
   expect((await run(`docs ${options}`)).out).toContain("Violated");
-  expect((await run(`matrix ${options} --safe`)).status).toBe(1);
+  expect((await run(`matrix ${options} --safe --notes`)).status).toBe(1);
 });
 
 test("a claim that needs luck after a request holds only with probability 1", async () => {
@@ -120,7 +120,7 @@ test("a voluntary handover does not keep the pause short", async () => {
       if (state.leads) return [{ ...state, leads: self === 2 }, send(3 - self, "beat"), setTimer("beat")];
       return state.missed >= 30 && self === 1 ? [{ ...state, leads: true }] : [{ ...state, missed: self === 1 ? state.missed + 1 : 0 }, setTimer("beat")];
     },`;
-  const { out } = await run(`matrix ${save("handover", write(alone, protocol))} ${paused} --safe`);
+  const { out } = await run(`matrix ${save("handover", write(alone, protocol))} ${paused} --safe --notes`);
   expect(out).toMatch(/paused process +two/);
   expect(out).toContain("up to 75 ticks for claims about states and steps");
 });
@@ -141,7 +141,7 @@ test.each([6, 30])(
       return state === ${limit} ? ["asks", send(1, "yield")] : [state + 1, setTimer("beat")];
     },`;
     const file = save(`yields-${limit}`, write("oneLeadsForGood(everythingBut())", protocol));
-    const { status, out } = await run(`matrix ${file} ${paused}`);
+    const { status, out } = await run(`matrix ${file} ${paused} --notes`);
     expect(out).toMatch(/paused process +one +stuck/);
     expect(out).toContain(`up to ${limit < 21 ? 21 : 75} ticks for recovery`);
     expect(status).toBe(1);
@@ -151,17 +151,17 @@ test.each([6, 30])(
 test("matrix and docs say which link was missing", async () => {
   const file = save("link", write(alone, writeBackup(1)));
   const note = "Only the link between processes 2 and 3 was missing.";
-  expect((await run(`matrix ${file} --crisis missing-link --safe`)).out).toContain(note);
-  expect((await run(`matrix ${file} --crisis calm --safe`)).out).not.toContain(note);
+  expect((await run(`matrix ${file} --crisis missing-link --safe --notes`)).out).toContain(note);
+  expect((await run(`matrix ${file} --crisis calm --safe --notes`)).out).not.toContain(note);
   await run(`docs ${file} --crisis missing-link --out link`);
   const page = readdirSync(join(directory, "link")).find((name) => name.endsWith(".md"))!;
   expect(readFileSync(join(directory, "link", page), "utf8")).toContain(note);
 });
 
 test("matrix says that its status leaves out an undecided recovery", async () => {
-  const { out } = await recorded("matrix raft --crisis lost-message --requests 0 --max-states 3".split(" "), {
+  const { out } = await recorded("matrix raft --crisis lost-message --requests 0 --max-states 3 --notes".split(" "), {
     algorithms: registry,
     width: 400,
   });
-  expect(out).toContain("An undecided recovery does not change the exit status.");
+  expect(out).toContain("Recovery changes the exit status only with --expect.");
 });
