@@ -88,7 +88,7 @@ describe("what was left out is named:", () => {
     const file = save("a harmless request");
     expect((await run(`check ./${file}.mjs`)).out).toMatch(/✓ at most one leads: +holds, also with up to 3 requests/);
     expect((await run(`check ./${file}.mjs --requests 0`)).out).toMatch(/✓ at most one leads: +holds without requests/);
-    expect((await run(`matrix ./${file}.mjs --crisis calm`)).out).toContain("The model declares requests, so");
+    expect((await run(`matrix ./${file}.mjs --crisis calm --notes`)).out).toContain("The model declares requests, so");
   });
 
   test("the requests that a violation needs, in a command that shows it", { tags: "long" }, async () => {

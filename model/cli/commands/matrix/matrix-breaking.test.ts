@@ -76,7 +76,7 @@ describe("matrix --breaking-points", () => {
   });
 
   test("is named below the matrix of one protocol", { tags: "long" }, async () => {
-    const { out } = await recorded(["matrix", "lelann", "--nodes", "2"], surroundings);
+    const { out } = await recorded(["matrix", "lelann", "--nodes", "2", "--notes"], surroundings);
     expect(out).toContain("--breaking-points");
   });
 
