@@ -91,7 +91,8 @@ export function judged(
           why: "it is not promised under all the faults that real processes can have",
         };
       }
-      const { needs } = claim;
+      // A request in the logs may meet a condition, so such a claim is always checked.
+      const needs = claim.needs?.isCondition === true ? undefined : claim.needs;
       if (needs !== undefined && !answered(claim.name, () => needs.isMet(configuration, circumstances, hasEpochs))) {
         return { ...about, isKept: null, why: `it needs ${needs.words}` };
       }

@@ -74,7 +74,7 @@ export const leadersAreUpToDate: StepClaim<Raft> = everyStep<Raft, readonly Vote
     witness: somebodyLeads,
     needs: {
       words: "an election among processes with different logs",
-      isMet: ({ parameters }) => Object.keys(parameters.log).length > 0,
+      isMet: ({ parameters }) => Object.keys(parameters?.log ?? {}).length > 0,
       isCondition: true,
     },
     source: "Ongaro and Ousterhout 2014, section 5.4.1",
