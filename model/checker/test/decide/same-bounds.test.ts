@@ -32,11 +32,13 @@ function askMatrix(entry: Entry): Decision {
 
 async function askAll(entry: Entry): Promise<readonly Decision[]> {
   const page = { testsBounds: false, isRecorded: false };
+  // With this bound, `check` goes breadth first through millions of states. Further threads could not load our model.
+  const args = "inflight" in entry.scenario.bounds ? ["--workers", "1"] : [];
   return [
     askMatrix(entry),
     finish(decideForPage(entry, { ...question, page }, limits)).page!.decision,
     decide(entry.own!, entry.scenario),
-    await checkAsFile(entry.own!, entry.scenario, [], () => 0),
+    await checkAsFile(entry.own!, entry.scenario, args, () => 0),
   ];
 }
 
