@@ -161,7 +161,7 @@ function comparable(cost: Cost): NaiveCost {
 /** The cost of the steps of a trace, without the first `from` steps. */
 function costOfSteps({ steps }: Trace, from: number, currency: "messages" | "ticks"): number {
   return steps.slice(from).reduce((sum, { action, effects }) => {
-    if (currency === "ticks") return sum + (action.type === "tick" || action.type === "missedTick" ? 1 : 0);
+    if (currency === "ticks") return sum + (["tick", "lateTick", "missedTick"].includes(action.type) ? 1 : 0);
     return sum + effects.filter((effect) => (effect as { readonly type: string }).type === "send").length;
   }, 0);
 }
