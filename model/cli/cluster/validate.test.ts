@@ -40,6 +40,12 @@ function judgement(texts: readonly string[], of = model): Validation {
   return validated(of, journalsOf(texts.map((text, i) => journalOf(`log ${i}`, text, true))));
 }
 
+test("Raft's claim about logs is checked although no log was set at the start", () => {
+  expect(judgement(textsOf(stormy(1)))).toMatchObject({
+    judgements: expect.arrayContaining([expect.objectContaining({ claim: "leaders are up to date", isKept: true })]),
+  });
+});
+
 /** Changes the entries of a log, and writes it with correct checksums. */
 function rewritten(text: string, change: (entries: readonly LogEntry[]) => readonly LogEntry[]): string {
   const writer = new LogWriter();
