@@ -15,6 +15,7 @@ import { cpus } from "node:os";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
+import { version } from "../../cli/process/version.ts";
 import { packageRoot } from "../../package-root.ts";
 import { compareWithOptions, rivalries } from "./choices.ts";
 import { commands, etcdAdapter, etcdCheck, timed } from "./commands.ts";
@@ -67,7 +68,11 @@ const commandTimes = select(commands)
 const choices = select(rivalries).map((rivalry) => compareWithOptions(rivalry, repetitions));
 for (const table of [spin, commandTimes, choices]) if (table.length > 0) console.table(table);
 const told = rows.map(({ name, words, measured }) => ({ name, words, ...measured }));
-const versions = [`Node ${process.versions.node}`, ...(hasSpin() ? [readSpinVersion()] : [])];
+const versions = [
+  `Node ${process.versions.node}`,
+  ...(hasSpin() ? [readSpinVersion()] : []),
+  `interregnum ${version()}`,
+];
 const machine = [`${cpus().length} processors (${cpus()[0]!.model})`, ...versions].join(", ");
 const found: BenchRecord = { machine, rows: told, teams, spin, commands: commandTimes, choices };
 console.log(`\n${goalsTable(found)}\n`);
