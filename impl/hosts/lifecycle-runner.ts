@@ -146,6 +146,16 @@ export class Lifecycle<Signal, Own extends Reign<Signal> = Reign<Signal>> {
     return this.#life.stage === "open" && !this.#isAbsent && !isStuck(this.#life) && !missesLeader;
   }
 
+  /** Whether `close` was called. */
+  get isClosed(): boolean {
+    return this.#closed !== null;
+  }
+
+  /** Whether work still runs although its limit is over. */
+  get isStuck(): boolean {
+    return isStuck(this.#life);
+  }
+
   /** Whether the process is healthy, and knows a leader. */
   get isReady(): boolean {
     return this.isHealthy && this.#leadership.leader !== null && this.#life.other !== "doubtful";

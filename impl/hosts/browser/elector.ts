@@ -164,7 +164,13 @@ export class TabElector extends Closable implements FullParticipant<AbortSignal>
     return formatMetrics(this.#options.name, String(this.id ?? ""), this.#lifecycle.listMetrics());
   }
 
-  /** For a probe: `false` if this process takes no part, has stuck work, or has known no leader for too long. */
+  /** For a probe that restarts the process: `false` only if it has stuck work. */
+  get isLive(): boolean {
+    this.#tab?.catchUp();
+    return !this.#lifecycle.isStuck;
+  }
+
+  /** For an alarm: `false` if this process takes no part, has stuck work, or has known no leader for too long. */
   get isHealthy(): boolean {
     this.#tab?.catchUp();
     return this.#lifecycle.isHealthy;

@@ -156,7 +156,12 @@ export class MemoryProcess extends Closable implements FullParticipant<AbortSign
     return formatMetrics(this.#shared.name, String(this.id), this.#lifecycle.listMetrics());
   }
 
-  /** For a probe: `false` if this process takes no part, has stuck work, or has known no leader for too long. */
+  /** For a probe that restarts the process: `false` only if it has stuck work, or has crashed. */
+  get isLive(): boolean {
+    return (this.isUp || this.#lifecycle.isClosed) && !this.#lifecycle.isStuck;
+  }
+
+  /** For an alarm: `false` if this process takes no part, has stuck work, or has known no leader for too long. */
   get isHealthy(): boolean {
     return this.#lifecycle.isHealthy;
   }

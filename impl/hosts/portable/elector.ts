@@ -84,7 +84,13 @@ export class Elector<Own extends Reign<AbortSignal> = Reign<AbortSignal>>
     return formatMetrics(this.#cluster, this.nameOf(this.id), families);
   }
 
-  /** For a probe: `false` if this process takes no part, has stuck work, or has known no leader for too long. */
+  /** For a probe that restarts the process: `false` only if it has stuck work, or has left after a fatal error. */
+  get isLive(): boolean {
+    this.#catchUp();
+    return !this.#member.hasFatalError && !this.#member.lifecycle.isStuck;
+  }
+
+  /** For an alarm: `false` if this process takes no part, has stuck work, or has known no leader for too long. */
   get isHealthy(): boolean {
     this.#catchUp();
     return this.#member.lifecycle.isHealthy;

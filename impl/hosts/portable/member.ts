@@ -38,6 +38,8 @@ import { Transfer } from "./transfer.ts";
 export class Member {
   readonly id: ProcessId;
   readonly lifecycle: Lifecycle<AbortSignal>;
+  /** Whether an error has ended this process, and not a call of `close`. */
+  hasFatalError = false;
   readonly #protocol: Protocol;
   readonly #gate: Gate;
   readonly #options: CommonOptions<Vocabulary>;
@@ -490,6 +492,7 @@ export class Member {
 
   /** The process cannot continue: the content of the disk is unknown, or the protocol has thrown. */
   #end(error: unknown): void {
+    this.hasFatalError = true;
     this.#gate.close();
     this.#stop();
     void this.lifecycle.close();

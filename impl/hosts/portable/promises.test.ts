@@ -212,6 +212,7 @@ test("A load that has worked twice and then fails stops the process, which may h
   elector.resign();
   await advance(6_000);
   expect(errors).toMatchObject([{ code: "disk-unreadable", isFatal: true }]);
+  expect(elector.isLive).toBe(false);
   expect(epochs).toHaveLength(1);
 });
 

@@ -54,6 +54,8 @@ export class StoreElector extends Closable implements FullParticipant<AbortSigna
   #holderId: ProcessId | null = null;
   /** The version in the last answer. */
   #version: string | undefined;
+  /** The time of that answer. */
+  #answeredAtMs = 0;
   /** The first versions that this process has seen, up to `versionsOfProof`. */
   readonly #firstVersions: Set<string> = new Set();
   /** Whether the holder was seen alive, by the rule of an observer. */
@@ -172,7 +174,15 @@ export class StoreElector extends Closable implements FullParticipant<AbortSigna
     return formatMetrics(this.#options.name, this.#options.label, this.#lifecycle.listMetrics());
   }
 
-  /** For a probe: `false` if this process takes no part, has stuck work, or has known no leader for too long. */
+  /** For a probe that restarts the process: `false` only if it has stuck work while the store answers. */
+  get isLive(): boolean {
+    this.#clock.catchUp();
+    // Work often waits for the same database as the election, and then a restart does not help.
+    const isStoreSilent = hostTime.steadyMs() - this.#answeredAtMs > this.#ms("tenure");
+    return !this.#lifecycle.isStuck || isStoreSilent;
+  }
+
+  /** For an alarm: `false` if this process takes no part, has stuck work, or has known no leader for too long. */
   get isHealthy(): boolean {
     this.#clock.catchUp();
     return this.#lifecycle.isHealthy;
@@ -286,7 +296,8 @@ export class StoreElector extends Closable implements FullParticipant<AbortSigna
   }
 
   #noteRecord(record: StoredRecord | null): void {
-    this.#sighting = noteRead(this.#sighting, record, hostTime.steadyMs(), this.#options.tickMs);
+    this.#answeredAtMs = hostTime.steadyMs();
+    this.#sighting = noteRead(this.#sighting, record, this.#answeredAtMs, this.#options.tickMs);
     if (record !== null && isRequestToResign(record)) return;
     if (this.#firstVersions.size < versionsOfProof) this.#firstVersions.add(record?.version ?? none);
   }

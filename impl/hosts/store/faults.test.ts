@@ -161,3 +161,18 @@ test("A store may have its own default tick, and warnings, which one process get
     [expect.objectContaining({ code: "store", message: "a risk", isFatal: false })],
   ]);
 });
+
+test("Stuck work calls for a restart only while the store answers", async () => {
+  const store = connect(new Memory());
+  const elector = await join(store);
+  void elector.lead(() => later(60 * tickMs));
+  await pass(2);
+  store.isCut = true;
+  await pass(30);
+  expect([elector.isHealthy, elector.isLive]).toEqual([false, true]);
+  store.isCut = false;
+  await pass(10);
+  expect(elector.isLive).toBe(false);
+  await pass(30);
+  expect(elector.isLive).toBe(true);
+});

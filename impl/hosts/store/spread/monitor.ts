@@ -44,6 +44,12 @@ export class Monitor {
     this.#look = look;
   }
 
+  /** Work often waits for the same database as the lease, and then a restart does not help. */
+  get isLive(): boolean {
+    const { member, runs } = this.#look().share;
+    return member === null || !runs.some(({ status }) => status === "stuck");
+  }
+
   get isHealthy(): boolean {
     const { stage, runs } = this.#look().share;
     const isLeftOut = this.#ticks - this.#memberAt >= vacancyTicks && !this.#takesPart();

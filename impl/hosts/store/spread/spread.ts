@@ -82,7 +82,12 @@ export class Spread<Key extends string | number = string> extends Closable {
     return this.#catchUp().monitor.metrics;
   }
 
-  /** For a probe: `false` if this process is closed, has stuck work, keeps renewing too late, or cannot take part. */
+  /** For a probe that restarts the process: `false` only if it has stuck work while it can renew its lease. */
+  get isLive(): boolean {
+    return this.#catchUp().monitor.isLive;
+  }
+
+  /** For an alarm: `false` if this process is closed, has stuck work, keeps renewing too late, or cannot take part. */
   get isHealthy(): boolean {
     return this.#catchUp().monitor.isHealthy;
   }

@@ -15,6 +15,7 @@ import { Memory } from "../stores/servers/memory.ts";
 
 export type Member = FullParticipant<AbortSignal> & {
   readonly metrics: string;
+  readonly isLive: boolean;
   readonly isHealthy: boolean;
   readonly isReady: boolean;
 };

@@ -276,6 +276,25 @@ describe.each(hosts)("an election $name", (host) => {
     },
   );
 
+  test("is live without a leader and after close, but not while its work is stuck", async () => {
+    await start();
+    election.setBroken(true);
+    await until(() => withCode("no-leader").length >= 3);
+    expect(election.members.map(({ isLive }) => isLive)).toEqual([true, true, true]);
+    election.setBroken(false);
+    await until(findLeader);
+    const leader = findLeader()!;
+    let end = (): void => {};
+    void leader.lead(() => new Promise<void>((resolve) => (end = resolve)));
+    leader.resign();
+    await until(() => withCode("work-stuck").length > 0);
+    expect(election.members.filter(({ isLive }) => !isLive)).toEqual([leader]);
+    end();
+    await until(() => leader.isLive);
+    await settle(leader.close());
+    expect(leader.isLive).toBe(true);
+  });
+
   test("is ready only while it knows a leader, and healthy before that", async () => {
     const first = await start();
     await until(() => election.members.every(({ isReady }) => isReady));

@@ -3,7 +3,7 @@ import { AsyncLocalStorage } from "node:async_hooks";
 import { createHash } from "node:crypto";
 import { describe, expect, test } from "vitest";
 import { joinMetrics, type SpreadOptions, spread } from "../../index.ts";
-import { Fleet, listKeys, sleep, tickMs, whenAborted } from "./fleet.ts";
+import { deliverSoon, Fleet, listKeys, sleep, tickMs, whenAborted } from "./fleet.ts";
 import { Shelf } from "./shelf.ts";
 
 const keys = listKeys(64);
@@ -139,6 +139,19 @@ describe("Work", () => {
     expect(fleet.shares).toEqual([0, 1]);
     await fleet.pass(40);
     expect([fleet.shares, stuck.shards.isHealthy]).toEqual([[1, 0], true]);
+  });
+
+  story("that is stuck calls for a restart only while the store answers", async (fleet) => {
+    const peer = await fleet.join(1, { keys }, () => sleep(100 * tickMs));
+    await fleet.settle();
+    peer.deliver = () => Promise.reject(new Error("down"));
+    await fleet.pass(30);
+    expect([fleet.codes.includes("work-stuck"), peer.shards.isLive]).toEqual([true, true]);
+    peer.deliver = deliverSoon;
+    await fleet.pass(30);
+    expect(peer.shards.isLive).toBe(false);
+    await fleet.pass(40);
+    expect(peer.shards.isLive).toBe(true);
   });
 
   story("may close its own process, and then nothing is left", async (fleet) => {
