@@ -22,6 +22,11 @@ export interface StoreElectorOptions extends WarningOptions {
    */
   readonly tickMs?: number;
   /**
+   * In place of `tickMs`: how long the others wait for a silent leader, in milliseconds from 60 to 3,600,000.
+   * A tick is then a sixth of it, rounded up. 10,000 suits most services.
+   */
+  readonly leaseMs?: number;
+  /**
    * How long the work in `lead` may take to stop after its signal has aborted, in milliseconds:
    * 6 ticks by default. `resign` and `close` keep the lead for this long.
    */
@@ -68,6 +73,7 @@ const observerKinds: Readonly<Record<keyof StoreObserverOptions, Kind>> = {
   store: "object",
   name: "string",
   tickMs: "number",
+  leaseMs: "number",
   onError: "function",
   onWarning: "function",
 };
@@ -91,14 +97,15 @@ export function checkedOptions(
   given: StoreElectorOptions,
   of: "createStoreElector" | "createStoreObserver" | "runOnce" | "readLastRun" | "askToResign" | "spread",
   locate: (name: string) => string = String,
-): Required<Omit<StoreElectorOptions, "firstEpoch">> & Pick<StoreElectorOptions, "firstEpoch"> {
+): Required<Omit<StoreElectorOptions, "firstEpoch" | "leaseMs">> & Pick<StoreElectorOptions, "firstEpoch"> {
   const fail = (what: string): HostError => new HostError("option", `${of}: ${what}`);
   const options = readOptions(
     given,
     of === "createStoreElector" || of === "spread" ? kinds : observerKinds,
     describeCaller(of),
   );
-  const { store, name, tickMs = store?.defaultTickMs ?? 350, label = hostname(), firstEpoch } = options;
+  const { store, name, label = hostname(), firstEpoch } = options;
+  const tickMs = readTick(options, fail) ?? store?.defaultTickMs ?? (of === "runOnce" ? 1_000 : 350);
   const { report, warn } = errorsOf(options);
   if (typeof store?.read !== "function" || typeof store.write !== "function") {
     throw fail("store has no functions read and write\nGive postgres(pool), redis(client) or another store.");
@@ -137,4 +144,14 @@ export function checkedOptions(
     onWarning: warn,
     ...(firstEpoch === undefined ? {} : { firstEpoch }),
   };
+}
+
+/** The tick that the options ask for, if any. A lease has 6 ticks. */
+function readTick({ tickMs, leaseMs }: StoreElectorOptions, fail: (what: string) => HostError): number | undefined {
+  if (leaseMs === undefined) return tickMs;
+  if (tickMs !== undefined) throw fail("both leaseMs and tickMs are set\nGive only one of them: a lease has 6 ticks.");
+  if (!(leaseMs >= 60 && leaseMs <= 3_600_000)) {
+    throw fail(`leaseMs is ${leaseMs}\nGive milliseconds from 60 to 3600000, such as 10000 for 10 seconds.`);
+  }
+  return Math.ceil(leaseMs / 6);
 }

@@ -62,6 +62,8 @@ export interface RunOnceOptions extends WarningOptions {
    * has ended more than 5 minutes ago.
    */
   readonly tickMs?: number;
+  /** In place of `tickMs`: the length of 6 ticks, in milliseconds from 60 to 3,600,000. */
+  readonly leaseMs?: number;
   /**
    * Ends the wait of this call, or aborts the signal of its work.
    *
@@ -88,6 +90,7 @@ const kinds = {
   toleranceMs: "number",
   repair: "risk",
   tickMs: "number",
+  leaseMs: "number",
   signal: "object",
   onError: "function",
   onWarning: "function",
@@ -128,7 +131,7 @@ const fail = (what: string): HostError => new HostError("option", `runOnce: ${wh
 export function checkOnceOptions(given: RunOnceOptions, work: unknown): OnceSettings {
   const options = readOptions(given, kinds, describeCaller("runOnce"));
   const { at, everyMs, takeOver = false, maxRunMs, graceMs, toleranceMs, repair = false, signal, ...common } = options;
-  const checked = checkedOptions({ tickMs: common.store?.defaultTickMs ?? 1_000, ...common }, "runOnce", locateJob);
+  const checked = checkedOptions(common, "runOnce", locateJob);
   if (everyMs !== undefined && !(everyMs >= 10 && everyMs <= 3_660 * dayMs)) {
     throw fail(`everyMs is ${everyMs}\nGive the interval of the job in milliseconds, from 10 to ten years.`);
   }

@@ -24,6 +24,8 @@ export interface SpreadOptions<Key extends string | number = string> extends War
    * the `defaultTickMs` of the store. A process that cannot write for 4 ticks stops all its work.
    */
   readonly tickMs?: number;
+  /** In place of `tickMs`: the length of 6 ticks, in milliseconds from 60 to 3,600,000. */
+  readonly leaseMs?: number;
   /** How long a move waits for work whose signal has aborted, in milliseconds: 6 ticks by default. */
   readonly graceMs?: number;
   /** The name of this process in its metrics and in the store. The name of the machine by default. */
@@ -45,6 +47,7 @@ const kinds: Readonly<Record<keyof SpreadOptions, Kind>> = {
   keys: "unknown",
   mayLead: "switch",
   tickMs: "number",
+  leaseMs: "number",
   graceMs: "number",
   label: "string",
   firstEpoch: "number",
