@@ -127,7 +127,7 @@ export class Monitor {
   }
 
   reportStuck(runs: readonly Run[]): void {
-    const cause = `the work on ${describeKeys(runs.map(({ key }) => key))} still runs ${this.#settings.graceMs} ms after its signal aborted: another process may take over now. This process does not start that work again until it has ended`;
+    const cause = `the work on ${describeKeys(runs.map(({ key }) => key))} still runs at least ${this.#settings.graceMs} ms after its signal aborted: another process may take over now. This process does not start that work again until it has ended`;
     this.report(new HostError("work-stuck", `${cause}\nLet the work stop when its signal aborts; or raise graceMs.`));
   }
 

@@ -26,7 +26,10 @@ export interface SpreadOptions<Key extends string | number = string> extends War
   readonly tickMs?: number;
   /** In place of `tickMs`: the length of 6 ticks, in milliseconds from 60 to 3,600,000. */
   readonly leaseMs?: number;
-  /** How long a move waits for work whose signal has aborted, in milliseconds: 6 ticks by default. */
+  /**
+   * How long a move waits for work whose signal has aborted, in milliseconds: 6 ticks by default. Without this option,
+   * a move that only evens the shares waits for at least a minute.
+   */
   readonly graceMs?: number;
   /** The name of this process in its metrics and in the store. The name of the machine by default. */
   readonly label?: string;
@@ -39,7 +42,13 @@ export interface SpreadOptions<Key extends string | number = string> extends War
   readonly onError?: (error: unknown) => void;
 }
 
-export type Settings = ReturnType<typeof checkedOptions>;
+export type Settings = ReturnType<typeof checkedOptions> & {
+  /** How long a move that only evens the shares waits for the work, in milliseconds. */
+  readonly moveMs: number;
+};
+
+/** Such a move is not urgent, and during a backlog the work can wait long for a connection of its pool. */
+const usualMoveMs = 60_000;
 
 const kinds: Readonly<Record<keyof SpreadOptions, Kind>> = {
   store: "object",
@@ -70,7 +79,7 @@ export function checkSpreadOptions(given: SpreadOptions<string | number>, work: 
   if (typeof work !== "function") throw fail("the work is no function\nGive it as the second argument.");
   if (types.isGeneratorFunction(work))
     throw fail("the work is a generator, which would never run\nGive an async function.");
-  return settings;
+  return { ...settings, moveMs: common.graceMs ?? Math.max(settings.graceMs, usualMoveMs) };
 }
 
 /**

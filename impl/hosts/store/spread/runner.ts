@@ -64,7 +64,7 @@ export class SpreadRunner {
   #hasLeft: () => void = () => {};
 
   constructor(settings: Settings, program: Program) {
-    const { store, name, label, tickMs, graceMs, firstEpoch, onWarning } = settings;
+    const { store, name, label, tickMs, graceMs, moveMs, firstEpoch, onWarning } = settings;
     const { clock } = this;
     this.#tickMs = tickMs;
     this.#program = program;
@@ -108,7 +108,7 @@ export class SpreadRunner {
       late: () => this.#records.reportSlowness(),
     });
     this.workers = new Workers({
-      ...{ clock, graceMs, onError },
+      ...{ clock, graceMs, moveMs, onError },
       work: program.work,
       tell: (outcome, keys) => this.feed({ type: "work", outcome, keys }),
     });
@@ -138,6 +138,7 @@ export class SpreadRunner {
     this.#isCarryingOut = true;
     while (this.#effects.length > 0) this.#carryOut(this.#effects.shift()!);
     this.#isCarryingOut = false;
+    if (this.#share.stage === "closing") this.workers.hurry();
     void this.#reports.publish();
   }
 

@@ -25,12 +25,15 @@ interface Call {
   readonly controller: AbortController;
   readonly begunMs: number;
   hasEnded: boolean;
+  /** When the work counts as stuck, once its signal has aborted. */
+  overdueAtMs?: number;
   cancelTimer(): void;
 }
 
 interface Setup {
   readonly clock: Clock;
   readonly graceMs: number;
+  readonly moveMs: number;
   work(key: string, reign: ReignWithEpoch<AbortSignal>): unknown;
   tell(outcome: Outcome, keys: readonly string[]): void;
   onError(error: unknown): void;
@@ -91,11 +94,16 @@ export class Workers {
     for (const call of runs.map(({ key }) => this.#calls.get(key)!)) {
       if (hostTime.steadyMs() - call.begunMs >= steadyMs) this.#failures.delete(call.key);
       if (this.#unstarted.delete(call)) this.#end(call, "returned");
-      if (!call.hasEnded) call.cancelTimer = hostTime.wait(this.#setup.graceMs, () => this.#note("overdue", call));
+      this.#limit(call, reason === "replaced" ? this.#setup.moveMs : this.#setup.graceMs);
       if (call.reign === null) continue;
       call.reign = null;
       call.controller.abort(error);
     }
+  }
+
+  /** The process closes, so the moves that have begun wait for at most `graceMs` more. */
+  hurry(): void {
+    for (const call of this.#calls.values()) if (call.overdueAtMs !== undefined) this.#limit(call, this.#setup.graceMs);
   }
 
   rest(runs: readonly Run[]): void {
@@ -118,6 +126,15 @@ export class Workers {
     this.#isClosed = true;
     this.#cancelTurn?.();
     for (const call of this.#calls.values()) call.cancelTimer();
+  }
+
+  /** Lets work count as stuck after this time, unless it has an earlier limit. */
+  #limit(call: Call, ms: number): void {
+    const atMs = hostTime.steadyMs() + ms;
+    if (call.hasEnded || atMs >= (call.overdueAtMs ?? Number.POSITIVE_INFINITY)) return;
+    call.cancelTimer();
+    call.overdueAtMs = atMs;
+    call.cancelTimer = hostTime.wait(ms, () => this.#note("overdue", call));
   }
 
   async #run(call: Call): Promise<void> {

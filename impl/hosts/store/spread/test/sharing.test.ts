@@ -90,6 +90,31 @@ describe("Work", () => {
     expect([fleet.shares, isClosed, fleet.overlaps]).toEqual([[64], true, 0]);
   });
 
+  test.each([
+    [{}, 60_000],
+    [{ graceMs: 5_000 }, 5_000],
+  ])("with %j may take %d ms to stop for a process that joins", (options, limitMs) =>
+    Fleet.run(async (fleet) => {
+      const owner = await fleet.join(1, { keys, ...options }, () => new Promise(() => {}));
+      await fleet.settle();
+      await fleet.join(1, { keys });
+      await fleet.pass(limitMs / tickMs);
+      expect([fleet.shares, fleet.codes, owner.shards.isHealthy]).toEqual([[32, 0], [], true]);
+      await fleet.pass(8);
+      expect([fleet.shares, fleet.codes]).toEqual([[32, 32], ["work-stuck"]]);
+    }),
+  );
+
+  story("that is stopping for a join holds up close only for graceMs", async (fleet) => {
+    const owner = await fleet.join(1, { keys }, () => new Promise(() => {}));
+    await fleet.settle();
+    await fleet.join(1, { keys });
+    await fleet.pass(10);
+    void fleet.close(owner);
+    await fleet.pass(9);
+    expect(fleet.shares).toEqual([64]);
+  });
+
   story("starts a few keys in each turn of the event loop, so that renewals get their turn", async (fleet) => {
     const counts = new Set<number>();
     await fleet.join(1, { keys }, () => setImmediate(() => counts.add(fleet.starts.length)));
