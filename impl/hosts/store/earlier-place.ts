@@ -5,9 +5,12 @@
  * Until the new place has a record, the record in the earlier place stands for it: a process waits until that has not
  * changed for two leases, and continues with its epoch. An old process needs only one lease to take it. The earlier
  * place is never written, since it may belong to another program.
+ *
+ * Each look there takes a new connection. So if it has no record, the next look comes only before the first write.
  */
 import { HostError } from "../portable/error.ts";
 import { isJob } from "./once/job-record.ts";
+import { belongsToSpread, isRootOfSpread } from "./spread/names.ts";
 import type { Store, StoredRecord } from "./store.ts";
 
 /** The place in which the second release kept its records. */
@@ -29,6 +32,8 @@ export function respectEarlierPlace(store: Store, place: EarlierPlace): Store {
   const moved = new Set<string>();
   /** The first version of each record in the earlier place. */
   const first = new Map<string, string>();
+  /** The elections that had no record in either place, and whether a read has relied on that since. */
+  const missing = new Map<string, "just seen" | "assumed">();
   const warnings: Error[] = [];
   let hasWarned = false;
 
@@ -37,8 +42,8 @@ export function respectEarlierPlace(store: Store, place: EarlierPlace): Store {
     earlier?.retain?.();
     try {
       const record = (await earlier?.read(election, signal)) ?? null;
-      // That release had no jobs, so this is the job of another program or tenant.
-      return record === null || isJob(election, record) ? null : record;
+      // That release had neither jobs nor spreads, so these belong to another program or tenant.
+      return record === null || isJob(election, record) || isRootOfSpread(election, record) ? null : record;
     } catch (error) {
       if (error instanceof HostError && (error.code === "record" || place.isUnused(error))) return null;
       throw error;
@@ -51,8 +56,16 @@ export function respectEarlierPlace(store: Store, place: EarlierPlace): Store {
     const own = await store.read(election, signal);
     for (const warning of store.warnings ?? []) if (!warnings.includes(warning)) warnings.push(warning);
     if (own !== null) moved.add(election);
-    const record = moved.has(election) ? null : await readEarlier(election, signal);
-    if (record === null) return own;
+    if (moved.has(election) || belongsToSpread(election)) {
+      missing.delete(election);
+      return own;
+    }
+    const isAssumed = missing.has(election);
+    const record = isAssumed ? null : await readEarlier(election, signal);
+    if (record === null) {
+      missing.set(election, isAssumed ? "assumed" : "just seen");
+      return null;
+    }
     const { epoch, holder, leaseMs, version } = record;
     if (!first.has(election)) first.set(election, version);
     if (first.get(election) !== version && !hasWarned) {
@@ -65,8 +78,10 @@ export function respectEarlierPlace(store: Store, place: EarlierPlace): Store {
   }
 
   async function write(...[election, record, over, signal]: Parameters<Store["write"]>): Promise<string | null> {
-    if (over?.startsWith(mark) !== true) return store.write(election, record, over, signal);
+    const needsLook = over === null ? missing.get(election) === "assumed" : over.startsWith(mark);
+    if (!needsLook) return store.write(election, record, over, signal);
     const now = await readEarlier(election, signal);
+    missing.delete(election);
     if (now !== null && mark + now.version !== over) return null;
     return store.write(election, record, null, signal);
   }

@@ -4,6 +4,7 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { createStoreElector, type PostgresPool, postgres, postgresTable, runOnce } from "../../store/index.ts";
 import { upgradeTo } from "./earlier-place.ts";
 import { Election, later, type Member, until } from "./election.ts";
+import { expectRest } from "./rest.ts";
 import { askPostgres, openPool } from "./servers/kinds/postgres.ts";
 import { client, missingPostgres } from "./servers/kinds.ts";
 import { startProxy } from "./servers/proxy.ts";
@@ -155,6 +156,14 @@ describe.skipIf(why !== null)(`PostgreSQL${why === null ? "" : `: passed over, s
         const schemas =
           "select string_agg(schemaname, '' order by schemaname) from pg_tables where tablename = 'hooked'";
         expect(await sql(schemas)).toBe("abcd");
+      }));
+
+    test("a pool with a hook opens no connections at rest", () =>
+      Election.run(async (election) => {
+        const proxy = await startProxy(server.port);
+        election.defer(proxy.close);
+        const pool = await open(election, { port: proxy.port, onConnect() {} });
+        await expectRest(election, postgres(pool), proxy, 500);
       }));
 
     test("a pool with a hook waits for the leader of a release that ignored it", () =>

@@ -8,6 +8,7 @@ import { inspect } from "node:util";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { askToResign, checkStore, runOnce, type Spread, type Store, spread } from "../../store/index.ts";
 import { Election, later, type Member, until } from "./election.ts";
+import { expectRest } from "./rest.ts";
 import type { OpenStore } from "./servers/kind.ts";
 import { type StoreKind, storeKinds, testDirectory } from "./servers/kinds.ts";
 import { startProxy, type TestProxy } from "./servers/proxy.ts";
@@ -130,6 +131,12 @@ function describeStore(kind: StoreKind): void {
         await both[0]!.close();
         await reach("0,120");
         expect(doubled).toEqual([]);
+      });
+
+      rule("opens no connections at rest", hasServer, async (election) => {
+        const proxy = await makeProxy(election);
+        const store = await open(election, proxy.port);
+        await expectRest(election, store, proxy, calm.tickMs);
       });
 
       rule("keeps its reign if one connection falls silent", hasServer, async (election) => {
