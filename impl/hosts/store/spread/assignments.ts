@@ -32,7 +32,7 @@ export class Assignments {
     if (assignment === undefined) return this.#records.reportForeign(root);
     const isLost = assignment.epoch < this.last.epoch;
     this.#note(document, assignment);
-    if (!isLost) return { assignment, version: document.version, firstEpoch: this.#findFirstEpoch() };
+    if (!isLost) return { assignment, version: document.version, firstEpoch: this.#findFirstEpoch(), name: root };
     const cause = `the record ${JSON.stringify(root)} is gone or has gone back, so this process stops its work for a lease. A process that has not seen the record may start too early`;
     const remedy =
       "Do not delete or restore it while processes run, and let the store keep each write that it confirms.";

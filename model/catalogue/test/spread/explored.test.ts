@@ -39,6 +39,14 @@ const settings = {
     isCoarse: true,
     areNew: true,
   },
+  "odd key": {
+    keys: ["a", "a"],
+    settled: 1,
+    kinds: ["crashes", "pauses"],
+    faults: 1,
+    isCoarse: true,
+    prefersLast: true,
+  },
   "bad work": { keys: ["a", "a"], settled: 2, kinds: ["pauses", "throws", "hangs"], faults: 2, isCoarse: true },
 } as const satisfies Record<string, Setting>;
 type Name = keyof typeof settings | "seat";
@@ -49,9 +57,9 @@ function prepare(name: Name, used: typeof reducers): { readonly model: Model; re
   return { model: anyModel(model), scenario: { ...calmScenario, nodes: 1, timing: "asynchronous", requests } };
 }
 
-function describeSetting({ keys, settled, kinds, faults, isCoarse, areNew }: Setting): string {
+function describeSetting({ keys, settled, kinds, faults, isCoarse, areNew, prefersLast }: Setting): string {
   const faulty = faults === 0 ? "none" : `${faults} of: ${kinds.join(", ")}`;
-  return `| ${keys.join(", ")} | ${keys.length - settled}${areNew ? ", new" : ""} | ${faulty} | ${isCoarse ? "coarse" : "fine"} |`;
+  return `| ${keys.join(", ")} | ${keys.length - settled}${areNew ? ", new" : ""}${prefersLast ? ", preferred" : ""} | ${faulty} | ${isCoarse ? "coarse" : "fine"} |`;
 }
 
 describe("every claim holds and has its witness, in as many states as the page says", { tags: "long" }, () => {
@@ -139,15 +147,15 @@ const mistakes: readonly (readonly [
   ["a key starts after it was dropped", "changes", "a process owns", "share", " && accepted.has(key)", ""],
   ["a key starts beside its stuck work", "bad work", "a process owns", "share", 'stopping: "stuck"', "stopping: null"],
   ["nothing is revoked", "join", "eventually", "assign", "entry.owner !== seat", "false"],
-  ["shares may differ by two", "join", "eventually", "balance", "receiver.keys.length < 2", "receiver.keys.length < 3"],
+  ["shares may differ by two", "join", "eventually", "balance", "weigh(receiver) <= 1", "weigh(receiver) <= 3"],
   ["a dead coordinator is not noticed", "join", "eventually", "round", ' && seen.age === "fresh"', ""],
   [
     "keys move without end",
     "bad work",
     "eventually",
     "balance",
-    "home !== null && group.includes(home)) add(loads.get(home)!",
-    "home !== null && group.includes(home)) add(loads.get(entries[0]!.owner === home ? group.find((seat) => seat !== home) ?? home : home)!",
+    "deal(entries, takers, name)",
+    'deal(entries, takers, entries[0]?.owner === 0 ? "orders" : name)',
   ],
 ];
 

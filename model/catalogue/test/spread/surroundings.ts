@@ -83,16 +83,20 @@ export interface Setting {
   readonly isCoarse?: true;
   /** Whether processes count as new for some time. */
   readonly areNew?: true;
+  /** Whether the name gives odd keys to the last seats, and not to the first. */
+  readonly prefersLast?: true;
 }
 
 /** Changes a copy of the state by one step of one process. */
 class Turn {
   readonly #reducers: Reducers;
   readonly #at: number;
+  readonly #name: string;
   readonly whole: Whole;
   readonly own: Process;
 
-  constructor(reducers: Reducers, whole: Whole, at: number) {
+  constructor(reducers: Reducers, whole: Whole, at: number, name: string) {
+    this.#name = name;
     this.#reducers = reducers;
     this.#at = at;
     const processes = whole.processes.map((each) => ({
@@ -236,7 +240,10 @@ class Turn {
     const version = `${whole.assignment.epoch}`;
     switch (flight.type) {
       case "read":
-        own.flight = { type: "assignment", basis: { assignment: whole.assignment, version, firstEpoch: 1 } };
+        own.flight = {
+          type: "assignment",
+          basis: { assignment: whole.assignment, version, firstEpoch: 1, name: this.#name },
+        };
         return null;
       case "assignment":
         return isAnswered ? flight : { type: "end", hasFailed: true };
@@ -327,7 +334,7 @@ export function surround(
     `${at} ${name}`,
     (whole) => {
       if (!isPossible(whole.processes[at]!)) return whole;
-      const turn = new Turn(reducers, whole, at);
+      const turn = new Turn(reducers, whole, at, setting.prefersLast ? "orders" : "queues");
       change(turn);
       return turn.whole;
     },

@@ -32,8 +32,10 @@ export function assign(
   members: readonly Member[],
   reports: readonly Report[],
   firstEpoch: number,
+  name: string,
 ): Assignment {
   const inputs = [
+    [name],
     members.map(({ seat, lease }) => `${seat} ${lease}`),
     ...reports.flatMap(({ lease, seen, isNew, keys, held, refused }) => [
       [`${seen} ${isNew} ${lease}`],
@@ -44,7 +46,7 @@ export function assign(
   ];
   const known = settled.get(before);
   if (known?.length === inputs.length && known.every((list, at) => areEqual(list, inputs[at]!))) return before;
-  const after = computeNext(before, members, reports, firstEpoch);
+  const after = computeNext(before, members, reports, firstEpoch, name);
   if (after === before) settled.set(before, inputs);
   return after;
 }
@@ -54,6 +56,7 @@ function computeNext(
   members: readonly Member[],
   reports: readonly Report[],
   firstEpoch: number,
+  name: string,
 ): Assignment {
   const standings: Standings = new Map(members.map((member) => [member.seat, findStanding(member, reports)]));
   const leases = new Set(members.map(({ lease }) => lease));
@@ -67,6 +70,7 @@ function computeNext(
   const homes = balance(
     all.filter((entry) => !isFrozen(entry)),
     preferEstablished(all, takers, standings),
+    name,
   );
   const epoch = Math.max(before.epoch + 1, firstEpoch, ...reports.map(({ seen }) => seen + 1));
   const entries = all

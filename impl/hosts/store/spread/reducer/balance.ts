@@ -1,10 +1,14 @@
 /**
  * Makes the shares as even as the processes' lists of keys allow, and leaves the other keys where they are.
  *
- * A share gives a key to one that is at least two keys smaller. If the smaller one accepts none of its keys, the
- * shares between them each pass a key on. Every such step lowers the sum of the squares of the shares. So the steps
- * come to an end, and balancing the result again changes nothing.
+ * The weight of a share is its number of keys, plus a fraction that depends on its seat and on the name of the spread.
+ * So spreads with different names give their odd keys to different processes.
+ *
+ * A share gives a key to one that is lighter by more than 1. If the lighter one accepts none of its keys, the shares
+ * between them each pass a key on. Every such step lowers the sum of the squares of the weights. So the steps come to
+ * an end, and balancing the result again changes nothing.
  */
+import { checksum } from "../../../checksum.ts";
 import { type Entry, mostSeats } from "./vocabulary.ts";
 
 /** The seats that accept a key. Keys with the same seats share one array. */
@@ -12,6 +16,8 @@ export type Takers = readonly number[];
 
 interface Load {
   readonly seat: number;
+  /** From 0 to below 1. It decides between shares of the same size. */
+  readonly fraction: number;
   /** The last key that a receiver accepts moves first. */
   readonly keys: (readonly [string, Takers])[];
   /** For each seat, how many of these keys it accepts. So the search for a receiver does not go through the keys. */
@@ -49,8 +55,12 @@ export function areEqual(a: readonly string[], b: readonly string[]): boolean {
 }
 
 /** The home of each key that has a taker. */
-export function balance(entries: readonly Entry[], takers: ReadonlyMap<string, Takers>): Map<string, number> {
-  const loads = deal(entries, takers);
+export function balance(
+  entries: readonly Entry[],
+  takers: ReadonlyMap<string, Takers>,
+  name: string,
+): Map<string, number> {
+  const loads = deal(entries, takers, name);
   let open: readonly Load[] = [...loads.values()];
   while (open.length > 0) open = shrinkLargest(open);
   const homes = new Map<string, number>();
@@ -59,11 +69,10 @@ export function balance(entries: readonly Entry[], takers: ReadonlyMap<string, T
 }
 
 /** Keys keep their homes. The others go to the smallest share, those with the fewest takers first. */
-function deal(entries: readonly Entry[], takers: ReadonlyMap<string, Takers>): ReadonlyMap<number, Load> {
+function deal(entries: readonly Entry[], takers: ReadonlyMap<string, Takers>, name: string): ReadonlyMap<number, Load> {
   const loads = new Map<number, Load>();
   for (const group of new Set(takers.values())) {
-    for (const seat of group)
-      if (!loads.has(seat)) loads.set(seat, { seat, keys: [], offers: Array(mostSeats).fill(0) });
+    for (const seat of group) if (!loads.has(seat)) loads.set(seat, createLoad(seat, name));
   }
   const homeless: (readonly [string, Takers])[] = [];
   // A key that is not at work in its home is the cheapest to move.
@@ -86,10 +95,10 @@ function deal(entries: readonly Entry[], takers: ReadonlyMap<string, Takers>): R
  * @returns the shares that may still change
  */
 function shrinkLargest(open: readonly Load[]): readonly Load[] {
-  const largest = open.reduce((a, b) => (b.keys.length > a.keys.length ? b : a));
+  const largest = open.reduce((a, b) => (weigh(b) > weigh(a) ? b : a));
   const givers = findGivers(largest, open);
   let receiver = findSmallest([...givers.keys()]);
-  if (largest.keys.length - receiver.keys.length < 2) return open.filter((load) => !givers.has(load));
+  if (weigh(largest) - weigh(receiver) <= 1) return open.filter((load) => !givers.has(load));
   while (receiver !== largest) {
     const giver = givers.get(receiver)!;
     give(giver, receiver);
@@ -110,8 +119,18 @@ function findGivers(first: Load, open: readonly Load[]): ReadonlyMap<Load, Load>
   return givers;
 }
 
+function createLoad(seat: number, name: string): Load {
+  // With 32 bits, all sums and differences of weights are exact.
+  const fraction = Number.parseInt(checksum(`${seat} ${name}`).slice(0, 8), 16) / 2 ** 32;
+  return { seat, fraction, keys: [], offers: Array(mostSeats).fill(0) };
+}
+
+function weigh({ keys, fraction }: Load): number {
+  return keys.length + fraction;
+}
+
 function findSmallest(loads: readonly Load[]): Load {
-  return loads.reduce((a, b) => (b.keys.length < a.keys.length ? b : a));
+  return loads.reduce((a, b) => (weigh(b) < weigh(a) ? b : a));
 }
 
 function give(giver: Load, receiver: Load): void {

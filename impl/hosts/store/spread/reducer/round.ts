@@ -17,6 +17,8 @@ export interface Basis {
   readonly assignment: Assignment;
   readonly version: string | null;
   readonly firstEpoch: number;
+  /** The name of its record, which decides between equal shares. */
+  readonly name: string;
 }
 
 export type Round =
@@ -109,7 +111,7 @@ function decide(share: Share, basis: Basis, seats: readonly SeenSeat[]): RoundSt
 }
 
 function coordinate(basis: Basis, members: readonly Member[], reports: readonly Report[]): RoundStep {
-  const assignment = assign(basis.assignment, members, reports, basis.firstEpoch);
+  const assignment = assign(basis.assignment, members, reports, basis.firstEpoch, basis.name);
   if (assignment === basis.assignment) return [noRound];
   return [{ phase: "writing" }, { type: "write", assignment, over: basis.version }];
 }

@@ -14,10 +14,11 @@ describe("Shares", () => {
   story("differ by at most one, and a process that joins or leaves moves only its own", async (fleet) => {
     for (const size of [1, 2, 3, 4, 5]) {
       await fleet.join(1, { keys });
-      expect((await fleet.settle()).moves).toBe(Math.floor(64 / size));
+      expect((await fleet.settle()).moves).toBe(fleet.shares.at(-1));
+      expect(Math.min(...fleet.shares)).toBe(Math.floor(64 / size));
     }
-    expect(fleet.shares).toEqual([13, 13, 13, 13, 12]);
-    void fleet.close(fleet.peers[0]!);
+    expect(fleet.shares.sort()).toEqual([12, 13, 13, 13, 13]);
+    void fleet.close(fleet.peers[fleet.shares.indexOf(13)]!);
     const { moves, ticks } = await fleet.settle();
     expect([moves, fleet.shares, fleet.codes]).toEqual([13, [16, 16, 16, 16], []]);
     expect(ticks).toBeLessThan(2.2);
