@@ -56,7 +56,7 @@ test.skipIf(isPassedOver)(
     const first = await reachLeader(findOther(0));
     const follower = findOther(first.port);
     expect(await reachLeader(follower)).toEqual(first);
-    expect(await post(follower, { "x-for-leader": "1" })).toBe("503 the leader has changed");
+    expect(await post(follower, { "x-for-leader": "1" })).toBe("421 this process does not lead");
 
     children.get(first.port)!.kill("SIGSTOP");
     await sleep(100);
@@ -66,7 +66,11 @@ test.skipIf(isPassedOver)(
     children.get(first.port)!.kill("SIGCONT");
     expect((await missed).epoch).toBeGreaterThan(first.epoch);
 
-    expect(await end(second.port, "SIGTERM")).toEqual([0, null]);
+    const others = [...children.keys()].filter((port) => port !== second.port);
+    const answers = others.map((port) => post(port));
+    const traffic = setInterval(() => answers.push(...others.map((port) => post(port))), 20);
+    expect(await end(second.port, "SIGTERM").finally(() => clearInterval(traffic))).toEqual([0, null]);
+    expect((await Promise.all(answers)).filter((each) => !each.startsWith("200 "))).toEqual([]);
     const third = await reachLeader(first.port);
     expect(third.epoch).toBeGreaterThan(second.epoch);
 
