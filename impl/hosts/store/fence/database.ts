@@ -1,5 +1,6 @@
 /** What a fence needs from a pool, and what the transactions of all clients share. */
 import { HostError } from "../../portable/error.ts";
+import { warn } from "../../warnings.ts";
 import type { FenceRow, RowPlace, Run } from "./row.ts";
 
 /** Gets the client for the user's work, and a function for our own statements in the same transaction. */
@@ -38,6 +39,15 @@ export function describeLateStatement(): HostError {
   return new HostError("transaction", `a statement was refused, since its transaction has ended\n${remedy}`);
 }
 
+/** Warns that `protect` checks the fence, but cannot refuse statements that come after the end of the transaction. */
+export function warnOfUnguarded(): void {
+  const cause =
+    "fence.protect cannot guard the connection of this transaction, so a statement that comes after its end would be committed outside of the fence";
+  const remedy =
+    "Give raiseFence the very pool of your query builder. To let the server refuse stray writes, make that pool read-only, and set readOnlyPool.";
+  warn(undefined, new HostError("transaction", `${cause}\n${remedy}`));
+}
+
 /** The methods with which `pg` and `mysql2` send statements. */
 const senders: readonly PropertyKey[] = ["query", "execute", "prepare"];
 
@@ -68,12 +78,12 @@ export interface Connection {
 /** Begins a transaction with these statements, and ends it. `discard` is called if it may still be open. */
 export async function transactOn<Value>(
   connection: Connection,
+  run: (statement: string) => Promise<unknown>,
   beginning: readonly string[],
   body: Body<Value>,
   discard: () => void,
 ): Promise<Value> {
   let isOver = false;
-  const run: Run = (statement) => connection.query(statement);
   try {
     for (const statement of beginning) await run(statement);
     const value = await body(
@@ -85,7 +95,7 @@ export async function transactOn<Value>(
     return value;
   } catch (error) {
     isOver = true;
-    await connection.query("rollback").catch(discard);
+    await run("rollback").catch(discard);
     throw error;
   }
 }

@@ -14,6 +14,8 @@ test.each([
   async ({ code, epochs, expected }) => {
     const row: FenceRow = {
       privilege: "",
+      forbidWrites: "",
+      allowWrites: async () => true,
       tryToRaise: async (epoch) => epoch,
       lock: async () => ({ epoch: epochs.shift()!, isHeld: async () => true, wasRolledBack: async () => true }),
     };
@@ -23,7 +25,11 @@ test.each([
       adopt: (run) => ({ run }),
     };
     const work = (): Promise<never> => Promise.reject(Object.assign(new Error("failed"), { code }));
-    await expect(createFence(database, row, "total", 1).transaction(work)).rejects.toMatchObject({ code: expected });
+    await expect(
+      createFence(database, row, { table: "fences", name: "total", create: true, isReadOnly: false }, 1).transaction(
+        work,
+      ),
+    ).rejects.toMatchObject({ code: expected });
   },
 );
 

@@ -4,8 +4,9 @@ import { type Kind, readOptions } from "../../known-options.ts";
 import { describeCaller, HostError } from "../../portable/error.ts";
 import { hostTime } from "../../portable/time.ts";
 import { codeOf } from "../adapter.ts";
-import type { Database } from "./database.ts";
-import { connectionEnded, type FenceRow, patienceMs, type RowLock, type Run } from "./row.ts";
+import type { Adopted, Database } from "./database.ts";
+import { connectionEnded, type FenceRow, patienceMs, type RowLock, type RowPlace, type Run } from "./row.ts";
+import { limitStatements, Silence } from "./time-limit.ts";
 
 /** The isolation level of a transaction. */
 export type Isolation = "read committed" | "repeatable read" | "serializable";
@@ -22,16 +23,18 @@ export interface Fence<Client> {
    *
    * @returns what `work` returns. A list of statements is awaited, and gives their results
    * @throws HostError `fenced` if the fence has another epoch; `commit-unknown` if the commit has got no answer;
-   * `transaction` if `work` has ended the transaction; or the error of `work` or of the client. Unless `work` has ended
-   * the transaction, only `commit-unknown` can mean that something was committed
+   * `transaction` if `work` has ended the transaction, or a statement of the fence has had no answer for 30 seconds; or
+   * the error of `work` or of the client. Unless `work` has ended the transaction,
+   * only `commit-unknown` can mean that something was committed
    */
   transaction<Value>(
     work: (client: Client) => Value | PromiseLike<Value>,
     options?: { readonly isolation?: Isolation },
   ): Promise<Value>;
   /**
-   * Protects a transaction of your own, such as one of Knex, Drizzle or Prisma. Call it inside that transaction, put
-   * all of the transaction's statements into `work`, and let an error roll the whole transaction back.
+   * Protects a transaction of your own, such as one of Knex, TypeORM or Prisma. Call it inside that transaction, put
+   * all of the transaction's statements into `work`, and let an error roll the whole transaction back. With
+   * `readOnlyPool`, this call makes the transaction writable.
    *
    * @param run - runs a statement in that transaction and returns the answer, as in `(statement) => trx.raw(statement)`
    * @returns what `work` returns. A list of statements is awaited, and gives their results
@@ -48,11 +51,48 @@ const isolations: readonly Isolation[] = ["read committed", "repeatable read", "
 const kinds: Readonly<Record<string, Kind>> = { isolation: "string" };
 
 /** The fence of a leader whose epoch is in the row. */
-export function createFence<Client>(database: Database, row: FenceRow, name: string, epoch: number): Fence<Client> {
-  async function lock(run: Run): Promise<RowLock> {
+export function createFence<Client>(database: Database, row: FenceRow, place: RowPlace, epoch: number): Fence<Client> {
+  const { name, isReadOnly } = place;
+
+  async function withLock<Value>(run: Run, use: (held: RowLock) => Promise<Value>): Promise<Value> {
     const held = await row.lock(run, epoch);
+    try {
+      return await use(held);
+    } finally {
+      held.forget?.();
+    }
+  }
+
+  function checkEpoch(held: RowLock): void {
     if (held.epoch !== epoch) throw describeRefusal(name, epoch, held.epoch);
-    return held;
+  }
+
+  /** Runs the work of `protect` under the lock. */
+  function runProtected<Value>(adopted: Adopted, work: () => Value | PromiseLike<Value>): Promise<Value> {
+    return withLock(adopted.run, async (held) => {
+      checkEpoch(held);
+      if (!(await held.isHeld("first"))) throw new HostError("transaction", noTransaction);
+      await adopted.prepare?.();
+      const value = await awaitList(await work());
+      if (adopted.hasEnded?.() || !(await held.isHeld("last"))) throw new HostError("transaction", endedEarly);
+      adopted.succeed?.();
+      return value;
+    });
+  }
+
+  /** The same over a read-only pool. A transaction stays writable only if it has passed the fence. */
+  async function runWritable<Value>(run: Run, work: () => Value | PromiseLike<Value>): Promise<Value> {
+    if (!(await row.allowWrites(run))) throw new HostError("transaction", noTransaction);
+    let hasPassed = false;
+    try {
+      return await runProtected(database.adopt(run), () => {
+        hasPassed = true;
+        return work();
+      });
+    } finally {
+      // This fails only in a transaction that can no longer commit.
+      if (!hasPassed) await run(row.forbidWrites).then(undefined, () => {});
+    }
   }
 
   /**
@@ -60,8 +100,8 @@ export function createFence<Client>(database: Database, row: FenceRow, name: str
    * serialize. The client's error does not show that cause, so this looks at the fence.
    */
   async function explain(error: unknown): Promise<unknown> {
-    if (error instanceof HostError && error.code === "fenced") return error;
-    const readEpoch = async (_client: object, run: Run): Promise<number | null> => (await row.lock(run, epoch)).epoch;
+    if (error instanceof Silence || (error instanceof HostError && error.code === "fenced")) return error;
+    const readEpoch = (_client: object, run: Run): Promise<number | null> => withLock(run, async (held) => held.epoch);
     const read = (): Promise<number | null> => askTwice(() => database.transact("read committed", readEpoch), epoch);
     let stored = await read();
     // A later leader first ends the connection, and then raises the fence. The read may have come between the two.
@@ -82,18 +122,22 @@ export function createFence<Client>(database: Database, row: FenceRow, name: str
       let committing: RowLock | undefined;
       let hasEndedEarly = false;
       try {
-        return await database.transact(isolation, async (client, run) => {
-          const held = await lock(run);
-          const value = await awaitList(await work(client as Client));
-          hasEndedEarly = !(await held.isHeld("last"));
-          if (hasEndedEarly) throw new HostError("transaction", endedEarly);
-          committing = held;
-          return value;
-        });
+        return await database.transact(isolation, (client, run) =>
+          withLock(run, async (held) => {
+            checkEpoch(held);
+            const value = await awaitList(await work(client as Client));
+            hasEndedEarly = !(await held.isHeld("last"));
+            if (hasEndedEarly) throw new HostError("transaction", endedEarly);
+            committing = held;
+            return value;
+          }),
+        );
       } catch (error) {
         if (hasEndedEarly) throw error;
         const held = committing;
-        const isRolledBack = held === undefined || (await askTwice(() => held.wasRolledBack(error), false));
+        const isRolledBack =
+          held === undefined ||
+          (!(error instanceof Silence) && (await askTwice(() => held.wasRolledBack(error), false)));
         if (!isRolledBack) throw new HostError("commit-unknown", commitUnknown, { cause: error });
         throw await explain(error);
       }
@@ -109,14 +153,8 @@ export function createFence<Client>(database: Database, row: FenceRow, name: str
           `fence.protect: it takes two functions, and not the transaction itself\n${remedy}`,
         );
       }
-      const adopted = database.adopt(run);
-      const held = await lock(adopted.run);
-      if (!(await held.isHeld("first"))) throw new HostError("transaction", noTransaction);
-      await adopted.prepare?.();
-      const value = await awaitList(await work());
-      if (adopted.hasEnded?.() || !(await held.isHeld("last"))) throw new HostError("transaction", endedEarly);
-      adopted.succeed?.();
-      return value;
+      const limited = limitStatements(run);
+      return isReadOnly ? runWritable(limited, work) : runProtected(database.adopt(limited), work);
     },
   };
 }

@@ -10,6 +10,7 @@ import { numberOfError } from "../adapters/mysql/mysql-connection.ts";
 import { bytes, quote } from "../adapters/mysql/mysql-sql.ts";
 import {
   describeMissingTable,
+  describeWritable,
   type FenceRow,
   findMarked,
   mark,
@@ -32,6 +33,7 @@ const errors = {
   deadlock: 1213,
   noSavepoint: 1305,
   inTransaction: 1568,
+  readOnly: 1792,
 };
 
 /** Lends a connection of the pool, on which each statement commits at once and waits at most a second for a row. */
@@ -43,8 +45,21 @@ interface Entry {
   readonly transactions: string;
 }
 
-/** Counts savepoints, so that one transaction can be inside several fences. */
-let savepoints = 0;
+/**
+ * The numbers of the savepoints that are in use, since one transaction can be inside several fences. Each lock takes the
+ * lowest free number: every new name would get a row in the server's statistics of statements, which has a fixed size.
+ */
+const savepoints = new Set<number>();
+
+/**
+ * Ends a transaction by turning autocommit on, and starts a writable one. If `start transaction` ended it, MariaDB would
+ * forget the isolation level that was set for it. The manuals do not promise that this way keeps it, so a test checks that.
+ */
+const restart: readonly string[] = [
+  "set @interregnum_restart = @@local.autocommit, local autocommit = 0, local autocommit = 1",
+  "set local autocommit = @interregnum_restart",
+  "start transaction read write",
+];
 
 /** After a deadlock, the server has rolled back the whole transaction. */
 function isDeadlock(error: unknown): boolean {
@@ -52,11 +67,46 @@ function isDeadlock(error: unknown): boolean {
 }
 
 export function openMysqlRow(lend: Lend, place: RowPlace): Promise<FenceRow> {
-  return lend(async (run) => new MysqlRow(lend, await findOrCreateTable(run, place), place.name));
+  return lend(async (run) => {
+    if (place.isReadOnly) await checkReadOnly(run);
+    return new MysqlRow(lend, await findOrCreateTable(run, place), place);
+  });
+}
+
+/** Throws unless the connection is read-only by default. */
+async function checkReadOnly(run: Run): Promise<void> {
+  // MySQL reads only the first comment, and MariaDB only the second: see "Comment Syntax" in the manual of MariaDB.
+  const setting = "/*!50720 @@local.transaction_read_only */ /*M! @@local.tx_read_only */ + 0";
+  const [isReadOnly] = await selectMarked(run, select(setting));
+  if (isReadOnly === "1") return;
+  throw describeWritable(
+    'Send "set local transaction read only" on each new connection of a pool, and do not reset it.',
+  );
+}
+
+/** Lets our statements write. The three are queued together, so no stray statement can come between them. */
+function forWriting(run: Run, { isReadOnly }: RowPlace): Run {
+  if (!isReadOnly) return run;
+  return async (statement) => {
+    const statements = ["set local transaction read write", statement, "set local transaction read only"];
+    return (await Promise.all(statements.map((each) => run(each))))[1];
+  };
+}
+
+/** Returns `false` if the statement fails with this number. Drizzle has the client's error in `cause`. */
+async function runUnless(refusal: number, run: Run, statement: string): Promise<boolean> {
+  try {
+    await run(statement);
+    return true;
+  } catch (error) {
+    if ([error, Object(error).cause].map(numberOfError).includes(refusal)) return false;
+    throw error;
+  }
 }
 
 /** Returns the table with its database, so that a transaction in another database uses the same one. */
-async function findOrCreateTable(run: Run, { table, create }: RowPlace): Promise<string> {
+async function findOrCreateTable(run: Run, place: RowPlace): Promise<string> {
+  const { table, create } = place;
   const columns = `name varbinary(${mostNameBytes}) not null, connection_id bigint unsigned not null, epoch bigint not null, transactions bigint not null default 0`;
   const statement = `create table if not exists ${quote(table)} (${columns}, primary key (name, connection_id)) engine = InnoDB`;
   try {
@@ -65,7 +115,7 @@ async function findOrCreateTable(run: Run, { table, create }: RowPlace): Promise
   } catch (error) {
     if (numberOfError(error) !== errors.noTable) throw error;
     if (!create) throw describeMissingTable(table, statement);
-    await Promise.resolve(run(statement)).catch((failure) => {
+    await Promise.resolve(forWriting(run, place)(statement)).catch((failure) => {
       throw describeMissingTable(table, statement, failure);
     });
   }
@@ -76,15 +126,18 @@ async function findOrCreateTable(run: Run, { table, create }: RowPlace): Promise
 
 class MysqlRow implements FenceRow {
   readonly privilege = "the privilege CONNECTION_ADMIN";
+  readonly forbidWrites = "rollback";
+  readonly #place: RowPlace;
   readonly #lend: Lend;
   readonly #table: string;
   /** The name as an expression. */
   readonly #name: string;
 
-  constructor(lend: Lend, table: string, name: string) {
+  constructor(lend: Lend, table: string, place: RowPlace) {
+    this.#place = place;
     this.#lend = lend;
     this.#table = table;
-    this.#name = bytes(name);
+    this.#name = bytes(place.name);
   }
 
   async tryToRaise(epoch: number, endsTransactions: boolean): Promise<number | "blocked" | "forbidden"> {
@@ -112,16 +165,39 @@ class MysqlRow implements FenceRow {
       if (open.length > 0 && !endsTransactions) return pause("blocked");
       if (!(await endConnections(run, open))) return "forbidden";
       const raise = `insert into ${this.#table} (name, connection_id, epoch) values (${this.#name}, 0, ${epoch}) on duplicate key update epoch = greatest(epoch, ${epoch})`;
-      if (!(await runUnlessLocked(run, raise))) return "blocked";
-      await this.#forgetConnections(run, [...committed.keys()], epoch);
+      const write = forWriting(run, this.#place);
+      if (!(await runUnlessLocked(write, raise))) return "blocked";
+      await this.#forgetConnections(write, [...committed.keys()], epoch);
       return (await this.#readEntries(run)).get("0")?.epoch ?? "blocked";
     });
   }
 
+  /** A transaction cannot change its mode, so a writable one takes its place. */
+  async allowWrites(run: Run): Promise<boolean> {
+    await checkReadOnly(run);
+    await run("savepoint interregnum_fence");
+    if (!(await runUnless(errors.noSavepoint, run, "release savepoint interregnum_fence"))) return false;
+    // No variable has the mode. Starting again would commit what an earlier call of `protect` has written.
+    const isWritable = await runUnless(errors.readOnly, run, `delete from ${this.#table} where false`);
+    if (!isWritable) for (const statement of restart) await run(statement);
+    return true;
+  }
+
   async lock(run: Run, epoch: number): Promise<RowLock> {
-    // A savepoint ends with its transaction, also after a deadlock or an implicit commit.
-    savepoints += 1;
-    const savepoint = `savepoint interregnum_fence_${savepoints}`;
+    let number = 1;
+    while (savepoints.has(number)) number += 1;
+    savepoints.add(number);
+    const forget = (): void => void savepoints.delete(number);
+    try {
+      return { ...(await this.#lock(run, epoch, `savepoint interregnum_fence_${number}`)), forget };
+    } catch (error) {
+      forget();
+      throw error;
+    }
+  }
+
+  /** A savepoint ends with its transaction, also after a deadlock or an implicit commit. */
+  async #lock(run: Run, epoch: number, savepoint: string): Promise<RowLock> {
     await run(savepoint);
     await run(
       `insert into ${this.#table} (name, connection_id, epoch, transactions) values (${this.#name}, connection_id(), ${epoch}, 1) on duplicate key update epoch = ${epoch}, transactions = transactions + 1`,
@@ -131,15 +207,9 @@ class MysqlRow implements FenceRow {
     return {
       epoch: stored ? Number(stored) : null,
       async isHeld(when) {
-        try {
-          await run(`release ${savepoint}`);
-          if (when === "first") await run(savepoint);
-          return true;
-        } catch (error) {
-          // Drizzle has the client's error in `cause`.
-          if ([error, Object(error).cause].map(numberOfError).includes(errors.noSavepoint)) return false;
-          throw error;
-        }
+        const isHeld = await runUnless(errors.noSavepoint, run, `release ${savepoint}`);
+        if (isHeld && when === "first") await run(savepoint);
+        return isHeld;
       },
       wasRolledBack: async (error) => isDeadlock(error),
     };

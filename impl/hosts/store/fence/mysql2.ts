@@ -1,53 +1,57 @@
 /** The transactions of a fence over a pool of `mysql2`. */
-import type { EventEmitter } from "node:events";
 import { createConnector, findCorePool, query } from "../adapters/mysql/mysql-connection.ts";
 import { type Connection, type Database, transactOn } from "./database.ts";
 import { type Lend, openMysqlRow } from "./mysql-row.ts";
 import { lendSpare, spareMarker } from "./spare.ts";
-import { adoptWatched, watchPool } from "./watched-pool.ts";
+import { limitStatements } from "./time-limit.ts";
+import { adoptWatched, type Driver } from "./watched-pool.ts";
 
 export interface Mysql2Pool {
   /** The pool with callbacks behind this one. */
-  readonly pool: Pick<EventEmitter, "on">;
+  readonly pool: object;
   getConnection(): Promise<Connection & { release(): void; destroy(): void }>;
 }
 
-export function overMysql2(pool: Mysql2Pool): Database {
-  watchPool(pool.pool, {
-    senders: ["query", "execute"],
-    discard: (connection) => Object(connection).destroy(),
-    autocommit: {
-      off: "set @interregnum_protect = @@local.autocommit, local autocommit = 0",
-      restore: "set local autocommit = @interregnum_protect",
-    },
-  });
+const driver: Driver = {
+  senders: ["query", "execute"],
+  listConnections: (pool) => Object(pool)._allConnections?.toArray?.(),
+  releaser: "releaseConnection",
+  discard: (_release, [connection]) => Object(connection).destroy(),
+  autocommit: {
+    off: "set @interregnum_protect = @@local.autocommit, local autocommit = 0",
+    restore: "set local autocommit = @interregnum_protect",
+  },
+};
+
+export function overMysql2(pool: Mysql2Pool, isReadOnly: boolean): Database {
   /** Lends a connection with these variables, and restores them afterwards. */
   async function lend<Value>(
     variables: Readonly<Record<string, number>>,
-    use: (connection: Connection, discard: () => void) => Promise<Value>,
+    use: (run: (statement: string) => Promise<unknown>, discard: () => void, connection: Connection) => Promise<Value>,
   ): Promise<Value> {
     const names = Object.keys(variables);
     const change = names.map((name) => `@interregnum_${name} = @@local.${name}, local ${name} = ${variables[name]}`);
     const restore = names.map((name) => `local ${name} = @interregnum_${name}`);
     const connection = await pool.getConnection();
+    const run = limitStatements((statement) => connection.query(statement));
     let isBroken = false;
     const discard = (): void => {
       isBroken = true;
     };
     try {
-      await connection.query(`set ${change.join(", ")}`);
-      return await use(connection, discard);
+      await run(`set ${change.join(", ")}`);
+      return await use(run, discard, connection);
     } finally {
       // Turning autocommit on would commit a transaction whose rollback has failed.
-      if (!isBroken) await connection.query(`set ${restore.join(", ")}`).catch(discard);
+      if (!isBroken) await run(`set ${restore.join(", ")}`).catch(discard);
       if (isBroken) connection.destroy();
       else connection.release();
     }
   }
   const lendForRaising: Lend = (use) =>
-    lend({ autocommit: 1, innodb_lock_wait_timeout: 1, lock_wait_timeout: 1 }, async (connection, discard) => {
+    lend({ autocommit: 1, innodb_lock_wait_timeout: 1, lock_wait_timeout: 1 }, async (run, discard) => {
       try {
-        return await use((statement) => connection.query(statement));
+        return await use(run);
       } catch (error) {
         // An isolation level may still be set for its next transaction.
         discard();
@@ -63,13 +67,15 @@ export function overMysql2(pool: Mysql2Pool): Database {
         return row.tryToRaise(epoch, true);
       });
     },
-    adopt: adoptWatched,
+    // A read-only pool needs the guard too: after a deadlock, the server lets one more statement write and commit.
+    adopt: (run) => adoptWatched(pool.pool, driver, run),
     transact(isolation, body) {
       // If a pool has autocommit off, a read may have left a transaction open, in which the level cannot change.
       const level = isolation === undefined ? [] : ["commit", `set transaction isolation level ${isolation}`];
+      const start = isReadOnly ? "start transaction read write" : "start transaction";
       // A deadlock rolls the transaction back. If the work catches that error, its next statements must not commit.
-      return lend({ autocommit: 0 }, (connection, discard) =>
-        transactOn(connection, [...level, "start transaction"], body, discard),
+      return lend({ autocommit: 0 }, (run, discard, connection) =>
+        transactOn(connection, run, [...level, start], body, discard),
       );
     },
   };

@@ -1,15 +1,16 @@
 /** The transactions of a fence over a pool of `pg`. */
 import type { EventEmitter } from "node:events";
 import { hostTime } from "../../portable/time.ts";
-import { findConnector, outliveConnection } from "../adapters/postgres/postgres-connection.ts";
+import { findConnector, ownListeners } from "../adapters/postgres/postgres-connection.ts";
 import { type Connection, type Database, transactOn } from "./database.ts";
-import { describeUnguarded } from "./postgres-js-3.ts";
-import { openPostgresRow } from "./postgres-row.ts";
+import { describeUnguarded, isAnswerOfPostgresJs } from "./postgres-js-3.ts";
+import { describeModes, openPostgresRow } from "./postgres-row.ts";
 import { lendSpare, spareMarker } from "./spare.ts";
-import { adoptWatched, watchPool } from "./watched-pool.ts";
+import { awaitAnswer, limitStatements } from "./time-limit.ts";
+import { adoptWatched, type Driver } from "./watched-pool.ts";
 
 /** The parts of a pool that are used. */
-export interface PgPool extends Connection, Pick<EventEmitter, "on" | "listeners"> {
+export interface PgPool extends Pick<EventEmitter, "on" | "listeners"> {
   connect(): Promise<Connection & { release(isBroken: boolean): void }>;
 }
 
@@ -38,16 +39,44 @@ function removeWhenEnded(pool: object, client: EventEmitter): void {
   client.once("end", () => isInPool() && hostTime.wait(releaseMs, remove));
 }
 
-export function overPg(pool: PgPool): Database {
+/**
+ * A listener of `acquire`. A client that a pool has lent has no listener for errors, so the end of its connection would
+ * end the program. Its statements still fail.
+ */
+function outliveConnection(this: PgPool, client: EventEmitter): void {
+  if (client.listeners("error").includes(ignoreError)) return;
+  client.on("error", ignoreError);
+  removeWhenEnded(this, client);
+}
+
+function ignoreError(): void {}
+
+const driver: Driver = {
+  senders: ["query"],
+  listConnections: (pool: PoolInternals) => pool._clients,
+  releaser: "_release",
+  discard: (release, [client, idleListener]) => release(client, idleListener, true),
+};
+
+/** Like `pool.query`, but with the time limit. */
+async function ask(pool: PgPool, statement: string): Promise<unknown> {
+  const client = await pool.connect();
+  let isBroken = true;
+  try {
+    const answer = await awaitAnswer(client.query(statement));
+    isBroken = false;
+    return answer;
+  } finally {
+    client.release(isBroken);
+  }
+}
+
+export function overPg(pool: PgPool, isReadOnly: boolean): Database {
   // A successor ends the connection of a paused leader, also in a transaction of Knex or Drizzle.
+  ownListeners.add(outliveConnection);
   if (!pool.listeners("acquire").includes(outliveConnection)) pool.on("acquire", outliveConnection);
-  watchPool(pool, {
-    senders: ["query"],
-    discard: (_client, release) => release(true),
-    watch: (client) => removeWhenEnded(pool, client as EventEmitter),
-  });
   return {
-    openRow: (place) => openPostgresRow((statement) => pool.query(statement), place),
+    openRow: (place) => openPostgresRow((statement) => ask(pool, statement), place),
     async raiseBeside(place, epoch, signal) {
       const connector = findConnector(pool, spareMarker, true);
       if (connector === null) return "blocked";
@@ -57,18 +86,20 @@ export function overPg(pool: PgPool): Database {
       });
     },
     adopt: (run) =>
-      adoptWatched(async (statement) => {
-        const answer = await run(statement);
-        const isOfPostgresJs = Array.isArray(answer) && "command" in answer && "state" in answer;
-        if (isOfPostgresJs) throw describeUnguarded();
-        return answer;
-      }),
+      isReadOnly
+        ? { run }
+        : adoptWatched(pool, driver, async (statement) => {
+            const answer = await run(statement);
+            if (isAnswerOfPostgresJs(answer)) throw describeUnguarded();
+            return answer;
+          }),
     async transact(isolation, body) {
       const client = await pool.connect();
       let isBroken = false;
       try {
-        const begin = isolation === undefined ? "begin" : `begin isolation level ${isolation}`;
-        return await transactOn(client, [begin], body, () => {
+        const begin = `begin ${describeModes(isolation, isReadOnly)}`.trim();
+        const run = limitStatements((statement) => client.query(statement));
+        return await transactOn(client, run, [begin], body, () => {
           isBroken = true;
         });
       } finally {

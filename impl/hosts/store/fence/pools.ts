@@ -37,13 +37,15 @@ export type FencePool<Client> =
     };
 
 /** @throws HostError `option` if this is no known pool */
-export function recognisePool(pool: unknown): Database {
+export function recognisePool(pool: unknown, isReadOnly: boolean): Database {
   const { begin, unsafe, connect, totalCount, promise } = Object(pool) as Readonly<Record<string, unknown>>;
-  if (typeof connect === "function" && typeof totalCount === "number") return overPg(pool as PgPool);
+  if (typeof connect === "function" && typeof totalCount === "number") return overPg(pool as PgPool, isReadOnly);
   // The `sql` of a transaction has `savepoint`, and that of a reserved connection has `release`.
   const isPostgresJs = typeof begin === "function" && typeof unsafe === "function";
-  if (isPostgresJs && !("savepoint" in Object(pool) || "release" in Object(pool))) return overPostgresJs(pool as Sql);
-  if (findCorePool(pool) !== null) return overMysql2(typeof promise === "function" ? promise.call(pool) : pool);
+  if (isPostgresJs && !("savepoint" in Object(pool) || "release" in Object(pool)))
+    return overPostgresJs(pool as Sql, isReadOnly);
+  if (findCorePool(pool) !== null)
+    return overMysql2(typeof promise === "function" ? promise.call(pool) : pool, isReadOnly);
   const what = pool instanceof Promise ? "a promise, which must be awaited" : "no pool";
   throw new HostError(
     "option",

@@ -53,6 +53,10 @@ export function requireGuarded(run: Run): Run {
   };
 }
 
+export function isAnswerOfPostgresJs(answer: unknown): boolean {
+  return Array.isArray(answer) && "command" in answer && "state" in answer;
+}
+
 /** The error for a transaction of postgres.js that cannot be guarded. */
 export function describeUnguarded(): HostError {
   return new HostError(

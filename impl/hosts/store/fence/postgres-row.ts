@@ -12,6 +12,7 @@ import { isPostgresAnswer, quoted } from "../adapters/postgres/postgres-sql.ts";
 import {
   connectionEnded,
   describeMissingTable,
+  describeWritable,
   type FenceRow,
   findMarked,
   mark,
@@ -26,6 +27,9 @@ import {
 const lockNotAvailable = "55P03";
 const insufficientPrivilege = "42501";
 
+/** It must precede the first query of a read-only transaction, and does nothing outside of a transaction. */
+const readWrite = "set transaction read write";
+
 /**
  * A pool can lend a connection on which a transaction was left open, as after a rollback that has timed out. Nothing
  * that we write there would be committed, so this statement ends such a connection. The two times are equal only in the
@@ -36,7 +40,23 @@ const endIfInTransaction =
 
 /** @param ask - sends statements over any connection of the pool. Those in one text are one transaction */
 export async function openPostgresRow(ask: Run, place: RowPlace): Promise<FenceRow> {
-  return new PostgresRow(ask, await findOrCreateTable(ask, place), place.name);
+  if (place.isReadOnly) await checkReadOnly(ask);
+  const write: Run = place.isReadOnly ? (statements) => ask(`${readWrite};\n${statements}`) : ask;
+  return new PostgresRow(write, await findOrCreateTable(write, place), place.name);
+}
+
+/** The words after `begin` for a fenced transaction. */
+export function describeModes(isolation: string | undefined, isReadOnly: boolean): string {
+  const level = isolation === undefined ? [] : [`isolation level ${isolation}`];
+  return [...level, ...(isReadOnly ? ["read write"] : [])].join(" ");
+}
+
+/** Throws unless the connection is read-only by default. Returns whether its present transaction is writable. */
+async function checkReadOnly(run: Run): Promise<boolean> {
+  const settings = "current_setting('default_transaction_read_only'), ' ', current_setting('transaction_read_only')";
+  const [byDefault, now] = await selectMarked(run, `select concat('${mark}', ${settings})`);
+  if (byDefault === "on") return now === "off";
+  throw describeWritable("Set default_transaction_read_only to on, for the connections of a pool or for their role.");
 }
 
 /** Returns the table with its schema, so that a transaction with another `search_path` uses the same one. */
@@ -87,6 +107,7 @@ function splitPath(setting: string): readonly string[] {
 
 class PostgresRow implements FenceRow {
   readonly privilege = "the role pg_signal_backend";
+  readonly forbidWrites = "set transaction read only";
   readonly #ask: Run;
   readonly #table: string;
   /** The name as an expression. */
@@ -118,6 +139,11 @@ class PostgresRow implements FenceRow {
       }
     }
     return "forbidden";
+  }
+
+  async allowWrites(run: Run): Promise<boolean> {
+    await run(readWrite);
+    return checkReadOnly(run);
   }
 
   async lock(run: Run): Promise<RowLock> {

@@ -39,7 +39,11 @@ function answerRaising(raise: () => string): typeof pool {
   const query = async (statement: string) => ({
     rows: [[mark + (statement.includes("pg_class") ? "fences" : raise())]],
   });
-  return Object.assign(new EventEmitter(), { totalCount: 0, connect: unreachable, query: query as never });
+  return Object.assign(new EventEmitter(), {
+    totalCount: 0,
+    connect: (async () => ({ query, release() {} })) as never,
+    query: unreachable,
+  });
 }
 
 test("raiseFence gives up after 30 seconds if the fence stays locked", async () => {

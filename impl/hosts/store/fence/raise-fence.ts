@@ -6,6 +6,7 @@ import { createFence, describeRefusal, type Fence } from "./fence.ts";
 import { mostNameBytes } from "./mysql-row.ts";
 import { type FencePool, recognisePool } from "./pools.ts";
 import type { FenceRow, RowPlace } from "./row.ts";
+import { isFulfilledWithin } from "./time-limit.ts";
 
 /** The options of {@link raiseFence}. */
 export interface FenceOptions {
@@ -13,9 +14,14 @@ export interface FenceOptions {
   readonly table?: string;
   /** Whether the table is created if it is missing: `true` by default. Otherwise the error has the statement. */
   readonly create?: boolean;
+  /**
+   * Says that the connections of the pool are read-only by default, and lets the fence make its transactions writable.
+   * The server then refuses each write outside of them. `false` by default, since a database may be read-only on purpose.
+   */
+  readonly readOnlyPool?: boolean;
 }
 
-const kinds: Readonly<Record<keyof FenceOptions, Kind>> = { table: "string", create: "boolean" };
+const kinds: Readonly<Record<keyof FenceOptions, Kind>> = { table: "string", create: "boolean", readOnlyPool: "risk" };
 
 /** How long to wait for a transaction that this user may not end, in milliseconds: about one default lease. */
 const mostForbiddenMs = 2_000;
@@ -53,7 +59,8 @@ interface Raising {
  * @param name - the name of the fence, of up to 750 bytes. Each election or job needs its own
  * @param reign - what `lead` or `runOnce` gives to the work. The signal only ends a wait for a lock or for the pool
  * @throws HostError `fenced` if the fence has a higher epoch; `transaction` if it stays locked, or if the pool does not
- * answer; `option` if an argument is wrong or the table is missing; the reason of the signal; or the error of the client
+ * answer; `option` if an argument is wrong, the table is missing, or `readOnlyPool` is not true of the pool;
+ * the reason of the signal; or the error of the client
  * @example
  * ```ts
  * import { type FencePool, raiseFence, type StoreElector } from "interregnum/hosts/store";
@@ -72,14 +79,14 @@ export async function raiseFence<Client>(
   reign: { readonly epoch?: number | undefined; readonly signal?: AbortSignal },
   options: FenceOptions = {},
 ): Promise<Fence<Client>> {
-  const database = recognisePool(pool);
   const place = checkPlace(name, options);
+  const database = recognisePool(pool, place.isReadOnly);
   const epoch = checkEpoch(reign);
   const raising = { database, place, epoch, signal: reign.signal };
   const row = await awaitPool(() => database.openRow(place), raising);
   const stored = await raise(row, raising);
   if (stored !== epoch) throw describeRefusal(name, epoch, stored);
-  return createFence(database, row, name, epoch);
+  return createFence(database, row, place, epoch);
 }
 
 /** Tries until the row has at least this epoch, and returns the epoch that it has. */
@@ -157,15 +164,12 @@ async function repeatWhileFull<Value>(send: () => Promise<Value>, signal: AbortS
 const silentPool =
   "raiseFence: the pool has not answered for 30 seconds\nCheck the database. If statements that wait for a lock of an earlier leader fill the pool, give it more connections.";
 
-function isFulfilledWithin(request: Promise<unknown>, ms: number): Promise<boolean> {
-  return new Promise((resolve, reject) => {
-    const cancel = hostTime.wait(ms, () => resolve(false));
-    request.finally(cancel).then(() => resolve(true), reject);
-  });
-}
-
 function checkPlace(name: unknown, options: FenceOptions): RowPlace {
-  const { table = "interregnum_fences", create = true } = readOptions(options, kinds, describeCaller("raiseFence"));
+  const {
+    table = "interregnum_fences",
+    create = true,
+    readOnlyPool = false,
+  } = readOptions(options, kinds, describeCaller("raiseFence"));
   // In UTF-8, all halves of surrogate pairs become the same character.
   const isPlain = typeof name === "string" && /^[^\0\p{Surrogate}]+$/u.test(name);
   if (!isPlain || Buffer.byteLength(name) > mostNameBytes) {
@@ -176,7 +180,7 @@ function checkPlace(name: unknown, options: FenceOptions): RowPlace {
   if (!/^[^.\0]+(\.[^.\0]+)?$/.test(table)) {
     throw new HostError("option", `raiseFence: table is ${JSON.stringify(table)}\nGive a name such as app.fences.`);
   }
-  return { table, name, create };
+  return { table, name, create, isReadOnly: readOnlyPool };
 }
 
 function checkEpoch(reign: unknown): number {

@@ -17,6 +17,15 @@ export interface FenceRow {
   tryToRaise(epoch: number, endsTransactions: boolean): Promise<number | "blocked" | "forbidden">;
   /** Reads the row in a transaction, and keeps it from changing until that ends. Such locks are shared. */
   lock(run: Run, epoch: number): Promise<RowLock>;
+  /**
+   * Makes a transaction of a read-only pool writable, unless it is so already.
+   *
+   * @returns `false` if `run` uses no transaction
+   * @throws HostError `option` if the connection is not read-only by default
+   */
+  allowWrites(run: Run): Promise<boolean>;
+  /** The statement that takes this back. */
+  readonly forbidWrites: string;
   /** The privilege that allows a user to end the connections of other users. */
   readonly privilege: string;
 }
@@ -29,6 +38,8 @@ export interface RowLock {
   isHeld(when: "first" | "last"): Promise<boolean>;
   /** Whether it is certain that the transaction was rolled back, after its commit has failed with this error. */
   wasRolledBack(error: unknown): Promise<boolean>;
+  /** Says that `isHeld` is not called again. */
+  forget?(): void;
 }
 
 /** The place of a row, from the arguments of `raiseFence`. */
@@ -37,6 +48,8 @@ export interface RowPlace {
   readonly name: string;
   /** Whether the table is created if it is missing. */
   readonly create: boolean;
+  /** Whether the user has said that the pool is read-only by default. */
+  readonly isReadOnly: boolean;
 }
 
 /** How long an open transaction of an earlier leader may take to end by itself, in milliseconds. */
@@ -80,6 +93,12 @@ export function describeMissingTable(table: string, statement: string, cause?: u
   const why = cause instanceof Error ? `, and cannot be created: ${cause.message}` : "";
   const remedy = `Correct the option table, or run this as a user who may: ${statement}`;
   return new HostError("option", `raiseFence: the table ${table} does not exist${why}\n${remedy}`, { cause });
+}
+
+/** The error for a connection on which the server would accept a stray write. */
+export function describeWritable(remedy: string): HostError {
+  const cause = "the fence has readOnlyPool, but this connection is not read-only by default";
+  return new HostError("option", `${cause}\n${remedy} Use that pool for raiseFence and for the leader's queries.`);
 }
 
 /** The codes of a connection that was ended, as PostgreSQL, PgBouncer and postgres.js 3 report it. */

@@ -1,5 +1,6 @@
 /**
  * Keeps the statements of a query builder inside the transaction that `protect` has checked, over `pg` and `mysql2`.
+ * Nothing is wrapped before the first call of `protect`, and nothing in a read-only pool of `pg`.
  *
  * A query builder can end a transaction while its work still sends statements: after a timeout, or the failure of one
  * step in a `Promise.all`. Those statements would commit alone, outside of the fence. So a connection whose protected
@@ -10,9 +11,8 @@
  * refused unless the work has succeeded, and in MySQL autocommit is off during the transaction.
  */
 import { randomUUID } from "node:crypto";
-import type { EventEmitter } from "node:events";
 import { HostError } from "../../portable/error.ts";
-import { type Adopted, describeLateStatement } from "./database.ts";
+import { type Adopted, describeLateStatement, warnOfUnguarded } from "./database.ts";
 import type { Run } from "./row.ts";
 
 type Method = (...values: unknown[]) => unknown;
@@ -21,10 +21,12 @@ type Method = (...values: unknown[]) => unknown;
 export interface Driver {
   /** The methods that send a statement. */
   readonly senders: readonly string[];
-  /** Closes a connection, instead of giving it back with its `release`. */
-  discard(connection: object, release: Method): void;
-  /** Is called once for each connection. */
-  watch?(connection: object): void;
+  /** All connections of a pool, also those that are lent; `undefined` for an unknown version of the client. */
+  listConnections(pool: object): readonly object[] | undefined;
+  /** The method of the pool in which all ways to give a connection back end. That is its first argument. */
+  readonly releaser: string;
+  /** Closes the connection in the place of such a call. */
+  discard(release: Method, values: readonly unknown[]): void;
   /** For a server that ends transactions itself: the statements that turn autocommit off, and restore it. */
   readonly autocommit?: { readonly off: string; readonly restore: string };
 }
@@ -36,39 +38,47 @@ const ending = /^\s*(commit|rollback)(\s+work)?[\s;]*$/i;
 const committing = /^\s*commit\b/i;
 
 const watchedPools = new WeakSet<object>();
-const watchedConnections = new WeakSet<object>();
-/** The first statement of each `protect` that is on its way, with the function that gets its connection. */
-const expected = new Map<unknown, (found: WatchedConnection) => void>();
+const watchedConnections = new WeakMap<object, WatchedConnection>();
+/** The mark in the first statement of each `protect` that is on its way, with the function that gets its connection. */
+const expected = new Map<string, (found: WatchedConnection) => void>();
+const markPattern = /(?<=\/\* interregnum )[\w-]{36}/;
 
-/** Watches each connection that the pool lends from now on. */
-export function watchPool(pool: Pick<EventEmitter, "on">, driver: Driver): void {
+/** Watches each connection that the pool has now. */
+function watchPool(pool: object, driver: Driver): void {
+  const release: Method | undefined = Reflect.get(pool, driver.releaser)?.bind(pool);
+  if (release === undefined) return;
+  for (const connection of driver.listConnections(pool) ?? []) {
+    if (!watchedConnections.has(connection))
+      watchedConnections.set(connection, new WatchedConnection(connection, driver));
+  }
   if (watchedPools.has(pool)) return;
   watchedPools.add(pool);
-  pool.on("acquire", (connection: object) => {
-    if (!watchedConnections.has(connection)) new WatchedConnection(connection, driver).watch();
-    watchedConnections.add(connection);
+  Reflect.set(pool, driver.releaser, (...values: unknown[]) => {
+    const mustClose = watchedConnections.get(values[0] as object)?.noteRelease();
+    return mustClose ? driver.discard(release, values) : release(...values);
   });
 }
 
-/** Finds the connection behind `run` by a comment in its first statement. One of another pool is not found. */
-export function adoptWatched(run: Run): Adopted {
+/** Finds the connection behind `run` by a comment in its first statement, or warns that it is not found. */
+export function adoptWatched(pool: object, driver: Driver, run: Run): Adopted {
+  watchPool(pool, driver);
   let connection: WatchedConnection | undefined;
   let isFirst = true;
   return {
     async run(statement) {
       if (!isFirst) return run(statement);
       isFirst = false;
-      const unique = `${statement} /* ${randomUUID()} */`;
+      const unique = randomUUID();
       expected.set(unique, (found) => {
         connection = found;
       });
       try {
-        return await run(unique);
+        return await run(`${statement} /* interregnum ${unique} */`);
       } finally {
         expected.delete(unique);
       }
     },
-    prepare: async () => connection?.turnAutocommitOff(run),
+    prepare: async () => (connection === undefined ? warnOfUnguarded() : connection.turnAutocommitOff(run)),
     hasEnded: () => connection?.isShut === true,
     succeed: () => connection?.noteSuccess(),
   };
@@ -84,16 +94,11 @@ class WatchedConnection {
   /** Those of them that belong to the current transaction. */
   #unfinishedNow = 0;
   #isAutocommitOff = false;
-  #watchesRelease = false;
+  #isDiscarded = false;
 
   constructor(connection: object, driver: Driver) {
     this.#connection = connection;
     this.#driver = driver;
-  }
-
-  watch(): void {
-    const connection = this.#connection;
-    this.#driver.watch?.(connection);
     for (const name of this.#driver.senders) {
       const own: Method | undefined = Object.getOwnPropertyDescriptor(connection, name)?.value;
       // A tracer may replace the method of the class later.
@@ -114,10 +119,18 @@ class WatchedConnection {
     this.#unfinishedNow -= 1;
   }
 
+  /** The connection goes back to its pool. Returns whether it must be closed instead, which `mysql2` counts as a release too. */
+  noteRelease(): boolean {
+    if (this.#isDiscarded || (this.#unfinished === 0 && !this.#isAutocommitOff)) return false;
+    this.#isDiscarded = true;
+    this.isShut = true;
+    return true;
+  }
+
   #send(send: Method, values: readonly unknown[]): unknown {
     const [statement] = values;
     const text: unknown = typeof statement === "string" ? statement : (Object(statement).text ?? Object(statement).sql);
-    const found = expected.get(text);
+    const found = expected.size === 0 ? undefined : expected.get(markPattern.exec(String(text))?.[0] ?? "");
     if (found !== undefined) this.#noteProtection(found);
     if (this.#unfinished === 0 && !this.#isAutocommitOff) return Reflect.apply(send, this.#connection, values);
     const bare = String(text).replace(comments, " ");
@@ -144,7 +157,7 @@ class WatchedConnection {
     this.#isAutocommitOff = false;
     const connection = Object(this.#connection);
     connection.query(this.#driver.autocommit!.restore, (error: unknown) => {
-      if (error) this.#driver.discard(connection, connection.release);
+      if (error) connection.destroy();
     });
   }
 
@@ -152,17 +165,6 @@ class WatchedConnection {
     found(this);
     this.#unfinished += 1;
     this.#unfinishedNow += 1;
-    if (this.#watchesRelease) return;
-    this.#watchesRelease = true;
-    const connection = this.#connection;
-    const release: Method = Reflect.get(connection, "release");
-    Reflect.set(connection, "release", (...values: unknown[]) => {
-      this.#watchesRelease = false;
-      Reflect.set(connection, "release", release);
-      if (this.#unfinished === 0 && !this.#isAutocommitOff) return Reflect.apply(release, connection, values);
-      this.isShut = true;
-      return this.#driver.discard(connection, release);
-    });
   }
 }
 

@@ -48,6 +48,14 @@ writeFileSync(
 /** The programs in which a leader adds 1 to a total. */
 const recipes = snippets.filter(({ where, code }) => where.startsWith("docs/elect/store/") && code.includes(".lead("));
 
+/** Those with a read-only pool, changed to an ordinary one. */
+const overOrdinaryPools = recipes
+  .filter(({ code }) => code.includes("readOnlyPool"))
+  .map(({ where, code }) => ({
+    where: `ordinary ${where}`,
+    code: code.replace("read_only=on", "read_only=off").replace("readOnlyPool: true", ""),
+  }));
+
 /** Generates the client of Prisma from the schema on its page. With these variables, Prisma asks no server. */
 async function generatePrismaClient(): Promise<void> {
   const page = readFileSync(new URL("../../../../docs/elect/store/orms.md", import.meta.url), "utf8");
@@ -148,7 +156,7 @@ describe.skipIf(isPassedOver)("the programs of the pages on stores and locks", (
       expect([...pagesWithRecipe]).toEqual(pages.map((page) => `docs/elect/${page}`));
     });
 
-    test.each(recipes.map((recipe) => [recipe.where, recipe] as const))(
+    test.each([...recipes, ...overOrdinaryPools].map((recipe) => [recipe.where, recipe] as const))(
       "lose and double nothing: %s",
       async (_where, recipe) => {
         const { faults, refusals } = await runAsTwoLeaders(recipe);
@@ -157,15 +165,24 @@ describe.skipIf(isPassedOver)("the programs of the pages on stores and locks", (
       },
     );
 
+    test.each(overOrdinaryPools.map((recipe) => [recipe.where, recipe] as const))(
+      "lose an addition without fence.protect: %s",
+      async (_where, { where, code }) => {
+        const unchecked = {
+          where: `unchecked ${where}`,
+          code: code.replace("fence.protect", "((_run, work) => work())"),
+        };
+        const { faults } = await runAsTwoLeaders(unchecked, { endsAtFault: true });
+        expect(faults).toEqual([expect.stringContaining("2 additions were confirmed, and the total has grown by 1")]);
+      },
+    );
+
     test.each(
-      recipes.filter(({ code }) => code.includes("fence.protect")).map((recipe) => [recipe.where, recipe] as const),
-    )("lose an addition without fence.protect: %s", async (_where, { where, code }) => {
-      const unchecked = {
-        where: `unchecked ${where}`,
-        code: code.replace("fence.protect", "((_run, work) => work())"),
-      };
-      const { faults } = await runAsTwoLeaders(unchecked, { endsAtFault: true });
-      expect(faults).toEqual([expect.stringContaining("2 additions were confirmed, and the total has grown by 1")]);
+      recipes.filter(({ code }) => code.includes("readOnlyPool")).map((recipe) => [recipe.where, recipe] as const),
+    )("are refused by the server without fence.protect: %s", async (_where, { where, code }) => {
+      const stray = { where: `stray ${where}`, code: code.replace("fence.protect", "((_run, work) => work())") };
+      const { faults } = await runAsTwoLeaders(stray, { endsAtFault: true });
+      expect(faults).toEqual([expect.stringContaining("in a read-only transaction")]);
     });
 
     test.each(releasedPages)("lose an addition as they were released, without raising the fence: %s", async (page) => {

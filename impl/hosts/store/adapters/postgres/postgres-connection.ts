@@ -1,5 +1,4 @@
 /** Connections of the package `pg` that are like those of the user's pool or client. */
-import type { EventEmitter } from "node:events";
 import { HostError } from "../../../portable/error.ts";
 import { type Connector, untilAborted } from "../../own-connection.ts";
 import type { News } from "./postgres-news.ts";
@@ -40,7 +39,7 @@ interface Pool {
     verify?(client: Client, done: (error?: unknown) => void): void;
   };
   emit?(event: string, ...values: unknown[]): unknown;
-  listeners?(event: string): readonly unknown[];
+  listeners?(event: string): readonly object[];
 }
 
 /** How to create a connection, and how to prepare it after its login. */
@@ -62,21 +61,14 @@ export function hasEnded(pool: object): boolean {
   return ["ending", "_ending", "_ended"].some((name) => Reflect.get(pool, name) === true);
 }
 
-/**
- * A listener of `acquire`. A client that a pool has lent has no listener for errors, so the end of its connection would
- * end the program. Its statements still fail.
- */
-export function outliveConnection(client: Pick<EventEmitter, "on" | "listeners">): void {
-  if (!client.listeners("error").includes(ignoreError)) client.on("error", ignoreError);
-}
-
-function ignoreError(): void {}
+/** The listeners that this package adds to pools. They choose no schema. */
+export const ownListeners: WeakSet<object> = new WeakSet();
 
 /** Whether a pool has hooks, in which a program can choose its schema. */
 export function hasHooks(pool: object): boolean {
   const { Client, options } = pool as Pool;
   const listeners = ["connect", "acquire"].flatMap((event) => (pool as Pool).listeners?.(event) ?? []);
-  const hasListener = listeners.some((listener) => listener !== outliveConnection);
+  const hasListener = listeners.some((listener) => !ownListeners.has(listener));
   return Client !== undefined && (hasListener || (options?.onConnect ?? options?.verify) !== undefined);
 }
 

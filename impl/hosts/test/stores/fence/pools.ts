@@ -14,6 +14,8 @@ export interface Settings {
   readonly size?: number;
   /** The default level of its connections. */
   readonly isolation?: Isolation;
+  /** Whether its connections are read-only by default. */
+  readonly isReadOnly?: boolean;
   /** Further options for a pool of `pg` or `mysql2`. */
   readonly more?: object;
 }
@@ -27,8 +29,9 @@ export interface Driver {
 
 export const pg: Driver = {
   name: "pg",
-  async open(port, { user = "postgres", size = 4, isolation, more } = {}) {
-    const options = isolation && `-c default_transaction_isolation=${isolation.replace(" ", "\\ ")}`;
+  async open(port, { user = "postgres", size = 4, isReadOnly, isolation, more } = {}) {
+    const level = isolation && `-c default_transaction_isolation=${isolation.replace(" ", "\\ ")}`;
+    const options = isReadOnly ? "-c default_transaction_read_only=on" : level;
     return (await openPool(port, { user, max: size, options, ...more })) as never;
   },
   ask: async (client, statement) => (await Object(client).query(statement)).rows,
@@ -37,9 +40,10 @@ export const pg: Driver = {
 export function postgresJs(name: "postgres" | "postgres-3"): Driver {
   return {
     name,
-    async open(port, { user = "postgres", size = 4, isolation } = {}) {
+    async open(port, { user = "postgres", size = 4, isReadOnly, isolation } = {}) {
       const { default: create } = await client<{ default(options: object): never }>(name);
-      const connection = isolation && { default_transaction_isolation: isolation };
+      const level = isolation && { default_transaction_isolation: isolation };
+      const connection = isReadOnly ? { default_transaction_read_only: true } : level;
       return create({ host: "127.0.0.1", port, user, database: "postgres", max: size, connection, onnotice: () => {} });
     },
     ask: async (client, statement) => Object(client).unsafe(statement),
@@ -49,11 +53,11 @@ export function postgresJs(name: "postgres" | "postgres-3"): Driver {
 export function mysql2(name: "mysql2" | "mysql2/promise"): Driver {
   return {
     name,
-    async open(port, { user = "root", size = 4, isolation, more } = {}) {
+    async open(port, { user = "root", size = 4, isReadOnly, isolation, more } = {}) {
       const { createPool } = await client<{ createPool(options: object): never }>(name);
       const pool = createPool({ host: "127.0.0.1", port, user, database: "test", connectionLimit: size, ...more });
-      const setLevel = `set local transaction isolation level ${isolation}`;
-      if (isolation) Object(pool).on("connection", (each: object) => Object(each).query(setLevel));
+      const setMode = `set local transaction ${isReadOnly ? "read only" : `isolation level ${isolation}`}`;
+      if (isReadOnly || isolation) Object(pool).on("connection", (each: object) => Object(each).query(setMode));
       return pool;
     },
     async ask(client, statement) {

@@ -4,7 +4,7 @@
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
-import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
+import { describe, expect, onTestFinished, test } from "vitest";
 import {
   createStoreElector,
   type Fence,
@@ -14,101 +14,18 @@ import {
   runOnce,
   postgresJs as storeOfPostgresJs,
 } from "../../../store/index.ts";
-import { findMissing } from "../servers/installed.ts";
 import { client as load, testDirectory } from "../servers/kind.ts";
 import { openPool } from "../servers/kinds/postgres.ts";
-import { missingPostgres } from "../servers/kinds.ts";
 import { Memory } from "../servers/memory.ts";
-import { startMariadb, startMysql } from "../servers/mysql.ts";
 import { startPausingProxy } from "../servers/pausing-proxy.ts";
-import { startPgBouncer } from "../servers/pgbouncer.ts";
-import { type Server, startPostgres } from "../servers/servers.ts";
 import { awkwardNames } from "../servers/tools.ts";
-import { type Client, type Driver, mysql2, pg, postgresJs, type Settings } from "./pools.ts";
+import { type Client, mysql2, pg, postgresJs } from "./pools.ts";
+import { createLatch, findCode, isPassedOver, servers, setUp, useServers, ways } from "./set-up.ts";
 
-const missing = missingPostgres ?? findMissing("mysql2", "mysqld", "mariadbd", "pgbouncer");
-const isPassedOver = missing !== null && process.env["INTERREGNUM_RUNTIMES"] !== "all";
 const isolations: readonly Isolation[] = ["read committed", "repeatable read", "serializable"];
 
-type Place = "PostgreSQL" | "PgBouncer" | "MySQL" | "MariaDB";
-const servers = new Map<Place, Server>();
-let names = 0;
-
-/** A promise, and the function that fulfils it. */
-function createLatch(): { readonly opened: Promise<void>; open(): void } {
-  let open = (): void => {};
-  const opened = new Promise<void>((resolve) => {
-    open = resolve;
-  });
-  return { opened, open };
-}
-
-/** A fence of its own for one test, and a total of the same name. */
-async function setUp(place: Place, driver: Driver) {
-  const { ask } = driver;
-  const open = async (settings?: Settings, port = servers.get(place)!.port) => {
-    const pool = await driver.open(port, settings);
-    onTestFinished(() => void Promise.resolve(pool.end()).catch(() => {}));
-    return pool;
-  };
-  const pool = await open();
-  names += 1;
-  const name = `total_${names}`;
-  await ask(pool, `create table ${name} (id int primary key, total int)`);
-  await ask(pool, `insert into ${name} values (1, 0)`);
-  const read = async (client: Client = pool): Promise<number> =>
-    Number((await ask(client, `select total from ${name} where id = 1`))[0]!["total"]);
-  const write = (client: Client, total: number) => ask(client, `update ${name} set total = ${total} where id = 1`);
-  const add = async (client: Client): Promise<unknown> => write(client, (await read(client)) + 1);
-  /** Writes 100 in a transaction, which stays open until `finish`. */
-  const stall = async (fence: Fence<Client>) => {
-    const written = createLatch();
-    const finished = createLatch();
-    const outcome = findCode(
-      fence.transaction(async (client) => {
-        await write(client, 100);
-        written.open();
-        await finished.opened;
-      }),
-    );
-    await written.opened;
-    return {
-      finish(): Promise<unknown> {
-        finished.open();
-        return outcome;
-      },
-    };
-  };
-  return { ask, open, pool, name, read, write, add, stall };
-}
-
-/** The code of the error, or `done`. */
-function findCode(promise: Promise<unknown>): Promise<unknown> {
-  return promise.then(
-    () => "done",
-    (error: unknown) => Object(error).code ?? error,
-  );
-}
-
-const ways: readonly (readonly [Place, string, Driver])[] = (
-  [
-    ["PostgreSQL", pg],
-    ["PostgreSQL", postgresJs("postgres")],
-    ["PostgreSQL", postgresJs("postgres-3")],
-    ["PgBouncer", pg],
-    ["PgBouncer", postgresJs("postgres-3")],
-    ["MySQL", mysql2("mysql2/promise")],
-    ["MariaDB", mysql2("mysql2")],
-  ] as const
-).map(([place, driver]) => [place, driver.name, driver]);
-
 describe.skipIf(isPassedOver)("raiseFence", () => {
-  beforeAll(async () => {
-    const [postgres, mysql, mariadb] = await Promise.all([startPostgres(), startMysql(), startMariadb()]);
-    servers.set("PostgreSQL", postgres).set("MySQL", mysql).set("MariaDB", mariadb);
-    servers.set("PgBouncer", await startPgBouncer(postgres.port));
-  });
-  afterAll(() => Promise.all([...servers.values()].map((server) => server.close())));
+  useServers();
 
   describe.each(ways)("in %s with %s", (place, _name, driver) => {
     const isMysql = place === "MySQL" || place === "MariaDB";

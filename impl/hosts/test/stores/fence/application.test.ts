@@ -1,0 +1,155 @@
+// @module-tag long
+/** What a fence does to the application around it: to its pool, its server, and its work if connections fall silent. */
+import { describe, expect, onTestFinished, test, vi } from "vitest";
+import { hostTime } from "../../../portable/time.ts";
+import { raiseFence } from "../../../store/index.ts";
+import { warn } from "../../../warnings.ts";
+import { client as load } from "../servers/kind.ts";
+import { startPausingProxy } from "../servers/pausing-proxy.ts";
+import { orms } from "./orms.ts";
+import { type Client, mysql2, pg } from "./pools.ts";
+import { findCode, isPassedOver, servers, setUp, useServers, ways } from "./set-up.ts";
+
+vi.mock("../../../warnings.ts", () => ({ warn: vi.fn() }));
+
+const lenders = [
+  ["PostgreSQL", pg],
+  ["MySQL", mysql2("mysql2/promise")],
+] as const;
+
+function borrow(pool: object): Promise<Client & { release(): void }> {
+  return Object(pool).getConnection?.() ?? Object(pool).connect();
+}
+
+describe.skipIf(isPassedOver)("A fence", () => {
+  useServers();
+
+  test.each(lenders)("replaces no method in %s, unless protect needs its guard", async (place, driver) => {
+    const { ask, open, name, add } = await setUp(place, driver);
+    for (const isReadOnly of [false, true]) {
+      const pool = await open({ size: 1, isReadOnly });
+      const client = await borrow(pool);
+      const owners: object[] = [pool, client, Object(pool).pool ?? {}, Object(client).connection];
+      const listOwnMethods = () =>
+        owners.map((owner) => Object.keys(owner).filter((key) => typeof Reflect.get(owner, key) === "function"));
+      const before = listOwnMethods();
+      client.release();
+      const fence = await raiseFence(pool, name, { epoch: 1 }, { readOnlyPool: isReadOnly });
+      await fence.transaction(add);
+      expect(listOwnMethods()).toEqual(before);
+      await fence.transaction((inner) =>
+        fence.protect(
+          (statement) => ask(inner, statement),
+          () => add(inner),
+        ),
+      );
+      expect(`${listOwnMethods()}` === `${before}`).toBe(isReadOnly && place === "PostgreSQL");
+    }
+  });
+
+  test.each(orms)(
+    "leaves %s in %s working after a duplicate key, and does not warn",
+    async (_name, place, driver, openOrm) => {
+      const { open, name, read } = await setUp(place, driver);
+      vi.mocked(warn).mockClear();
+      const pool = await open({ size: 1 });
+      const orm = await openOrm(pool);
+      const fence = await raiseFence(pool, name, { epoch: 1 });
+      const insert = (id: number) =>
+        orm.transact((run) => fence.protect(run, () => run(`insert into ${name} values (${id}, 0)`)));
+      await insert(2);
+      await expect(insert(2)).rejects.toThrow();
+      await orm.run(`update ${name} set total = 5`);
+      expect(await read()).toBe(5);
+      expect(warn).not.toHaveBeenCalled();
+    },
+  );
+
+  test.each(lenders)(
+    "guards a connection in %s that was lent earlier, and whose statements get comments",
+    async (place, driver) => {
+      const { ask, pool, name, read } = await setUp(place, driver);
+      const client = await borrow(pool);
+      const fence = await raiseFence(pool, name, { epoch: 1 });
+      const run = (statement: string) => ask(client, `/* shop */ ${statement} /*route='orders'*/`);
+      await run("begin");
+      await fence.protect(run, () => run("select no_such_column")).catch(() => run("rollback"));
+      expect(await findCode(run(`update ${name} set total = 1`))).toBe("transaction");
+      client.release();
+      expect(await read()).toBe(0);
+    },
+  );
+
+  test.each(lenders)("warns in %s if protect cannot guard the connection", async (place, driver) => {
+    const { ask, open, pool, name, read, add } = await setUp(place, driver);
+    vi.mocked(warn).mockClear();
+    const fence = await raiseFence(pool, name, { epoch: 1 });
+    const client = await borrow(await open());
+    await ask(client, "begin");
+    await fence.protect(
+      (statement) => ask(client, statement),
+      () => add(client),
+    );
+    await ask(client, "commit");
+    client.release();
+    expect(await read()).toBe(1);
+    expect(vi.mocked(warn).mock.calls.map(([, { message }]) => message)).toEqual([
+      expect.stringContaining("readOnlyPool"),
+    ]);
+  });
+
+  test.each([
+    ["PostgreSQL", "node-postgres", pg],
+    ["MySQL", "mysql2", mysql2("mysql2/promise")],
+  ] as const)("lends Drizzle its client in %s, until the transaction ends", async (place, dialect, driver) => {
+    const { pool, name, read } = await setUp(place, driver);
+    const { drizzle } = Object(await load(`drizzle-orm/${dialect}`));
+    const fence = await raiseFence(pool, name, { epoch: 1 });
+    const add = `update ${name} set total = total + 1`;
+    const late = await fence.transaction(async (client) => {
+      const tx = drizzle({ client });
+      await tx.execute(add);
+      return async () => tx.execute(add);
+    });
+    await fence.transaction(() => expect(late()).rejects.toMatchObject({ cause: { code: "transaction" } }));
+    expect(await read()).toBe(1);
+  });
+
+  test("sends MySQL the same statements in each transaction, also after failures", async () => {
+    const { open, name } = await setUp("MySQL", mysql2("mysql2/promise"));
+    const pool = await open({ size: 1 });
+    const fence = await raiseFence(pool, name, { epoch: 1 });
+    const client = await borrow(pool);
+    const query = vi.spyOn(Object(client).connection, "query");
+    client.release();
+    const counts = new Set<number>();
+    for (let round = 0; round < 5; round++) {
+      await fence.transaction(() => {});
+      await findCode(fence.transaction(() => Promise.reject(new Error("no stock"))));
+      counts.add(new Set(query.mock.calls.map(([statement]) => statement)).size);
+    }
+    expect(query).toHaveBeenCalled();
+    expect(counts.size).toBe(1);
+  });
+
+  test.each(ways)(
+    "gives up in %s with %s at whichever request the connection falls silent",
+    async (place, _name, driver) => {
+      const { open, name } = await setUp(place, driver);
+      const proxy = await startPausingProxy(servers.get(place)!.port);
+      onTestFinished(() => proxy.close());
+      const fence = await raiseFence(await open({ size: 1 }, proxy.port), name, { epoch: 1 });
+      const { wait } = hostTime;
+      const hurried = vi.spyOn(hostTime, "wait").mockImplementation((ms, then) => wait(ms / 40, then));
+      onTestFinished(() => hurried.mockRestore());
+      const outcomes = new Set<unknown>();
+      for (let requests = 0; !outcomes.has("done"); requests++) {
+        void proxy.pauseAfter(requests);
+        outcomes.add(await findCode(fence.transaction(() => {})));
+        proxy.resume();
+        await fence.transaction(() => {});
+      }
+      expect([...outcomes]).toEqual(["transaction", "commit-unknown", "done"]);
+    },
+  );
+});
