@@ -42,9 +42,9 @@ export function describeLateStatement(): HostError {
 /** Warns that `protect` checks the fence, but cannot refuse statements that come after the end of the transaction. */
 export function warnOfUnguarded(): void {
   const cause =
-    "fence.protect cannot guard the connection of this transaction, so a statement that comes after its end would be committed outside of the fence";
+    "fence.protect cannot guard the connection of this transaction, so a statement that comes after its end can be committed outside of the fence";
   const remedy =
-    "Give raiseFence the very pool of your query builder. To let the server refuse stray writes, make that pool read-only, and set readOnlyPool.";
+    "Give raiseFence the very pool of your query builder. A read-only pool with the option readOnlyPool needs no guard in PostgreSQL, and in MySQL only after a deadlock.";
   warn(undefined, new HostError("transaction", `${cause}\n${remedy}`));
 }
 

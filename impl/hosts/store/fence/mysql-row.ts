@@ -93,13 +93,13 @@ function forWriting(run: Run, { isReadOnly }: RowPlace): Run {
   };
 }
 
-/** Returns `false` if the statement fails with this number. Drizzle has the client's error in `cause`. */
+/** Returns `false` if the statement fails with this number. Drizzle has the client's error in `cause`, Sequelize in `parent`. */
 async function runUnless(refusal: number, run: Run, statement: string): Promise<boolean> {
   try {
     await run(statement);
     return true;
   } catch (error) {
-    if ([error, Object(error).cause].map(numberOfError).includes(refusal)) return false;
+    if ([error, Object(error).cause, Object(error).parent].map(numberOfError).includes(refusal)) return false;
     throw error;
   }
 }

@@ -16,12 +16,18 @@ const driver: Driver = {
   senders: ["query", "execute"],
   listConnections: (pool) => Object(pool)._allConnections?.toArray?.(),
   releaser: "releaseConnection",
-  discard: (_release, [connection]) => Object(connection).destroy(),
+  // A connection that has ended comes here too, without its pool. `destroy` would leave its last statement pending.
+  discard: (release, [connection]) => (Object(connection)._pool ? Object(connection).destroy() : release(connection)),
   autocommit: {
     off: "set @interregnum_protect = @@local.autocommit, local autocommit = 0",
     restore: "set local autocommit = @interregnum_protect",
   },
 };
+
+/** Connections mostly fall silent together. The pool would keep the idle ones, and each would cost the whole time limit. */
+function closeIdle(pool: object): void {
+  for (const connection of Object(pool)._freeConnections?.toArray?.() ?? []) connection.destroy();
+}
 
 export function overMysql2(pool: Mysql2Pool, isReadOnly: boolean): Database {
   /** Lends a connection with these variables, and restores them afterwards. */
@@ -33,7 +39,10 @@ export function overMysql2(pool: Mysql2Pool, isReadOnly: boolean): Database {
     const change = names.map((name) => `@interregnum_${name} = @@local.${name}, local ${name} = ${variables[name]}`);
     const restore = names.map((name) => `local ${name} = @interregnum_${name}`);
     const connection = await pool.getConnection();
-    const run = limitStatements((statement) => connection.query(statement));
+    const run = limitStatements(
+      (statement) => connection.query(statement),
+      () => closeIdle(pool.pool),
+    );
     let isBroken = false;
     const discard = (): void => {
       isBroken = true;

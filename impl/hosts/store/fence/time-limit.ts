@@ -24,12 +24,13 @@ export async function awaitAnswer<Value>(answer: PromiseLike<Value>, giveUp?: ()
 }
 
 /** Gives the statements of one connection the limit. After one has reached it, the later ones fail at once. */
-export function limitStatements(run: Run): (statement: string) => Promise<unknown> {
+export function limitStatements(run: Run, giveUp?: () => void): (statement: string) => Promise<unknown> {
   let isSilent = false;
   return async (statement) => {
     if (isSilent) throw new Silence();
     return awaitAnswer(run(statement), () => {
       isSilent = true;
+      giveUp?.();
     });
   };
 }

@@ -94,7 +94,6 @@ class WatchedConnection {
   /** Those of them that belong to the current transaction. */
   #unfinishedNow = 0;
   #isAutocommitOff = false;
-  #isDiscarded = false;
 
   constructor(connection: object, driver: Driver) {
     this.#connection = connection;
@@ -119,10 +118,9 @@ class WatchedConnection {
     this.#unfinishedNow -= 1;
   }
 
-  /** The connection goes back to its pool. Returns whether it must be closed instead, which `mysql2` counts as a release too. */
+  /** The connection goes back to its pool. Returns whether it must be closed instead. */
   noteRelease(): boolean {
-    if (this.#isDiscarded || (this.#unfinished === 0 && !this.#isAutocommitOff)) return false;
-    this.#isDiscarded = true;
+    if (this.#unfinished === 0 && !this.#isAutocommitOff) return false;
     this.isShut = true;
     return true;
   }

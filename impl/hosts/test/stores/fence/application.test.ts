@@ -6,7 +6,8 @@ import { raiseFence } from "../../../store/index.ts";
 import { warn } from "../../../warnings.ts";
 import { client as load } from "../servers/kind.ts";
 import { startPausingProxy } from "../servers/pausing-proxy.ts";
-import { orms } from "./orms.ts";
+import { startProxy } from "../servers/proxy.ts";
+import { orms, type Run } from "./orms.ts";
 import { type Client, mysql2, pg } from "./pools.ts";
 import { findCode, isPassedOver, servers, setUp, useServers, ways } from "./set-up.ts";
 
@@ -19,6 +20,13 @@ const lenders = [
 
 function borrow(pool: object): Promise<Client & { release(): void }> {
   return Object(pool).getConnection?.() ?? Object(pool).connect();
+}
+
+/** Lets the fence's limit run out after less than a second. */
+function hurryTimers(): void {
+  const { wait } = hostTime;
+  const hurried = vi.spyOn(hostTime, "wait").mockImplementation((ms, then) => wait(ms / 40, then));
+  onTestFinished(() => hurried.mockRestore());
 }
 
 describe.skipIf(isPassedOver)("A fence", () => {
@@ -115,6 +123,32 @@ describe.skipIf(isPassedOver)("A fence", () => {
     expect(await read()).toBe(1);
   });
 
+  test.each(orms.filter(([, place]) => place !== "PostgreSQL"))(
+    "lets a statement of %s fail if %s ends its connection",
+    async (_name, place, driver, openOrm) => {
+      const { open, pool, name } = await setUp(place, driver);
+      const own = await open({ size: 1 });
+      const orm = await openOrm(own);
+      const fence = await raiseFence(own, name, { epoch: 1 });
+      const work = (run: Run) => Promise.all([run("select sleep(20)"), raiseFence(pool, name, { epoch: 2 })]);
+      await expect(orm.transact((run) => fence.protect(run, () => work(run)))).rejects.toThrow();
+      await orm.run("select 1");
+    },
+  );
+
+  test("waits only once if all connections of mysql2 fall silent", async () => {
+    const { open, name, read, add } = await setUp("MySQL", mysql2("mysql2/promise"));
+    const proxy = await startProxy(servers.get("MySQL")!.port);
+    onTestFinished(proxy.close);
+    const pool = await open({}, proxy.port);
+    await Promise.all([read(pool), read(pool), read(pool)]);
+    const fence = await raiseFence(pool, name, { epoch: 1 });
+    hurryTimers();
+    proxy.silence();
+    expect(await findCode(fence.transaction(add))).toBe("transaction");
+    expect(await findCode(fence.transaction(add))).toBe("done");
+  });
+
   test("sends MySQL the same statements in each transaction, also after failures", async () => {
     const { open, name } = await setUp("MySQL", mysql2("mysql2/promise"));
     const pool = await open({ size: 1 });
@@ -139,9 +173,7 @@ describe.skipIf(isPassedOver)("A fence", () => {
       const proxy = await startPausingProxy(servers.get(place)!.port);
       onTestFinished(() => proxy.close());
       const fence = await raiseFence(await open({ size: 1 }, proxy.port), name, { epoch: 1 });
-      const { wait } = hostTime;
-      const hurried = vi.spyOn(hostTime, "wait").mockImplementation((ms, then) => wait(ms / 40, then));
-      onTestFinished(() => hurried.mockRestore());
+      hurryTimers();
       const outcomes = new Set<unknown>();
       for (let requests = 0; !outcomes.has("done"); requests++) {
         void proxy.pauseAfter(requests);
