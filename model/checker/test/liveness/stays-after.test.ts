@@ -19,8 +19,9 @@ import { type NaiveStaysAfter, staysAfterIn, staysAfterNaively } from "../naive/
 
 const runs = countRuns(500);
 
-function rounded({ mean, ...rest }: NaiveStaysAfter): NaiveStaysAfter {
-  return { ...rest, mean: mean === null ? null : Number(mean.toPrecision(7)) };
+/** Matches a mean up to the errors of floating point. Rounding both would part them at a value such as 5.3828125. */
+function nearly({ mean, ...rest }: NaiveStaysAfter): NaiveStaysAfter {
+  return { ...rest, mean: mean && expect.closeTo(mean, 7 - Math.log10(mean)) };
 }
 
 /** Counts results by kind, so that a test shows that it had every kind. */
@@ -47,7 +48,7 @@ test("both agree on random graphs", { tags: "random" }, () => {
     fc.property(arbitrarySettlingGraph, fc.boolean(), (small, mustHeal) => {
       const isGood = Uint8Array.from(small, ({ holds }) => (holds ? 1 : 0));
       const found = staysAfter(edgesFor(small), isGood, { mustHeal });
-      expect(rounded(found)).toEqual(rounded(staysAfterIn(nodesFor(small), mustHeal)));
+      expect(found).toEqual(nearly(staysAfterIn(nodesFor(small), mustHeal)));
       seen.add(found);
     }),
     { numRuns: runs * 8 },
@@ -73,7 +74,7 @@ test.each<[string, Partial<Scenario>, number, number]>([
   const { verdict, liveness } = explore({ ...model, claims: [claim] }, scenario, { staysAfter: true }).verdicts[0]!;
   expect(verdict).toBe("holds");
   const naive = staysAfterNaively(model, scenario, { holds: oneLeads, mustHeal: true })!;
-  expect(rounded(liveness!.staysAfter!)).toEqual(rounded(naive));
+  expect(liveness!.staysAfter).toEqual(nearly(naive));
   expect(naive).toMatchObject({ since: "last fault", worst, mean: expect.closeTo(mean, 2) });
 });
 
