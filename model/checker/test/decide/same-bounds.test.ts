@@ -1,7 +1,7 @@
 // @module-tag long
 /** The same question gets the same answer in `check`, `matrix`, `docs` and `decide`, also if the checker chose the bound. */
 import fc from "fast-check";
-import { expect, test } from "vitest";
+import { expect, test, vi } from "vitest";
 import { countRuns } from "../../../../.config/runs.ts";
 import { crises, type Model } from "../../../../spec/index.ts";
 import forgottenVote from "../../../bench/checker/elections/forgotten-vote.ts";
@@ -16,6 +16,9 @@ import { decideEntry } from "../../../matrix/findings.ts";
 import { finish } from "../../explore/explore.ts";
 import { calmScenario, type Decision, decide, explore, type Scenario } from "../../index.ts";
 import { checkAsFile } from "./command-line.ts";
+
+// With millions of states, `check` would start further threads, which cannot load a model that exists only here.
+vi.mock("node:os", async (load) => ({ ...(await load<object>()), availableParallelism: () => 1 }));
 
 const elections = { forgottenVote, staleLog, viewChange } as unknown as Readonly<Record<string, Model>>;
 const question = { safety: true, recovery: false, mostStates: usualStatesOfACell };
@@ -32,13 +35,11 @@ function askMatrix(entry: Entry): Decision {
 
 async function askAll(entry: Entry): Promise<readonly Decision[]> {
   const page = { testsBounds: false, isRecorded: false };
-  // With this bound, `check` goes breadth first through millions of states. Further threads could not load our model.
-  const args = "inflight" in entry.scenario.bounds ? ["--workers", "1"] : [];
   return [
     askMatrix(entry),
     finish(decideForPage(entry, { ...question, page }, limits)).page!.decision,
     decide(entry.own!, entry.scenario),
-    await checkAsFile(entry.own!, entry.scenario, args, () => 0),
+    await checkAsFile(entry.own!, entry.scenario, [], () => 0),
   ];
 }
 

@@ -128,7 +128,7 @@ describe("every silent transition of a random protocol", () => {
         tried += found.tried;
         expect([...found.flaws]).toEqual([]);
       }),
-      { numRuns: samples },
+      { numRuns: 3 * samples },
     );
     expect(tried).toBeGreaterThan(15 * samples);
   });

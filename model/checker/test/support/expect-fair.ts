@@ -65,12 +65,15 @@ export function expectFair<V extends Vocabulary>(
   // The naive states here have no history variable, so they cannot tell that for a claim that has one.
   if (claim?.history !== undefined) return;
   if (claim !== undefined && isHopeless(setting, claim, repeated[0] ?? state, fairness)) return;
-  const before = (i: number): NaiveState | undefined => moments.at(i - 1)?.taken.after;
+  const reached = moments.map(({ taken }) => canonical(taken.after));
+  const describeStep = (i: number, after: string): string => `${reached.at(i - 1)} to ${after}`;
+  const seen = new Set(reached.map((after, i) => describeStep(i, after)));
   for (const [i, { moves, taken }] of moments.entries()) {
     if (taken.cause === undefined) continue;
-    const here = canonical(before(i));
-    const seen = moments.filter((_, j) => canonical(before(j)) === here).map((moment) => canonical(moment.taken.after));
-    for (const { cause, after } of moves) if (cause === taken.cause) expect(seen).toContain(canonical(after));
+    const outcomes = moves
+      .filter(({ cause }) => cause === taken.cause)
+      .map(({ after }) => describeStep(i, canonical(after)));
+    expect(outcomes.filter((step) => !seen.has(step))).toEqual([]);
   }
 }
 
