@@ -1,4 +1,6 @@
 /** The transactions of a fence over a pool of `mysql2`. */
+
+import { HostError } from "../../portable/error.ts";
 import { createConnector, findCorePool, query } from "../adapters/mysql/mysql-connection.ts";
 import { type Connection, type Database, transactOn } from "./database.ts";
 import { type Lend, openMysqlRow } from "./mysql-row.ts";
@@ -9,15 +11,31 @@ import { adoptWatched, type Driver } from "./watched-pool.ts";
 export interface Mysql2Pool {
   /** The pool with callbacks behind this one. */
   readonly pool: object;
-  getConnection(): Promise<Connection & { release(): void; destroy(): void }>;
+  getConnection(): Promise<Connection & { release(): void; readonly connection: CoreConnection }>;
+}
+
+/** The connection with callbacks behind one with promises. */
+interface CoreConnection {
+  readonly stream: { destroy(error: Error): void };
+  on(event: "error", listener: () => void): unknown;
+  destroy(): void;
+}
+
+/** `destroy` alone waits for the server, and never settles a statement that gets no answer. An error of the socket does. */
+function close(connection: CoreConnection): void {
+  connection.on("error", () => {});
+  connection.destroy();
+  const cause = "the fence has closed this connection after a failed transaction";
+  connection.stream.destroy(new HostError("transaction", `${cause}\nSee the error of that transaction.`));
 }
 
 const driver: Driver = {
   senders: ["query", "execute"],
   listConnections: (pool) => Object(pool)._allConnections?.toArray?.(),
   releaser: "releaseConnection",
-  // A connection that has ended comes here too, without its pool. `destroy` would leave its last statement pending.
-  discard: (release, [connection]) => (Object(connection)._pool ? Object(connection).destroy() : release(connection)),
+  // A connection that has ended comes here too, without its pool.
+  discard: (release, [connection]) =>
+    Object(connection)._pool ? close(connection as CoreConnection) : release(connection),
   autocommit: {
     off: "set @interregnum_protect = @@local.autocommit, local autocommit = 0",
     restore: "set local autocommit = @interregnum_protect",
@@ -26,7 +44,7 @@ const driver: Driver = {
 
 /** Connections mostly fall silent together. The pool would keep the idle ones, and each would cost the whole time limit. */
 function closeIdle(pool: object): void {
-  for (const connection of Object(pool)._freeConnections?.toArray?.() ?? []) connection.destroy();
+  for (const connection of Object(pool)._freeConnections?.toArray?.() ?? []) close(connection);
 }
 
 export function overMysql2(pool: Mysql2Pool, isReadOnly: boolean): Database {
@@ -53,7 +71,7 @@ export function overMysql2(pool: Mysql2Pool, isReadOnly: boolean): Database {
     } finally {
       // Turning autocommit on would commit a transaction whose rollback has failed.
       if (!isBroken) await run(`set ${restore.join(", ")}`).catch(discard);
-      if (isBroken) connection.destroy();
+      if (isBroken) close(connection.connection);
       else connection.release();
     }
   }

@@ -136,6 +136,22 @@ describe.skipIf(isPassedOver)("A fence", () => {
     },
   );
 
+  test.each(lenders)("fails a statement that is under way when it closes a connection to %s", async (place, driver) => {
+    const { ask, open, name } = await setUp(place, driver);
+    const proxy = await startProxy(servers.get(place)!.port);
+    onTestFinished(proxy.close);
+    const pool = await open({}, proxy.port);
+    const fence = await raiseFence(pool, name, { epoch: 1 });
+    const client = await borrow(pool);
+    const run: Run = (statement) => ask(client, statement);
+    await run("begin");
+    await findCode(fence.protect(run, () => Promise.reject(new Error("no stock"))));
+    proxy.silence();
+    const pending = run("select 1");
+    client.release();
+    await expect(pending).rejects.toThrow();
+  });
+
   test("waits only once if all connections of mysql2 fall silent", async () => {
     const { open, name, read, add } = await setUp("MySQL", mysql2("mysql2/promise"));
     const proxy = await startProxy(servers.get("MySQL")!.port);
