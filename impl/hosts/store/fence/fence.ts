@@ -24,8 +24,8 @@ export interface Fence<Client> {
    * @returns what `work` returns. A list of statements is awaited, and gives their results
    * @throws HostError `fenced` if the fence has another epoch; `commit-unknown` if the commit has got no answer;
    * `transaction` if `work` has ended the transaction, or a statement of the fence has had no answer for 30 seconds; or
-   * the error of `work` or of the client. Unless `work` has ended the transaction,
-   * only `commit-unknown` can mean that something was committed
+   * the error of `work` or of the client. Unless `work` has ended the transaction, only `commit-unknown` can mean that
+   * something was committed
    */
   transaction<Value>(
     work: (client: Client) => Value | PromiseLike<Value>,
