@@ -134,6 +134,15 @@ describe("the visited set", () => {
     },
   );
 
+  test("keeps a field of 31 bits, which leaves no spare bit", () => {
+    const news: string[] = [];
+    const note = noting((text) => news.push(text));
+    const visited = new VisitedSet(3, note, usual, true, undefined);
+    visited.add(Int32Array.of(2 ** 30, 0, 0));
+    visited.endLevel();
+    expect(news).toEqual([`${2 ** 30},0,0`]);
+  });
+
   test("reads repacked states from its disk if a wider layout takes as many words", () => {
     const news: string[] = [];
     const note = noting((text) => news.push(text));

@@ -266,7 +266,8 @@ export class VisitedSet {
     this.flush();
     // Early in a search, numbers soon double again, and each layout needs code of its own.
     const spareBits = this.#size < earlyStates ? 1 : 0;
-    const most = this.#layout.greatest(this.#partitions).map((value, i) => Math.max(value, fields[i]!) << spareBits);
+    const addRoom = (value: number): number => Math.min(value * 2 ** spareBits, 2 ** 31 - 1);
+    const most = this.#layout.greatest(this.#partitions).map((value, i) => addRoom(Math.max(value, fields[i]!)));
     this.#repack(Layout.for(most, this.#layout.prefixBits));
   }
 
