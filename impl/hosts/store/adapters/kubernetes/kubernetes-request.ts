@@ -1,12 +1,13 @@
-/** Ends requests of the package `@kubernetes/client-node`, and explains their errors. */
+/** Sends requests with the package `@kubernetes/client-node`, and explains their errors. */
 import type { HostError } from "../../../portable/error.ts";
 import { codeOf, describeFailure } from "../../adapter.ts";
+import { ticksOfRequests } from "../../store.ts";
+import { forgetConnections, type Route, reuseConnections } from "./kubernetes-connections.ts";
 
 /** The parts of a `RequestContext` that are used. `setSignal` exists from version 1.4. */
-interface Context {
+interface Context extends Route {
   setSignal?(signal: AbortSignal): void;
   getAgent?(): Agent | undefined;
-  setAgent?(agent: Agent): void;
 }
 
 interface Agent {
@@ -18,15 +19,38 @@ interface Request {
   once(event: "close", listener: () => void): unknown;
 }
 
+/** Sends a request. After a failure, connections may be silent and certificates outdated, so both are replaced. */
+export async function sendRequest<Answer>(
+  api: object,
+  signal: AbortSignal | undefined,
+  send: (options: object | undefined) => Promise<Answer>,
+): Promise<Answer> {
+  // If this connection is silent, others may be too. The repetition in the next tick must not get one of them.
+  const tickMs = (signal && ticksOfRequests.get(signal)) ?? 1_000;
+  const overdue = setTimeout(() => forgetConnections(api), tickMs / 2);
+  try {
+    return await send(describeCall(api, signal));
+  } catch (error) {
+    const code = codeOf(error);
+    if (code !== "404" && code !== "409") forgetConnections(api);
+    if (code !== "401") throw error;
+    // The server has done nothing. The certificate of the connection may have expired, and the client have a new one.
+    return await send(describeCall(api, signal));
+  } finally {
+    clearTimeout(overdue);
+  }
+}
+
 /**
  * The options for a call that closes its connection when `signal` aborts. The server then ends the request.
  * The client has no timeout, so each request that is given up would otherwise keep a socket.
  */
-export function endOnAbort(api: object, signal: AbortSignal | undefined): object | undefined {
+function describeCall(api: object, signal: AbortSignal | undefined): object | undefined {
   if (signal === undefined) return undefined;
   const pass = <T>(value: T): { toPromise(): Promise<T> } => ({ toPromise: async () => value });
   const pre = (context: Context): unknown => {
     signal.throwIfAborted();
+    reuseConnections(api, context);
     const agent = context.getAgent?.();
     if (context.setSignal !== undefined) context.setSignal(signal);
     else if (typeof agent?.addRequest === "function") context.setAgent?.(watchAgent(agent, signal));

@@ -3,7 +3,7 @@ import { checkClient, codeOf, readAdapterOptions } from "../../adapter.ts";
 import { LastSeen } from "../../last-seen.ts";
 import type { ElectionRecord, Store, StoredRecord } from "../../store.ts";
 import { findWatch } from "./kubernetes-releases.ts";
-import { describeKubernetesError, endOnAbort } from "./kubernetes-request.ts";
+import { describeKubernetesError, sendRequest } from "./kubernetes-request.ts";
 
 /** The fields of a `Lease` object that are used. */
 export interface KubernetesLease {
@@ -41,9 +41,9 @@ export interface KubernetesOptions {
  * `leaseTransitions` + 1. The name of the election is that of the object.
  *
  * @remarks
- * Labels, annotations and owners of the Lease are kept. The client opens a connection for each request, and its
- * version 2 keeps that for some seconds. Version 1.0 has no wake-ups, and keeps a socket for each request that gets no
- * answer.
+ * Labels, annotations and owners of the Lease are kept. Connections are used again if they were idle for at most 30
+ * seconds, or 4 with version 2 of the client. Version 1 opens one for each request through a proxy. Version 1.0 always
+ * does, has no wake-ups, and keeps a socket for each request that gets no answer.
  *
  * Each client and namespace has one watch. With several elections, it gets the changes of all Leases in the namespace,
  * so a role must not limit `watch` by `resourceNames`.
@@ -60,7 +60,7 @@ export function kubernetes(api: KubernetesLeases, options: KubernetesOptions = {
   }
   const seen = new LastSeen<KubernetesLease>();
   const call = async (verb: keyof KubernetesLeases, request: object, signal: AbortSignal): Promise<StoredRecord> => {
-    const lease = await (api as Calls)[verb]({ ...request, namespace }, endOnAbort(api, signal));
+    const lease = await sendRequest(api, signal, (given) => (api as Calls)[verb]({ ...request, namespace }, given));
     const record = recordOf(lease);
     seen.set(Object(request).name, record.version, lease);
     return record;
