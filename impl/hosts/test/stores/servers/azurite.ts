@@ -12,6 +12,19 @@ export const azuriteAccount: { readonly name: string; readonly key: string } = {
 
 const program = fileURLToPath(new URL("../node_modules/azurite/dist/src/blob/main.js", import.meta.url));
 
+/**
+ * The service answers `HEAD` for a missing blob with `Transfer-Encoding: chunked`, as the recordings of its client in
+ * Azure/azure-sdk-for-js show. Azurite sends neither that nor a length, and Node closes such a connection.
+ */
+const addHeader = `
+import { ServerResponse } from "node:http";
+const { writeHead } = ServerResponse.prototype;
+ServerResponse.prototype.writeHead = function (status, ...rest) {
+  if (this.req.method === "HEAD" && status === 404) this.setHeader("Transfer-Encoding", "chunked");
+  return writeHead.call(this, status, ...rest);
+};`;
+const command = ["--import", `data:text/javascript,${encodeURIComponent(addHeader)}`, program];
+
 /** A server without containers. Unlike the service it saves only every five seconds, so `kill` lets it save first. */
 export async function startAzurite(): Promise<Server> {
   const directory = newDirectory("azurite");
@@ -21,7 +34,7 @@ export async function startAzurite(): Promise<Server> {
   let child: ChildProcess;
   const run = (port: number): ChildProcess => {
     const address = ["--blobHost", "127.0.0.1", "--blobPort", `${port}`];
-    child = spawn(process.execPath, [program, ...settings, ...address], { env, cwd: directory, stdio: "ignore" });
+    child = spawn(process.execPath, [...command, ...settings, ...address], { env, cwd: directory, stdio: "ignore" });
     return child;
   };
   const server = await started(directory, run, (port) => answersHttp(`http://127.0.0.1:${port}/`));
