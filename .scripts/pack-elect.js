@@ -10,7 +10,7 @@ import { build } from "esbuild";
 const root = fileURLToPath(new URL("..", import.meta.url));
 const read = (file) => readFileSync(join(root, file), "utf8");
 const whole = JSON.parse(read("package.json"));
-const dependencies = { "ts-pattern": whole.dependencies["ts-pattern"] };
+const dependencies = { croner: whole.dependencies.croner, "ts-pattern": whole.dependencies["ts-pattern"] };
 
 /** The vocabulary, the algorithms and the hosts. `./raft/model` gets the files `raft.model.*`. */
 const entries = Object.entries(whole.exports)
@@ -31,7 +31,11 @@ async function writeCode() {
   const { metafile } = await build({
     ...shared,
     absWorkingDir: root,
-    entryPoints: entries.map(({ name, target }) => ({ in: target.default, out: name })),
+    entryPoints: [
+      ...entries.map(({ name, target }) => ({ in: target.default, out: name })),
+      // In a module of its own, the import of croner stays out of a bundle that has no schedule.
+      { in: "./dist/impl/hosts/store/schedule/calendar.js", out: "calendar" },
+    ],
     outdir: join(folder, "esm"),
     bundle: true,
     splitting: true,

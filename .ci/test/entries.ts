@@ -58,6 +58,8 @@ const forNode = [
 /** The files that a bundle contains parts of, and its size in bytes, minified. */
 export interface Bundle {
   readonly inputs: readonly string[];
+  /** The inputs that the bundler has not left out. */
+  readonly kept: readonly string[];
   readonly bytes: number;
   readonly zipped: number;
 }
@@ -89,5 +91,6 @@ export async function bundled(contents: string, platform: "neutral" | "node" = "
   });
   const { contents: code } = outputFiles[0]!;
   const inputs = Object.keys(metafile.inputs).filter((input) => input !== "<stdin>");
-  return { inputs, bytes: code.length, zipped: gzipSync(code).length };
+  const kept = Object.values(metafile.outputs).flatMap((output) => Object.keys(output.inputs));
+  return { inputs, kept, bytes: code.length, zipped: gzipSync(code).length };
 }

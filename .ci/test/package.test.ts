@@ -112,7 +112,7 @@ const allowed: Readonly<Record<string, RegExp>> = {
   "interregnum/hosts/portable":
     /^spec\/|^impl\/(hosts(?!\/node)|algorithms\/raft-production)\/|^impl\/algorithms\/[^/]+$|^node_modules\/ts-pattern\//,
   "interregnum/hosts/store":
-    /^spec\/|^impl\/(hosts|algorithms\/record-lease)\/|^impl\/algorithms\/[^/]+$|^node_modules\/ts-pattern\//,
+    /^spec\/|^impl\/(hosts|algorithms\/record-lease)\/|^impl\/algorithms\/[^/]+$|^node_modules\/(croner|ts-pattern)\//,
   "interregnum/hosts/browser": /^(spec|impl)\/|^node_modules\/ts-pattern\//,
 };
 
@@ -140,6 +140,17 @@ describe("An entry, bundled for a platform without Node's modules unless it is m
     const measure = async (names: string): Promise<number> =>
       (await bundled(`export { ${names} } from "./impl/hosts/store/index.ts";`, "node")).zipped;
     expect(await measure("createStoreElector")).toBeLessThan((await measure("createStoreElector, spread")) - 9_000);
+  });
+
+  test("A program without a schedule does not carry croner", async () => {
+    const hasCroner = async (names: string): Promise<boolean> =>
+      (await bundled(`export { ${names} } from "./impl/hosts/store/index.ts";`, "node")).kept.some((input) =>
+        input.includes("croner"),
+      );
+    expect([await hasCroner("createStoreElector, runOnce, readLastRun"), await hasCroner("runDue")]).toEqual([
+      false,
+      true,
+    ]);
   });
 
   const others = entries.map(({ name }) => name).filter((name) => !algorithms.includes(name.split("/")[1] ?? ""));

@@ -22,7 +22,10 @@ describe("the examples in docstrings", () => {
     ["memory", ["createMemoryCluster"]],
     ["node", ["createElector", "createObserver"]],
     ["portable", ["createElector"]],
-    ["store", ["createStoreElector", "createStoreObserver", "runOnce", "askToResign", "checkStore"]],
+    [
+      "store",
+      ["createStoreElector", "createStoreObserver", "runOnce", "runOnSchedule", "runDue", "askToResign", "checkStore"],
+    ],
   ])("The main functions of hosts/%s have one", (host, names) => {
     const own = snippets.filter(({ where }) => where.startsWith(`impl/hosts/${host}/`));
     expect(names.filter((name) => !own.some(({ code }) => code.includes(`${name}(`)))).toEqual([]);

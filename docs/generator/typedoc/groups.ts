@@ -28,6 +28,7 @@ export const groups: readonly Group[] = [
       "store",
       "stores/README",
       "once",
+      "run-once",
       "once-claims",
       "spread",
       "spread-claims",

@@ -14,7 +14,7 @@ const tasks: Readonly<Record<string, Readonly<Record<string, RegExp>>>> = {
     "Elect a leader": /\/(store\/(elector|options|ask-to-resign)|participant)\.ts/,
     "Connect to a store": /\/adapters\//,
     "Protect your data": /\/fence\//,
-    "Run a job once": /\/once\//,
+    "Run a job once": /\/(once|schedule)\//,
     "Spread keys over processes": /\/spread\//,
     "Observe an election": /\/(observer|metrics|warnings|error)\.ts/,
     "Write an adapter": /\/(store|batch-store|batches|check-store)\.ts/,

@@ -3,7 +3,7 @@
  * or a fixed list of members.
  *
  * @remarks
- * Begin with {@link createStoreElector}, with {@link runOnce} for a cron job, or with {@link spread} to share work.
+ * Begin with {@link createStoreElector}, with {@link runOnSchedule} for a cron job, or with {@link spread} to share work.
  *
  * @module interregnum/hosts/store
  */
@@ -64,10 +64,14 @@ export type { Fence, Isolation } from "./fence/fence.ts";
 export type { FencePool } from "./fence/pools.ts";
 export { type FenceOptions, raiseFence } from "./fence/raise-fence.ts";
 export { createStoreObserver } from "./observer.ts";
-export { type LastRun, readLastRun } from "./once/last-run.ts";
+export { type LastRun, type NewJob, readLastRun } from "./once/last-run.ts";
 export type { RunOnceOptions } from "./once/once-options.ts";
 export { type JobRun, type RunOnceResult, runOnce } from "./once/run-once.ts";
 export type { StoreElectorOptions, StoreObserverOptions } from "./options.ts";
+export type { ScheduledJob } from "./schedule/options.ts";
+export type { CatchUp } from "./schedule/plan.ts";
+export type { ScheduledRun } from "./schedule/runner.ts";
+export { runDue, runOnSchedule } from "./schedule/schedule.ts";
 export type { SpreadOptions } from "./spread/options.ts";
 export { type KeyWork, type Spread, spread } from "./spread/spread.ts";
 export type { ElectionRecord, Store, StoredRecord } from "./store.ts";

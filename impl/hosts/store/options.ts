@@ -87,6 +87,10 @@ const kinds: Readonly<Record<keyof StoreElectorOptions, Kind>> = {
   wakeUps: "boolean",
 };
 
+const jobFunctions = ["runOnce", "runOnSchedule", "runDue"] as const;
+
+export type JobFunction = (typeof jobFunctions)[number];
+
 /**
  * Returns the options of a function with their defaults.
  *
@@ -95,7 +99,7 @@ const kinds: Readonly<Record<keyof StoreElectorOptions, Kind>> = {
  */
 export function checkedOptions(
   given: StoreElectorOptions,
-  of: "createStoreElector" | "createStoreObserver" | "runOnce" | "readLastRun" | "askToResign" | "spread",
+  of: "createStoreElector" | "createStoreObserver" | JobFunction | "readLastRun" | "askToResign" | "spread",
   locate: (name: string) => string = String,
 ): Required<Omit<StoreElectorOptions, "firstEpoch" | "leaseMs">> & Pick<StoreElectorOptions, "firstEpoch"> {
   const fail = (what: string): HostError => new HostError("option", `${of}: ${what}`);
@@ -105,7 +109,8 @@ export function checkedOptions(
     describeCaller(of),
   );
   const { store, name, label = hostname(), firstEpoch } = options;
-  const tickMs = readTick(options, fail) ?? store?.defaultTickMs ?? (of === "runOnce" ? 1_000 : 350);
+  const tickMs =
+    readTick(options, fail) ?? store?.defaultTickMs ?? (jobFunctions.some((each) => each === of) ? 1_000 : 350);
   const { report, warn } = errorsOf(options);
   if (typeof store?.read !== "function" || typeof store.write !== "function") {
     throw fail("store has no functions read and write\nGive postgres(pool), redis(client) or another store.");

@@ -3,6 +3,9 @@
  * `done 2026-01-01T03:00:00.000Z web-1_…`. If the run counts for another time, ` for TIME` follows. If a run
  * has a longer lease than an election, ` with MS ms more at TIME` follows. The first release of `runOnce` takes both as
  * a part of the runner's name.
+ *
+ * A job with a schedule has ` next TIME of ID` before those two. Releases up to 0.3.0 take that as a part of the
+ * runner's name, too. Until its first run, such a job has a failed run of `nobody`, since they know no other status.
  */
 import type { StoredRecord } from "../store.ts";
 import type { JobRecord, JobStatus, StoredJob } from "./once.ts";
@@ -22,24 +25,56 @@ export interface Reserve {
 
 const reservePattern = / with (\d+) ms more at (\S+Z)$/;
 
-export function formatHolder({ status, slot, due, runner }: JobRecord, { ms, atMs }: Reserve): string {
-  const reserve = status === "running" && ms > 0 ? ` with ${ms} ms more at ${formatTime(atMs)}` : "";
-  return `${status} ${formatTime(slot)} ${runner}${due === slot ? "" : ` for ${formatTime(due)}`}${reserve}`;
+/** The first slot that has neither begun nor been reported as missed, and the id of its schedule. */
+export interface Announcement {
+  readonly next: number;
+  readonly schedule: string;
 }
 
-/** The reserve in the lease of a record; `null` if it names none. */
-export function parseReserve({ holder }: StoredRecord): Reserve | null {
-  const [, ms, time] = reservePattern.exec(holder ?? "") ?? [];
-  return time === undefined ? null : { ms: Number(ms), atMs: Date.parse(time) };
+export interface AnnouncedJob extends StoredJob {
+  readonly announced?: Announcement;
 }
+
+/** The runner of a job that has never run. The name of a real runner has a random part. */
+export const nobody = "nobody";
+
+export const noReserve: Reserve = { ms: 0, atMs: 0 };
+
+/** Clocks differ by less. */
+export const skewMs = 300_000;
+
+export function formatHolder(
+  { status, slot, due, runner }: JobRecord,
+  { ms, atMs }: Reserve,
+  announced?: Announcement,
+): string {
+  const next = announced === undefined ? "" : ` next ${formatTime(announced.next)} of ${announced.schedule}`;
+  const reserve = status === "running" && ms > 0 ? ` with ${ms} ms more at ${formatTime(atMs)}` : "";
+  return `${status} ${formatTime(slot)} ${runner}${next}${due === slot ? "" : ` for ${formatTime(due)}`}${reserve}`;
+}
+
+/**
+ * The lease of a record, without a reserve that has run out long ago. Otherwise one crash would stop a job for good if
+ * its calls have less time than the reserve.
+ *
+ * @remarks
+ * This compares two clocks. If they are wrong, the rest of the lease still protects a run that reaches the store.
+ */
+export function measureLease({ holder, leaseMs }: StoredRecord, nowMs: number): number {
+  const [, reserveMs, time = ""] = reservePattern.exec(holder ?? "") ?? [];
+  return nowMs > Date.parse(time) + leaseMs + skewMs ? leaseMs - Number(reserveMs) : leaseMs;
+}
+
+const runPattern = /^(running|done|failed) (\S+) (.+?)(?: next (\S+Z) of (\w+))?(?: for (\S+Z))?$/s;
 
 /** The job in a record; `undefined` for another record. */
-export function parseJob({ epoch, holder, version }: StoredRecord): StoredJob | undefined {
-  const [, status, time = "", runner, dueTime = time] =
-    /^(running|done|failed) (\S+) (.+?)(?: for (\S+Z))?$/s.exec(holder?.replace(reservePattern, "") ?? "") ?? [];
-  const [slot, due] = [Date.parse(time), Date.parse(dueTime)];
-  if (Number.isNaN(slot + due)) return undefined;
-  return { slot, due, status: status as JobStatus, runner: runner!, epoch, version };
+export function parseJob({ epoch, holder, version }: StoredRecord): AnnouncedJob | undefined {
+  const [, status, time = "", runner, nextTime = time, schedule, dueTime = time] =
+    runPattern.exec(holder?.replace(reservePattern, "") ?? "") ?? [];
+  const [slot, due, next] = [Date.parse(time), Date.parse(dueTime), Date.parse(nextTime)];
+  if (Number.isNaN(slot + due + next)) return undefined;
+  const job = { slot, due, status: status as JobStatus, runner: runner!, epoch, version };
+  return schedule === undefined ? job : { ...job, announced: { next, schedule } };
 }
 
 /** Whether a record belongs to a job, not to an election. */

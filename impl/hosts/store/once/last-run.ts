@@ -4,36 +4,51 @@ import { labelOf } from "../identity.ts";
 import { checkedOptions } from "../options.ts";
 import { Questions } from "../questions.ts";
 import { describeForeignRecord } from "../store.ts";
-import { locateJob, parseJob } from "./job-record.ts";
+import { locateJob, nobody, parseJob } from "./job-record.ts";
 import type { RunOnceOptions } from "./once-options.ts";
 
 /** The latest run of a job. */
 export interface LastRun {
-  /** The `at` of the call that has run it. */
+  /** Its slot. */
   readonly at: Date;
-  /** A run has `failed` if its work has thrown or was aborted. One whose process has died stays `running`. */
+  /**
+   * A run has `failed` if its work has thrown or was aborted. One whose process has died stays `running`, until a
+   * process with a schedule has waited for its lease.
+   */
   readonly status: "running" | "done" | "failed";
   readonly epoch: number;
   /** The name of the machine on which it has run. */
   readonly runner: string;
+  /** When the next run is due. It is absent if {@link runOnce} has written the record, which knows no schedule. */
+  readonly next?: Date;
+}
+
+/** A job that has a schedule, and has not run yet. Both `at` and `next` are its first slot, and `runner` is empty. */
+export interface NewJob extends Omit<LastRun, "status"> {
+  readonly status: "new";
 }
 
 /**
- * Reads when a job of {@link runOnce} has last run, and how that has ended. It writes no record.
+ * Reads when a job has last run, how that has ended, and when its next run is due. It writes no record.
  *
- * @returns `null` if the job has never run
+ * @returns `null` if no process has started the job
  * @throws HostError `option` or `record`, or the error of the store
  * @example
  * ```ts
  * import { type PostgresPool, postgres, readLastRun } from "interregnum/hosts/store";
  * declare const pool: PostgresPool; // a Pool of the package pg
  *
- * const last = await readLastRun({ store: postgres(pool), name: "invoices" });
- * const ageMs = Date.now() - (last?.at.getTime() ?? 0);
- * if (last?.status !== "done" || ageMs < 0 || ageMs > 86_400_000) console.error("a night was missed");
+ * const last = await readLastRun({ store: postgres(pool), name: "invoices", cron: "0 3 * * *" });
+ * const due = last?.status === "done" ? last.next : last?.at;
+ * if (Date.now() > Number(due ?? 0) + 3_600_000) console.error("a night is an hour overdue");
  * ```
  */
-export async function readLastRun(options: Pick<RunOnceOptions, "store" | "name">): Promise<LastRun | null> {
+export function readLastRun(
+  job: Pick<RunOnceOptions, "store" | "name"> & { readonly cron: string },
+): Promise<LastRun | NewJob | null>;
+/** Without `cron`, the answer is `null` until the job has run. */
+export function readLastRun(options: Pick<RunOnceOptions, "store" | "name">): Promise<LastRun | null>;
+export async function readLastRun(options: Pick<RunOnceOptions, "store" | "name">): Promise<LastRun | NewJob | null> {
   // A program may pass the options of its job.
   const given = { store: options?.store, name: options?.name };
   const known = readOptions(given, { store: "object", name: "string" }, describeCaller("readLastRun"));
@@ -48,5 +63,9 @@ export async function readLastRun(options: Pick<RunOnceOptions, "store" | "name"
   if (stored === null) return null;
   const job = parseJob(stored);
   if (job === undefined) throw describeForeignRecord(locateJob(name));
-  return { at: new Date(job.slot), status: job.status, epoch: job.epoch, runner: labelOf(job.runner) };
+  const { slot, status, epoch, runner, announced } = job;
+  const next = announced && new Date(announced.next);
+  if (runner !== nobody) return { at: new Date(slot), status, epoch, runner: labelOf(runner), ...(next && { next }) };
+  // A program that was written for `runOnce` knows no other status.
+  return next && "cron" in options ? { at: next, status: "new", epoch, runner: "", next } : null;
 }

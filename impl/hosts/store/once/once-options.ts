@@ -3,9 +3,9 @@ import { readOptions } from "../../known-options.ts";
 import { findGraceMistake } from "../../lifecycle-runner.ts";
 import { describeCaller, HostError } from "../../portable/error.ts";
 import type { WarningOptions } from "../../warnings.ts";
-import { checkedOptions } from "../options.ts";
+import { checkedOptions, type JobFunction } from "../options.ts";
 import type { Store } from "../store.ts";
-import { formatTime, locateJob } from "./job-record.ts";
+import { formatTime, locateJob, skewMs } from "./job-record.ts";
 import { mostEarly } from "./slots.ts";
 
 /** The options of {@link runOnce}. */
@@ -79,16 +79,13 @@ export interface RunOnceOptions extends WarningOptions {
   readonly onError?: (error: unknown) => void;
 }
 
-const kinds = {
+/** The options that `runOnce` shares with jobs that have a schedule. */
+export const jobKinds = {
   store: "object",
   name: "string",
-  at: "unknown",
-  everyMs: "number",
   takeOver: "risk",
   maxRunMs: "number",
   graceMs: "number",
-  toleranceMs: "number",
-  repair: "risk",
   tickMs: "number",
   leaseMs: "number",
   signal: "object",
@@ -96,13 +93,20 @@ const kinds = {
   onWarning: "function",
 } as const;
 
+const kinds = { ...jobKinds, at: "unknown", everyMs: "number", toleranceMs: "number", repair: "risk" } as const;
+
+/** The shared options with their defaults. */
+export type JobSettings = ReturnType<typeof checkedOptions> & {
+  readonly takeOver: boolean;
+  readonly maxRunMs: number;
+  readonly signal: AbortSignal | undefined;
+};
+
 /** The options with their defaults. */
-export type OnceSettings = ReturnType<typeof checkedOptions> & {
+export type OnceSettings = JobSettings & {
   readonly atMs: number;
   /** 0 if it was not given. */
   readonly everyMs: number;
-  readonly takeOver: boolean;
-  readonly maxRunMs: number;
   readonly toleranceMs: number;
   /** The interval that decides which times are one slot; 0 if only the tolerance does. */
   readonly slotEveryMs: number;
@@ -111,7 +115,6 @@ export type OnceSettings = ReturnType<typeof checkedOptions> & {
   readonly repair: boolean;
   /** A slot that is further ahead of the clock is no time of a schedule. */
   readonly mostAheadMs: number;
-  readonly signal: AbortSignal | undefined;
 };
 
 /** For how many ticks a call waits for a store that fails. */
@@ -119,44 +122,52 @@ export const patienceTicks = 18;
 
 const dayMs = 86_400_000;
 
-/** Clocks differ by less. */
-export const skewMs = 300_000;
-
 /** The slot of the last call for each name. */
 const lastSlots = new Map<string, number>();
 
 const fail = (what: string): HostError => new HostError("option", `runOnce: ${what}`);
 
 /** @throws HostError `option` */
+export function checkJobOptions(
+  options: Pick<RunOnceOptions, keyof typeof jobKinds>,
+  work: unknown,
+  of: JobFunction,
+): JobSettings {
+  const refuse = (what: string): HostError => new HostError("option", `${of}: ${what}`);
+  const { takeOver = false, maxRunMs = Number.POSITIVE_INFINITY, graceMs, signal, ...common } = options;
+  const checked = checkedOptions(common, of, locateJob);
+  if (!(maxRunMs > 0)) {
+    throw refuse(`maxRunMs is ${maxRunMs}\nGive milliseconds above 0, or Infinity.`);
+  }
+  const graceMistake = findGraceMistake(graceMs);
+  if (graceMistake !== null) throw refuse(graceMistake);
+  if (signal !== undefined && typeof signal.addEventListener !== "function") {
+    throw refuse("signal is no AbortSignal\nGive the signal of an AbortController.");
+  }
+  if (typeof work !== "function") throw refuse("the work is no function\nGive it as the second argument.");
+  return { ...checked, takeOver, maxRunMs, signal, graceMs: graceMs ?? checked.graceMs };
+}
+
+/** @throws HostError `option` */
 export function checkOnceOptions(given: RunOnceOptions, work: unknown): OnceSettings {
   const options = readOptions(given, kinds, describeCaller("runOnce"));
-  const { at, everyMs, takeOver = false, maxRunMs, graceMs, toleranceMs, repair = false, signal, ...common } = options;
-  const checked = checkedOptions(common, "runOnce", locateJob);
+  const { at, everyMs, toleranceMs, repair = false, ...common } = options;
+  const checked = checkJobOptions(common, work, "runOnce");
   if (everyMs !== undefined && !(everyMs >= 10 && everyMs <= 3_660 * dayMs)) {
     throw fail(`everyMs is ${everyMs}\nGive the interval of the job in milliseconds, from 10 to ten years.`);
   }
   if (toleranceMs !== undefined && !(toleranceMs >= 0 && toleranceMs < (everyMs ?? Number.POSITIVE_INFINITY))) {
     throw fail(`toleranceMs is ${toleranceMs}\nGive milliseconds from 0, fewer than the interval of the job.`);
   }
-  if (maxRunMs !== undefined && !(maxRunMs > 0)) {
-    throw fail(`maxRunMs is ${maxRunMs}\nGive milliseconds above 0, or Infinity.`);
-  }
-  const graceMistake = findGraceMistake(graceMs);
-  if (graceMistake !== null) throw fail(graceMistake);
-  if (signal !== undefined && typeof signal.addEventListener !== "function") {
-    throw fail("signal is no AbortSignal\nGive the signal of an AbortController.");
-  }
-  if (typeof work !== "function") throw fail("the work is no function\nGive it as the second argument.");
 
   // A program may give the next time of its schedule. If the interval is not known, it may be a month.
   const mostAheadMs = everyMs === undefined ? 32 * dayMs : everyMs + skewMs;
   const settings: OnceSettings = {
     ...checked,
-    ...{ takeOver, repair, signal, mostAheadMs },
+    repair,
+    mostAheadMs,
     atMs: readSlot(at),
     everyMs: everyMs ?? 0,
-    maxRunMs: maxRunMs ?? Number.POSITIVE_INFINITY,
-    graceMs: graceMs ?? checked.graceMs,
     toleranceMs: toleranceMs ?? (everyMs === undefined ? 30_000 : mostEarly * everyMs),
     slotEveryMs: toleranceMs === undefined ? (everyMs ?? 0) : 0,
     isToleranceDefault: (toleranceMs ?? everyMs) === undefined,

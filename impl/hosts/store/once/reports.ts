@@ -17,6 +17,14 @@ const dayMs = 23 * 3_600_000;
 const repairRemedy =
   'If that time was a mistake, correct the clock or `at` of its caller. A call with repair: true sets the record back, but the slots up to that time then run again, so read "A wrong time" in the manual first.';
 
+/** @param failure - the last error of the store as text; `null` if it answers */
+export function describeOutage(name: string, failure: string | null): HostError {
+  const why = failure ?? "it answers, but writes are refused or come too late";
+  const cause = `the job ${JSON.stringify(name)} has not run here, since the store has failed for ${patienceTicks} ticks: ${why}`;
+  const remedy = "Check that the store runs, and that this process can reach it and may write; or raise tickMs.";
+  return new HostError("store", `${cause}\n${remedy}`);
+}
+
 export class Reports {
   readonly #settings: OnceSettings;
   /** The job in words. */
@@ -138,12 +146,6 @@ export class Reports {
       "work-stuck",
       `${cause}\nLet it stop on the signal, or raise graceMs. It holds up later slots until it ends, or reaches maxRunMs.`,
     );
-  }
-
-  describeOutage(why: string): HostError {
-    const cause = `${this.#job} has not run here, since the store has failed for ${patienceTicks} ticks: ${why}`;
-    const remedy = "Check that the store runs, and that this process can reach it and may write; or raise tickMs.";
-    return new HostError("store", `${cause}\n${remedy}`);
   }
 
   /** The text has no times, so that it is printed once by default. */

@@ -5,7 +5,7 @@ import { hostTime } from "../../portable/time.ts";
 import { identityOf } from "../identity.ts";
 import { Questions } from "../questions.ts";
 import { describeForeignRecord, type StoredRecord } from "../store.ts";
-import { formatHolder, locateJob, parseJob, parseReserve } from "./job-record.ts";
+import { type Announcement, formatHolder, locateJob, measureLease, parseJob } from "./job-record.ts";
 import {
   type Call,
   type JobRecord,
@@ -14,10 +14,11 @@ import {
   type OnceEffect,
   type OnceEvent,
   type Outcome,
+  type StoredJob,
   stepOnce,
 } from "./once.ts";
-import { checkOnceOptions, type OnceSettings, patienceTicks, type RunOnceOptions, skewMs } from "./once-options.ts";
-import { Reports } from "./reports.ts";
+import { checkOnceOptions, type OnceSettings, patienceTicks, type RunOnceOptions } from "./once-options.ts";
+import { describeOutage, Reports } from "./reports.ts";
 import { placeSlot } from "./slots.ts";
 
 /** What the work of {@link runOnce} gets. */
@@ -51,11 +52,12 @@ type Reason = "done" | "running" | "failed" | "too-old";
  *
  * @inline
  */
-type FullResult<Value> = RunOnceResult<Value> &
+export type FullResult<Value> = RunOnceResult<Value> &
   ({ readonly hasRun: true } | { readonly hasRun: false; readonly reason: Reason });
 
 /** In ticks, as in an election. */
-const [tenureTicks, leaseTicks] = [4, 6];
+const tenureTicks = 4;
+export const leaseTicks = 6;
 
 /** What a run adds to both if no other call waits to repeat it: in ticks, and at most in milliseconds. */
 const [reserveTicks, mostReserveMs] = [12, 600_000];
@@ -90,6 +92,23 @@ export async function runOnce<Value>(
   return new Promise((resolve, reject) => new OnceRunner(settings, work, resolve, reject).begin());
 }
 
+/** What a schedule has decided from one version of the record, in which no run is under way. */
+export interface Turn {
+  readonly over: StoredJob | null;
+  readonly announced: Announcement;
+  /** Whether the call goes on, although the store has failed for 18 ticks. */
+  isPatient(): boolean;
+}
+
+/** Runs a slot, unless another process changes the record first. The schedule must then decide again. */
+export function runTurn<Value>(
+  settings: OnceSettings,
+  turn: Turn,
+  work: (run: JobRun) => Value | PromiseLike<Value>,
+): Promise<FullResult<Value>> {
+  return new Promise((resolve, reject) => new OnceRunner(settings, work, resolve, reject).beginTurn(turn));
+}
+
 /** The time for which one write lets the work run. It counts from when the write was sent. */
 interface Tenure {
   isOver: boolean;
@@ -101,7 +120,6 @@ class OnceRunner<Value> {
   readonly #work: (run: JobRun) => Value | PromiseLike<Value>;
   readonly #resolve: (result: FullResult<Value>) => void;
   readonly #reject: (error: unknown) => void;
-  readonly #call: Omit<Call, "firstEpoch">;
   readonly #key: string;
   readonly #questions: Questions;
   readonly #reports: Reports;
@@ -109,6 +127,8 @@ class OnceRunner<Value> {
   readonly #nextSlotMs: number;
   readonly #clock = new Clock(hostTime);
   readonly #controller = new AbortController();
+  #call: Omit<Call, "firstEpoch">;
+  #turn: Turn | null = null;
   #state: Once = newOnce;
   #tenure: Tenure | null = null;
   #cancelLease: () => void = () => {};
@@ -120,7 +140,7 @@ class OnceRunner<Value> {
   #isOverLimit = false;
   /** The ticks since the phase has changed, or since the last answer while it waits. */
   #idleTicks = 0;
-  /** Ends the call as the work has ended; `null` before that. */
+  /** Ends the call as the work has ended, or as its turn was lost; `null` before that. */
   #settle: (() => void) | null = null;
   /** Why the call gives up, if not for its signal or a failing store. */
   #failure: unknown = null;
@@ -146,11 +166,19 @@ class OnceRunner<Value> {
     this.#tick();
   }
 
+  beginTurn(turn: Turn): void {
+    this.#turn = turn;
+    // The schedule has compared the slots already.
+    this.#call = { ...this.#call, takesOver: true, repairsAfter: Number.NEGATIVE_INFINITY };
+    this.#clock.arm(this.#settings.tickMs, () => this.#tick());
+    this.#feed({ type: "record", over: null, record: turn.over });
+  }
+
   readonly #cancel = (): void => this.#feed({ type: "cancel" });
 
   #tick(): void {
     this.#clock.arm(this.#settings.tickMs, () => this.#tick());
-    if (this.#idleTicks++ >= patienceTicks) this.#feed({ type: "exhausted" });
+    if (this.#idleTicks++ >= patienceTicks && !this.#turn?.isPatient()) this.#feed({ type: "exhausted" });
     const { phase, seen } = this.#state;
     const isBehind = phase === "waiting" && seen?.status === "running" && placeSlot(this.#call, seen) === "new";
     if (this.#ticks++ === patienceTicks && isBehind) this.#reports.noteLongWait(seen);
@@ -207,22 +235,24 @@ class OnceRunner<Value> {
       this.#failure = describeForeignRecord(this.#key);
       return this.#cancel();
     }
+    if (this.#hasLostTurn(record)) {
+      this.#settle = () => this.#resolve({ hasRun: false, reason: "running" });
+      return this.#cancel();
+    }
     this.#last = record;
     this.#leaseMs = stored === null || record === null ? 0 : this.#measureLease(stored, record);
     this.#feed({ type: "record", over, record });
   }
 
-  /**
-   * A later slot does not wait for a reserve that has run out long ago. Otherwise one crash would stop a job for good
-   * if its calls have less time than the reserve.
-   *
-   * @remarks
-   * This compares two clocks. If they are wrong, the rest of the lease still protects a run that reaches the store.
-   */
+  #hasLostTurn(record: StoredJob | null): boolean {
+    if (this.#turn === null || this.#state.phase !== "taking") return false;
+    const isOwn = record?.runner === this.#call.runner && record.status === "running";
+    return !isOwn && record?.version !== this.#turn.over?.version;
+  }
+
+  /** Only a later slot does not wait for a reserve that has run out long ago. */
   #measureLease(stored: StoredRecord, record: JobRecord): number {
-    const reserve = parseReserve(stored);
-    const isOver = reserve !== null && Date.now() > reserve.atMs + stored.leaseMs + skewMs;
-    return isOver && placeSlot(this.#call, record) === "new" ? stored.leaseMs - reserve.ms : stored.leaseMs;
+    return placeSlot(this.#call, record) === "new" ? measureLease(stored, Date.now()) : stored.leaseMs;
   }
 
   async #write({ over, record }: OnceEffect & { readonly type: "write" }): Promise<void> {
@@ -233,7 +263,7 @@ class OnceRunner<Value> {
     };
     const reserveMs = this.#measureReserve();
     const tenure: Tenure = { isOver: false, cancel: this.#clock.arm(tenureTicks * tickMs + reserveMs, runOut) };
-    const holder = formatHolder(record, { ms: reserveMs, atMs: Date.now() });
+    const holder = formatHolder(record, { ms: reserveMs, atMs: Date.now() }, this.#turn?.announced);
     const leaseMs = leaseTicks * tickMs + reserveMs;
     const version = await this.#questions.write({ epoch: record.epoch, holder, leaseMs }, over);
     // Overdue timers come first, so that a late answer starts no work.
@@ -309,12 +339,12 @@ class OnceRunner<Value> {
     signal?.removeEventListener("abort", this.#cancel);
     this.#cancelLease();
     this.#clock.stop();
-    const why = this.#questions.failure ?? "it answers, but writes are refused or come too late";
+    const why = this.#questions.failure;
     this.#questions.close();
     if (outcome === "unrecorded") reports.noteUnrecorded();
-    if (outcome === "ran" || outcome === "unrecorded") this.#settle!();
+    if (this.#settle !== null || outcome === "ran" || outcome === "unrecorded") this.#settle!();
     else if (outcome === "gave up") {
-      this.#reject(signal?.aborted ? signal.reason : (this.#failure ?? reports.describeOutage(why)));
+      this.#reject(signal?.aborted ? signal.reason : (this.#failure ?? describeOutage(this.#settings.name, why)));
     } else {
       const error = outcome === "too-old" ? reports.noteTooOld(this.#last!) : void reports.noteSkip(this.#last!);
       if (error) this.#reject(error);

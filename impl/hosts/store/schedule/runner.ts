@@ -1,0 +1,254 @@
+/** Carries out the plans of `plan.ts` over a store. The reducer of `runOnce` takes, renews and ends each run. */
+import { epochAt } from "../../first-epoch.ts";
+import { hostTime } from "../../portable/time.ts";
+import {
+  type AnnouncedJob,
+  type Announcement,
+  formatHolder,
+  locateJob,
+  measureLease,
+  nobody,
+  noReserve,
+  parseJob,
+} from "../once/job-record.ts";
+import type { JobRecord } from "../once/once.ts";
+import { type OnceSettings, patienceTicks } from "../once/once-options.ts";
+import { describeOutage } from "../once/reports.ts";
+import { type JobRun, leaseTicks, type RunOnceResult, runTurn } from "../once/run-once.ts";
+import { Questions } from "../questions.ts";
+import { describeForeignRecord } from "../store.ts";
+import type { ScheduleSettings } from "./options.ts";
+import { type Action, findRivalTime, findSlot, makePlan, type Plan, type Planner } from "./plan.ts";
+import { ScheduleReports } from "./reports.ts";
+
+/** What the work of {@link runOnSchedule} and {@link runDue} gets. */
+export interface ScheduledRun extends JobRun {
+  /** The slot: the scheduled time, also if the run is late or repeated. */
+  readonly at: Date;
+  /** Aborts when another run may begin soon, or after `maxRunMs`. */
+  readonly signal: AbortSignal;
+}
+
+/** A plan, and the record from which it was made. */
+export interface Look extends Plan {
+  readonly record: AnnouncedJob | null;
+  /** Whether the record has stayed the same for its whole lease. */
+  readonly isExpired: boolean;
+}
+
+/** How a run of this process has ended. */
+export type Ending<Value> = { readonly slot: number } & (
+  | { readonly result: RunOnceResult<Value> & { readonly hasRun: true } }
+  | { readonly error: unknown }
+);
+
+/** A timer lasts at most 25 days, and notices neither a clock that is set nor a machine that is suspended. */
+const mostSleepMs = 600_000;
+
+export class ScheduleRunner<Value> {
+  readonly #settings: ScheduleSettings;
+  readonly #work: (run: ScheduledRun) => Value | PromiseLike<Value>;
+  /** Whether it stays for all slots, and so outlasts every outage. */
+  readonly #stays: boolean;
+  readonly #questions: Questions;
+  readonly #reports: ScheduleReports;
+  readonly #signal: AbortSignal | undefined;
+  #planner: Planner;
+  /** Since when each read has got this version, by the clock that cannot be set. */
+  #seen: { readonly version: string | undefined; readonly sinceMs: number } | null = null;
+  /** Since when no plan could be carried out because of the store, by the same clock. */
+  #failingSinceMs: number | null = null;
+  #rivalTime = 0;
+  #isClosed = false;
+  #wake: () => void = () => {};
+
+  constructor(settings: ScheduleSettings, work: (run: ScheduledRun) => Value | PromiseLike<Value>, stays: boolean) {
+    const { store, name, tickMs, calendar, catchUp, takeOver, signal } = settings;
+    const ownSlot = stays ? calendar.next(Date.now() - 1) : findSlot(calendar, Date.now());
+    this.#settings = settings;
+    this.#work = work;
+    this.#stays = stays;
+    this.#planner = { calendar, catchUp, takeOver, ownSlot, isPunctual: stays, open: null, tried: null };
+    this.#reports = new ScheduleReports(settings);
+    this.#questions = new Questions(store, locateJob(name), tickMs, settings);
+    // All jobs of a program may share a signal, and Node warns if that has more than ten listeners.
+    this.#signal = signal instanceof AbortSignal ? AbortSignal.any([signal]) : signal;
+    this.#signal?.addEventListener("abort", this.close);
+    if (signal?.aborted) this.close();
+  }
+
+  get ownSlot(): number {
+    return this.#planner.ownSlot;
+  }
+
+  /** Ends each wait. A run that is being taken or has begun goes on, since its slot would otherwise be lost. */
+  readonly close = (): void => {
+    if (this.#isClosed) return;
+    this.#isClosed = true;
+    this.#signal?.removeEventListener("abort", this.close);
+    this.#questions.close();
+    this.#wake();
+  };
+
+  /** Reads the record and makes a plan; `null` once it is closed. */
+  async look(): Promise<Look | null> {
+    for (;;) {
+      const askedMs = hostTime.steadyMs();
+      const stored = await this.#questions.read();
+      if (this.#isClosed) return null;
+      if (stored === undefined) {
+        // After an outage, the runner gets a whole lease to renew or to record its end.
+        this.#seen = null;
+        await this.#backOff(askedMs);
+        continue;
+      }
+      const record = stored && parseJob(stored);
+      if (record === undefined) throw describeForeignRecord(locateJob(this.#settings.name));
+      if (this.#seen === null || this.#seen.version !== record?.version) {
+        this.#seen = { version: record?.version, sinceMs: hostTime.steadyMs() };
+      }
+      const isExpired = stored !== null && askedMs - this.#seen.sinceMs >= measureLease(stored, Date.now());
+      return { ...makePlan(this.#planner, record, Date.now()), record, isExpired };
+    }
+  }
+
+  /** @returns how the work has ended, if it has run */
+  async carryOut(look: Look): Promise<Ending<Value> | null> {
+    const { action, record, open } = look;
+    const { calendar } = this.#settings;
+    this.#reports.notePlan(look);
+    this.#rivalTime = findRivalTime(calendar, record) ?? this.#rivalTime;
+    switch (action.type) {
+      case "run":
+        return this.#run(action, record);
+      case "announce":
+        await this.#announce(record, action.next);
+        return null;
+      case "sleep":
+        this.#planner = { ...this.#planner, open };
+        await this.#sleepUntil(this.#rivalTime > Date.now() ? Math.min(this.#rivalTime, action.until) : action.until);
+        return null;
+      case "watch":
+        await (look.isExpired ? this.#recordDeath(record!) : this.#watch(record!, open));
+        return null;
+      case "refuse":
+        this.#fail(this.#reports.describeFuture(record!));
+        await this.#sleepUntil(calendar.next(Date.now()));
+        return null;
+    }
+  }
+
+  async #run({ slot, recordedAs }: Action & { type: "run" }, over: AnnouncedJob | null): Promise<Ending<Value> | null> {
+    const { calendar } = this.#settings;
+    const next = calendar.next(slot);
+    let hasBegun = false;
+    const isStillDue = (): boolean => {
+      const { action } = makePlan(this.#planner, over, Date.now());
+      return action.type === "run" && action.slot === slot;
+    };
+    // Only this process can tell that its write without an answer has started no work, or that the work is done.
+    const isPatient = (): boolean => this.#stays && !this.#isClosed && (hasBegun || isStillDue());
+    const turn = { over, announced: { next, schedule: calendar.id }, isPatient };
+    try {
+      const result = await runTurn(describeRun(this.#settings, recordedAs, next - slot), turn, (run) => {
+        hasBegun = true;
+        this.#failingSinceMs = null;
+        this.#planner = { ...this.#planner, open: next, tried: slot };
+        return this.#callWork(run, slot);
+      });
+      return result.hasRun ? { slot, result } : null;
+    } catch (error) {
+      if (hasBegun) return { slot, error };
+      this.#fail(error);
+      return null;
+    } finally {
+      // Over a store that answers at once, one run after another would keep the program from seeing its signal.
+      if (this.#stays) await this.#sleep(0);
+    }
+  }
+
+  /** A failure is reported before it is recorded, since no other process reports it after that. */
+  async #callWork(run: JobRun, slot: number): Promise<Value> {
+    const work = this.#work;
+    run.signal.addEventListener("abort", () => this.#reports.noteFailure(slot));
+    try {
+      return await work({ ...run, at: new Date(slot) });
+    } catch (error) {
+      this.#reports.noteFailure(slot);
+      throw error;
+    }
+  }
+
+  async #announce(record: AnnouncedJob | null, next: number): Promise<void> {
+    const { calendar } = this.#settings;
+    // `runOnce` counts its slots from this one, and may still be called for the slot after it.
+    const slot = calendar.latest(calendar.latest(next - 1) - 1);
+    const run = record ?? { status: "failed", slot, due: slot, runner: nobody, epoch: epochAt(Date.now()) + 1 };
+    const isWritten = await this.#write(run, { next, schedule: calendar.id }, record?.version ?? null);
+    if (isWritten) this.#planner = { ...this.#planner, open: next };
+  }
+
+  async #watch(record: AnnouncedJob, open: number): Promise<void> {
+    const { tickMs } = this.#settings;
+    this.#failingSinceMs = null;
+    // A job that catches up is behind without a long run, so slots from before this process do not count.
+    const isLate = Date.now() > open + patienceTicks * tickMs && open >= this.ownSlot;
+    if (isLate) this.#reports.noteLongWait(record, open);
+    await this.#sleep(tickMs);
+  }
+
+  async #recordDeath(record: AnnouncedJob): Promise<void> {
+    this.#reports.noteDeath(record);
+    await this.#write({ ...record, status: "failed" }, record.announced, record.version);
+  }
+
+  async #write(run: JobRecord, announced: Announcement | undefined, over: string | null): Promise<boolean> {
+    const askedMs = hostTime.steadyMs();
+    const holder = formatHolder(run, noReserve, announced);
+    const leaseMs = leaseTicks * this.#settings.tickMs;
+    const isWritten = typeof (await this.#questions.write({ epoch: run.epoch, holder, leaseMs }, over)) === "string";
+    if (isWritten) this.#failingSinceMs = null;
+    else await this.#backOff(askedMs);
+    return isWritten;
+  }
+
+  /** Waits for a tick after a request that has failed. */
+  async #backOff(askedMs: number): Promise<void> {
+    const { name, tickMs } = this.#settings;
+    this.#failingSinceMs ??= askedMs;
+    const isExhausted = hostTime.steadyMs() - this.#failingSinceMs >= patienceTicks * tickMs;
+    if (isExhausted && !this.#stays) throw describeOutage(name, this.#questions.failure);
+    await this.#sleep(tickMs);
+  }
+
+  #fail(error: unknown): void {
+    if (!this.#stays) throw error;
+    this.#settings.onError(error);
+  }
+
+  /** It also ends if the clock was set back, since an earlier slot may then come first. */
+  async #sleepUntil(time: number): Promise<void> {
+    const begun = Date.now();
+    this.#failingSinceMs = null;
+    while (!this.#isClosed && Date.now() >= begun && Date.now() < time) {
+      await this.#sleep(Math.min(mostSleepMs, time - Date.now()));
+    }
+  }
+
+  async #sleep(ms: number): Promise<void> {
+    if (this.#isClosed) return;
+    await new Promise<void>((resolve) => {
+      const cancel = hostTime.wait(ms, resolve);
+      this.#wake = () => {
+        cancel();
+        resolve();
+      };
+    });
+  }
+}
+
+/** A run as `runOnce` sees it: the time is exact, and the interval only sets its deadlines. */
+function describeRun(settings: ScheduleSettings, atMs: number, everyMs: number): OnceSettings {
+  const exact = { toleranceMs: 0, slotEveryMs: 0, isToleranceDefault: false, repair: false, mostAheadMs: 0 };
+  return { ...settings, ...exact, atMs, everyMs, signal: undefined };
+}

@@ -1,0 +1,99 @@
+/** A job that states its schedule. */
+import { nobody } from "../once/job-record.ts";
+import type { FullResult } from "../once/run-once.ts";
+import { checkSchedule, type ScheduledJob, type ScheduleSettings } from "./options.ts";
+import { findSlot } from "./plan.ts";
+import { type Ending, type Look, type ScheduledRun, ScheduleRunner } from "./runner.ts";
+
+/**
+ * Runs `work` at each slot of a schedule, in one of all processes that call this with the same name. Each slot runs
+ * once, or `onWarning` reports it as missed or failed. Runs overlap only if work goes on after its signal has aborted,
+ * as it can in a process that was paused or cut off.
+ *
+ * @returns when `signal` has aborted, and a run of this process has ended
+ * @throws HostError `option`, or `record` if other data have the job's name. `onError` gets the errors of the work and
+ * of the store, and the schedule goes on
+ * @example
+ * ```ts
+ * import { type PostgresPool, postgres, runOnSchedule } from "interregnum/hosts/store";
+ * declare const pool: PostgresPool; // a Pool of the package pg
+ * declare function sendInvoices(night: Date, signal: AbortSignal): Promise<void>;
+ *
+ * const job = { store: postgres(pool), name: "invoices", cron: "0 3 * * *", timeZone: "Europe/Berlin" };
+ * await runOnSchedule(job, ({ at, signal }) => sendInvoices(at, signal));
+ * ```
+ */
+export async function runOnSchedule(job: ScheduledJob, work: (run: ScheduledRun) => unknown): Promise<void> {
+  const settings = checkSchedule(job, work, "runOnSchedule");
+  const runner = new ScheduleRunner(settings, work, true);
+  try {
+    for (let look = await runner.look(); look !== null; look = await runner.look()) {
+      const ending = await runner.carryOut(look);
+      if (ending !== null && "error" in ending) settings.onError(ending.error);
+    }
+  } finally {
+    runner.close();
+  }
+}
+
+/**
+ * Runs what is due of a schedule, and returns: for a CronJob, another scheduler, or a run by hand. It waits for the run
+ * of an earlier slot, and for a slot that is at most 30 seconds away. If the store does not know the schedule yet, its
+ * latest slot is due.
+ *
+ * @returns the result of its last run, or why the latest slot has not run here
+ * @throws what `work` throws first, after all slots that are due; the reason of `signal` if that aborts before;
+ * HostError `option`, `record`, `work-stuck`, or `store` if the store has failed for 18 ticks
+ * @example
+ * ```ts
+ * import { type PostgresPool, postgres, runDue } from "interregnum/hosts/store";
+ * declare const pool: PostgresPool; // a Pool of the package pg
+ * declare function sendInvoices(night: Date): Promise<number>;
+ *
+ * const job = { store: postgres(pool), name: "invoices", cron: "0 3 * * *" };
+ * const result = await runDue(job, ({ at }) => sendInvoices(at));
+ * if (result.hasRun) console.log(`sent ${result.value} invoices`);
+ * ```
+ */
+export async function runDue<Value>(
+  job: ScheduledJob,
+  work: (run: ScheduledRun) => Value | PromiseLike<Value>,
+): Promise<FullResult<Value>> {
+  const settings = checkSchedule(job, work, "runDue");
+  const runner = new ScheduleRunner(settings, work, false);
+  // A slot that always fails must not hold up the later ones, so errors wait until the end.
+  const errors: unknown[] = [];
+  let result: FullResult<Value> | undefined;
+  try {
+    let ending: Ending<Value> | null = null;
+    while (ending === null || ending.slot < runner.ownSlot) {
+      const look = await runner.look();
+      if (look === null) throw settings.signal?.reason;
+      if (isSettled(settings, look, runner.ownSlot)) {
+        result ??= describeSkip(settings, look, runner.ownSlot);
+        break;
+      }
+      ending = await runner.carryOut(look);
+      if (ending !== null && "error" in ending) errors.push(ending.error);
+      else result = ending?.result ?? result;
+    }
+  } catch (error) {
+    errors.push(error);
+  }
+  runner.close();
+  for (const error of errors.slice(1)) settings.onError(error);
+  if (errors.length > 0) throw errors[0];
+  return result!;
+}
+
+/** Whether nothing is left to do for this slot and the earlier ones. */
+function isSettled({ calendar, takeOver }: ScheduleSettings, { action, open, record }: Look, slot: number): boolean {
+  if (open <= slot) return false;
+  if (action.type === "watch") return !takeOver || findSlot(calendar, record!.slot) > slot;
+  return action.type === "run" ? action.slot > slot : action.type === "sleep";
+}
+
+function describeSkip({ calendar }: ScheduleSettings, { record }: Look, slot: number): FullResult<never> {
+  const hasBegun = record !== null && record.runner !== nobody && findSlot(calendar, record.slot) === slot;
+  return { hasRun: false, reason: hasBegun ? record.status : "too-old" };
+}
