@@ -121,52 +121,48 @@ describe.skipIf(isPassedOver)("Over PostgreSQL", () => {
     expect(await ask("select cents from revenue")).toBe(1_000);
   });
 
-  test("once.md: two processes fire, the fee is charged once, and a run by hand charges nothing", async () => {
-    const fireAt = (time: string): string => `${setClock(time)}${readExample("once.md")}await task.execute();`;
+  /** Starts the program of once.md at a time, with a table and a job of this name. */
+  const startJob = (name: string, time: string, change: (code: string) => string = String): Program => {
+    const code = readExample("once.md").replace("update accounts", `update ${name}`).replaceAll('"fees"', `"${name}"`);
+    return start(setClock(time) + change(code), env);
+  };
+  const runUntil = async (text: string, program: Program): Promise<void> => stop(await waitForText([program], text));
+
+  test("once.md: two processes catch up three nights, and charge each once", async () => {
     await ask("create table accounts as select 100 as cents");
-    const programs = [1, 2].map(() => start(fireAt("2025-01-01T03:00Z"), env));
-    for (const program of programs) await waitForText([program], "hasRun");
-    await Promise.all(programs.map(stop));
-    const byHand = start(fireAt("2025-01-01T22:00Z"), env);
-    await waitForText([byHand], "violates check constraint");
-    await stop(byHand);
-    expect(await ask("select cents from accounts")).toBe(90);
+    await runUntil("charged 2025-01-01", startJob("accounts", "2025-01-01T02:00Z"));
+    const programs = [1, 2].map(() => startJob("accounts", "2025-01-04T12:00Z"));
+    await stop(await waitForText(programs, "charged 2025-01-04"));
+    expect(await ask("select cents from accounts")).toBe(60);
   });
 
   test("once.md: a run that has failed after its commit is repeated, and charges nothing more", async () => {
     await ask("create table wallets as select 100 as cents");
-    const example = readExample("once.md").replace("update accounts", "update wallets").replaceAll('"fees"', '"dues"');
-    const repeat = `const slot = new Date("2025-02-01T03:00Z");
-await runOnce({ ...job, at: slot }, (run) => chargeFees(run, slot).then(() => Promise.reject(new Error("late")))).catch(() => {});
-const { hasRun } = await runOnce({ ...job, at: slot, takeOver: true }, (run) => chargeFees(run, slot));
-console.log("repeated: " + hasRun);`;
-    const program = start(example + repeat, env);
-    await waitForText([program], "repeated: true");
-    await stop(program);
+    const failLate = (code: string): string => code.replace(/console.log.*/, 'throw new Error("after the commit");');
+    await runUntil("Error: after the commit", startJob("wallets", "2025-02-01T02:00Z", failLate));
+    await runUntil("charged 2025-02-01", startJob("wallets", "2025-02-01T05:00Z"));
     expect(await ask("select cents from wallets")).toBe(90);
   });
 
   test("once.md: after a wrong clock and a repair, each night is charged once", async () => {
     await ask("create table purses as select 100 as cents");
-    const example = readExample("once.md").replace("update accounts", "update purses").replaceAll('"fees"', '"tolls"');
-    const incident = `const today = Date.parse("2025-03-01T03:00Z");
-const night = (days) => new Date(today + days * job.everyMs);
-const fire = (days) => runOnce({ ...job, at: night(days) }, (run) => chargeFees(run, night(days)));
-for (const days of [-3, 1]) await fire(days);
-await runOnce({ ...job, at: night(-3), repair: true }, () => {});
-for (const days of [-1, 0, 1]) await fire(days);
-for (const days of [-2, -3]) await pool.query(charge, [night(days)]);
-console.log("made up");`;
-    const program = start(setClock("2025-03-01T04:00Z") + example + incident, env);
-    await waitForText([program], "made up");
-    await stop(program);
-    expect(await ask("select cents from purses")).toBe(50);
+    const repair = `const { runOnce } = await import("interregnum/hosts/store");
+const at = new Date("2025-03-01T02:00Z");
+await runOnce({ store: job.store, name: job.name, at, toleranceMs: 0, takeOver: true, repair: true }, () => {});
+await pool.query(charge, [at]);`;
+    await runUntil("charged 2025-03-02", startJob("purses", "2025-03-02T02:00Z"));
+    await runUntil("lies in the future", startJob("purses", "2025-03-01T02:00Z"));
+    const repairing = startJob("purses", "2025-03-01T04:00Z", (code) => code.replace(/await runOnSchedule.*/, repair));
+    expect(await repairing.ended, repairing.printed).toEqual([0, null]);
+    await runUntil("charged 2025-03-02", startJob("purses", "2025-03-02T02:00Z"));
+    expect(await ask("select cents from purses")).toBe(80);
   });
 
   test("The short examples have the promised results, and no option that is ignored", async () => {
     const { directory, processes } = await prepareCluster();
     const examples = [
       ...["hosts", "store", "processes", "once"].flatMap((page) => readBlocks(`elect/${page}.md`, "js").slice(1)),
+      ...readBlocks("elect/run-once.md", "js"),
       ...readBlocks("start/troubleshooting.md", "js"),
     ];
     expect(examples.length).toBeGreaterThan(20);
@@ -189,7 +185,7 @@ import { isRaftMessage as isMessage } from "interregnum/raft";
 import { raftModel as myModel } from "interregnum/raft/model";
 import pg from "pg";
 
-const { askToResign, postgres, raiseFence, readLastRun, runOnce } = overStore;
+const { askToResign, postgres, raiseFence, readLastRun, runDue, runOnce } = overStore;
 const opened = [];
 const onWarning = (warning) => {
   console.warn(warning);
