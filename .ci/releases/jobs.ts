@@ -37,6 +37,34 @@ for (const release of listReleasesFrom("fourth")) {
     assert.match(store.record!.holder!, /^done /);
   });
 
+  test(`The ${release} release shares a job with a schedule, also if its calls are 5 s off`, async ({ mock }) => {
+    const firstMs = Date.UTC(2027, 5, 1, 3);
+    mock.timers.enable({ apis: ["Date"] });
+    for (const offMs of [-5_000, 5_000]) {
+      const common = { ...quiet, store: new Memory() };
+      const job = { ...common, cron: "0 * * * *" };
+      const runs: string[] = [];
+      mock.timers.setTime(firstMs - hourMs / 2);
+      // This only announces the first slot.
+      await today.runDue({ ...job, catchUp: "none" }, () => runs.push("the past"));
+      const winners = ["old", "new", "new", "old", "old", "new"] as const;
+      for (const [hour, winner] of winners.entries()) {
+        mock.timers.setTime(firstMs + hour * hourMs);
+        const calls = {
+          old: () => before.runOnce({ ...common, at: Date.now() + offMs, everyMs: hourMs }, () => runs.push("old")),
+          new: () => today.runDue(job, () => runs.push("new")),
+        };
+        for (const call of [calls[winner], calls.old, calls.new, calls.old]) await call();
+      }
+      assert.deepEqual(runs, winners);
+      mock.timers.setTime(firstMs + winners.length * hourMs);
+      await assert.rejects(today.runDue(job, () => Promise.reject(new Error("down"))));
+      const repeat = { ...common, at: Date.now() + offMs, takeOver: true };
+      await assert.rejects(before.runOnce(repeat, () => Promise.reject(new Error("down"))));
+      assert.equal((await today.runDue({ ...job, takeOver: true }, () => {})).hasRun, true);
+    }
+  });
+
   test(`A process of the ${release} release waits for the longer lease of today's run`, async () => {
     const [store, log] = [new Memory(), [] as string[]];
     let isCut = false;

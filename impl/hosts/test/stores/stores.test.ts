@@ -6,7 +6,17 @@
 import { randomUUID } from "node:crypto";
 import { inspect } from "node:util";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { askToResign, checkStore, runOnce, type Spread, type Store, spread } from "../../store/index.ts";
+import {
+  askToResign,
+  checkStore,
+  readLastRun,
+  runDue,
+  runOnce,
+  runOnSchedule,
+  type Spread,
+  type Store,
+  spread,
+} from "../../store/index.ts";
 import { Election, later, type Member, until } from "./election.ts";
 import { expectRest } from "./rest.ts";
 import type { OpenStore } from "./servers/kind.ts";
@@ -104,6 +114,18 @@ function describeStore(kind: StoreKind): void {
         expect(await call(stores[0]!, 60_000, true)).toBe("Error: down");
         for (const at of [60_000, 60_000, 0]) await call(stores[1]!, at, true);
         expect(runs).toEqual([0, 60_000, 60_000].map((at, index) => ({ at, epoch: runs[0]!.epoch + index })));
+      });
+
+      rule("keeps the next slot of a schedule, for a later process to catch up", true, async (election) => {
+        const store = await open(election);
+        const job = { store, name: election.name, cron: "*/2 * * * * *", tickMs: 2_500, onError() {}, onWarning() {} };
+        const stopping = new AbortController();
+        await runOnSchedule({ ...job, signal: stopping.signal }, () => stopping.abort());
+        const { at, next } = (await readLastRun(job))!;
+        await later(4_000);
+        const slots: Date[] = [];
+        await runDue({ ...job, store: await open(election), catchUp: "all" }, (run) => slots.push(run.at));
+        expect([next, ...slots.slice(0, 2)]).toEqual([2_000, 2_000, 4_000].map((ms) => new Date(at.getTime() + ms)));
       });
 
       ruleOfGate("spreads keys that need several records", true, async (election) => {
