@@ -4,8 +4,9 @@
  * has a longer lease than an election, ` with MS ms more at TIME` follows. The first release of `runOnce` takes both as
  * a part of the runner's name.
  *
- * A job with a schedule has ` next TIME of ID` before those two. Releases up to 0.3.0 take that as a part of the
- * runner's name, too. Until its first run, such a job has a failed run of `nobody`, since they know no other status.
+ * A job with a schedule has ` next TIME of ID` before those two, and then ` over TIME of ID` if that has replaced
+ * another schedule. Releases up to 0.3.0 take these as a part of the runner's name, too. Until its first run, such a
+ * job has a failed run of `nobody`, since they know no status for that.
  */
 import type { StoredRecord } from "../store.ts";
 import type { JobRecord, JobStatus, StoredJob } from "./once.ts";
@@ -29,6 +30,8 @@ const reservePattern = / with (\d+) ms more at (\S+Z)$/;
 export interface Announcement {
   readonly next: number;
   readonly schedule: string;
+  /** The last announcement of the schedule before this one, whose processes may come back. */
+  readonly replaced?: Announcement;
 }
 
 export interface AnnouncedJob extends StoredJob {
@@ -48,9 +51,20 @@ export function formatHolder(
   { ms, atMs }: Reserve,
   announced?: Announcement,
 ): string {
-  const next = announced === undefined ? "" : ` next ${formatTime(announced.next)} of ${announced.schedule}`;
+  const next = formatAnnouncement("next", announced) + formatAnnouncement("over", announced?.replaced);
   const reserve = status === "running" && ms > 0 ? ` with ${ms} ms more at ${formatTime(atMs)}` : "";
   return `${status} ${formatTime(slot)} ${runner}${next}${due === slot ? "" : ` for ${formatTime(due)}`}${reserve}`;
+}
+
+function formatAnnouncement(word: string, announced: Announcement | undefined): string {
+  return announced === undefined ? "" : ` ${word} ${formatTime(announced.next)} of ${announced.schedule}`;
+}
+
+/** `undefined` if there is none, or if it has no time. */
+function parseAnnouncement(text = ""): Announcement | undefined {
+  const [time = "", schedule = ""] = text.split(" of ");
+  const next = Date.parse(time);
+  return Number.isNaN(next) ? undefined : { next, schedule };
 }
 
 /**
@@ -65,16 +79,19 @@ export function measureLease({ holder, leaseMs }: StoredRecord, nowMs: number): 
   return nowMs > Date.parse(time) + leaseMs + skewMs ? leaseMs - Number(reserveMs) : leaseMs;
 }
 
-const runPattern = /^(running|done|failed) (\S+) (.+?)(?: next (\S+Z) of (\w+))?(?: for (\S+Z))?$/s;
+const runPattern =
+  /^(running|done|failed) (\S+) (.+?)(?: next (\S+Z of \w+)(?: over (\S+Z of \w+))?)?(?: for (\S+Z))?$/s;
 
 /** The job in a record; `undefined` for another record. */
 export function parseJob({ epoch, holder, version }: StoredRecord): AnnouncedJob | undefined {
-  const [, status, time = "", runner, nextTime = time, schedule, dueTime = time] =
+  const [, status, time = "", runner, next, over, dueTime = time] =
     runPattern.exec(holder?.replace(reservePattern, "") ?? "") ?? [];
-  const [slot, due, next] = [Date.parse(time), Date.parse(dueTime), Date.parse(nextTime)];
-  if (Number.isNaN(slot + due + next)) return undefined;
+  const [slot, due] = [Date.parse(time), Date.parse(dueTime)];
+  if (Number.isNaN(slot + due)) return undefined;
   const job = { slot, due, status: status as JobStatus, runner: runner!, epoch, version };
-  return schedule === undefined ? job : { ...job, announced: { next, schedule } };
+  const announced = parseAnnouncement(next);
+  const replaced = parseAnnouncement(over);
+  return announced === undefined ? job : { ...job, announced: { ...announced, ...(replaced && { replaced }) } };
 }
 
 /** Whether a record belongs to a job, not to an election. */

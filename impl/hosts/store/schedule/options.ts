@@ -39,9 +39,9 @@ export type ScheduleSettings = JobSettings & { readonly calendar: Calendar; read
 export function checkSchedule(job: ScheduledJob, work: unknown, of: "runOnSchedule" | "runDue"): ScheduleSettings {
   const fail = (what: string): HostError => new HostError("option", `${of}: ${what}`);
   // Other schedulers spell it like this. A job that ignored it would run at the wrong hour.
-  if (Object(job).timezone !== undefined && job.timeZone === undefined) {
-    throw fail("there is no option timezone\nWrite timeZone.");
-  }
+  const misspelled = ["timezone", "tz"].find((name) => Object(job)[name] !== undefined);
+  if (misspelled !== undefined && job.timeZone === undefined)
+    throw fail(`there is no option ${misspelled}\nWrite timeZone.`);
   const kinds = { ...jobKinds, cron: "string", timeZone: "string", catchUp: "unknown" } as const;
   const { cron, timeZone = "UTC", catchUp = "latest", ...common } = readOptions(job, kinds, describeCaller(of));
   const settings = checkJobOptions(common, work, of);

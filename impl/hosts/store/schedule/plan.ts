@@ -5,7 +5,7 @@
  * announces nothing for its schedule. It moves past a slot only if that has begun, or if it reports the slot as missed.
  * It reports before it writes, so that a crash can repeat a report, but cannot lose it.
  */
-import { type AnnouncedJob, nobody, skewMs } from "../once/job-record.ts";
+import { type AnnouncedJob, type Announcement, nobody, skewMs } from "../once/job-record.ts";
 import type { Calendar } from "./calendar.ts";
 
 /** Which slots still run if they could not begin on time. */
@@ -19,6 +19,9 @@ const mostLateMs = 60_000;
 
 /** Another scheduler, such as that of a CronJob, fires at most this far from a slot. */
 const mostOffMs = 30_000;
+
+/** A call of `runDue` that changes the schedule runs a slot only if that is younger. Its pod may start late. */
+const mostLateChangeMs = 3_600_000;
 
 /** What a process knows. All times are milliseconds since 1970. */
 export interface Planner {
@@ -35,13 +38,23 @@ export interface Planner {
   readonly tried: number | null;
 }
 
+export interface Run {
+  readonly type: "run";
+  readonly slot: number;
+  /** The time in the record. A repeated run of `runOnce` keeps its own. */
+  readonly recordedAs: number;
+}
+
 export type Action =
-  /** The record gets the time `recordedAs`. A repeated run of `runOnce` keeps its own. */
-  | { readonly type: "run"; readonly slot: number; readonly recordedAs: number }
+  | Run
   | { readonly type: "announce"; readonly next: number }
   | { readonly type: "sleep"; readonly until: number }
-  /** A run is under way, or has died | the last run is for a time in the future. */
-  | { readonly type: "watch" | "refuse" };
+  /** A run is under way, or has died. */
+  | { readonly type: "watch" }
+  /** The run of this process has failed, and the others get the time of a lease to repeat it. */
+  | { readonly type: "yield" }
+  /** The last run is for a time in the future. */
+  | { readonly type: "refuse" };
 
 export interface Plan {
   readonly action: Action;
@@ -53,17 +66,24 @@ export interface Plan {
   readonly unknownSince?: number;
 }
 
-export function makePlan(planner: Planner, record: AnnouncedJob | null, now: number): Plan {
+/** @param isExpired - whether the record has stayed the same for its whole lease */
+export function makePlan(planner: Planner, record: AnnouncedJob | null, now: number, isExpired: boolean): Plan {
   const { calendar } = planner;
   const last = record?.runner === nobody ? null : record;
   const announced = readAnnouncement(calendar, record, now);
   // The clock of this process may have been set back since.
   const expected = Math.min(planner.open ?? findBeginning(planner, announced), calendar.next(now + skewMs));
-  const open = last === null ? expected : Math.max(expected, calendar.next(findSlot(calendar, last.slot)));
+  const isChanged = announced === null && record?.announced !== undefined;
+  const isPast = isChanged && !planner.isPunctual && expected < now - mostLateChangeMs;
+  const first = isPast ? calendar.next(expected) : expected;
+  const open = last === null ? first : Math.max(first, calendar.next(findSlot(calendar, last.slot)));
   if (last !== null && last.slot > now + skewMs) return { action: { type: "refuse" }, open };
   if (last?.status === "running") return { action: { type: "watch" }, open };
 
-  const action = chooseRepeat(planner, last, open, now) ?? chooseAction(planner, announced, open, now);
+  const repeat = findRepeat(planner, last, open, now);
+  const isTried = repeat?.slot === planner.tried;
+  if (isTried && open <= now && !isExpired) return { action: { type: "yield" }, open };
+  const action = repeat !== null && !isTried ? repeat : chooseAction(planner, announced, open, now);
   const reached = action.type === "run" ? action.slot : action.type === "announce" ? action.next : open;
   const unknownSince = announced === null && record !== null ? findUnknown(calendar, record, expected) : open;
   return {
@@ -81,10 +101,10 @@ export function findSlot(calendar: Calendar, time: number): number {
   return next - time <= Math.min(mostOffMs, (next - latest) / 4) ? next : latest;
 }
 
-/** When a process with another schedule, if one is left, has replaced the announcement of this process again. */
-export function findRivalTime({ id }: Calendar, record: AnnouncedJob | null): number | null {
-  const announced = record?.announced;
-  return announced === undefined || announced.schedule === id ? null : announced.next + mostOffMs;
+/** The announcement that a write over this record gets. */
+export function makeAnnouncement({ id }: Calendar, record: AnnouncedJob | null, next: number): Announcement {
+  const replaced = record?.announced?.schedule === id ? record.announced.replaced : record?.announced;
+  return { next, schedule: id, ...(replaced && { replaced }) };
 }
 
 /** `null` if it comes from another schedule, from other rules of the time zone, or from a clock that was far ahead. */
@@ -101,13 +121,13 @@ function findBeginning({ ownSlot, isPunctual }: Planner, announced: number | nul
 }
 
 /** With `takeOver`, each process tries a failed slot of its schedule once, unless `catchUp` prefers a later slot. */
-function chooseRepeat(planner: Planner, last: AnnouncedJob | null, open: number, now: number): Action | null {
-  const { calendar, takeOver, catchUp, tried } = planner;
+function findRepeat(planner: Planner, last: AnnouncedJob | null, open: number, now: number): Run | null {
+  const { calendar, takeOver, catchUp } = planner;
   if (!takeOver || last?.status !== "failed") return null;
   const slot = findSlot(calendar, last.slot);
   const isOfSchedule = last.slot - slot <= mostOffMs && calendar.next(slot) === open;
   const isWanted = open > now || catchUp === "all";
-  return isOfSchedule && isWanted && slot !== tried ? { type: "run", slot, recordedAs: last.slot } : null;
+  return isOfSchedule && isWanted ? { type: "run", slot, recordedAs: last.slot } : null;
 }
 
 function chooseAction(planner: Planner, announced: number | null, open: number, now: number): Action {
@@ -133,5 +153,7 @@ function findOldest(calendar: Calendar, open: number, now: number, most: number)
 /** The first time about which a record of `runOnce`, or of another schedule, says nothing. */
 function findUnknown(calendar: Calendar, { slot, announced }: AnnouncedJob, expected: number): number {
   const lastSlot = announced === undefined ? findSlot(calendar, slot) : slot;
-  return expected < lastSlot ? expected : (announced?.next ?? calendar.next(lastSlot));
+  const own = announced?.replaced?.schedule === calendar.id ? announced.replaced.next : expected;
+  const times = [expected, own, announced?.next ?? calendar.next(lastSlot)];
+  return Math.min(...times.map((time) => (time === lastSlot ? calendar.next(time) : time)));
 }

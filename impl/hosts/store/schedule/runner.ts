@@ -18,7 +18,7 @@ import { type JobRun, leaseTicks, type RunOnceResult, runTurn } from "../once/ru
 import { Questions } from "../questions.ts";
 import { describeForeignRecord } from "../store.ts";
 import type { ScheduleSettings } from "./options.ts";
-import { type Action, findRivalTime, findSlot, makePlan, type Plan, type Planner } from "./plan.ts";
+import { findSlot, makeAnnouncement, makePlan, type Plan, type Planner, type Run } from "./plan.ts";
 import { ScheduleReports } from "./reports.ts";
 
 /** What the work of {@link runOnSchedule} and {@link runDue} gets. */
@@ -42,8 +42,11 @@ export type Ending<Value> = { readonly slot: number } & (
   | { readonly error: unknown }
 );
 
-/** A timer lasts at most 25 days, and notices neither a clock that is set nor a machine that is suspended. */
-const mostSleepMs = 600_000;
+/**
+ * A process looks at least this often. Another schedule or `runOnce` may have replaced its announcement. Also, a timer
+ * lasts at most 25 days, and notices neither a clock that is set nor a machine that is suspended.
+ */
+const mostSleepMs = 3_600_000;
 
 export class ScheduleRunner<Value> {
   readonly #settings: ScheduleSettings;
@@ -58,7 +61,6 @@ export class ScheduleRunner<Value> {
   #seen: { readonly version: string | undefined; readonly sinceMs: number } | null = null;
   /** Since when no plan could be carried out because of the store, by the same clock. */
   #failingSinceMs: number | null = null;
-  #rivalTime = 0;
   #isClosed = false;
   #wake: () => void = () => {};
 
@@ -108,7 +110,7 @@ export class ScheduleRunner<Value> {
         this.#seen = { version: record?.version, sinceMs: hostTime.steadyMs() };
       }
       const isExpired = stored !== null && askedMs - this.#seen.sinceMs >= measureLease(stored, Date.now());
-      return { ...makePlan(this.#planner, record, Date.now()), record, isExpired };
+      return { ...makePlan(this.#planner, record, Date.now(), isExpired), record, isExpired };
     }
   }
 
@@ -117,7 +119,6 @@ export class ScheduleRunner<Value> {
     const { action, record, open } = look;
     const { calendar } = this.#settings;
     this.#reports.notePlan(look);
-    this.#rivalTime = findRivalTime(calendar, record) ?? this.#rivalTime;
     switch (action.type) {
       case "run":
         return this.#run(action, record);
@@ -126,10 +127,13 @@ export class ScheduleRunner<Value> {
         return null;
       case "sleep":
         this.#planner = { ...this.#planner, open };
-        await this.#sleepUntil(this.#rivalTime > Date.now() ? Math.min(this.#rivalTime, action.until) : action.until);
+        await this.#sleepUntil(action.until);
         return null;
       case "watch":
         await (look.isExpired ? this.#recordDeath(record!) : this.#watch(record!, open));
+        return null;
+      case "yield":
+        await this.#sleep(this.#settings.tickMs);
         return null;
       case "refuse":
         this.#fail(this.#reports.describeFuture(record!));
@@ -138,17 +142,17 @@ export class ScheduleRunner<Value> {
     }
   }
 
-  async #run({ slot, recordedAs }: Action & { type: "run" }, over: AnnouncedJob | null): Promise<Ending<Value> | null> {
+  async #run({ slot, recordedAs }: Run, over: AnnouncedJob | null): Promise<Ending<Value> | null> {
     const { calendar } = this.#settings;
     const next = calendar.next(slot);
     let hasBegun = false;
     const isStillDue = (): boolean => {
-      const { action } = makePlan(this.#planner, over, Date.now());
+      const { action } = makePlan(this.#planner, over, Date.now(), true);
       return action.type === "run" && action.slot === slot;
     };
     // Only this process can tell that its write without an answer has started no work, or that the work is done.
     const isPatient = (): boolean => this.#stays && !this.#isClosed && (hasBegun || isStillDue());
-    const turn = { over, announced: { next, schedule: calendar.id }, isPatient };
+    const turn = { over, announced: makeAnnouncement(calendar, over, next), isPatient };
     try {
       const result = await runTurn(describeRun(this.#settings, recordedAs, next - slot), turn, (run) => {
         hasBegun = true;
@@ -184,7 +188,7 @@ export class ScheduleRunner<Value> {
     // `runOnce` counts its slots from this one, and may still be called for the slot after it.
     const slot = calendar.latest(calendar.latest(next - 1) - 1);
     const run = record ?? { status: "failed", slot, due: slot, runner: nobody, epoch: epochAt(Date.now()) + 1 };
-    const isWritten = await this.#write(run, { next, schedule: calendar.id }, record?.version ?? null);
+    const isWritten = await this.#write(run, makeAnnouncement(calendar, record, next), record?.version ?? null);
     if (isWritten) this.#planner = { ...this.#planner, open: next };
   }
 
@@ -226,13 +230,9 @@ export class ScheduleRunner<Value> {
     this.#settings.onError(error);
   }
 
-  /** It also ends if the clock was set back, since an earlier slot may then come first. */
   async #sleepUntil(time: number): Promise<void> {
-    const begun = Date.now();
     this.#failingSinceMs = null;
-    while (!this.#isClosed && Date.now() >= begun && Date.now() < time) {
-      await this.#sleep(Math.min(mostSleepMs, time - Date.now()));
-    }
+    await this.#sleep(Math.max(0, Math.min(mostSleepMs, time - Date.now())));
   }
 
   async #sleep(ms: number): Promise<void> {

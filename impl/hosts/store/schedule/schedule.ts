@@ -29,7 +29,9 @@ export async function runOnSchedule(job: ScheduledJob, work: (run: ScheduledRun)
   try {
     for (let look = await runner.look(); look !== null; look = await runner.look()) {
       const ending = await runner.carryOut(look);
-      if (ending !== null && "error" in ending) settings.onError(ending.error);
+      // The run has reported `work-stuck` itself.
+      const hasThrown = ending !== null && "error" in ending && Object(ending.error).code !== "work-stuck";
+      if (hasThrown) settings.onError(ending.error);
     }
   } finally {
     runner.close();
@@ -38,8 +40,8 @@ export async function runOnSchedule(job: ScheduledJob, work: (run: ScheduledRun)
 
 /**
  * Runs what is due of a schedule, and returns: for a CronJob, another scheduler, or a run by hand. It waits for the run
- * of an earlier slot, and for a slot that is at most 30 seconds away. If the store does not know the schedule yet, its
- * latest slot is due.
+ * of an earlier slot, and for a slot that is at most 30 seconds away. If the store does not know the job yet, its latest
+ * slot is due. If it knows another schedule, that slot is due only for an hour.
  *
  * @returns the result of its last run, or why the latest slot has not run here
  * @throws what `work` throws first, after all slots that are due; the reason of `signal` if that aborts before;

@@ -6,7 +6,7 @@ import { allFaults, checkElection, type Election, exploreElection } from "../../
 import { runOnSchedule, type ScheduledJob, type ScheduledRun, type Store } from "../../store/index.ts";
 import { sleep } from "../../store/spread/test/fleet.ts";
 import { Shelf } from "../../store/spread/test/shelf.ts";
-import { isReported } from "../slot-reports.ts";
+import { isReported } from "../jobs/slot-reports.ts";
 import { loadPlanted } from "./planted.ts";
 import { sampleWalks } from "./walks.ts";
 

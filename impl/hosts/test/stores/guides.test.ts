@@ -146,7 +146,7 @@ describe.skipIf(isPassedOver)("Over PostgreSQL", () => {
 
   test("once.md: after a wrong clock and a repair, each night is charged once", async () => {
     await ask("create table purses as select 100 as cents");
-    const repair = `const { runOnce } = await import("interregnum/hosts/store");
+    const repair = `import { runOnce } from "interregnum/hosts/store";
 const at = new Date("2025-03-01T02:00Z");
 await runOnce({ store: job.store, name: job.name, at, toleranceMs: 0, takeOver: true, repair: true }, () => {});
 await pool.query(charge, [at]);`;

@@ -5,7 +5,7 @@ import { once } from "node:events";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, onTestFinished, test } from "vitest";
-import { isReported } from "../slot-reports.ts";
+import { isReported } from "../jobs/slot-reports.ts";
 import { later, until } from "./election.ts";
 import type { JobEvent, JobSetup } from "./processes/job-member.ts";
 import { storeKinds, testDirectory } from "./servers/kinds.ts";

@@ -1,6 +1,6 @@
 import { getEventListeners } from "node:events";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
-import { readLastRun, runOnce, runOnSchedule, type ScheduledJob } from "../../index.ts";
+import { readLastRun, runOnce, runOnSchedule, type ScheduledJob } from "../../store/index.ts";
 import { june, passUntil, Service, sleep } from "./service.ts";
 
 let service: Service;
@@ -27,10 +27,10 @@ async function restart(
   service.start(changed);
 }
 
-test("Three copies run each night once, ask nothing in between, and leave no timer", async () => {
+test("Three copies run each night once, ask once an hour in between, and leave no timer", async () => {
   const copies = [service.start(), service.start(), service.start()];
   await passUntil("02T03:01");
-  const { requests } = service;
+  const requests = service.requests + 3 * 23;
   await passUntil("03T02:59");
   for (const copy of copies) copy.stop();
   await vi.advanceTimersByTimeAsync(0);
@@ -144,6 +144,7 @@ test("Work that hangs is given up at maxRunMs, and the schedule goes on", async 
   await passUntil("02T04:00");
   expect(service.completed).toEqual(["02T03:00"]);
   expect(service.warnings).toEqual(['the run of the job "fees" for 01T03:00 has failed']);
+  expect(service.errors).toEqual([expect.stringContaining("is aborted"), expect.stringContaining("still runs")]);
 });
 
 test("A changed schedule runs nothing for the past, and reports what the old one has missed", async () => {
@@ -166,11 +167,36 @@ test.each(["01T02:59:50", "01T03:00:10"])(
   },
 );
 
+test.each([
+  ["01T12:10", "0 5 * * *", ["02T03:00"], []],
+  ["01T12:10", "0 1 * * *", ["02T03:00"], []],
+  ["02T02:30", "0 5 * * *", [], ['the job "fees" may have missed slots since 02T03:00, and goes on with 03T03:00']],
+])(
+  "If a copy at %s with %s is withdrawn, a restart loses no night silently",
+  async (time, cron, caughtUp, warnings) => {
+    setTimeout(() => setTimeout(service.start({ cron }).stop, 60_000), june(time) - Date.now());
+    await restart("02T02:59", "02T03:01");
+    await passUntil("02T12:00");
+    expect(service).toMatchObject({ completed: ["01T03:00", ...caughtUp], warnings });
+  },
+);
+
+test("A copy whose run fails while it catches up lets another copy repeat it", async () => {
+  const job = { catchUp: "all", takeOver: true } as const;
+  setTimeout(service.start(job).stop, 1_000);
+  await passUntil("03T12:00");
+  service.start(job, () => sleep(2_500).then(fail));
+  service.start(job);
+  await passUntil("03T13:00");
+  expect(service.errors).toContain("Error: the disk is full");
+  expect(service.completed).toEqual(["01T03:00", "02T03:00", "03T03:00"]);
+});
+
 test("A yearly job outlasts the limit of a timer", async () => {
   service.start({ cron: "0 0 1 8 *" });
   await vi.advanceTimersByTimeAsync(62 * 86_400_000);
   expect(service.completed).toEqual(["2027-08-01T00:00"]);
-  expect(service.requests).toBeLessThan(12);
+  expect(service.requests).toBeLessThan(62 * 24 + 12);
 });
 
 test("A copy that has seen the record neither repeats nor loses a slot if the store loses that record", async () => {
@@ -185,11 +211,11 @@ test("A copy that has seen the record neither repeats nor loses a slot if the st
   expect(service.completed).toEqual(["01T03:00", "02T03:00", "03T03:00", "04T03:00"]);
 });
 
-test("A run in the future is an error at each slot, until the record is repaired", async () => {
+test("A run in the future is an error in each hour, until the record is repaired", async () => {
   service.memory.record = { epoch: 7, holder: "done 2062-01-01T03:00:00.000Z web-1", leaseMs: 6_000, version: "old" };
   service.start();
-  await passUntil("01T12:00");
-  expect(service.errors).toEqual(Array(2).fill(expect.stringMatching(/for 2062.* lies in the future/)));
+  await passUntil("01T11:30");
+  expect(service.errors).toEqual(Array(12).fill(expect.stringMatching(/for 2062.* lies in the future/)));
   await runOnce({ store: service.memory, name: "fees", at: june("01T03:00"), repair: true }, () => {});
   await passUntil("02T12:00");
   expect(service.completed).toEqual(["02T03:00"]);

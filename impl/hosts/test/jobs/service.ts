@@ -1,7 +1,7 @@
 /** Copies of a service with one job, over a store in memory, on the fake clock of Vitest. */
 import { vi } from "vitest";
-import { Memory } from "../../../test/stores/servers/memory.ts";
-import { runDue, runOnSchedule, type ScheduledJob, type ScheduledRun, type Store } from "../../index.ts";
+import { runDue, runOnSchedule, type ScheduledJob, type ScheduledRun, type Store } from "../../store/index.ts";
+import { Memory } from "../stores/servers/memory.ts";
 
 /** A time in June 2027, such as `02T03:00`. */
 export const june = (text: string): number => Date.parse(`2027-06-${text}Z`);

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
-import type { ScheduledJob } from "../../index.ts";
+import type { ScheduledJob } from "../../store/index.ts";
 import { june, passUntil, Service } from "./service.ts";
 
 let service: Service;
@@ -44,6 +44,14 @@ test("The first call with a changed schedule runs its slot", async () => {
   await askAt(["07T09:00"], { cron: "0 9 * * 1" });
   await askAt(["11T09:02"], { cron: "0 9 * * 5" });
   expect(service).toMatchObject({ completed: ["07T09:00", "11T09:00"], warnings: [] });
+});
+
+test("A call by hand that forgets the zone does not run the night again", async () => {
+  await askAt(["01T01:00"], { timeZone: "Europe/Berlin" });
+  expect(await askAt(["01T12:00"])).toEqual(["too-old"]);
+  await askAt(["02T01:00"], { timeZone: "Europe/Berlin" });
+  expect(service.completed).toEqual(["01T01:00", "02T01:00"]);
+  expect(service.warnings).toEqual(['the job "fees" may have missed slots since 01T03:00, and goes on with 02T03:00']);
 });
 
 test("A call runs no slot from before the job was started", async () => {
