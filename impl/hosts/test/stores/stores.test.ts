@@ -165,7 +165,8 @@ function describeStore(kind: StoreKind): void {
         const proxy = await makeProxy(election);
         const store = await open(election, proxy.port);
         const fault = async (): Promise<void> => {
-          await later(2 * calm.tickMs);
+          // For 4 seconds after the start, `fetch` keeps several connections, and all would fall silent.
+          await later(5 * calm.tickMs);
           proxy.silence();
           await later(4.5 * calm.tickMs);
         };
