@@ -41,6 +41,7 @@ const suites: readonly Suite[] = [
     hasRealClocks: true,
     needs: [...servers, "tools", "go"],
   },
+  { name: "jobs", paths: ["impl/hosts/test/schedules/jobs.test.ts"] },
   { name: "schedules", paths: ["impl/hosts/test/schedules/"] },
   { name: "async/mistakes", paths: ["model/testing/test/mistakes/mistakes.test.ts"], slices: 20 },
   { name: "async/others", paths: ["model/scheduler/", "model/testing/"], needs: ["tools"] },

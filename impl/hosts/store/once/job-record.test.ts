@@ -4,15 +4,14 @@ import { formatHolder, parseJob } from "./job-record.ts";
 
 const settings = { seed: 1, numRuns: 300 };
 const time = fc.integer({ min: 0, max: 4e12 });
-const fields = { next: time, schedule: fc.stringMatching(/^[0-9a-f]{12}$/) };
-const announcement = fc.record({ ...fields, replaced: fc.record(fields) }, { requiredKeys: ["next", "schedule"] });
+const announcement = fc.record({ next: time, schedule: fc.stringMatching(/^[0-9a-f]{12}$/) });
 const job = fc.record({
   status: fc.constantFrom("running", "done", "failed"),
   slot: time,
   due: time,
   runner: fc.tuple(fc.string(), fc.uuid()).map((parts) => parts.join("_")),
   epoch: fc.constant(7),
-  announced: fc.option(announcement, { nil: undefined }),
+  announced: fc.array(announcement, { maxLength: 4 }),
 });
 const reserve = fc.record({ ms: fc.nat(), atMs: time });
 const stored = { epoch: 7, leaseMs: 6_000, version: "1" };
@@ -28,7 +27,7 @@ test("A damaged record is refused, or has only real times", () => {
   const property = fc.property(job, reserve, fc.nat(200), fc.string(), (run, more, at, damage) => {
     const text = formatHolder(run, more, run.announced);
     const found = parseJob({ ...stored, holder: text.slice(0, at) + damage + text.slice(at + 1) });
-    expect([found?.slot, found?.due, found?.announced?.next, found?.announced?.replaced?.next].some(Number.isNaN)).toBe(
+    expect([found?.slot, found?.due, ...(found?.announced ?? []).map(({ next }) => next)].some(Number.isNaN)).toBe(
       false,
     );
   });

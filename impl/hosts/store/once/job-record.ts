@@ -4,10 +4,12 @@
  * has a longer lease than an election, ` with MS ms more at TIME` follows. The first release of `runOnce` takes both as
  * a part of the runner's name.
  *
- * A job with a schedule has ` next TIME of ID` before those two, and then ` over TIME of ID` if that has replaced
- * another schedule. Releases up to 0.3.0 take these as a part of the runner's name, too. Until its first run, such a
- * job has a failed run of `nobody`, since they know no status for that.
+ * Before those two stands ` next TIME of ID` for each schedule of the job, the last writer's first. Releases up to
+ * 0.3.0 take these as a part of the runner's name, too. Until its first run, such a job has a failed run of `nobody`,
+ * since they know no status for that.
  */
+
+import { checksum } from "../../checksum.ts";
 import type { StoredRecord } from "../store.ts";
 import type { JobRecord, JobStatus, StoredJob } from "./once.ts";
 
@@ -30,12 +32,15 @@ const reservePattern = / with (\d+) ms more at (\S+Z)$/;
 export interface Announcement {
   readonly next: number;
   readonly schedule: string;
-  /** The last announcement of the schedule before this one, whose processes may come back. */
-  readonly replaced?: Announcement;
+}
+
+/** The id of a schedule. Spaces and capitals do not change it. */
+export function identifySchedule(cron: string, timeZone: string): string {
+  return checksum(`${cron.trim().replace(/\s+/g, " ")} ${timeZone}`.toLowerCase()).slice(0, 12);
 }
 
 export interface AnnouncedJob extends StoredJob {
-  readonly announced?: Announcement;
+  readonly announced: readonly Announcement[];
 }
 
 /** The runner of a job that has never run. The name of a real runner has a random part. */
@@ -49,22 +54,11 @@ export const skewMs = 300_000;
 export function formatHolder(
   { status, slot, due, runner }: JobRecord,
   { ms, atMs }: Reserve,
-  announced?: Announcement,
+  announced: readonly Announcement[],
 ): string {
-  const next = formatAnnouncement("next", announced) + formatAnnouncement("over", announced?.replaced);
+  const next = announced.map((each) => ` next ${formatTime(each.next)} of ${each.schedule}`).join("");
   const reserve = status === "running" && ms > 0 ? ` with ${ms} ms more at ${formatTime(atMs)}` : "";
   return `${status} ${formatTime(slot)} ${runner}${next}${due === slot ? "" : ` for ${formatTime(due)}`}${reserve}`;
-}
-
-function formatAnnouncement(word: string, announced: Announcement | undefined): string {
-  return announced === undefined ? "" : ` ${word} ${formatTime(announced.next)} of ${announced.schedule}`;
-}
-
-/** `undefined` if there is none, or if it has no time. */
-function parseAnnouncement(text = ""): Announcement | undefined {
-  const [time = "", schedule = ""] = text.split(" of ");
-  const next = Date.parse(time);
-  return Number.isNaN(next) ? undefined : { next, schedule };
 }
 
 /**
@@ -79,19 +73,19 @@ export function measureLease({ holder, leaseMs }: StoredRecord, nowMs: number): 
   return nowMs > Date.parse(time) + leaseMs + skewMs ? leaseMs - Number(reserveMs) : leaseMs;
 }
 
-const runPattern =
-  /^(running|done|failed) (\S+) (.+?)(?: next (\S+Z of \w+)(?: over (\S+Z of \w+))?)?(?: for (\S+Z))?$/s;
+const runPattern = /^(running|done|failed) (\S+) (.+?)((?: next \S+Z of \w+)*)(?: for (\S+Z))?$/s;
 
 /** The job in a record; `undefined` for another record. */
 export function parseJob({ epoch, holder, version }: StoredRecord): AnnouncedJob | undefined {
-  const [, status, time = "", runner, next, over, dueTime = time] =
+  const [, status, time = "", runner, nexts = "", dueTime = time] =
     runPattern.exec(holder?.replace(reservePattern, "") ?? "") ?? [];
   const [slot, due] = [Date.parse(time), Date.parse(dueTime)];
-  if (Number.isNaN(slot + due)) return undefined;
-  const job = { slot, due, status: status as JobStatus, runner: runner!, epoch, version };
-  const announced = parseAnnouncement(next);
-  const replaced = parseAnnouncement(over);
-  return announced === undefined ? job : { ...job, announced: { ...announced, ...(replaced && { replaced }) } };
+  const announced = [...nexts.matchAll(/ next (\S+) of (\w+)/g)].map(([, next, schedule]) => ({
+    next: Date.parse(next!),
+    schedule: schedule!,
+  }));
+  if ([slot, due, ...announced.map(({ next }) => next)].some(Number.isNaN)) return undefined;
+  return { slot, due, status: status as JobStatus, runner: runner!, epoch, version, announced };
 }
 
 /** Whether a record belongs to a job, not to an election. */

@@ -4,7 +4,7 @@ import { labelOf } from "../identity.ts";
 import { checkedOptions } from "../options.ts";
 import { Questions } from "../questions.ts";
 import { describeForeignRecord } from "../store.ts";
-import { locateJob, nobody, parseJob } from "./job-record.ts";
+import { identifySchedule, locateJob, nobody, parseJob } from "./job-record.ts";
 import type { RunOnceOptions } from "./once-options.ts";
 
 /** The latest run of a job. */
@@ -19,7 +19,10 @@ export interface LastRun {
   readonly epoch: number;
   /** The name of the machine on which it has run. */
   readonly runner: string;
-  /** When the next run is due. It is absent if {@link runOnce} has written the record, which knows no schedule. */
+  /**
+   * When the next run is due: by the given `cron` if the record knows that, and otherwise by the schedule that has
+   * written last. It is absent if the job has no schedule. A call of {@link runOnce} does not move it.
+   */
   readonly next?: Date;
 }
 
@@ -44,7 +47,7 @@ export interface NewJob extends Omit<LastRun, "status"> {
  * ```
  */
 export function readLastRun(
-  job: Pick<RunOnceOptions, "store" | "name"> & { readonly cron: string },
+  job: Pick<RunOnceOptions, "store" | "name"> & { readonly cron: string; readonly timeZone?: string },
 ): Promise<LastRun | NewJob | null>;
 /** Without `cron`, the answer is `null` until the job has run. */
 export function readLastRun(options: Pick<RunOnceOptions, "store" | "name">): Promise<LastRun | null>;
@@ -64,8 +67,11 @@ export async function readLastRun(options: Pick<RunOnceOptions, "store" | "name"
   const job = parseJob(stored);
   if (job === undefined) throw describeForeignRecord(locateJob(name));
   const { slot, status, epoch, runner, announced } = job;
-  const next = announced && new Date(announced.next);
+  const { cron, timeZone } = Object(options);
+  const id = typeof cron === "string" ? identifySchedule(cron, timeZone ?? "UTC") : null;
+  const chosen = announced.find(({ schedule }) => schedule === id) ?? announced[0];
+  const next = chosen && new Date(chosen.next);
   if (runner !== nobody) return { at: new Date(slot), status, epoch, runner: labelOf(runner), ...(next && { next }) };
   // A program that was written for `runOnce` knows no other status.
-  return next && "cron" in options ? { at: next, status: "new", epoch, runner: "", next } : null;
+  return next && id !== null ? { at: next, status: "new", epoch, runner: "", next } : null;
 }

@@ -5,7 +5,7 @@ import { hostTime } from "../../portable/time.ts";
 import { identityOf } from "../identity.ts";
 import { Questions } from "../questions.ts";
 import { describeForeignRecord, type StoredRecord } from "../store.ts";
-import { type Announcement, formatHolder, locateJob, measureLease, parseJob } from "./job-record.ts";
+import { type AnnouncedJob, type Announcement, formatHolder, locateJob, measureLease, parseJob } from "./job-record.ts";
 import {
   type Call,
   type JobRecord,
@@ -95,7 +95,7 @@ export async function runOnce<Value>(
 /** What a schedule has decided from one version of the record, in which no run is under way. */
 export interface Turn {
   readonly over: StoredJob | null;
-  readonly announced: Announcement;
+  readonly announced: readonly Announcement[];
   /** Whether the call goes on, although the store has failed for 18 ticks. */
   isPatient(): boolean;
 }
@@ -135,7 +135,7 @@ class OnceRunner<Value> {
   /** How long the runner in the record asks the others to wait, in milliseconds. */
   #leaseMs = 0;
   /** The record in the last answer to a read. */
-  #last: JobRecord | null = null;
+  #last: AnnouncedJob | null = null;
   #ticks = 0;
   #isOverLimit = false;
   /** The ticks since the phase has changed, or since the last answer while it waits. */
@@ -263,7 +263,9 @@ class OnceRunner<Value> {
     };
     const reserveMs = this.#measureReserve();
     const tenure: Tenure = { isOver: false, cancel: this.#clock.arm(tenureTicks * tickMs + reserveMs, runOut) };
-    const holder = formatHolder(record, { ms: reserveMs, atMs: Date.now() }, this.#turn?.announced);
+    // A call by hand must not make a schedule forget its open slots.
+    const announced = this.#turn?.announced ?? this.#last?.announced ?? [];
+    const holder = formatHolder(record, { ms: reserveMs, atMs: Date.now() }, announced);
     const leaseMs = leaseTicks * tickMs + reserveMs;
     const version = await this.#questions.write({ epoch: record.epoch, holder, leaseMs }, over);
     // Overdue timers come first, so that a late answer starts no work.

@@ -1,6 +1,6 @@
 /** The slots of a cron expression. croner computes them, and only this file imports it. */
 import { Cron } from "croner";
-import { checksum } from "../../checksum.ts";
+import { identifySchedule } from "../once/job-record.ts";
 
 /** All times are milliseconds since 1970. */
 export interface Calendar {
@@ -39,7 +39,7 @@ export function createCalendar(cron: string, timeZone: string, fail: (what: stri
   const pattern = new Cron(expression, options);
   if (pattern.nextRun() === null) throw refuse("it never fires");
   return {
-    id: checksum(`${expression} ${timeZone}`.toLowerCase()).slice(0, 12),
+    id: identifySchedule(cron, timeZone),
     next: remember((time) => pattern.nextRun(new Date(time))!.getTime()),
     latest: remember((time) => pattern.previousRuns(1, new Date(time + 1))[0]!.getTime()),
   };

@@ -1,8 +1,8 @@
 /**
  * What a process with a schedule does next, as a pure function of the job's record and the time.
  *
- * The record announces the first slot that is still open. A process begins there, or at its own start if the record
- * announces nothing for its schedule. It moves past a slot only if that has begun, or if it reports the slot as missed.
+ * For each schedule, the record announces the first slot that is still open. A process begins at the announcement of
+ * its schedule, or else at its own start. It moves past a slot only if that has begun, or if it reports the slot.
  * It reports before it writes, so that a crash can repeat a report, but cannot lose it.
  */
 import { type AnnouncedJob, type Announcement, nobody, skewMs } from "../once/job-record.ts";
@@ -20,14 +20,24 @@ const mostLateMs = 60_000;
 /** Another scheduler, such as that of a CronJob, fires at most this far from a slot. */
 const mostOffMs = 30_000;
 
-/** A call of `runDue` that changes the schedule runs a slot only if that is younger. Its pod may start late. */
-const mostLateChangeMs = 3_600_000;
+/**
+ * How late a process may come for its slot if the job has another schedule, too. After this time, the slot of a new
+ * schedule counts as the past, and a schedule whose slot nobody has run counts as withdrawn.
+ */
+const changeMs = 3_600_000;
+
+/** It follows the id of a withdrawn schedule. If that comes back, its slots since then are reported, and do not run. */
+const withdrawnMark = "_withdrawn";
+
+/** The most schedules in a record. A deployment needs two. */
+const mostSchedules = 4;
 
 /** What a process knows. All times are milliseconds since 1970. */
 export interface Planner {
   readonly calendar: Calendar;
   readonly catchUp: CatchUp;
   readonly takeOver: boolean;
+  readonly startedAt: number;
   /** The first slot for which this process was started. */
   readonly ownSlot: number;
   /** Whether it was up at the time of that slot. A call of `runDue` may come long after it. */
@@ -45,9 +55,14 @@ export interface Run {
   readonly recordedAs: number;
 }
 
+export interface Announce {
+  readonly type: "announce";
+  readonly next: number;
+}
+
 export type Action =
   | Run
-  | { readonly type: "announce"; readonly next: number }
+  | Announce
   | { readonly type: "sleep"; readonly until: number }
   /** A run is under way, or has died. */
   | { readonly type: "watch" }
@@ -62,7 +77,7 @@ export interface Plan {
   readonly open: number;
   /** The first and the last of the slots that the action passes over. */
   readonly missed?: readonly [number, number];
-  /** From this time until `open`, the job had another schedule or none, and the record does not show all runs. */
+  /** From this time until `open`, another schedule or `runOnce` has had the job, and may have left out slots. */
   readonly unknownSince?: number;
 }
 
@@ -73,8 +88,8 @@ export function makePlan(planner: Planner, record: AnnouncedJob | null, now: num
   const announced = readAnnouncement(calendar, record, now);
   // The clock of this process may have been set back since.
   const expected = Math.min(planner.open ?? findBeginning(planner, announced), calendar.next(now + skewMs));
-  const isChanged = announced === null && record?.announced !== undefined;
-  const isPast = isChanged && !planner.isPunctual && expected < now - mostLateChangeMs;
+  const isChanged = announced === null && record !== null && record.announced.length > 0;
+  const isPast = isChanged && !planner.isPunctual && expected < now - changeMs;
   const first = isPast ? calendar.next(expected) : expected;
   const open = last === null ? first : Math.max(first, calendar.next(findSlot(calendar, last.slot)));
   if (last !== null && last.slot > now + skewMs) return { action: { type: "refuse" }, open };
@@ -83,9 +98,9 @@ export function makePlan(planner: Planner, record: AnnouncedJob | null, now: num
   const repeat = findRepeat(planner, last, open, now);
   const isTried = repeat?.slot === planner.tried;
   if (isTried && open <= now && !isExpired) return { action: { type: "yield" }, open };
-  const action = repeat !== null && !isTried ? repeat : chooseAction(planner, announced, open, now);
+  const action = repeat !== null && !isTried ? repeat : chooseAction(planner, record, open, now);
   const reached = action.type === "run" ? action.slot : action.type === "announce" ? action.next : open;
-  const unknownSince = announced === null && record !== null ? findUnknown(calendar, record, expected) : open;
+  const unknownSince = record === null ? open : findUnknown(calendar, record, announced, expected);
   return {
     action,
     open,
@@ -101,17 +116,33 @@ export function findSlot(calendar: Calendar, time: number): number {
   return next - time <= Math.min(mostOffMs, (next - latest) / 4) ? next : latest;
 }
 
-/** The announcement that a write over this record gets. */
-export function makeAnnouncement({ id }: Calendar, record: AnnouncedJob | null, next: number): Announcement {
-  const replaced = record?.announced?.schedule === id ? record.announced.replaced : record?.announced;
-  return { next, schedule: id, ...(replaced && { replaced }) };
+/**
+ * The announcements for a write over this record. Another schedule is withdrawn once this one is clearly in use
+ * without it: its slot is long overdue, and this process runs a slot or has been up all the while.
+ */
+export function listAnnouncements(
+  planner: Planner,
+  record: AnnouncedJob | null,
+  action: Run | Announce,
+  now: number,
+): readonly Announcement[] {
+  const { calendar, startedAt } = planner;
+  const next = action.type === "run" ? calendar.next(action.slot) : action.next;
+  const isInUse = action.type === "run" || startedAt <= now - changeMs;
+  const withdraw = (other: Announcement): Announcement => ({ ...other, schedule: idOf(other) + withdrawnMark });
+  const others = (record?.announced ?? []).filter((other) => idOf(other) !== calendar.id);
+  const kept = others.map((other) => (isInUse && other.next <= now - changeMs ? withdraw(other) : other));
+  return [{ next, schedule: calendar.id }, ...kept].slice(0, mostSchedules);
 }
 
-/** `null` if it comes from another schedule, from other rules of the time zone, or from a clock that was far ahead. */
+function idOf({ schedule }: Announcement): string {
+  return schedule.replace(withdrawnMark, "");
+}
+
+/** `null` also if it comes from other rules of the time zone, or from a clock that was far ahead. */
 function readAnnouncement(calendar: Calendar, record: AnnouncedJob | null, now: number): number | null {
-  if (record?.announced?.schedule !== calendar.id) return null;
-  const { next } = record.announced;
-  return next <= calendar.next(now + skewMs) && calendar.latest(next) === next ? next : null;
+  const next = record?.announced.find(({ schedule }) => schedule === calendar.id)?.next;
+  return next !== undefined && next <= calendar.next(now + skewMs) && calendar.latest(next) === next ? next : null;
 }
 
 /** A process that has started later may have reached the store first, and announced a later slot. */
@@ -130,10 +161,14 @@ function findRepeat(planner: Planner, last: AnnouncedJob | null, open: number, n
   return isOfSchedule && isWanted ? { type: "run", slot, recordedAs: last.slot } : null;
 }
 
-function chooseAction(planner: Planner, announced: number | null, open: number, now: number): Action {
+function chooseAction(planner: Planner, record: AnnouncedJob | null, open: number, now: number): Action {
   const { calendar, catchUp, ownSlot } = planner;
   if (open > now) {
-    return announced === null || announced < open ? { type: "announce", next: open } : { type: "sleep", until: open };
+    // A process with a faster clock may have announced a later slot.
+    const next = Math.max(open, readAnnouncement(calendar, record, now) ?? open);
+    const wanted = listAnnouncements(planner, record, { type: "announce", next }, now);
+    const isKnown = JSON.stringify(wanted) === JSON.stringify(record?.announced);
+    return isKnown ? { type: "sleep", until: open } : { type: "announce", next: open };
   }
   const slot = findOldest(calendar, open, now, catchUp === "all" ? mostCaughtUp : 1);
   const next = calendar.next(slot);
@@ -150,10 +185,14 @@ function findOldest(calendar: Calendar, open: number, now: number, most: number)
   return slot;
 }
 
-/** The first time about which a record of `runOnce`, or of another schedule, says nothing. */
-function findUnknown(calendar: Calendar, { slot, announced }: AnnouncedJob, expected: number): number {
-  const lastSlot = announced === undefined ? findSlot(calendar, slot) : slot;
-  const own = announced?.replaced?.schedule === calendar.id ? announced.replaced.next : expected;
-  const times = [expected, own, announced?.next ?? calendar.next(lastSlot)];
-  return Math.min(...times.map((time) => (time === lastSlot ? calendar.next(time) : time)));
+/** The first slot that was neither passed by this schedule, nor run last. It may be one of the schedule before. */
+function findUnknown(calendar: Calendar, record: AnnouncedJob, announced: number | null, expected: number): number {
+  const lastSlot = findSlot(calendar, record.slot);
+  const own = Math.max(expected, announced ?? expected);
+  const hasRun = own === lastSlot && record.slot - lastSlot <= mostOffMs;
+  const first = hasRun ? calendar.next(own) : own;
+  if (announced !== null) return first;
+  const ofLastWriter = record.announced[0]?.next ?? calendar.next(lastSlot);
+  const ofWithdrawn = record.announced.find((each) => idOf(each) === calendar.id)?.next ?? first;
+  return Math.min(first, ofLastWriter, ofWithdrawn);
 }

@@ -26,7 +26,7 @@ export class ScheduleReports {
     if (unknownSince !== undefined) {
       this.#warn(
         `${this.#job} may have missed slots since ${formatTime(unknownSince)}, and goes on with ${formatTime(open)}`,
-        "It had another schedule or none, so they are not caught up. Find out whether their work was done.",
+        "Another schedule or runOnce has had the job, so they are not caught up. If that has run as planned, nothing is lost.",
       );
     }
     if (missed === undefined) return;

@@ -18,8 +18,9 @@ import { type JobRun, leaseTicks, type RunOnceResult, runTurn } from "../once/ru
 import { Questions } from "../questions.ts";
 import { describeForeignRecord } from "../store.ts";
 import type { ScheduleSettings } from "./options.ts";
-import { findSlot, makeAnnouncement, makePlan, type Plan, type Planner, type Run } from "./plan.ts";
+import { type Announce, findSlot, listAnnouncements, makePlan, type Plan, type Planner, type Run } from "./plan.ts";
 import { ScheduleReports } from "./reports.ts";
+import { listenForAbort } from "./shared-signal.ts";
 
 /** What the work of {@link runOnSchedule} and {@link runDue} gets. */
 export interface ScheduledRun extends JobRun {
@@ -43,7 +44,7 @@ export type Ending<Value> = { readonly slot: number } & (
 );
 
 /**
- * A process looks at least this often. Another schedule or `runOnce` may have replaced its announcement. Also, a timer
+ * A process looks at least this often. Another schedule may be withdrawn, or the announcement be lost. Also, a timer
  * lasts at most 25 days, and notices neither a clock that is set nor a machine that is suspended.
  */
 const mostSleepMs = 3_600_000;
@@ -55,7 +56,7 @@ export class ScheduleRunner<Value> {
   readonly #stays: boolean;
   readonly #questions: Questions;
   readonly #reports: ScheduleReports;
-  readonly #signal: AbortSignal | undefined;
+  readonly #stopListening: (() => void) | undefined;
   #planner: Planner;
   /** Since when each read has got this version, by the clock that cannot be set. */
   #seen: { readonly version: string | undefined; readonly sinceMs: number } | null = null;
@@ -70,12 +71,19 @@ export class ScheduleRunner<Value> {
     this.#settings = settings;
     this.#work = work;
     this.#stays = stays;
-    this.#planner = { calendar, catchUp, takeOver, ownSlot, isPunctual: stays, open: null, tried: null };
+    this.#planner = {
+      calendar,
+      catchUp,
+      takeOver,
+      startedAt: Date.now(),
+      ownSlot,
+      isPunctual: stays,
+      open: null,
+      tried: null,
+    };
     this.#reports = new ScheduleReports(settings);
     this.#questions = new Questions(store, locateJob(name), tickMs, settings);
-    // All jobs of a program may share a signal, and Node warns if that has more than ten listeners.
-    this.#signal = signal instanceof AbortSignal ? AbortSignal.any([signal]) : signal;
-    this.#signal?.addEventListener("abort", this.close);
+    this.#stopListening = signal && listenForAbort(signal, this.close);
     if (signal?.aborted) this.close();
   }
 
@@ -87,7 +95,7 @@ export class ScheduleRunner<Value> {
   readonly close = (): void => {
     if (this.#isClosed) return;
     this.#isClosed = true;
-    this.#signal?.removeEventListener("abort", this.close);
+    this.#stopListening?.();
     this.#questions.close();
     this.#wake();
   };
@@ -123,7 +131,7 @@ export class ScheduleRunner<Value> {
       case "run":
         return this.#run(action, record);
       case "announce":
-        await this.#announce(record, action.next);
+        await this.#announce(action, record);
         return null;
       case "sleep":
         this.#planner = { ...this.#planner, open };
@@ -142,7 +150,8 @@ export class ScheduleRunner<Value> {
     }
   }
 
-  async #run({ slot, recordedAs }: Run, over: AnnouncedJob | null): Promise<Ending<Value> | null> {
+  async #run(chosen: Run, over: AnnouncedJob | null): Promise<Ending<Value> | null> {
+    const { slot, recordedAs } = chosen;
     const { calendar } = this.#settings;
     const next = calendar.next(slot);
     let hasBegun = false;
@@ -152,7 +161,7 @@ export class ScheduleRunner<Value> {
     };
     // Only this process can tell that its write without an answer has started no work, or that the work is done.
     const isPatient = (): boolean => this.#stays && !this.#isClosed && (hasBegun || isStillDue());
-    const turn = { over, announced: makeAnnouncement(calendar, over, next), isPatient };
+    const turn = { over, announced: listAnnouncements(this.#planner, over, chosen, Date.now()), isPatient };
     try {
       const result = await runTurn(describeRun(this.#settings, recordedAs, next - slot), turn, (run) => {
         hasBegun = true;
@@ -183,13 +192,18 @@ export class ScheduleRunner<Value> {
     }
   }
 
-  async #announce(record: AnnouncedJob | null, next: number): Promise<void> {
+  async #announce(action: Announce, record: AnnouncedJob | null): Promise<void> {
+    const { next } = action;
     const { calendar } = this.#settings;
     // `runOnce` counts its slots from this one, and may still be called for the slot after it.
     const slot = calendar.latest(calendar.latest(next - 1) - 1);
     const run = record ?? { status: "failed", slot, due: slot, runner: nobody, epoch: epochAt(Date.now()) + 1 };
-    const isWritten = await this.#write(run, makeAnnouncement(calendar, record, next), record?.version ?? null);
-    if (isWritten) this.#planner = { ...this.#planner, open: next };
+    const announced = listAnnouncements(this.#planner, record, action, Date.now());
+    const isWritten = await this.#write(run, announced, record?.version ?? null);
+    if (!isWritten) return;
+    this.#planner = { ...this.#planner, open: next };
+    // If it looked again at once, two schedules could take turns at the front of the record without end.
+    if (this.#stays) await this.#sleepUntil(next);
   }
 
   async #watch(record: AnnouncedJob, open: number): Promise<void> {
@@ -206,7 +220,7 @@ export class ScheduleRunner<Value> {
     await this.#write({ ...record, status: "failed" }, record.announced, record.version);
   }
 
-  async #write(run: JobRecord, announced: Announcement | undefined, over: string | null): Promise<boolean> {
+  async #write(run: JobRecord, announced: readonly Announcement[], over: string | null): Promise<boolean> {
     const askedMs = hostTime.steadyMs();
     const holder = formatHolder(run, noReserve, announced);
     const leaseMs = leaseTicks * this.#settings.tickMs;

@@ -168,18 +168,61 @@ test.each(["01T02:59:50", "01T03:00:10"])(
 );
 
 test.each([
-  ["01T12:10", "0 5 * * *", ["02T03:00"], []],
-  ["01T12:10", "0 1 * * *", ["02T03:00"], []],
-  ["02T02:30", "0 5 * * *", [], ['the job "fees" may have missed slots since 02T03:00, and goes on with 03T03:00']],
-])(
-  "If a copy at %s with %s is withdrawn, a restart loses no night silently",
-  async (time, cron, caughtUp, warnings) => {
-    setTimeout(() => setTimeout(service.start({ cron }).stop, 60_000), june(time) - Date.now());
-    await restart("02T02:59", "02T03:01");
-    await passUntil("02T12:00");
-    expect(service).toMatchObject({ completed: ["01T03:00", ...caughtUp], warnings });
+  ["01T12:10", "0 5 * * *"],
+  ["01T12:10", "0 * * * *"],
+  ["02T02:30", "0 5 * * *"],
+])("If a copy at %s with %s is withdrawn, a restart loses no night", async (time, cron) => {
+  setTimeout(() => setTimeout(service.start({ cron }).stop, 60_000), june(time) - Date.now());
+  await restart("02T02:59", "02T03:01");
+  await passUntil("02T12:00");
+  expect(service).toMatchObject({ completed: ["01T03:00", "02T03:00"], warnings: [] });
+});
+
+test.each(["0 5 * * *", "0 5 1 1 *"])(
+  "After days with %s, the old schedule comes back without its past",
+  async (cron) => {
+    setTimeout(service.start().stop, 1_000);
+    await passUntil("01T01:00");
+    await restart("05T12:00", "05T12:01", { cron }, { catchUp: "all" });
+    await passUntil("06T12:00");
+    expect(service.completed.filter((slot) => slot.endsWith("03:00"))).toEqual(["06T03:00"]);
+    expect(service.warnings).toEqual([
+      'the job "fees" may have missed slots since 01T03:00, and goes on with 06T03:00',
+    ]);
   },
 );
+
+test("Two schedules that stay both run, and do not fight over the record", async () => {
+  service.memory.deliver = (act) => sleep(3).then(act);
+  service.start();
+  setTimeout(() => service.start({ cron: "0 5 * * *" }), 4);
+  await passUntil("02T12:00");
+  expect(service).toMatchObject({ completed: ["01T03:00", "01T05:00", "02T03:00", "02T05:00"], warnings: [] });
+  expect(service.memory.writes).toBeLessThan(100);
+});
+
+test.each([
+  ["01T03:00", ["02T03:00", "03T03:00"], []],
+  ["03T03:00", [], ['the job "fees" may have missed slots since 01T03:00, and goes on with 04T03:00']],
+])("runOnce by hand for %s does not erase the other open slots", async (time, completed, warnings) => {
+  setTimeout(service.start().stop, 1_000);
+  await passUntil("03T12:00");
+  await runOnce({ store: service.memory, name: "fees", at: june(time) }, () => {});
+  service.start({ catchUp: "all" });
+  await passUntil("03T13:00");
+  expect(service).toMatchObject({ completed, warnings });
+});
+
+test("A call with a mistyped schedule stops neither the alarm nor the catching up", async () => {
+  setTimeout(service.start().stop, 1_000);
+  await passUntil("02T12:00");
+  service.ask({ cron: "0 3 1 * *" });
+  await passUntil("02T12:01");
+  expect(await readLastRun(service.job)).toMatchObject({ next: new Date(june("01T03:00")) });
+  service.ask({ catchUp: "all" });
+  await passUntil("02T13:00");
+  expect(service.completed).toEqual(["01T03:00", "02T03:00"]);
+});
 
 test("A copy whose run fails while it catches up lets another copy repeat it", async () => {
   const job = { catchUp: "all", takeOver: true } as const;
@@ -249,9 +292,14 @@ test("A record in the first format with a schedule is caught up", async () => {
   expect(service.completed).toEqual(["2027-05-31T03:00"]);
 });
 
-test("Jobs can share a signal without Node's warning about listeners", () => {
-  const { signal } = new AbortController();
-  service.start({ signal });
+test("Jobs that share a signal give it one listener, since Node warns of more than ten", async () => {
+  const stopping = new AbortController();
+  const { signal } = stopping;
+  const copies = [service.start({ signal }), service.start({ signal })];
+  expect(getEventListeners(signal, "abort")).toHaveLength(1);
+  stopping.abort();
+  await vi.advanceTimersByTimeAsync(0);
+  expect(copies.map(({ result }) => result)).toEqual(["returned", "returned"]);
   expect(getEventListeners(signal, "abort")).toEqual([]);
 });
 

@@ -59,6 +59,7 @@ function createJob(start: typeof runOnSchedule, options: Options, canHalt: boole
     shared: () => ({ shelf: new Shelf(), witness: new Witness() }),
     process({ shelf }, self) {
       const { witness } = self.direct;
+      const startedMs = Date.now();
       const store: Store = {
         read(name) {
           witness.reader = store;
@@ -66,7 +67,9 @@ function createJob(start: typeof runOnSchedule, options: Options, canHalt: boole
         },
         async write(name, next, over) {
           const version = await shelf.write(name, next, over);
-          witness.first = Math.min(witness.first, Math.ceil(Date.now() / gapMs) * gapMs);
+          // The clock may have been set back to before the job began.
+          const nowMs = Math.max(startedMs, Date.now());
+          witness.first = Math.min(witness.first, Math.ceil(nowMs / gapMs) * gapMs);
           return version;
         },
       };
@@ -121,13 +124,15 @@ const settings = (["latest", "all", "none"] as const).flatMap((catchUp) =>
 );
 
 describe.each(settings)("With %j", (options) => {
+  const tags = options.catchUp === "latest" ? ["random", "gate"] : ["random"];
+
   test.each([1, 2])("no schedule of %d processes with one deviation violates a claim", async (processes) => {
     const job = createJob(runOnSchedule, options, true);
     const { checked } = await checkElection({ ...job, processes, walks: 0, mostDelays: 2 });
     expect(checked).toEqual(expect.arrayContaining([claims.settled, claims.once, claims.ordered]));
   });
 
-  test("no random schedule of three processes violates a claim", { tags: ["random", "gate"] }, async () => {
+  test("no random schedule of three processes violates a claim", { tags }, async () => {
     for (const canHalt of [true, false]) {
       const job = createJob(runOnSchedule, options, canHalt);
       await checkElection({ ...job, processes: 3, deviations: 0, walks: sampleWalks(0.25) });
