@@ -50,7 +50,7 @@ describe.skipIf(process.env["INTERREGNUM_RUNTIMES"] !== "all")("The example", ()
     expect(effectsOf("grant", 1)).toEqual([cancelTimer("election"), setTimer("heartbeat")]);
     const slip = program.replace(/node.elapsed == 0 or .*:/, 'event["type"] == "start":');
     writeFileSync(join(directory, "election.py"), slip);
-    const row = run(directory, `${/npx interregnum (matrix .*)/.exec(page)![1]} --crisis calm`);
+    const row = run(directory, `${/npx interregnum (matrix .*)/.exec(page)![1]} --crisis calm --notes`);
     expect(row.stdout.replaceAll("\n", " ")).toContain("Dead ends were found under: calm.");
   });
 
