@@ -35,6 +35,8 @@ async function writeCode() {
       ...entries.map(({ name, target }) => ({ in: target.default, out: name })),
       // In a module of its own, the import of croner stays out of a bundle that has no schedule.
       { in: "./dist/impl/hosts/store/schedule/calendar.js", out: "calendar" },
+      // The calendar imports this one, and would otherwise share a module with it.
+      { in: "./dist/impl/hosts/store/once/job-record.js", out: "job-record" },
     ],
     outdir: join(folder, "esm"),
     bundle: true,
