@@ -84,7 +84,8 @@ const mayImport: Readonly<Record<string, readonly string[]>> = {
   impl: ["spec", "ts-pattern"],
   "impl/hosts/browser": ["spec", "impl"],
   "impl/hosts/memory": ["spec", "impl"],
-  "impl/hosts/portable": ["spec", "impl"],
+  "impl/hosts/voters": ["spec", "impl", "ts-pattern"],
+  "impl/hosts/portable": ["spec", "impl", "impl/hosts/voters"],
   "impl/hosts/node": [
     "spec",
     "impl",

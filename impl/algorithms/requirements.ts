@@ -69,20 +69,46 @@ export interface StartRule {
   findPlea(from: ProcessId, message: Readonly<Record<string, unknown>>): string | null;
 }
 
-const startRules: Readonly<Record<string, StartRule>> = {
+/** What the hosts know of one of our algorithms, beyond the needs that any protocol can declare. */
+export interface Traits {
+  /** It elects a leader even if only one of its voters ever stands. */
+  readonly canAbstain?: true;
+  /** It has the parameter `preVote`, and the timers and states of `raft-production`. */
+  readonly offersPreVotes?: true;
+  /** Its parameter `learners` names processes without a vote. */
+  readonly hasLearners?: true;
+  /** It stores the decision of one epoch, which its parameter `quorums.phase2` has made. */
+  readonly storesDecision?: true;
+  /** Its epochs are ballots: a round times the number of processes, plus the place of the leader. */
+  readonly hasRounds?: true;
+  /** Present if its leader steps down without a majority. */
+  readonly startRule?: StartRule;
+}
+
+const traits: Readonly<Record<string, Traits>> = {
+  raft: { canAbstain: true },
   "raft-production": {
-    ticks: 3,
-    // To answer several candidates at once would split the vote. A successor that the leader has chosen need not wait.
-    findPlea: (_from, { type, disruptsLeader }) =>
-      type === "RequestPreVote" || (type === "RequestVote" && disruptsLeader !== true) ? "vote" : null,
+    canAbstain: true,
+    offersPreVotes: true,
+    hasLearners: true,
+    startRule: {
+      ticks: 3,
+      // To answer several candidates at once would split the vote. A successor that the leader has chosen need not wait.
+      findPlea: (_from, { type, disruptsLeader }) =>
+        type === "RequestPreVote" || (type === "RequestVote" && disruptsLeader !== true) ? "vote" : null,
+    },
   },
+  paxos: { storesDecision: true },
+  "omni-paxos": { hasRounds: true },
   zookeeper: {
-    ticks: 3,
-    findPlea: (from, { type }) => (type === "leaderInfo" || type === "followerInfo" ? `${type} ${from}` : null),
+    startRule: {
+      ticks: 3,
+      findPlea: (from, { type }) => (type === "leaderInfo" || type === "followerInfo" ? `${type} ${from}` : null),
+    },
   },
 };
 
-/** The rule for an algorithm whose leader steps down without a majority; `null` for any other. */
-export function findStartRule({ of = "" }: HostRequirements): StartRule | null {
-  return Object.hasOwn(startRules, of) ? startRules[of]! : null;
+/** The traits of the algorithm that has these requirements. A user's protocol has none. */
+export function findTraits({ of = "" }: HostRequirements): Traits {
+  return Object.hasOwn(traits, of) ? traits[of]! : {};
 }

@@ -8,12 +8,13 @@ import type { Event } from "../../spec/event.ts";
 import type { HostRequirements } from "../../spec/host-requirements.ts";
 import type { Leadership } from "../../spec/protocol.ts";
 import type { Vocabulary } from "../../spec/vocabulary.ts";
+import { findTraits } from "../algorithms/requirements.ts";
 import { HostError } from "./error.ts";
 import type { Paced } from "./pacing.ts";
 
 /** Whether the algorithm elects a leader even if only one of its voters ever stands. */
-export function canAbstain({ of }: HostRequirements): boolean {
-  return of === "raft" || of === "raft-production";
+export function canAbstain(requirements: HostRequirements): boolean {
+  return findTraits(requirements).canAbstain === true;
 }
 
 /** @throws HostError `option` unless a process of this algorithm can leave the lead to the others */

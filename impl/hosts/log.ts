@@ -32,6 +32,8 @@ export interface BootEntry<V extends Vocabulary = Vocabulary> {
   readonly process: ProcessId;
   readonly processes: readonly ProcessId[];
   readonly parameters: V["Parameters"];
+  /** Present if the steps are those of the reducer that agrees on the voters: what that has got besides `parameters`. */
+  readonly voters?: { readonly identity: string; readonly clock: number; readonly firstEpoch: number | null };
   readonly incarnation: number;
   /** The value on the disk; absent if there was none. */
   readonly durable?: V["Durable"];

@@ -7,6 +7,7 @@ import type { Event } from "../../spec/event.ts";
 import type { HostRequirements } from "../../spec/host-requirements.ts";
 import { isQuorum } from "../../spec/quorum.ts";
 import type { Cluster, ProcessId, Vocabulary } from "../../spec/vocabulary.ts";
+import { findTraits } from "../algorithms/requirements.ts";
 import type { Surroundings } from "./runner.ts";
 
 type Raft = Cluster<RaftProduction>;
@@ -20,8 +21,8 @@ const whole: Share = [0, 1];
 const randomShare = 0.01;
 
 /** Whether a protocol is Raft with pre-votes. A process then cannot begin a term without a majority. */
-export function hasPreVotes({ of }: HostRequirements, { parameters }: Pick<Cluster, "parameters">): boolean {
-  return of === "raft-production" && Object(parameters).preVote !== false;
+export function hasPreVotes(requirements: HostRequirements, { parameters }: Pick<Cluster, "parameters">): boolean {
+  return findTraits(requirements).offersPreVotes === true && Object(parameters).preVote !== false;
 }
 
 /** The draws of one process. */

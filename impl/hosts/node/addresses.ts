@@ -13,16 +13,22 @@ export interface Address {
  * @throws HostError `address`
  */
 export function addressOf(text: string, whose: string): Address {
-  const [, six, four, digits] = /^(?:\[([^\]]+)\]|([^:[\]]+)):(\d{1,5})$/.exec(text) ?? [];
-  const host = six ?? four;
-  const port = Number(digits);
-  if (host === undefined || port < 1 || port > 65_535) {
+  const address = parseAddress(text);
+  if (address === null) {
     throw new HostError(
       "address",
       `the address of ${whose} is “${text}”\nWrite host:port, such as 127.0.0.1:7001 or [::1]:7001.`,
     );
   }
-  return { host, port };
+  return address;
+}
+
+/** The address in a text; `null` if there is none. */
+export function parseAddress(text: string): Address | null {
+  const [, six, four, digits] = /^(?:\[([^\]]+)\]|([^:[\]]+)):(\d{1,5})$/.exec(text) ?? [];
+  const host = six ?? four;
+  const port = Number(digits);
+  return host === undefined || port < 1 || port > 65_535 ? null : { host, port };
 }
 
 /** Whether an address can only be reached from this machine. */

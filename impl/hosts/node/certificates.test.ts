@@ -51,6 +51,28 @@ describe("with credentials", () => {
     expect([await until(hasLeader, patienceMs), said]).toEqual([true, [[], []]]);
   });
 
+  test.each([
+    ["DNS:3", true],
+    ["DNS:observer", false],
+  ])("a process that is not listed, with the alternative name %s, can join: %s", async (alternative, canJoin) => {
+    const { processes, electors, said, hasLeader } = await startPair(await issue("DNS:1"), await issue("DNS:2"));
+    await until(hasLeader, patienceMs);
+    const [port] = await freePorts(1);
+    const third = await createElector({
+      id: 3,
+      processes: { ...processes, 3: `127.0.0.1:${port}` },
+      dataDir: mkdtempSync(join(directory, "disk-")),
+      credentials: await issue(alternative),
+      onError() {},
+      tickMs: 40,
+    });
+    open.push(third);
+    const hasJoined = (): boolean => third.isReady && electors[0]!.connected.includes(3);
+    await until(() => hasJoined() || said[0]!.length > 0, patienceMs);
+    const refusals = canJoin ? [] : [expect.stringContaining("process 3 does not name it")];
+    expect([hasJoined(), said[0]]).toEqual([canJoin, refusals]);
+  });
+
   const faults = [
     ["has expired", { days: -1 }],
     ["is not signed by the authority in ca", { by: "other" }],
@@ -62,9 +84,11 @@ describe("with credentials", () => {
     async (what, bad, how) => {
       const both = await Promise.all([0, 1].map((i) => issue(`DNS:${i + 1}`, i === bad ? how : {})));
       const { said, electors } = await startPair(...both);
-      await until(() => said[1 - bad]!.length > 0 && (electors[1]!.counters.refused.stranger ?? 0) >= 3, patienceMs);
-      const whose = bad === 0 ? "a program that connects to process 2" : "process 2";
-      expect(said[1 - bad]).toEqual([expect.stringContaining(`the certificate of ${whose} ${what}`)]);
+      await until(() => said[1 - bad]!.length > 1 && (electors[1]!.counters.refused.stranger ?? 0) >= 3, patienceMs);
+      // Each process calls the other one.
+      const owners = [`a program that connects to process ${2 - bad}`, `process ${bad + 1}`];
+      const expected = owners.map((whose) => expect.stringContaining(`the certificate of ${whose} ${what}`));
+      expect(said[1 - bad]!.toSorted()).toEqual(expected);
       expect(said[bad]).toEqual([expect.stringContaining(`the certificate of this process, ${bad + 1}, ${what}`)]);
       expect(electors[0]!.connected).toEqual([]);
     },

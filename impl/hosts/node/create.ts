@@ -69,8 +69,10 @@ export async function createElector(unread: DefaultElectorOptions | NamedElector
   const checked = checkOptions(given as GivenOptions, Object.keys(processes));
   checkOption(dataDir !== undefined && dataDir !== "", "dataDir is missing\nName a directory.");
   checkOption((logBytesMost ?? 1e5) >= 1e5, `logBytesMost is ${logBytesMost}\nGive at least 100000 bytes.`);
+  const tcp = checkTcpOptions(given, checked);
   const elector = new Elector(checked, {
-    transport: new Tcp(checkTcpOptions(given, checked)),
+    transport: new Tcp(tcp),
+    addresses: tcp.addresses,
     storage: createFileStorage(checked.id, dataDir),
     mayLoadAgain: true,
     createLog: (report) => (logDir === undefined ? null : new LogFile(logDir, checked.id, report, logBytesMost)),

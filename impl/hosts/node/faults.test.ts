@@ -112,7 +112,7 @@ test("a message that may be older than a few ticks is not delivered, but a recen
     send("pulse", [at, 0]);
     await new Promise((resolve) => setTimeout(resolve, 100));
   }
-  const message = { type: "AppendEntriesResponse", term: 1 };
+  const message = { type: "AppendEntriesResponse", term: 1, report: { roster: null, wish: [1, 2], floor: 0 } };
   const { received } = elector.counters;
   send("message", message);
   expect(await until(() => elector.counters.refused["too old"] === 1, 20_000)).toBe(true);
@@ -158,7 +158,7 @@ describe("two processes with the same number", () => {
     expect(errors).toEqual([
       expect.objectContaining({
         code: "duplicate",
-        message: expect.stringMatching(/process 3 refuses process 2: the same process runs already/),
+        message: expect.stringMatching(/process [13] refuses process 2: the same process runs already/),
       }),
     ]);
     expect([again.reign, again.leadership.leader]).toEqual([null, null]);

@@ -6,6 +6,7 @@ import { describeCaller, errorsOf, HostError, skipRepeats } from "../portable/er
 import { Names, numberOf } from "../portable/names.ts";
 import type { Channel } from "../portable/transport.ts";
 import type { WarningOptions } from "../warnings.ts";
+import { TcpAddressBook } from "./address-book.ts";
 import { addressOf } from "./addresses.ts";
 import { type Credentials, checkSecurity, Renewal } from "./credentials.ts";
 import { Observation } from "./observation.ts";
@@ -82,7 +83,7 @@ export async function createObserver(options: ObserverOptions): Promise<Observer
   };
   const reportOnce = skipRepeats(report);
   const byName = new Map(all.map(([name], index) => [name, addresses[index]!]));
-  const surroundings = { addresses: byName, report: reportOnce, refuse: () => {} };
+  const surroundings = { addresses: new TcpAddressBook(byName, false), report: reportOnce, refuse: () => {} };
   const refusals = new Set<string>();
   const observations = all.map(([name]) => {
     const connect = (): Channel =>

@@ -2,6 +2,7 @@ import type { ProcessId, Vocabulary } from "../../../spec/vocabulary.ts";
 import type { Kind } from "../known-options.ts";
 import { numberOf } from "../portable/names.ts";
 import { type Checked, type CommonOptions, checkOption, commonKinds } from "../portable/options.ts";
+import { TcpAddressBook } from "./address-book.ts";
 import { addressOf } from "./addresses.ts";
 import { type Credentials, checkSecurity, Renewal } from "./credentials.ts";
 import type { TcpOptions } from "./tcp.ts";
@@ -124,5 +125,11 @@ export function checkTcpOptions(
   const listen = given === undefined ? own : addressOf(given, `process ${names.of(id)}`);
   checkSecurity([listen, ...addresses.values()], credentials, insecure);
   const listensElsewhere = listen.host !== own.host || listen.port !== own.port;
-  return { addresses, listen, listensElsewhere, renewal: credentials === undefined ? null : new Renewal(credentials) };
+  const book = new TcpAddressBook(addresses, credentials !== undefined || insecure);
+  return {
+    addresses: book,
+    listen,
+    listensElsewhere,
+    renewal: credentials === undefined ? null : new Renewal(credentials),
+  };
 }

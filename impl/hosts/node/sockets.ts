@@ -5,14 +5,14 @@ import { connect as dialSecurely, TLSSocket } from "node:tls";
 import { HostError } from "../portable/error.ts";
 import { hostTime } from "../portable/time.ts";
 import type { Channel, TransportHost } from "../portable/transport.ts";
-import type { Address } from "./addresses.ts";
+import type { TcpAddressBook } from "./address-book.ts";
 import { describeRefusal, findNameFault } from "./certificates.ts";
 import type { Credentials } from "./credentials.ts";
 import { Decoder, encodeText } from "./frames.ts";
 
 /** The addresses of all processes by their names, and where problems go. */
 export interface Surroundings extends Pick<TransportHost, "report" | "refuse"> {
-  readonly addresses: ReadonlyMap<string, Address>;
+  readonly addresses: TcpAddressBook;
 }
 
 /**
@@ -26,7 +26,7 @@ const lingerMs = 1_000;
 
 /** Opens a connection. The certificate is compared with the process later, whatever its address: see `isFrom`. */
 export function dial(to: string, credentials: Credentials | null, { addresses, report }: Surroundings): Socket {
-  const { host, port } = addresses.get(to)!;
+  const { host, port } = addresses.listWith(to).get(to)!;
   const socket =
     credentials === null
       ? dialPlainly({ host, port })
@@ -80,7 +80,7 @@ export function wrapSocket(socket: Socket, { addresses, report, refuse }: Surrou
       if (!(socket instanceof TLSSocket)) return true;
       const raw = socket.authorized ? socket.getPeerCertificate()?.raw : undefined;
       if (raw === undefined) return false;
-      const fault = findNameFault(new X509Certificate(raw), name, addresses);
+      const fault = findNameFault(new X509Certificate(raw), name, addresses.listWith(name));
       if (fault !== null) report(fault);
       return fault === null;
     },

@@ -4,6 +4,7 @@ import { createServer as createSecureServer, type Server as SecureServer, type T
 import { HostError } from "../portable/error.ts";
 import { numberOf } from "../portable/names.ts";
 import type { Channel, Transport, TransportHost } from "../portable/transport.ts";
+import type { TcpAddressBook } from "./address-book.ts";
 import type { Address } from "./addresses.ts";
 import { describeRefusal, findOwnFaults, type Usage } from "./certificates.ts";
 import type { Credentials, Renewal } from "./credentials.ts";
@@ -12,7 +13,7 @@ import { dial, type Surroundings, wrapSocket } from "./sockets.ts";
 /** Where the processes are. */
 export interface TcpOptions {
   /** The addresses of all processes by their names. */
-  readonly addresses: ReadonlyMap<string, Address>;
+  readonly addresses: TcpAddressBook;
   readonly listen: Address;
   /** Whether `listen` is not the address of this process. If it is, the system lets only one program listen there. */
   readonly listensElsewhere: boolean;
@@ -132,7 +133,7 @@ export class Tcp implements Transport {
     const { name, others, report } = this.#host;
     const self = numberOf(name);
     const needed = new Set(others.map((other): Usage => (numberOf(other) < self ? "serverAuth" : "clientAuth")));
-    for (const fault of findOwnFaults(credentials, name, this.#options.addresses, [...needed])) report(fault);
+    for (const fault of findOwnFaults(credentials, name, this.#options.addresses.listed, [...needed])) report(fault);
   }
 
   /** A handshake has failed. Without a certificate it was not a process, but such a thing as a monitor of ports. */

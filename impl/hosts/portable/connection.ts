@@ -38,7 +38,7 @@ export interface Party {
   /** What its pulses say. */
   news(): News;
   /** The configuration of this process. */
-  terms(): Terms;
+  terms(to: ProcessId): Terms;
 }
 
 /** The other end of a connection. */
@@ -307,7 +307,7 @@ export class Connection {
     if (refusal !== null || this.#isClosed) return refusal;
     if (!other.hasPulse) return this.#agree(other, null);
     this.#termsAt = this.#pulse.beat().at;
-    this.#send("terms", id, this.#party.terms());
+    this.#send("terms", id, this.#party.terms(id));
     return null;
   }
 

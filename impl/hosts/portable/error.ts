@@ -17,6 +17,23 @@ export function describeTransportError(cause: unknown): HostError {
   return new HostError("transport", `${message}\nMessages are lost until it works again.`, { cause });
 }
 
+/** The error of the later of two processes that refuse each other. */
+export function describeOtherSetting(
+  what: "members" | "parameters",
+  { self, other, here, there }: Readonly<Record<"self" | "other" | "here" | "there", string>>,
+): HostError {
+  return new HostError(
+    what,
+    `process ${self} was started with other ${what} than process ${other}, which runs already: ${here} here, ${there} there\nThey do not talk to each other. Start all processes with the same ${what}. Do not wait for isReady in between.`,
+  );
+}
+
+/** The warning after the removal of a majority, if `firstEpoch` replaces the clock. */
+export function describeRepeatedEpochs(): HostError {
+  const what = "epochs may repeat, since the removed processes could elect without the others";
+  return new HostError("option", `${what}\nUnless firstEpoch is above their latest epoch, raise it, and restart.`);
+}
+
 /** The functions that handle errors. */
 export interface Errors {
   /** Gets an error after which the process continues. */

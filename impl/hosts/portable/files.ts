@@ -146,10 +146,17 @@ export class Files {
   }
 
   /** Begins the log of an incarnation that boots with `durable`. */
-  beginLog(cell: Cluster, incarnation: number, durable: unknown, resume: () => Resumption | null): void {
+  beginLog(
+    cell: Cluster,
+    incarnation: number,
+    { durable, voters }: Pick<BootEntry, "durable" | "voters">,
+    resume: () => Resumption | null,
+  ): void {
     const { cluster, protocol } = this.#owner;
-    const boot = bootEntry({ protocol, cluster }, cell, incarnation, { durable, held: this.#kept?.durable });
-    this.#log?.begin({ ...boot, at: Date.now() }, resume);
+    // The reducer of agreed voters chooses its epochs itself, so the host has raised nothing.
+    const held = voters === undefined ? this.#kept?.durable : durable;
+    const boot = bootEntry({ protocol, cluster }, cell, incarnation, { durable, held });
+    this.#log?.begin({ ...boot, ...(voters && { voters }), at: Date.now() }, resume);
   }
 
   note(entry: Untimed<LogEntry>): void {

@@ -2,6 +2,8 @@
 import { fromJson, toJson } from "../../../spec/values.ts";
 import type { ProcessId } from "../../../spec/vocabulary.ts";
 import { checksum } from "../checksum.ts";
+import type { VotersDurable } from "../voters/vocabulary.ts";
+import type { Contact } from "./agreed-voters/introduction.ts";
 import { HostError } from "./error.ts";
 import type { Voting } from "./voting.ts";
 
@@ -27,6 +29,8 @@ export interface Kept {
   readonly voting?: Voting;
   /** Earlier values of `voting`, as long as processes with these may still take part. */
   readonly formerVotings?: readonly Voting[];
+  /** With agreed voters, this replaces the fields above. Earlier releases ignore it, and drop it when they vote. */
+  readonly agreed?: { readonly durable: VotersDurable; readonly contacts: readonly Contact[] };
 }
 
 /** The owner of a file. Files of other owners are refused. */

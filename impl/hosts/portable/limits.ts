@@ -1,6 +1,9 @@
 /** How long the host waits for the user's storage and transport. */
 import { hostTime } from "./time.ts";
 
+/** The number of events that may wait for the disk or the start. If there are more, messages are dropped. */
+export const mostWaiting = 10_000;
+
 /** The limit for a call, in milliseconds. */
 export const mostCallMs = 10_000;
 

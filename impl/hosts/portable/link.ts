@@ -21,6 +21,8 @@ export interface Patience {
  * doubles after each attempt.
  */
 export interface Retry {
+  /** Whether the first attempt waits, too. */
+  readonly waitsAtFirst: boolean;
   readonly leastMs: number;
   readonly mostMs: number;
 }
@@ -36,7 +38,9 @@ export class Link {
    * an earlier incarnation.
    */
   dropped = 0;
-  readonly #dial: (() => void) | null;
+  /** Whether an attempt to connect has succeeded or failed since `open`. */
+  isTried = false;
+  readonly #dial: () => void;
   readonly #retry: Retry;
   readonly #patience: Patience;
   #queue: Waiting[] = [];
@@ -46,8 +50,8 @@ export class Link {
   #isOpen = false;
   #canWrite = true;
 
-  /** @param dial - opens a connection; `null` if the other process does this */
-  constructor(other: ProcessId, dial: (() => void) | null, retry: Retry, patience: Patience) {
+  /** @param dial - opens a connection, unless only the other process does this */
+  constructor(other: ProcessId, dial: () => void, retry: Retry, patience: Patience) {
     this.other = other;
     this.#dial = dial;
     this.#retry = retry;
@@ -63,7 +67,9 @@ export class Link {
   open(): void {
     this.#isOpen = true;
     this.#delayMs = this.#retry.leastMs;
-    this.#dial?.();
+    this.isTried = false;
+    if (this.#retry.waitsAtFirst) this.#dialLater();
+    else this.#dial();
   }
 
   /** Closes the connection, if any, and opens no other one until `open` is called. */
@@ -79,6 +85,7 @@ export class Link {
   adopt(connection: Connection, incarnation: number): void {
     const older = this.#connection;
     this.#connection = connection;
+    this.isTried = true;
     this.#canWrite = true;
     older?.close();
     this.#delayMs = this.#retry.leastMs;
@@ -95,10 +102,15 @@ export class Link {
   lost(connection: Connection): void {
     if (this.#connection !== null && connection !== this.#connection) return;
     this.#connection = null;
-    if (!this.#isOpen || this.#dial === null || this.#timer !== null) return;
+    this.isTried = true;
+    this.#dialLater();
+  }
+
+  #dialLater(): void {
+    if (!this.#isOpen || this.#timer !== null) return;
     this.#timer = setTimeout(() => {
       this.#timer = null;
-      if (this.#isOpen && this.#connection === null) this.#dial?.();
+      if (this.#isOpen && this.#connection === null) this.#dial();
     }, this.#delayMs);
     this.#delayMs = Math.min(this.#retry.mostMs, 2 * this.#delayMs);
   }

@@ -1,34 +1,34 @@
 import type { Leadership, Protocol } from "../../../spec/protocol.ts";
 import type { Cluster, ProcessId, Vocabulary } from "../../../spec/vocabulary.ts";
-import { findStartRule } from "../../algorithms/requirements.ts";
-import { canAbstain, checkCanAbstain, restrictCandidacy } from "../candidacy.ts";
+import { findTraits } from "../../algorithms/requirements.ts";
+import { canAbstain, checkCanAbstain } from "../candidacy.ts";
 import { Clock } from "../clock.ts";
 import { markFatal } from "../error.ts";
-import { checkFirstEpoch, raised, startsFromDisk } from "../first-epoch.ts";
+import { checkFirstEpoch } from "../first-epoch.ts";
 import { defaultGraceMs, Lifecycle } from "../lifecycle-runner.ts";
 import { findResumption } from "../log.ts";
 import { describeLacks, findRequirements, type Requirements } from "../needs.ts";
-import { hasPreVotes, type Paced, pace } from "../pacing.ts";
+import { hasPreVotes, type Paced } from "../pacing.ts";
 import { Premises } from "../premises.ts";
 import { findHeir, givesUpLead, type Leading } from "../requests.ts";
 import { drawnTicks, Runner, restTicks, type Surroundings } from "../runner.ts";
-import { Admission } from "./admission.ts";
+import { AgreedVoters } from "./agreed-voters/agreed-voters.ts";
 import type { ConnectionRefusal, Other } from "./connection.ts";
 import type { Counters } from "./counters.ts";
 import { type CountedErrors, HostError, skipRepeats } from "./error.ts";
 import { Files } from "./files.ts";
+import { FixedList } from "./fixed-list/fixed-list.ts";
 import type { Frame } from "./frames.ts";
-import { Gate, mostWaiting } from "./gate.ts";
+import { Gate } from "./gate.ts";
 import { Herald } from "./herald.ts";
-import type { Kept } from "./kept.ts";
+import { mostWaiting } from "./limits.ts";
+import type { Membership, Parts, Start } from "./membership.ts";
 import { Network } from "./network.ts";
 import type { Checked, CommonOptions } from "./options.ts";
 import { arrangeCluster } from "./order.ts";
 import { Reporter } from "./reporter.ts";
 import { Restraint } from "./restraint.ts";
-import { Revival } from "./revival.ts";
 import type { Services } from "./services.ts";
-import { Skips } from "./skips.ts";
 import type { Terms } from "./terms.ts";
 import { Ticks } from "./ticks.ts";
 import { hostTime, runSoon } from "./time.ts";
@@ -47,27 +47,24 @@ export class Member {
   readonly #network: Network;
   readonly #files: Files;
   #runner: Runner<Vocabulary> | null = null;
+  #started: Start | null = null;
   #paced: Paced | null = null;
   #leadership: Leadership = { leader: null };
   readonly #clock = new Clock(hostTime);
-  readonly #admission: Admission;
+  readonly #membership: Membership;
   readonly #ticks: Ticks;
   readonly #transfer: Transfer;
   readonly #requirements: Requirements;
   readonly #premises: Premises;
   readonly #restraint: Restraint;
-  readonly #revival: Revival;
-  readonly #skips: Skips;
   readonly #herald: Herald;
   readonly #errors: CountedErrors;
   readonly #warnOnce: (warning: HostError) => void;
   readonly #reporter: Reporter;
 
-  constructor(
-    { options, id, cluster, ids, names, tickMs, queueMost }: Checked,
-    { transport, storage, mayLoadAgain, createLog }: Services,
-    errors: CountedErrors,
-  ) {
+  constructor(checked: Checked, services: Services, errors: CountedErrors) {
+    const { options, id, cluster, ids, names, tickMs, queueMost, agreesOnVoters } = checked;
+    const { transport, storage, mayLoadAgain, createLog } = services;
     const { algorithm } = options;
     const parameters = options.parameters ?? algorithm.parameters ?? null;
     this.id = id;
@@ -78,7 +75,6 @@ export class Member {
     this.#reporter = new Reporter(names, options.log, errors.report);
     const first = arrangeCluster(algorithm, { self: id, processes: ids, parameters });
     const requirements = findRequirements(algorithm, first);
-    this.#admission = new Admission(id, ids, parameters, names, requirements);
     this.#tickMs = tickMs;
     const tick = { tickMs, isDefault: options.tickMs === undefined };
     this.#requirements = requirements;
@@ -94,12 +90,10 @@ export class Member {
       failed: (error) => this.#end(error),
       warn: errors.warn,
     });
-    this.#skips = new Skips(requirements);
-    this.#restraint = new Restraint(findStartRule(requirements));
-    this.#revival = new Revival(id);
+    this.#restraint = new Restraint(findTraits(requirements).startRule ?? null);
     this.#premises = new Premises(id, requirements, {
       rest: (then) => this.#clock.arm(this.#restMs, then),
-      tell: (leadership) => this.#tell(this.#revival.judge(leadership, this.#admission.voting)),
+      tell: (leadership) => this.#tell(this.#membership.review(leadership)),
       reboot: () => this.#gate.reboot(),
       remember: (epoch) => {
         this.#files.saveEpoch(epoch);
@@ -132,7 +126,7 @@ export class Member {
       wait: hostTime.wait,
       release: () => this.#handOver(),
       leave: () => this.#leave(),
-      explainVacancy: () => this.#herald.explain(this.#admission.explainWait()),
+      explainVacancy: () => this.#herald.explain(this.#membership.explainWait()),
       checkCanAbstain: () => checkCanAbstain(this.#protocol.name, requirements),
       // A follower first reads the messages that have waited, or it would miss a healthy leader.
       catchUp: () => {
@@ -151,43 +145,38 @@ export class Member {
         transport,
         tickMs,
         queueMost,
-        news: () => ({
-          reigns: this.lifecycle.announcer.reign !== null,
-          abstains: !this.lifecycle.mayLead,
-          highestEpoch: Math.max(this.#premises.highestEpoch, this.#skips.own),
-        }),
+        admitsUnlisted: agreesOnVoters,
+        news: () => ({ reigns: this.lifecycle.announcer.reign !== null, ...this.#membership.news }),
         takesOld: requirements.needs.includes("every message"),
         checksPorts: options.allowTwoLeadersOnDisconnect === true && hasPreVotes(requirements, first),
-        terms: () => ({ ...this.#admission.terms(this.#epoch()), tickMs, ...this.#highest }),
+        terms: (to) => ({ ...this.#membership.describeTerms(to), tickMs }),
       },
       {
-        agreed: (other, terms) => this.#agreed(other, terms),
+        agreed: (other, terms, hasDialled) => this.#agreed(other, terms, hasDialled),
         turnedAway: (by, why) => this.#giveWay(`process ${names.of(by)} refuses process ${names.of(id)}: ${why}`),
-        foundUnlisted: () => this.#warnOnce(this.#admission.describeUnlisted()),
+        foundUnlisted: () => this.#membership.noteUnlisted?.(),
         foundTwin: () => this.#giveWay(`another program answers at the address of process ${names.of(id)}`),
         failed: (error) => this.#reporter.reportOnce(error),
         meeting: (other, incarnation) => {
           this.#reporter.log(`process ${names.of(other)} is connected`);
           this.#runner?.feed({ type: "meeting", with: other, incarnation });
         },
+        met: (other, terms) => this.#membership.meet?.(other, terms),
         changed: (other, isConnected) => {
           if (!isConnected) this.#reporter.log(`process ${names.of(other)} is not connected any more`);
           // The user's listeners must not run in the middle of a change of the network.
           runSoon(() => {
-            this.#confirmLead();
+            this.#membership.noteConnections?.();
             this.#herald.update();
-            this.#gate.startIfSafe();
           });
         },
         foundClosed: (refusals) => this.#paced?.noteRefusals?.(refusals),
         message: (frame) => this.#guarded(() => this.#receive(frame)),
-        heard: ({ reigns, highestEpoch }) => {
-          if (reigns) this.lifecycle.noteOtherReign();
-          if (reigns) this.#gate.stayOutIfUnfit();
-          this.#premises.hear(highestEpoch);
-          if (this.#skips.hear(highestEpoch, this.#leadership, this.#cluster)) this.#gate.reboot();
+        heard: (news) => {
+          if (news.reigns) this.lifecycle.noteOtherReign();
+          this.#membership.hear(news);
         },
-        welcomed: () => runSoon(() => this.#gate.startIfSafe()),
+        welcomed: () => runSoon(() => this.#membership.noteConnections?.()),
         refused: (why) => this.#reporter.refuse(why),
       },
     );
@@ -196,29 +185,28 @@ export class Member {
       tickMs,
       clock: this.#clock,
       network: this.#network,
+      findCluster: () => this.#cluster,
       findLeading: () => this.#findLeading(),
       isWilling: (other) => this.#isWilling(other),
       hasFailed: () => this.lifecycle.hasFailed,
       isClosed: () => this.#gate.isClosed,
-      feed: (request) => this.#guarded(() => this.#runner?.feed({ type: "ask", request })),
+      feed: (request) => this.#feed(request),
       // The others may need its vote, so it does not rest.
       stepBack: () => this.#gate.reboot(),
     });
-    const parts = {
-      ...{ algorithm, requirements, mayLoadAgain, admission: this.#admission, clock: this.#clock, files: this.#files },
-      ...{ lifecycle: this.lifecycle, network: this.#network, premises: this.#premises, ticks: this.#ticks },
-      firstEpoch: options.firstEpoch,
-    };
-    this.#gate = new Gate(first, parts, {
-      start: (frames) => this.#guarded(() => this.#start(frames)),
-      stop: () => this.#stop(),
-      isRunning: () => this.#runner !== null,
-      end: (error) => this.#end(error),
-      epoch: () => this.#epoch(),
-      restMs: () => this.#restMs,
-      log: (line) => this.#reporter.log(line),
-      warn: errors.warn,
-    });
+    this.#gate = new Gate(
+      { mayLoadAgain, files: this.#files, network: this.#network, ticks: this.#ticks },
+      {
+        boot: (isOutdated) => this.#membership.boot(isOutdated),
+        stop: () => this.#stop(),
+        end: (error) => this.#end(error),
+        restMs: () => this.#restMs,
+      },
+    );
+    const parts = this.#describeParts();
+    this.#membership = agreesOnVoters
+      ? new AgreedVoters(checked, first, services, parts)
+      : new FixedList(checked, first, parts);
   }
 
   get leadership(): Leadership {
@@ -240,6 +228,7 @@ export class Member {
 
   /** A request that gives up the lead waits for the end of the work, as a resignation does. */
   ask(request: unknown): void {
+    if (!this.#membership.allows(request)) return;
     const leading = this.lifecycle.holdsLead ? this.#findLeading() : null;
     const heir = findHeir(request);
     if (leading === null || !givesUpLead(leading, request)) this.#runner?.feed({ type: "ask", request });
@@ -253,7 +242,9 @@ export class Member {
   setMayLead(mayLead: boolean): void {
     const before = this.lifecycle.mayLead;
     this.lifecycle.mayLead = mayLead;
-    if (this.lifecycle.mayLead !== before) this.#network.spreadNews();
+    if (this.lifecycle.mayLead === before) return;
+    this.#membership.noteMayLead?.();
+    this.#network.spreadNews();
   }
 
   cutOff(processes: readonly ProcessId[]): void {
@@ -272,50 +263,52 @@ export class Member {
   }
 
   get #cluster(): Cluster {
-    return this.#gate.cluster;
+    return this.#membership.cluster;
   }
 
   get #restMs(): number {
     return restTicks(this.#protocol, this.#cluster) * this.#tickMs;
   }
 
-  /** The highest epoch for the terms and the disk, if the algorithm needs it. */
-  get #highest(): Pick<Terms, "highestEpoch"> {
-    const { highestEpoch } = this.#premises;
-    return highestEpoch === 0 ? {} : { highestEpoch };
+  #describeParts(): Parts {
+    return {
+      requirements: this.#requirements,
+      clock: this.#clock,
+      files: this.#files,
+      gate: this.#gate,
+      lifecycle: this.lifecycle,
+      network: this.#network,
+      premises: this.#premises,
+      reporter: this.#reporter,
+      start: (describe) => this.#guarded(() => this.#start(describe())),
+      stop: () => this.#stop(),
+      findHosted: () => this.#runner?.hosted ?? null,
+      findLeadership: () => this.#leadership,
+      tell: (leadership) => this.#tell(leadership),
+      receive: (frame) => this.#guarded(() => this.#receive(frame)),
+      ask: (request) => this.#feed(request),
+      warn: this.#errors.warn,
+      warnOnce: this.#warnOnce,
+    };
   }
 
-  #start(frames: readonly Frame[]): void {
-    const [incarnation, { kept }] = [this.#gate.incarnation, this.#files];
-    const { algorithm, firstEpoch } = this.#options;
-    const isIgnored =
-      firstEpoch !== undefined &&
-      (kept?.durable === undefined ? !startsFromDisk(this.#protocol, this.#cluster) : kept.ignoredEpoch === firstEpoch);
-    const first = Math.max(
-      this.#admission.firstEpoch(kept, isIgnored ? 0 : firstEpoch),
-      this.#premises.highestEpoch,
-      this.#skips.least,
-    );
-    const shifted = raised(algorithm, this.#cluster, kept?.durable, first);
-    const isPaxos = this.#requirements.of === "paxos";
-    // Paxos stores the decision of one epoch. Two processes must not carry different decisions into the same later one.
-    const isDropped = isPaxos && shifted !== kept?.durable;
-    const durable = isDropped ? raised(algorithm, this.#cluster, undefined, first) : shifted;
-    if (isPaxos)
-      this.#revival.start(this.#protocol.leadership(this.#cluster, this.#protocol.init(this.#cluster, durable)));
-    const fixed = { incarnation, tickMs: this.#tickMs, ...(isIgnored ? { ignoredEpoch: firstEpoch } : {}) };
-    const findState = (): unknown => runner.hosted?.state;
-    this.#paced = pace(this.#surroundings(fixed), this.#requirements, this.#cluster, findState, () => Math.random());
-    const restricted = restrictCandidacy(this.#paced, () => this.lifecycle.mayLead);
-    const runner: Runner<Vocabulary> = new Runner(this.#protocol, this.#cluster, restricted);
+  #start(start: Start): void {
+    const { protocol, cluster, durable } = start;
+    const { incarnation } = this.#gate;
+    const { kept } = this.#files;
+    this.#started = start;
+    this.#paced = start.surround(this.#surroundings(incarnation, start));
+    const runner = new Runner(protocol, cluster, this.#paced);
     this.#runner = runner;
-    this.#files.beginLog(this.#cluster, incarnation, durable, () => findResumption(this.#protocol, runner.hosted));
+    this.#files.beginLog(this.#cluster, incarnation, start, () => findResumption(protocol, runner.hosted));
     // No leader counts on a process that has never taken part.
     if (kept?.durable === undefined) this.#restraint.end();
     this.#restraint.begin(this.#clock, this.#tickMs, (frame) => this.#guarded(() => this.#receive(frame)));
     runner.boot(incarnation, durable);
-    if (this.#admission.change !== null || this.#skips.least > 0) this.#skips.note(this.#epoch() ?? 0);
-    for (const frame of frames) this.#receive(frame);
+  }
+
+  #feed(request: unknown): void {
+    this.#guarded(() => this.#runner?.feed({ type: "ask", request }));
   }
 
   async #leave(): Promise<void> {
@@ -348,44 +341,19 @@ export class Member {
   #findLeading(): Leading | null {
     const hosted = this.#runner?.hosted;
     if (!hosted || this.#leadership.leader !== this.id) return null;
-    return { protocol: this.#protocol, cluster: this.#cluster, state: hosted.state };
-  }
-
-  /** The latest epoch that this process knows; `null` if its algorithm has none. */
-  #epoch(): number | null {
-    const { kept } = this.#files;
-    const state =
-      this.#runner?.hosted?.state ??
-      (kept === null ? this.#protocol.init(this.#cluster) : this.#protocol.init(this.#cluster, kept.durable));
-    return this.#protocol.leadership(this.#cluster, state).epoch ?? null;
+    const { protocol, cluster } = this.#started!;
+    return { protocol, cluster, state: hosted.state };
   }
 
   /** Another process has sent its terms. */
-  #agreed(other: Other, terms: Terms | null): ConnectionRefusal | null {
-    const split = terms === null ? null : this.#admission.describeRisk(other.id, terms);
-    if (split !== null) this.#warnOnce(split);
+  #agreed(other: Other, terms: Terms | null, hasDialled: boolean): ConnectionRefusal | null {
     const mismatch = this.#ticks.judge(this.#gate.incarnation, other, terms);
     if (mismatch?.withdraws) this.#gate.pause();
     if (mismatch?.error) this.#errors.report(mismatch.error);
     if (mismatch !== null) return "other tick";
-    if (terms === null) {
-      // The first release does not say its epoch. To wait for that would leave the cluster without a leader.
-      this.#revival.meet(other.id, 0);
-      return null;
-    }
-    const { refusal, error } = this.#admission.judge(this.#gate.incarnation, other, terms);
-    // Otherwise processes with this list could elect one of them, in addition to the leader of the list in use.
-    if (error !== null && refusal === "other members") this.#gate.pause();
-    if (error !== null) this.#reporter.reportOnce(error);
-    if (refusal === null) {
-      const risk = this.#ticks.describeRisk(other.id, terms);
-      if (risk !== null) this.#warnOnce(risk);
-      this.#revival.meet(other.id, terms.epoch ?? 0);
-      this.#premises.hear(terms.highestEpoch ?? 0);
-      this.#premises.meet(terms.epoch ?? 0);
-    }
-    // The terms of a process that is refused may also allow a change of the list.
-    runSoon(() => this.#gate.startIfSafe());
+    const refusal = this.#membership.judge(other, terms, hasDialled);
+    const risk = refusal === null && terms !== null ? this.#ticks.describeRisk(other.id, terms) : null;
+    if (risk !== null) this.#warnOnce(risk);
     return refusal;
   }
 
@@ -397,13 +365,11 @@ export class Member {
     this.#reporter.reportOnce(new HostError("duplicate", `${what}\n${remedy}`));
   }
 
-  /** @param fixed - what each write of this incarnation stores */
-  #surroundings(fixed: Omit<Kept, "durable">): Surroundings<Vocabulary> {
-    const { incarnation } = fixed;
+  #surroundings(incarnation: number, { describeFile }: Start): Surroundings<Vocabulary> {
     return {
       write: (durable, done) => {
         const isFirst = this.#files.kept?.incarnation !== incarnation;
-        const kept = { ...fixed, durable, ...this.#admission.lists, voting: this.#admission.voting, ...this.#highest };
+        const kept = { incarnation, tickMs: this.#tickMs, ...describeFile(durable) };
         this.#files.save(kept, () => this.#written(isFirst, done));
       },
       send: (to, toIncarnation, message) => this.#send(incarnation, to, toIncarnation, message),
@@ -423,13 +389,6 @@ export class Member {
     this.#reporter.logLeader(leadership);
     if (leadership.leader !== null && leadership.leader !== this.id) this.#transfer.end();
     this.#herald.update();
-  }
-
-  /** Reports a lead that was held back, once the others have confirmed it. */
-  #confirmLead(): void {
-    const { doubted } = this.#revival;
-    if (doubted === null || this.#leadership.epoch !== doubted.epoch) return;
-    if (this.#revival.judge(doubted, this.#admission.voting).leader !== null) this.#tell(doubted);
   }
 
   /** The first write of an incarnation also stores its number. Only after that may other processes learn of it. */
@@ -452,16 +411,17 @@ export class Member {
   }
 
   #receive(frame: Frame): void {
-    const { from, incarnation, toIncarnation: to, content } = frame;
+    const { from, incarnation, toIncarnation: to } = frame;
     const runner = this.#runner;
-    this.#gate.keep(frame);
+    this.#membership.keep?.(frame);
     if (runner === null) return;
-    if (!this.#options.isMessage(this.#cluster, content)) this.#reporter.refuse("not a message");
+    const read = this.#membership.read(frame);
+    if (read === null) this.#reporter.refuse("not a message");
     else if (runner.backlog >= mostWaiting) this.#reporter.refuse("too busy");
     else if (!this.#restraint.hold(frame)) {
       this.#reporter.count.received += 1;
       this.#errors.meter.noteMessage(from, this.id);
-      runner.feed({ type: "arrival", from, incarnation, to, message: content });
+      runner.feed({ type: "arrival", from, incarnation, to, message: read.message });
     }
   }
 
@@ -478,9 +438,8 @@ export class Member {
   #stop(): void {
     this.#runner?.stop();
     this.#runner = null;
-    this.#gate.stopWaiting();
+    this.#membership.stop();
     this.#premises.stop();
-    this.#revival.stop();
     this.#clock.stop();
     this.#files.endLog();
     this.#leadership = { leader: null };

@@ -16,9 +16,12 @@ export function numberOf(name: string | number): ProcessId {
   return 2 ** 47 + ((high! * 2 ** 16 + (low! >>> 16)) % 2 ** 47);
 }
 
+/** A process learns no further names once it knows this many. */
+const mostNames = 1_000;
+
 /** The names of the processes by their numbers. */
 export class Names {
-  readonly #names: ReadonlyMap<ProcessId, string>;
+  readonly #names: Map<ProcessId, string>;
 
   constructor(names: readonly string[]) {
     this.#names = new Map(names.map((name) => [numberOf(name), name]));
@@ -26,6 +29,26 @@ export class Names {
 
   of(id: ProcessId): string {
     return this.#names.get(id) ?? String(id);
+  }
+
+  /** The names of these processes as a text, in the order of the alphabet. */
+  list(ids: readonly ProcessId[]): string {
+    const names = ids.map((id) => this.of(id));
+    return names.sort().join(", ");
+  }
+
+  has(id: ProcessId): boolean {
+    return this.#names.has(id);
+  }
+
+  /** Whether a name from another process is valid, and there is room for it. */
+  mayAdd(name: string): boolean {
+    const id = numberOf(name);
+    return Number.isSafeInteger(id) && id >= 1 && (this.has(id) || this.#names.size < mostNames);
+  }
+
+  add(name: string): void {
+    this.#names.set(numberOf(name), name);
   }
 }
 

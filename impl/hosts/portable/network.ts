@@ -1,4 +1,7 @@
-/** All connections of one process. It accepts those of processes with lower numbers, and opens those to higher ones. */
+/**
+ * All connections of one process. It accepts those of processes with lower numbers, and opens those to higher ones.
+ * If their lists may differ, the higher process also calls, since the lower one may not know of it.
+ */
 import type { Leadership } from "../../../spec/protocol.ts";
 import type { ProcessId } from "../../../spec/vocabulary.ts";
 import type { Refusals } from "../pacing.ts";
@@ -14,7 +17,7 @@ import {
 import { describeTransportError, HostError } from "./error.ts";
 import { type Frame, formatFrame } from "./frames.ts";
 import { mostCallMs, mostStartMs, waitAtMost } from "./limits.ts";
-import { Link } from "./link.ts";
+import { Link, type Retry } from "./link.ts";
 import { drawToken, type Names } from "./names.ts";
 import type { News } from "./pulse.ts";
 import type { Terms } from "./terms.ts";
@@ -26,12 +29,14 @@ import { TwinCheck } from "./twin-check.ts";
 /** The events of the network. */
 export interface NetworkReports {
   meeting(other: ProcessId, incarnation: number): void;
+  /** Messages can go to a process with these terms from now on. */
+  met(other: ProcessId, terms: Terms | null): void;
   /** The connection to another process stands, or has ended. */
   changed(other: ProcessId, isConnected: boolean): void;
   /** After its connection has ended, the port of another process refuses a new one. */
   foundClosed(refusals: Refusals): void;
   /** Another process has sent its terms; the first release has none. Returns why it is refused, or `null`. */
-  agreed(other: Other, terms: Terms | null): ConnectionRefusal | null;
+  agreed(other: Other, terms: Terms | null, hasDialled: boolean): ConnectionRefusal | null;
   /** Process `by` has refused this one for this reason. */
   turnedAway(by: ProcessId, why: string): void;
   message(frame: Frame): void;
@@ -56,11 +61,13 @@ export interface NetworkOptions {
   readonly protocol: string;
   /** The other processes. */
   readonly others: readonly ProcessId[];
+  /** Whether further processes may connect. Their terms then decide. */
+  readonly admitsUnlisted: boolean;
   readonly transport: Transport;
   /** The length of a tick in milliseconds. */
   readonly tickMs: number;
   /** The configuration of this process. */
-  terms(): Omit<Terms, "beatMs">;
+  terms(to: ProcessId): Omit<Terms, "beatMs">;
   /** What the pulses of this process say. */
   news(): News;
   /** The maximum number of messages that wait for one process. */
@@ -94,17 +101,23 @@ export class Network {
   readonly mostAgeMs: number;
   /** How long a process that runs may need to connect to a new one, in milliseconds. It may first have to miss the last one. */
   readonly meetingMs: number;
+  /** Tells this program from others with its name. */
+  readonly token: string = drawToken();
   readonly #options: NetworkOptions;
   readonly #reports: NetworkReports;
   /** How often both ends of a connection send a sign of life, in milliseconds. */
   readonly #beatMs: number;
-  readonly #links: ReadonlyMap<ProcessId, Link>;
+  readonly #links: Map<ProcessId, Link> = new Map();
+  readonly #retry: Retry;
+  /** The processes that this one calls although they are not listed. */
+  #unlisted: readonly ProcessId[] = [];
+  /** The connections that the process with the higher number has opened. */
+  readonly #reversed: WeakSet<Connection> = new WeakSet();
   readonly #strangers: Set<Connection> = new Set();
   readonly #observers: Set<Connection> = new Set();
   #leadership: Leadership = { leader: null };
   /** All connections that are not closed. */
   readonly #connections: Set<Connection> = new Set();
-  readonly #token = drawToken();
   readonly #twins: TwinCheck;
   readonly #ports: ClosedPorts;
   readonly #knocks: Map<ProcessId, Connection> = new Map();
@@ -117,24 +130,20 @@ export class Network {
   constructor(options: NetworkOptions, reports: NetworkReports) {
     this.#options = options;
     this.#reports = reports;
-    const { self, others, tickMs, queueMost, cluster, names } = options;
+    const { self, others, tickMs, cluster, names } = options;
     const retry = { leastMs: Math.max(5, Math.min(250, tickMs / 4)), mostMs: Math.max(20, Math.min(500, 10 * tickMs)) };
     this.#beatMs = computeBeatMs(tickMs);
     this.mostAgeMs = options.takesOld ? Number.POSITIVE_INFINITY : silentBeats * this.#beatMs;
     this.meetingMs = (silentBeats + 2) * this.#beatMs + retry.mostMs;
-    this.#links = new Map(
-      others.map((other) => {
-        const dial = other > self ? () => this.#dial(other) : null;
-        return [other, new Link(other, dial, retry, { most: queueMost, mostMs: this.mostAgeMs })];
-      }),
-    );
+    this.#retry = { ...retry, waitsAtFirst: false };
+    for (const other of others) this.#addLink(other);
     this.#ports = new ClosedPorts(
       self,
       (other) => (options.checksPorts ? options.transport.isRefused?.(names.of(other)) : undefined),
       (refusing, ms) => reports.foundClosed({ refusing, connected: this.connected, roundTripTicks: ms / tickMs }),
     );
     this.#twins = new TwinCheck(
-      { cluster, self, name: names.of(self), token: this.#token, beatMs: this.#beatMs },
+      { cluster, self, name: names.of(self), token: this.token, beatMs: this.#beatMs },
       { connect: () => this.#connect(self), found: () => reports.foundTwin(), failed: (error) => this.#fail(error) },
     );
   }
@@ -147,6 +156,22 @@ export class Network {
   /** The processes to which there is a connection. */
   get connected(): readonly ProcessId[] {
     return [...this.#links.values()].filter(({ connection }) => connection !== null).map(({ other }) => other);
+  }
+
+  /** Whether the first call to each process has succeeded or failed. */
+  get hasTriedAll(): boolean {
+    return [...this.#links.values()].every(({ other, isTried }) => isTried || !this.#calls(other));
+  }
+
+  /** Keeps calling these processes besides the listed ones, in place of those that were given before. */
+  callAlso(processes: readonly ProcessId[]): void {
+    const { self, others } = this.#options;
+    const before = this.#unlisted;
+    this.#unlisted = processes.filter((process) => process !== self && !others.includes(process));
+    for (const other of this.#unlisted.filter((process) => !before.includes(process))) {
+      const link = this.#links.get(other) ?? this.#addLink(other);
+      if (this.#party !== null && link.connection === null && !this.#cutOff.has(other)) link.open();
+    }
   }
 
   /** Whether messages to this process would be taken. */
@@ -281,7 +306,7 @@ export class Network {
       beatMs,
       takesOld,
       news,
-      terms: () => ({ ...terms(), beatMs, token: this.#token }),
+      terms: (to) => ({ ...terms(to), beatMs, token: this.token }),
     };
   }
 
@@ -301,7 +326,7 @@ export class Network {
    * A greeting lets that process warn. It refuses the connection in any case.
    */
   #knock(): void {
-    if (this.#options.transport.connectsToAll !== true) return;
+    if (this.#options.transport.connectsToAll !== true || this.#options.admitsUnlisted) return;
     for (const { other, connection } of this.#links.values()) {
       if (this.#party === null || other > this.#options.self || connection !== null || this.#cutOff.has(other))
         continue;
@@ -323,8 +348,26 @@ export class Network {
     else if (this.#strangers.size > mostStrangers) connection.refuse("too many strangers");
   }
 
+  #addLink(other: ProcessId): Link {
+    const { self, queueMost } = this.#options;
+    // The higher process lets the lower one call first, so that their calls seldom cross.
+    const later = { ...this.#retry, leastMs: 1.5 * this.#retry.leastMs, waitsAtFirst: true };
+    const patience = { most: queueMost, mostMs: this.mostAgeMs };
+    const link = new Link(other, () => this.#dial(other), other > self ? this.#retry : later, patience);
+    this.#links.set(other, link);
+    return link;
+  }
+
+  /** Whether this process opens connections to another one. */
+  #calls(other: ProcessId): boolean {
+    const { self, others, admitsUnlisted, transport } = this.#options;
+    if (this.#cutOff.has(other)) return false;
+    const callsAll = admitsUnlisted && transport.connectsToAll === true;
+    return others.includes(other) ? other > self || callsAll : callsAll && this.#unlisted.includes(other);
+  }
+
   #dial(other: ProcessId): void {
-    if (this.#party === null) return;
+    if (this.#party === null || !this.#calls(other)) return;
     const party = this.#party;
     const connection = this.#connection(this.#connect(other), party, other);
     connection.start();
@@ -358,11 +401,18 @@ export class Network {
       heard: (news) => this.#reports.heard(news),
       welcomed: () => this.#reports.welcomed(),
       probed: (token) => this.#twins.answer(token),
-      failed: (error) => this.#fail(error),
+      failed: (error) => {
+        // A program's own transport need not know a process that is not in its list.
+        if (expected === null || this.#options.others.includes(expected)) this.#fail(error);
+      },
       agreed: (connection, other, terms) => {
-        const refusal = this.#reports.agreed(other, terms);
-        if (refusal === null && !connection.isClosed) this.#admit(connection, other);
-        return refusal;
+        const refusal = this.#reports.agreed(other, terms, expected !== null);
+        if (refusal !== null || connection.isClosed) return refusal;
+        // Only its terms have told the name of a process that is not listed.
+        const isListed = this.#options.others.includes(other.id);
+        if (!isListed && !this.#isFrom(channel, other.id)) return "certificate of another process";
+        this.#admit(connection, other, terms);
+        return null;
       },
       observed: (connection) => {
         if (closeIfResting()) return null;
@@ -409,18 +459,27 @@ export class Network {
     { id, incarnation, hasPulse }: Other,
   ): ConnectionRefusal | null {
     this.#strangers.delete(connection);
-    const link = this.#links.get(id);
-    const mayCall = expected === null ? id < this.#options.self : id === expected;
-    if (link === undefined && id !== this.#options.self) this.#reports.foundUnlisted();
-    if (link === undefined || !mayCall) return "stranger";
-    if (channel.isFrom?.(this.#options.names.of(id)) === false) return "certificate of another process";
+    const { self, others, admitsUnlisted } = this.#options;
+    const isListed = others.includes(id);
+    const isReversed = expected === null ? id > self : id < self;
+    if (!isListed && id !== self) this.#reports.foundUnlisted();
+    if (id === self || id !== (expected ?? id)) return "stranger";
+    if ((!isListed || isReversed) && !(admitsUnlisted && hasPulse)) return "stranger";
+    if (isListed && !this.#isFrom(channel, id)) return "certificate of another process";
     if (this.#cutOff.has(id)) return "cut off";
-    const standing = link.connection?.other?.incarnation;
-    const isOlder = standing !== undefined && incarnation < standing;
-    if (isOlder && !hasPulse) return "an older incarnation connects";
+    if (!hasPulse && this.#isOlder(id, incarnation)) return "an older incarnation connects";
+    if (isReversed) this.#reversed.add(connection);
     if (expected === null) connection.greet(id);
-    if (isOlder) connection.turnAway("an older incarnation connects");
     return null;
+  }
+
+  #isFrom(channel: Channel, other: ProcessId): boolean {
+    return channel.isFrom?.(this.#options.names.of(other)) !== false;
+  }
+
+  /** Whether a later incarnation of a process is connected. */
+  #isOlder(other: ProcessId, incarnation: number): boolean {
+    return incarnation < (this.#links.get(other)?.connection?.other?.incarnation ?? incarnation);
   }
 
   /**
@@ -429,7 +488,8 @@ export class Network {
    * ended unnoticed, or two processes have the same number. In the second case, the newer one is
    * refused.
    */
-  #admit(connection: Connection, other: Other): void {
+  #admit(connection: Connection, other: Other, terms: Terms | null): void {
+    if (!this.#links.has(other.id)) this.#addLink(other.id).open();
     const link = this.#links.get(other.id)!;
     const standing = link.connection;
     const admit = (): void => {
@@ -438,11 +498,16 @@ export class Network {
       this.#reports.meeting(other.id, other.incarnation);
       this.#ports.noteConnected(other.id);
       link.adopt(connection, other.incarnation);
+      this.#reports.met(other.id, terms);
       this.#reports.changed(other.id, true);
     };
     // Two programs that start in the same millisecond have the same incarnation.
     const isSame = standing?.other?.incarnation === other.incarnation && standing.token === connection.token;
-    if (standing?.other?.hasPulse !== true || isSame) admit();
+    // If two calls have crossed, both ends keep that of the lower process.
+    const isSpare = isSame && this.#reversed.has(connection) && !this.#reversed.has(standing);
+    if (isSpare) connection.close();
+    else if (this.#isOlder(other.id, other.incarnation)) connection.turnAway("an older incarnation connects");
+    else if (standing?.other?.hasPulse !== true || isSame) admit();
     else
       standing.challenge((isAlive) => {
         if (isAlive) connection.turnAway("the same process runs already");

@@ -122,6 +122,8 @@ export interface Checked {
   readonly names: Names;
   readonly tickMs: number;
   readonly queueMost: number;
+  /** Whether the program has left the algorithm to the host. Otherwise its list is fixed. */
+  readonly agreesOnVoters: boolean;
 }
 
 /** @throws HostError `option` unless it is fine */
@@ -172,7 +174,7 @@ export function checkOptions(given: GivenOptions, listed: readonly string[]): Ch
     `firstEpoch is ${firstEpoch}\nGive a whole number of at least 0.`,
   );
   check(cluster !== "" && cluster.length <= 100, "cluster is empty, or longer than 100 characters");
-  return { options, id, cluster, ids, names, tickMs, queueMost };
+  return { options, id, cluster, ids, names, tickMs, queueMost, agreesOnVoters: given.algorithm === undefined };
 }
 
 /** An algorithm checks its parameters when it makes its first state. That must happen before anything is opened. */

@@ -57,7 +57,9 @@ export function overMessages(messages: Messages): Transport {
       reportHanging(call.sinceMs);
       await sent;
     } catch (error) {
-      host?.report(describeTransportError(error));
+      // The program need not know a process that is not in its list.
+      const isListed = packet[1] === host?.name || host?.others.includes(packet[1]);
+      if (isListed) host?.report(describeTransportError(error));
     }
     sending.delete(call);
   }

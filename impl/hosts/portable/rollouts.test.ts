@@ -4,10 +4,19 @@ import { registry } from "../../../model/catalogue/registry.ts";
 import { Wire } from "../test/algorithms/wire.ts";
 import { Bus, createMemoryStorage, seedRandom } from "../test/bus.ts";
 import { createElector, type DefaultPortableOptions, type Elector, type HostError, type Storage } from "./index.ts";
+import { standard } from "./standard.ts";
 
 const three = [1, 2, 3];
 const five = [1, 2, 3, 4, 5];
 const paxos = { algorithm: registry["paxos"]!.model, isMessage: registry["paxos"]!.isMessage };
+/** The default algorithm, with the fixed list of any other. */
+const fixed = { algorithm: standard };
+const memberships = [
+  ["agreed voters", {}],
+  ["a fixed list", fixed],
+] as const;
+/** The options of all starts in a test. */
+let common: object;
 let bus: Bus | Wire;
 let open: Map<number, Elector>;
 let disks: Map<number, Storage>;
@@ -39,6 +48,7 @@ async function start(
       ...{ id, processes, transport: bus.connect(), storage: disks.get(id) },
       onError: (error: unknown) => errors.push((error as HostError).message),
       onWarning: ({ message }: HostError) => warnings.push(message),
+      ...common,
       ...more,
     } as unknown as DefaultPortableOptions);
     open.set(id, elector);
@@ -58,6 +68,7 @@ function expectOrderlyLeaders(): void {
 beforeEach(() => {
   vi.useFakeTimers({ now: Date.UTC(2026, 0, 1) });
   vi.spyOn(Math, "random").mockImplementation(seedRandom(1));
+  common = {};
   bus = new Bus();
   open = new Map();
   errors = [];
@@ -83,7 +94,8 @@ test.each([
   expectOrderlyLeaders();
 });
 
-test("A change of the voters waits across a restart, and can be undone", async () => {
+test.each(memberships)("A change of the voters waits across a restart, and can be undone: %s", async (_, options) => {
+  common = options;
   await start(three, three);
   await start([1], three, withLearners(2, 3));
   await start([1], three, withLearners(2, 3));
@@ -92,14 +104,18 @@ test("A change of the voters waits across a restart, and can be undone", async (
   expect(open.get(1)!.isReady).toBe(true);
 });
 
-test("Learners do not count as a majority of the old list, and a removed voter is not awaited", async () => {
-  await start(three, three, withLearners(2, 3));
-  await start([2, 3, 4], [1, 2, 3, 4]);
-  expect(listLeaders()).toEqual([1]);
-  await stop(1, 4);
-  await start([2, 3], [2, 3]);
-  expectOrderlyLeaders();
-});
+test.each(memberships)(
+  "Learners do not count as a majority of the old list, and a removed voter is not awaited: %s",
+  async (_, options) => {
+    common = options;
+    await start(three, three, withLearners(2, 3));
+    await start([2, 3, 4], [1, 2, 3, 4]);
+    expect(listLeaders()).toEqual([1]);
+    await stop(1, 4);
+    await start([2, 3], [2, 3]);
+    expectOrderlyLeaders();
+  },
+);
 
 test("One process of Paxos leads at a time while its quorums change", async () => {
   await start(three, three, paxos);
@@ -145,30 +161,44 @@ async function missElections(): Promise<void> {
   await stop(...five);
 }
 
-test("With firstEpoch, a shorter list waits for a process that knows the latest epoch", async () => {
-  await missElections();
-  await start([1, 2], three, { firstEpoch: 0 }, 6_000);
-  await start([3], three, { firstEpoch: 0 }, 6_000);
-  expectOrderlyLeaders();
-});
+test.each(memberships)(
+  "With firstEpoch, a shorter list waits for a process that knows the latest epoch: %s",
+  async (_, options) => {
+    common = options;
+    await missElections();
+    await start([1, 2], three, { firstEpoch: 0 }, 6_000);
+    await start([3], three, { firstEpoch: 0 }, 6_000);
+    expectOrderlyLeaders();
+  },
+);
 
-test("A shorter list also waits if firstEpoch is above the stored epochs, since others may have passed it", async () => {
-  await missElections();
-  await start([3, 4, 5], five, { firstEpoch: 100 });
-  await stop(...five);
-  await start([1, 2], three, { firstEpoch: 100 }, 6_000);
-  expect(listLeaders()).toEqual([]);
-  await start([3], three, { firstEpoch: 100 }, 6_000);
-  expectOrderlyLeaders();
-  expect(warnings).toEqual([]);
-});
+test.each(memberships)(
+  "A shorter list also waits if firstEpoch is above the stored epochs, since others may have passed it: %s",
+  async (_, options) => {
+    common = options;
+    await missElections();
+    await start([3, 4, 5], five, { firstEpoch: 100 });
+    await stop(...five);
+    await start([1, 2], three, { firstEpoch: 100 }, 6_000);
+    expect(listLeaders()).toEqual([]);
+    await start([3], three, { firstEpoch: 100 }, 6_000);
+    expectOrderlyLeaders();
+    expect(warnings).toEqual([]);
+  },
+);
 
-test("With a raised firstEpoch, epochs rise after the removal of a majority, which the host cannot know", async () => {
-  await missElections();
-  await start([1, 2], [1, 2], { firstEpoch: 100 }, 6_000);
-  expectOrderlyLeaders();
-  expect(warnings).toEqual(Array(2).fill(expect.stringContaining("epochs may repeat")));
-});
+test.each(memberships)(
+  "With a raised firstEpoch, epochs rise after the removal of a majority, which the host cannot know: %s",
+  async (_, options) => {
+    common = options;
+    await missElections();
+    await start([1, 2], [1, 2], { firstEpoch: 100 }, 6_000);
+    expectOrderlyLeaders();
+    // With agreed voters, only the new leader warns.
+    const first = options === fixed ? "epochs may repeat" : "stayed silent";
+    expect(warnings).toEqual([expect.stringContaining(first), expect.stringContaining("epochs may repeat")]);
+  },
+);
 
 test("With firstEpoch, the removal of a majority gives a warning", async () => {
   await missElections();
@@ -192,7 +222,8 @@ test("A leader with a longer tick overlaps with its successor for up to 3 of its
   expect(warnings).toContainEqual(expect.stringContaining("process 1 has a tick of 600 ms, and process 2 of 250 ms"));
 });
 
-test("A process that has missed a change of the list says for whom it waits", async () => {
+test("With a fixed list, a process that has missed a change of the list says for whom it waits", async () => {
+  common = fixed;
   await start(three, three);
   await stop(3);
   await start([1, 2, 4, 5], five);
@@ -205,7 +236,8 @@ test("A process that has missed a change of the list says for whom it waits", as
   expectOrderlyLeaders();
 });
 
-test("The first start of a process deposes the leader, and a restart does not", async () => {
+test("With a fixed list, the first start of a process deposes the leader, and a restart does not", async () => {
+  common = fixed;
   await start([1, 2], three);
   const { signal } = open.get(listLeaders()[0]!)!.reign!;
   await start([3], three);
@@ -215,7 +247,8 @@ test("The first start of a process deposes the leader, and a restart does not", 
   expectOrderlyLeaders();
 });
 
-test("The first process with new parameters is ready only after the second, and says not to wait", async () => {
+test("With a fixed list, the first process with new parameters is ready only after the second, and says not to wait", async () => {
+  common = fixed;
   const changed = { parameters: { priority: { 1: 1 } } };
   await start(three, three);
   await start([1], three, changed);
@@ -233,7 +266,8 @@ function pickAlgorithm(name: string): object {
 
 /** A new wire stands for new certificates: the restarted processes reach only each other. */
 test.each([
-  ["a new priority", {}, { parameters: { priority: { 1: 1, 2: 1, 3: 1 } } }],
+  ["a new parameter", {}, { parameters: { campaign: true } }],
+  ["a new priority and a fixed list", fixed, { ...fixed, parameters: { priority: { 1: 1, 2: 1, 3: 1 } } }],
   ["new certificates", {}, null],
   ["new certificates and no pre-votes", { parameters: { preVote: false } }, null],
   ["new certificates and zookeeper", pickAlgorithm("zookeeper"), null],
@@ -282,7 +316,8 @@ test("A handover does not wait for followers that have just restarted", async ()
   expect(followers).toContain(listLeaders()[0]);
 });
 
-test("New processes that elect alone cause a warning, although no old process connects to them", async () => {
+test("With a fixed list, new processes that elect alone cause a warning, although no old process connects to them", async () => {
+  common = fixed;
   await start(three, three);
   await start([4, 5], five, withLearners(1, 2), 9_000);
   expect([listLeaders().length, listSplits().length]).toEqual([2, 3]);
@@ -292,7 +327,8 @@ test("New processes that elect alone cause a warning, although no old process co
   expect([mostLeaders, five.filter((id) => open.get(id)!.isReady)]).toEqual([1, five]);
 });
 
-test("The undo of half a removal causes a warning in both groups", async () => {
+test("With a fixed list, the undo of half a removal causes a warning in both groups", async () => {
+  common = fixed;
   await start(five, five);
   await stop(4, 5);
   await start([1, 2], three);
@@ -301,7 +337,8 @@ test("The undo of half a removal causes a warning in both groups", async () => {
     expect(listSplits()).toContainEqual(expect.stringContaining(`${pair}, which has another list`));
 });
 
-test("Other voters cause one warning at each end, and other priorities cause none", async () => {
+test("With a fixed list, other voters cause one warning at each end, and other priorities cause none", async () => {
+  common = fixed;
   await start(three, three);
   await start([1], three, { parameters: { priority: { 1: 1 } } });
   expect(listSplits()).toEqual([]);
@@ -312,7 +349,7 @@ test("Other voters cause one warning at each end, and other priorities cause non
 const seeds = [1, 2, 3, 4, 5, 6];
 
 test.each(seeds)(
-  "Random changes that follow the rules of the manual are safe, with seed %i",
+  "Random changes that follow the rules of version 0.3.0 are safe, with seed %i",
   { tags: "long" },
   async (seed) => {
     const random = seedRandom(seed);
@@ -375,13 +412,17 @@ test.each(["omni-paxos", "zookeeper"])(
   },
 );
 
-test("A process without a leader does not ask for the start of removed processes", async () => {
-  await start(five, five);
-  await stop(...five);
-  await start([1], three, {}, 15_000);
-  const text = "process 2, 3, and so no majority\nKeep the removed processes stopped";
-  expect([...errors, ...warnings]).toContainEqual(expect.stringContaining(text));
-});
+test.each(memberships)(
+  "A process without a leader does not ask for the start of removed processes: %s",
+  async (_, options) => {
+    common = options;
+    await start(five, five);
+    await stop(...five);
+    await start([1], three, {}, 15_000);
+    const text = "process 2, 3, and so no majority\nKeep the removed processes stopped";
+    expect([...errors, ...warnings]).toContainEqual(expect.stringContaining(text));
+  },
+);
 
 test.each([200, 1_000])(
   "If each process is down for %i ms in a change of the parameters, one leads at a time",

@@ -1,5 +1,6 @@
 /** The terms: the part of the configuration that must be the same in all processes of an election. */
 import type { ProcessId } from "../../../spec/vocabulary.ts";
+import { type Introduction, isIntroduction } from "./agreed-voters/introduction.ts";
 
 /** The terms that two processes exchange before any messages. */
 export interface Terms {
@@ -21,6 +22,8 @@ export interface Terms {
   readonly highestEpoch?: number;
   /** Tells two programs apart that have the same number and the same incarnation. */
   readonly token?: string;
+  /** Present if the sender agrees on the voters with the others. Its `members` then need not be the same. */
+  readonly introduction?: Introduction;
 }
 
 /** The values that must be the same in all processes. */
@@ -30,7 +33,8 @@ type Setup = Pick<Terms, "members" | "parameters" | "order">;
 export function termsOf(content: unknown): Terms | null {
   if (typeof content !== "object" || content === null) return null;
   const given = content as Partial<Record<keyof Terms, unknown>>;
-  const { members, parameters = null, epoch, beatMs, tickMs, order, next, highestEpoch, token } = given;
+  const { members, parameters = null, epoch, beatMs, tickMs, order, next, highestEpoch, token, introduction } = given;
+  if (introduction !== undefined && !isIntroduction(introduction)) return null;
   const isBeat = Number.isSafeInteger(beatMs) && (beatMs as number) >= 1;
   if (!isList(members) || !isBeat || !(epoch === null || Number.isSafeInteger(epoch))) return null;
   return {
@@ -43,6 +47,7 @@ export function termsOf(content: unknown): Terms | null {
     ...(isList(next) ? { next } : {}),
     ...(Number.isSafeInteger(highestEpoch) ? { highestEpoch: highestEpoch as number } : {}),
     ...(typeof token === "string" ? { token } : {}),
+    ...(introduction && { introduction }),
   };
 }
 

@@ -19,6 +19,8 @@ export interface Giver {
   readonly network: Pick<Network, "isAnswering">;
   /** Whether another process is connected, and has not said that it may not lead. */
   isWilling(other: ProcessId): boolean;
+  /** The processes of its list, and their priorities. */
+  findCluster(): Cluster;
   /** `null` if it does not lead. */
   findLeading(): Leading | null;
   hasFailed(): boolean;
@@ -88,7 +90,7 @@ export class Transfer {
     const { algorithm, network, findLeading, hasFailed, isWilling } = this.#giver;
     const leading = findLeading();
     if (leading === null) return undefined;
-    const { cluster } = leading;
+    const cluster = this.#giver.findCluster();
     const requests = algorithm.requests?.(cluster.self, cluster) ?? [];
     const possible = rankHeirs(cluster, hasFailed())
       .filter((heir) => isWilling(heir) && !tried.includes(heir))

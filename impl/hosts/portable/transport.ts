@@ -22,8 +22,8 @@ export interface Transport {
    */
   readonly mayHaveTwin?: boolean;
   /**
-   * Whether `connect` may also be called for a process with a lower number. A leader then greets such a process if it
-   * is missing, so that it can warn if it has another list.
+   * Whether `connect` may also be called for a process with a lower number, and for a voter that is not in `others`.
+   * Without that, a new process cannot find the running ones, so stop all processes before you change their list.
    */
   readonly connectsToAll?: boolean;
 }

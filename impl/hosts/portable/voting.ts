@@ -2,6 +2,7 @@
 import type { HostRequirements } from "../../../spec/host-requirements.ts";
 import { includesQuorum, type Quorums } from "../../../spec/quorum-system.ts";
 import type { ProcessId } from "../../../spec/vocabulary.ts";
+import { findTraits } from "../../algorithms/requirements.ts";
 
 export interface Voting {
   /** In ascending order. */
@@ -11,14 +12,12 @@ export interface Voting {
 }
 
 /** In Paxos, a leader is chosen in the second phase. Every valid first phase overlaps that, so it may change freely. */
-export function findVoting({ of }: HostRequirements, members: readonly ProcessId[], parameters: unknown): Voting {
+export function findVoting(requirements: HostRequirements, members: readonly ProcessId[], parameters: unknown): Voting {
   const { learners, quorums } = Object(parameters);
+  const { hasLearners, storesDecision } = findTraits(requirements);
   return {
-    voters:
-      of === "raft-production" && Array.isArray(learners)
-        ? members.filter((member) => !learners.includes(member))
-        : members,
-    quorums: (of === "paxos" ? quorums?.phase2 : null) ?? "majorities",
+    voters: hasLearners && Array.isArray(learners) ? members.filter((member) => !learners.includes(member)) : members,
+    quorums: (storesDecision ? quorums?.phase2 : null) ?? "majorities",
   };
 }
 

@@ -143,8 +143,17 @@ export function judgeResize(model: Model, lists: readonly Journal[], merged: Mer
   });
 }
 
-/** Checks the claims that need neither the missing steps nor the order of steps in different processes. */
-export function judgeWithGaps(model: Model, lists: readonly Journal[], merged: Merged): readonly ClaimCheck[] {
+/**
+ * Checks the claims that need neither all steps, nor their order in different processes, nor fixed voters.
+ *
+ * @param why - the reason why another claim is not checked
+ */
+export function judgeEpochs(
+  model: Model,
+  lists: readonly Journal[],
+  merged: Merged,
+  why: string,
+): readonly ClaimCheck[] {
   const { parameters } = lists[0]!.boot;
   const processes = [...new Set(lists.flatMap(({ boot }) => boot.processes))];
   return model.claims
@@ -152,7 +161,7 @@ export function judgeWithGaps(model: Model, lists: readonly Journal[], merged: M
     .flatMap((claim) =>
       readsLeadersOfEpochs(claim) || (claim.kind === "monotone" && lists.length === 1) || isLiveness(claim)
         ? judged({ ...model, claims: [claim] }, { processes, parameters }, merged, true)
-        : [{ claim: claim.name, kind: claim.kind, isKept: null, why: "it needs steps that are missing in the logs" }],
+        : [{ claim: claim.name, kind: claim.kind, isKept: null, why }],
     );
 }
 

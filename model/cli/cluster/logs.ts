@@ -1,6 +1,7 @@
 /** Reads the logs of hosts, checks that they belong to one cluster, and orders the boots of each process. */
 
 import type { BootEntry, LogEntry } from "../../../impl/hosts/log.ts";
+import { pickSharedParameters } from "../../../impl/hosts/voters/fixed.ts";
 import type { Protocol } from "../../../spec/protocol.ts";
 import type { Cluster, ProcessId } from "../../../spec/vocabulary.ts";
 import { canonical, InputError } from "../../checker/index.ts";
@@ -93,11 +94,17 @@ export function journalsOf(all: readonly Journal[]): Journals {
     );
   const by = new Map<ProcessId, Journal[]>();
   const related = findRelatedLists(all, first);
+  const mayDiffer = hasAgreedVoters(all);
+  const fits = (journal: Journal, part: keyof BootEntry): boolean => {
+    if (part === "processes") return mayDiffer || related.has(listOf(journal));
+    const show = ({ boot }: Journal): string =>
+      canonical(part === "parameters" && mayDiffer ? pickSharedParameters(boot[part]) : boot[part]);
+    return show(journal) === show(first);
+  };
   for (const journal of all) {
     const { boot, path } = journal;
     for (const part of ["cluster", "protocol", "processes", "parameters"] as const) {
-      if (part === "processes" ? related.has(listOf(journal)) : canonical(boot[part]) === canonical(first.boot[part]))
-        continue;
+      if (fits(journal, part)) continue;
       const texts = [boot, first.boot].map((entry) => canonical(entry[part]));
       throw problemAt(
         path,
@@ -121,6 +128,11 @@ export function journalsOf(all: readonly Journal[]): Journals {
   }
   for (const journals of by.values()) journals.sort(compareLogs);
   return by;
+}
+
+/** Whether some of these processes have agreed on their voters. Their lists and priorities may then differ. */
+export function hasAgreedVoters(journals: readonly Journal[]): boolean {
+  return journals.some(({ boot }) => boot.voters !== undefined);
 }
 
 function compareLogs({ boot: a }: Journal, { boot: b }: Journal): number {

@@ -33,6 +33,7 @@ const entrySchema: Schema<LogEntry> = v.variant("type", [
       v.check((ids) => new Set(ids).size === ids.length, "one that has no process twice"),
     ),
     parameters: v.unknown(),
+    voters: v.exactOptional(v.object({ identity: v.string(), clock: count, firstEpoch: v.nullable(count) })),
     incarnation: count,
     durable: v.exactOptional(v.unknown()),
     isRaised: v.exactOptional(v.boolean()),

@@ -11,6 +11,7 @@ import { ProtocolError, placeOf, said } from "../../checker/util/errors.ts";
 import { checkHeap } from "../../output/input/limits.ts";
 import { actionInWords } from "../../output/text/actions.ts";
 import { continues, type Journal, listOf, problemAt } from "./logs.ts";
+import { findWriter, readAsFixed } from "./voter-logs.ts";
 
 /** An event of a process, from its log. */
 export type LoggedEvent = LoggedStep | Crashed;
@@ -67,13 +68,13 @@ export function replayed(protocol: Protocol, journals: readonly Journal[]): read
   const items: LoggedEvent[] = [];
   let left: Left | null = null;
   for (const journal of journals) {
-    const replay = callReducer(journal, 1, () => new Replay(dropUndefinedIn(journal.writtenBy ?? protocol), journal));
+    const replay = callReducer(journal, 1, () => new Replay(...findWriter(protocol, journal), journal));
     const how = left === null ? "start" : bootedFrom(left, journal);
     if (typeof how !== "string") return how;
     if (left !== null && !continues(journal, left.where.journal)) {
       // The last write before the crash reached the disk, although the log does not confirm it.
-      if (how === "restart" && left.unsure !== null && isSame(journal.boot.durable, left.unsureDurable)) {
-        if (!isSame(journal.boot.durable, left.durable)) items.push(left.unsure);
+      if (how === "restart" && left.unsure !== null && bootsFrom(journal, left, left.unsureDurable)) {
+        if (!bootsFrom(journal, left, left.durable)) items.push(left.unsure);
       }
       const isResized = listOf(journal) !== listOf(left.where.journal);
       items.push({ ...left.where, kind: "crashed", durable: isResized ? left.durable : journal.boot.durable });
@@ -127,12 +128,19 @@ function bootedFrom(left: Left, journal: Journal): "restart" | "amnesia" | Devia
   if (boot.isRaised === true && listOf(journal) !== listOf(left.where.journal)) return "restart";
   // The process started at a later epoch than the one on its disk. That cannot break a promise.
   if (boot.isRaised === true) return left.durable === undefined ? "restart" : "amnesia";
-  if (isSame(boot.durable, left.durable)) return "restart";
-  if (left.unsure !== null && isSame(boot.durable, left.unsureDurable)) return "restart";
+  if (bootsFrom(journal, left, left.durable)) return "restart";
+  if (left.unsure !== null && bootsFrom(journal, left, left.unsureDurable)) return "restart";
   // Steps that are missing may have changed the disk.
   if (boot.isAfterGap === true) return "restart";
   const why = `it boots from ${canonical(boot.durable)}, and its last boot left ${left.durable === undefined ? "nothing" : canonical(left.durable)} on the disk`;
   return { path, line: 1, process: boot.process, why };
+}
+
+/** Whether a process boots from a value that its last boot has written. An upgrade or a downgrade translates that. */
+function bootsFrom({ boot }: Journal, { where }: Left, written: unknown): boolean {
+  const earlier = where.journal.boot;
+  if ((boot.voters === undefined) === (earlier.voters === undefined)) return isSame(boot.durable, written);
+  return isSame(readAsFixed(boot.durable, boot), readAsFixed(written, earlier));
 }
 
 function isSame(a: unknown, b: unknown): boolean {
@@ -151,11 +159,12 @@ class Replay {
   #answers: NonNullable<Deviation["answers"]> | null = null;
   #pending: { readonly item: LoggedStep; readonly durable: unknown } | null = null;
 
-  constructor(protocol: Protocol, journal: Journal) {
-    const { process: self, processes, parameters, durable, resumed } = journal.boot;
+  constructor(writer: Protocol, cluster: Cluster, journal: Journal) {
+    const { durable, resumed } = journal.boot;
+    const protocol = dropUndefinedIn(writer);
     this.#protocol = protocol;
     this.#journal = journal;
-    this.#cluster = { self, processes, parameters };
+    this.#cluster = cluster;
     this.#durable = durable;
     this.#state = durable === undefined ? protocol.init(this.#cluster) : protocol.init(this.#cluster, durable);
     if (resumed === undefined) return;

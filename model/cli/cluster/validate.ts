@@ -4,10 +4,11 @@
  */
 import type { Model } from "../../../spec/model.ts";
 import type { ProcessId } from "../../../spec/vocabulary.ts";
-import { type ClaimCheck, judged, judgeResize, judgeWithGaps } from "./check-claims.ts";
+import { type ClaimCheck, judged, judgeEpochs, judgeResize } from "./check-claims.ts";
 import { clusterOf, hasGaps, type Journals, pickOnePerList } from "./logs.ts";
 import { type Merged, merged } from "./merge-logs.ts";
 import { type Deviation, type LoggedEvent, replayed } from "./replay-log.ts";
+import { showElection } from "./voter-logs.ts";
 
 export type { ClaimCheck as Judgement } from "./check-claims.ts";
 export { type Journals, journalOf, journalsOf, readJournals } from "./logs.ts";
@@ -27,14 +28,19 @@ export interface Validation {
 }
 
 /** Replays the steps of the logs, and merges them into a possible order. */
-export function ordered(model: Model, journals: Journals): Merged | Deviation {
+export function ordered(
+  model: Model,
+  journals: Journals,
+): (Merged & { readonly haveVotersChanged: boolean }) | Deviation {
   const byProcess = new Map<ProcessId, readonly LoggedEvent[]>();
   for (const [process, logs] of journals) {
     const items = replayed(model.protocol, logs);
     if ("why" in items) return items;
     byProcess.set(process, items);
   }
-  return merged(byProcess, hasGaps(journals));
+  const { events, haveVotersChanged } = showElection(byProcess);
+  const all = merged(events, hasGaps(journals));
+  return "why" in all ? all : { ...all, haveVotersChanged };
 }
 
 /** Validates the logs of a cluster against a model. */
@@ -44,12 +50,15 @@ export function validated(model: Model, journals: Journals): Validation {
   if ("why" in all) return { judgements: [], boots, steps: 0, messages: 0, leaders: [], deviation: all };
   const lists = pickOnePerList(journals);
   const { processes, parameters } = lists[0]!.boot;
-  const judgeWhole = (): readonly ClaimCheck[] =>
-    lists.length === 1 ? judged(model, { processes, parameters }, all) : judgeResize(model, lists, all);
+  const judgeWhole = (): readonly ClaimCheck[] => {
+    if (all.haveVotersChanged)
+      return judgeEpochs(model, lists, all, "it is about fixed voters and parameters, and these have changed");
+    return lists.length === 1 ? judged(model, { processes, parameters }, all) : judgeResize(model, lists, all);
+  };
   return {
     deviation: null,
     ...(hasGaps(journals)
-      ? { judgements: judgeWithGaps(model, lists, all), hasGaps: true }
+      ? { judgements: judgeEpochs(model, lists, all, "it needs steps that are missing in the logs"), hasGaps: true }
       : { judgements: judgeWhole() }),
     boots,
     steps: all.items.filter(({ kind }) => kind === "taken").length,

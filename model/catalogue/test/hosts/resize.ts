@@ -6,7 +6,7 @@
  * The two new processes are one process here, with two votes, because they decide nothing by themselves. This
  * model is about when processes take part, so the election is as simple as possible, with terms and votes.
  */
-import { Admission } from "../../../../impl/hosts/portable/admission.ts";
+import { Admission } from "../../../../impl/hosts/portable/fixed-list/admission.ts";
 import type { Kept } from "../../../../impl/hosts/portable/kept.ts";
 import { Names } from "../../../../impl/hosts/portable/names.ts";
 import { oneLeaderPerEpoch } from "../../../../spec/claims/election.ts";

@@ -2,9 +2,9 @@
  * A leader of Paxos finds its lead on its disk when it restarts, even if it has a successor by then. The host does not
  * report that lead until enough processes have shown that they know no later epoch. The algorithm runs as always.
  */
-import type { Leadership } from "../../../spec/protocol.ts";
-import type { ProcessId } from "../../../spec/vocabulary.ts";
-import { meetsEveryQuorum, type Voting } from "./voting.ts";
+import type { Leadership } from "../../../../spec/protocol.ts";
+import type { ProcessId } from "../../../../spec/vocabulary.ts";
+import { meetsEveryQuorum, type Voting } from "../voting.ts";
 
 export class Revival {
   readonly #self: ProcessId;

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
-import type { ProcessId } from "../../../spec/vocabulary.ts";
-import { Change } from "./membership.ts";
+import type { ProcessId } from "../../../../spec/vocabulary.ts";
+import { Change } from "./change.ts";
 
 type List = readonly ProcessId[];
 

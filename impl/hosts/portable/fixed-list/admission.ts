@@ -3,17 +3,17 @@
  * and the same parameters. If two processes differ, they exchange no messages, and the one that was
  * started later reports an error.
  */
-import type { ProcessId } from "../../../spec/vocabulary.ts";
-import { epochAt } from "../first-epoch.ts";
-import type { Requirements } from "../needs.ts";
-import type { Other } from "./connection.ts";
-import { HostError } from "./error.ts";
-import type { Kept } from "./kept.ts";
-import { Change, Shrink } from "./membership.ts";
-import type { Names } from "./names.ts";
-import { dependsOnOrder } from "./order.ts";
-import { canonical, difference, type Terms } from "./terms.ts";
-import { findVoting, type Voting } from "./voting.ts";
+import type { ProcessId } from "../../../../spec/vocabulary.ts";
+import { epochAt } from "../../first-epoch.ts";
+import type { Requirements } from "../../needs.ts";
+import type { Other } from "../connection.ts";
+import { describeOtherSetting, HostError } from "../error.ts";
+import type { Kept } from "../kept.ts";
+import type { Names } from "../names.ts";
+import { dependsOnOrder } from "../order.ts";
+import { canonical, difference, type Terms } from "../terms.ts";
+import { findVoting, type Voting } from "../voting.ts";
+import { Change, Shrink } from "./change.ts";
 
 /** The decision about another process, from its terms. */
 export interface Judgement {
@@ -164,11 +164,8 @@ export class Admission {
     if (!isWrong) return { refusal, error: null };
     const shown = (terms: Pick<Terms, "members" | "parameters">): string =>
       canonical(what === "members" ? terms.members.map((member) => this.#names.of(member)) : terms.parameters);
-    const values = `${shown(ours)} here, ${shown(theirs)} there`;
-    const error = new HostError(
-      what,
-      `process ${this.#names.of(this.#self)} was started with other ${what} than process ${this.#names.of(other.id)}, which runs already: ${values}\nThey do not talk to each other. Start all processes with the same ${what}. Do not wait for isReady in between.`,
-    );
+    const pair = { self: this.#names.of(this.#self), other: this.#names.of(other.id) };
+    const error = describeOtherSetting(what, { ...pair, here: shown(ours), there: shown(theirs) });
     return { refusal, error };
   }
 
@@ -193,7 +190,7 @@ export class Admission {
   #describeSplit(code: "members" | "parameters", whom: string): HostError {
     return new HostError(
       code,
-      `process ${this.#names.of(this.#self)} has met ${whom}: two groups may each elect a leader, even in the same epoch\nThis is expected during one change that follows the rules in "Change the processes" in the manual. Otherwise stop all processes, and then start them with the same settings.`,
+      `process ${this.#names.of(this.#self)} has met ${whom}: two groups may each elect a leader, even in the same epoch\nStop all processes, and then start them with the same settings.`,
     );
   }
 

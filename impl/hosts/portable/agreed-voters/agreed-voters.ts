@@ -1,0 +1,234 @@
+/** The membership of the default algorithm. The reducer in `impl/hosts/voters` decides; this connects it to the process. */
+import { isRaftProductionMessage } from "../../../../spec/algorithms/raft-production/messages.ts";
+import type { RaftProduction } from "../../../../spec/algorithms/raft-production/vocabulary.ts";
+import type { Leadership, Protocol } from "../../../../spec/protocol.ts";
+import type { Cluster, ProcessId, Vocabulary } from "../../../../spec/vocabulary.ts";
+import { dropUndefinedIn } from "../../as-checked.ts";
+import { epochAt } from "../../first-epoch.ts";
+import { type Paced, pace } from "../../pacing.ts";
+import type { Surroundings } from "../../runner.ts";
+import { fromFixedMessage, toFixedMessage } from "../../voters/fixed.ts";
+import { isVotersMessage } from "../../voters/messages.ts";
+import { isEligible, isIndispensable, isSameList, unite, wishOf } from "../../voters/roster.ts";
+import type { HostRequest, Voters, VotersDurable, VotersMessage, VotersState } from "../../voters/vocabulary.ts";
+import { agreedVoters } from "../../voters/voters.ts";
+import type { ConnectionRefusal, Other } from "../connection.ts";
+import { describeRepeatedEpochs } from "../error.ts";
+import type { Frame } from "../frames.ts";
+import type { Membership, Parts } from "../membership.ts";
+import { drawToken, type Names } from "../names.ts";
+import type { Checked } from "../options.ts";
+import type { News } from "../pulse.ts";
+import type { Services } from "../services.ts";
+import type { Terms } from "../terms.ts";
+import { findVoting } from "../voting.ts";
+import { describeFile, listMembers, readDurable } from "./file.ts";
+import { Reception } from "./reception.ts";
+import { describeOverride, explainVoters } from "./reports.ts";
+
+const requestsOfPrograms: readonly RaftProduction["Request"]["type"][] = ["appended", "campaign", "resign", "transfer"];
+
+export class AgreedVoters implements Membership {
+  readonly cluster: Cluster<RaftProduction>;
+  readonly #names: Names;
+  readonly #parts: Parts;
+  readonly #reception: Reception;
+  /** The cluster of the reducer in this boot. */
+  #booted: Cluster<Voters>;
+  /** The voters of each process that has connected with a fixed list. */
+  readonly #fixed = new Map<ProcessId, readonly ProcessId[]>();
+  /** The voters on the disk. */
+  #voters: readonly ProcessId[] = [];
+  /** The highest `firstEpoch` of the processes that have connected. */
+  #leastEpoch = 0;
+  /** Whether this boot has known no leader yet, and its first calls to the others may still be on their way. */
+  #isSearching = false;
+
+  constructor({ options, names }: Checked, cluster: Cluster, services: Services, parts: Parts) {
+    this.cluster = cluster as Cluster<RaftProduction>;
+    this.#names = names;
+    this.#parts = parts;
+    this.#booted = this.#configure(options.firstEpoch ?? null);
+    this.#reception = new Reception(names, services, parts, () => ({ cluster: this.#booted, roster: this.#roster }));
+  }
+
+  get news(): Omit<News, "reigns"> {
+    return { abstains: !this.#parts.lifecycle.mayLead || !isEligible(this.#booted), highestEpoch: 0 };
+  }
+
+  boot(): void {
+    const { clock, files, network, start } = this.#parts;
+    const cluster = this.#configure(this.#booted.parameters.firstEpoch);
+    const { raft: _, ...voters } = cluster.parameters;
+    this.#booted = cluster;
+    this.#reception.learn(files.kept?.agreed?.contacts ?? []);
+    this.#isSearching = true;
+    clock.arm(network.meetingMs, () => {
+      this.#isSearching = false;
+    });
+    start(() => ({
+      protocol: dropUndefinedIn(agreedVoters as unknown as Protocol),
+      cluster,
+      durable: readDurable(cluster, files.kept),
+      voters,
+      describeFile: (durable: VotersDurable) =>
+        describeFile(cluster, durable, this.#reception.listContacts(durable.roster?.voters ?? [])),
+      surround: (given) => this.#surround(given),
+    }));
+    this.noteMayLead();
+  }
+
+  stop(): void {
+    this.#fixed.clear();
+    this.#leastEpoch = 0;
+  }
+
+  describeTerms(to: ProcessId): Omit<Terms, "beatMs"> {
+    return {
+      members: listMembers(this.#booted, this.#roster),
+      parameters: this.cluster.parameters,
+      epoch: this.#state?.core.term ?? 0,
+      introduction: this.#reception.introduce(to),
+    };
+  }
+
+  judge(other: Other, terms: Terms | null, hasDialled: boolean): ConnectionRefusal | null {
+    if (terms === null) return this.cluster.processes.includes(other.id) ? null : "stranger";
+    const { introduction } = terms;
+    const foreign = introduction && this.#reception.judgeIdentity(other.id, terms, introduction, hasDialled);
+    if (foreign) return foreign;
+    const refusal = this.#reception.judgeSettings(other, terms);
+    // Such a process sends no roster. A new process must not found a second cluster beside it.
+    const isUnheard = introduction === undefined || (refusal !== null && !introduction.isNew);
+    if (isUnheard && this.#roster === null && this.cluster.processes.includes(other.id)) {
+      this.#ask({ type: "fixedVoters", voters: this.#countVoters(terms) });
+    }
+    return refusal;
+  }
+
+  meet(other: ProcessId, terms: Terms | null): void {
+    const introduction = terms?.introduction;
+    if (introduction === undefined) this.#fixed.set(other, this.#countVoters(terms));
+    else {
+      this.#fixed.delete(other);
+      this.#reception.learn([...introduction.listed, ...introduction.unlisted]);
+      this.#leastEpoch = Math.max(this.#leastEpoch, introduction.firstEpoch);
+      this.#callVoters();
+    }
+    this.#ask({ type: "connected", process: other });
+  }
+
+  read({ from, content }: Frame): { readonly message: VotersMessage } | null {
+    const voters = this.#fixed.get(from);
+    if (voters === undefined) return isVotersMessage(this.#booted, content) ? { message: content } : null;
+    return isRaftProductionMessage(this.cluster, content) ? { message: fromFixedMessage(content, voters) } : null;
+  }
+
+  allows(request: unknown): boolean {
+    return requestsOfPrograms.includes(Object(request).type);
+  }
+
+  review(leadership: Leadership): Leadership {
+    if (leadership.leader !== null) this.#isSearching = false;
+    return leadership;
+  }
+
+  explainWait(): string | null {
+    const { network, reporter } = this.#parts;
+    const reason = explainVoters(this.#booted, this.#roster, network.connected, this.#names);
+    return reason === null || reporter.lastRefusal === ""
+      ? reason
+      : `${reason} The last error was: ${reporter.lastRefusal}`;
+  }
+
+  /** A leader below the `firstEpoch` of another process hands over, once it can pass that floor to its successor. */
+  hear(): void {
+    const { lifecycle } = this.#parts;
+    const state = this.#state;
+    if (state === null || lifecycle.announcer.reign === null) return;
+    if (state.core.term < this.#leastEpoch && state.floor >= this.#leastEpoch) lifecycle.resign();
+  }
+
+  noteMayLead(): void {
+    this.#ask({ type: "permit", mayLead: this.#parts.lifecycle.mayLead });
+  }
+
+  get #state(): VotersState | null {
+    return (this.#parts.findHosted()?.state ?? null) as VotersState | null;
+  }
+
+  get #roster(): VotersState["roster"] {
+    return this.#state?.roster ?? null;
+  }
+
+  #configure(firstEpoch: number | null): Cluster<Voters> {
+    const parameters = { raft: this.cluster.parameters, identity: drawToken(), clock: epochAt(Date.now()), firstEpoch };
+    return { ...this.cluster, parameters };
+  }
+
+  #ask(request: HostRequest): void {
+    this.#parts.ask(request);
+  }
+
+  /** The voters in the terms of another process. The first release names none, and is taken to have the same list. */
+  #countVoters(terms: Terms | null): readonly ProcessId[] {
+    const voters = terms === null ? [] : findVoting(this.#parts.requirements, terms.members, terms.parameters).voters;
+    return voters.length === 0 ? wishOf(this.#booted) : unite(voters);
+  }
+
+  #surround(given: Surroundings<Vocabulary>): Paced {
+    const findCore = (): unknown => this.#state?.core;
+    const paced = pace(given, this.#parts.requirements, this.cluster, findCore, () => Math.random());
+    return {
+      ...paced,
+      write: (durable: VotersDurable, done) =>
+        paced.write(durable, () => {
+          this.#noteVoters(durable.roster?.voters ?? []);
+          done();
+        }),
+      send: (to, incarnation, message: VotersMessage) => {
+        // Only its terms say which messages a process understands. Raft repeats what matters.
+        if (!this.#parts.network.connected.includes(to)) return;
+        const content = this.#fixed.has(to) ? toFixedMessage(message) : message;
+        if (content !== null) paced.send(to, incarnation, content);
+      },
+      arm: (timer, ticks, ring) => {
+        if (timer !== "election") return paced.arm(timer, ticks, ring);
+        // A process that is merely slow to connect must not count as silent.
+        const ringOrWait = (): void => {
+          if (this.#isSearching && !this.#parts.network.hasTriedAll) {
+            stopWaiting = given.arm(timer, [0.25, 1], ringOrWait);
+            return;
+          }
+          this.#ask({ type: "clock", epoch: epochAt(Date.now()) });
+          ring();
+        };
+        let stopWaiting = (): void => {};
+        const stop = paced.arm(timer, ticks, ringOrWait);
+        return () => {
+          stop();
+          stopWaiting();
+        };
+      },
+    };
+  }
+
+  /** These voters are on the disk now. */
+  #noteVoters(voters: readonly ProcessId[]): void {
+    const before = this.#voters;
+    if (isSameList(voters, before)) return;
+    this.#voters = voters;
+    this.#callVoters();
+    this.#parts.reporter.log(`the voters are ${this.#names.list(voters)}`);
+    if (this.#state?.purpose !== "override" || this.#roster?.version !== 0) return;
+    const { processes, parameters } = this.#booted;
+    const removed = before.filter((voter) => !processes.includes(voter));
+    this.#parts.warn(describeOverride(this.#names, removed));
+    if (parameters.firstEpoch !== null && !isIndispensable(before, processes))
+      this.#parts.warn(describeRepeatedEpochs());
+  }
+
+  #callVoters(): void {
+    this.#parts.network.callAlso(this.#voters.filter((voter) => this.#names.has(voter)));
+  }
+}

@@ -1,0 +1,60 @@
+/** What a process with agreed voters tells its user. */
+import type { Cluster, ProcessId } from "../../../../spec/vocabulary.ts";
+import { isMajority, isSameList, wishOf } from "../../voters/roster.ts";
+import type { Roster, Voters } from "../../voters/vocabulary.ts";
+import { HostError } from "../error.ts";
+import type { Names } from "../names.ts";
+
+export function describeOverride(names: Names, silent: readonly ProcessId[]): HostError {
+  return new HostError(
+    "members",
+    `the voters had no majority, and the removed ones stayed silent: ${names.list(silent)}. The others have elected a leader without them\nIf these processes are stopped, all is well. If they are only cut off, they may have a leader of their own: stop them.`,
+  );
+}
+
+export function describeFoundedApart(self: string, other: string): HostError {
+  return new HostError(
+    "members",
+    `process ${self} has met a process ${other} of a cluster that was founded apart, so each may have a leader\nIf that is another installation, correct the address. Otherwise give all processes the same list: the clusters unite once they can call each other.`,
+  );
+}
+
+export function describeOtherAddresses(self: string, other: string): HostError {
+  return new HostError(
+    "members",
+    `process ${self} has met a process ${other} with other addresses in its list, and takes it for another installation\nGive all processes the same addresses.`,
+  );
+}
+
+export function describeFixedList(self: string, other: string): HostError {
+  return new HostError(
+    "members",
+    `process ${self} cannot talk to process ${other}, which has other members and cannot change them, so each may have a leader\nThat process runs an earlier release, or has the option algorithm. Restart it with the same release and options as this one.`,
+  );
+}
+
+/** Why nobody leads, a line break, and the remedy; `null` if the list in the options explains it as well. */
+export function explainVoters(
+  cluster: Cluster<Voters>,
+  roster: Roster | null,
+  connected: readonly ProcessId[],
+  names: Names,
+): string | null {
+  const wish = wishOf(cluster);
+  const reached = [cluster.self, ...connected];
+  if (roster === null) {
+    if (!isMajority(wish, reached)) return null;
+    return "it reaches a majority, but no cluster has been founded\nStart a majority of the processes with the same list and learners. Raise tickMs if the network, the disks or the programs are slow.";
+  }
+  const { voters } = roster;
+  if (isSameList(voters, wish) || isMajority(voters, reached)) return null;
+  const missing = voters.filter((voter) => !reached.includes(voter));
+  const removed = voters.filter((voter) => !cluster.processes.includes(voter));
+  const awaited = missing.filter((voter) => !removed.includes(voter));
+  const whom = awaited.length > 0 ? `process ${names.list(awaited)}` : "the removed processes";
+  const remedy =
+    removed.length > 0
+      ? "Keep the removed processes stopped. Run all others with the new list, and do not wait for isReady in between."
+      : "Start these processes. If they are gone for good, take them out of the list, and restart the others.";
+  return `the voters are still ${names.list(voters)}. It has no connection to ${whom}, and so no majority\n${remedy}`;
+}

@@ -1,0 +1,60 @@
+/** When a process stands for election, and whose votes it needs. */
+import type { Cluster, ProcessId } from "../../../spec/vocabulary.ts";
+import { findNewcomer } from "./changes.ts";
+import { isEligible, isIndispensable, isMajority, isSameList, wishOf } from "./roster.ts";
+import type { Peer, Purpose, Roster, Voters, VotersState } from "./vocabulary.ts";
+
+/** The purpose for which a process may stand at once; `null` if there is none. */
+export function findPurpose(cluster: Cluster<Voters>, { roster, peers, mayLead }: VotersState): Purpose | null {
+  if (!mayLead || !isEligible(cluster)) return null;
+  if (roster === null) return mayFound(cluster, peers) ? "found" : null;
+  return roster.voters.includes(cluster.self) ? "lead" : null;
+}
+
+/** The purpose for which a process may stand if the voters go on without a leader; `null` if there is none. */
+export function findLastResort(cluster: Cluster<Voters>, { roster, peers, mayLead }: VotersState): Purpose | null {
+  if (roster === null) return null;
+  if (mayLead && isEligible(cluster)) return isDeserted(cluster, peers, roster) ? "override" : null;
+  const canAdmit = roster.voters.includes(cluster.self) && findNewcomer(cluster, peers, roster) !== undefined;
+  return canAdmit ? "admit" : null;
+}
+
+/** Whether a process stands among the processes of its wish, and not among the voters. */
+export function standsByWish({ purpose, core }: VotersState): boolean {
+  return (purpose === "found" || purpose === "override") && core.role !== "leader";
+}
+
+/** The processes whose votes and answers count for this one. */
+export function listElectors(cluster: Cluster<Voters>, state: VotersState): readonly ProcessId[] {
+  return state.roster === null || standsByWish(state) ? wishOf(cluster) : state.roster.voters;
+}
+
+/** A majority with the same wish founds a cluster. If two groups with different wishes could, only one of them does. */
+function mayFound(cluster: Cluster<Voters>, peers: readonly Peer[]): boolean {
+  const own = wishOf(cluster);
+  const allies = listAllies(cluster, peers);
+  const hasRival = peers.some(({ wish }) => comesFirst(wish, own) && !isIndispensable(wish, allies));
+  return isMajority(own, allies) && !hasRival;
+}
+
+function comesFirst(a: readonly ProcessId[], b: readonly ProcessId[]): boolean {
+  return a.length === b.length ? a.join() < b.join() : a.length < b.length;
+}
+
+/** Whether the voters lack a majority only because the removed ones are silent. A partition looks the same. */
+function isDeserted(cluster: Cluster<Voters>, peers: readonly Peer[], { voters }: Roster): boolean {
+  const answering = [cluster.self, ...peers.map(({ process }) => process)];
+  const removed = voters.filter((voter) => !cluster.processes.includes(voter));
+  if (isMajority(voters, answering) || removed.some((voter) => answering.includes(voter))) return false;
+  const allies = listAllies(cluster, peers);
+  // Without the clock, only a voter of the last election knows the latest epoch. Wait for one if the list has one.
+  const mustAsk = cluster.parameters.firstEpoch !== null && isIndispensable(voters, cluster.processes);
+  if (mustAsk && !isIndispensable(voters, allies)) return false;
+  return isMajority(wishOf(cluster), allies) && isMajority(voters, [...allies, ...removed]);
+}
+
+/** This process, and those that have answered with the same wish. */
+function listAllies(cluster: Cluster<Voters>, peers: readonly Peer[]): readonly ProcessId[] {
+  const own = wishOf(cluster);
+  return [cluster.self, ...peers.filter(({ wish }) => isSameList(wish, own)).map(({ process }) => process)];
+}
