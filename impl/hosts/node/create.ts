@@ -16,8 +16,8 @@ export interface NamedElectorOptions<V extends Vocabulary> extends Omit<ElectorO
   /** The name or number of this process. */
   readonly id: ProcessId | string;
   /**
-   * The addresses of all processes, this one included, such as `127.0.0.1:7001`. They must be the
-   * same in all processes.
+   * The addresses of all processes, this one included, such as `127.0.0.1:7001`. You can change them in a rolling
+   * restart, unless you pass an `algorithm`.
    */
   readonly processes: Readonly<Record<ProcessId | string, string>>;
 }
@@ -28,7 +28,10 @@ export interface NamedElectorOptions<V extends Vocabulary> extends Omit<ElectorO
  */
 export interface DefaultElectorOptions
   extends Omit<NamedElectorOptions<RaftProduction>, "algorithm" | "isMessage" | "parameters"> {
-  /** The parameters that differ from the defaults, such as `{ leaderLease: true }`. All processes need the same. */
+  /**
+   * The parameters that differ from the defaults, such as `{ leaderLease: true }`. During a rollout, processes may differ
+   * in `priority`, `learners` and `witnesses`. If they differ in another parameter, they refuse each other.
+   */
   readonly parameters?: DefaultParameters;
   readonly algorithm?: undefined;
   readonly isMessage?: undefined;

@@ -12,15 +12,10 @@ export interface ElectorOptions<V extends Vocabulary> extends CommonOptions<V> {
   /** The number of this process. */
   readonly id: ProcessId;
   /**
-   * The addresses of all processes, this one included, such as `127.0.0.1:7001`. They must be the
-   * same in all processes.
+   * The addresses of all processes, this one included, such as `127.0.0.1:7001`. With an `algorithm`, they must be
+   * the same in all processes, so stop all before you change them.
    *
    * @remarks
-   * After an addition, a restarted process waits until a majority of the old list has the new one, and the others
-   * continue until then. After a removal, it continues with the old list until a majority of the new one has been
-   * restarted. With five processes of which two are stopped, the other three are all needed, so nobody may lead while
-   * the first two of them restart.
-   *
    * If the algorithm needs one order, `onError` gets both lists when they differ. If it also has epochs, a process
    * waits at its first start for a majority with the same order. A release that sends no order is not compared.
    */
@@ -53,7 +48,7 @@ export interface ElectorOptions<V extends Vocabulary> extends CommonOptions<V> {
    * The function must not return a promise. While it throws, or the key does not fit the certificate, the earlier
    * credentials stay in use. Open connections stay open, also after their certificate has expired. If a certificate
    * has expired, is from another authority, lacks a key usage or does not name its process, `onError` gets the error
-   * `certificate`, once at each end, and the processes keep trying.
+   * `certificate`, once for each direction, and the processes keep trying.
    */
   readonly credentials?: Credentials | (() => Credentials);
   /**
@@ -66,7 +61,8 @@ export interface ElectorOptions<V extends Vocabulary> extends CommonOptions<V> {
    * nothing is logged.
    *
    * @remarks
-   * If the list of processes has changed, `validate` evaluates each claim for each list, and compares the leaders of
+   * If the voters have changed, `validate` evaluates only the claims about epochs. If you pass an `algorithm`,
+   * it evaluates each claim for each list, and compares the leaders of
    * epochs across the lists. Claims that need the history from the first epoch are only evaluated if the logs begin
    * there, with `firstEpoch: 0` and empty data directories.
    *

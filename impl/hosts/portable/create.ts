@@ -14,7 +14,7 @@ import type { Transport } from "./transport.ts";
 export interface PortableOptions<V extends Vocabulary> extends CommonOptions<V> {
   /** The name of this process, or a whole number from 1. */
   readonly id: ProcessId | string;
-  /** The names or numbers of all processes, this one included. They must be the same in all processes. */
+  /** The names or numbers of all processes, this one included. With an `algorithm`, all need the same list. */
   readonly processes: readonly (ProcessId | string)[];
   /** The network, such as `overPorts(ports)` or `overMessages({ send, listen })`. */
   readonly transport: Transport;
@@ -25,7 +25,10 @@ export interface PortableOptions<V extends Vocabulary> extends CommonOptions<V> 
 /** The options without an algorithm. The default is Raft with pre-votes, check-quorum and leader transfer. */
 export interface DefaultPortableOptions
   extends Omit<PortableOptions<RaftProduction>, "algorithm" | "isMessage" | "parameters"> {
-  /** The parameters that differ from the defaults, such as `{ leaderLease: true }`. All processes need the same. */
+  /**
+   * The parameters that differ from the defaults, such as `{ leaderLease: true }`. During a rollout, processes may differ
+   * in `priority`, `learners` and `witnesses`. If they differ in another parameter, they refuse each other.
+   */
   readonly parameters?: DefaultParameters;
   readonly algorithm?: undefined;
   readonly isMessage?: undefined;

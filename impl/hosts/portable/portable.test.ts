@@ -98,6 +98,7 @@ describe("an election over messages", () => {
         await close(open[i]!);
         await start(id, { storage: storages.get(id) });
       }
+      await advance(8_000);
       expect(reigns.length).toBeGreaterThan(1);
       bus.delays = () => [1];
       await advance(10_000);

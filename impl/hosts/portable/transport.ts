@@ -2,7 +2,8 @@
 
 /**
  * Opens channels between processes. Of two processes, the one with the lower number connects, and connects again
- * whenever their channel has ended. If your network only has messages, `overMessages` makes a transport of it.
+ * whenever their channel has ended. With `connectsToAll`, the other one may connect, too.
+ * If your network only has messages, `overMessages` makes a transport of it.
  */
 export interface Transport {
   /** Starts to accept channels. It is called once, before `connect`. If it throws, `createElector` does. */

@@ -5,7 +5,7 @@ import { Wire } from "./algorithms/wire.ts";
 import { createMemoryStorage, seedRandom } from "./bus.ts";
 
 /** How long a work goes on after its signal. That is longer than an election, so a deposed leader shows as an overlap. */
-const windDownMs = 1_500;
+const windDownMs = 4_000;
 
 export const advance = (ms: number): Promise<unknown> => vi.advanceTimersByTimeAsync(ms);
 
@@ -81,7 +81,7 @@ export class Fleet {
 
   async transferTo(leader: number): Promise<void> {
     this.at(this.leaders[0]!).ask({ type: "transfer", to: leader });
-    await advance(2_500);
+    await advance(windDownMs + 1_000);
     expect(this.leaders).toEqual([leader]);
   }
 
@@ -106,7 +106,7 @@ export class Fleet {
     // A follower needs an election timeout to miss its leader.
     await advance(1_000);
     await this.whenReady([...this.running.keys()]);
-    await advance(3_000);
+    await advance(windDownMs + 1_000);
     expect({ mostWorks: this.mostWorks, leaders: this.leaders.length }).toEqual({ mostWorks: 1, leaders: 1 });
     expect(this.epochs).toEqual([...new Set(this.epochs)].sort((a, b) => a - b));
     for (const [id, { leadership }] of this.running) {

@@ -3,6 +3,7 @@ import { isRaftProductionMessage } from "../../../../spec/algorithms/raft-produc
 import type { RaftProduction } from "../../../../spec/algorithms/raft-production/vocabulary.ts";
 import type { Leadership, Protocol } from "../../../../spec/protocol.ts";
 import type { Cluster, ProcessId, Vocabulary } from "../../../../spec/vocabulary.ts";
+import { findTraits } from "../../../algorithms/requirements.ts";
 import { dropUndefinedIn } from "../../as-checked.ts";
 import { epochAt } from "../../first-epoch.ts";
 import { type Paced, pace } from "../../pacing.ts";
@@ -181,6 +182,7 @@ export class AgreedVoters implements Membership {
     const paced = pace(given, this.#parts.requirements, this.cluster, findCore, () => Math.random());
     return {
       ...paced,
+      withholds: (event) => event.type === "receive" && this.#wouldOverlap(event.from, event.message),
       write: (durable: VotersDurable, done) =>
         paced.write(durable, () => {
           this.#noteVoters(durable.roster?.voters ?? []);
@@ -211,6 +213,16 @@ export class AgreedVoters implements Membership {
         };
       },
     };
+  }
+
+  /**
+   * Whether a message asks for a vote while the work of this process has yet to stop. During a removal, one restart can
+   * cost the leader its majority. The next election then needs its vote, so it can keep two works apart.
+   */
+  #wouldOverlap(from: ProcessId, message: unknown): boolean {
+    const { lifecycle, requirements } = this.#parts;
+    if (lifecycle.holdsLead || !lifecycle.isWorking) return false;
+    return findTraits(requirements).startRule!.findPlea(from, Object(message)) !== null;
   }
 
   /** These voters are on the disk now. */

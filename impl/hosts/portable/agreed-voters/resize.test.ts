@@ -68,6 +68,18 @@ test.each([
   await fleet.expectSettled(to);
 });
 
+test.each([700, 1_300, 1_600, 2_200])(
+  "A leader that lacks its majority for %i ms of a removal ends its work first",
+  async (downMs) => {
+    const fleet = new Fleet(downMs);
+    await fleet.found(five, 1);
+    await fleet.stop(5, 4);
+    await fleet.roll([3, 2, 1], three, {}, downMs);
+    await fleet.expectSettled(three);
+    expect([fleet.errors, fleet.warnings]).toEqual([[], []]);
+  },
+);
+
 test("A newcomer finds a leader that neither lists it nor is in its list", async () => {
   const fleet = new Fleet();
   await fleet.found(three, 3);
