@@ -9,6 +9,7 @@ import { drawMajorities } from "./invariants/majorities.ts";
 import { writeMuseum } from "./invariants/museum.ts";
 import { writeOverview } from "./invariants/overview.ts";
 import { gatherSubject } from "./invariants/subjects.ts";
+import { gatherVoters } from "./invariants/voters.ts";
 import { rowsInOrder } from "./order.ts";
 
 /** The folder `docs`. */
@@ -17,14 +18,15 @@ export const docs: URL = new URL("../", import.meta.url);
 /** The folders in which every file is generated. */
 const folders = ["invariants", "reference/commands"];
 
-/** What the page of an algorithm says, or the page `fencing`. */
+/** What the page of an algorithm says, or the page `fencing` or `voters`. */
 export async function gatherPage(
   page: string,
   counterexamples: Counterexamples = openCounterexamples(page),
 ): Promise<Subject> {
   if (page === "fencing") return gatherFencing(counterexamples);
+  if (page === "voters") return gatherVoters(counterexamples);
   const row = rowsInOrder.find(({ id }) => id === page);
-  if (row === undefined) throw new Error(`There is no page “${page}”. Name an algorithm, or fencing.`);
+  if (row === undefined) throw new Error(`There is no page “${page}”. Name an algorithm, fencing or voters.`);
   return gatherSubject(row, counterexamples);
 }
 
@@ -38,7 +40,7 @@ export async function makePages(
     ["README.md", writeOverview(all)],
     ["majorities.svg", drawMajorities()],
     ["museum.md", writeMuseum()],
-    ...[...all, await gather("fencing")].flatMap((subject) => [...writePage(subject)]),
+    ...[...all, await gather("fencing"), await gather("voters")].flatMap((subject) => [...writePage(subject)]),
   ]);
   return new Map([
     ...[...invariants].map(([file, text]) => [`invariants/${file}`, text] as const),

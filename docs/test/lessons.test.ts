@@ -14,7 +14,7 @@ import { listDeclarations, readSource } from "../generator/invariants/reducer-so
 import { findEntry, gatherTeaching } from "../generator/invariants/teaching.ts";
 import { gatherPage } from "../generator/pages.ts";
 
-describe.each([...new Set(rows.map(({ algorithm }) => algorithm)), "fencing"])("The page of %s", (page) => {
+describe.each([...new Set(rows.map(({ algorithm }) => algorithm)), "fencing", "voters"])("The page of %s", (page) => {
   let gathered: ReturnType<typeof gatherPage> | undefined;
   const getSubject = (): ReturnType<typeof gatherPage> => (gathered ??= gatherPage(page));
   const ids = [page, ...rows.filter(({ id, algorithm }) => algorithm === page && id !== page).map(({ id }) => id)];

@@ -24,6 +24,7 @@ import { leadersClaims, withClaims } from "./leaders.ts";
 import { recoveryLooks } from "./recovery-looks.ts";
 import { anyModel, registry } from "./registry.ts";
 import { rows } from "./rows.ts";
+import { votersEntries } from "./voters/entries.ts";
 
 export { type Entry, type Pin, pinOf, type Row } from "./entry.ts";
 export { rows, rowsOnGraphs } from "./rows.ts";
@@ -214,6 +215,7 @@ export const catalogue: readonly Entry[] = [
   ...raftAsynchronous,
   ...shortPauses,
   ...fencingEntries,
+  ...votersEntries,
 ];
 
 function known(

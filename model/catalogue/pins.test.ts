@@ -31,8 +31,11 @@ test("every known failure belongs to an entry, and every stored trace to a known
 
 describe("the naive explorer finds the same", () => {
   const small = catalogue.filter(({ id, algorithm }) => {
-    // No scenario of the fence is within the usual limit.
-    const mostStates = Math.max(mostStatesForTheTwin, algorithm === "fencing" ? mostStatesCountedTwice : 0);
+    // Hardly any scenario of these models is within the usual limit.
+    const mostStates = Math.max(
+      mostStatesForTheTwin,
+      ["fencing", "voters"].includes(algorithm) ? mostStatesCountedTwice : 0,
+    );
     return (pinned[id]?.states ?? Infinity) <= mostStates;
   });
   testEach(

@@ -1,4 +1,5 @@
 import type { Model } from "../../spec/model.ts";
+import type { Protocol } from "../../spec/protocol.ts";
 import type { Scenario } from "../checker/index.ts";
 import type { Replacement } from "./patch.ts";
 
@@ -24,6 +25,8 @@ export interface Place {
   readonly protocol: string;
   /** Another file in the same folder that exports the protocol, if the changed file does not. */
   readonly exportedBy?: string;
+  /** Makes the protocol of `model` from the exported one, if they differ. */
+  readonly wrap?: (protocol: Protocol) => Protocol;
 }
 
 /** A real bug: a few changed lines in a reducer, and the claim that detects it. */

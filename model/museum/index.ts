@@ -16,6 +16,7 @@ import { raftOptions } from "./exhibits/raft-options.ts";
 import { recordLeaseExhibits } from "./exhibits/record-lease.ts";
 import { ringExhibits } from "./exhibits/rings.ts";
 import { viewstampedExhibits } from "./exhibits/viewstamped.ts";
+import { votersExhibits } from "./exhibits/voters.ts";
 import { zookeeperExhibits } from "./exhibits/zookeeper.ts";
 
 export type { Exhibit } from "./exhibit.ts";
@@ -39,6 +40,7 @@ export const exhibits: readonly Exhibit[] = [
   ...groupExhibits,
   ...ringExhibits,
   ...fencingExhibits,
+  ...votersExhibits,
 ];
 
 /** The exhibits that the explorer plays: it knows only the algorithms of the registry. */

@@ -41,7 +41,8 @@ export function modelOf({ algorithm, model }: Place): Model {
 /** The model of an exhibit's algorithm, with a reducer compiled from this source text. */
 export async function modelFrom(text: string, { place, parameters }: Exhibit): Promise<Model> {
   const model = modelOf(place);
-  const protocol = await compiled(text, place);
+  const exported = await compiled(text, place);
+  const protocol = place.wrap?.(exported) ?? exported;
   return { ...model, protocol, ...(parameters === undefined ? {} : { parameters }) };
 }
 

@@ -1,5 +1,4 @@
 /** Gathers what the page on fencing says. Its model is no algorithm, so it has no row in the matrix. */
-import { fencingClaims } from "../../../model/catalogue/fencing/claims.ts";
 import {
   furtherOverRecordLease,
   mostStatesCountedTwice,
@@ -7,19 +6,13 @@ import {
   overRaftOfTwo,
   overRecordLease,
 } from "../../../model/catalogue/fencing/entries.ts";
-import type { Entry } from "../../../model/catalogue/index.ts";
-import { withWitnesses } from "../../../model/checker/index.ts";
 import { writeList } from "../../../model/output/pages/markdown.ts";
-import type { Explained, Subject } from "../../../model/output/pages/subject.ts";
+import type { Subject } from "../../../model/output/pages/subject.ts";
 import { grouped } from "../../../model/output/text/words.ts";
-import type { Claim } from "../../../spec/claim.ts";
 import { drawSequence } from "../pictures/sequence.ts";
 import type { Counterexamples } from "./counterexamples.ts";
-import { fencing } from "./lessons/fencing.ts";
-import { listDeclarations } from "./reducer-source.ts";
-import { type Pinned, readPins } from "./scenarios.ts";
-import { findCounterexample, indexFolder, listBugs, origin } from "./subjects.ts";
-import { gatherTeaching } from "./teaching.ts";
+import { explainClaims, readAll } from "./host-model.ts";
+import { origin } from "./subjects.ts";
 
 const opening = [
   "An election cannot stop an old leader from writing to your data. A *fence* can: it is the highest epoch that a leader has written there. Two rules make it work:",
@@ -47,33 +40,14 @@ const appendix = [
 /** The subject of the page `fencing.md`. */
 export async function gatherFencing(counterexamples: Counterexamples): Promise<Subject> {
   const explored = [...readAll(overRecordLease, true), ...readAll(furtherOverRecordLease, false)];
-  const findPredicate = indexFolder("model/catalogue/fencing");
-  const all = withWitnesses(fencingClaims as readonly Claim[]);
-  const row = { ...overRaft[0]!, id: "fencing", algorithm: "fencing" };
-  const material = {
-    row,
-    claims: all,
-    lessons: fencing,
-    counterexamples,
-    declarations: await listDeclarations("fencing"),
-  };
-  const claims: Explained[] = [];
-  for (const claim of all.filter(({ kind }) => kind !== "sometimes")) {
-    claims.push({
-      claim,
-      teaching: await gatherTeaching(claim, material),
-      predicate: findPredicate(claim),
-      bugs: listBugs(row, claim),
-      counterexample: findCounterexample(row, claim, explored, counterexamples),
-    });
-  }
+  const { claims, examples } = await explainClaims(overRaft[0]!, explored, counterexamples);
   return {
     file: "fencing",
     title: "fencing",
     origin,
     opening,
     claims,
-    examples: all.filter(({ kind }) => kind === "sometimes"),
+    examples,
     explored,
     appendix,
     variants: [
@@ -103,10 +77,4 @@ export async function gatherFencing(counterexamples: Counterexamples): Promise<S
     },
     draw: (trace, title) => drawSequence(trace, title, ["total"]),
   };
-}
-
-/** @param isFault - whether the entries are rows of the table of results */
-function readAll(entries: readonly Entry[], isFault: boolean): readonly Pinned[] {
-  // The command `check` knows only the algorithms of the registry.
-  return entries.map((entry) => ({ ...readPins(entry), isFault, writeCommand: () => null }));
 }

@@ -9,10 +9,13 @@ import { counted } from "../../../model/output/text/words.ts";
 import { findTitle, origin } from "./subjects.ts";
 import { writeDiff } from "./teaching.ts";
 
+/** The titles of the models that are no algorithms. */
+const otherTitles: Readonly<Record<string, string>> = { fencing: "Fencing", voters: "Agreed voters" };
+
 /** Writes the page. `model/museum/museum.test.ts` explores each exhibit, and confirms its claim and its steps. */
 export function writeMuseum(): string {
   const algorithms = [...new Set(exhibits.map(({ place }) => place.algorithm))].map((id) => ({
-    title: id === "fencing" ? "Fencing" : findTitle({ id, algorithm: id }),
+    title: otherTitles[id] ?? findTitle({ id, algorithm: id }),
     own: exhibits.filter(({ place }) => place.algorithm === id),
   }));
   return `${[

@@ -14,7 +14,7 @@ export function writeOverview(algorithms: readonly Subject[]): string {
 
 An *invariant* is true at every moment of every run, in whatever order messages arrive, timers run out and processes crash. These pages explain ${claims} claims about ${algorithms.length} algorithms, most of them invariants: what each promises, why it holds, which lines of the reducer keep it, and what happens without them. They are generated from the claims and the checker's results.
 
-Start with [why Raft is safe](raft.md). [Fencing](fencing.md) goes beyond the election: it says why an old leader cannot overwrite your data. The [museum](museum.md) has real bugs that these claims catch. \`npx interregnum docs ./my-protocol.ts\` writes [the same page for your protocol](../check/documenting.md).
+Start with [why Raft is safe](raft.md). [Fencing](fencing.md) goes beyond the election: it says why an old leader cannot overwrite your data. [Agreed voters](voters.md) says why a cluster can change its size. The [museum](museum.md) has real bugs that these claims catch. \`npx interregnum docs ./my-protocol.ts\` writes [the same page for your protocol](../check/documenting.md).
 
 ## The main claim of each algorithm
 

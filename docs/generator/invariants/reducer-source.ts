@@ -64,6 +64,7 @@ export async function compile(
 
 function findReducer(algorithm: string): readonly [file: string, exported: string] {
   if (algorithm === "fencing") return ["model/catalogue/fencing/counter.ts", "counterOverRaft"];
+  if (algorithm === "voters") return ["model/catalogue/voters/rollout.ts", "rollout"];
   return [subjects[algorithm as keyof typeof subjects][0]!, registry[algorithm]!.exported.protocol];
 }
 

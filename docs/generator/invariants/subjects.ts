@@ -37,11 +37,15 @@ const root = new URL("../../../", import.meta.url);
 const findPredicate = indexFolder("spec");
 
 /** Finds the predicates of claims in a folder, given by its path from the root of the repository. */
-export function indexFolder(folder: string): FindPredicate {
+export function indexFolder(...folders: readonly string[]): FindPredicate {
   return indexPredicates(
     new Map(
-      readdirSync(new URL(folder, root), { recursive: true, encoding: "utf8" })
-        .map((file) => `${folder}/${file.replaceAll("\\", "/")}`)
+      folders
+        .flatMap((folder) =>
+          readdirSync(new URL(folder, root), { recursive: true, encoding: "utf8" }).map(
+            (file) => `${folder}/${file.replaceAll("\\", "/")}`,
+          ),
+        )
         .filter((file) => /(?<!\.test|reasons)\.ts$/.test(file) && !file.startsWith("spec/proof/"))
         .sort()
         .map((file) => [file, readFileSync(new URL(file, root), "utf8")]),

@@ -63,7 +63,7 @@ export const groups: readonly Group[] = [
     ],
   },
   { title: "Algorithms", folder: "algorithms", first: [] },
-  { title: "Invariants", folder: "invariants", first: ["README", "fencing", "museum"] },
+  { title: "Invariants", folder: "invariants", first: ["README", "fencing", "voters", "museum"] },
   {
     title: "Reference",
     folder: "reference",

@@ -56,7 +56,7 @@ export function wayTo(elements: readonly NavigationElement[], path: string): rea
 function shortened(element: NavigationElement): NavigationElement {
   const text = element.text
     .replace(/^(interregnum|Invariants of|Source of) /, "")
-    .replace(/^(the |fencing$)/, capitalize);
+    .replace(/^(the |fencing$|agreed )/, capitalize);
   return { ...element, text: text === "Invariants" ? "Overview" : text };
 }
 

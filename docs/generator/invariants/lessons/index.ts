@@ -19,6 +19,7 @@ import { stoller } from "./stoller.ts";
 import { synod } from "./synod.ts";
 import { bareTokenRing, regeneratingTokenRing, tokenRing } from "./token-ring.ts";
 import { viewstamped } from "./viewstamped.ts";
+import { voters } from "./voters.ts";
 import { zookeeper } from "./zookeeper.ts";
 
 /** The lessons of each row. A variant needs them only for the claims that have a section of their own. */
@@ -27,6 +28,7 @@ export const lessons: Readonly<Record<string, Lessons>> = {
   "chang-roberts": changRoberts,
   "dolev-klawe-rodeh": dolevKlaweRodeh,
   fencing,
+  voters,
   "garcia-molina": garciaMolina,
   "hirschberg-sinclair": hirschbergSinclair,
   invitation,
