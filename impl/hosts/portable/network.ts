@@ -111,7 +111,7 @@ export class Network {
   readonly #retry: Retry;
   /** The processes that this one calls although they are not listed. */
   #unlisted: readonly ProcessId[] = [];
-  /** The connections that the process with the higher number has opened. */
+  /** The connections that the process with the higher number has opened, and that may cross a call of the other. */
   readonly #reversed: WeakSet<Connection> = new WeakSet();
   readonly #strangers: Set<Connection> = new Set();
   readonly #observers: Set<Connection> = new Set();
@@ -268,7 +268,10 @@ export class Network {
     const { cluster, self: from, incarnation } = this.#party;
     const text = formatFrame({ cluster, from, incarnation, to, toIncarnation, kind: "message", content: message });
     if (text === null) return false;
-    this.#links.get(to)?.send(toIncarnation, text);
+    const link = this.#links.get(to);
+    // A process that was removed will not fetch its messages.
+    const isExpected = this.#options.others.includes(to) || this.#unlisted.includes(to);
+    if (isExpected || link?.connection) link?.send(toIncarnation, text);
     return true;
   }
 
@@ -468,7 +471,11 @@ export class Network {
     if (isListed && !this.#isFrom(channel, id)) return "certificate of another process";
     if (this.#cutOff.has(id)) return "cut off";
     if (!hasPulse && this.#isOlder(id, incarnation)) return "an older incarnation connects";
-    if (isReversed) this.#reversed.add(connection);
+    const standing = this.#links.get(id)?.connection;
+    // A process gives up its call to a lower one that has connected in the meantime. So a call that it goes on with
+    // shows that it has lost the connection which it had welcomed.
+    if (isReversed && expected !== null && standing?.other?.incarnation === incarnation) connection.close();
+    if (isReversed && standing?.isWelcome !== true) this.#reversed.add(connection);
     if (expected === null) connection.greet(id);
     return null;
   }

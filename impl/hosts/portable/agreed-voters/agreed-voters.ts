@@ -36,8 +36,8 @@ export class AgreedVoters implements Membership {
   readonly #reception: Reception;
   /** The cluster of the reducer in this boot. */
   #booted: Cluster<Voters>;
-  /** The voters of each process that has connected with a fixed list. */
-  readonly #fixed = new Map<ProcessId, readonly ProcessId[]>();
+  /** The processes that this boot has met: each with the voters of its fixed list, or `null` if it sends reports. */
+  readonly #met = new Map<ProcessId, readonly ProcessId[] | null>();
   /** The voters on the disk. */
   #voters: readonly ProcessId[] = [];
   /** The highest `firstEpoch` of the processes that have connected. */
@@ -80,7 +80,7 @@ export class AgreedVoters implements Membership {
   }
 
   stop(): void {
-    this.#fixed.clear();
+    this.#met.clear();
     this.#leastEpoch = 0;
   }
 
@@ -109,9 +109,9 @@ export class AgreedVoters implements Membership {
 
   meet(other: ProcessId, terms: Terms | null): void {
     const introduction = terms?.introduction;
-    if (introduction === undefined) this.#fixed.set(other, this.#countVoters(terms));
+    if (introduction === undefined) this.#met.set(other, this.#countVoters(terms));
     else {
-      this.#fixed.delete(other);
+      this.#met.set(other, null);
       this.#reception.learn([...introduction.listed, ...introduction.unlisted]);
       this.#leastEpoch = Math.max(this.#leastEpoch, introduction.firstEpoch);
       this.#callVoters();
@@ -120,8 +120,8 @@ export class AgreedVoters implements Membership {
   }
 
   read({ from, content }: Frame): { readonly message: VotersMessage } | null {
-    const voters = this.#fixed.get(from);
-    if (voters === undefined) return isVotersMessage(this.#booted, content) ? { message: content } : null;
+    const voters = this.#met.get(from) ?? null;
+    if (voters === null) return isVotersMessage(this.#booted, content) ? { message: content } : null;
     return isRaftProductionMessage(this.cluster, content) ? { message: fromFixedMessage(content, voters) } : null;
   }
 
@@ -190,8 +190,8 @@ export class AgreedVoters implements Membership {
         }),
       send: (to, incarnation, message: VotersMessage) => {
         // Only its terms say which messages a process understands. Raft repeats what matters.
-        if (!this.#parts.network.connected.includes(to)) return;
-        const content = this.#fixed.has(to) ? toFixedMessage(message) : message;
+        if (!this.#met.has(to)) return;
+        const content = this.#met.get(to) === null ? message : toFixedMessage(message);
         if (content !== null) paced.send(to, incarnation, content);
       },
       arm: (timer, ticks, ring) => {
