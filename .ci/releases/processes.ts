@@ -8,7 +8,7 @@ import { freePorts } from "../../impl/hosts/test/ports.ts";
 import { registry } from "../../model/catalogue/registry.ts";
 import { recorded } from "../../model/cli/test/fixtures/recorder.ts";
 import { importEntry, scratch, type Version, waitUntil } from "./packages.ts";
-import { allReleases } from "./table.ts";
+import { allReleases, listReleasesFrom } from "./table.ts";
 
 /** Three processes of one program. Each can be replaced by another version, which finds its files. */
 async function createCluster(context: TestContext, name: "raft" | "lease", options: object = {}) {
@@ -70,6 +70,32 @@ for (const release of allReleases) {
       assert.equal(out.includes("has changed"), release === "first" && name === "lease");
     });
   }
+}
+
+for (const release of listReleasesFrom("second")) {
+  test(`The default algorithm is upgraded from the ${release} release, and downgraded again`, async (context) => {
+    const cluster = await createCluster(context, "raft", { algorithm: undefined, isMessage: undefined, tickMs: 100 });
+    for (const id of [1, 2, 3]) await cluster.start(id, release);
+    await cluster.agree();
+    for (const version of ["today", release] as const) {
+      for (const id of [1, 2, 3]) {
+        await cluster.start(id, version);
+        await cluster.agree();
+      }
+    }
+    await cluster.close();
+    const { epochs, errors, logDir } = cluster;
+    assert.deepEqual(
+      epochs,
+      [...new Set(epochs)].sort((a, b) => a - b),
+    );
+    assert.deepEqual(
+      errors.filter(({ code }) => code !== "no-leader"),
+      [],
+    );
+    const { status, out, err } = await recorded(["validate", logDir], { algorithms: registry });
+    assert.equal(status, 0, out + err);
+  });
 }
 
 for (const release of allReleases) {

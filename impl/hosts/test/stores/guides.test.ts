@@ -164,7 +164,8 @@ await pool.query(charge, [at]);`;
       ...["hosts", "store", "processes", "once"].flatMap((page) => readBlocks(`elect/${page}.md`, "js").slice(1)),
       ...readBlocks("elect/run-once.md", "js"),
       ...readBlocks("start/troubleshooting.md", "js"),
-    ];
+      // `stateful-set.test.ts` runs the example that needs the names of pods.
+    ].filter((code) => !code.includes("REPLICAS"));
     expect(examples.length).toBeGreaterThan(20);
     const importLine = /^import .*$/gm;
     const calls = examples.map((code) => `await run(async () => {\n${asserting(code.replace(importLine, ""))}});`);
