@@ -24,6 +24,8 @@ const retryMs = 250;
 export class Observation {
   /** The last report; `null` while there is no connection. */
   said: Leadership | null = null;
+  /** The name of the leader in the last report. Earlier releases send none. */
+  leaderName: string | null = null;
   readonly #observed: Observed;
   readonly #changed: () => void;
   readonly #refused: (why: string) => void;
@@ -74,7 +76,7 @@ export class Observation {
       to,
       toIncarnation: null,
       kind: "observe",
-      content: null,
+      content: "names",
     } as const;
     channel.send(formatFrame(question)!);
   }
@@ -82,7 +84,8 @@ export class Observation {
   #take({ kind, content }: Frame): void {
     if (kind === "refusal") this.#refused(String(content));
     else if (kind === "leader" && isAnswer(content)) {
-      const [leader, epoch, beatMs] = content;
+      const [leader, epoch, beatMs, name] = content;
+      this.leaderName = typeof name === "string" ? name : null;
       this.#wait(silentBeats * beatMs);
       this.said = epoch === null ? { leader } : { leader, epoch };
       this.#changed();
@@ -107,8 +110,8 @@ export class Observation {
 /** Whether this is a valid report: the leader, its epoch, and the interval of reports in milliseconds. */
 function isAnswer(
   content: unknown,
-): content is readonly [leader: ProcessId | null, epoch: number | null, beatMs: number] {
-  if (!Array.isArray(content) || content.length !== 3) return false;
+): content is readonly [leader: ProcessId | null, epoch: number | null, beatMs: number, name?: unknown] {
+  if (!Array.isArray(content) || ![3, 4].includes(content.length)) return false;
   const [leader, epoch, beatMs] = content as readonly unknown[];
   const isNumber = (value: unknown): boolean => Number.isSafeInteger(value);
   return (leader === null || isNumber(leader)) && (epoch === null || isNumber(epoch)) && isNumber(beatMs);

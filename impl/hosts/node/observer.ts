@@ -78,6 +78,7 @@ export async function createObserver(options: ObserverOptions): Promise<Observer
     for (const observation of observations) observation.close();
   });
   const look = (): void => {
+    for (const { leaderName: name } of observations) if (name !== null && names.mayAdd(name)) names.add(name);
     const known = latest(observations.flatMap(({ said }) => said ?? [])) ?? { leader: null };
     observer.tell({ ...known, name: known.leader === null ? null : names.of(known.leader) });
   };

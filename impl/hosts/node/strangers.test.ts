@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { freePorts } from "../test/ports.ts";
 import { TcpAddressBook } from "./address-book.ts";
-import { createElector, type Elector, type HostError } from "./index.ts";
+import { createElector, createObserver, type Elector, type HostError } from "./index.ts";
 
 const until = (holds: () => unknown): Promise<unknown> => vi.waitUntil(holds, 30_000);
 
@@ -54,6 +54,20 @@ test("A newcomer learns the address of a voter that it does not list", async () 
   await found([a, b]);
   const newcomer = await start(3, [a, undefined, c]);
   await expect.poll(() => newcomer.connected, { timeout: 30_000 }).toEqual([1, 2]);
+});
+
+test("An observer names a leader that it does not list", async () => {
+  const [a, b] = (await freePorts(2)).map((port) => `127.0.0.1:${port}`) as [string, string];
+  const dataDir = mkdtempSync(join(tmpdir(), "interregnum-strangers-"));
+  const enter = (id: string): Promise<Elector> =>
+    createElector({ id, processes: { a, b }, dataDir, tickMs: 50, mayLead: id === "b" });
+  const electors = [await enter("a"), await enter("b")];
+  const observer = await createObserver({ processes: { a } });
+  onTestFinished(async () => {
+    await Promise.all([observer, ...electors].map((each) => each.close()));
+    rmSync(dataDir, { recursive: true });
+  });
+  expect(await until(() => observer.leaderName)).toBe("b");
 });
 
 test.each([

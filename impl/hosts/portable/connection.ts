@@ -25,6 +25,11 @@ export type ConnectionRefusal =
   | "too many strangers"
   | "too many observers";
 
+/** What an observer learns. Its own list may not have the name of the leader. */
+export interface NamedLeadership extends Leadership {
+  readonly name: string | null;
+}
+
 /** One end of a connection. */
 export interface Party {
   readonly cluster: string;
@@ -101,6 +106,8 @@ export class Connection {
   #news: News | null = null;
   /** Whether the other end is an observer. */
   #isObserved = false;
+  /** Observers of earlier releases do not ask for names, and refuse a report that has one. */
+  #wantsNames = false;
   #isClosed = false;
   /** The callers that wait for a sign of life from the other end. */
   #challenges: { readonly at: number; readonly answer: (isAlive: boolean) => void }[] = [];
@@ -177,8 +184,9 @@ export class Connection {
   }
 
   /** Reports the leader to an observer. An observer that does not read is disconnected. */
-  inform({ leader, epoch }: Leadership): void {
-    if (!this.#send("leader", 0, [leader, epoch ?? null, this.#party.beatMs])) this.close();
+  inform({ leader, epoch, name }: NamedLeadership): void {
+    const report = [leader, epoch ?? null, this.#party.beatMs, ...(this.#wantsNames ? [name] : [])];
+    if (!this.#send("leader", 0, report)) this.close();
   }
 
   /**
@@ -264,6 +272,7 @@ export class Connection {
     const other = this.#other;
     if (frame.kind === "observe") {
       clearTimeout(this.#patience);
+      this.#wantsNames = frame.content === "names";
       return this.#reports.observed(this);
     }
     if (frame.kind === "probe") {

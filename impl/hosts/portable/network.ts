@@ -10,6 +10,7 @@ import {
   Connection,
   type ConnectionRefusal,
   type ConnectionReports,
+  type NamedLeadership,
   type Other,
   type Party,
   silentBeats,
@@ -292,10 +293,11 @@ export class Network {
   }
 
   /** Observers hear only of a leader that is connected. With some algorithms, followers keep naming a dead one. */
-  get #vouchedLeadership(): Leadership {
+  get #vouchedLeadership(): NamedLeadership {
     const { leader } = this.#leadership;
     const isAlive = leader === this.#options.self || this.connected.some((other) => other === leader);
-    return isAlive ? this.#leadership : { ...this.#leadership, leader: null };
+    if (leader === null || !isAlive) return { ...this.#leadership, leader: null, name: null };
+    return { ...this.#leadership, name: this.#options.names.of(leader) };
   }
 
   #describeParty(incarnation: number): Party {
