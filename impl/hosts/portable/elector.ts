@@ -96,10 +96,13 @@ export class Elector<Own extends Reign<AbortSignal> = Reign<AbortSignal>>
     return this.#member.lifecycle.isHealthy;
   }
 
-  /** For a rolling restart: `true` while this process is healthy and knows the leader, which may be itself. */
+  /**
+   * For a rolling restart: `true` while this process is healthy and knows the leader, which may be itself. After a start
+   * with another list, it first waits until the voters are those of that list, or have not changed for 4 ticks.
+   */
   get isReady(): boolean {
     this.#catchUp();
-    return this.#member.lifecycle.isReady;
+    return this.#member.isReady;
   }
 
   /**

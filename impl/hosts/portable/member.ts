@@ -213,6 +213,10 @@ export class Member {
     return this.#leadership;
   }
 
+  get isReady(): boolean {
+    return this.lifecycle.isReady && this.#membership.isSettling !== true;
+  }
+
   /** Runs all overdue timers. */
   catchUp(): void {
     this.#clock.catchUp();

@@ -24,6 +24,8 @@ export interface Membership {
   readonly cluster: Cluster;
   /** What the pulses of this process say. */
   readonly news: Omit<News, "reigns">;
+  /** Whether the start of this process may still change the voters. It is not ready until then. */
+  readonly isSettling?: boolean;
   /** The storage has been read. Starts the algorithm, at once or later. */
   boot(isOutdated: () => boolean): void;
   /** The algorithm has stopped. */

@@ -1,6 +1,12 @@
 /** Processes of the portable host on a virtual clock, with a record of their works. */
 import { expect, onTestFinished, vi } from "vitest";
-import { createElector, type DefaultPortableOptions, type Elector, type HostError } from "../portable/index.ts";
+import {
+  createElector,
+  type DefaultPortableOptions,
+  type Elector,
+  type HostError,
+  type ReignWithEpoch,
+} from "../portable/index.ts";
 import { Wire } from "./algorithms/wire.ts";
 import { createMemoryStorage, seedRandom } from "./bus.ts";
 
@@ -13,7 +19,7 @@ export const advance = (ms: number): Promise<unknown> => vi.advanceTimersByTimeA
 export const upTo = (size: number): number[] => Array.from({ length: size }, (_, index) => index + 1);
 
 export class Fleet {
-  readonly running: Map<number, Elector> = new Map();
+  readonly running: Map<number, Elector<ReignWithEpoch<AbortSignal>>> = new Map();
   readonly disks: Map<number, ReturnType<typeof createMemoryStorage>> = new Map();
   /** The text of each log, by its name. */
   readonly logs: Map<string, string> = new Map();
@@ -38,7 +44,7 @@ export class Fleet {
     return [...this.running].filter(([, { reign }]) => reign !== null).map(([id]) => id);
   }
 
-  at(id: number): Elector {
+  at(id: number): Elector<ReignWithEpoch<AbortSignal>> {
     return this.running.get(id)!;
   }
 

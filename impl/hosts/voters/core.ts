@@ -6,8 +6,8 @@ import type { Cluster, ProcessId } from "../../../spec/vocabulary.ts";
 import { following, stepDown } from "../../algorithms/raft-production/leading.ts";
 import { raftProduction } from "../../algorithms/raft-production/production.ts";
 import { writeRoster } from "./changes.ts";
-import { listElectors, standsByWish } from "./purposes.ts";
-import { unite, wishOf } from "./roster.ts";
+import { listElectors } from "./purposes.ts";
+import { isSettled, unite } from "./roster.ts";
 import type { BareMessage, Voters, VotersState } from "./vocabulary.ts";
 
 /** A step whose messages have no reports yet. */
@@ -19,7 +19,8 @@ export function stepCore(cluster: Cluster<Voters>, state: VotersState, event: Ev
   const [core, ...effects] = skipTerms(state, taken);
   const next = { ...state, core };
   if (core.role !== "leader" || state.core.role === "leader") return [next, ...effects];
-  const roster = standsByWish(state) ? writeRoster(cluster, next, wishOf(cluster)) : state.roster;
+  // Its first heartbeat prepares a change, since a removed predecessor answers only that one.
+  const roster = isSettled(cluster, state) ? state.roster : writeRoster(cluster, next, listElectors(cluster, state));
   return [{ ...next, roster, peers: [], waits: 0 }, ...effects];
 }
 

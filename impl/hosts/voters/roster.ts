@@ -1,6 +1,6 @@
 /** Lists of voters, and their order. */
 import type { Cluster, ProcessId } from "../../../spec/vocabulary.ts";
-import type { Roster, Voters } from "./vocabulary.ts";
+import type { Roster, Voters, VotersState } from "./vocabulary.ts";
 
 /** The processes of all these lists, in ascending order. */
 export function unite(...lists: readonly (readonly ProcessId[])[]): readonly ProcessId[] {
@@ -43,4 +43,9 @@ export function isNewer(a: Roster | null, b: Roster | null): boolean {
 /** The roster for a fixed list. Every roster that a leader writes is newer. */
 export function fixRoster(voters: readonly ProcessId[], version = 0): Roster {
   return { identity: null, voters, term: 0, version };
+}
+
+/** Whether the voters are those that a process wishes. */
+export function isSettled(cluster: Cluster<Voters>, { roster }: VotersState): boolean {
+  return roster !== null && isSameList(roster.voters, wishOf(cluster));
 }

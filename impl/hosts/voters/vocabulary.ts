@@ -59,7 +59,7 @@ export interface VotersDurable {
   readonly core: RaftDurable;
   /** `null` until the process has heard of a cluster. */
   readonly roster: Roster | null;
-  /** It may have voted in any term up to this one before it lost its file; 0 once its term is higher. */
+  /** It votes only above this term, which a lost file or a rival cluster may have reached; 0 once its term is higher. */
   readonly forgotten: number;
 }
 
@@ -87,6 +87,8 @@ export type HostRequest =
   | { readonly type: "connected"; readonly process: ProcessId }
   /** A process that sends no reports counts the votes of these. */
   | { readonly type: "fixedVoters"; readonly voters: readonly ProcessId[] }
+  /** A cluster that was founded apart has reached this epoch, and may write to the same data. */
+  | { readonly type: "rival"; readonly epoch: number }
   | { readonly type: "clock"; readonly epoch: number }
   | { readonly type: "permit"; readonly mayLead: boolean };
 

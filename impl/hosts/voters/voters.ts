@@ -24,7 +24,7 @@ import { raftProduction } from "../../algorithms/raft-production/production.ts";
 import { findNewcomer, reviseRoster, writeRoster } from "./changes.ts";
 import { type Draft, listKnown, stepCore, withdraw } from "./core.ts";
 import { findLastResort, findPurpose } from "./purposes.ts";
-import { fixRoster, isNewer, isSameList, unite, wishOf } from "./roster.ts";
+import { fixRoster, isNewer, isSameList, isSettled, unite, wishOf } from "./roster.ts";
 import type { Report, Voters, VotersDurable, VotersMessage, VotersState } from "./vocabulary.ts";
 
 /** At this election timeout in a row, a process takes its last resort. */
@@ -86,6 +86,9 @@ function serve(cluster: Cluster<Voters>, state: VotersState, request: Voters["Re
     })
     .with({ type: "fixedVoters" }, ({ voters }) => adopt(cluster, state, fixRoster(voters)))
     .with({ type: "clock" }, ({ epoch }) => [{ ...state, clock: epoch }])
+    .with({ type: "rival" }, ({ epoch }) => [
+      { ...state, forgotten: Math.max(state.forgotten, epoch), floor: Math.max(state.floor, epoch) },
+    ])
     .with({ type: "permit" }, ({ mayLead }) => [{ ...state, mayLead }])
     .with({ type: "campaign" }, (campaign) => standIfAble(cluster, state, { type: "request", request: campaign }))
     .otherwise((other) => stepCore(cluster, state, { type: "request", request: other }));
@@ -192,10 +195,6 @@ function hasSameElectors(cluster: Cluster<Voters>, { roster }: VotersState, repo
 
 function hearsLeader({ core }: VotersState): boolean {
   return core.role === "leader" || (core.role === "follower" && core.heard);
-}
-
-function isSettled(cluster: Cluster<Voters>, { roster }: VotersState): boolean {
-  return roster !== null && isSameList(roster.voters, wishOf(cluster));
 }
 
 /** Drops what no longer has an effect. */

@@ -44,6 +44,17 @@ test.each([
   expect(explore(changed, scenario, { claims: [claim], parameters }).verdicts[0]!.verdict).toBe("violated");
 });
 
+// Diagrams need minutes for the larger scenarios, and where messages are held back.
+const quickInSets = votersEntries.filter(
+  ({ id, scenario }) => scenario.timing === "timely" && pinned[id]!.states < 600_000,
+);
+
+test.each(quickInSets)("Decision diagrams count the same states in $title", ({ id, model, scenario, parameters }) => {
+  const claims = model.claims.filter(({ kind }) => kind === "always");
+  const options = { parameters, strategy: "diagrams", toTheEnd: true, traces: false } as const;
+  expect(explore({ ...model, claims }, scenario, options).states).toBe(pinned[id]!.states);
+});
+
 const three = [1, 2, 3];
 const five = [1, 2, 3, 4, 5];
 

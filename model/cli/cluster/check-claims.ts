@@ -14,7 +14,7 @@ import { findLeadershipProblem } from "../../checker/semantics/contract.ts";
 import { eventOf } from "../../checker/semantics/step-action.ts";
 import { answered } from "../../checker/state-space/claims.ts";
 import { InputError, ProtocolError, said } from "../../checker/util/errors.ts";
-import { clusterOf, type Journal, listOf } from "./logs.ts";
+import { clusterOf, hasAgreedVoters, type Journal, listOf } from "./logs.ts";
 import type { Merged } from "./merge-logs.ts";
 import type { LoggedEvent } from "./replay-log.ts";
 
@@ -159,7 +159,9 @@ export function judgeEpochs(
   return model.claims
     .filter(({ kind }) => kind !== "sometimes")
     .flatMap((claim) =>
-      readsLeadersOfEpochs(claim) || (claim.kind === "monotone" && lists.length === 1) || isLiveness(claim)
+      readsLeadersOfEpochs(claim) ||
+      (claim.kind === "monotone" && (lists.length === 1 || hasAgreedVoters(lists))) ||
+      isLiveness(claim)
         ? judged({ ...model, claims: [claim] }, { processes, parameters }, merged, true)
         : [{ claim: claim.name, kind: claim.kind, isKept: null, why }],
     );

@@ -25,12 +25,17 @@ import type { Terms } from "../terms.ts";
 import { findVoting } from "../voting.ts";
 import { describeFile, listMembers, readDurable } from "./file.ts";
 import { Reception } from "./reception.ts";
-import { describeOverride, explainVoters } from "./reports.ts";
+import { describeOverride, explainVoters, nobodyMayLead } from "./reports.ts";
 
 const requestsOfPrograms: readonly RaftProduction["Request"]["type"][] = ["appended", "campaign", "resign", "transfer"];
 
+/** A leader that has changed no voter for this long has nothing more to change. */
+const quietTicks = 4;
+
 export class AgreedVoters implements Membership {
   readonly cluster: Cluster<RaftProduction>;
+  isSettling = true;
+  readonly #tickMs: number;
   readonly #names: Names;
   readonly #parts: Parts;
   readonly #reception: Reception;
@@ -44,9 +49,11 @@ export class AgreedVoters implements Membership {
   #leastEpoch = 0;
   /** Whether this boot has known no leader yet, and its first calls to the others may still be on their way. */
   #isSearching = false;
+  #stopAwaiting: () => void = () => {};
 
-  constructor({ options, names }: Checked, cluster: Cluster, services: Services, parts: Parts) {
+  constructor({ options, names, tickMs }: Checked, cluster: Cluster, services: Services, parts: Parts) {
     this.cluster = cluster as Cluster<RaftProduction>;
+    this.#tickMs = tickMs;
     this.#names = names;
     this.#parts = parts;
     this.#booted = this.#configure(options.firstEpoch ?? null);
@@ -97,6 +104,7 @@ export class AgreedVoters implements Membership {
     if (terms === null) return this.cluster.processes.includes(other.id) ? null : "stranger";
     const { introduction } = terms;
     const foreign = introduction && this.#reception.judgeIdentity(other.id, terms, introduction, hasDialled);
+    if (foreign === "another cluster") this.#noteRival(terms.epoch ?? 0);
     if (foreign) return foreign;
     const refusal = this.#reception.judgeSettings(other, terms);
     // Such a process sends no roster. A new process must not found a second cluster beside it.
@@ -131,12 +139,17 @@ export class AgreedVoters implements Membership {
 
   review(leadership: Leadership): Leadership {
     if (leadership.leader !== null) this.#isSearching = false;
+    this.#awaitChanges(leadership.leader);
     return leadership;
   }
 
   explainWait(): string | null {
     const { network, reporter } = this.#parts;
-    const reason = explainVoters(this.#booted, this.#roster, network.connected, this.#names);
+    const { connected } = network;
+    const allAbstain =
+      this.news.abstains && connected.length > 0 && connected.every((other) => network.isAbstaining(other));
+    const reason =
+      explainVoters(this.#booted, this.#roster, connected, this.#names) ?? (allAbstain ? nobodyMayLead : null);
     return reason === null || reporter.lastRefusal === ""
       ? reason
       : `${reason} The last error was: ${reporter.lastRefusal}`;
@@ -169,6 +182,28 @@ export class AgreedVoters implements Membership {
 
   #ask(request: HostRequest): void {
     this.#parts.ask(request);
+  }
+
+  /** The next election skips the epochs of another cluster. A stranger must not lift them beyond the clock. */
+  #noteRival(epoch: number): void {
+    const { core, forgotten = 0 } = this.#state ?? {};
+    const isAhead = epoch > Math.max(core?.term ?? 0, forgotten);
+    const fitsClock = this.#booted.parameters.firstEpoch === null && epoch <= epochAt(Date.now());
+    if (isAhead && fitsClock) this.#ask({ type: "rival", epoch });
+  }
+
+  /**
+   * A rollout stops the next process as soon as this one is ready. So the leader first gets the time to make the changes
+   * that the start of this process allows.
+   */
+  #awaitChanges(leader: ProcessId | null): void {
+    this.#stopAwaiting();
+    if (!this.isSettling || leader === null) return;
+    const settle = (): void => {
+      this.isSettling = false;
+    };
+    if (isSameList(this.#voters, wishOf(this.#booted))) settle();
+    else this.#stopAwaiting = this.#parts.clock.arm(quietTicks * this.#tickMs, settle);
   }
 
   /** The voters in the terms of another process. The first release names none, and is taken to have the same list. */
@@ -230,6 +265,7 @@ export class AgreedVoters implements Membership {
     const before = this.#voters;
     if (isSameList(voters, before)) return;
     this.#voters = voters;
+    this.#awaitChanges(this.#parts.findLeadership().leader);
     this.#callVoters();
     this.#parts.reporter.log(`the voters are ${this.#names.list(voters)}`);
     if (this.#state?.purpose !== "override" || this.#roster?.version !== 0) return;

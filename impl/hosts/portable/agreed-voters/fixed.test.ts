@@ -39,7 +39,7 @@ test("The voters do not change while a process with a fixed list runs, and the l
   expect(fleet.votersOf(2)).toEqual(three);
   await fleet.roll([1], five);
   await fleet.expectSettled(five);
-  expect(await validateLogs(fleet)).toEqual(["one leader per epoch"]);
+  expect(await validateLogs(fleet)).toEqual(["one leader per epoch", "epochs never go back"]);
 });
 
 test("A candidate with a fixed list gets the vote of a process without a file, above its clock", async () => {

@@ -15,7 +15,7 @@ export function describeOverride(names: Names, silent: readonly ProcessId[]): Ho
 export function describeFoundedApart(self: string, other: string): HostError {
   return new HostError(
     "members",
-    `process ${self} has met a process ${other} of a cluster that was founded apart, so each may have a leader\nIf that is another installation, correct the address. Otherwise give all processes the same list: the clusters unite once they can call each other.`,
+    `process ${self} has met a process ${other} of a cluster that was founded apart, so each may have a leader\nIf that is another installation, correct the address. Otherwise give all processes the same list: the clusters unite once they can call each other. If you stop one of them instead, restart the leader of the other, so that its epoch is the highest.`,
   );
 }
 
@@ -32,6 +32,9 @@ export function describeFixedList(self: string, other: string): HostError {
     `process ${self} cannot talk to process ${other}, which has other members and cannot change them, so each may have a leader\nThat process runs an earlier release, or has the option algorithm. Restart it with the same release and options as this one.`,
   );
 }
+
+export const nobodyMayLead: string =
+  "each process that it reaches is a learner or a witness by its own options, or its mayLead is false\nStart or restart a process with options that let it lead.";
 
 /** Why nobody leads, a line break, and the remedy; `null` if the list in the options explains it as well. */
 export function explainVoters(

@@ -64,8 +64,12 @@ test.each([
   await fleet.found(from, leader);
   await fleet.roll(to, to);
   await advance(5_000);
-  for (const id of from.slice(to.length)) await fleet.stop(id);
+  for (const id of from.slice(to.length)) {
+    await fleet.stop(id);
+    await advance(1_000);
+  }
   await fleet.expectSettled(to);
+  expect(fleet.warnings).toEqual([]);
 });
 
 test.each([700, 1_300, 1_600, 2_200])(
@@ -205,6 +209,35 @@ test("Two clusters that were founded apart say so, and unite once they list each
   expect(fleet.warnings).toEqual(Array(4).fill(expect.stringContaining("founded apart")));
   await fleet.roll([1], three);
   expect([fleet.leaders.length, fleet.votersOf(1)]).toEqual([1, three]);
+});
+
+test("A cluster that has met a rival takes its next epoch above that of the rival, even after a restart", async () => {
+  const fleet = new Fleet();
+  await fleet.found([1], 1);
+  fleet.at(1).cutOff([2, 3]);
+  await fleet.start([2, 3], three);
+  await fleet.whenReady([2, 3]);
+  fleet.at(1).cutOff([]);
+  await advance(2_000);
+  await fleet.stop(2, 3);
+  await fleet.roll([1], [1]);
+  expect(fleet.epochs.at(-1)).toBeGreaterThan(Math.max(...fleet.epochs.slice(0, -1)));
+});
+
+test("A process is ready only after the change that its start allows", async () => {
+  const fleet = new Fleet();
+  await fleet.found(five, 1);
+  await fleet.stop(5, 4);
+  await fleet.roll([3], three);
+  expect(fleet.votersOf(3)).toEqual(three);
+});
+
+test("If every process is a learner by its own options, the error says so", async () => {
+  const fleet = new Fleet();
+  await fleet.found([1, 2], 1, { parameters: { learners: [2] } });
+  await fleet.start([1], [1, 2], { parameters: { learners: [1] } });
+  await advance(15_000);
+  expect(fleet.errors).toContainEqual(expect.stringContaining("a learner or a witness by its own options"));
 });
 
 test("After a stop of all, the old process can start last", async () => {
