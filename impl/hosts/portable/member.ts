@@ -389,7 +389,7 @@ export class Member {
     this.#leadership = leadership;
     if (leadership.leader !== null) this.#restraint.end();
     this.#transfer.wish = undefined;
-    this.#network.inform(leadership);
+    this.#network.audience.inform(leadership);
     this.#reporter.logLeader(leadership);
     if (leadership.leader !== null && leadership.leader !== this.id) this.#transfer.end();
     this.#herald.update();
@@ -448,7 +448,7 @@ export class Member {
     this.#files.endLog();
     this.#leadership = { leader: null };
     this.#network.rest();
-    this.#network.inform(this.#leadership);
+    this.#network.audience.inform(this.#leadership);
     this.#herald.update(true);
     this.#transfer.end();
   }

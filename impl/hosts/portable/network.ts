@@ -2,15 +2,15 @@
  * All connections of one process. It accepts those of processes with lower numbers, and opens those to higher ones.
  * If their lists may differ, the higher process also calls, since the lower one may not know of it.
  */
-import type { Leadership } from "../../../spec/protocol.ts";
+
 import type { ProcessId } from "../../../spec/vocabulary.ts";
 import type { Refusals } from "../pacing.ts";
+import { Audience } from "./audience.ts";
 import { ClosedPorts } from "./closed-ports.ts";
 import {
   Connection,
   type ConnectionRefusal,
   type ConnectionReports,
-  type NamedLeadership,
   type Other,
   type Party,
   silentBeats,
@@ -82,9 +82,6 @@ export interface NetworkOptions {
 /** The maximum number of connections whose other end has not identified itself. */
 const mostStrangers = 64;
 
-/** The maximum number of observers of one process. */
-const mostObservers = 1_000;
-
 /** The number of beats after which a leader greets the processes that have not connected to it. */
 const knockBeats = 20;
 
@@ -104,6 +101,7 @@ export class Network {
   readonly meetingMs: number;
   /** Tells this program from others with its name. */
   readonly token: string = drawToken();
+  readonly audience: Audience;
   readonly #options: NetworkOptions;
   readonly #reports: NetworkReports;
   /** How often both ends of a connection send a sign of life, in milliseconds. */
@@ -115,8 +113,6 @@ export class Network {
   /** The connections that the process with the higher number has opened, and that may cross a call of the other. */
   readonly #reversed: WeakSet<Connection> = new WeakSet();
   readonly #strangers: Set<Connection> = new Set();
-  readonly #observers: Set<Connection> = new Set();
-  #leadership: Leadership = { leader: null };
   /** All connections that are not closed. */
   readonly #connections: Set<Connection> = new Set();
   readonly #twins: TwinCheck;
@@ -138,6 +134,7 @@ export class Network {
     this.meetingMs = (silentBeats + 2) * this.#beatMs + retry.mostMs;
     this.#retry = { ...retry, waitsAtFirst: false };
     for (const other of others) this.#addLink(other);
+    this.audience = new Audience(names, (process) => process === self || this.connected.includes(process));
     this.#ports = new ClosedPorts(
       self,
       (other) => (options.checksPorts ? options.transport.isRefused?.(names.of(other)) : undefined),
@@ -286,20 +283,6 @@ export class Network {
     }
   }
 
-  /** Reports the leader to the observers. */
-  inform(leadership: Leadership): void {
-    this.#leadership = leadership;
-    for (const observer of [...this.#observers]) observer.inform(this.#vouchedLeadership);
-  }
-
-  /** Observers hear only of a leader that is connected. With some algorithms, followers keep naming a dead one. */
-  get #vouchedLeadership(): NamedLeadership {
-    const { leader } = this.#leadership;
-    const isAlive = leader === this.#options.self || this.connected.some((other) => other === leader);
-    if (leader === null || !isAlive) return { ...this.#leadership, leader: null, name: null };
-    return { ...this.#leadership, name: this.#options.names.of(leader) };
-  }
-
   #describeParty(incarnation: number): Party {
     const { cluster, protocol, self, takesOld, news, terms } = this.#options;
     const beatMs = this.#beatMs;
@@ -320,7 +303,7 @@ export class Network {
     this.#stopBeating = hostTime.wait(this.#beatMs, () => {
       this.#beatLater();
       for (const { connection } of this.#links.values()) connection?.beat();
-      this.inform(this.#leadership);
+      this.audience.inform();
       this.#beatsInReign = this.#options.news().reigns ? this.#beatsInReign + 1 : 0;
       if (this.#beatsInReign > 0 && this.#beatsInReign % knockBeats === 0) this.#knock();
     });
@@ -422,10 +405,7 @@ export class Network {
       observed: (connection) => {
         if (closeIfResting()) return null;
         this.#strangers.delete(connection);
-        if (this.#observers.size === mostObservers) return "too many observers";
-        this.#observers.add(connection);
-        connection.inform(this.#vouchedLeadership);
-        return null;
+        return this.audience.add(connection);
       },
       message: (frame) => {
         // If the connection is not admitted yet, it may belong to a process that has to leave.
@@ -442,7 +422,7 @@ export class Network {
       closed: (connection) => {
         this.#connections.delete(connection);
         this.#strangers.delete(connection);
-        this.#observers.delete(connection);
+        this.audience.remove(connection);
         const other = connection.other?.id ?? expected;
         if (other === null) return;
         const link = this.#links.get(other);
