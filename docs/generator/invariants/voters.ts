@@ -33,7 +33,7 @@ const appendix = [
     "**A lost file together with a partition.** A process that has forgotten the latest roster can help a candidate with an earlier one, if it reaches nobody else.",
     "**Handovers, learners, witnesses, addresses, strangers and processes of earlier releases.** These are tested on the host, and are not modelled. In the model, two clusters that were founded apart unite as soon as they meet. The host first requires that their processes list each other.",
   ]),
-  `The tests search each scenario of up to ${grouped(mostStatesCountedTwice)} states a second time, with an [independent, naive checker](../reference/correctness.md#tests-of-the-checker).`,
+  `The tests search each scenario of up to ${grouped(mostStatesCountedTwice)} states a second time, with an [independent, naive checker](../reference/correctness.md#tests-of-the-checker). Decision diagrams confirm the counts of the scenarios with timely messages and fewer than 600,000 states. The other counts come from one search.`,
 ];
 
 /** The subject of the page `voters.md`. */

@@ -41,6 +41,7 @@ export const voters: Lessons = {
       in: "skipTerms",
       replace: ["Math.max(core.term, before.floor + 1)", "core.term"],
       entry: "voters, lost file of two",
+      parameters: { updated: [2] },
       story:
         "Process 1 leads in epoch 1, and comes back with an empty disk. It learns from process 2 that it is the only voter. It ignores its clock, and leads in epoch 1 again.",
     },

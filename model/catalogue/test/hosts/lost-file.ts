@@ -1,4 +1,4 @@
-/** The default algorithm of the Node host, with what the host does for a process that has lost its file. */
+/** Raft with a fixed list, and what the Node host then does for a process that has lost its file. */
 import { hostParameters } from "../../../../impl/algorithms/raft-production/cluster.ts";
 import { raftProductionModelWith } from "../../../../impl/algorithms/raft-production/model.ts";
 import { raised } from "../../../../impl/hosts/first-epoch.ts";

@@ -1,5 +1,5 @@
 /**
- * A change of the list of processes from three to five, while elections go on. Each running process is
+ * A change of a fixed list of processes from three to five, while elections go on. Each running process is
  * restarted with the new list at some moment. The host for Node decides when it takes part again, and its
  * code is used here.
  *
