@@ -89,6 +89,8 @@ export interface Refusals {
   /** The processes that have done so, and have not connected since. A leader also tries its own address. */
   readonly refusing: readonly ProcessId[];
   readonly connected: readonly ProcessId[];
+  /** The voters, if they need not be those of the cluster. */
+  readonly voters?: readonly ProcessId[];
   /** How long the refusal took. */
   readonly roundTripTicks: number;
 }
@@ -103,11 +105,11 @@ export interface Refusals {
 export function listEarlyTimers(
   cluster: Raft,
   state: ProductionState,
-  { refusing, connected, roundTripTicks }: Refusals,
+  { refusing, connected, roundTripTicks, voters: agreed }: Refusals,
 ): readonly (readonly [RaftProduction["Timer"], number])[] {
   const { self, parameters } = cluster;
   if (!parameters.preVote || parameters.leaderLease) return [];
-  const voters = cluster.processes.filter((process) => !parameters.learners.includes(process));
+  const voters = agreed ?? cluster.processes.filter((process) => !parameters.learners.includes(process));
   const isLost = (voter: ProcessId): boolean =>
     refusing.includes(voter) || (refusing.includes(self) && !connected.includes(voter));
   const lost = voters.filter((voter) => voter !== self && isLost(voter));

@@ -15,7 +15,7 @@ const opening = [
   "During a rollout, the processes of a cluster have different lists. If each counted votes by its own list, two groups could each have a majority. So the host between processes keeps the voters in a *roster*, which every message carries. The list in the options is only a *wish*. Four rules stand around the unchanged reducer of [Raft with options](raft-production.md):",
   [
     "1. **The leader changes the roster**, by one voter at a time. Each process keeps the newest roster that it sees.",
-    "2. **A process without a file follows the leader.** It votes only above the epoch of its clock, and the next candidate skips to such an epoch.",
+    "2. **A process without a file follows the leader.** It votes only above the epoch of its clock, and reports that epoch as a *floor*. The next candidate skips to a term above it.",
     "3. **A majority with the same wish founds a cluster**, unless a process answers that it has a roster.",
     "4. **A majority of a shorter list overrides the roster**, if the removed voters stay silent and the others cannot elect without them.",
   ].join("\n"),
@@ -31,7 +31,7 @@ const appendix = [
     "**Equal priorities**, except in the two scenarios *without priorities*. Where messages are held back, pre-votes, the check of the quorum and most greetings are off.",
     "**A wrong clock.** In the model, the clock is ahead of every epoch that a process has forgotten.",
     "**A lost file together with a partition.** A process that has forgotten the latest roster can help a candidate with an earlier one, if it reaches nobody else.",
-    "**Handovers, learners, witnesses, addresses, strangers and processes of earlier releases.** These are tested on the host, and are not modelled. In the model, two clusters that were founded apart unite as soon as they meet. The host first requires that their processes list each other.",
+    "**Handovers, connections that end, learners, witnesses, addresses, strangers and processes of earlier releases.** These are tested on the host, and are not modelled. In the model, two clusters that were founded apart unite as soon as they meet. The host first requires that their processes list each other.",
   ]),
   `The tests search each scenario of up to ${grouped(mostStatesCountedTwice)} states a second time, with an [independent, naive checker](../reference/correctness.md#tests-of-the-checker). Decision diagrams confirm the counts of the scenarios with timely messages and fewer than 600,000 states. The other counts come from one search.`,
 ];

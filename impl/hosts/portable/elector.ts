@@ -193,7 +193,8 @@ export class Elector<Own extends Reign<AbortSignal> = Reign<AbortSignal>>
    * Leaves the election for good. Nothing in it keeps the program running any more.
    *
    * @returns once the work has ended or `graceMs` is over. If the algorithm can transfer the lead, it then
-   * waits until another process leads, for at most 3 ticks
+   * waits until another process leads, for at most 3 ticks. A voter that the leader does not list waits for its
+   * removal, for at most 4 more ticks
    */
   close(): Promise<void> {
     return this.#member.lifecycle.close();

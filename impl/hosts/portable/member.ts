@@ -164,6 +164,7 @@ export class Member {
         met: (other, terms) => this.#membership.meet?.(other, terms),
         changed: (other, isConnected) => {
           if (!isConnected) this.#reporter.log(`process ${names.of(other)} is not connected any more`);
+          if (!isConnected) this.#membership.lose?.(other);
           // The user's listeners must not run in the middle of a change of the network.
           runSoon(() => {
             this.#membership.noteConnections?.();
@@ -319,6 +320,8 @@ export class Member {
     this.#gate.close();
     this.#handOver();
     if (this.#transfer.over !== null) await this.#transfer.over;
+    const removal = this.#membership.leave?.();
+    if (removal) await removal;
     this.#stop();
     // A program that replaces this one reads the storage as soon as this one no longer answers.
     await this.#files.settle();

@@ -46,6 +46,10 @@ export interface Membership {
   hear(news: News): void;
   /** The connection to a process with these terms stands. */
   meet?(other: ProcessId, terms: Terms | null): void;
+  /** The connection to a process has ended. */
+  lose?(other: ProcessId): void;
+  /** The process is closed, and does not lead. Is fulfilled when the others can do without it; `null` if they can now. */
+  leave?(): Promise<void> | null;
   /** A connection has begun, has ended, or takes messages now. */
   noteConnections?(): void;
   /** A process that is not in the list was refused. */

@@ -112,6 +112,8 @@ export class Network {
   #unlisted: readonly ProcessId[] = [];
   /** The connections that the process with the higher number has opened, and that may cross a call of the other. */
   readonly #reversed: WeakSet<Connection> = new WeakSet();
+  /** When each process first greeted this one; `null` once it has sent a message, or was refused. */
+  readonly #greetedAtMs: Map<ProcessId, number | null> = new Map();
   readonly #strangers: Set<Connection> = new Set();
   /** All connections that are not closed. */
   readonly #connections: Set<Connection> = new Set();
@@ -159,6 +161,12 @@ export class Network {
   /** Whether the first call to each process has succeeded or failed. */
   get hasTriedAll(): boolean {
     return [...this.#links.values()].every(({ other, isTried }) => isTried || !this.#calls(other));
+  }
+
+  /** The listed processes that have begun to connect in the last ten seconds, and have not sent a message yet. */
+  get unheard(): readonly ProcessId[] {
+    const oldestMs = performance.now() - mostCallMs;
+    return [...this.#greetedAtMs].filter(([, atMs]) => atMs !== null && atMs > oldestMs).map(([other]) => other);
   }
 
   /** Keeps calling these processes besides the listed ones, in place of those that were given before. */
@@ -395,6 +403,7 @@ export class Network {
       },
       agreed: (connection, other, terms) => {
         const refusal = this.#reports.agreed(other, terms, expected !== null);
+        if (refusal !== null && this.#greetedAtMs.has(other.id)) this.#greetedAtMs.set(other.id, null);
         if (refusal !== null || connection.isClosed) return refusal;
         // Only its terms have told the name of a process that is not listed.
         const isListed = this.#options.others.includes(other.id);
@@ -409,7 +418,9 @@ export class Network {
       },
       message: (frame) => {
         // If the connection is not admitted yet, it may belong to a process that has to leave.
-        if (this.#links.get(frame.from)?.connection === made) this.#reports.message(frame);
+        if (this.#links.get(frame.from)?.connection !== made) return;
+        this.#greetedAtMs.set(frame.from, null);
+        this.#reports.message(frame);
       },
       refused: (why) => this.#reports.refused(why),
       turnedAway: (why) => {
@@ -425,6 +436,7 @@ export class Network {
         this.audience.remove(connection);
         const other = connection.other?.id ?? expected;
         if (other === null) return;
+        if (connection.hasAnswered) this.#noteGreeting(other);
         const link = this.#links.get(other);
         const stood = link?.connection === connection;
         link?.lost(connection);
@@ -453,6 +465,7 @@ export class Network {
     if (isListed && !this.#isFrom(channel, id)) return "certificate of another process";
     if (this.#cutOff.has(id)) return "cut off";
     if (!hasPulse && this.#isOlder(id, incarnation)) return "an older incarnation connects";
+    this.#noteGreeting(id);
     const standing = this.#links.get(id)?.connection;
     // A process gives up its call to a lower one that has connected in the meantime. So a call that it goes on with
     // shows that it has lost the connection which it had welcomed.
@@ -460,6 +473,11 @@ export class Network {
     if (isReversed && standing?.isWelcome !== true) this.#reversed.add(connection);
     if (expected === null) connection.greet(id);
     return null;
+  }
+
+  #noteGreeting(other: ProcessId): void {
+    const isFirst = this.#options.others.includes(other) && !this.#greetedAtMs.has(other);
+    if (isFirst) this.#greetedAtMs.set(other, performance.now());
   }
 
   #isFrom(channel: Channel, other: ProcessId): boolean {

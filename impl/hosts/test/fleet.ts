@@ -10,9 +10,6 @@ import {
 import { Wire } from "./algorithms/wire.ts";
 import { createMemoryStorage, seedRandom } from "./bus.ts";
 
-/** How long a work goes on after its signal. That is longer than an election, so a deposed leader shows as an overlap. */
-const windDownMs = 4_000;
-
 export const advance = (ms: number): Promise<unknown> => vi.advanceTimersByTimeAsync(ms);
 
 /** The processes from 1 to `size`. */
@@ -26,6 +23,10 @@ export class Fleet {
   readonly epochs: number[] = [];
   readonly errors: string[] = [];
   readonly warnings: string[] = [];
+  /** How long a work goes on after its signal. If that is longer than an election, a deposed leader shows as an overlap. */
+  windDownMs = 4_000;
+  /** How often a leader has lost the lead without a handover. */
+  depositions = 0;
   mostWorks = 0;
   #works = 0;
   readonly #wire = new Wire();
@@ -60,13 +61,20 @@ export class Fleet {
       const elector = await createElector({
         id,
         processes,
-        transport: { ...this.#wire.connect(), connectsToAll: true },
+        transport: {
+          ...this.#wire.connect(),
+          connectsToAll: true,
+          isRefused: async (to) => !this.running.has(Number(to)),
+        },
         storage: this.#openStorage(id),
         onError: (error) => this.errors.push((error as HostError).message),
         onWarning: ({ message }) => this.warnings.push(message),
         ...more,
       });
       this.running.set(id, elector);
+      elector.on("lost", ({ reason }) => {
+        if (reason === "not-confirmed" || reason === "replaced") this.depositions += 1;
+      });
       void elector.lead(({ epoch, signal }) => this.#work(epoch, signal));
     }
   }
@@ -87,7 +95,7 @@ export class Fleet {
 
   async transferTo(leader: number): Promise<void> {
     this.at(this.leaders[0]!).ask({ type: "transfer", to: leader });
-    await advance(windDownMs + 1_000);
+    await advance(this.windDownMs + 1_000);
     expect(this.leaders).toEqual([leader]);
   }
 
@@ -112,7 +120,7 @@ export class Fleet {
     // A follower needs an election timeout to miss its leader.
     await advance(1_000);
     await this.whenReady([...this.running.keys()]);
-    await advance(windDownMs + 1_000);
+    await advance(this.windDownMs + 1_000);
     expect({ mostWorks: this.mostWorks, leaders: this.leaders.length }).toEqual({ mostWorks: 1, leaders: 1 });
     expect(this.epochs).toEqual([...new Set(this.epochs)].sort((a, b) => a - b));
     for (const [id, { leadership }] of this.running) {
@@ -134,7 +142,7 @@ export class Fleet {
     this.epochs.push(epoch);
     this.#works += 1;
     this.mostWorks = Math.max(this.mostWorks, this.#works);
-    await new Promise((resolve) => signal.addEventListener("abort", () => setTimeout(resolve, windDownMs)));
+    await new Promise((resolve) => signal.addEventListener("abort", () => setTimeout(resolve, this.windDownMs)));
     this.#works -= 1;
   }
 }

@@ -5,7 +5,8 @@ import type { Peer, Roster, Voters, VotersState } from "./vocabulary.ts";
 
 /** The roster for the next heartbeat of a leader. */
 export function reviseRoster(cluster: Cluster<Voters>, state: VotersState, roster: Roster): Roster {
-  const next = planVoters(cluster, state.peers, roster);
+  const present = state.peers.filter(({ isGone }) => !isGone);
+  const next = planVoters(cluster, present, roster);
   if (next === null && roster.identity !== null) return roster;
   // An earlier leader may have left a change unfinished. A roster of this term replaces it.
   if (roster.term < state.core.term) return writeRoster(cluster, state, roster.voters);

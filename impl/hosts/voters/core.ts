@@ -19,7 +19,7 @@ export function stepCore(cluster: Cluster<Voters>, state: VotersState, event: Ev
   const [core, ...effects] = skipTerms(state, taken);
   const next = { ...state, core };
   if (core.role !== "leader" || state.core.role === "leader") return [next, ...effects];
-  // Its first heartbeat prepares a change, since a removed predecessor answers only that one.
+  // Its first heartbeat prepares a change, since a removed predecessor will not stay for long.
   const roster = isSettled(cluster, state) ? state.roster : writeRoster(cluster, next, listElectors(cluster, state));
   return [{ ...next, roster, peers: [], waits: 0 }, ...effects];
 }

@@ -43,6 +43,8 @@ export interface Peer {
   /** Whether it had stored the roster of this process. */
   readonly hasRoster: boolean;
   readonly isFixed: boolean;
+  /** Present if its connection has ended since. What it has stored still counts, but a leader cannot rely on it. */
+  readonly isGone?: true;
 }
 
 /**
@@ -85,6 +87,7 @@ export interface VotersState extends VotersDurable {
 export type HostRequest =
   /** A process has connected. */
   | { readonly type: "connected"; readonly process: ProcessId }
+  | { readonly type: "disconnected"; readonly process: ProcessId }
   /** A process that sends no reports counts the votes of these. */
   | { readonly type: "fixedVoters"; readonly voters: readonly ProcessId[] }
   /** A cluster that was founded apart has reached this epoch, and may write to the same data. */

@@ -84,6 +84,9 @@ function serve(cluster: Cluster<Voters>, state: VotersState, request: Voters["Re
       const guests = cluster.processes.includes(process) ? state.guests : unite(state.guests, [process]);
       return [{ ...state, guests }, send(process, { type: "Hello" })];
     })
+    .with({ type: "disconnected" }, ({ process }) => [
+      { ...state, peers: state.peers.map((peer) => (peer.process === process ? { ...peer, isGone: true } : peer)) },
+    ])
     .with({ type: "fixedVoters" }, ({ voters }) => adopt(cluster, state, fixRoster(voters)))
     .with({ type: "clock" }, ({ epoch }) => [{ ...state, clock: epoch }])
     .with({ type: "rival" }, ({ epoch }) => [

@@ -21,7 +21,7 @@ export const voters: Lessons = {
       ],
       entry: "voters, pause in a removal",
       story:
-        "Process 1 has the list of one, so its own vote is enough in term 1. Process 3 still has the list of three, and wins the same term with the vote of process 2.",
+        "Process 1 has the list of one, so its own vote is enough in term 1. Process 2 still has the list of three, and wins the same term with the vote of process 3.",
     },
     fault: {
       entry: "voters, founding apart",

@@ -2,7 +2,7 @@
 import { isRaftProductionMessage } from "../../../../spec/algorithms/raft-production/messages.ts";
 import type { RaftProduction } from "../../../../spec/algorithms/raft-production/vocabulary.ts";
 import type { Leadership, Protocol } from "../../../../spec/protocol.ts";
-import type { Cluster, ProcessId, Vocabulary } from "../../../../spec/vocabulary.ts";
+import type { Cluster, ProcessId, Ticks, Vocabulary } from "../../../../spec/vocabulary.ts";
 import { findTraits } from "../../../algorithms/requirements.ts";
 import { dropUndefinedIn } from "../../as-checked.ts";
 import { epochAt } from "../../first-epoch.ts";
@@ -26,16 +26,13 @@ import { findVoting } from "../voting.ts";
 import { describeFile, listMembers, readDurable } from "./file.ts";
 import { Reception } from "./reception.ts";
 import { describeOverride, explainVoters, nobodyMayLead } from "./reports.ts";
+import { quietTicks, Settling } from "./settling.ts";
 
 const requestsOfPrograms: readonly RaftProduction["Request"]["type"][] = ["appended", "campaign", "resign", "transfer"];
 
-/** A leader that has changed no voter for this long has nothing more to change. */
-const quietTicks = 4;
-
 export class AgreedVoters implements Membership {
   readonly cluster: Cluster<RaftProduction>;
-  isSettling = true;
-  readonly #tickMs: number;
+  readonly #settling: Settling;
   readonly #names: Names;
   readonly #parts: Parts;
   readonly #reception: Reception;
@@ -49,15 +46,21 @@ export class AgreedVoters implements Membership {
   #leastEpoch = 0;
   /** Whether this boot has known no leader yet, and its first calls to the others may still be on their way. */
   #isSearching = false;
-  #stopAwaiting: () => void = () => {};
+  /** The wish in the last heartbeat; `null` before the first. */
+  #wishOfLeader: readonly ProcessId[] | null = null;
 
   constructor({ options, names, tickMs }: Checked, cluster: Cluster, services: Services, parts: Parts) {
     this.cluster = cluster as Cluster<RaftProduction>;
-    this.#tickMs = tickMs;
     this.#names = names;
     this.#parts = parts;
     this.#booted = this.#configure(options.firstEpoch ?? null);
+    const wait = (then: () => void): (() => void) => parts.clock.arm(quietTicks * tickMs, then);
+    this.#settling = new Settling(cluster.self, wishOf(this.#booted), wait);
     this.#reception = new Reception(names, services, parts, () => ({ cluster: this.#booted, roster: this.#roster }));
+  }
+
+  get isSettling(): boolean {
+    return !this.#settling.isOver;
   }
 
   get news(): Omit<News, "reigns"> {
@@ -86,7 +89,21 @@ export class AgreedVoters implements Membership {
     this.noteMayLead();
   }
 
+  leave(): Promise<void> | null {
+    const { self } = this.cluster;
+    const { leader } = this.#parts.findLeadership();
+    const isUnwanted = this.#voters.includes(self) && this.#wishOfLeader?.includes(self) === false;
+    if (leader === null || leader === self || !isUnwanted) return null;
+    this.#ask({ type: "permit", mayLead: false });
+    return this.#settling.whenRemoved();
+  }
+
+  lose(other: ProcessId): void {
+    this.#ask({ type: "disconnected", process: other });
+  }
+
   stop(): void {
+    this.#settling.stop();
     this.#met.clear();
     this.#leastEpoch = 0;
   }
@@ -139,7 +156,7 @@ export class AgreedVoters implements Membership {
 
   review(leadership: Leadership): Leadership {
     if (leadership.leader !== null) this.#isSearching = false;
-    this.#awaitChanges(leadership.leader);
+    this.#settling.note(leadership.leader, this.#voters);
     return leadership;
   }
 
@@ -192,20 +209,6 @@ export class AgreedVoters implements Membership {
     if (isAhead && fitsClock) this.#ask({ type: "rival", epoch });
   }
 
-  /**
-   * A rollout stops the next process as soon as this one is ready. So the leader first gets the time to make the changes
-   * that the start of this process allows.
-   */
-  #awaitChanges(leader: ProcessId | null): void {
-    this.#stopAwaiting();
-    if (!this.isSettling || leader === null) return;
-    const settle = (): void => {
-      this.isSettling = false;
-    };
-    if (isSameList(this.#voters, wishOf(this.#booted))) settle();
-    else this.#stopAwaiting = this.#parts.clock.arm(quietTicks * this.#tickMs, settle);
-  }
-
   /** The voters in the terms of another process. The first release names none, and is taken to have the same list. */
   #countVoters(terms: Terms | null): readonly ProcessId[] {
     const voters = terms === null ? [] : findVoting(this.#parts.requirements, terms.members, terms.parameters).voters;
@@ -217,6 +220,13 @@ export class AgreedVoters implements Membership {
     const paced = pace(given, this.#parts.requirements, this.cluster, findCore, () => Math.random());
     return {
       ...paced,
+      note: (entry) => {
+        const message =
+          entry.type === "step" && entry.event.type === "receive" ? (entry.event.message as VotersMessage) : null;
+        if (message?.type === "AppendEntries") this.#wishOfLeader = message.report.wish;
+        paced.note(entry);
+      },
+      noteRefusals: (refusals) => paced.noteRefusals?.({ ...refusals, voters: this.#voters }),
       withholds: (event) => event.type === "receive" && this.#wouldOverlap(event.from, event.message),
       write: (durable: VotersDurable, done) =>
         paced.write(durable, () => {
@@ -229,24 +239,29 @@ export class AgreedVoters implements Membership {
         const content = this.#met.get(to) === null ? message : toFixedMessage(message);
         if (content !== null) paced.send(to, incarnation, content);
       },
-      arm: (timer, ticks, ring) => {
-        if (timer !== "election") return paced.arm(timer, ticks, ring);
-        // A process that is merely slow to connect must not count as silent.
-        const ringOrWait = (): void => {
-          if (this.#isSearching && !this.#parts.network.hasTriedAll) {
-            stopWaiting = given.arm(timer, [0.25, 1], ringOrWait);
-            return;
-          }
-          this.#ask({ type: "clock", epoch: epochAt(Date.now()) });
-          ring();
-        };
-        let stopWaiting = (): void => {};
-        const stop = paced.arm(timer, ticks, ringOrWait);
-        return () => {
-          stop();
-          stopWaiting();
-        };
-      },
+      arm: (timer, ticks, ring) =>
+        timer === "election" ? this.#armElection(paced, given, ticks, ring) : paced.arm(timer, ticks, ring),
+    };
+  }
+
+  /** A process that is merely slow to connect must not count as silent. To the reducer, the timer is then late. */
+  #armElection(paced: Paced, unpaced: Surroundings<Vocabulary>, ticks: Ticks, ring: () => void): () => void {
+    const { network } = this.#parts;
+    let stopWaiting = (): void => {};
+    const ringOrWait = (): void => {
+      const unheard = this.#roster === null ? network.unheard : [];
+      if (unheard.length > 0 || (this.#isSearching && !network.hasTriedAll)) {
+        stopWaiting = unpaced.arm("election", [0.25, 1], ringOrWait);
+        for (const process of unheard) this.#ask({ type: "connected", process });
+        return;
+      }
+      this.#ask({ type: "clock", epoch: epochAt(Date.now()) });
+      ring();
+    };
+    const stop = paced.arm("election", ticks, ringOrWait);
+    return () => {
+      stop();
+      stopWaiting();
     };
   }
 
@@ -265,7 +280,7 @@ export class AgreedVoters implements Membership {
     const before = this.#voters;
     if (isSameList(voters, before)) return;
     this.#voters = voters;
-    this.#awaitChanges(this.#parts.findLeadership().leader);
+    this.#settling.note(this.#parts.findLeadership().leader, this.#voters);
     this.#callVoters();
     this.#parts.reporter.log(`the voters are ${this.#names.list(voters)}`);
     if (this.#state?.purpose !== "override" || this.#roster?.version !== 0) return;

@@ -1,6 +1,6 @@
 /** Rollouts that change the list of a cluster with the default algorithm, on a virtual clock. */
 import { describe, expect, test } from "vitest";
-import { seedRandom } from "../../test/bus.ts";
+import { Bus, seedRandom } from "../../test/bus.ts";
 import { advance, Fleet, upTo } from "../../test/fleet.ts";
 
 const three = upTo(3);
@@ -57,19 +57,19 @@ test.each(rollbacks)(
 
 test.each([
   [five, three, 5],
+  [five, [1, 2], 5],
+  [three, [1, 2], 2],
   [three, [1], 3],
   [three, [1], 1],
 ])("From %j to %j under leader %i, the removed processes can be stopped last", async (from, to, leader) => {
   const fleet = new Fleet();
+  fleet.windDownMs = 0;
   await fleet.found(from, leader);
   await fleet.roll(to, to);
   await advance(5_000);
-  for (const id of from.slice(to.length)) {
-    await fleet.stop(id);
-    await advance(1_000);
-  }
+  for (const id of from.slice(to.length)) await fleet.stop(id);
   await fleet.expectSettled(to);
-  expect(fleet.warnings).toEqual([]);
+  expect([fleet.warnings, fleet.depositions]).toEqual([[], 0]);
 });
 
 test.each([700, 1_300, 1_600, 2_200])(
@@ -81,6 +81,40 @@ test.each([700, 1_300, 1_600, 2_200])(
     await fleet.roll([3, 2, 1], three, {}, downMs);
     await fleet.expectSettled(three);
     expect([fleet.errors, fleet.warnings]).toEqual([[], []]);
+  },
+);
+
+test("A leader does not count on its predecessor, which has left, when it removes a voter", async () => {
+  const fleet = new Fleet();
+  await fleet.found(three, 1);
+  await fleet.roll([4, 2, 1], [1, 2, 4], {}, 3_000);
+  await fleet.expectSettled([1, 2, 4]);
+  expect(fleet.depositions).toBe(0);
+});
+
+test("With allowTwoLeadersOnDisconnect, the closed ports of removed processes do not depose a leader", async () => {
+  const fleet = new Fleet();
+  const hasty = { allowTwoLeadersOnDisconnect: true };
+  await fleet.found(five, 1, hasty);
+  await fleet.roll([3], three, hasty);
+  await fleet.stop(5, 4);
+  await advance(2_000);
+  await fleet.roll([2], three, hasty);
+  expect([fleet.leaders, fleet.depositions]).toEqual([[1], 0]);
+});
+
+test.each(upTo(30))(
+  "Newcomers found no second cluster over a lossy network, seed %i",
+  { tags: "long" },
+  async (seed) => {
+    const fleet = new Fleet(seed);
+    const bus = new Bus();
+    bus.delays = () => (Math.random() < 0.1 ? [] : [30 * Math.random()]);
+    await fleet.start([1], [1], { transport: bus.connect() });
+    await fleet.whenReady([1]);
+    for (const id of [2, 3]) await fleet.start([id], three, { transport: bus.connect() });
+    await advance(12_000);
+    expect([fleet.leaders, fleet.mostWorks]).toEqual([[1], 1]);
   },
 );
 
