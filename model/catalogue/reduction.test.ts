@@ -29,7 +29,9 @@ const endless: readonly string[] = [
   "omni-paxos",
   "viewstamped",
   "record-lease",
-] satisfies AlgorithmName[];
+  // It runs raft-production.
+  "voters",
+] satisfies (AlgorithmName | "voters")[];
 
 /**
  * The synod has finitely many messages. With the ballots of its rows it takes seconds to find them, so one
