@@ -10,8 +10,8 @@ import { stepActionOf } from "../../checker/semantics/step-action.ts";
 import { ProtocolError, placeOf, said } from "../../checker/util/errors.ts";
 import { checkHeap } from "../../output/input/limits.ts";
 import { actionInWords } from "../../output/text/actions.ts";
+import { findWriter, readAsFixed } from "./log-writer.ts";
 import { continues, type Journal, listOf, problemAt } from "./logs.ts";
-import { findWriter, readAsFixed } from "./voter-logs.ts";
 
 /** An event of a process, from its log. */
 export type LoggedEvent = LoggedStep | Crashed;

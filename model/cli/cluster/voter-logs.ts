@@ -2,30 +2,15 @@
  * The logs of processes that agree on their voters. Their steps are repeated with that reducer. The claims are about the
  * election inside, which is also all that a process of an earlier release sees.
  */
-import type { BootEntry } from "../../../impl/hosts/log.ts";
-import { toFixedDurable } from "../../../impl/hosts/voters/fixed.ts";
 import { isSameList, unite, wishOf } from "../../../impl/hosts/voters/roster.ts";
-import type { Voters, VotersDurable, VotersState } from "../../../impl/hosts/voters/vocabulary.ts";
-import { agreedVoters } from "../../../impl/hosts/voters/voters.ts";
-import type { Protocol } from "../../../spec/protocol.ts";
-import type { Cluster, ProcessId } from "../../../spec/vocabulary.ts";
+import type { VotersState } from "../../../impl/hosts/voters/vocabulary.ts";
+import type { ProcessId } from "../../../spec/vocabulary.ts";
 import { canonical } from "../../checker/index.ts";
-import { clusterOf, hasAgreedVoters, type Journal, listOf } from "./logs.ts";
+import { configure } from "./log-writer.ts";
+import { hasAgreedVoters, type Journal, listOf } from "./logs.ts";
 import type { LoggedEvent } from "./replay-log.ts";
 
 type Events = ReadonlyMap<ProcessId, readonly LoggedEvent[]>;
-
-/** The reducer that has written a log of this protocol, and the cluster that it got. */
-export function findWriter(protocol: Protocol, journal: Journal): readonly [Protocol, Cluster] {
-  if (journal.boot.voters === undefined || protocol.name !== agreedVoters.name)
-    return [journal.writtenBy ?? protocol, clusterOf(journal)];
-  return [agreedVoters as unknown as Protocol, configure(journal)];
-}
-
-/** What a process with a fixed list reads from a disk. */
-export function readAsFixed(durable: unknown, { voters }: BootEntry): unknown {
-  return voters === undefined || durable === undefined ? durable : toFixedDurable(durable as VotersDurable);
-}
 
 /** The events as those of `raft-production`, and whether that has had other voters or parameters at some time. */
 export function showElection(events: Events): { readonly events: Events; readonly haveVotersChanged: boolean } {
@@ -40,11 +25,6 @@ export function showElection(events: Events): { readonly events: Events; readonl
   const shown = new Map(journals.map((journal) => [journal, showJournal(journal, processes)]));
   const show = (item: LoggedEvent): LoggedEvent => showEvent(item, shown.get(item.journal)!);
   return { events: new Map([...events].map(([process, items]) => [process, items.map(show)])), haveVotersChanged };
-}
-
-function configure(journal: Journal): Cluster<Voters> {
-  const { parameters: raft, voters } = journal.boot;
-  return { ...clusterOf(journal), parameters: { ...voters, raft } as Voters["Parameters"] };
 }
 
 function findState(item: LoggedEvent): VotersState | null {
