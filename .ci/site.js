@@ -19,7 +19,7 @@ const questions = {
   heartbeat: /glossary.html#heartbeat/,
   quorum: /glossary.html#quorum/,
   lease: /glossary.html#lease|\/lease.html$/,
-  failover: /glossary.html#failover|store.html#failover/,
+  failover: /glossary.html#failover|stores\/index.html#failover/,
   // A plural, a slip of the finger, a name in the code, an option.
   heartbeats: /glossary.html#heartbeat/,
   hartbeat: /glossary.html#heartbeat/,
@@ -130,7 +130,7 @@ async function openWithKeys(group) {
   await link.first().press("Enter");
   await page.waitForURL(address);
 }
-await openWithKeys("Elect a leader").catch(({ message }) =>
+await openWithKeys("Guides").catch(({ message }) =>
   problems.push(`the navigation cannot be used with keys: ${message}`),
 );
 await browser.close();

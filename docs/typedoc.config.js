@@ -25,7 +25,7 @@ const config = {
   router: "interregnum",
   readme: "../README.md",
   // Their places in the navigation: typedoc/groups.ts.
-  projectDocuments: ["*.md", "{start,elect,check,algorithms,invariants,reference,generated}/**/*.md"],
+  projectDocuments: ["*.md", "{guides,production,concepts,algorithms,invariants,reference,generated}/**/*.md"],
   customCss: "generator/style.css",
   customJs: "generator/script.js",
   highlightLanguages: [...OptionDefaults.highlightLanguages, "diff", "md", "python"],

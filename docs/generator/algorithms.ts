@@ -38,7 +38,7 @@ export function rolesPart(algorithm: string, title: string, changes: readonly Ch
     picture: roleDiagram(changes, nameOf, alt),
     markdown: `![${alt}](../pictures/${algorithm}-roles.svg)
 
-*${signs.join("; ")}.* [All signs](../start/which-algorithm.md#signs-in-the-diagrams)`,
+*${signs.join("; ")}.* [All signs](../concepts/which-algorithm.md#signs-in-the-diagrams)`,
   };
 }
 

@@ -14,7 +14,7 @@ export function writeBreakingPoints(algorithm: string): Shown {
   return { markdown: `${summarizeFaults(readPoints()[algorithm]!.faults)}\n\n${writeBlock("text", command)}` };
 }
 
-const search = "[The search](../start/matrix.md#breaking-points)";
+const search = "[The search](../concepts/matrix.md#breaking-points)";
 
 /** The single faults with which two can lead, and those with which epochs do not help either. */
 export function summarizeFaults(faults: readonly FaultPoints[]): string {

@@ -15,8 +15,9 @@ import { rowsInOrder } from "./order.ts";
 /** The folder `docs`. */
 export const docs: URL = new URL("../", import.meta.url);
 
-/** The folders in which every file is generated. */
+/** The folders in which every file is generated, except for those in `writtenByHand`. */
 const folders = ["invariants", "reference/commands"];
+const writtenByHand = "invariants/hosts/";
 
 /** What the page of an algorithm says, or the page `fencing` or `voters`. */
 export async function gatherPage(
@@ -55,5 +56,5 @@ export function listGenerated(): readonly string[] {
     .flatMap((folder) =>
       readdirSync(new URL(folder, docs), { recursive: true }).map((file) => `${folder}/${file}`.replaceAll("\\", "/")),
     )
-    .filter((file) => statSync(new URL(file, docs)).isFile());
+    .filter((file) => !file.startsWith(writtenByHand) && statSync(new URL(file, docs)).isFile());
 }

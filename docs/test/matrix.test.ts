@@ -81,6 +81,6 @@ test("`interregnum --all` prints the pinned matrix, and commands for its failure
 });
 
 test("the page has the pinned matrix", async () => {
-  const page = readFileSync(new URL("../start/matrix.md", import.meta.url), "utf8");
-  await expect(withMatrix(page)).toMatchFileSnapshot("../start/matrix.md");
+  const page = readFileSync(new URL("../concepts/matrix.md", import.meta.url), "utf8");
+  await expect(withMatrix(page)).toMatchFileSnapshot("../concepts/matrix.md");
 });

@@ -8,7 +8,8 @@ import { afterAll, expect, test } from "vitest";
 import { patched } from "../../model/museum/patch.ts";
 import { packageRoot } from "../../model/package-root.ts";
 
-const read = (name: string): string => readFileSync(new URL(`../check/${name}.md`, import.meta.url), "utf8");
+const read = (name: string): string =>
+  readFileSync(new URL(`../reference/checker/${name}.md`, import.meta.url), "utf8");
 const blocksIn = (language: string, page: string = read("own-proof")): readonly string[] =>
   [...page.matchAll(/^```(\w+)\n([\s\S]*?)^```/gm)].flatMap(([, own, text]) => (own === language ? [text!] : []));
 const [programs, outputs] = [blocksIn("ts"), blocksIn("text")];

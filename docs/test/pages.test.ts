@@ -6,22 +6,22 @@ import { snippetsOfPage } from "./snippets.ts";
 const algorithms = readdirSync(new URL("../algorithms", import.meta.url)).map((page) => `docs/algorithms/${page}`);
 /** The pages with programs beside those on algorithms. */
 const guides = [
-  "docs/elect/hosting.md",
-  "docs/check/checking.md",
-  "docs/check/large-models.md",
-  "docs/check/reducers.md",
-  "docs/check/ports.md",
-  "docs/check/other-languages.md",
-  "docs/check/replicated-logs.md",
-  "docs/elect/hosts.md",
-  "docs/elect/store.md",
-  "docs/start/troubleshooting.md",
-  "docs/elect/may-lead.md",
-  "docs/elect/processes.md",
-  "docs/elect/transports.md",
-  "docs/elect/memory.md",
-  "docs/check/own-proof.md",
-  "docs/check/documenting.md",
+  "docs/reference/hosts/own-host.md",
+  "docs/reference/checker/README.md",
+  "docs/reference/checker/large-models.md",
+  "docs/reference/checker/reducers.md",
+  "docs/reference/checker/ports.md",
+  "docs/reference/checker/other-languages.md",
+  "docs/reference/checker/replicated-logs.md",
+  "docs/reference/hosts/README.md",
+  "docs/reference/stores/README.md",
+  "docs/production/troubleshooting.md",
+  "docs/reference/hosts/may-lead.md",
+  "docs/reference/hosts/processes.md",
+  "docs/reference/hosts/transports.md",
+  "docs/reference/hosts/memory.md",
+  "docs/reference/checker/own-proof.md",
+  "docs/reference/checker/documenting.md",
 ];
 const pages = ["README.md", ...guides, "docs/reference/costs.md", ...algorithms];
 

@@ -7,7 +7,7 @@ import { checksum } from "../../impl/hosts/checksum.ts";
 import { registry } from "../../model/catalogue/registry.ts";
 import { recorded } from "../../model/cli/test/fixtures/recorder.ts";
 
-const page = readFileSync(new URL("../check/ports.md", import.meta.url), "utf8");
+const page = readFileSync(new URL("../reference/checker/ports.md", import.meta.url), "utf8");
 const [vector = "", log = ""] = [...page.matchAll(/^```json\n([^`]*)```/gm)].map(([, text]) => text!);
 const directory = mkdtempSync(join(tmpdir(), "interregnum-ports-"));
 afterAll(() => rmSync(directory, { recursive: true }));

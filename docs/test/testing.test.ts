@@ -6,13 +6,13 @@ import { type Snippet, snippetsOfPage } from "./snippets.ts";
 
 /** The program of the guide to async code. It also asserts that its first report has the lines that the guide quotes. */
 function readAsyncGuide(): Snippet {
-  const page = readFileSync(new URL("../check/testing-async.md", import.meta.url), "utf8");
+  const page = readFileSync(new URL("../reference/testing/README.md", import.meta.url), "utf8");
   const quoted = /```text\n(Violated[^`]+)```/.exec(page)![1]!.split(/[…\n]/);
-  const { where, code } = snippetsOfPage("docs/check/testing-async.md")[0]!;
+  const { where, code } = snippetsOfPage("docs/reference/testing/README.md")[0]!;
   return { where, code: `${code}${JSON.stringify(quoted)}.filter((part) => !report.text.includes(part)); // []\n` };
 }
 
 describe("the programs in the pages on tests", () => {
-  const others = ["docs/check/fakes.md", "docs/check/testing-reducers.md"].flatMap(snippetsOfPage);
+  const others = ["docs/reference/testing/fakes.md", "docs/reference/testing/reducers.md"].flatMap(snippetsOfPage);
   testSnippets([readAsyncGuide(), ...others], "testing");
 });

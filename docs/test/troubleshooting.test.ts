@@ -3,7 +3,7 @@ import { contents, files } from "../../.ci/test/sources.ts";
 import { registry } from "../../model/catalogue/registry.ts";
 import { recorded } from "../../model/cli/test/fixtures/recorder.ts";
 
-const page = contents.get("docs/start/troubleshooting.md")!;
+const page = contents.get("docs/production/troubleshooting.md")!;
 
 test("Each message that the page tells readers to look for is in the source", () => {
   const sources = files

@@ -8,7 +8,7 @@ import { registry } from "../../model/catalogue/registry.ts";
 import { recorded } from "../../model/cli/test/fixtures/recorder.ts";
 import { written } from "./snippets.ts";
 
-const page = readFileSync(new URL("../start/tutorial.md", import.meta.url), "utf8");
+const page = readFileSync(new URL("../guides/check-a-protocol.md", import.meta.url), "utf8");
 const directory = mkdtempSync(join(tmpdir(), "interregnum-tutorial-"));
 const file = join(directory, "election.ts");
 const readReview = (): string => readFileSync(join(directory, "invariants/election.md"), "utf8");

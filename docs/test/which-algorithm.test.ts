@@ -4,12 +4,12 @@ import { expect, test } from "vitest";
 import { withPart } from "../generator/parts.ts";
 import { choicesTable } from "../generator/which-algorithm.ts";
 
-const file = new URL("../start/which-algorithm.md", import.meta.url);
+const file = new URL("../concepts/which-algorithm.md", import.meta.url);
 const table = choicesTable();
 
 test("The table is what is pinned of the crisis matrix", async () => {
   const page = withPart(readFileSync(file, "utf8"), "choices", table);
-  await expect(page).toMatchFileSnapshot("../start/which-algorithm.md");
+  await expect(page).toMatchFileSnapshot("../concepts/which-algorithm.md");
 });
 
 test("Every algorithm can be chosen", () => {

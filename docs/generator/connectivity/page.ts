@@ -32,7 +32,7 @@ npx interregnum connectivity bully --nodes 4
 
 ## Placements that keep a leader
 
-The processes are placed on each graph in every way that the algorithm can distinguish, and all states are explored, without other faults. The table counts the placements in which every [fair run](../start/glossary.md#fair-run) ends with one lasting leader, at least with probability 1.
+The processes are placed on each graph in every way that the algorithm can distinguish, and all states are explored, without other faults. The table counts the placements in which every [fair run](../concepts/glossary.md#fair-run) ends with one lasting leader, at least with probability 1.
 
 Plain Raft treats all processes alike, so it has one placement on each graph. A range includes undecided placements. They exceeded a limit of ${grouped(Math.min(...limits))} to ${grouped(Math.max(...limits))} states, or their logs or epochs grow without end.
 

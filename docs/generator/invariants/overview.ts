@@ -14,13 +14,13 @@ export function writeOverview(algorithms: readonly Subject[]): string {
 
 An *invariant* is true at every moment of every run, in whatever order messages arrive, timers run out and processes crash. These pages explain ${claims} claims about ${algorithms.length} algorithms, most of them invariants: what each promises, why it holds, which lines of the reducer keep it, and what happens without them. They are generated from the claims and the checker's results.
 
-Start with [why Raft is safe](raft.md). [Fencing](fencing.md) goes beyond the election: it says why an old leader cannot overwrite your data. [Agreed voters](voters.md) says why a cluster can change its size. The [museum](museum.md) has real bugs that these claims catch. \`npx interregnum docs ./my-protocol.ts\` writes [the same page for your protocol](../check/documenting.md).
+Start with [why Raft is safe](raft.md). [Fencing](fencing.md) goes beyond the election: it says why an old leader cannot overwrite your data. [Agreed voters](voters.md) says why a cluster can change its size. The [museum](museum.md) has real bugs that these claims catch. \`npx interregnum docs ./my-protocol.ts\` writes [the same page for your protocol](../reference/checker/documenting.md).
 
 ## The main claim of each algorithm
 
 ${listMainClaims(algorithms)}
 
-The last column names single faults. The premises on its page say which may come together, and a proof may have further premises. A claim about two leaders says nothing about whether a leader is elected: the [crisis matrix](../start/matrix.md) shows that.
+The last column names single faults. The premises on its page say which may come together, and a proof may have further premises. A claim about two leaders says nothing about whether a leader is elected: the [crisis matrix](../concepts/matrix.md) shows that.
 
 ${reading}
 `;
@@ -52,7 +52,7 @@ A page begins with the argument as a whole, a picture of which claim rests on wh
 - **If the code were wrong** changes these lines, and tells the run that follows. The run stays within the premises of the claim, so only the change is to blame.
 - **Bugs that it catches** are such changes that real systems have shipped, or that the literature warns of.
 - **Premises** are the faults under which the claim is promised. Under other faults it is checked as well, and may hold or fail.
-- **Where it breaks** tells a counterexample outside the premises. It runs the reducer as it is, unless it says otherwise. Open the run to see its diagram ([the signs](../start/which-algorithm.md#signs-in-the-diagrams)) and the command that prints it.
+- **Where it breaks** tells a counterexample outside the premises. It runs the reducer as it is, unless it says otherwise. Open the run to see its diagram ([the signs](../concepts/which-algorithm.md#signs-in-the-diagrams)) and the command that prints it.
 - The folded part has the formula, the evidence and the checked predicate. A predicate gets a \`world\` with a view of each process: its \`status\`, its \`state\` and its \`leadership\`. A *history variable* adds what happened earlier, such as who has led; no process can read it.
 
 Tests compile each change, and replay each run. They also check those parts of a reason that the folded part lists, in the first states of each scenario and in random runs. No program checks the rest of a reason, the choice of its lines or the words in which a run is told.
@@ -64,7 +64,7 @@ A variant with other parameters has a section at the end, with its results and t
 | evidence | covers | leaves open |
 | --- | --- | --- |
 | explored | every reachable state of the reducer that you import, for the processes and faults of one scenario | more processes, more faults, and states beyond a bound |
-| proved | any number of processes and epochs, for a description of the algorithm in logic | whether the reducer does what the description says: [that is tested](../check/proofs.md), not proved |
+| proved | any number of processes and epochs, for a description of the algorithm in logic | whether the reducer does what the description says: [that is tested](../reference/checker/proofs.md), not proved |
 | property-tested | random runs of larger clusters, each of which counts if its faults are within the premises | every run that was not drawn |
 
 ## What a tick means

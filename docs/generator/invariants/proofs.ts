@@ -24,7 +24,7 @@ function writeProof({ link: { specification }, explored }: Proof): readonly stri
     ({ name, words, formula }) => `**${escapeText(name)}**: ${escapeText(words)} ${writeCode(formulaText(formula))}`,
   );
   return [
-    `**${escapeText(title)}.** A solver shows that these invariants are true at the beginning, and that every action of [the proof](../check/proofs.md) keeps them true. ${escapeText(premises)}`,
+    `**${escapeText(title)}.** A solver shows that these invariants are true at the beginning, and that every action of [the proof](../reference/checker/proofs.md) keeps them true. ${escapeText(premises)}`,
     writeFolded(counted(items.length, "invariant"), writeList(items)),
     `The solver never sees the reducer. A test compares the two from generated states of 1 to 9 processes, and on every transition of ${explored.map(conditionsInWords).join("; of ")}. There, each step of the reducer is an action of the proof, several in a row, or changes nothing in it.`,
     writeBlock("sh", `npx interregnum prove ${name}`),

@@ -21,7 +21,7 @@ const opening = [
   ].join("\n"),
   "The last two rules take a silent process for stopped. **No design can tell a stopped process from a partition.** If the silent processes still run, or come back at that moment, there can be two leaders. The scenarios *override in a partition* and *founding apart* show that.",
   "The model runs the host's own reducer. A request *switches* any process between the old and the new list, at any moment, so it covers rollouts and rollbacks in every order. The process restarts with its file, or stops if that list does not name it. Epochs from the clock are multiples of 10.",
-  "[Change the processes](../elect/processes.md#change-the-processes) shows how to do this · [How to read this page](README.md#how-to-read-a-page)",
+  "[Change the processes](../reference/hosts/processes.md#change-the-processes) shows how to do this · [How to read this page](README.md#how-to-read-a-page)",
 ];
 
 const appendix = [

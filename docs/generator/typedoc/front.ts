@@ -13,10 +13,10 @@ await elector.lead(async ({ epoch, signal }) => {
 const ways = [
   ["#start", "First steps", "Install the package, and check an algorithm."],
   ["explore/index.html", "Explorer", "Break any algorithm, and ask what can still go wrong."],
-  ["start/which-algorithm.md", "Which algorithm?", "Find the one for your system."],
+  ["concepts/which-algorithm.md", "Which algorithm?", "Find the one for your system."],
   ["invariants/README.md", "Invariants", "What each algorithm promises, and where it breaks."],
   ["modules.html", "API", "Each entry of the package, with examples."],
-  ["start/glossary.md", "Glossary", "Split brain, fencing token, quorum: what the words mean."],
+  ["concepts/glossary.md", "Glossary", "Split brain, fencing token, quorum: what the words mean."],
 ] as const;
 
 /** What a reader of the site does not need: a picture of the explorer, and how to build the site. */

@@ -7,7 +7,7 @@ import { linkTo, parts } from "./parts.ts";
 /** Adds the links to at most three guides: first those that call the command most often. */
 export function linkCommandsToGuides(project: ProjectReflection): void {
   const guides = (project.documents ?? [])
-    .filter((page) => /^(start|elect|check|reference)\/[^/]+$/.test(fileOf(page, project)))
+    .filter((page) => /^(guides|production|concepts|reference)\/(?!commands)/.test(fileOf(page, project)))
     .map((page) => ({ page, text: Comment.combineDisplayParts(page.content) }));
   for (const name of Object.keys(commands)) {
     const links = guides

@@ -27,16 +27,17 @@ export function grouped(
   const files = new Set(pages.map(({ file }) => file));
   const isBelow = ({ file }: Page): boolean => findParent(file, files) !== undefined;
   const order = (page: Page): number => names.indexOf(/([^/]+)\.md$/.exec(page.file)![1]!);
+  const compare = (a: Page, b: Page): number => placeOf(a.file)[1] - placeOf(b.file)[1] || order(a) - order(b);
   const withPagesBelow = ({ file, element }: Page): NavigationElement => {
     const below = pages.filter((page) => findParent(page.file, files) === file);
-    const children = below.sort((a, b) => order(a) - order(b)).map((page) => shortened(page.element));
+    const children = below.sort(compare).map((page) => shortened(page.element));
     return children.length === 0 ? shortened(element) : { ...element, children };
   };
-  const top = pages.filter((page) => !isBelow(page)).sort((a, b) => order(a) - order(b));
+  const top = pages.filter((page) => !isBelow(page));
   return groups.map(({ title }, group) => {
     const own = top.filter(({ file }) => placeOf(file)[0] === group);
-    const children = own.sort((a, b) => placeOf(a.file)[1] - placeOf(b.file)[1]).map(withPagesBelow);
-    if (title === "Start") children.unshift({ text: "Overview", path: "index.html" });
+    const children = own.sort(compare).map(withPagesBelow);
+    if (title === "Guides") children.unshift({ text: "Overview", path: "index.html" });
     if (title === "Reference") children.unshift(modulesOf(all.slice(documents.length)));
     return { text: title, children };
   });

@@ -14,7 +14,7 @@ writeFileSync(join(directory, "package.json"), '{ "type": "module" }');
 
 const run = (...args: readonly string[]): Promise<Recording> => recorded(args, { directory, algorithms: registry });
 const read = (file: string): string => readFileSync(join(directory, file), "utf8");
-const guide = snippetsOfPage("docs/check/documenting.md")[0]!.code;
+const guide = snippetsOfPage("docs/reference/checker/documenting.md")[0]!.code;
 
 /** Writes a protocol and its page, and returns the page. */
 async function document(name: string, code: string, ...options: readonly string[]): Promise<string> {

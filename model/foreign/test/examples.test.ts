@@ -18,7 +18,7 @@ function check(directory: string, line: string): Decision & { readonly status: n
 
 describe.skipIf(process.env["INTERREGNUM_RUNTIMES"] !== "all")("The example", () => {
   test("of the guide has its counterexample, and its correction holds", { tags: "gate" }, () => {
-    const page = readFileSync(join(root, "docs/check/other-languages.md"), "utf8");
+    const page = readFileSync(join(root, "docs/reference/checker/other-languages.md"), "utf8");
     const block = (language: string): string => new RegExp(`\`\`\`${language}\n(.*?)\`\`\``, "s").exec(page)![1]!;
     const directory = makeDirectory();
     const line = block("sh").trim().replace("npx interregnum ", "");
@@ -32,7 +32,7 @@ describe.skipIf(process.env["INTERREGNUM_RUNTIMES"] !== "all")("The example", ()
   });
 
   test("of the guide with ticks reports each restart of a timer, and a slip in it is noticed", () => {
-    const page = readFileSync(join(root, "docs/check/other-languages.md"), "utf8");
+    const page = readFileSync(join(root, "docs/reference/checker/other-languages.md"), "utf8");
     const program = [...page.matchAll(/```python\n(.*?)```/gs)][1]![1]!;
     const directory = makeDirectory();
     writeFileSync(join(directory, "election.ts"), /```ts\n(.*?)```/s.exec(page)![1]!);
@@ -57,7 +57,7 @@ describe.skipIf(process.env["INTERREGNUM_RUNTIMES"] !== "all")("The example", ()
   test("for etcd loses a committed entry if its adapter skips a sync", () => {
     const directory = join(root, "model/foreign/examples/etcd");
     execFileSync(join(directory, "build"));
-    const page = readFileSync(join(root, "docs/check/replicated-logs.md"), "utf8");
+    const page = readFileSync(join(root, "docs/reference/checker/replicated-logs.md"), "utf8");
     const line = /npx interregnum (check .*skipsSync.*)/.exec(page)![1]!;
     const [, claim, steps] = /✗ (.*): violated in (\d+) steps/.exec(page)!;
     expect(check(directory, line)).toMatchObject({

@@ -15,7 +15,7 @@ interface Hosted {
 }
 
 /** The first block of the page's program. */
-const source = snippetsOfPage("docs/elect/hosting.md")[0]!.code.split(/^import \{/m)[0]!;
+const source = snippetsOfPage("docs/reference/hosts/own-host.md")[0]!.code.split(/^import \{/m)[0]!;
 const host: (...given: readonly unknown[]) => Hosted = new Function(
   `${transformSync(source, { loader: "ts" }).code}; return host;`,
 )();

@@ -11,7 +11,7 @@ const pass = (ms: number): Promise<unknown> => vi.advanceTimersByTimeAsync(ms);
 
 function run(heading: string, given: object): Promise<StoreElector> {
   const scope = { createStoreElector, createStoreObserver, ...given };
-  const body = `return (async () => { ${readRecipe("may-lead.md", heading)} return elector; })();`;
+  const body = `return (async () => { ${readRecipe("reference/hosts/may-lead.md", heading)} return elector; })();`;
   return compileFunction(body, Object.keys(scope))(...Object.values(scope));
 }
 

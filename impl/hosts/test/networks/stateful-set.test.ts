@@ -12,7 +12,7 @@ import { freePorts } from "../ports.ts";
 
 /** Builds the program of a pod. Its work needs two seconds to stop, and notes its beginning and its end in a file. */
 async function buildPod(outfile: string, ports: readonly number[]): Promise<void> {
-  const page = readFileSync(new URL("../../../../docs/elect/processes.md", import.meta.url), "utf8");
+  const page = readFileSync(new URL("../../../../docs/reference/hosts/processes.md", import.meta.url), "utf8");
   const [, example = ""] = /### In a StatefulSet.*?```js\n(.*?)```/s.exec(page)!;
   const onLoopback = [
     [/`.*:7000`/.exec(example)![0], '"127.0.0.1:" + ports[names.indexOf(name)]'],

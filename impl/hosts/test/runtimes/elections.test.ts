@@ -1,7 +1,7 @@
 // @module-tag long
 /**
  * Runs the built portable host in Node, Bun, Deno and a browser: over MessagePorts, and over WebSockets with the
- * programs of docs/elect/transports.md. Outside the browser, the program must also end by itself.
+ * programs of docs/reference/hosts/transports.md. Outside the browser, the program must also end by itself.
  */
 import { once } from "node:events";
 import { readFileSync } from "node:fs";
@@ -16,7 +16,7 @@ import type { Outcome } from "./elections.ts";
 import { chromium, chromiumOptions, installed, runtimes } from "./runtimes.ts";
 
 const root = fileURLToPath(new URL("../../../..", import.meta.url));
-const page = readFileSync(`${root}/docs/elect/transports.md`, "utf8");
+const page = readFileSync(`${root}/docs/reference/hosts/transports.md`, "utf8");
 const [example = "", relay = ""] = [...page.matchAll(/^```js\n(.*?)^```/gms)].map(([, code]) => code);
 const ws = installed("ws/index.js");
 

@@ -35,7 +35,7 @@ describe.skipIf(!isInstalled && process.env["INTERREGNUM_RUNTIMES"] !== "all")("
     const { tabs, pages } = await openThree(`
       const fetch = async () => new Response(String(elector.id));
       const show = (news) => (globalThis.shown = news);
-      ${readRecipe("tabs.md", "A complete example")}`);
+      ${readRecipe("guides/tabs.md", "A complete example")}`);
     let open = pages;
     while (open.length > 1) {
       const leader = await tabs.leaderAmong(open);
@@ -47,7 +47,7 @@ describe.skipIf(!isInstalled && process.env["INTERREGNUM_RUNTIMES"] !== "all")("
   });
 
   test("The lead follows the visible tab", async () => {
-    const { pages } = await openThree(readRecipe("may-lead.md", "Only visible tabs"));
+    const { pages } = await openThree(readRecipe("reference/hosts/may-lead.md", "Only visible tabs"));
     for (const front of [...pages, ...pages]) {
       await front.bringToFront();
       await eventually(async () => {
@@ -80,7 +80,7 @@ describe.skipIf(!isInstalled && process.env["INTERREGNUM_RUNTIMES"] !== "all")("
       const socketUrl = "ws://127.0.0.1:${server.address().port}";
       const shown = [];
       const show = (text) => shown.push(text);
-      ${readRecipe("with-leader.md", "Tabs that share one WebSocket")}
+      ${readRecipe("reference/hosts/with-leader.md", "Tabs that share one WebSocket")}
       Object.assign(globalThis, { send, shown });`);
     const sent: string[] = [];
     const exchange = async (open: readonly Page[]): Promise<Page> => {

@@ -165,5 +165,5 @@ test.each([
     walks: 0,
   });
   expect(counterexample?.claim).toBe(claim);
-  expect(readFileSync(new URL("../../../../docs/elect/once-claims.md", import.meta.url), "utf8")).toContain(claim);
+  expect(readFileSync(new URL("../../../../docs/invariants/hosts/jobs.md", import.meta.url), "utf8")).toContain(claim);
 });

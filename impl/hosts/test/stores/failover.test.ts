@@ -1,7 +1,7 @@
 // @module-tag long
 /**
  * A database that fails over to a replica without the record. Then there can be two leaders in one epoch.
- * These tests check what docs/elect/store.md promises instead.
+ * These tests check what docs/reference/stores/README.md promises instead.
  */
 import { describe, expect, test } from "vitest";
 import { createStoreElector, type StoreElector } from "../../store/index.ts";

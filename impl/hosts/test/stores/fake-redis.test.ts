@@ -203,7 +203,7 @@ describe.skipIf(redisKinds.some(isPassedOver))("The fake Redis", () => {
       await own.start();
       await vi.waitUntil(() => events.includes("ready"), 60_000);
 
-      const page = readFileSync(new URL("../../../../docs/check/fakes.md", import.meta.url), "utf8");
+      const page = readFileSync(new URL("../../../../docs/reference/testing/fakes.md", import.meta.url), "utf8");
       const [lost, refused, connected] = [...page.matchAll(/^\| the .* \| (.*) \| (.*) \|$/gm)].map((cells) =>
         cells[name === "ioredis" ? 1 : 2]!.replaceAll(/[` ]/g, ""),
       );

@@ -80,7 +80,7 @@ test("processes.md: three processes elect over TLS, and hand over the lead on SI
   const { directory, processes } = await prepareCluster();
   writeFileSync(join(directory, "package.json"), '{ "type": "module" }');
   writeFileSync(join(directory, "devices.js"), "export const pollDevices = () => console.log('polled');");
-  const code = readExample("processes.md").replace(/(?<=const processes = ).*/, `${processes};`);
+  const code = readExample("reference/hosts/processes.md").replace(/(?<=const processes = ).*/, `${processes};`);
   expect(code).toContain(processes);
   const programs = names.map((name) => start(code, { NAME: name, DATA_DIR: name }, directory));
   await waitForText(programs, "polled");
@@ -97,14 +97,14 @@ describe.skipIf(isPassedOver)("Over PostgreSQL", () => {
   beforeAll(async () => {
     server = await startPostgres();
     env = { DATABASE_URL: `postgres://postgres:none@127.0.0.1:${server.port}/postgres` };
-    for (const page of ["store", "once"]) await ask(readBlocks(`elect/${page}.md`, "text")[0]!);
+    for (const page of ["stores/README", "hosts/jobs"]) await ask(readBlocks(`reference/${page}.md`, "text")[0]!);
   });
   afterAll(() => server.close());
 
   test("hosts.md: the service deletes expired rows, answers probes, and ends on SIGTERM", async () => {
     await ask("create table tokens as select now() as expires_at");
     const [port] = await freePorts(1);
-    const program = start(readExample("hosts.md"), { ...env, HOST: "127.0.0.1", PORT: `${port}` });
+    const program = start(readExample("reference/hosts/README.md"), { ...env, HOST: "127.0.0.1", PORT: `${port}` });
     await waitUntilEmpty("tokens");
     await until("it is ready", async () => (await fetch(`http://127.0.0.1:${port}/ready`)).ok);
     expect(await (await fetch(`http://127.0.0.1:${port}/metrics`)).text()).toContain("interregnum_leads{");
@@ -115,7 +115,7 @@ describe.skipIf(isPassedOver)("Over PostgreSQL", () => {
     const order = (): Promise<unknown> => ask("insert into orders (cents) select 1 from generate_series(1, 500)");
     await ask("update revenue set cents = 0");
     await order();
-    await replaceLeader([1, 2].map(() => start(readExample("store.md"), env)));
+    await replaceLeader([1, 2].map(() => start(readExample("reference/stores/README.md"), env)));
     await order();
     await waitUntilEmpty("orders");
     expect(await ask("select cents from revenue")).toBe(1_000);
@@ -123,7 +123,9 @@ describe.skipIf(isPassedOver)("Over PostgreSQL", () => {
 
   /** Starts the program of once.md at a time, with a table and a job of this name. */
   const startJob = (name: string, time: string, change: (code: string) => string = String): Program => {
-    const code = readExample("once.md").replace("update accounts", `update ${name}`).replaceAll('"fees"', `"${name}"`);
+    const code = readExample("reference/hosts/jobs.md")
+      .replace("update accounts", `update ${name}`)
+      .replaceAll('"fees"', `"${name}"`);
     return start(setClock(time) + change(code), env);
   };
   const runUntil = async (text: string, program: Program): Promise<void> => stop(await waitForText([program], text));
@@ -161,9 +163,11 @@ await pool.query(charge, [at]);`;
   test("The short examples have the promised results, and no option that is ignored", async () => {
     const { directory, processes } = await prepareCluster();
     const examples = [
-      ...["hosts", "store", "processes", "once"].flatMap((page) => readBlocks(`elect/${page}.md`, "js").slice(1)),
-      ...readBlocks("elect/run-once.md", "js"),
-      ...readBlocks("start/troubleshooting.md", "js"),
+      ...["hosts/README", "stores/README", "hosts/processes", "hosts/jobs"].flatMap((page) =>
+        readBlocks(`reference/${page}.md`, "js").slice(1),
+      ),
+      ...readBlocks("reference/hosts/run-once.md", "js"),
+      ...readBlocks("production/troubleshooting.md", "js"),
       // `stateful-set.test.ts` runs the example that needs the names of pods.
     ].filter((code) => !code.includes("REPLICAS"));
     expect(examples.length).toBeGreaterThan(20);

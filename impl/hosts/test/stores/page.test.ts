@@ -34,10 +34,11 @@ interface Counter {
 const isPassedOver =
   process.env["INTERREGNUM_RUNTIMES"] !== "all" &&
   storeKinds.some(({ name, missing }) => missing !== null && !name.includes("node:sqlite"));
-const pages = readdirSync(new URL("../../../../docs/elect/store", import.meta.url)).map((file) => `store/${file}`);
-const snippets = ["locks.md", "once.md", "spread.md", "protect-your-data.md", ...pages]
-  .map((page) => `docs/elect/${page}`)
-  .flatMap(snippetsOfPage);
+const pages = readdirSync(new URL("../../../../docs/reference/stores", import.meta.url))
+  .filter((file) => file !== "README.md")
+  .map((file) => `docs/reference/stores/${file}`);
+const others = ["locks", "jobs", "spread"].map((page) => `docs/reference/hosts/${page}.md`);
+const snippets = [...others, ...pages].flatMap(snippetsOfPage);
 const programs = written(snippets, "generated", clientsFolder);
 // NestJS needs these decorators.
 writeFileSync(
@@ -46,7 +47,9 @@ writeFileSync(
 );
 
 /** The programs in which a leader adds 1 to a total. */
-const recipes = snippets.filter(({ where, code }) => where.startsWith("docs/elect/store/") && code.includes(".lead("));
+const recipes = snippets.filter(
+  ({ where, code }) => where.startsWith("docs/reference/stores/") && code.includes(".lead("),
+);
 
 /** Those with a read-only pool, changed to an ordinary one. */
 const overOrdinaryPools = recipes
@@ -58,7 +61,7 @@ const overOrdinaryPools = recipes
 
 /** Generates the client of Prisma from the schema on its page. With these variables, Prisma asks no server. */
 async function generatePrismaClient(): Promise<void> {
-  const page = readFileSync(new URL("../../../../docs/elect/store/orms.md", import.meta.url), "utf8");
+  const page = readFileSync(new URL("../../../../docs/reference/stores/orms.md", import.meta.url), "utf8");
   const schema = join(clientsFolder, "generated/schema.prisma");
   writeFileSync(schema, /```text\n(.*?)```/s.exec(page)![1]!);
   const command = [join(clientsFolder, "node_modules/prisma/build/index.js"), "generate", "--schema", schema];
@@ -153,7 +156,7 @@ describe.skipIf(isPassedOver)("the programs of the pages on stores and locks", (
   describe("as two leaders, of which the old one is held back at each statement", () => {
     test("each page of a store has such a program", () => {
       const pagesWithRecipe = new Set(recipes.map(({ where }) => where.split(":")[0]));
-      expect([...pagesWithRecipe]).toEqual(pages.map((page) => `docs/elect/${page}`));
+      expect([...pagesWithRecipe]).toEqual(pages);
     });
 
     test.each([...recipes, ...overOrdinaryPools].map((recipe) => [recipe.where, recipe] as const))(

@@ -10,7 +10,7 @@ import { askPostgres } from "./servers/kinds/postgres.ts";
 import { clientsFolder, missingPostgres } from "./servers/kinds.ts";
 import { startPostgres } from "./servers/servers.ts";
 
-const page = readFileSync(new URL("../../../../docs/elect/spread.md", import.meta.url), "utf8");
+const page = readFileSync(new URL("../../../../docs/reference/hosts/spread.md", import.meta.url), "utf8");
 const findBlock = (language: string): string => page.split(`\`\`\`${language}\n`)[1]!.split("```")[0]!;
 const isPassedOver = missingPostgres !== null && process.env["INTERREGNUM_RUNTIMES"] !== "all";
 

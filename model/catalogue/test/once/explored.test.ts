@@ -13,7 +13,7 @@ import type { Setting } from "./surroundings.ts";
 
 const read = (file: string): string => readFileSync(join(import.meta.dirname, "..", "..", "..", "..", file), "utf8");
 const file = "impl/hosts/store/once/once.ts";
-const page = read("docs/elect/once-claims.md");
+const page = read("docs/invariants/hosts/jobs.md");
 const scenario: Scenario = { ...calmScenario, nodes: 1, timing: "asynchronous" };
 
 const settings = {

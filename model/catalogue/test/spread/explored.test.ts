@@ -14,7 +14,7 @@ import { createSpreadModel } from "./claims.ts";
 import { createSeatModel } from "./seat.ts";
 import type { Setting } from "./surroundings.ts";
 
-const page = readFileSync(join(import.meta.dirname, "../../../../docs/elect/spread-claims.md"), "utf8");
+const page = readFileSync(join(import.meta.dirname, "../../../../docs/invariants/hosts/spread.md"), "utf8");
 const reducers = { ...round, ...share, ...seat };
 
 const settings = {

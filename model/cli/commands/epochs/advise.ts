@@ -42,7 +42,7 @@ function describeProposal(proposal: Proposal, width: number): readonly string[] 
   const { growing, code, hasPeriod, hasSaturation, failsAtRestart } = proposal;
   const opening = `These values keep growing: ${listed(growing)}.`;
   if (code === undefined) {
-    const text = `${opening} If they are epochs, a declaration of “epochs” may decide claims about infinite runs. The checker found none that passes its tests. See “Relative epochs” in the manual: docs/check/large-models.md.`;
+    const text = `${opening} If they are epochs, a declaration of “epochs” may decide claims about infinite runs. The checker found none that passes its tests. See “Relative epochs” in the manual: docs/reference/checker/large-models.md.`;
     return wrapped(text, width);
   }
   const remedy = `${opening} Claims about infinite runs may be decided if you paste this into your model, beside “protocol”, and give no --bound on epochs:`;

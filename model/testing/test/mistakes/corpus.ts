@@ -1,4 +1,4 @@
-/** The mistakes of `docs/check/common-mistakes.md`, each with the row of the table that shows it. */
+/** The mistakes of `docs/reference/testing/common-mistakes.md`, each with the row of the table that shows it. */
 import type { Election, Fault } from "../../index.ts";
 import { overAdvisoryLock } from "./advisory.ts";
 import type { LoopMistake, Style } from "./campaign.ts";

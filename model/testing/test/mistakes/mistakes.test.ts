@@ -93,7 +93,7 @@ async function writeTable(family: Family): Promise<string> {
 }
 
 test("The guide shows rows of the default search for a release by GET, then DEL", async () => {
-  const guide = readFileSync(new URL("../../../../docs/check/testing-async.md", import.meta.url), "utf8");
+  const guide = readFileSync(new URL("../../../../docs/reference/testing/README.md", import.meta.url), "utf8");
   const shown = /```text\n( +fault [^`]+)\n```/.exec(guide)![1]!.split("\n");
   const { text } = await explore(
     corpus.find(({ title }) => title === "Redis")!,
@@ -105,7 +105,7 @@ test("The guide shows rows of the default search for a release by GET, then DEL"
 });
 
 test("The page has these results", async () => {
-  const path = "../../../../docs/check/common-mistakes.md";
+  const path = "../../../../docs/reference/testing/common-mistakes.md";
   let page = readFileSync(new URL(path, import.meta.url), "utf8");
   for (const family of corpus) {
     const upToTable = new RegExp(`(## ${family.title}\\n[^]*?\\n)(\\|.*\\n)+`);

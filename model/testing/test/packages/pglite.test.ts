@@ -12,7 +12,7 @@ const require = createRequire(import.meta.url);
 
 /** Runs the program of the manual with a change. */
 async function runExample(change: (code: string) => string): Promise<void> {
-  const page = readFileSync(new URL("../../../../docs/check/fakes.md", import.meta.url), "utf8");
+  const page = readFileSync(new URL("../../../../docs/reference/testing/fakes.md", import.meta.url), "utf8");
   const code = /```js\n(import \{ PGlite.+?)```/s.exec(page)![1]!.replace(/^import .*/gm, "");
   const run = new Function("PGlite", "checkElection", `return (async () => {${change(code)}})()`);
   await run(require("@electric-sql/pglite").PGlite, checkElection);

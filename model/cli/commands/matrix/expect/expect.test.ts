@@ -134,7 +134,7 @@ test.for([
 });
 
 test("the table in the manual opens, and any damage to it is read or refused", { tags: "random" }, () => {
-  const page = readFileSync(new URL("../../../../../docs/check/ci.md", import.meta.url), "utf8");
+  const page = readFileSync(new URL("../../../../../docs/reference/checker/ci.md", import.meta.url), "utf8");
   const sample = /```json\n(.*?)```/s.exec(page)![1]!;
   const call = { subject: "./mine.ts", options: [["crisis", "leader-crash"]] } as const;
   const open = (text: string): unknown => {

@@ -1,4 +1,4 @@
-/** The file of an expected table. `docs/check/ci.md` describes its format. */
+/** The file of an expected table. `docs/reference/checker/ci.md` describes its format. */
 import { accessSync, constants, realpathSync, statSync } from "node:fs";
 import { dirname } from "node:path";
 import * as v from "valibot";
