@@ -19,8 +19,10 @@ async function expectPinned(args: readonly string[], faults: number): Promise<re
     const marks = [0, 1].flatMap((side) => cells.map((cell) => cell[side])).join(" ");
     expect(line.slice(21).replaceAll(/ +/g, " ")).toBe(marks.replaceAll(" proved", "").replaceAll("recovers", "✓"));
   }
-  expect(lines[3 + faults]).toMatch(/^A minority elects\? +yes +yes +no ≤ +no ≤$/);
-  const legend = lines.slice(4 + faults).join(" ");
+  expect(lines[0]).toContain("start together");
+  expect(lines[3 + faults]).toMatch(/^no fault, late start fenced( +\(one\)){3}( +✓){4}$/);
+  expect(lines[4 + faults]).toMatch(/^A minority elects\? +yes +yes +no ≤ +no ≤$/);
+  const legend = lines.slice(5 + faults).join(" ");
   const shown = new Set(table.flatMap((line) => line.slice(21).match(/\w+|[≤(✓]/g) ?? []));
   expect([...shown].filter((word) => word !== "one" && !legend.includes(word === "(" ? "( ):" : `${word}:`))).toEqual(
     [],

@@ -5,6 +5,7 @@ import { rows } from "../../../catalogue/index.ts";
 import { findProvedClaim } from "../../../catalogue/proved.ts";
 import { type CellResult, foundIn, safetyOf } from "../../../matrix/cell-result.ts";
 import { electsInMinority } from "../../../matrix/minority.ts";
+import { markStaggeredStart } from "../../../matrix/staggered.ts";
 import { rateMark } from "../../../matrix/words.ts";
 import { padded, wrapped } from "../../../output/text/layout.ts";
 import { listed } from "../../../output/text/words.ts";
@@ -86,7 +87,7 @@ export async function shortMatrix(
     padded(`${" ".repeat(labelWidth)}Safety: how many lead at once?`, half) +
     (isWide ? "" : "Liveness: does it recover?");
   tell([
-    ...wrapped(`A token ring, Bully, Raft and Paxos, with ${nodes ?? 3} processes and one fault at a time:`, width),
+    ...wrapped(`A token ring, Bully, Raft and Paxos. ${nodes ?? 3} processes start together, with one fault:`, width),
     paint("bold", questions.trimEnd()),
     paint("bold", joinCells("", isWide ? [names] : [names, names])),
   ]);
@@ -96,14 +97,15 @@ export async function shortMatrix(
     for (; printed < lines.length; printed++) {
       const line = lines[printed]!.flatMap(({ id }) => all.find(({ entry }) => entry.id === id) ?? []);
       if (line.length < shown.length) return;
-      tell([lineOf(line, paint)]);
+      const crisis = faults[printed]!;
+      tell([lineOf(labels[crisis] ?? crisis, line.map(marksOf), paint)]);
     }
   };
   const entries = lines.flat();
   const question = { safety: true, recovery: true, isBrief: true, isTimed: false, ...(nodes && { nodes }) };
   const all = foundIn(await gathered({ ...question, entries, onFound }, terminal));
   if (printed < lines.length) tell([`Interrupted after ${printed} of ${lines.length} faults.`]);
-  else if (!isWide) tell(describeMinorities(width));
+  else if (!isWide) tell([describeStaggeredStart(paint), ...describeMinorities(width)]);
   const notes = [
     ...safetyLegend,
     ...(isWide ? [] : [recoveryLegend]),
@@ -112,8 +114,15 @@ export async function shortMatrix(
     ...describeProved(all),
   ];
   const wrap = (texts: readonly string[]): readonly string[] => texts.flatMap((text) => wrapped(text, width));
-  tell(["", ...wrap(notes), "", ...wrap(isWide ? [suggestCheck(nodes)] : ending)]);
+  const steps = wrap(isWide ? [suggestCheck(nodes)] : ending);
+  tell(["", ...wrap(notes), ...steps.map((line) => paint("bold", line))]);
   return { all, count: entries.length };
+}
+
+/** The line for processes that do not start together, and meet no fault. */
+function describeStaggeredStart(paint: Paint): string {
+  const marks = shown.map(({ row }) => markStaggeredStart(row));
+  return lineOf("no fault, late start", marks, paint);
 }
 
 /** The line on whether a process that is cut off can be elected, and what follows from it. */
@@ -145,14 +154,12 @@ function describeProved(all: readonly CellResult[]): readonly string[] {
 }
 
 /** A line of the matrix. The legend says what is proved, and a sign stands for *recovers*: there is no room for more. */
-function lineOf(line: readonly CellResult[], paint: Paint): string {
-  const marks = line.map(marksOf);
+function lineOf(label: string, marks: readonly (readonly [string, string])[], paint: Paint): string {
   const left = marks.map(([mark]) => paintMark(mark, paint));
   const right = marks.map(([, mark]) =>
     rateMark(mark) === "good" ? paint("green", mark.replace("recovers", "✓")) : paintMark(mark, paint),
   );
-  const crisis = line[0]!.entry.crisis!;
-  return joinCells(labels[crisis] ?? crisis, line[0]!.recovery === undefined ? [left] : [left, right]);
+  return joinCells(label, right.every((mark) => mark === "") ? [left] : [left, right]);
 }
 
 function joinCells(label: string, halves: readonly (readonly string[])[]): string {

@@ -1,0 +1,37 @@
+/** The answers if nothing fails, but the processes start one by one. In all cells of the matrix they start together. */
+import { changed, type Entry } from "../catalogue/entry.ts";
+import { optionsOf } from "../catalogue/explore-entry.ts";
+import { catalogue } from "../catalogue/index.ts";
+import { leadersClaims } from "../catalogue/leaders.ts";
+import { isOnePromisedIn, isPromisedIn } from "../catalogue/promised.ts";
+import { findProvedClaim } from "../catalogue/proved.ts";
+import { modelOf } from "../catalogue/recoveries.ts";
+import { explore } from "../checker/index.ts";
+import { decideRecovery, decideSafety } from "./cell.ts";
+import { markRecovery, markSafety, withoutProof } from "./words.ts";
+
+/** The calm entry of a row of the matrix, with a staggered start. */
+export function findStaggeredEntry(row: string): Entry {
+  const { symmetry: _, ...calm } = catalogue.find((entry) => entry.row === row && entry.crisis === "calm")!;
+  return { ...calm, scenario: { ...calm.scenario, start: "staggered" } };
+}
+
+/** Explores a staggered start, and returns both answers as tables show them. */
+export function markStaggeredStart(row: string): readonly [safety: string, recovery: string] {
+  const entry = findStaggeredEntry(row);
+  const model = changed(entry.model, { claims: [...leadersClaims(), ...modelOf(entry).claims] });
+  const { verdicts } = explore(model, entry.scenario, { ...optionsOf(entry), traces: false });
+  // Nothing here tries whether a bound leaves enough room, so what holds only within bounds counts as undecided.
+  const isUnearned = true;
+  const safety = decideSafety({
+    crisis: "calm",
+    safety: verdicts,
+    isUnearned,
+    proved: findProvedClaim(entry),
+    isPromised: isPromisedIn(entry),
+    isOnePromised: isOnePromisedIn(entry),
+  });
+  const hasEpochs = model.epochs !== undefined;
+  const recovery = decideRecovery({ recovery: verdicts, others: verdicts, isUnearned, hasEpochs });
+  return [withoutProof(markSafety(safety)), markRecovery(recovery)];
+}
