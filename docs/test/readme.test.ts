@@ -10,7 +10,7 @@ import { withPart } from "../generator/parts.ts";
 const read = (file: string): string => readFileSync(new URL(file, import.meta.url), "utf8");
 const readme = read("../../README.md");
 
-test("The table has the pinned answers of the matrix", async () => {
+test("The table has the pinned answers of the matrix", { tags: ["long", "gate"] }, async () => {
   await expect(withPart(readme, "answers", makeReadmeTable())).toMatchFileSnapshot("../../README.md");
 });
 
@@ -18,6 +18,14 @@ test("The comparison with Spin is the one that the bench recorded", () => {
   const [raft, bully] = readRecord().spin.map(({ spinSeconds, commandSeconds }) => round(spinSeconds / commandSeconds));
   expect(readme).toContain(`is ${raft} and ${bully} times as fast as Spin`);
   expect(readme).toContain(readRecord().spin[0]!.processor);
+});
+
+test("The invariant, its line, the change and the story are those of Raft's page", () => {
+  const page = read("../invariants/raft.md");
+  const section = /^## Read why it holds$(.*?)^## /ms.exec(readme)![1]!;
+  const quoted = [...section.matchAll(/^(?:> |(?=[-+] ))(.+)$/gm)].map(([, line]) => line!);
+  expect(quoted).toHaveLength(4);
+  for (const line of quoted) expect(page).toContain(line);
 });
 
 test("It gives the number of algorithms", () => {

@@ -11,7 +11,7 @@ await elector.lead(async ({ epoch, signal }) => {
 
 /** Where the front page leads to: an address or the file of a page, with a line about it. Six fill rows of 1, 2 or 3. */
 const ways = [
-  ["#start", "First steps", "Install the package, and check an algorithm."],
+  ["guides/keep-a-leader.md", "Keep a leader", "Paste a program, and watch a failover."],
   ["explore/index.html", "Explorer", "Break any algorithm, and ask what can still go wrong."],
   ["concepts/which-algorithm.md", "Which algorithm?", "Find the one for your system."],
   ["invariants/README.md", "Invariants", "What each algorithm promises, and where it breaks."],

@@ -7,7 +7,7 @@ import { createRequire } from "node:module";
 import type { AddressInfo } from "node:net";
 import type { Page } from "playwright-core";
 import { describe, expect, onTestFinished, test, vi } from "vitest";
-import { readRecipe } from "../recipe.ts";
+import { readBlocks, readRecipe } from "../recipe.ts";
 import { chromium } from "./runtimes.ts";
 import { bundled, Tabs } from "./tabs.ts";
 
@@ -20,7 +20,9 @@ const eventually = (check: () => unknown): Promise<unknown> => vi.waitFor(check,
 
 async function openThree(program: string): Promise<{ readonly tabs: Tabs; readonly pages: readonly Page[] }> {
   const script = await bundled(`${program}\nglobalThis.elector = elector;`);
-  const site = createServer((_, response) => response.end(`<!doctype html><script>${script}</script>`));
+  const site = createServer(({ url }, response) =>
+    response.end(url === "/news.txt" ? "All is well.\n" : `<!doctype html><body><script>${script}</script>`),
+  );
   await once(site.listen(0, "127.0.0.1"), "listening");
   onTestFinished(() => void site.close());
   const tabs = await Tabs.open();
@@ -32,15 +34,18 @@ async function openThree(program: string): Promise<{ readonly tabs: Tabs; readon
 
 describe.skipIf(!isInstalled && process.env["INTERREGNUM_RUNTIMES"] !== "all")("The recipes for tabs", () => {
   test("One tab fetches the news for all, and another goes on when it has closed", async () => {
-    const { tabs, pages } = await openThree(`
-      const fetch = async () => new Response(String(elector.id));
-      const show = (news) => (globalThis.shown = news);
-      ${readRecipe("guides/tabs.md", "A complete example")}`);
+    const { tabs, pages } = await openThree(readRecipe("guides/tabs.md", "The program"));
+    const [inLeader, inFollower, inSuccessor] = readBlocks("guides/tabs.md", "text");
+    expect(inSuccessor).toBe(inLeader);
     let open = pages;
     while (open.length > 1) {
       const leader = await tabs.leaderAmong(open);
-      const news = await leader.evaluate("String(elector.id)");
-      for (const page of open) await eventually(async () => expect(await page.evaluate("globalThis.shown")).toBe(news));
+      for (const page of open) {
+        await eventually(async () =>
+          expect(await page.textContent("body")).toBe(page === leader ? inLeader : inFollower),
+        );
+        await page.evaluate("document.body.textContent = ''");
+      }
       await leader.close();
       open = open.filter((page) => page !== leader);
     }

@@ -1,223 +1,185 @@
 // @module-tag long
-/** The JavaScript of the main guides, from the text of their pages, as real processes on this machine. */
-import { type ChildProcess, spawn } from "node:child_process";
-import { once } from "node:events";
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { createRequire } from "node:module";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
-import { pathToFileURL } from "node:url";
-import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
-import { asserting, atHome } from "../../../../docs/test/snippets.ts";
+/** Follows the guides as a reader does: saves the program, runs the commands, and tries the fault. */
+import { setTimeout as sleep } from "node:timers/promises";
+import { describe, expect, test } from "vitest";
 import { recorded } from "../../../../model/cli/test/fixtures/recorder.ts";
+import { patched } from "../../../../model/museum/patch.ts";
 import { freePorts } from "../ports.ts";
-import { readRecipe } from "../recipe.ts";
-import { until } from "./election.ts";
-import { askPostgres } from "./servers/kinds/postgres.ts";
-import { clientsFolder, missingPostgres } from "./servers/kinds.ts";
-import { type Server, startPostgres } from "./servers/servers.ts";
+import { readBlocks, readRecipe } from "../recipe.ts";
+import { isPassedOver, openPostgresProject, type PostgresProject } from "./recipes/postgres-project.ts";
+import { type Program, Project, stop, waitForOutput, waitForText } from "./recipes/project.ts";
 
-const isPassedOver = missingPostgres !== null && process.env["INTERREGNUM_RUNTIMES"] !== "all";
-const tsx = pathToFileURL(createRequire(import.meta.url).resolve("tsx")).href;
-const names = ["web-0", "web-1", "web-2"];
-const readExample = (page: string): string => readRecipe(page, "A complete example");
-
-/** Code that stops the time of day at this moment. */
-function setClock(time: string): string {
-  return `(await import("node:test")).mock.timers.enable({ apis: ["Date"], now: ${Date.parse(time)} });\n`;
+interface Guide {
+  readonly code: string;
+  /** The name under which the reader saves the code. */
+  readonly file: string;
+  readonly commands: readonly string[];
+  readonly outputs: readonly string[];
 }
 
-function readBlocks(page: string, language: string): readonly string[] {
-  const text = readFileSync(new URL(`../../../../docs/${page}`, import.meta.url), "utf8");
-  const [, ...blocks] = text.split(`\`\`\`${language}\n`);
-  return blocks.map((block) => block.split("```")[0]!);
+function readGuide(name: string): Guide {
+  const page = `guides/${name}.md`;
+  const commands = readBlocks(page, "sh");
+  const file = /\w+\.mjs/.exec(commands.join(""))![0];
+  return { code: readRecipe(page, "The program"), file, commands, outputs: readBlocks(page, "text") };
 }
 
-interface Program {
-  readonly child: ChildProcess;
-  readonly ended: Promise<unknown>;
-  printed: string;
+/** Saves the program, and creates its tables. */
+async function prepare({ file, code, commands }: Guide): Promise<PostgresProject> {
+  const opened = await openPostgresProject();
+  opened.project.save(file, code);
+  await opened.project.run(commands[0]!);
+  return opened;
 }
 
-function start(code: string, env: NodeJS.ProcessEnv, cwd = clientsFolder): Program {
-  const command = ["--import", tsx, "--input-type=module", "--eval", atHome(code, cwd)];
-  const child = spawn(process.execPath, command, { cwd, env });
-  const program = { child, ended: once(child, "close"), printed: "" };
-  for (const stream of [child.stdout, child.stderr]) stream.on("data", (text) => (program.printed += text));
-  onTestFinished(() => void child.kill("SIGKILL"));
-  return program;
-}
+test("Import a reducer: the output is exactly that of the page", { tags: "gate" }, async () => {
+  const { file, code, commands, outputs } = readGuide("import-a-reducer");
+  const project = new Project();
+  project.save(file, code);
+  expect(await project.run(commands[0]!)).toBe(outputs[0]);
+  project.save(file, code + readRecipe("guides/import-a-reducer.md", "Try a fault"));
+  expect(await project.run(commands[0]!)).toBe(outputs.join(""));
+});
 
-async function waitForText(programs: readonly Program[], text: string): Promise<Program> {
-  const find = (): Program | undefined => programs.find(({ printed }) => printed.includes(text));
-  await until(() => `one prints "${text}": ${programs.map(({ printed }) => printed).join("\n")}`, find);
-  return find()!;
-}
+test.each(["TCP", "TLS"])("Elect without a database: a paused or stopped leader is replaced, over %s", async (kind) => {
+  const { file, code, commands, outputs } = readGuide("without-a-database");
+  const project = new Project();
+  const changes = (await freePorts(3)).map((port, index): [string, string] => [`:710${index}"`, `:${port}"`]);
+  if (kind === "TLS") {
+    expect((await recorded(["certificates", `${project.folder}/tls`, "web-0", "web-1", "web-2"])).status).toBe(0);
+    const withCredentials = readRecipe("reference/hosts/processes.md", "Between machines");
+    changes.push(["const elector = await createElector(options);", withCredentials]);
+  }
+  project.save(file, patched(code, changes, file));
+  const programs = commands[0]!
+    .trim()
+    .split("\n")
+    .map((command) => project.start(command));
+  const allBut = (one: Program): readonly Program[] => programs.filter((program) => program !== one);
+  const first = await waitForOutput(programs, outputs[0]!);
+  for (const follower of allBut(first)) await waitForOutput([follower], outputs[1]!);
 
-async function stop(program: Program): Promise<void> {
-  program.child.kill("SIGTERM");
-  expect(await program.ended, program.printed).toEqual([0, null]);
-}
+  first.child.kill("SIGSTOP");
+  const second = await waitForOutput(allBut(first), outputs[2]!);
+  first.child.kill("SIGCONT");
+  await waitForOutput([first], outputs[3]!);
 
-/** Stops the leader, which must end by itself, and waits for its successor. */
-async function replaceLeader(programs: readonly Program[]): Promise<void> {
-  const leader = await waitForText(programs, "leading in epoch");
-  await stop(leader);
-  const others = programs.filter((program) => program !== leader);
-  await waitForText(others, "leading in epoch");
-}
-
-/** A directory with certificates, and the source of `processes` with addresses of this machine. */
-async function prepareCluster(): Promise<{ readonly directory: string; readonly processes: string }> {
-  const directory = mkdtempSync(join(tmpdir(), "guides-"));
-  onTestFinished(() => rmSync(directory, { recursive: true, force: true, maxRetries: 5 }));
-  expect((await recorded(["certificates", join(directory, "tls"), ...names])).status).toBe(0);
-  const addresses = (await freePorts(3)).map((port, index) => [names[index], `127.0.0.1:${port}`]);
-  return { directory, processes: JSON.stringify(Object.fromEntries(addresses)) };
-}
-
-test("processes.md: three processes elect over TLS, and hand over the lead on SIGTERM", async () => {
-  const { directory, processes } = await prepareCluster();
-  writeFileSync(join(directory, "package.json"), '{ "type": "module" }');
-  writeFileSync(join(directory, "devices.js"), "export const pollDevices = () => console.log('polled');");
-  const code = readExample("reference/hosts/processes.md").replace(/(?<=const processes = ).*/, `${processes};`);
-  expect(code).toContain(processes);
-  const programs = names.map((name) => start(code, { NAME: name, DATA_DIR: name }, directory));
-  await waitForText(programs, "polled");
-  await replaceLeader(programs);
+  for (const program of programs) program.printed = "";
+  await stop(second);
+  await waitForOutput(allBut(second), outputs[0]!);
 });
 
 describe.skipIf(isPassedOver)("Over PostgreSQL", () => {
-  let server: Server;
-  let env: NodeJS.ProcessEnv;
-  const ask = (statement: string): Promise<unknown> => askPostgres(server.port, statement);
-  const waitUntilEmpty = (table: string): Promise<void> =>
-    until(`${table} is empty`, async () => (await ask(`select count(*) from ${table}`)) === "0");
+  test("Keep a leader: the fence refuses the paused leader, and each batch is written once", {
+    tags: "gate",
+  }, async () => {
+    const guide = readGuide("keep-a-leader");
+    const { commands, outputs } = guide;
+    const { project, ask } = await prepare(guide);
+    const programs = [1, 2].map(() => project.start(commands[1]!));
+    const first = await waitForOutput(programs, outputs[0]!);
+    const second = programs.find((program) => program !== first)!;
 
-  beforeAll(async () => {
-    server = await startPostgres();
-    env = { DATABASE_URL: `postgres://postgres:none@127.0.0.1:${server.port}/postgres` };
-    for (const page of ["stores/README", "hosts/jobs"]) await ask(readBlocks(`reference/${page}.md`, "text")[0]!);
-  });
-  afterAll(() => server.close());
+    await sleep(200);
+    first.child.kill("SIGSTOP");
+    await waitForOutput([second], outputs[1]!);
+    first.child.kill("SIGCONT");
+    await waitForOutput([first], outputs[2]!);
 
-  test("hosts.md: the service deletes expired rows, answers probes, and ends on SIGTERM", async () => {
-    await ask("create table tokens as select now() as expires_at");
-    const [port] = await freePorts(1);
-    const program = start(readExample("reference/hosts/README.md"), { ...env, HOST: "127.0.0.1", PORT: `${port}` });
-    await waitUntilEmpty("tokens");
-    await until("it is ready", async () => (await fetch(`http://127.0.0.1:${port}/ready`)).ok);
-    expect(await (await fetch(`http://127.0.0.1:${port}/metrics`)).text()).toContain("interregnum_leads{");
-    await stop(program);
-  });
-
-  test("store.md: each order is counted once, before and after a handover", async () => {
-    const order = (): Promise<unknown> => ask("insert into orders (cents) select 1 from generate_series(1, 500)");
-    await ask("update revenue set cents = 0");
-    await order();
-    await replaceLeader([1, 2].map(() => start(readExample("reference/stores/README.md"), env)));
-    await order();
-    await waitUntilEmpty("orders");
-    expect(await ask("select cents from revenue")).toBe(1_000);
+    first.printed = "";
+    await stop(second, "SIGINT");
+    await stop(await waitForOutput([first], outputs[0]!));
+    expect(await ask("select count(*) = count(distinct batch) and count(*) = max(batch) from batches")).toBe(true);
   });
 
-  /** Starts the program of once.md at a time, with a table and a job of this name. */
-  const startJob = (name: string, time: string, change: (code: string) => string = String): Program => {
-    const code = readExample("reference/hosts/jobs.md")
-      .replace("update accounts", `update ${name}`)
-      .replaceAll('"fees"', `"${name}"`);
-    return start(setClock(time) + change(code), env);
-  };
+  test("Share partitions: the partitions of a paused process move, and their orders are counted", async () => {
+    const guide = readGuide("share-partitions");
+    const { commands, outputs } = guide;
+    const { project, ask } = await prepare(guide);
+    const first = await waitForText([project.start(commands[1]!)], "took partition 3");
+    const second = project.start(commands[1]!);
+    await waitForOutput([first], outputs[0]!);
+    await waitForOutput([second], "took partition 2\ntook partition 3");
+
+    await sleep(200);
+    second.child.kill("SIGSTOP");
+    await project.run(commands[2]!);
+    await stop(await waitForOutput([first], outputs[1]!), "SIGINT");
+    expect(await ask("select array_agg(cents) from revenue")).toEqual([250, 250, 250, 250]);
+  });
+});
+
+describe.skipIf(isPassedOver)("Run a cron job", () => {
+  const guide = readGuide("cron-job");
+
+  test("The slots of an outage are caught up, and each slot runs once", async () => {
+    const { commands, outputs } = guide;
+    const { project, ask } = await prepare(guide);
+    const programs = [1, 2].map(() => project.start(commands[1]!));
+    await waitForOutput(programs, outputs[0]!);
+    for (const program of programs) await stop(program, "SIGINT");
+    await sleep(15_000);
+    const restarted = project.start(commands[1]!);
+    await stop(await waitForOutput([restarted], outputs[1]!));
+
+    const runs = [...programs, restarted].flatMap(({ printed }) => printed.match(/^charged/gm) ?? []).length;
+    expect(await ask("select extract(epoch from max(slot) - min(slot))::int / 5 + 1 from charged_slots")).toBe(runs);
+    expect(await ask("select cents from accounts")).toBe(100 - 10 * runs);
+  });
+
+  let started = 0;
+
+  /** Starts the nightly job with a time of day that stands still. */
+  function startAt(project: Project, time: string, code: string = guide.code): Program {
+    started += 1;
+    const clock = `(await import("node:test")).mock.timers.enable({ apis: ["Date"], now: ${Date.parse(time)} });`;
+    project.save(`${started}.mjs`, `${clock}\n${code}`);
+    return project.start(`node ${started}.mjs`);
+  }
   const runUntil = async (text: string, program: Program): Promise<void> => stop(await waitForText([program], text));
 
-  test("once.md: two processes catch up three nights, and charge each once", async () => {
-    await ask("create table accounts as select 100 as cents");
-    await runUntil("charged 2025-01-01", startJob("accounts", "2025-01-01T02:00Z"));
-    const programs = [1, 2].map(() => startJob("accounts", "2025-01-04T12:00Z"));
+  test("Two processes catch up three nights, and charge each once", async () => {
+    const { project, ask } = await prepare(guide);
+    await runUntil("charged 2025-01-01", startAt(project, "2025-01-01T02:00Z"));
+    const programs = [1, 2].map(() => startAt(project, "2025-01-04T12:00Z"));
     await stop(await waitForText(programs, "charged 2025-01-04"));
     expect(await ask("select cents from accounts")).toBe(60);
   });
 
-  test("once.md: a run that has failed after its commit is repeated, and charges nothing more", async () => {
-    await ask("create table wallets as select 100 as cents");
-    const failLate = (code: string): string => code.replace(/console.log.*/, 'throw new Error("after the commit");');
-    await runUntil("Error: after the commit", startJob("wallets", "2025-02-01T02:00Z", failLate));
-    await runUntil("charged 2025-02-01", startJob("wallets", "2025-02-01T05:00Z"));
-    expect(await ask("select cents from wallets")).toBe(90);
+  test("A run that has failed after its commit is repeated, and charges nothing more", async () => {
+    const { project, ask } = await prepare(guide);
+    const failsLate = guide.code.replace(/console.log.*/, 'throw new Error("after the commit");');
+    await runUntil("Error: after the commit", startAt(project, "2025-02-01T02:00Z", failsLate));
+    await runUntil("charged 2025-02-01", startAt(project, "2025-02-01T05:00Z"));
+    expect(await ask("select cents from accounts")).toBe(90);
   });
 
-  test("once.md: after a wrong clock and a repair, each night is charged once", async () => {
-    await ask("create table purses as select 100 as cents");
+  test("The alarm rings an hour after a night that was missed", async () => {
+    const { project } = await prepare(guide);
+    const alarm = `import { readLastRun } from "interregnum/hosts/store";
+const { store } = job;
+{ ${readRecipe("reference/hosts/jobs.md", "Raise an alarm if a night is missed")} }`;
+    const ringsAt = async (time: string): Promise<boolean> => {
+      const program = startAt(project, time, guide.code.replace(/await runOnSchedule.*/, alarm));
+      expect(await program.ended, program.printed).toEqual([0, null]);
+      return program.printed.includes("overdue");
+    };
+    expect(await ringsAt("2025-01-01T01:00Z")).toBe(true);
+    await runUntil("charged 2025-01-01", startAt(project, "2025-01-01T02:00Z"));
+    expect([await ringsAt("2025-01-02T02:59Z"), await ringsAt("2025-01-02T03:01Z")]).toEqual([false, true]);
+  });
+
+  test("After a wrong clock and a repair, each night is charged once", async () => {
+    const { project, ask } = await prepare(guide);
     const repair = `import { runOnce } from "interregnum/hosts/store";
 const at = new Date("2025-03-01T02:00Z");
 await runOnce({ store: job.store, name: job.name, at, toleranceMs: 0, takeOver: true, repair: true }, () => {});
 await pool.query(charge, [at]);`;
-    await runUntil("charged 2025-03-02", startJob("purses", "2025-03-02T02:00Z"));
-    await runUntil("lies in the future", startJob("purses", "2025-03-01T02:00Z"));
-    const repairing = startJob("purses", "2025-03-01T04:00Z", (code) => code.replace(/await runOnSchedule.*/, repair));
+    await runUntil("charged 2025-03-02", startAt(project, "2025-03-02T02:00Z"));
+    await runUntil("lies in the future", startAt(project, "2025-03-01T02:00Z"));
+    const repairing = startAt(project, "2025-03-01T04:00Z", guide.code.replace(/await runOnSchedule.*/, repair));
     expect(await repairing.ended, repairing.printed).toEqual([0, null]);
-    await runUntil("charged 2025-03-02", startJob("purses", "2025-03-02T02:00Z"));
-    expect(await ask("select cents from purses")).toBe(80);
-  });
-
-  test("The short examples have the promised results, and no option that is ignored", async () => {
-    const { directory, processes } = await prepareCluster();
-    const examples = [
-      ...["hosts/README", "stores/README", "hosts/processes", "hosts/jobs"].flatMap((page) =>
-        readBlocks(`reference/${page}.md`, "js").slice(1),
-      ),
-      ...readBlocks("reference/hosts/run-once.md", "js"),
-      ...readBlocks("production/troubleshooting.md", "js"),
-      // `stateful-set.test.ts` runs the example that needs the names of pods.
-    ].filter((code) => !code.includes("REPLICAS"));
-    expect(examples.length).toBeGreaterThan(20);
-    const importLine = /^import .*$/gm;
-    const calls = examples.map((code) => `await run(async () => {\n${asserting(code.replace(importLine, ""))}});`);
-    const imports = examples.flatMap((code) => code.match(importLine) ?? []);
-    const given = { ...env, DIRECTORY: directory, PROCESSES: processes, TICK_MS: "1000", MAY_LEAD: "no" };
-    const program = start([...imports, surroundings, ...calls, "await pool.end();"].join("\n"), given);
-    expect(await program.ended, program.printed).toEqual([0, null]);
+    await runUntil("charged 2025-03-02", startAt(project, "2025-03-02T02:00Z"));
+    expect(await ask("select cents from accounts")).toBe(80);
   });
 });
-
-/** What the short examples take for granted. Each gets an empty store, in which `web-1` leads the election `cron`. */
-const surroundings = `
-import { deepStrictEqual as $same } from "node:assert";
-import { mkdtempSync, readFileSync } from "node:fs";
-import * as overTcp from "interregnum/hosts/node";
-import * as overStore from "interregnum/hosts/store";
-import { isRaftMessage as isMessage } from "interregnum/raft";
-import { raftModel as myModel } from "interregnum/raft/model";
-import pg from "pg";
-
-const { askToResign, postgres, raiseFence, readLastRun, runDue, runOnce } = overStore;
-const opened = [];
-const onWarning = (warning) => {
-  console.warn(warning);
-  if (warning.code === "option") process.exitCode = 1;
-};
-const track = (create) => async (options) => {
-  const created = await create({ ...options, onWarning });
-  opened.push(created);
-  return created;
-};
-const createElector = track(overTcp.createElector);
-const createStoreElector = track(overStore.createStoreElector);
-const createStoreObserver = track(overStore.createStoreObserver);
-
-const pool = new pg.Pool({ connectionString: process.env.DATABASE_URL });
-const store = postgres(pool, { table: "short_examples" });
-const id = "web-0";
-const read = (file) => readFileSync(process.env.DIRECTORY + "/tls/" + file);
-const options = { id, processes: JSON.parse(process.env.PROCESSES) };
-let elector;
-
-async function run(example) {
-  options.dataDir = mkdtempSync(process.env.DIRECTORY + "/data-");
-  elector = await createStoreElector({ store, name: "cron", label: "web-1" });
-  const reign = await elector.whenLeader();
-  elector.lead = (work) => work(reign); // so that it ends, and throws what the work throws
-  await example();
-  await Promise.all(opened.splice(0).map((each) => each.close()));
-  await pool.query("delete from short_examples");
-}`;

@@ -1,6 +1,6 @@
 // @module-tag long
 /**
- * The programs of the pages on stores and locks, with real clients and real servers. If a store is missing,
+ * The programs of the pages on stores and jobs, with real clients and real servers. If a store is missing,
  * its program is skipped, or fails with INTERREGNUM_RUNTIMES=all.
  */
 import { execFile } from "node:child_process";
@@ -13,6 +13,7 @@ import { afterAll, beforeAll, beforeEach, describe, expect, onTestFinished, test
 import { complaintsAbout } from "../../../../.ci/test/compiled.ts";
 import { snippetsOfPage, written } from "../../../../docs/test/snippets.ts";
 import { readReleasedRecipe, releasedPages } from "./recipes/released.ts";
+import { addScaffolding } from "./recipes/scaffolding.ts";
 import { runAsTwoLeaders } from "./recipes/two-leaders.ts";
 import { azuriteAccount } from "./servers/azurite.ts";
 import { describeGcsClient } from "./servers/gcs.ts";
@@ -37,8 +38,8 @@ const isPassedOver =
 const pages = readdirSync(new URL("../../../../docs/reference/stores", import.meta.url))
   .filter((file) => file !== "README.md")
   .map((file) => `docs/reference/stores/${file}`);
-const others = ["locks", "jobs", "spread"].map((page) => `docs/reference/hosts/${page}.md`);
-const snippets = [...others, ...pages].flatMap(snippetsOfPage);
+const others = ["jobs", "run-once"].map((page) => `docs/reference/hosts/${page}.md`);
+const snippets = [...others, ...pages].flatMap(snippetsOfPage).map(addScaffolding);
 const programs = written(snippets, "generated", clientsFolder);
 // NestJS needs these decorators.
 writeFileSync(
@@ -69,7 +70,7 @@ async function generatePrismaClient(): Promise<void> {
   await promisify(execFile)(process.execPath, command, { cwd: clientsFolder, env });
 }
 
-describe.skipIf(isPassedOver)("the programs of the pages on stores and locks", () => {
+describe.skipIf(isPassedOver)("the programs of the pages on stores and jobs", () => {
   let postgresPort = 0;
   let databases = 0;
   const directory = testDirectory();

@@ -1,32 +1,37 @@
 // @module-tag long
-/** The first program of the page on `spread`, as real processes over PostgreSQL. */
+/** The program of the guide on `spread` with 64 partitions, as real processes over PostgreSQL. */
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
-import { readFileSync } from "node:fs";
 import { expect, onTestFinished, test } from "vitest";
 import { atHome } from "../../../../docs/test/snippets.ts";
+import { patched } from "../../../../model/museum/patch.ts";
+import { readBlocks, readRecipe } from "../recipe.ts";
 import { until } from "./election.ts";
 import { askPostgres } from "./servers/kinds/postgres.ts";
 import { clientsFolder, missingPostgres } from "./servers/kinds.ts";
 import { startPostgres } from "./servers/servers.ts";
 
-const page = readFileSync(new URL("../../../../docs/reference/hosts/spread.md", import.meta.url), "utf8");
-const findBlock = (language: string): string => page.split(`\`\`\`${language}\n`)[1]!.split("```")[0]!;
+const page = "guides/share-partitions.md";
 const isPassedOver = missingPostgres !== null && process.env["INTERREGNUM_RUNTIMES"] !== "all";
 
 /** The test learns the shares. The first process pauses itself at the worst moment: between a read and its write. */
-const code = `${findBlock("js").replace("await fence.transaction(", "pause();\n$&")}
+const changes = [
+  ["[0, 1, 2, 3]", "[...Array(64).keys()]"],
+  ["await fence.transaction(", "pause();\nawait fence.transaction("],
+  ["await new Promise(", "setInterval(() => process.send(shards.owned.length), 100).unref();\nawait new Promise("],
+] as const;
+const code = `${patched(readRecipe(page, "The program"), changes, page)}
 function pause() {
   if (process.argv.splice(1).includes("pauses")) process.kill(process.pid, "SIGSTOP");
 }
-setInterval(() => process.send(shards.owned.length), 100).unref();
 `;
 
 test.skipIf(isPassedOver)("No order is lost or doubled if processes are paused, killed and stopped", async () => {
   const server = await startPostgres();
   onTestFinished(() => server.close());
   const ask = (statement: string): Promise<unknown> => askPostgres(server.port, statement);
-  await ask(findBlock("text"));
+  for (const table of readBlocks(page, "sh")[0]!.match(/create table [^"]*/g)!)
+    await ask(table.replace("0, 3", "0, 63"));
   const command = ["--import", "tsx", "--input-type=module", "--eval", atHome(code, clientsFolder)];
   const env = { ...process.env, DATABASE_URL: `postgres://postgres:none@127.0.0.1:${server.port}/postgres` };
   const shares = new Map<ChildProcess, unknown>();
@@ -35,7 +40,7 @@ test.skipIf(isPassedOver)("No order is lost or doubled if processes are paused, 
     const child = spawn(process.execPath, [...command, role], {
       env,
       cwd: clientsFolder,
-      stdio: [0, 1, "pipe", "ipc"],
+      stdio: [0, "ignore", "pipe", "ipc"],
     });
     child.on("message", (share) => shares.set(child, share)).on("close", () => shares.delete(child));
     child.stderr!.on("data", (text) => (printed += text));

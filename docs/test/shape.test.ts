@@ -1,0 +1,20 @@
+/** The shape of the manual. `.github/CONTRIBUTING.md` says what belongs where. */
+import { expect, test } from "vitest";
+import { contents, files } from "../../.ci/test/sources.ts";
+import { plainName } from "../../model/output/text/words.ts";
+
+const pages = files.filter((file) => /^(README|docs\/.*)\.md$/.test(file));
+
+test.each(pages.filter((page) => page.startsWith("docs/guides/")))("%s has the parts of a guide", (page) => {
+  const text = contents.get(page)!;
+  expect(text.match(/(?<=^## ).*/gm)).toEqual(["The program", "Run it", "Try a fault", "Usual options", "Next"]);
+  expect(contents.get("README.md")).toContain(`(${page})`);
+});
+
+test("Each warning links to a law. Any other shortcoming belongs among the known limits", () => {
+  const headings = contents.get("docs/production/guarantees.md")!.match(/(?<=^### ).*/gm)!;
+  const laws = headings.map((heading) => `guarantees.md#${plainName(heading)})`);
+  const warnings = pages.flatMap((page) => contents.get(page)!.match(/^> (\*\*|\[!)(warning|caution).*/gim) ?? []);
+  expect(warnings).not.toEqual([]);
+  expect(warnings.filter((warning) => !laws.some((law) => warning.includes(law)))).toEqual([]);
+});
