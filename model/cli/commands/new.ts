@@ -63,7 +63,7 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
       `  ${expecting} --update`,
       `  ${expecting}`,
       "",
-      "The tutorial corrects it step by step: docs/guides/check-a-protocol.md in the repository.",
+      "A majority vote corrects it: see docs/guides/check-a-protocol.md in the repository.",
     ].join("\n"),
   );
   return 0;

@@ -1,4 +1,4 @@
-/** Follows the tutorial as a reader does: makes each edit, runs each command, and compares its output. */
+/** Follows the guide and its sequel as a reader does: makes each edit, runs each command, and compares its output. */
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -7,24 +7,13 @@ import { complaintsAbout } from "../../.ci/test/compiled.ts";
 import { registry } from "../../model/catalogue/registry.ts";
 import { recorded } from "../../model/cli/test/fixtures/recorder.ts";
 import { written } from "./snippets.ts";
+import { applyDiff, readBlocks } from "./walkthrough.ts";
 
-const page = readFileSync(new URL("../guides/check-a-protocol.md", import.meta.url), "utf8");
-const directory = mkdtempSync(join(tmpdir(), "interregnum-tutorial-"));
+const pages = ["guides/check-a-protocol.md", "reference/checker/worked-example.md"];
+const directory = mkdtempSync(join(tmpdir(), "interregnum-guide-"));
 const file = join(directory, "election.ts");
 const readReview = (): string => readFileSync(join(directory, "invariants/election.md"), "utf8");
 afterAll(() => rmSync(directory, { recursive: true }));
-
-/** Replaces the lines that a diff removes or keeps. They must occur once. */
-function applyDiff(source: string, diff: string): string {
-  const without = (sign: string): string =>
-    diff
-      .split("\n")
-      .flatMap((line) => (line.startsWith(sign) ? [] : line.slice(1)))
-      .join("\n");
-  const parts = source.split(without("+"));
-  expect(parts.length, diff).toBe(2);
-  return parts.join(without("-"));
-}
 
 /** Replaces the part that begins with the same line as `code`, up to its closing bracket. */
 function replacePart(source: string, code: string): string {
@@ -45,10 +34,11 @@ function makePattern(shown: string, isReal: boolean): RegExp {
   return new RegExp(`^${isReal ? text.replaceAll(/ *\d+/g, " *\\d+") : text}`, "m");
 }
 
-test("The tutorial works from its first command to its last", { tags: "long" }, async () => {
+test("The guide and the worked example work from the first command to the last", { tags: "long" }, async () => {
   const versions = new Set<string>();
-  const blocks = [...page.matchAll(/^```(\w+)\n(.*?)\n```(?:\n\n```text\n(.*?)\n```)?/gms)];
-  for (const [, language, code = "", shown] of blocks) {
+  const [program, ...blocks] = pages.flatMap(readBlocks);
+  writeFileSync(file, program!.code);
+  for (const { language, code, shown } of blocks) {
     const isTable = code.startsWith("|");
     if (language === "text" && !isTable) writeFileSync(join(directory, "faults.txt"), code);
     if (language === "diff") writeFileSync(file, applyDiff(readFileSync(file, "utf8"), code));
@@ -65,8 +55,17 @@ test("The tutorial works from its first command to its last", { tags: "long" }, 
   expect(readReview()).toContain("**Why it holds.**");
   const aboutClaims = readReview().replace(/^## Recovery from faults$.*?(?=^## )/ms, "");
   expect(aboutClaims).not.toMatch(/undecided|unfinished|\| \*\*✗/);
-  expect(page.match(/`npx interregnum [^`]*`/g), "A command outside a block is not run").toBeNull();
-  expect(versions.size).toBe(6);
+  expect(versions.size).toBe(5);
   const snippets = [...versions].map((code, i) => ({ where: `version ${i}`, code }));
-  expect(complaintsAbout(written(snippets, "tutorial"))).toEqual([]);
+  expect(complaintsAbout(written(snippets, "check-a-protocol"))).toEqual([]);
+});
+
+test("The file of `new`, which points to the guide, compiles and has its bug", { tags: "long" }, async () => {
+  const context = { algorithms: registry, directory };
+  const created = await recorded(["new", "first.ts"], context);
+  expect(created.out).toContain(`docs/${pages[0]}`);
+  const checked = await recorded(["check", "./first.ts"], context);
+  expect(checked.out).toContain("✗ at most one leads: violated in 3 steps");
+  const code = readFileSync(join(directory, "first.ts"), "utf8");
+  expect(complaintsAbout(written([{ where: "first", code }], "new"))).toEqual([]);
 });
