@@ -42,8 +42,16 @@ export const groups: readonly Group[] = [
     first: [
       ...inFolder("hosts", ["raise-fence", "may-lead", "with-leader", "jobs", "run-once", "spread", "processes"]),
       ...inFolder("stores", ["postgres", "postgres-js", "mysql", "orms"]),
-      ...inFolder("testing", ["fakes", "common-mistakes", "reducers"]),
-      ...inFolder("checker", ["reducers", "ci", "documenting", "large-models", "machines", "proofs", "own-proof"]),
+      ...inFolder("testing", ["options", "claims", "faults", "table", "fakes", "common-mistakes"]),
+      ...inFolder("checker", [
+        "worked-example",
+        "protocols",
+        "claims",
+        "verdicts",
+        "bounds",
+        "large-models",
+        "searches",
+      ]),
       "commands/README",
       "errors",
       "semantics",

@@ -1,6 +1,6 @@
 // @module-tag long
 /** The programs of the page "Replace a lock", as real processes that lose their lock. */
-import { expect, onTestFinished, test } from "vitest";
+import { onTestFinished, test } from "vitest";
 import { readRecipe } from "../recipe.ts";
 import { isPassedOver, openPostgresProject } from "./recipes/postgres-project.ts";
 import { Project, stop, waitForOutput } from "./recipes/project.ts";
