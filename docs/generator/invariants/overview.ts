@@ -3,6 +3,7 @@ import { capitalize, writeTable } from "../../../model/output/pages/markdown.ts"
 import { makeHeadings } from "../../../model/output/pages/page.ts";
 import { listResults, type Subject } from "../../../model/output/pages/subject.ts";
 import { listed } from "../../../model/output/text/words.ts";
+import { recoveryLessons } from "./lessons/recovery.ts";
 import { origin } from "./subjects.ts";
 
 /** The page `README.md` of the invariants. */
@@ -14,7 +15,7 @@ export function writeOverview(algorithms: readonly Subject[]): string {
 
 An *invariant* is true at every moment of every run, in whatever order messages arrive, timers run out and processes crash. These pages explain ${claims} claims about ${algorithms.length} algorithms, most of them invariants: what each promises, why it holds, which lines of the reducer keep it, and what happens without them. They are generated from the claims and the checker's results.
 
-Start with [why Raft is safe](raft.md). [Fencing](fencing.md) goes beyond the election: it says why an old leader cannot overwrite your data. [Agreed voters](voters.md) says why a cluster can change its size. The [museum](museum.md) has real bugs that these claims catch. \`npx interregnum docs ./my-protocol.ts\` writes [the same page for your protocol](../reference/checker/documenting.md).
+Start with [why Raft is safe](raft.md). [Fencing](fencing.md) goes beyond the election: it says why an old leader cannot overwrite your data. [Agreed voters](voters.md) says why a cluster can change its size. [The claims about the hosts](hosts/README.md) cover their lifecycle, jobs and spread. The [museum](museum.md) has real bugs that these claims catch. \`npx interregnum docs ./my-protocol.ts\` writes [the same page for your protocol](../reference/checker/documenting.md).
 
 ## The main claim of each algorithm
 
@@ -22,7 +23,7 @@ ${listMainClaims(algorithms)}
 
 The last column names single faults. The premises on its page say which may come together, and a proof may have further premises. A claim about two leaders says nothing about whether a leader is elected: the [crisis matrix](../concepts/matrix.md) shows that.
 
-${reading}
+${writeReading(algorithms)}
 `;
 }
 
@@ -44,7 +45,10 @@ function listMainClaims(all: readonly Subject[]): string {
   return writeTable(["algorithm", "main claim", "promised under"], rows);
 }
 
-const reading = `## How to read a page
+function writeReading(all: readonly Subject[]): string {
+  const recovering = all.filter(({ file }) => file in recoveryLessons);
+  const links = listed(recovering.map(({ file, title }) => `[${title}](${file}.md#recovery)`));
+  return `## How to read a page
 
 A page begins with the argument as a whole, a picture of which claim rests on which, and a table of all claims under all faults. Then each claim has a section:
 
@@ -54,6 +58,8 @@ A page begins with the argument as a whole, a picture of which claim rests on wh
 - **Premises** are the faults under which the claim is promised. Under other faults it is checked as well, and may hold or fail.
 - **Where it breaks** tells a counterexample outside the premises. It runs the reducer as it is, unless it says otherwise. Open the run to see its diagram ([the signs](../concepts/which-algorithm.md#signs-in-the-diagrams)) and the command that prints it.
 - The folded part has the formula, the evidence and the checked predicate. A predicate gets a \`world\` with a view of each process: its \`status\`, its \`state\` and its \`leadership\`. A *history variable* adds what happened earlier, such as who has led; no process can read it.
+
+An invariant does not say that a leader is ever elected. The section **Recovery** says that, on the pages of ${links}. It explains the word *recovers* of the crisis matrix, in the same form. Its counterexample is a loop: after some first steps, the same steps repeat forever without a lasting leader.
 
 Tests compile each change, and replay each run. They also check those parts of a reason that the folded part lists, in the first states of each scenario and in random runs. No program checks the rest of a reason, the choice of its lines or the words in which a run is told.
 
@@ -79,3 +85,4 @@ A few ticks have no ≤ although their scenario has a bound. There, a second sea
 A tick still does not show that every bug would be caught in that scenario. If a claim holds only within bounds and outside its premises, and a further scenario refutes it with the same fault, the result is *undecided*.
 
 \`interregnum check\` says *not tested* by the same rules, but a condition that does not occur leaves its exit status as it is. The command knows only the scenario that you give it, so it can say *holds* where a page says *undecided*. [Semantics](../reference/semantics.md) defines states, steps and faults.`;
+}

@@ -24,8 +24,10 @@ import { epochsTellLeadersApart } from "../../../spec/claims/fencing.ts";
 import { drawSequence } from "../pictures/sequence.ts";
 import type { Counterexamples } from "./counterexamples.ts";
 import { lessons } from "./lessons/index.ts";
+import { recoveryLessons } from "./lessons/recovery.ts";
 import { addMajorities } from "./majorities.ts";
 import { describeProof, writeProofs } from "./proofs.ts";
+import { addRecovery } from "./recovery.ts";
 import { listDeclarations } from "./reducer-source.ts";
 import { findAddress, listScenarios, type Pinned, readParameters } from "./scenarios.ts";
 import { gatherTeaching } from "./teaching.ts";
@@ -77,6 +79,9 @@ export async function gatherSubject(row: Row, counterexamples: Counterexamples):
         row.id,
         findReasons(row.id)!.argument.map((text) => writeReason(text, [...headings.keys()], linkTo)),
       ),
+      ...(row.id in recoveryLessons
+        ? ["[Recovery](#recovery) explains why a leader is elected after a fault, and why it stays."]
+        : []),
       ...(others.length === 0 ? [] : [`${describeParameters(row)} For other parameters, see ${links}.`]),
       `[How the algorithm works](../algorithms/${row.id}.md) · [How to read this page](README.md#how-to-read-a-page)`,
     ],
@@ -135,7 +140,11 @@ async function gatherRow(
       propertyTest: describePropertyTest(row, claim, explored),
     });
   }
-  return { explored, claims: explained, examples: all.filter(({ kind }) => kind === "sometimes") };
+  return {
+    explored,
+    claims: await addRecovery(explained, material, findPredicate),
+    examples: all.filter(({ kind }) => kind === "sometimes"),
+  };
 }
 
 function describeParameters({ parameters, model }: Row): string {

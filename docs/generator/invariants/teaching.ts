@@ -16,13 +16,15 @@ import type { Change, Edit, Lessons } from "./lessons/lesson.ts";
 import { compile, type Declaration, findExcerpt, readSource, unindent, writeExcerpt } from "./reducer-source.ts";
 
 /** What the lessons of a row need. */
-interface Material {
+export interface Material {
   readonly row: Pick<Row, "id" | "algorithm" | "model" | "parameters">;
   /** All claims of the row, with their reasons. */
   readonly claims: readonly Claim[];
   readonly lessons: Lessons;
   readonly declarations: readonly Declaration[];
   readonly counterexamples: Counterexamples;
+  /** Finds the entry in which an edit is explored; {@link findEntry} by default. */
+  readonly findEntry?: (edit: Edit) => Entry;
 }
 
 /**
@@ -42,7 +44,7 @@ export async function gatherTeaching(claim: Claim, material: Material): Promise<
     const broken = lesson.change && (await gatherBreak(claim, lesson.change, material));
     return { title: lesson.title, paper: lesson.paper, lines, broken };
   } catch (cause) {
-    const where = `docs/generator/invariants/lessons/${row.algorithm}.ts`;
+    const where = `the lessons of ${row.id} (docs/generator/invariants/lessons)`;
     throw new Error(`Correct “${claim.name}” in ${where}: ${(cause as Error).message}`, { cause });
   }
 }
@@ -56,7 +58,7 @@ interface Mutant {
 
 async function gatherBreak({ name }: Claim, change: Change, material: Material): Promise<Break> {
   const { row, declarations, counterexamples } = material;
-  const { file, text, entry } = "exhibit" in change ? readExhibit(change.exhibit) : applyEdit(change, declarations);
+  const { file, text, entry } = "exhibit" in change ? readExhibit(change.exhibit) : applyEdit(change, material);
   const { model, scenario, parameters = model.parameters } = entry;
   const claim = model.claims.find((one) => one.name === name);
   const configurations = configurationsOf(model, scenario.nodes, parameters ?? null);
@@ -107,10 +109,10 @@ function readExhibit(name: string): Mutant {
   return { file, text: sourcesOf(exhibit).buggy, entry };
 }
 
-function applyEdit(edit: Edit, declarations: readonly Declaration[]): Mutant {
+function applyEdit(edit: Edit, { declarations, findEntry: find = findEntry }: Material): Mutant {
   const { file, text } = findExcerpt(declarations, [edit.in]);
   const changed = patched(text, [edit.replace], edit.in);
-  return { file, text: patched(readSource(file), [[text, changed]], file), entry: findEntry(edit) };
+  return { file, text: patched(readSource(file), [[text, changed]], file), entry: find(edit) };
 }
 
 /** The entry of an edit, with the unchanged reducer. It has no reductions, since the edit may break their premises. */

@@ -49,7 +49,8 @@ export function writeClaim(
   const names = claims.map((one) => one.claim.name);
   const users = claims.filter((one) => restsOn(one, explained));
   const isFalse = listFailures(explored, name).some(({ finding }) => finding.claimed);
-  const why = claim.under.length === 0 ? "Why it is not promised" : isFalse ? "Why it should hold" : "Why it holds";
+  const why = nameReason(explained, isFalse);
+  const premises = explained.premises ?? writePremises(claim) + explainColumn(claim, explored);
   const write = (text: string): string => writeReason(text, names, linkTo);
   // A section that quotes the reducer and tells its runs folds the rest. Only the main claim keeps its pictures open.
   const isFolded = teaching !== undefined && explained !== claims[0];
@@ -68,7 +69,7 @@ export function writeClaim(
     ...(teaching === undefined ? checked : []),
     ...(teaching?.broken === undefined ? [] : writeBreak(teaching.broken, showAs(`${section.place}-changed`))),
     ...(bugs.length === 0 ? [] : ["**Bugs that it catches.**", writeList(bugs)]),
-    `**Premises.** ${writePremises(claim)}${explainColumn(claim, explored)}`,
+    `**Premises.** ${premises}`,
     ...writeFailure(explained, explored, showAs(section.place)),
     ...(users.length === 0
       ? []
@@ -81,11 +82,16 @@ export function writeClaim(
   ];
 }
 
+function nameReason({ claim, premises }: Explained, isFalse: boolean): string {
+  if (claim.under.length > 0) return isFalse ? "Why it should hold" : "Why it holds";
+  return premises === undefined ? "Why it is not promised" : "Why it is checked";
+}
+
 /** What a claim says, and what others call it. */
-function writePromise({ claim: { name, words, under }, teaching }: Explained): readonly string[] {
+function writePromise({ claim: { name, words, under }, teaching, premises }: Explained): readonly string[] {
   if (words === name || words.trim() === "") return [];
   const sentences = [
-    ...(under.length === 0 ? ["Not promised:"] : []),
+    ...(under.length === 0 && premises === undefined ? ["Not promised:"] : []),
     `**${escapeText(words.trim())}**`,
     ...(teaching?.paper === undefined ? [] : [writeReason(teaching.paper)]),
     ...(teaching?.title === undefined ? [] : [`Commands call this claim “${escapeText(name)}”.`]),

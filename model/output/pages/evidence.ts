@@ -6,7 +6,10 @@ import { writeReason } from "./reason.ts";
 import { type Explained, type Explored, listResults } from "./subject.ts";
 
 /** Markdown: the reasons to believe a claim that the table does not show, and why it was not tested somewhere. */
-export function writeEvidence({ claim, proof, propertyTest }: Explained, all: readonly Explored[]): readonly string[] {
+export function writeEvidence(
+  { claim, evidence, proof, propertyTest }: Explained,
+  all: readonly Explored[],
+): readonly string[] {
   const results = listResults(all, claim.name);
   const held = results.filter(({ finding }) => finding.verdict.startsWith("holds"));
   const further = held.filter(({ explored }) => !explored.isFault).length;
@@ -14,6 +17,7 @@ export function writeEvidence({ claim, proof, propertyTest }: Explained, all: re
   const reasons = new Set(cells.flatMap(({ finding: { reason } }) => (reason ? reasonInWords(reason) : [])));
   const isWitnessMissed = results.some(({ finding: { reason } }) => reason !== undefined && "witness" in reason);
   const sentences = [
+    ...(evidence === undefined ? [] : [evidence]),
     ...(proof === undefined ? [] : [proof]),
     ...(further === 0 ? [] : [`It holds in ${counted(further, "further scenario")}.`]),
     ...(propertyTest === undefined ? [] : [propertyTest]),

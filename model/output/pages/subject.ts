@@ -88,6 +88,10 @@ export interface Explained {
   readonly predicate: Predicate;
   readonly teaching?: Teaching | undefined;
   readonly counterexample?: Counterexample | undefined;
+  /** Markdown: its premises, if they come from the crisis matrix and not from the claim. */
+  readonly premises?: string;
+  /** Markdown: sentences on evidence that is not among the findings. */
+  readonly evidence?: string;
   /** Markdown: a sentence on its proof. */
   readonly proof?: string | undefined;
   /** Markdown: a sentence on its property test. */

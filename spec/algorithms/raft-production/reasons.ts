@@ -49,11 +49,11 @@ export const raftProductionReasons: Reasons = {
     "a majority can follow a leader again":
       "It measures the options on networks with missing links. A leader that has lost its majority and never steps down can keep its remaining follower from helping another candidate.",
     "one leads for good":
-      "This is a question about recovery, which the crisis matrix reports and no algorithm claims. Here it compares variants of the rules for pre-votes.",
+      "It compares variants of the rules for pre-votes, to show which of these rules recovery needs.",
     "one leads again and again":
-      "This is a question about recovery, which the crisis matrix reports and no algorithm claims. Here it compares variants of the rules for pre-votes.",
+      "It compares variants of the rules for pre-votes, to show which of these rules recovery needs.",
     "one can lead again":
-      "This is a question about recovery, which the crisis matrix reports and no algorithm claims. Here it compares variants of the rules for pre-votes.",
+      "It compares variants of the rules for pre-votes, to show which of these rules recovery needs.",
     "at most one leads":
       "A leader that is paused or cut off does not learn at once that a later term has a leader. The options shorten this time, and cannot remove it.",
   },

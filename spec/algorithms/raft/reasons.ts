@@ -25,9 +25,9 @@ export const raftReasons: Reasons = {
     "at most one leads":
       "A leader sends a heartbeat every tick, and a follower stands for election only after three or four ticks without one. So if messages arrive in time and at most one is lost, no later term begins while the leader is up, and a leader that restarts is a follower. Within a term there is “one leader per epoch”.",
     "one leads again and again":
-      "Raft relies on timers that outlast messages. If they can run out at any moment, each candidate can begin a new term just before its votes arrive, forever.",
+      "It shows that recovery relies on timers that outlast messages. If they can run out at any moment, each candidate can begin a new term just before its votes arrive, forever.",
     "one can lead again":
-      "This is a question about recovery, which the crisis matrix reports and no algorithm claims. Even with timers that run out at any moment, a candidate whose requests and votes happen to arrive in time still wins.",
+      "It shows what remains of recovery on a slow network. Even with timers that run out at any moment, a candidate whose requests and votes happen to arrive in time still wins.",
   },
   steps: raftSteps,
   terms: {

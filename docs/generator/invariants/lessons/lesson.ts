@@ -44,3 +44,14 @@ export interface Lesson {
 
 /** Lessons by the names of their claims. */
 export type Lessons = Readonly<Record<string, Lesson>>;
+
+/** The lesson about recovery. No model has this claim, so the lesson also brings its reason and its premises. */
+export interface RecoveryLesson extends Required<Pick<Lesson, "lines">> {
+  readonly reason: string;
+  /** Its entry is a cell of the matrix as it is, so that the answer for the unchanged reducer is pinned. */
+  readonly change: Omit<Extract<Change, Edit>, "scenario" | "parameters">;
+  /** What this algorithm needs beside a fair run whose faults end. */
+  readonly premises: readonly string[];
+  /** Why it does not recover from the other faults. */
+  readonly limits: string;
+}

@@ -1,0 +1,48 @@
+// @module-tag long
+/** The sections on recovery say what the crisis matrix says, and only their changes are to blame for their loops. */
+import { describe, expect, test } from "vitest";
+import { standard } from "../../impl/hosts/portable/standard.ts";
+import { optionsOf } from "../../model/catalogue/explore-entry.ts";
+import { catalogue } from "../../model/catalogue/index.ts";
+import { modelOf } from "../../model/catalogue/recoveries.ts";
+import { explore } from "../../model/checker/index.ts";
+import { decideRecovery } from "../../model/matrix/cell.ts";
+import { writePage } from "../../model/output/pages/page.ts";
+import { findCell } from "../generator/cells.ts";
+import { recoveryLessons } from "../generator/invariants/lessons/recovery.ts";
+import { findRecoveryEntry } from "../generator/invariants/recovery.ts";
+import { gatherPage } from "../generator/pages.ts";
+
+describe.each(Object.entries(recoveryLessons))("The recovery of %s", (id, { change }) => {
+  test("is broken by a loop, in a scenario in which the unchanged reducer recovers", async () => {
+    const { claims } = await gatherPage(id);
+    const { trace } = claims.find(({ claim }) => claim.name === "recovery")!.teaching!.broken!;
+    expect(trace.repeatsFrom).toBeLessThan(trace.steps.length);
+
+    const entry = findRecoveryEntry(change);
+    const { verdicts } = explore(modelOf(entry), entry.scenario, optionsOf(entry));
+    const hasEpochs = entry.model.epochs !== undefined;
+    const answer = decideRecovery({ recovery: verdicts, others: [], hasEpochs, isUnearned: false });
+    expect(answer).toMatchObject({ word: "recovers", isWithinBounds: false });
+  });
+
+  test("has the answer of the matrix for each fault, and no other section denies it", async () => {
+    const page = writePage(await gatherPage(id)).get(`${id}.md`)!;
+    const sections = page.split(/^## /m);
+    const own = sections.find((section) => section.startsWith("Recovery\n"))!;
+    const items = [...own.matchAll(/^- \*\*(.*?)\*\* under (.*?):/gm)];
+    for (const { crisis } of catalogue.filter(({ row }) => row === id)) {
+      const shown = items.filter(([, , faults]) => faults!.includes(`*${crisis}*`)).map(([, mark]) => mark);
+      expect(shown, crisis!).toEqual([findCell(id, crisis!).marks[1]]);
+    }
+    const parts = sections.filter((section) => /^One (leads|can lead) /.test(section));
+    expect(parts.join()).not.toMatch(/(not|never) promised/i);
+  });
+});
+
+test("The recovery of Raft with options is explained for the options of `createElector`", () => {
+  const { parameters, model } = findRecoveryEntry(recoveryLessons["raft-production"]!.change);
+  expect(parameters ?? model.parameters).toEqual(standard.parameters);
+  const on = Object.entries(standard.parameters!).flatMap(([name, value]) => (value === true ? name : []));
+  expect(on).toEqual(["preVote", "checkQuorum", "transfer"]);
+});
