@@ -68,3 +68,35 @@ test("A run of a reducer that `check` does not know has no command", async () =>
   expect(page).not.toContain('"phase1":[[1],[2,3]]');
   expect(page).toContain("npx interregnum check synod");
 });
+
+test("No column of a table says only “not tested”, and no section promises a claim where its table has brackets", async () => {
+  for (const [file, page] of await getPages()) {
+    for (const [table] of page.matchAll(/^\| fault \| \[.*?\n\n/gms)) {
+      const [head, , ...lines] = table
+        .trim()
+        .split("\n")
+        .map((line) => line.slice(2, -2).split(" | "));
+      for (const [column, link] of [...head!.entries()].slice(1)) {
+        expect(
+          lines.some((cells) => cells[column] !== "not tested"),
+          `${file}: ${link}`,
+        ).toBe(true);
+        const promise = readPromise(page, /\(#(.*)\)$/.exec(link)![1]!);
+        const bracketed = lines.filter((cells) => cells[column]!.startsWith("(")).map(([fault]) => `*${fault}*`);
+        expect(
+          bracketed.filter((fault) => promise.includes(fault)),
+          `${file}: ${link}`,
+        ).toEqual([]);
+      }
+    }
+  }
+});
+
+/** The first sentence on the premises in the section at a place, without its exceptions. */
+function readPromise(page: string, place: string): string {
+  const lines = page.split("\n");
+  const isHeading = (line: string): boolean => line.startsWith("## ") && plainName(line.slice(3)) === place;
+  const start = lines.findIndex((line) => line === `<a id="${place}"></a>` || isHeading(line));
+  const premises = lines.slice(start).find((line) => line.startsWith("**Premises.**"))!;
+  return premises.split(". ")[0]!.replaceAll(/except [^;]*/g, "");
+}

@@ -1,7 +1,8 @@
 /** The overview of the invariants: the main claim of every algorithm, and how to read a page. */
 import { capitalize, writeTable } from "../../../model/output/pages/markdown.ts";
 import { makeHeadings } from "../../../model/output/pages/page.ts";
-import { listResults, type Subject } from "../../../model/output/pages/subject.ts";
+import { listLuckyFaults } from "../../../model/output/pages/premises.ts";
+import { listResults, type Result, type Subject } from "../../../model/output/pages/subject.ts";
 import { listed } from "../../../model/output/text/words.ts";
 import { recoveryLessons } from "./lessons/recovery.ts";
 import { origin } from "./subjects.ts";
@@ -32,8 +33,10 @@ function listMainClaims(all: readonly Subject[]): string {
     const { claim, proof } = claims[0]!;
     const { place } = makeHeadings([claim]).get(claim.name)!;
     const results = listResults(explored, claim.name).filter((result) => result.explored.isFault);
-    const name = (isClaimed: boolean): readonly string[] =>
-      results.filter(({ finding }) => finding.claimed === isClaimed).map((result) => result.explored.name);
+    const lucky = listLuckyFaults(claim, explored);
+    const isPromised = (result: Result): boolean => result.finding.claimed && !lucky.includes(result.explored.name);
+    const name = (isWithin: boolean): readonly string[] =>
+      results.filter((result) => isPromised(result) === isWithin).map((result) => result.explored.name);
     const [within, outside] = [name(true), name(false)];
     const all = outside.length === 0 ? "all faults" : `all faults but ${listed(outside)}`;
     return [

@@ -50,7 +50,7 @@ export function writeClaim(
   const users = claims.filter((one) => restsOn(one, explained));
   const isFalse = listFailures(explored, name).some(({ finding }) => finding.claimed);
   const why = nameReason(explained, isFalse);
-  const premises = explained.premises ?? writePremises(claim) + explainColumn(claim, explored);
+  const premises = explained.premises ?? writePremises(claim, explored) + explainColumn(claim, explored);
   const write = (text: string): string => writeReason(text, names, linkTo);
   // A section that quotes the reducer and tells its runs folds the rest. Only the main claim keeps its pictures open.
   const isFolded = teaching !== undefined && explained !== claims[0];

@@ -24,7 +24,7 @@ export function writeEvidence(
     ...(held.length === 0 || isWitnessMissed || claim.witness === undefined
       ? []
       : [`Wherever it holds, its [witness](#what-must-happen) “${escapeText(claim.witness.name)}” was reached.`]),
-    ...(reasons.size === 0 ? [] : [`Where the table says *not tested*, ${escapeText([...reasons].join(", or "))}.`]),
+    ...(reasons.size === 0 ? [] : [`Where it is *not tested*, ${escapeText([...reasons].join(", or "))}.`]),
   ];
   const { steps = [], source } = claim;
   return [

@@ -7,8 +7,8 @@ import { explainFormulas, explainMarks } from "./notation.ts";
 import { drawArgument } from "./pictures/argument.ts";
 import { writePremises } from "./premises.ts";
 import { restsOn } from "./reason.ts";
-import { describeResults, scenarioWords, writeExamples, writeResults, writeScenarios } from "./results.ts";
-import type { Explained, LinkTo, Subject, Variant } from "./subject.ts";
+import { describeResults, listColumns, scenarioWords, writeExamples, writeResults, writeScenarios } from "./results.ts";
+import { type Explained, type LinkTo, listResults, type Subject, type Variant } from "./subject.ts";
 
 /** The places of the sections that are not about a claim. */
 const ownPlaces =
@@ -33,11 +33,9 @@ export function writePage(subject: Subject): ReadonlyMap<string, string> {
   const everyClaim = all.flatMap((one) => one.claims).map(({ claim }) => claim);
   const formulas = [...everyClaim, ...subject.examples].filter(hasFormula).map(({ formula }) => formula);
   const notation = explainFormulas(formulas, subject.terms);
-  const marks = all.flatMap((one) =>
-    one.explored
-      .filter(({ isFault }) => isFault)
-      .flatMap(({ findings }) => findings.filter(({ claim }) => one.claims.some((its) => its.claim.name === claim))),
-  );
+  const marks = all
+    .flatMap((one) => listColumns(one).flatMap(({ claim }) => listResults(one.explored, claim.name)))
+    .flatMap(({ explored, finding }) => (explored.isFault ? finding : []));
   const pairs = claims.flatMap((user) =>
     claims.filter((used) => restsOn(user, used)).map((used) => [nameClaim(used), nameClaim(user)] as const),
   );

@@ -11,15 +11,21 @@ export function isEverythingBut({ name }: Crisis): boolean {
   return name.startsWith("everything that can go wrong");
 }
 
-/** Markdown: when a claim is made. Faults have the names that they have in the matrix. */
-export function writePremises(claim: Claim): string {
+/**
+ * Markdown: when a claim is promised. Faults have the names that they have in the matrix.
+ *
+ * @param all - the explorations of its page. A fault that has brackets there is not listed as promised
+ */
+export function writePremises(claim: Claim, all: readonly Explored[] = []): string {
   const { under } = claim;
   if (under.length === 0) return "It is never promised. It is checked to show where it holds.";
   const known = crises.filter(({ name, words }) => under.some((one) => one.name === name && one.words === words));
   const broad = under.filter(isEverythingBut);
   const own = under.filter((one) => !broad.includes(one) && !known.some(({ name }) => name === one.name));
+  const lucky = listLuckyFaults(claim, all);
+  const promised = known.filter(({ name }) => !lucky.includes(name));
   const named = (times: Crisis["times"]): readonly string[] =>
-    known.filter((one) => one.times === times && one.hazards.length > 0).map(({ name }) => `*${name}*`);
+    promised.filter((one) => one.times === times && one.hazards.length > 0).map(({ name }) => `*${name}*`);
   const [once, often] = [named("once"), named("any number of times")];
   const cases = [
     ...broad.map(describeExceptions),
@@ -54,13 +60,8 @@ export function writeNeeds({ needs }: Claim): string {
 export function explainColumn(claim: Claim, all: readonly Explored[]): string {
   const cells = listResults(all, claim.name).filter(({ explored }) => explored.isFault);
   const lacksNeeds = cells.some(({ finding: { reason } }) => reason !== undefined && "needs" in reason);
-  const lucky = cells
-    .filter(
-      ({ finding: { claimed, isLuck, isProved, verdict } }) =>
-        claimed && isLuck && !isProved && verdict.startsWith("holds"),
-    )
-    .map(({ explored }) => `*${explored.name}*`);
-  const brackets = ` The table has brackets under ${listed(lucky)} all the same: if such a fault is repeated, not even a fence is promised to protect your data.`;
+  const lucky = listLuckyFaults(claim, all).map((name) => `*${name}*`);
+  const brackets = ` It also holds under a single ${listed(lucky, "or")}, and \`check\` demands that. But do not rely on it there: if such a fault is repeated, not even a fence is promised to protect your data. That is why the table has brackets.`;
   const shallow = cells
     .filter(({ finding }) => !finding.claimed && finding.verdict === "holds within bounds")
     .filter(({ explored }) => explored.scenario.bounds["depth"] !== undefined)
@@ -69,6 +70,14 @@ export function explainColumn(claim: Claim, all: readonly Explored[]): string {
   return [lacksNeeds && writeNeeds(claim), lucky.length > 0 && brackets, shallow.length > 0 && short]
     .filter(Boolean)
     .join("");
+}
+
+/** The faults under which a claim is made and holds, although the table has it in brackets. */
+export function listLuckyFaults({ name }: Claim, all: readonly Explored[]): readonly string[] {
+  return listResults(all, name)
+    .filter(({ explored, finding }) => explored.isFault && finding.verdict.startsWith("holds"))
+    .filter(({ finding: { claimed, isLuck, isProved } }) => claimed && isLuck && !isProved)
+    .map(({ explored }) => explored.name);
 }
 
 function describeExceptions({ hazards }: Crisis): string {

@@ -38,10 +38,12 @@ function isManual({ claims }: Pick<Results, "claims">): boolean {
 /** A table with more claims is too wide for a page. */
 const mostColumns = 7;
 
-/** The matrix of faults and claims. */
+/** The matrix of faults and claims. In the manual, a claim that no row tests has a sentence instead of a column. */
 export function writeResults({ claims, explored }: Results, linkTo: LinkTo): readonly string[] {
   const faults = explored.filter(({ isFault }) => isFault);
-  const decided = claims.map(({ claim }) => claim).filter(({ name }) => listResults(faults, name).length > 0);
+  const untested = listUntestedByFaults({ claims, explored });
+  const columns = listColumns({ claims, explored });
+  const decided = columns.map(({ claim }) => claim).filter(({ name }) => listResults(faults, name).length > 0);
   const count = Math.ceil(decided.length / mostColumns);
   const width = Math.ceil(decided.length / count);
   const tables = Array.from({ length: count }, (_, i) => {
@@ -53,17 +55,27 @@ export function writeResults({ claims, explored }: Results, linkTo: LinkTo): rea
     const head = some.map(({ name, kind }) => linkTo(name, claimInWords(name, kind)));
     return writeTable(["fault", ...head], rows, ["---", ...some.map(() => ":-:")]);
   });
-  const notes = listUntestedByFaults({ claims, explored }).flatMap(({ claim: { name, kind } }) => {
+  const notes = untested.flatMap((one) => {
+    const { name, kind } = one.claim;
     const results = listResults(explored, name);
     const held = results.filter(({ finding }) => finding.verdict.startsWith("holds")).length;
-    if (held === 0) return [];
+    if (held === 0 && columns.includes(one)) return [];
     const why = escapeText(reasonInWords(results[0]!.finding.reason!));
-    return `No row tests ${linkTo(name, claimInWords(name, kind))}, because ${why}. It is tested and holds in [${counted(held, "further scenario")}](#further-scenarios).`;
+    const note = `No row tests ${linkTo(name, claimInWords(name, kind))}, because ${why}.`;
+    return held === 0
+      ? note
+      : `${note} It is tested and holds in [${counted(held, "further scenario")}](#further-scenarios).`;
   });
   return [...tables, ...notes];
 }
 
-/** The claims whose columns say *not tested* in every row. */
+/** The claims that the table of results may show. */
+export function listColumns(results: Results): Results["claims"] {
+  const dropped = isManual(results) ? listUntestedByFaults(results) : [];
+  return results.claims.filter((one) => !dropped.includes(one));
+}
+
+/** The claims that are *not tested* in every row. */
 function listUntestedByFaults({ claims, explored }: Results): Results["claims"] {
   const faults = explored.filter(({ isFault }) => isFault);
   return claims.filter(({ claim }) => {
@@ -133,7 +145,7 @@ export function writeScenarios(
     escapeText(listOwn(one).join(", ")),
     grouped(one.states),
   ]);
-  // The table of results has a column without any tick for these, so their ticks stand here.
+  // The table of results has no tick for these, so their ticks stand here.
   const untestedByFaults = listUntestedByFaults({ claims, explored });
   const describe = (one: Explored): string => {
     const having = (...verdicts: readonly string[]): readonly string[] =>

@@ -19,7 +19,7 @@ export const raftReasons: Reasons = {
     "one vote per term":
       "`vote` grants a request only if `votedFor` is empty or already names this candidate, and a candidate has used its vote for itself. `votedFor` is on the disk, and is replaced only when the term rises. Since “epochs never go back”, a process never returns to a term in which it could vote again.",
     "leaders were elected":
-      "`countVote` is the only step that makes a leader, and does so only with a majority. It counts each voter once, so a repeated answer adds nothing. The count starts empty in each term, and an answer from an earlier term is ignored.",
+      "`countVote` is the only step that makes a leader, and does so only with a majority. It counts each voter once, because `tally` counts voters, not answers. The count starts empty in each term, and an answer from an earlier term is ignored.",
     "leaders are up to date":
       "`vote` refuses a candidate whose log ends in an earlier term than the voter's, or in the same term and is shorter. Since “leaders were elected” by a majority, the winner has passed this test with a majority. That majority overlaps with any majority that has stored an entry, which is how committed entries reach the next leader.",
     "at most one leads":

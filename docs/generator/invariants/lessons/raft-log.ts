@@ -80,7 +80,7 @@ export const raftLog: Lessons = {
   "leaders were elected": {
     lines: {
       "each voter once": [
-        ["countVote", "votes.includes(voter)"],
+        ["tally", "const needed", '"won"'],
         ["step", "[P._, earlierTerm]", 'receive("RequestVoteResponse")'],
       ],
       "makes a leader only": [["countVote", "return decide("], ["decide"]],

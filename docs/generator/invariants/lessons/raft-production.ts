@@ -108,7 +108,9 @@ export const raftProduction: Lessons = {
   "leaders were elected by voters": {
     lines: {
       "only with a majority": [
-        ["countVote", "if (candidate", "const votes", "return isQuorum"],
+        ["countVote", "const votes", "return isQuorum"],
+        ["isQuorum", "return"],
+        ["tally", "const needed", '"won"'],
         ["step", '[{ role: "candidate" }, receive('],
       ],
       "Learners are not asked": [

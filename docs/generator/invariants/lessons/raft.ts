@@ -89,7 +89,7 @@ export const raft: Lessons = {
   "leaders were elected": {
     lines: {
       "only with a majority": [["countVote", "const votes", "if (tally(", 'role: "leader"']],
-      "each voter once": [["countVote", "votes.includes(voter)"]],
+      "voters, not answers": [["tally", "const needed", '"won"']],
       "starts empty": [
         ["standForElection", "const candidate"],
         ["step", "event.message.term < state.term"],

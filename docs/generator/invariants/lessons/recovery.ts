@@ -100,7 +100,7 @@ const raft: RecoveryLesson = {
 
 const raftProduction: RecoveryLesson = {
   reason:
-    "A leader that no majority answers steps down after three ticks, and a follower that hears no leader for three ticks is free to vote again. A process whose election timer runs out asks for pre-votes, and then for votes. It sets the timer again both times, so a failed attempt is followed by another. The timer draws three or four ticks at random each time. So sooner or later one process asks a tick before all others, and wins. The winner stays, because its heartbeats restart the timers of its followers, and their answers restart its own timer `quorum`.",
+    "A leader that no majority answers steps down after three ticks, and a follower that hears no leader for three ticks is free to vote again. A process whose election timer runs out asks for pre-votes, and then for votes. It sets the timer again both times, so a failed attempt is followed by another. The timer draws three or four ticks at random each time; `longer` is 0 unless you give priorities. So sooner or later one process asks a tick before all others, and wins. The winner stays, because its heartbeats restart the timers of its followers, and their answers restart its own timer `quorum`.",
   lines: {
     "free to vote again": [["step", 'timeout("silence")', 'timeout("quorum")']],
     "asks for pre-votes": [["step", 'timeout("election")']],

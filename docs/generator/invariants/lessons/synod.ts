@@ -94,8 +94,9 @@ export function teachSynodIn(row: "synod" | "paxos"): Lessons {
       lines: {
         "this very ballot": [
           ["synod/step", 'receive("accepted")'],
-          ["countVote", "const votes", "if (!includesQuorum", "...learn("],
-          ["withOne"],
+          ["countVote", "if (!includesQuorum", "...learn("],
+          ["includesQuorum", "isQuorum(", "quorums.some"],
+          ["tally", "const needed", '"won"'],
         ],
         "All others": [
           ["synod/step", "receive(request)", 'receive("chosen")'],
