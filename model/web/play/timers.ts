@@ -55,5 +55,7 @@ export function describeTimer(algorithm: string, is: ProcessSnapshot, timer: str
   const deed = known?.[`${name} ${readLook(is).word}`] ?? known?.[name] ?? `${timer} timeout`;
   // A narrow label is broken before the time, and not within it.
   const when = ticks === 0 ? "now" : `in ${counted(ticks, "tick")}`.replaceAll(" ", "\u00a0");
-  return `${deed} ${when}`;
+  // A healthy leader always has this timer, and each answer puts it off.
+  const condition = deed === stepsDown && ticks > 0 ? " unless answered" : "";
+  return `${deed} ${when}${condition}`;
 }

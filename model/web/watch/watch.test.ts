@@ -309,6 +309,7 @@ test.each(Object.keys(registry))("The timers of %s say what will happen", (algor
       expect(words).not.toContain("timeout");
       if (/^(takes over|leads alone)/.test(words)) expect(leads, words).toBe(true);
       if (/^(steps down|gives up)/.test(words)) expect(leads, words).toBe(false);
+      expect(describeTimer(algorithm, is, timer, 3).endsWith(" unless answered")).toBe(words === "steps down now");
       if (/^(asks|calls|campaigns|makes|proposes|renews|repeats|tries)/.test(words))
         expect(messages, words).not.toEqual([]);
     }
