@@ -1,5 +1,5 @@
-// Looks at the built documentation in a real Chromium: no page is wider than a phone, the search finds what people
-// type, and both can be used with keys alone. The pages of reducers say what a host has to know.
+// Looks at the built documentation in a real Chromium: no page and no code is wider than a phone, the search finds what
+// people type, and both can be used with keys alone. The pages of reducers say what a host has to know.
 // `tsx .ci/site.js docs/site`; INTERREGNUM_CHROMIUM names another browser.
 import { readdirSync, readFileSync } from "node:fs";
 import { join, resolve } from "node:path";
@@ -34,26 +34,26 @@ const problems = [];
 const browser = await driver.launch({ executablePath: chromium, args: [...chromiumOptions] });
 
 /**
- * The pages that are wider than the window. Loading each would take a minute: all have the same styles, so that what
+ * Measures all pages in a window. Loading each would take a minute: all have the same styles, so that what
  * they show is put into one window, one after the other.
  */
-async function widerThan({ width, height }) {
+async function measurePages({ width, height }) {
   const page = await browser.newPage({ viewport: { width, height } });
   await page.goto(addressOf("index.html"));
   const files = readdirSync(site, { recursive: true }).map(String);
   // The explorer has tests of its own.
   const pages = files.filter((file) => file.endsWith(".html") && !file.startsWith("explore"));
-  const wide = [];
+  const measured = [];
   for (let i = 0; i < pages.length; i += 20) {
     const some = pages.slice(i, i + 20).map((file) => {
       const html = readFileSync(join(site, file), "utf8").replaceAll(/<svg[^>]*><use[^>]*><\/use><\/svg>/g, "");
       const shown = html.slice(html.indexOf('<div class="container container-main">'), html.indexOf("<footer>"));
       return { file, address: addressOf(file), shown };
     });
-    wide.push(...(await page.evaluate(widths, some)).filter((one) => one.width > width));
+    measured.push(...(await page.evaluate(widths, some)));
   }
   await page.close();
-  return { count: pages.length, wide };
+  return { count: pages.length, measured };
 }
 
 /** Runs in the browser. */
@@ -65,7 +65,11 @@ async function widths(pages) {
     base.href = address;
     document.body.innerHTML = shown;
     await Promise.all([...document.images].map((image) => image.decode().catch(() => {})));
-    found.push({ file, width: document.documentElement.scrollWidth });
+    for (const fold of document.querySelectorAll("main details")) fold.open = true;
+    // Wrapping would destroy the columns of plain text.
+    const blocks = [...document.querySelectorAll("pre:not(:has(> code.text))")];
+    const scrolled = blocks.filter((block) => block.scrollWidth > block.clientWidth).length;
+    found.push({ file, width: document.documentElement.scrollWidth, scrolled });
   }
   base.remove();
   return found;
@@ -88,8 +92,11 @@ for (const { exported } of Object.values(registry)) {
   if (missing.length > 0) problems.push(`${file} says nothing about ${missing.join(" and ")}`);
 }
 
-const { count, wide } = await widerThan(phone);
-for (const { file, width } of wide) problems.push(`${file} is ${width} pixels wide, a phone ${phone.width}`);
+const { count, measured } = await measurePages(phone);
+for (const { file, width, scrolled } of measured) {
+  if (width > phone.width) problems.push(`${file} is ${width} pixels wide, a phone ${phone.width}`);
+  if (scrolled > 0) problems.push(`${file} has ${scrolled} blocks of code that must be scrolled on a phone`);
+}
 
 const page = await browser.newPage({ viewport: phone });
 page.on("pageerror", ({ message }) => problems.push(message));
@@ -103,6 +110,19 @@ for (const [question, place] of Object.entries(questions)) {
 await page.keyboard.press("ArrowDown");
 await page.keyboard.press("Enter");
 await page.waitForURL(/#--shard$/).catch(() => problems.push("Enter does not open the answer that the keys chose"));
+
+// The place of a quoted line leads to that line. The button “Copy” takes the `innerText`, which wrapping must not change.
+async function followQuote() {
+  await page.goto(addressOf("invariants/raft.html"));
+  const quoted = await page.locator("p:has(> small > a) + pre .line").first().textContent();
+  await page.locator("p > small > a").first().click();
+  const line = await page.locator(".line:target").textContent();
+  if (line.trim() !== quoted.trim()) throw new Error(`its link leads to “${line}”`);
+  const copied = await page.locator("code:has(.line:target)").innerText();
+  const source = readFileSync(new URL("../impl/algorithms/raft/raft.ts", import.meta.url), "utf8");
+  if (copied.trim() !== source.trim()) throw new Error("the copied code differs from its file");
+}
+await followQuote().catch(({ message }) => problems.push(`a quoted line: ${message}`));
 
 // The first screen of the front page has a program, and an election that runs. With reduced motion it waits.
 async function lookAtFront(reducedMotion) {

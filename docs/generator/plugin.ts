@@ -18,15 +18,17 @@ import { exportedClaims } from "./claims.ts";
 import type { Section } from "./search/section.ts";
 import { sectionsOf } from "./search/sections.ts";
 import { writeSearch } from "./search/write.ts";
-import { writeSourcePages } from "./sources.ts";
+import { locateSources, writeSourcePages } from "./sources.ts";
 import { decorateBlocks } from "./typedoc/blocks.ts";
 import { describeClaims } from "./typedoc/claims.ts";
+import { fileOf } from "./typedoc/files.ts";
 import { linkCommandsToGuides } from "./typedoc/guides.ts";
 import { sortLargeModules } from "./typedoc/large-modules.ts";
 import { withLinksFromHere } from "./typedoc/links.ts";
 import { wayTo } from "./typedoc/navigation.ts";
 import { describeReducers } from "./typedoc/reducers.ts";
 import { SiteRouter } from "./typedoc/router.ts";
+import { addLinePlaces, linkToSourceLines } from "./typedoc/source-lines.ts";
 import { decorateTables } from "./typedoc/tables.ts";
 import { SiteTheme } from "./typedoc/theme.ts";
 
@@ -45,6 +47,10 @@ export async function load(app: Application): Promise<void> {
     app.logger.info(`${describeClaims(project, claims)} exported claims carry their evidence`);
     describeReducers(project);
     linkCommandsToGuides(project);
+    const sources = locateSources();
+    for (const page of project.documents ?? []) {
+      page.content = linkToSourceLines(page.content, fileOf(page, project), sources);
+    }
   });
   // The address of the repository is unknown, so that there is nothing to link to.
   app.converter.on(Converter.EVENT_RESOLVE_END, ({ project }: Context) => {
@@ -71,7 +77,7 @@ export async function load(app: Application): Promise<void> {
   app.renderer.on(Renderer.EVENT_END_PAGE, (page) => {
     if (page.contents === undefined) return;
     page.contents = withLinksFromHere(
-      decorateBlocks(decorateTables(page.contents)),
+      addLinePlaces(decorateBlocks(decorateTables(page.contents))),
       Object.values(app.options.getValue("navigationLinks")),
     );
     // A page may name places itself. Then TypeDoc knows of them, too, and finds links that lead nowhere.

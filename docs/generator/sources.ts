@@ -23,13 +23,29 @@ export function writeSourcePages(): void {
   for (const name of names) writeFileSync(new URL(`sources/${name}.md`, generated), sourcePage(name, registry[name]!));
 }
 
+/** For each file of a reducer, the address of a page that shows it: that of its own algorithm, if it has one. */
+export function locateSources(): ReadonlyMap<string, string> {
+  const addresses = new Map<string, string>();
+  for (const name of Object.keys(registry)) {
+    for (const file of listFiles(name)) {
+      const isOwn = file.startsWith(`impl/algorithms/${name}/`);
+      if (isOwn || !addresses.has(file)) addresses.set(file, `sources/${name}.html`);
+    }
+  }
+  return addresses;
+}
+
+/** The files of a reducer, by their paths from the root of the repository. */
+function listFiles(name: string): readonly string[] {
+  const main = declaring(join(root, "impl/algorithms", name, "index.ts"), registry[name]!.exported.protocol);
+  return filesOf(main).map((file) => relative(root, file).replaceAll("\\", "/"));
+}
+
 function sourcePage(name: string, { exported }: Algorithm): string {
   const { from, protocol } = exported!;
-  const files = filesOf(declaring(join(root, "impl/algorithms", name, "index.ts"), protocol));
-  const shown = files.map((file) => {
-    const path = relative(root, file).replaceAll("\\", "/");
-    return `## ${path}\n\n\`\`\`ts\n${readFileSync(file, "utf8")}\`\`\`\n`;
-  });
+  const shown = listFiles(name).map(
+    (file) => `## ${file}\n\n\`\`\`ts\n${readFileSync(join(root, file), "utf8")}\`\`\`\n`,
+  );
   return `# Source of ${titleOf(name)}
 
 The reducer \`${protocol}\` of \`${from}\`. The model checker explores this code, and you import the same code.

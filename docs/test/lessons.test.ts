@@ -96,8 +96,10 @@ describe("A lesson", () => {
     });
 
   test("quotes the line that stands at the place that it names", async () => {
-    const [place, first] = (await teach({})).lines[0]!.code.split("\n");
-    const [, file, line] = /^\/\/ (.*), line (\d+), in countVote$/.exec(place!)!;
+    const { place, code } = (await teach({})).lines[0]!.quotes[0]!;
+    const [first] = code.split("\n");
+    const [, file, line] = /^\[(.*), line (\d+)\]/.exec(place)!;
+    expect(place).toContain(`(../../impl/algorithms/${file}#L${line})`);
     expect(readSource(`impl/algorithms/${file}`).split("\n")[Number(line) - 1]!.trim()).toBe(first);
   });
 

@@ -29,13 +29,19 @@ const links = [...pages].flatMap(([file, html]) =>
   [...html.matchAll(/<(?:a|img) [^>]*?(?:href|src)="([^"]*)"/g)].map(([, link]) => ({ file, link: link! })),
 );
 
+/** On a git host, the places of a source file are its lines. */
+function hasPlace(file: string, place: string): boolean {
+  const [, line] = /^L([1-9]\d*)$/.exec(place) ?? [];
+  return places.get(file)?.has(place) ?? Number(line) < contents.get(file)!.split("\n").length;
+}
+
 test("Each link leads to a committed file, and to a place that is in it", () => {
   expect(links.length).toBeGreaterThan(1000);
   const dead = links.filter(({ file, link }) => {
     if (/^https?:\/\//.test(link)) return false;
     const [path = "", place] = link.split("#").map(decodeURIComponent);
     const target = path === "" ? file : posix.join(posix.dirname(file), path);
-    return !contents.has(target) || (place !== undefined && places.get(target)?.has(place) !== true);
+    return !contents.has(target) || (place !== undefined && !hasPlace(target, place));
   });
   expect(dead.map(({ file, link }) => `${file}: ${link}`)).toEqual([]);
 });
@@ -44,6 +50,13 @@ test("The package has the pages and pictures that the README leads to", () => {
   expect(JSON.parse(contents.get("package.json")!).files).toContain("docs/**/*.{md,png,svg}");
   const local = links.filter(({ file, link }) => file === "README.md" && !/^(https?:|#)/.test(link));
   expect(local.filter(({ link }) => !/^(docs\/.*\.(md|png|svg)|LICENSE)(#|$)/.test(link))).toEqual([]);
+});
+
+test("The package has each file to whose lines a page links", () => {
+  expect(JSON.parse(contents.get("package.json")!).files).toContain("impl/algorithms/*/*.ts");
+  const lines = links.filter(({ link }) => /^\..*#L\d+$/.test(link));
+  expect(lines.length).toBeGreaterThan(100);
+  expect(lines.filter(({ link }) => !/\/impl\/algorithms\/[\w-]+\/[\w-]+\.ts#/.test(link))).toEqual([]);
 });
 
 test("No generated page of invariants needs a style sheet or a tooltip", () => {

@@ -4,6 +4,7 @@ import { basename, dirname, join } from "node:path";
 import { runInThisContext } from "node:vm";
 import { build } from "esbuild";
 import { registry } from "../../../model/catalogue/registry.ts";
+import type { Quoted } from "../../../model/output/pages/subject.ts";
 import { findDeclarations, parseFile } from "../../../model/output/pages/syntax.ts";
 import { packageRoot } from "../../../model/package-root.ts";
 import { subjects } from "../../../proofs/mutants/subjects.ts";
@@ -117,13 +118,15 @@ function listContinued(lines: readonly string[], start: number): readonly number
   return [...lines.keys()].slice(start, end === -1 ? undefined : end);
 }
 
-/** The lines of an excerpt, below a comment that says where they stand. */
-export function writeExcerpt({ name, file, line, text, numbers }: Excerpt): string {
+/** The lines of an excerpt, and where they stand. */
+export function writeExcerpt({ name, file, line, text, numbers }: Excerpt): Quoted {
   const lines = text.split("\n");
   const quoted = unindent(numbers.map((number) => lines[number - line]!));
   const withGaps = quoted.flatMap((one, i) => (i > 0 && numbers[i]! > numbers[i - 1]! + 1 ? ["// …", one] : [one]));
   const place = `${file.replace("impl/algorithms/", "")}, line ${numbers[0]}`;
-  return [`// ${place}${numbers[0] === line ? "" : `, in ${name}`}`, ...withGaps].join("\n");
+  // The package and the site have the source of the algorithms, but not of all that these import.
+  const link = file.startsWith("impl/algorithms/") ? `[${place}](../../${file}#L${numbers[0]})` : place;
+  return { place: numbers[0] === line ? link : `${link}, in \`${name}\``, code: withGaps.join("\n") };
 }
 
 /** Lines without the indentation that all of them have. */

@@ -39,7 +39,7 @@ export async function gatherTeaching(claim: Claim, material: Material): Promise<
     const lines = Object.entries(lesson.lines ?? {}).map(([words, quotes]) => {
       const isThere = claim.reason?.split(words).length === 2 && !words.includes(". ");
       if (!isThere) throw new Error(`“${words}” must occur in exactly one sentence of the reason`);
-      return { words, code: quotes.map((quote) => writeExcerpt(findExcerpt(declarations, quote))).join("\n\n") };
+      return { words, quotes: quotes.map((quote) => writeExcerpt(findExcerpt(declarations, quote))) };
     });
     const broken = lesson.change && (await gatherBreak(claim, lesson.change, material));
     return { title: lesson.title, paper: lesson.paper, lines, broken };

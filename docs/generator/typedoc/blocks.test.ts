@@ -8,7 +8,15 @@ test("Only a block quote that begins with a warning becomes a box", () => {
 });
 
 test("The changed lines of a diff are marked", () => {
-  expect(decorateBlocks('<code class="diff"> a - b<br/><span>-c</span><br/>+d\n</code>')).toBe(
-    '<code class="diff"> a - b<br/><span class="removed"><span>-c</span></span><br/><span class="added">+d</span>\n</code>',
+  expect(decorateBlocks('<pre><code class="diff"> a - b<br/><span>-c</span><br/>+d\n</code>')).toBe(
+    '<pre><code class="diff"><span class="line" style="--depth:1"> a - b</span><br/><span class="line removed" style="--depth:1"><span>-c</span></span><br/><span class="line added" style="--depth:1">+d</span>\n</code>',
   );
+});
+
+test("A line of a program knows its indentation, and plain text stays as it is", () => {
+  const block = (language: string): string => `<pre><code class="${language}">-a<br/><span>  b</span>\n</code>`;
+  expect(decorateBlocks(block("ts"))).toContain(
+    '<span class="line">-a</span><br/><span class="line" style="--depth:2">',
+  );
+  expect(decorateBlocks(block("text"))).toBe(block("text"));
 });

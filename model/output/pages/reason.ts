@@ -33,8 +33,10 @@ export function writeReason(reason: string, claims: readonly string[] = [], link
 export function writeWithLines(reason: string, lines: Teaching["lines"], write: (text: string) => string): string {
   if (lines.length === 0) return write(reason);
   const parts = reason.split(/(?<=\.) /).map((sentence) => {
-    const code = lines.flatMap(({ words, code }) => (sentence.includes(words) ? [code] : []));
-    return write(sentence) + (code.length === 0 ? " " : `\n\n${writeBlock("ts", code.join("\n\n"))}\n\n`);
+    const blocks = lines
+      .flatMap(({ words, quotes }) => (sentence.includes(words) ? quotes : []))
+      .flatMap(({ place, code }) => [`<small>${place}</small>`, writeBlock("ts", code)]);
+    return write(sentence) + (blocks.length === 0 ? " " : `\n\n${blocks.join("\n\n")}\n\n`);
   });
   return parts.join("").trimEnd();
 }

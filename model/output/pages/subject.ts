@@ -70,6 +70,13 @@ export interface Break {
   readonly trace: Trace;
 }
 
+/** Some lines of a reducer. */
+export interface Quoted {
+  /** Markdown: where they stand. */
+  readonly place: string;
+  readonly code: string;
+}
+
 /** What the manual adds to a claim of a built-in algorithm. */
 export interface Teaching {
   /** What the page calls the claim, if that is not its name. */
@@ -77,7 +84,7 @@ export interface Teaching {
   /** A sentence with its name in the literature. */
   readonly paper?: string | undefined;
   /** Lines of the reducer, each with some words of the sentence of the reason that they make true. */
-  readonly lines: readonly { readonly words: string; readonly code: string }[];
+  readonly lines: readonly { readonly words: string; readonly quotes: readonly Quoted[] }[];
   readonly broken?: Break | undefined;
 }
 
