@@ -41,7 +41,7 @@ export interface Layout {
 
 /** The room for the rings of timers around a process. */
 const rings = 12;
-const label = { width: 132, height: 60 };
+const label = { width: 132, height: 74 };
 
 /** Places the processes on an ellipse, the last one at the top. */
 export function layoutOf(processes: readonly ProcessId[], width: number, height: number): Layout {
