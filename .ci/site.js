@@ -116,6 +116,8 @@ async function followQuote() {
   await page.goto(addressOf("invariants/raft.html"));
   const quoted = await page.locator("p:has(> small > a) + pre .line").first().textContent();
   await page.locator("p > small > a").first().click();
+  await page.waitForURL(/#.*-L\d+$/);
+  await page.locator(".line:target").waitFor();
   const line = await page.locator(".line:target").textContent();
   if (line.trim() !== quoted.trim()) throw new Error(`its link leads to “${line}”`);
   const copied = await page.locator("code:has(.line:target)").innerText();

@@ -38,9 +38,9 @@ export function sectionsOf(
   return [{ ...title, url }, ...others];
 }
 
-/** Parts without an index: code, and tables of verdicts. The text about a claim is enough to find it. */
+/** Parts without an index: code with its place, and tables of verdicts. The text about a claim is enough to find it. */
 const notSearched =
-  /<(pre|svg|nav|button)\b.*?<\/\1>|<ul class="tsd-breadcrumb".*?<\/ul>|<table class="verdicts">.*?<\/table>/gs;
+  /<(pre|small|svg|nav|button)\b.*?<\/\1>|<ul class="tsd-breadcrumb".*?<\/ul>|<table class="verdicts">.*?<\/table>/gs;
 
 const signs: Readonly<Record<string, string>> = { amp: "&", lt: "<", gt: ">", quot: '"', nbsp: " " };
 

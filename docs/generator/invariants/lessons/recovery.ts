@@ -38,7 +38,7 @@ const tokenRing: RecoveryLesson = {
 
 const bully: RecoveryLesson = {
   reason:
-    "Every role has a timer, so no process waits forever. A follower that hears no heartbeat holds an election, and so does a process that has waited in vain for a winner. No process answers the highest one that is up, so that one leads when its timer `answer` runs out. It repeats `Coordinator` at every tick. Every lower process follows it then, even one that was leading.",
+    "Every role has a timer, so no process waits forever. A follower that hears no heartbeat holds an election, and so does a process that has waited in vain for a winner. No process answers the highest one that is up, so that one leads, at the latest when its timer `answer` runs out. It repeats `Coordinator` at every tick. Every lower process follows it then, even one that was leading.",
   lines: {
     "Every role": [["bully", "timers:"]],
     "hears no heartbeat": [["step", 'timer: "silence"', 'timer: "coordinator"']],
