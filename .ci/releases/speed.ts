@@ -44,6 +44,8 @@ const usualPages: readonly string[] = [
   "docs/check/checking.md",
   "docs/check/documenting.md",
   "docs/check/large-models.md",
+  // After 0.3.0, their commands stand on these pages.
+  ...["protocols", "bounds", "documenting", "large-models"].map((page) => `docs/reference/checker/${page}.md`),
   "docs/reference/connectivity.md",
   "docs/algorithms/lelann.md",
   "docs/algorithms/raft.md",

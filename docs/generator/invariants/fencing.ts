@@ -22,7 +22,7 @@ const opening = [
   ].join("\n"),
   "The model runs the unchanged reducer of an election, and one more process stands for your data: a counter with a fence. A new leader sends `raise`. Then it reads the counter with `get`, adds 1, and writes the sum with `set`. It makes two such additions. It never checks whether it still leads, so its work goes on after its reign has ended. It can pause anywhere and for any time, and each request and each answer can be late.",
   "The first results are for the [lease over a record](record-lease.md), with a store, two candidates and your data. The same claims are checked [over Raft](#raft).",
-  "[Protect your data](../production/guarantees.md) shows how to do this in a program · [How to read this page](README.md#how-to-read-a-page)",
+  "[Protect your data](../production/guarantees.md#protect-your-data) shows how to do this in a program · [How to read this page](README.md#how-to-read-a-page)",
 ];
 
 const appendix = [

@@ -4,9 +4,9 @@ import type { Section } from "./section.ts";
 
 /** How much the pages of a group count: people ask for words before they ask for names in the code. */
 const weights: Readonly<Record<string, number>> = {
-  Start: 1.5,
-  "Elect a leader": 1.2,
-  "Check a protocol": 1.2,
+  Concepts: 1.5,
+  Guides: 1.2,
+  "In production": 1.2,
   Algorithms: 1.1,
   Invariants: 0.9,
 };

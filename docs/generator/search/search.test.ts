@@ -11,7 +11,7 @@ const glossary = sectionsOf(
 <h2 id="split-vote" class="x">Split vote</h2><p>Nobody gets a <em>major</em>ity.</p><pre><code>code<button>Copy</button></code></pre>
 <dl><dt id="--shard"><code>--shard K/N</code></dt><dd>One of <code>N</code> parts</dd></dl>`),
   "documents/Terms.html",
-  ["Start", "Terms"],
+  ["Concepts", "Terms"],
 );
 const names = sectionsOf(
   page(
