@@ -28,7 +28,7 @@ const config = {
   projectDocuments: ["*.md", "{guides,production,concepts,algorithms,invariants,reference,generated}/**/*.md"],
   customCss: "generator/style.css",
   customJs: "generator/script.js",
-  highlightLanguages: [...OptionDefaults.highlightLanguages, "diff", "md", "python"],
+  highlightLanguages: [...OptionDefaults.highlightLanguages, "diff", "md", "python", "sql"],
   blockTags: [...OptionDefaults.blockTags, "@invariant", "@premise", "@evidence"],
   useFirstParagraphOfCommentAsSummary: true,
   excludeInternal: true,
