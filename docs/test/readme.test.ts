@@ -3,7 +3,10 @@ import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { round } from "../../model/bench/checker/page.ts";
 import { readRecord } from "../../model/bench/checker/record.ts";
+import { catalogue } from "../../model/catalogue/index.ts";
+import { findProvedClaim } from "../../model/catalogue/proved.ts";
 import { registry } from "../../model/catalogue/registry.ts";
+import { findStaggeredEntry } from "../../model/matrix/staggered.ts";
 import { makeReadmeTable } from "../generator/cells.ts";
 import { withPart } from "../generator/parts.ts";
 
@@ -13,6 +16,15 @@ const readme = read("../../README.md");
 test("The table has the pinned answers of the matrix", { tags: ["long", "gate"] }, async () => {
   await expect(withPart(readme, "answers", makeReadmeTable())).toMatchFileSnapshot("../../README.md");
 });
+
+test.each(["record-lease", "raft-production", "raft", "paxos", "token-ring"])(
+  "Safe writes are proved for %s",
+  (row) => {
+    const entries = [...catalogue.filter((entry) => entry.row === row), findStaggeredEntry(row)];
+    const unproved = entries.filter((entry) => findProvedClaim(entry) === undefined);
+    expect(unproved.map(({ crisis }) => crisis)).toEqual(["amnesia", "lost write"]);
+  },
+);
 
 test("The comparison with Spin is the one that the bench recorded", () => {
   const [raft, bully] = readRecord().spin.map(({ spinSeconds, commandSeconds }) => round(spinSeconds / commandSeconds));

@@ -21,6 +21,8 @@ import { gatherTeaching, type Material } from "./teaching.ts";
 const map = mapOf(pinned, pinnedRecoveries);
 const forGood = oneLeadsForGood().name;
 
+const secondHalf = ` The second half is a claim for each process, such as “${noRefusedLeaderStays(0).name}”.`;
+
 const partOfRecovery =
   "It follows from [recovery](#recovery), and holds under the premises that are given there. This section is about [further scenarios](#further-scenarios), which those premises do not cover.";
 
@@ -40,7 +42,7 @@ export async function addRecovery(
     teaching: { ...(await gatherTeaching(claim, own)), paper: "The crisis matrix says “recovers” for this." },
     predicate: findPredicate(claim),
     premises: writePremises(row, lesson),
-    evidence: `The formula and the code are the first half of the claim, which commands call “${forGood}”. The second half is a claim for each process, such as “${noRefusedLeaderStays(0).name}”.`,
+    evidence: `The formula and the code are the first half of the claim, which commands call “${forGood}”.${row.model.epochs === undefined ? "" : secondHalf}`,
   };
   const parts = recoveryClaims().map(({ name }) => name);
   const others = claims.map((one) => (parts.includes(one.claim.name) ? { ...one, premises: partOfRecovery } : one));
@@ -72,13 +74,13 @@ function writePremises({ id }: Pick<Row, "id">, { premises, limits, change }: Re
   return [
     "The argument assumes all of these:",
     writeList([
-      "The faults end, and a partition heals. From then on, a message arrives before the next tick.",
+      "The faults end, and a partition heals; only a missing link or a crashed process may stay. From then on, a message arrives before the next tick.",
       "The run is fair: time passes, timers run out, and messages are delivered.",
       ...premises.map((text) => writeReason(text)),
     ]),
-    `**Where it holds.** Recovery is not proved. The [crisis matrix](../concepts/matrix.md) checks it for ${nodes} processes that start together, under one fault at a time. ${onceWords}`,
+    `**Where it holds.** Recovery is not proved. The [crisis matrix](../concepts/matrix.md) checks it for ${nodes} processes that start together, under one fault at a time, and without requests of clients. ${onceWords} \`npx interregnum matrix ${id}\` repeats these checks.`,
     writeAnswers(cells.filter(({ recovery }) => recovery === "recovers")),
-    `**Where it breaks.** ${writeReason(limits)}`,
+    `**Where it breaks, or is undecided.** ${writeReason(limits)}`,
     writeAnswers(cells.filter(({ recovery }) => recovery !== "recovers")),
   ].join("\n\n");
 }

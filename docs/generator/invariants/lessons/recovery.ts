@@ -157,7 +157,7 @@ const recordLease: RecoveryLesson = {
     "The store is up, or returns after a crash. In the checked runs, it is process 1.",
     "At least one candidate is up and reaches the store. The lease needs no majority and no random timeouts.",
     "The store or the winner remembers the latest epoch. Otherwise your data may refuse the winner.",
-    "The parameter `disconnects` is off. `createStoreElector` runs this reducer, and turns the parameter on only for a store that has `watchDisconnects`.",
+    "The parameter `disconnects` is off. `createStoreElector` runs this reducer, and turns the parameter on only if the adapter reports disconnects, as with `allowTwoLeadersOnDisconnect`.",
   ],
   limits:
     "On a slow network, each tenure can end before the answer of the store arrives. Without the store, no process can take or renew the lease.",

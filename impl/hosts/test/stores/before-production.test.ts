@@ -10,11 +10,12 @@ import { hasOutput, stop, waitForText } from "./recipes/project.ts";
 const page = "production/before-production.md";
 const [askLeader, askToResign, askMetrics, askLive, sendSignal] = readBlocks(page, "sh");
 const [leaderAnswer, resignAnswer, metricsAnswer, liveAnswer] = readBlocks(page, "text");
+const [probes, script, onSignal] = readBlocks(page, "js");
 const service = patched(
   readRecipe("guides/keep-a-leader.md", "The program"),
   [
     ['name: "export",', 'name: "export", label: process.env.LABEL,'],
-    ["await elector.lead(", `${readRecipe(page, "Answer probes")}await elector.lead(`],
+    ["await elector.lead(", `${probes}${onSignal}await elector.lead(`],
   ],
   "the guide",
 );
@@ -24,7 +25,7 @@ test.skipIf(isPassedOver)("From a shell, one sees who leads and whether it is al
   await ask("create role app login; create table batches (batch int); grant select, insert on batches to app");
   await ask(readBlocks(page, "sql")[0]!);
   project.save("export.mjs", service);
-  project.save("leader.mjs", readRecipe(page, "From a shell"));
+  project.save("leader.mjs", script!);
   const ports = await freePorts(2);
   const command = (index: number): string =>
     `LABEL=web-${index + 1} HOST=127.0.0.1 PORT=${ports[index]} node export.mjs`;

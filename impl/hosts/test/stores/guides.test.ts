@@ -61,8 +61,11 @@ test.each(["TCP", "TLS"])("Elect without a database: a paused or stopped leader 
 
   first.child.kill("SIGSTOP");
   const second = await waitForOutput(allBut(first), outputs[2]!);
+  await sleep(5_000); // The next round of the paused leader is now due.
+  first.printed = "";
   first.child.kill("SIGCONT");
   await waitForOutput([first], outputs[3]!);
+  expect(first.printed).not.toContain("polling");
 
   for (const program of programs) program.printed = "";
   await stop(second);
@@ -125,6 +128,15 @@ describe.skipIf(isPassedOver)("Run a cron job", () => {
     const runs = [...programs, restarted].flatMap(({ printed }) => printed.match(/^charged/gm) ?? []).length;
     expect(await ask("select extract(epoch from max(slot) - min(slot))::int / 5 + 1 from charged_slots")).toBe(runs);
     expect(await ask("select cents from accounts")).toBe(100 - 10 * runs);
+  });
+
+  test("With runDue, the program runs what is due, and ends", async () => {
+    const { project, ask } = await prepare(guide);
+    for (const time of ["2025-01-01T02:00Z", "2025-01-01T02:01Z", "2025-01-02T02:00Z"]) {
+      const program = startAt(project, time, guide.code.replaceAll("runOnSchedule", "runDue"));
+      expect(await program.ended, program.printed).toEqual([0, null]);
+    }
+    expect(await ask("select cents from accounts")).toBe(80);
   });
 
   let started = 0;

@@ -125,14 +125,14 @@ function describeStaggeredStart(paint: Paint): string {
   return lineOf("no fault, late start", marks, paint);
 }
 
-/** The line on whether a process that is cut off can be elected, and what follows from it. */
+/** The line on whether a process that is cut off can be elected, and what the last two lines mean. */
 function describeMinorities(width: number): readonly string[] {
   const answers = shown.map(({ row }) => electsInMinority(rows.find(({ id }) => id === row)!));
   const names = listed(shown.filter((_, i) => answers[i] === "yes").map(({ name }) => name));
   return [
     joinCells("A minority elects?", [answers, []]),
     ...wrapped(
-      `The ${names} need no majority, and that has a price: a process that is cut off can elect itself, and compete with the other leader for your data.`,
+      `The ring does not beat Raft: a late start alone gives it two leaders. And the ${names} need no majority, so a process that is cut off can elect itself.`,
       width,
     ),
   ];

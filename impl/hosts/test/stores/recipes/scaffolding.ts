@@ -1,6 +1,7 @@
 /** What the programs of the reference need in order to end, and to show a result. Their pages leave that out. */
 import { basename } from "node:path";
 import type { Snippet } from "../../../../../docs/test/snippets.ts";
+import { patched } from "../../../../../model/museum/patch.ts";
 
 /** By page: code that reads the total to which a leader adds 1. */
 const totals: Readonly<Record<string, string>> = {
@@ -18,6 +19,9 @@ const totals: Readonly<Record<string, string>> = {
   "sqlite.md": "read.get()!.total",
   "zookeeper.md": "(await read()).total",
 };
+
+/** Without these options, the client would ask Google. */
+const useStandIn = ["new Storage()", 'new Storage(JSON.parse(process.env["STORAGE_OPTIONS"]!))'] as const;
 
 const spyOnLog = `import { vi } from "vitest";
 const log = vi.spyOn(console, "log").mockImplementation(() => {});`;
@@ -64,5 +68,5 @@ export function addScaffolding({ where, code }: Snippet): Snippet {
       /^(await elector\.lead\(.*?)^\}\);$/ms,
       (_, work) => `${work}  void elector.close();\n});\n${added}; // 1`,
     );
-  return { where, code: ending };
+  return { where, code: page === "gcs.md" ? patched(ending, [useStandIn], where) : ending };
 }
