@@ -39,7 +39,7 @@ const readmeColumns = {
 /** The table of the README. Its last two lines are not pinned, and take some seconds to explore. */
 export function makeReadmeTable(): string {
   const ids = Object.keys(readmeColumns);
-  const faults = ["leader crash", "crash and return", "partition", "paused process", "lost write"];
+  const faults = ["leader crash", "crash and return", "partition", "missing link", "paused process", "lost write"];
   const lines = [
     ...faults.map((fault) => ({
       label: fault.replace("lost write", "lost write to disk"),

@@ -18,7 +18,7 @@ test("The table has the pinned answers of the matrix", { tags: ["long", "gate"] 
 });
 
 test.each(["record-lease", "raft-production", "raft", "paxos", "token-ring"])(
-  "Safe writes are proved for %s",
+  "One leader per epoch is proved for %s",
   (row) => {
     const entries = [...catalogue.filter((entry) => entry.row === row), findStaggeredEntry(row)];
     const unproved = entries.filter((entry) => findProvedClaim(entry) === undefined);

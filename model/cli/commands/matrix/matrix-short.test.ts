@@ -27,7 +27,7 @@ async function expectPinned(args: readonly string[], faults: number): Promise<re
   expect([...shown].filter((word) => word !== "one" && !legend.includes(word === "(" ? "( ):" : `${word}:`))).toEqual(
     [],
   );
-  expect(legend).toContain("For ring, Raft and Paxos, safe writes without ( ) are proved.");
+  expect(legend).toContain("For ring, Raft and Paxos, one leader per epoch is proved if disks lose nothing.");
   return lines;
 }
 

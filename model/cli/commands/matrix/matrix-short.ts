@@ -142,7 +142,7 @@ function suggestCheck(nodes: number): string {
   return `To see a run: npx interregnum check raft --nodes ${nodes} --crisis partition --claim at-most-one-leads`;
 }
 
-/** The columns whose safe writes are proved in every cell that is not luck, as a sentence. */
+/** The columns with a proof in every cell that is not luck, as a sentence. Only faults of a disk are left then. */
 function describeProved(all: readonly CellResult[]): readonly string[] {
   const proved = shown.filter(({ row }) => {
     const cells = all.filter((found) => found.entry.row === row && safetyOf(found).word !== "two");
@@ -150,7 +150,7 @@ function describeProved(all: readonly CellResult[]): readonly string[] {
   });
   return proved.length === 0
     ? []
-    : [`For ${listed(proved.map(({ name }) => name))}, safe writes without ( ) are proved.`];
+    : [`For ${listed(proved.map(({ name }) => name))}, one leader per epoch is proved if disks lose nothing.`];
 }
 
 /** A line of the matrix. The legend says what is proved, and a sign stands for *recovers*: there is no room for more. */
