@@ -39,6 +39,8 @@ test.skipIf(isPassedOver)("From a shell, one sees who leads and whether it is al
   expect(await askProcess(0, askLive!)).toBe(liveAnswer);
   expect(await askProcess(0, askLive!.replace("live", "ready"))).toBe(liveAnswer);
 
+  expect(await project.run(askToResign!.replace("resign", "resgin"), 1)).toContain("Error: usage");
+  expect(await project.run(askLeader!.replace("export", "misspelt"), 1)).toBe("no live leader was seen\n");
   expect(await project.run(askToResign!)).toBe(resignAnswer);
   await waitForText([second], "wrote batch");
   expect(await project.run(askLeader!)).toContain("web-2 is alive");
