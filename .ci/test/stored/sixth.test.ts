@@ -1,0 +1,83 @@
+/**
+ * This version opens what the sixth release stored in formats that it added or extended.
+ *
+ * | files | how they were made |
+ * |---|---|
+ * | `sixth-jobs.json` | What the job below gave to a store, with another name for the machine. In `changed`, a process for 05:00 has joined. |
+ * | `sixth-disks`, `sixth-logs` | One elector with default options, whose cluster then grew to three. |
+ * | `lease.matrix.json` | `matrix` with the options in the test below, and `--update` |
+ */
+import { cpSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { expect, onTestFinished, test, vi } from "vitest";
+import { createElector } from "../../../impl/hosts/node/index.ts";
+import { readLastRun, runDue } from "../../../impl/hosts/store/index.ts";
+import { freePorts } from "../../../impl/hosts/test/ports.ts";
+import { Memory } from "../../../impl/hosts/test/stores/servers/memory.ts";
+import { registry } from "../../../model/catalogue/registry.ts";
+import { recorded } from "../../../model/cli/test/fixtures/recorder.ts";
+
+const released = join(import.meta.dirname, "released");
+const jobs = JSON.parse(readFileSync(join(released, "sixth-jobs.json"), "utf8"));
+const job = { name: "fees", cron: "0 3 * * *", timeZone: "Europe/Berlin" };
+const slots = [1, 2, 3].map((day) => new Date(Date.UTC(2025, 2, day, 2)));
+
+function createStore(sample: string): Memory {
+  return Object.assign(new Memory(), { record: jobs[sample] });
+}
+
+test.each(["running", "done", "failed"])("The record of a scheduled run that is %s has its slots", async (status) => {
+  const last = await readLastRun({ ...job, store: createStore(status) });
+  expect(last).toEqual({ at: slots[0], next: slots[1], status, epoch: jobs[status].epoch, runner: "web-0" });
+});
+
+test("A record with two schedules has the next slot of each", async () => {
+  const store = createStore("changed");
+  expect(await readLastRun({ ...job, store })).toMatchObject({ next: slots[1] });
+  expect(await readLastRun({ ...job, store, cron: "0 5 * * *" })).toMatchObject({
+    next: new Date("2025-03-01T04:00Z"),
+  });
+});
+
+test.each([
+  ["new", slots],
+  ["done", slots.slice(1)],
+])("A job that was %s recognises its schedule, and catches up", async (sample, missed) => {
+  vi.setSystemTime("2025-03-03T12:00Z");
+  onTestFinished(() => void vi.useRealTimers());
+  const ran: Date[] = [];
+  await runDue({ ...job, store: createStore(sample), catchUp: "all" }, ({ at }) => void ran.push(at));
+  expect(ran).toEqual(missed);
+});
+
+test("Processes boot from files with agreed voters, and keep their cluster and their term", async () => {
+  const dataDir = mkdtempSync(join(tmpdir(), "interregnum-stored-"));
+  cpSync(join(released, "sixth-disks"), dataDir, { recursive: true });
+  const readRoster = (id: unknown): { readonly identity: string; readonly term: number } =>
+    JSON.parse(readFileSync(join(dataDir, `process-${id}.json`), "utf8").split("\n")[0]!).agreed.durable.roster;
+  const { identity, term } = readRoster(1);
+  const processes = Object.fromEntries((await freePorts(3)).map((port, i) => [i + 1, `127.0.0.1:${port}`]));
+  // With this first epoch, a process that had not read its file would begin with term 1.
+  const options = { processes, dataDir, tickMs: 50, firstEpoch: 0 };
+  const electors = await Promise.all([1, 2, 3].map((id) => createElector({ id, ...options })));
+  onTestFinished(async () => {
+    await Promise.all(electors.map((elector) => elector.close()));
+    rmSync(dataDir, { recursive: true });
+  });
+  const reign = await Promise.race(electors.map((elector) => elector.whenLeader()));
+  expect(reign!.epoch).toBeGreaterThan(term);
+  expect([1, 2, 3].map(readRoster)).toMatchObject(Array(3).fill({ identity, voters: [1, 2, 3] }));
+});
+
+test("Their logs, in which the voters change, are validated", async () => {
+  const { status, out, err } = await recorded(["validate", join(released, "sixth-logs")], { algorithms: registry });
+  expect({ status, err }).toEqual({ status: 0, err: "" });
+  expect(out).toContain("raft-production: 4 boots, 86 steps");
+});
+
+test("An expected table still passes", { tags: "long" }, async () => {
+  const matrix = ["matrix", "lease", "--crisis", "calm", "--crisis", "paused-process"];
+  const result = await recorded([...matrix, "--expect", join(released, "lease.matrix.json")], { algorithms: registry });
+  expect(result).toMatchObject({ status: 0, err: "" });
+});
