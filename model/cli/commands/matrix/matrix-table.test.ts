@@ -58,6 +58,13 @@ test("a row waits for a milder crisis below it, and an interruption does not los
   expect(printed.at(-1)).toMatch(/^leader crash +two/);
 });
 
+test("if the bounds have no room in the line, they stand at the right, and do not look like a crisis", () => {
+  const printed: string[] = [];
+  const terminal = { ...createTerminal(1, printed), width: 58 };
+  new GrowingTable(subject, entries, true, terminal).add(calm);
+  expect(printed[2]).toBe("bounds".padStart(terminal.width));
+});
+
 test("threads load a user's file, and find the same results", { tags: "long" }, async () => {
   // Entries without a model show that this thread has explored none of them.
   const hollow = job.entries.map((entry) => ({ ...entry, model: undefined as never }));

@@ -55,7 +55,7 @@ function layOut(
     if (lines.length === 1 || !isShared || row.at(-1) === "") return lines;
     // Bounds that do not fit get a line of their own, as near to their column as they can.
     const column = linesOf(join(titles))[0]!.indexOf("bounds");
-    const indent = " ".repeat(Math.max(0, Math.min(column, width - row.at(-1)!.length)));
+    const indent = " ".repeat(Math.max(0, Math.min(column < 0 ? width : column, width - row.at(-1)!.length)));
     return [...linesOf(join(row.with(-1, ""))), ...wrapped(row.at(-1)!, width).map((line) => indent + line)];
   };
 }
