@@ -15,9 +15,10 @@ import { InputError } from "../checker/util/errors.ts";
 import { claimInWords } from "../output/text/claims.ts";
 import { describeDeadEnd } from "../output/text/dead-end.ts";
 import { describeDeclarations } from "../output/text/declarations.ts";
+import { createFailure } from "../output/text/failure.ts";
 import { aText } from "../output/text/option-rules.ts";
 import { counted, listed, printable } from "../output/text/words.ts";
-import { createFailure, describeScenario, drawTrace, printTrace, warnOfUnused } from "./failure.ts";
+import { describeScenario, drawTrace, printTrace, warnOfUnused } from "./failure.ts";
 import { aNumberFrom, checkOptions, createScenario, type Faults, isDemanded, type ModelOptions } from "./options.ts";
 
 /** The options of {@link checkAllStates}. */

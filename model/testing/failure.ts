@@ -44,11 +44,6 @@ export function drawTrace(file: string | undefined, heading: string, scenario: S
   return [saveDiagram(file, diagramOf(trace, { heading, about: [describeScenario(scenario)], end }))];
 }
 
-/** An error whose `cause` is not printed by test runners, since the message has it all. */
-export function createFailure(lines: readonly string[], cause: unknown): Error {
-  return Object.defineProperty(new Error(lines.join("\n")), "cause", { value: cause });
-}
-
 /** Prints what has no effect in a test that passes. */
 export function warnOfUnused(sentences: readonly string[]): void {
   for (const sentence of sentences) process.emitWarning(`Not used: ${printable(sentence)}`, "InterregnumWarning");

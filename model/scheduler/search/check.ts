@@ -1,5 +1,6 @@
 /** Checks an election in async code, and says what was found. */
 import { InputError } from "../../checker/util/errors.ts";
+import { createFailure } from "../../output/text/failure.ts";
 import { builtInClaims, type Election } from "../run/election.ts";
 import { describeDeviation, type Schedule } from "../run/schedule.ts";
 import type { Timeline } from "../run/timeline.ts";
@@ -222,7 +223,7 @@ class Check {
 export async function checkElection<Shared>(election: Election<Shared> & SearchOptions): Promise<ElectionReport> {
   const report = await searchAndWarn(election);
   if (report.counterexample === null) return report;
-  throw Object.defineProperty(new Error(report.text), "cause", { value: report });
+  throw createFailure([report.text], report);
 }
 
 function callOnce<T>(work: () => T): Iterator<void, T> {
