@@ -4,7 +4,7 @@ import { warn } from "../../warnings.ts";
 import type { FenceRow, RowPlace, Run } from "./row.ts";
 
 /** Gets the client for the user's work, and a function for our own statements in the same transaction. */
-type Body<Value> = (client: object, run: Run) => Promise<Value>;
+export type Body<Value> = (client: object, run: Run) => Promise<Value>;
 
 /** The database behind a pool. */
 export interface Database {
@@ -39,6 +39,17 @@ export function describeLateStatement(): HostError {
   return new HostError("transaction", `a statement was refused, since its transaction has ended\n${remedy}`);
 }
 
+/** The error for work that has ended its own transaction. */
+export class EarlyEnd extends HostError {
+  constructor() {
+    const cause =
+      "the fenced transaction has ended inside the work, so a part of it may be committed, even outside of the fence";
+    const remedy =
+      "Do not begin, commit or roll back a transaction there. With MySQL, do not change a table's definition there, and do not catch a deadlock.";
+    super("transaction", `${cause}\n${remedy}`);
+  }
+}
+
 /** Warns that `protect` checks the fence, but cannot refuse statements that come after the end of the transaction. */
 export function warnOfUnguarded(): void {
   const cause =
@@ -46,56 +57,4 @@ export function warnOfUnguarded(): void {
   const remedy =
     "Give raiseFence the very pool of your query builder. A read-only pool with the option readOnlyPool needs no guard in PostgreSQL, and in MySQL only after a deadlock.";
   warn(undefined, new HostError("transaction", `${cause}\n${remedy}`));
-}
-
-/** The methods with which `pg` and `mysql2` send statements. */
-const senders: readonly PropertyKey[] = ["query", "execute", "prepare"];
-
-/**
- * The client, but it throws once the transaction is over. Otherwise a late statement would run outside of the fence,
- * for example in a `Promise.all` of which another part has failed.
- */
-function guard<Client extends object>(client: Client, isOver: () => boolean): Client {
-  return new Proxy(client, {
-    get(_client, name) {
-      const member: unknown = Reflect.get(client, name);
-      if (typeof member !== "function" || !senders.includes(name)) return member;
-      return (...values: unknown[]): unknown => {
-        if (isOver()) throw describeLateStatement();
-        const result = member.apply(client, values);
-        // A prepared statement of `mysql2` has an `execute` of its own.
-        return name === "prepare" ? result.then((statement: object) => guard(statement, isOver)) : result;
-      };
-    },
-  });
-}
-
-/** A connection that a pool of `pg` or `mysql2` has lent. */
-export interface Connection {
-  query(statement: string): Promise<unknown>;
-}
-
-/** Begins a transaction with these statements, and ends it. `discard` is called if it may still be open. */
-export async function transactOn<Value>(
-  connection: Connection,
-  run: (statement: string) => Promise<unknown>,
-  beginning: readonly string[],
-  body: Body<Value>,
-  discard: () => void,
-): Promise<Value> {
-  let isOver = false;
-  try {
-    for (const statement of beginning) await run(statement);
-    const value = await body(
-      guard(connection, () => isOver),
-      run,
-    );
-    isOver = true;
-    await run("commit");
-    return value;
-  } catch (error) {
-    isOver = true;
-    await run("rollback").catch(discard);
-    throw error;
-  }
 }

@@ -4,7 +4,7 @@ import { type Kind, readOptions } from "../../known-options.ts";
 import { describeCaller, HostError } from "../../portable/error.ts";
 import { hostTime } from "../../portable/time.ts";
 import { codeOf } from "../adapter.ts";
-import type { Adopted, Database } from "./database.ts";
+import { type Adopted, type Database, EarlyEnd } from "./database.ts";
 import { connectionEnded, type FenceRow, patienceMs, type RowLock, type RowPlace, type Run } from "./row.ts";
 import { limitStatements, Silence } from "./time-limit.ts";
 
@@ -74,7 +74,7 @@ export function createFence<Client>(database: Database, row: FenceRow, place: Ro
       if (!(await held.isHeld("first"))) throw new HostError("transaction", noTransaction);
       await adopted.prepare?.();
       const value = await awaitList(await work());
-      if (adopted.hasEnded?.() || !(await held.isHeld("last"))) throw new HostError("transaction", endedEarly);
+      if (adopted.hasEnded?.() || !(await held.isHeld("last"))) throw new EarlyEnd();
       adopted.succeed?.();
       return value;
     });
@@ -120,20 +120,18 @@ export function createFence<Client>(database: Database, row: FenceRow, place: Ro
       }
       /** The lock of the transaction, once nothing but its commit is left. */
       let committing: RowLock | undefined;
-      let hasEndedEarly = false;
       try {
         return await database.transact(isolation, (client, run) =>
           withLock(run, async (held) => {
             checkEpoch(held);
             const value = await awaitList(await work(client as Client));
-            hasEndedEarly = !(await held.isHeld("last"));
-            if (hasEndedEarly) throw new HostError("transaction", endedEarly);
+            if (!(await held.isHeld("last"))) throw new EarlyEnd();
             committing = held;
             return value;
           }),
         );
       } catch (error) {
-        if (hasEndedEarly) throw error;
+        if (error instanceof EarlyEnd) throw error;
         const held = committing;
         const isRolledBack =
           held === undefined ||
@@ -182,8 +180,6 @@ function askTwice<Answer>(ask: () => Promise<Answer>, otherwise: Answer): Promis
     .catch(() => otherwise);
 }
 
-const endedEarly =
-  "the fenced transaction has ended inside the work, so a part of it may be committed, even outside of the fence\nDo not commit or roll back there. With MySQL, do not change a table's definition there, and do not catch a deadlock.";
 const commitUnknown =
   "fence.transaction: the commit has got no answer, so the transaction may or may not be committed\nDo not repeat it unseen. Let the work fail: the next leader reads what is there.";
 const noTransaction =

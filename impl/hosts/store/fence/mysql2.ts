@@ -2,9 +2,11 @@
 
 import { HostError } from "../../portable/error.ts";
 import { createConnector, findCorePool, query } from "../adapters/mysql/mysql-connection.ts";
-import { type Connection, type Database, transactOn } from "./database.ts";
+import type { Database } from "./database.ts";
+import { type Connection, transactOn } from "./lent-client.ts";
 import { type Lend, openMysqlRow } from "./mysql-row.ts";
 import { lendSpare, spareMarker } from "./spare.ts";
+import { beginning, ending } from "./statements.ts";
 import { limitStatements } from "./time-limit.ts";
 import { adoptWatched, type Driver } from "./watched-pool.ts";
 
@@ -100,10 +102,10 @@ export function overMysql2(pool: Mysql2Pool, isReadOnly: boolean): Database {
       // If a pool has autocommit off, a read may have left a transaction open, in which the level cannot change.
       const level = isolation === undefined ? [] : ["commit", `set transaction isolation level ${isolation}`];
       const start = isReadOnly ? "start transaction read write" : "start transaction";
+      // The beginning of a transaction commits the one before.
+      const borders = { beginning: [...level, start], endings: [ending, beginning] };
       // A deadlock rolls the transaction back. If the work catches that error, its next statements must not commit.
-      return lend({ autocommit: 0 }, (run, discard, connection) =>
-        transactOn(connection, run, [...level, start], body, discard),
-      );
+      return lend({ autocommit: 0 }, (run, discard, connection) => transactOn(connection, run, borders, body, discard));
     },
   };
 }

@@ -2,10 +2,12 @@
 import type { EventEmitter } from "node:events";
 import { hostTime } from "../../portable/time.ts";
 import { findConnector, ownListeners } from "../adapters/postgres/postgres-connection.ts";
-import { type Connection, type Database, transactOn } from "./database.ts";
+import type { Database } from "./database.ts";
+import { type Connection, transactOn } from "./lent-client.ts";
 import { describeUnguarded, isAnswerOfPostgresJs } from "./postgres-js-3.ts";
 import { describeModes, openPostgresRow } from "./postgres-row.ts";
 import { lendSpare, spareMarker } from "./spare.ts";
+import { ending } from "./statements.ts";
 import { awaitAnswer, limitStatements } from "./time-limit.ts";
 import { adoptWatched, type Driver } from "./watched-pool.ts";
 
@@ -99,7 +101,7 @@ export function overPg(pool: PgPool, isReadOnly: boolean): Database {
       try {
         const begin = `begin ${describeModes(isolation, isReadOnly)}`.trim();
         const run = limitStatements((statement) => client.query(statement));
-        return await transactOn(client, run, [begin], body, () => {
+        return await transactOn(client, run, { beginning: [begin], endings: [ending] }, body, () => {
           isBroken = true;
         });
       } finally {

@@ -14,6 +14,7 @@ import { randomUUID } from "node:crypto";
 import { HostError } from "../../portable/error.ts";
 import { type Adopted, describeLateStatement, warnOfUnguarded } from "./database.ts";
 import type { Run } from "./row.ts";
+import { beginning, committing, ending, readText, removeComments } from "./statements.ts";
 
 type Method = (...values: unknown[]) => unknown;
 
@@ -30,12 +31,6 @@ export interface Driver {
   /** For a server that ends transactions itself: the statements that turn autocommit off, and restore it. */
   readonly autocommit?: { readonly off: string; readonly restore: string };
 }
-
-/** Tracers and proxies add comments to statements. */
-const comments = /\/\*[\s\S]*?(\*\/|$)|(--|#).*/g;
-const beginning = /^\s*(begin|start\s+transaction)\b/i;
-const ending = /^\s*(commit|rollback)(\s+work)?[\s;]*$/i;
-const committing = /^\s*commit\b/i;
 
 const watchedPools = new WeakSet<object>();
 const watchedConnections = new WeakMap<object, WatchedConnection>();
@@ -126,12 +121,11 @@ class WatchedConnection {
   }
 
   #send(send: Method, values: readonly unknown[]): unknown {
-    const [statement] = values;
-    const text: unknown = typeof statement === "string" ? statement : (Object(statement).text ?? Object(statement).sql);
-    const found = expected.size === 0 ? undefined : expected.get(markPattern.exec(String(text))?.[0] ?? "");
+    const text = readText(values[0]);
+    const found = expected.size === 0 ? undefined : expected.get(markPattern.exec(text)?.[0] ?? "");
     if (found !== undefined) this.#noteProtection(found);
     if (this.#unfinished === 0 && !this.#isAutocommitOff) return Reflect.apply(send, this.#connection, values);
-    const bare = String(text).replace(comments, " ");
+    const bare = removeComments(text);
     if (this.#unfinished > 0) this.#admit(bare);
     const result = Reflect.apply(send, this.#connection, values);
     if (this.#unfinished === 0 && ending.test(bare)) this.#restoreAutocommit();

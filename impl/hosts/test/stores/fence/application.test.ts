@@ -55,6 +55,42 @@ describe.skipIf(isPassedOver)("A fence", () => {
     }
   });
 
+  test.each(lenders)("keeps its connection in %s, although the work releases it", async (place, driver) => {
+    const { open, name, read, add } = await setUp(place, driver);
+    const pool = await open({ size: 1 });
+    const fence = await raiseFence(pool, name, { epoch: 1 });
+    await fence.transaction((client) => add(client).finally(() => Object(client).release()));
+    let unrelated: Promise<unknown> | undefined;
+    const failing = fence.transaction(async (client) => {
+      Object(client).release();
+      unrelated = add(pool);
+      await add(client);
+      throw new Error("no stock");
+    });
+    await expect(failing).rejects.toThrow("no stock");
+    await unrelated;
+    expect(await read()).toBe(2);
+  });
+
+  test.each([
+    ["/* traced */ COMMIT", ...lenders[0]],
+    ["rollback", ...lenders[0]],
+    ["commit", ...lenders[1]],
+    ["begin", ...lenders[1]],
+    ["beginTransaction", ...lenders[1]],
+  ] as const)("lets an old leader write nothing after its own %s in %s", async (end, place, driver) => {
+    const { ask, pool, name, read, add } = await setUp(place, driver);
+    const fence = await raiseFence(pool, name, { epoch: 1 });
+    const outcome = fence.transaction(async (client) => {
+      await (Object(client)[end]?.() ?? ask(client, end));
+      await raiseFence(pool, name, { epoch: 2 });
+      await add(client);
+      await ask(client, "commit");
+    });
+    expect(await findCode(outcome)).toBe("transaction");
+    expect(await read()).toBe(0);
+  });
+
   test.each(orms)(
     "leaves %s in %s working after a duplicate key, and does not warn",
     async (_name, place, driver, openOrm) => {
