@@ -49,6 +49,22 @@ afterEach(async () => {
 });
 
 describe("an elector over a store", () => {
+  test("knows its successor a tick after it has resigned, but leads again only after three", async () => {
+    const store = new Memory();
+    const [first, second] = [await join(store), await join(store)];
+    await pass(3.5);
+    first.resign();
+    const call = vi.fn();
+    void first.withLeader(call);
+    await pass(1.1);
+    expect(call).toHaveBeenCalledWith(expect.objectContaining({ epoch: second.reign!.epoch, isSelf: false }));
+    await second.close();
+    await pass(1.8);
+    expect(leader()).toBeUndefined();
+    await pass(0.2);
+    expect(leader()).toBe(first);
+  });
+
   test("leads at once if no other process does, and keeps the lead", async () => {
     const store = new Memory();
     const elector = await join(store, { firstEpoch: 7 });

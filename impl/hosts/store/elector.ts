@@ -64,6 +64,8 @@ export class StoreElector extends Closable implements FullParticipant<AbortSigna
   readonly #hasOwnLabel: boolean;
   /** Whether this process leaves a free record to the others. */
   #abstains = false;
+  /** Whether it does so because it has just resigned. */
+  #isResting = false;
   /** Whether it has done so with the last record that it read. */
   #hasPassed = false;
   /** Is called after the first request to the store. */
@@ -360,6 +362,7 @@ export class StoreElector extends Closable implements FullParticipant<AbortSigna
     const ms = this.#ms(timer);
     // A store never uses a version twice, so a record can be trusted after an outage of any length.
     if (timer === "memory") return () => {};
+    if (timer === "rest") return this.#rest(ms, ring);
     // A beat may come early. If all elections beat at the same moment, their requests share a round trip.
     if (timer === "beat" && this.#options.store.gathersRequests === true) {
       return this.#clock.arm(measureToBeat(ms), ring);
@@ -375,6 +378,19 @@ export class StoreElector extends Closable implements FullParticipant<AbortSigna
       ring();
       this.#tell();
     });
+  }
+
+  /**
+   * The algorithm does not read while it rests, but calls must find the next leader. So its timer runs out after one
+   * tick, and for the remaining time this process only leaves a free record to the others.
+   */
+  #rest(ms: number, ring: () => void): () => void {
+    this.#isResting = true;
+    this.#clock.arm(ms, () => {
+      this.#isResting = false;
+      this.#wake();
+    });
+    return this.#clock.arm(this.#options.tickMs, ring);
   }
 
   /** Sends a request of the algorithm to the store. If there is no answer, the message is lost. */
@@ -393,7 +409,8 @@ export class StoreElector extends Closable implements FullParticipant<AbortSigna
     const seen = this.#recordOf(record);
     const hadPassed = this.#hasPassed;
     // After a failure of its work, a process lets one tick pass, in which all others read the record.
-    this.#hasPassed = (this.#abstains || (this.#lifecycle.hasFailed && !hadPassed)) && this.#wouldTake(seen);
+    const yieldsTurn = this.#lifecycle.hasFailed && !hadPassed;
+    this.#hasPassed = (this.#abstains || this.#isResting || yieldsTurn) && this.#wouldTake(seen);
     // For the algorithm, the answer is then lost.
     if (!this.#hasPassed) this.#deliver({ type: "record", record: seen });
     this.#tell();
