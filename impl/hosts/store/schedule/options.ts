@@ -27,7 +27,10 @@ export interface ScheduledJob
    * 10 to 600,000. By default 1,000, or the `defaultTickMs` of the store.
    */
   readonly tickMs?: number;
-  /** Ends the call. A run that has begun may finish, so this does not abort the signal of the work. */
+  /**
+   * Ends the call. A run that has begun may finish, so this does not abort the signal of the work. Work that stops
+   * sooner must throw, as with `throwIfAborted()`: if it returns, its slot is done.
+   */
   readonly signal?: AbortSignal;
   /** Gets each error that the call does not throw, also those of the work. By default they are printed. */
   readonly onError?: (error: unknown) => void;

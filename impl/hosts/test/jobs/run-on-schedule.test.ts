@@ -1,6 +1,8 @@
 import { getEventListeners } from "node:events";
+import { runInNewContext } from "node:vm";
 import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { readLastRun, runOnce, runOnSchedule, type ScheduledJob } from "../../store/index.ts";
+import { readRecipe } from "../recipe.ts";
 import { june, passUntil, Service, sleep } from "./service.ts";
 
 let service: Service;
@@ -290,6 +292,26 @@ test("A record in the first format with a schedule is caught up", async () => {
   service.start();
   await passUntil("01T01:00");
   expect(service.completed).toEqual(["2027-05-31T03:00"]);
+});
+
+test("The manual's long work stops for a deployment, and the next process completes it", async () => {
+  const code = readRecipe("reference/hosts/jobs.md", "Stop long work for a deployment");
+  const charged = new Set<string>();
+  function start(): AbortController {
+    const stopping = new AbortController();
+    const chargeOnce = (account: string): Promise<unknown> => sleep(40_000).then(() => charged.add(account));
+    const scope = { runOnSchedule, job: service.job, stopping, accounts: ["a", "b", "c"], chargeOnce };
+    runInNewContext(`(async () => {${code}})()`, scope);
+    return stopping;
+  }
+  const first = start();
+  await passUntil("01T03:01");
+  first.abort();
+  await passUntil("01T03:05");
+  expect([charged.size, await readLastRun(service.job)]).toMatchObject([2, { status: "failed" }]);
+  start();
+  await passUntil("01T03:10");
+  expect([charged.size, await readLastRun(service.job)]).toMatchObject([3, { status: "done" }]);
 });
 
 test("Jobs that share a signal give it one listener, since Node warns of more than ten", async () => {

@@ -1,6 +1,8 @@
 // @module-tag long
 /** The page "Before production": its probes and its commands, with only the permissions that it grants. */
-import { expect, test } from "vitest";
+import { once } from "node:events";
+import { connect } from "node:net";
+import { expect, onTestFinished, test } from "vitest";
 import { patched } from "../../../../model/museum/patch.ts";
 import { freePorts } from "../ports.ts";
 import { readBlocks, readRecipe } from "../recipe.ts";
@@ -50,6 +52,13 @@ test.skipIf(isPassedOver)("From a shell, one sees who leads and whether it is al
   await project.run(`PID=${second.child.pid}\n${sendSignal}`);
   await waitForText([first], "wrote batch");
 
+  // A probe that keeps its connection must not hold up the end.
+  const probe = connect(ports[1]!, "127.0.0.1")
+    .on("error", () => {})
+    .resume();
+  const asking = setInterval(() => probe.write("GET /live HTTP/1.1\r\nhost: web-2\r\n\r\n"), 100);
+  onTestFinished(() => clearInterval(asking));
+  await once(probe, "data");
   await stop(second);
   first.child.kill("SIGKILL");
   expect(await project.run(askLeader!, 1)).toBe("no live leader was seen\n");
