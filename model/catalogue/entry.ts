@@ -47,6 +47,8 @@ export interface Entry {
 
 /** The bounds that the checker has chosen for a row of an expected table. */
 export interface RecordedBounds {
+  /** The amount of each fault in the row. */
+  readonly faults?: Readonly<Record<string, number>> | undefined;
   readonly leaders?: HeldWithin | undefined;
   readonly own?: HeldWithin | undefined;
   readonly recovery?: Scenario["bounds"] | undefined;

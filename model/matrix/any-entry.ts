@@ -79,8 +79,9 @@ function* liftBoundsWithRequests(model: Model, given: Decision, limits: Limits):
   const verdicts = given.verdicts.map((one): Verdict => {
     const there = found.verdicts.find(({ claim }) => claim === one.claim);
     if (!cut.includes(one) || there?.verdict !== "holds") return one;
+    const { notTested: _, ...tested } = one;
     return {
-      ...one,
+      ...(there.liveness && !there.notTested ? tested : one),
       ...(there.liveness && { liveness: there.liveness }),
       withRequests: { same: requests, withinBounds: requests },
     };

@@ -3,6 +3,7 @@ import type { Model } from "../../../spec/model.ts";
 import type { Vocabulary } from "../../../spec/vocabulary.ts";
 import { finish } from "../explore/explore.ts";
 import { dropOptions, readInput } from "../explore/input.ts";
+import { markUncalled } from "../explore/tested.ts";
 import { checkModel } from "../semantics/check-model.ts";
 import { readKeys } from "../semantics/known-keys.ts";
 import type { Scenario } from "../semantics/scenario.ts";
@@ -52,7 +53,7 @@ export function* deciding<V extends Vocabulary>(
   const unknown = [...ofInput, ...readKeys(choice, choiceKeys, "the option choice")];
   const decision = yield* followPlan(new Inquiry(complete, dropOptions(scenario), options, choosing));
   const unused = [...new Set([...unknown, ...(decision.unused ?? [])])];
-  return { ...decision, ...(unused.length > 0 && { unused }) };
+  return { ...decision, verdicts: markUncalled(decision.verdicts), ...(unused.length > 0 && { unused }) };
 }
 
 const decideKeys: readonly (keyof DecideOptions)[] = [
@@ -77,8 +78,13 @@ const choiceKeys: readonly (keyof ChoiceOptions)[] = [
 ];
 
 /** The second half of {@link deciding}: it tests the result of a search that the caller has made. Yields progress. */
-export function tryWhatIsLeftOut(model: Model, first: Decision, options: DecideOptions): Generator<Progress, Decision> {
+export function* tryWhatIsLeftOut(
+  model: Model,
+  first: Decision,
+  options: DecideOptions,
+): Generator<Progress, Decision> {
   const inquiry = new Inquiry(model, first.scenario, options, choosing);
   inquiry.decision = first;
-  return followPlan(inquiry);
+  const decision = yield* followPlan(inquiry);
+  return { ...decision, verdicts: markUncalled(decision.verdicts) };
 }

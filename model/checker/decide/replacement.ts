@@ -84,7 +84,9 @@ export function* isSoonReplaced(subject: Subject, given: Scenario): Generator<Pr
 /** Whether walks without bounds see a leader replaced after the faults of a scenario. Yields progress. */
 export function* isReplacedInWalks(subject: Subject, given: Scenario): Generator<Progress, boolean> {
   const scenario = { ...given, bounds: {} };
-  return (yield* search(subject, scenario, { ...walkIn(scenario), traces: false })) !== null;
+  // A walk needs as much room for late or extra ticks as for a pause.
+  const missedTicks = Math.max(given.missedTicks, given.extraTicks, given.lateTicks ?? 0);
+  return (yield* search(subject, scenario, { ...walkIn({ ...scenario, missedTicks }), traces: false })) !== null;
 }
 
 function walkIn(scenario: Scenario): ExploreOptions {

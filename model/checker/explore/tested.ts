@@ -61,6 +61,15 @@ export function markUntested<V extends Vocabulary>(
   });
 }
 
+/** Marks each `leadsTo` that holds because its first part is never true, in any search of a decision. */
+export function markUncalled(verdicts: readonly Verdict[]): readonly Verdict[] {
+  const notTested = { needs: "a state in which its first part is true", isCondition: true } as const;
+  return verdicts.map((one) => {
+    const isUncalled = one.verdict.startsWith("holds") && one.liveness?.vacuous === "never called for";
+    return isUncalled && one.notTested === undefined ? { ...one, notTested } : one;
+  });
+}
+
 /** What a claim needs, in words, if no configuration has it. */
 export function unmetNeedOf<V extends Vocabulary>(
   { name, needs }: Claim<V>,

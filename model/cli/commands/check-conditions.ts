@@ -18,9 +18,7 @@ export function markUnmet(subject: Subject, decision: Decision, limits: Pick<Lim
   const unmet = isKnown ? searchConditions(subject, decision, ticked, limits) : new Map<string, string>();
   if (limits.signal?.aborted === true) return decision;
   const verdicts = decision.verdicts.map((verdict): Verdict => {
-    // Of a user's claims, only `leadsTo` has a known condition.
-    const isUncalled = isTicked(verdict) && verdict.liveness?.vacuous === "never called for";
-    const needs = isUncalled ? "a state in which its first part is true" : unmet.get(verdict.claim);
+    const needs = unmet.get(verdict.claim);
     return needs === undefined ? verdict : { ...verdict, notTested: { needs, isCondition: true } };
   });
   return { ...decision, verdicts };

@@ -5,9 +5,11 @@ import { join } from "node:path";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { atMostOneLeads, oneLeaderPerEpoch } from "../../../spec/claims/election.ts";
 import { setTimer } from "../../../spec/effect.ts";
+import { leadsTo } from "../../../spec/index.ts";
 import type { Protocol } from "../../../spec/protocol.ts";
-import { registry } from "../../catalogue/registry.ts";
-import { calmScenario, type Exploration, explore } from "../../checker/index.ts";
+import { anyModel, registry } from "../../catalogue/registry.ts";
+import { calmScenario, decide, type Exploration, explore } from "../../checker/index.ts";
+import { countUpTo } from "../test/fixtures/counted-timeout.ts";
 import hasty from "../test/fixtures/hasty.ts";
 import { type Checked, type Recording, recorded, recordedAsJson } from "../test/fixtures/recorder.ts";
 
@@ -22,6 +24,13 @@ const checkingAsJson = (line: string): Promise<Checked> =>
 const lease = "raft-production --nodes 2 --bound term=1 --claim a-lease-read-is-never-stale";
 
 describe("a claim is not tested", () => {
+  test("if it is a leadsTo whose first part is never true, also in a program", () => {
+    const isLate = (): boolean => false;
+    const model = { ...anyModel(countUpTo(8)), claims: [leadsTo("it ends", isLate, isLate)] };
+    const { verdicts } = decide(model, { ...calmScenario, nodes: 2 });
+    expect(verdicts).toMatchObject([{ verdict: "holds", notTested: { isCondition: true } }]);
+  });
+
   test("if its option is off, and holds if it is on", { tags: "long" }, async () => {
     const off = await checking(lease);
     expect(off.out).toContain(" a lease read is never stale: not tested: it needs leaderLease=true");

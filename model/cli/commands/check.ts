@@ -2,13 +2,14 @@
 
 import { resolve } from "node:path";
 import type { Model } from "../../../spec/model.ts";
-import { findFitted, leastTicks, recoveryScenarioOf, scenarioOf } from "../../catalogue/crises.ts";
+import { recoveryScenarioOf, scenarioOf } from "../../catalogue/crises.ts";
 import { changed } from "../../catalogue/entry.ts";
 import { exploringOnFifo } from "../../catalogue/explore-entry.ts";
 import { countKnownRuns } from "../../catalogue/known-runs.ts";
 import { usualStatesUntilFailover } from "../../checker/decide/choice-options.ts";
 import { tryWhatIsLeftOut } from "../../checker/decide/decide.ts";
-import { findSource } from "../../checker/decide/decision.ts";
+import { findSource, isRefutable } from "../../checker/decide/decision.ts";
+import { mayTimeOut } from "../../checker/decide/inputs.ts";
 import { isFinished } from "../../checker/decide/judge.ts";
 import {
   checkScenario,
@@ -64,6 +65,7 @@ import { type ExitStatus, enter } from "../process/stage.ts";
 import { runOnChange } from "../process/watch.ts";
 import { EarlyTraces } from "../report/early.ts";
 import { EndlessWarning } from "../report/growth.ts";
+import { describeHarmlessFault } from "../report/left-out.ts";
 import { otherForms, writeForCi, writeGraph } from "../report/other-forms.ts";
 import { reportOf, type Told } from "../report/report.ts";
 import {
@@ -79,6 +81,7 @@ import { VectorFile } from "../report/vectors.ts";
 import { markUnmet } from "./check-conditions.ts";
 import { writeException } from "./check-exception.ts";
 import { checkHelp } from "./check-help.ts";
+import { fitFault } from "./check-ticks.ts";
 import { adviseEpochs } from "./epochs/advise.ts";
 
 const claimOptions = {
@@ -205,14 +208,19 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
   const { model } = subject;
   // The default bounds of a built-in model are on epochs.
   const relativeEpochs = given["relative-epochs"] || given.saturation !== undefined;
-  const scenario = scenarioFrom(
+  const usual = scenarioFrom(
     given,
     relativeEpochs ? { ...subject, bounds: {} } : subject,
     given.recovers ? recoveryScenarioOf : scenarioOf,
   );
-  checkedScenario(model, scenario);
-  const processes = Array.from({ length: scenario.nodes }, (_, i) => i + 1);
+  checkedScenario(model, usual);
+  const processes = Array.from({ length: usual.nodes }, (_, i) => i + 1);
   const parameters = parametersFrom(given.set, model, subject.isBuiltIn ? processes : undefined);
+  const mostCallSeconds = given["max-call"] ?? 10;
+  const fault = subject.isBuiltIn
+    ? { scenario: usual }
+    : await fitFault({ model, scenario: usual, parameters }, changesFrom(given), terminal, mostCallSeconds);
+  const { scenario } = fault;
   const claims = claimsAndRecoveries(given, subject, scenario, asked.model);
   const strategy = strategyFrom(given);
   const limits: ExploreOptions = limitsFrom(given);
@@ -266,12 +274,8 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
   const telling = isShownEarly ? { tell: early.note.bind(early) } : {};
   // Bounds that the user gives keep their meaning.
   const hasDefaultBounds = Object.values(given.bound).every((most) => most === "none");
-  const fitted =
-    subject.isBuiltIn || given.crisis === undefined
-      ? undefined
-      : findFitted(crisisOf(given.crisis), changesFrom(given));
   const tries = {
-    shortFault: fitted && leastTicks[fitted],
+    shortFault: fault.shortFault,
     testsBounds: hasDefaultBounds,
     triesRequests: given.requests === undefined,
     choice: { lastResort: readProcessorTime, statesUntilFailover: given["max-states"] ?? usualStatesUntilFailover },
@@ -291,7 +295,7 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
   const fallbacks: Fallbacks = {
     mayRestart: (error) => mayRestart(error, given.claim.length > 0),
     findEarlier(error) {
-      const earlier = findEarlierScenario(error, scenario, given);
+      const earlier = findEarlierScenario(error, usual, given);
       if (earlier !== null)
         terminal.err(
           `${given.resume} has the scenario that this crisis had in an earlier release, and the search keeps it.`,
@@ -302,7 +306,8 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
   const outputs = { given, request, subject, argument, terminal };
   const { result, onFifo } = await terminal
     .interruptible(
-      async (signal) => {
+      async (interruption) => {
+        const signal = fault.wasInterrupted ? { aborted: true } : interruption;
         const together = { ...chosen, signal, ...(crew === undefined ? {} : { crew }) };
         const exploration = resumeOrRestart(search, scenario, together, fallbacks);
         const found = await watched(exploration, terminal, { ...watching, ...telling }).finally(() => crew?.dismiss());
@@ -313,7 +318,7 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
         const easier = isEasier ? exploringOnFifo(model, { ...result, verdicts: own }, options) : null;
         return { result, onFifo: easier === null ? undefined : await watched(easier, terminal, watching) };
       },
-      subject.isBuiltIn ? undefined : (given["max-call"] ?? 10),
+      subject.isBuiltIn ? undefined : mostCallSeconds,
     )
     .catch((error: unknown) => {
       if (error instanceof StepError) writeException(error, outputs);
@@ -338,7 +343,12 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
             skipsOwn: advice.skipsOwn,
             ...(onFifo && { onFifo }),
             hasLimit: isChosen || chosen.toTheEnd === true || given["max-states"] !== undefined,
-            call: { subject: argument, options: typed },
+            ...(fault.harmless &&
+              mayTimeOut(model, result) &&
+              result.verdicts.some(isRefutable) && {
+                caveat: describeHarmlessFault(crisisOf(given.crisis!).name, fault.harmless),
+              }),
+            call: { subject: argument, options: [...typed, ...(fault.options ?? [])] },
           },
           { ...terminal, isShort: request?.format === "short" },
         );

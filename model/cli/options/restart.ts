@@ -46,6 +46,8 @@ const earlierTicks = [
 /**
  * The scenario that a crisis had in an earlier release, if the checkpoint was refused because it has that one;
  * otherwise `null`. Faults then had fixed ticks, and a crash could also stop the store of a lease.
+ *
+ * @param scenario - with the ticks that follow from the timers alone, which a pause also had for a while
  */
 export function findEarlierScenario(error: unknown, scenario: Scenario, given: CrisisGiven): Scenario | null {
   if (!(error instanceof SubjectDifference)) return null;
@@ -53,7 +55,8 @@ export function findEarlierScenario(error: unknown, scenario: Scenario, given: C
   const { crashing: _, ...anyCrash } = scenario;
   for (const { crisis, option, field, ticks } of earlierTicks) {
     if (given.crisis !== crisis || given[option] !== undefined) continue;
-    return aspects.includes(field) && there[field] === ticks ? { ...scenario, [field]: ticks } : null;
+    const earlier = [ticks, scenario[field]].find((each) => each === there[field]);
+    return aspects.includes(field) && earlier !== undefined ? { ...scenario, [field]: earlier } : null;
   }
   const wasAny = aspects.includes("crashing") && there["crashing"] === undefined;
   return given.crisis === "leader-crash" && given.crashing === undefined && wasAny ? anyCrash : null;

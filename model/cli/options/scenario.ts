@@ -46,6 +46,9 @@ export const scenarioOptions = {
   },
 } as const;
 
+/** The options that say how long a fault lasts, by their fields in a scenario. */
+export const tickOptions = { missedTicks: "missed-ticks", extraTicks: "extra-ticks", lateTicks: "late-ticks" } as const;
+
 /** The options that limit how often each fault happens. */
 export const budgetOptions = {
   crashes: { takes: "number", words: "At most N crashes" },

@@ -47,6 +47,12 @@ function suggestNext(
   }
   if (violated.length > 0) return ["see which events never come", [...again, "--profile"]];
   if (stopped !== null && stopped !== "decided") {
+    // Walks decide nothing about recovery. The matrix can say that the protocol can recover, or may loop.
+    if (options.some(([name]) => name === "recovers")) {
+      const row = options.some(([name]) => name === "crisis") ? [] : ["--crisis", "calm"];
+      const settings = typed((name) => name in settingOptions);
+      return ["see what is known about its recovery within bounds", ["matrix", subject, ...row, ...settings]];
+    }
     return [
       "look for violations with many random walks",
       ["walks", subject, ...typed((name) => name in settingOptions)],

@@ -5,6 +5,7 @@ import type { Decision, Scenario, Verdict } from "../../checker/index.ts";
 import { describeDeadEnd } from "../../output/text/dead-end.ts";
 import { describeDeclarations, quoteAll } from "../../output/text/declarations.ts";
 import { counted, listed, printable } from "../../output/text/words.ts";
+import { tickOptions } from "../options/scenario.ts";
 import { quoted } from "./check-command.ts";
 
 /** What stands beside a verdict that holds without the declared requests. The end of the report has the details. */
@@ -113,6 +114,11 @@ function describePause(all: readonly Decision[]): readonly string[] {
   return [
     `No leader was seen to be replaced in a pause of up to ${Math.min(...ticks)} ticks. If the protocol counts a longer timeout, its failover after a pause was not tested. Shorten that timeout, or raise --missed-ticks.`,
   ];
+}
+
+/** A warning that no amount of a fault was seen to replace a leader. */
+export function describeHarmlessFault(crisis: string, budget: keyof typeof tickOptions): string {
+  return `Under ${crisis}, no leader was seen to be replaced. If the protocol counts a long timeout, its failover was not tested there. Shorten that timeout, or raise --${tickOptions[budget]}.`;
 }
 
 /** Whether a claim holds within bounds that neither the user nor the model has set. */

@@ -24,6 +24,8 @@ export interface Told extends Advice {
   readonly shown?: ReadonlySet<string>;
   /** The same exploration on a FIFO network, where a trace is easier to follow. */
   readonly onFifo?: Exploration;
+  /** A further sentence on what was left out. */
+  readonly caveat?: string;
   /** The call that is reported. The next command is derived from it. */
   readonly call?: Call;
 }
@@ -40,6 +42,7 @@ export function reportOf(result: Decision, told: Told, whole: Page): string {
     "",
     ...countLines(search, told, page),
     ...summaryLines(result, told, page),
+    ...(told.caveat === undefined ? [] : hanging("", told.caveat, page.width)),
     ...(result.profile === undefined ? [] : profileLines(result.profile, result, page)),
     ...tracesLines(result, told, page),
     ...longRunLines(result, page),

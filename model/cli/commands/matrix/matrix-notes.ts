@@ -9,7 +9,12 @@ import { describeDeadEnd } from "../../../output/text/dead-end.ts";
 import { describeDeclarations, quoteAll } from "../../../output/text/declarations.ts";
 import { counted, grouped, listed } from "../../../output/text/words.ts";
 import { growthInWords } from "../../report/growth.ts";
-import { describeBounds, describeRowLeftOut, holdsWithinChosenBounds } from "../../report/left-out.ts";
+import {
+  describeBounds,
+  describeHarmlessFault,
+  describeRowLeftOut,
+  holdsWithinChosenBounds,
+} from "../../report/left-out.ts";
 import { howToClaim, unclaimedViolationsIn } from "../../report/own-claims.ts";
 import { staysDown } from "../../report/report.ts";
 import { isOpen, listCells } from "./cells.ts";
@@ -94,11 +99,10 @@ function describeLeftOut(all: readonly CellResult[]): readonly string[] {
   ];
 }
 
-function describeHarmlessFaults(all: readonly CellResult[]): readonly string[] {
-  return (isLeaderless(all) ? [] : all.filter(({ isFaultHarmless }) => isFaultHarmless)).map(({ entry }) => {
-    const option = entry.fitted === "lateTicks" ? "--late-ticks" : "--extra-ticks";
-    return `Under ${entry.crisis}, no leader was seen to be replaced. If the protocol counts a long timeout, its failover was not tested there. Shorten that timeout, or raise ${option}.`;
-  });
+/** A sentence for each row whose late or extra ticks were not seen to replace a leader. */
+export function describeHarmlessFaults(all: readonly CellResult[]): readonly string[] {
+  const harmless = isLeaderless(all) ? [] : all.filter(({ isFaultHarmless }) => isFaultHarmless);
+  return harmless.map(({ entry }) => describeHarmlessFault(entry.crisis!, entry.fitted!));
 }
 
 /** The first dead end, and the rows that have one. */

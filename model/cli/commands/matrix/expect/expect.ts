@@ -10,7 +10,7 @@ import { printable } from "../../../../output/text/words.ts";
 import type { Page } from "../../../../output/trace/lines.ts";
 import type { ExitStatus } from "../../../process/stage.ts";
 import { type Cell, type CellRecord, listCells } from "../cells.ts";
-import { listSearchesOfRow } from "../matrix-notes.ts";
+import { describeHarmlessFaults, listSearchesOfRow } from "../matrix-notes.ts";
 import { compareTables, type Difference, wordOf } from "./compare.ts";
 import { checkReplaceable, findOtherOptions, readTable, type TableFile, writeTable } from "./file.ts";
 import { acceptanceLines, differenceLines } from "./report.ts";
@@ -60,7 +60,8 @@ export function openExpectation(file: TableFile, entries: readonly Entry[], isUp
       const differences = compareTables(expected, cells, witnesses);
       const changes = differences.map(({ change }) => change);
       const status = changes.includes("worse") ? 1 : changes.includes("undecided") ? 3 : 0;
-      return { status, lines: differenceLines(differences, cells.length, file, page), differences };
+      const leftOut = describeHarmlessFaults(all).flatMap((sentence) => wrapped(sentence, page.width));
+      return { status, lines: [...leftOut, ...differenceLines(differences, cells.length, file, page)], differences };
     },
   };
 }
@@ -75,7 +76,8 @@ function readBounds({ crisis, scenario }: Entry, expected: readonly CellRecord[]
     return cells[0] && { claims: cells.flatMap(listHoldingClaims), bounds: chosenIn(cells[0]) };
   };
   const recovery = row.find((cell) => wordOf(cell) === "can recover");
-  return { leaders: findHeld("leaders"), own: findHeld("claim"), recovery: recovery && chosenIn(recovery) };
+  const faults = expected.find((cell) => cell.crisis === crisis && cell.column === "leaders")?.faults;
+  return { faults, leaders: findHeld("leaders"), own: findHeld("claim"), recovery: recovery && chosenIn(recovery) };
 }
 
 function listHoldingClaims(cell: CellRecord): readonly string[] {

@@ -1,0 +1,63 @@
+/** A timeout that is a count of short timers gets a fault that outlasts it. */
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { afterAll, expect, test } from "vitest";
+import { type Recording, recorded } from "../test/fixtures/recorder.ts";
+
+const directory = mkdtempSync(join(tmpdir(), "interregnum-ticks-"));
+afterAll(() => rmSync(directory, { recursive: true }));
+const fixture = new URL("../test/fixtures/counted-timeout.ts", import.meta.url).href;
+
+function run(command: string, timeout: number, words: string): Promise<Recording> {
+  const file = `./${timeout}.mts`;
+  writeFileSync(
+    join(directory, file),
+    `import { countUpTo } from "${fixture}";\nexport default countUpTo(${timeout});`,
+  );
+  return recorded([command, file, "--nodes", "2", ...words.split(" ")], { directory, width: 300 });
+}
+
+const crises = [
+  ["paused-process", "--missed-ticks"],
+  ["fast-clock", "--extra-ticks"],
+  ["late-messages", "--late-ticks"],
+] as const;
+
+test.for(crises)("check finds two leaders under %s, unless %s keeps the fault short", async ([crisis, option]) => {
+  const found = await run("check", 8, `--crisis ${crisis}`);
+  expect(found).toMatchObject({ status: 1, out: expect.stringContaining(`--crisis ${crisis} ${option} `) });
+  expect(await run("check", 8, `--crisis ${crisis} ${option} 3`)).toMatchObject({ status: 0 });
+});
+
+test.for(crises)("under %s, check and matrix outlast a count of 30", { tags: "long" }, async ([crisis]) => {
+  expect(await run("check", 30, `--crisis ${crisis}`)).toMatchObject({ status: 1 });
+  const { rows } = JSON.parse((await run("matrix", 30, `--crisis ${crisis} --json`)).out);
+  expect(rows[0].cells[0].answers.safety.word).toBe("two");
+});
+
+test.for(crises)("if %s replaces no leader, check names %s", { tags: "long" }, async ([crisis, option]) => {
+  const result = await run("check", 500, `--crisis ${crisis}`);
+  expect(result).toMatchObject({ status: 0, out: expect.stringContaining(`or raise ${option}.`) });
+});
+
+test("an undecided recovery is sent to the matrix with the same ticks, since walks cannot decide it", async () => {
+  const { out } = await run("check", 8, "--crisis fast-clock --recovers --max-states 3");
+  expect(out).toContain("npx interregnum matrix ./8.mts --nodes 2 --crisis fast-clock --extra-ticks ");
+});
+
+test("a checkpoint of a release keeps its short pause", { tags: "long" }, async () => {
+  await run("check", 8, "--crisis paused-process --missed-ticks 3 --max-states 5 --checkpoint old");
+  const { out } = await run("check", 8, "--crisis paused-process --resume old --json");
+  expect(JSON.parse(out)).toMatchObject({ exhaustive: true, scenario: { missedTicks: 3 } });
+});
+
+test("a comparison that sees no leader replaced keeps the recorded ticks, and says so", { tags: "long" }, async () => {
+  const options = "--crisis fast-clock --expect table.json";
+  await run("matrix", 8, `${options} --update`);
+  const { faults } = JSON.parse(readFileSync(join(directory, "table.json"), "utf8")).cells[0];
+  expect(faults.extraTicks).toBeGreaterThan(3);
+  const { rows } = JSON.parse((await run("matrix", 500, `${options} --json`)).out);
+  expect(rows[0].cells[0].scenario).toMatchObject(faults);
+  expect((await run("matrix", 500, options)).out).toContain("or raise --extra-ticks.");
+});
