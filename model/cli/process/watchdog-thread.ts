@@ -15,7 +15,8 @@ const patience = 10;
 
 const memory = workerData as Int32Array;
 let evaluate: Evaluate | undefined;
-let asked = 0;
+// An earlier watchdog of this program may have asked already.
+let asked = Atomics.load(memory, signs.looked);
 
 /** Checks repeatedly while the signal `waitingFor` is 0. */
 function watch(waitingFor: number): void {
