@@ -46,6 +46,8 @@ function isDeserted(cluster: Cluster<Voters>, peers: readonly Peer[], { voters }
   const answering = [cluster.self, ...peers.map(({ process }) => process)];
   const removed = voters.filter((voter) => !cluster.processes.includes(voter));
   if (isMajority(voters, answering) || removed.some((voter) => answering.includes(voter))) return false;
+  // Newcomers that hear none of the voters that should stay are cut off, or have yet to wait for one.
+  if (removed.length < voters.length && !voters.some((voter) => answering.includes(voter))) return false;
   const allies = listAllies(cluster, peers);
   // Without the clock, only a voter of the last election knows the latest epoch. Wait for one if the list has one.
   const mustAsk = cluster.parameters.firstEpoch !== null && isIndispensable(voters, cluster.processes);

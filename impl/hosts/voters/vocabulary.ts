@@ -90,7 +90,7 @@ export type HostRequest =
   | { readonly type: "disconnected"; readonly process: ProcessId }
   /** A process that sends no reports counts the votes of these. */
   | { readonly type: "fixedVoters"; readonly voters: readonly ProcessId[] }
-  /** A cluster that was founded apart has reached this epoch, and may write to the same data. */
+  /** A cluster that was founded apart may reach this epoch, and may write to the same data. */
   | { readonly type: "rival"; readonly epoch: number }
   | { readonly type: "clock"; readonly epoch: number }
   | { readonly type: "permit"; readonly mayLead: boolean };

@@ -30,6 +30,9 @@ import { quietTicks, Settling } from "./settling.ts";
 
 const requestsOfPrograms: readonly RaftProduction["Request"]["type"][] = ["appended", "campaign", "resign", "transfer"];
 
+/** The epochs that are left to a cluster that was founded apart. Without a gap, both would take the same one next. */
+const epochsOfRival = 16;
+
 export class AgreedVoters implements Membership {
   readonly cluster: Cluster<RaftProduction>;
   readonly #settling: Settling;
@@ -201,12 +204,12 @@ export class AgreedVoters implements Membership {
     this.#parts.ask(request);
   }
 
-  /** The next election skips the epochs of another cluster. A stranger must not lift them beyond the clock. */
+  /** The next election skips the epochs of another cluster. A stranger must not lift them far beyond the clock. */
   #noteRival(epoch: number): void {
     const { core, forgotten = 0 } = this.#state ?? {};
-    const isAhead = epoch > Math.max(core?.term ?? 0, forgotten);
+    const isAhead = epoch > Math.max(core?.term ?? 0, forgotten - epochsOfRival);
     const fitsClock = this.#booted.parameters.firstEpoch === null && epoch <= epochAt(Date.now());
-    if (isAhead && fitsClock) this.#ask({ type: "rival", epoch });
+    if (isAhead && fitsClock) this.#ask({ type: "rival", epoch: epoch + epochsOfRival });
   }
 
   /** The voters in the terms of another process. The first release names none, and is taken to have the same list. */

@@ -258,6 +258,39 @@ test("A cluster that has met a rival takes its next epoch above that of the riva
   expect(fleet.epochs.at(-1)).toBeGreaterThan(Math.max(...fleet.epochs.slice(0, -1)));
 });
 
+test("Two clusters that have met do not take the same epoch when both elect again", async () => {
+  const fleet = new Fleet();
+  await fleet.found([1], 1);
+  fleet.at(1).cutOff([2, 3]);
+  await fleet.start([2, 3], three);
+  await fleet.whenReady([2, 3]);
+  fleet.at(1).cutOff([]);
+  await advance(2_000);
+  await fleet.stop(1, 2, 3);
+  await fleet.start([2, 3], three);
+  await fleet.whenReady([2, 3]);
+  await fleet.stop(2, 3);
+  await fleet.roll([1], [1]);
+  expect(fleet.epochs.at(-1)).toBeGreaterThan(Math.max(...fleet.epochs.slice(0, -1)));
+});
+
+test("Newcomers that should replace two voters elect nobody while they are cut off from the third", async () => {
+  const fleet = new Fleet();
+  const next = [1, 4, 5];
+  await fleet.found(three, 1);
+  await fleet.roll([4, 5], next);
+  const epochs = [...fleet.epochs];
+  for (const id of [4, 5]) fleet.at(id).cutOff(three);
+  await advance(5_000);
+  expect(fleet.epochs).toEqual(epochs);
+  for (const id of [4, 5]) fleet.at(id).cutOff([]);
+  // With that voter, they go on without the removed ones.
+  await fleet.stop(1);
+  await fleet.stop(2, 3);
+  await fleet.roll([1], next);
+  await fleet.expectSettled(next);
+});
+
 test("A process is ready only after the change that its start allows", async () => {
   const fleet = new Fleet();
   await fleet.found(five, 1);
