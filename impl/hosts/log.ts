@@ -30,6 +30,8 @@ export interface BootEntry<V extends Vocabulary = Vocabulary> {
   /** The name of the cluster. Clusters whose logs could be mixed up need different names. */
   readonly cluster: string;
   readonly process: ProcessId;
+  /** The name from which that number was computed, if the process has one. */
+  readonly processName?: string;
   readonly processes: readonly ProcessId[];
   readonly parameters: V["Parameters"];
   /** Present if the steps are those of the reducer that agrees on the voters: what that has got besides `parameters`. */

@@ -40,6 +40,7 @@ export class Files {
   isStalled = false;
   readonly #storage: Storage;
   readonly #owner: Owner;
+  readonly #name: string;
   /** The name of the storage in errors. */
   readonly #place: string;
   readonly #log: Log | null;
@@ -65,6 +66,7 @@ export class Files {
     this.#log = log;
     this.#storage = storage;
     this.#owner = owner;
+    this.#name = name;
     this.#place = storage.name ?? `the storage of process ${name}`;
     this.#reports = reports;
   }
@@ -156,7 +158,8 @@ export class Files {
     // The reducer of agreed voters chooses its epochs itself, so the host has raised nothing.
     const held = voters === undefined ? this.#kept?.durable : durable;
     const boot = bootEntry({ protocol, cluster }, cell, incarnation, { durable, held });
-    this.#log?.begin({ ...boot, ...(voters && { voters }), at: Date.now() }, resume);
+    const named = this.#name === String(cell.self) ? boot : { ...boot, processName: this.#name };
+    this.#log?.begin({ ...named, ...(voters && { voters }), at: Date.now() }, resume);
   }
 
   note(entry: Untimed<LogEntry>): void {

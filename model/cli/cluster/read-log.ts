@@ -28,6 +28,7 @@ const entrySchema: Schema<LogEntry> = v.variant("type", [
     protocol: name,
     cluster: v.string(),
     process: integer,
+    processName: v.exactOptional(v.string()),
     processes: v.pipe(
       v.array(integer),
       v.check((ids) => new Set(ids).size === ids.length, "one that has no process twice"),

@@ -49,6 +49,8 @@ export interface Deviation {
   readonly line: number;
   readonly process: ProcessId;
   readonly why: string;
+  /** Present if the step may be right, but the logs do not show its message as sent. */
+  readonly isUnsent?: true;
   /** The state before the wrong step, and the steps of the same boot before it. */
   readonly state?: unknown;
   readonly recent?: readonly {

@@ -262,6 +262,13 @@ describe("interregnum validate", () => {
     expect(out).toContain("✓ one leader per epoch: holds at every step of the logs");
   });
 
+  test("does not blame the algorithm if the logs of a sender are missing", async () => {
+    const own = logs.filter((text) => JSON.parse(text.split("\n")[0]!).process === 1);
+    const { out, status } = await run(own, "--crashed");
+    expect(status).toBe(1);
+    expect(out.replaceAll(/\s+/g, " ")).toContain("process 1 got a message that no log shows as sent. Add");
+  });
+
   test("shows a step that the reducer does not take, with its file and line, and ends with 1", async () => {
     const wrong = rewritten(logs[0]!, (entries) =>
       entries.map((entry, i) => (i === 3 && entry.type === "step" ? { ...entry, effects: [] } : entry)),

@@ -3,6 +3,7 @@
 import { existsSync, readdirSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { toJson } from "../../../spec/values.ts";
+import type { ProcessId } from "../../../spec/vocabulary.ts";
 import { describeChange } from "../../catalogue/earlier/index.ts";
 import { InputError } from "../../checker/index.ts";
 import { said } from "../../checker/util/errors.ts";
@@ -13,7 +14,7 @@ import { inWords } from "../../output/text/values.ts";
 import { abridge, counted, printable } from "../../output/text/words.ts";
 import { type Page, traceLines } from "../../output/trace/lines.ts";
 import { markEarlierLogs } from "../cluster/earlier-logs.ts";
-import type { LogPath } from "../cluster/logs.ts";
+import type { Journals, LogPath } from "../cluster/logs.ts";
 import { type Deviation, type Judgement, readJournals, type Validation, validated } from "../cluster/validate.ts";
 import { statusOf } from "../load/load.ts";
 import { subjectOf } from "../load/subject.ts";
@@ -76,7 +77,7 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
   terminal.out(
     given.json
       ? JSON.stringify(toJson({ ...validation, changed }), null, 2)
-      : validationLines(protocol, validation, terminal).join("\n"),
+      : validationLines(protocol, validation, terminal, readNames(journals)).join("\n"),
   );
   const examples = isBuiltIn ? [] : model.claims.filter(({ kind }) => kind === "sometimes");
   for (const { name } of examples)
@@ -114,6 +115,15 @@ export function filesIn(path: string, directory: string): readonly LogPath[] {
   throw new InputError("log-unreadable", `${path} contains no .ndjson files\nName the directory with the logs.`);
 }
 
+/** The names of those processes whose logs have one. */
+function readNames(journals: Journals): ReadonlyMap<ProcessId, string> {
+  const boots = [...journals.values()].flat().map(({ boot }) => boot);
+  return new Map(boots.flatMap(({ process, processName }) => (processName ? [[process, printable(processName)]] : [])));
+}
+
+const lowInWords =
+  "so a fence would refuse it. That order may rest on the clocks. The claim that epochs never go back is only about each single process.";
+
 const gapInWords =
   "earlier steps are missing: their files were deleted to stay within logBytesMost, were not written, or were not named. So messages are not compared with the logs of their senders.";
 
@@ -122,12 +132,17 @@ export function validationLines(
   protocol: string,
   { deviation, judgements, boots, steps, messages, leaders, hasGaps }: Validation,
   page: Page,
+  names: ReadonlyMap<ProcessId, string> = new Map(),
 ): readonly string[] {
   const { width, paint } = page;
-  if (deviation !== null) return deviationLines(protocol, deviation, page);
-  const epochs = leaders.map(({ process, epoch }) =>
-    epoch === undefined ? `${process}` : `${process} (epoch ${epoch})`,
+  // Steps and states have the numbers that the reducer sees.
+  const numbers = [...names].map(([process, name]) => `${name} is process ${process}`).join(", ");
+  const legend = numbers === "" ? [] : hanging("  who  ", numbers, width);
+  if (deviation !== null) return [...deviationLines(protocol, deviation, page), ...legend];
+  const epochs = leaders.map(
+    ({ process, epoch }) => `${names.get(process) ?? process}${epoch === undefined ? "" : ` (epoch ${epoch})`}`,
   );
+  const late = leaders.findIndex(({ epoch }, i) => Number(epoch) < Number(leaders[i - 1]?.epoch));
   return [
     ...hanging(
       "",
@@ -135,6 +150,8 @@ export function validationLines(
       width,
     ),
     ...hanging("  led  ", epochs.length === 0 ? "nobody" : epochs.join(", "), width),
+    ...(late < 0 ? [] : hanging("  low  ", `${epochs[late]} began after ${epochs[late - 1]}, ${lowInWords}`, width)),
+    ...legend,
     ...(hasGaps ? hanging("  gap  ", gapInWords, width) : []),
     "",
     ...judgements.flatMap(({ claim, kind, trace }) =>
@@ -153,11 +170,14 @@ export function validationLines(
 
 /** A step that the checked code does not take, as lines of text: the steps before it, and the reason. */
 function deviationLines(protocol: string, deviation: Deviation, { width, paint }: Page): readonly string[] {
-  const { path, line, process, why, state, recent = [], answers } = deviation;
+  const { path, line, process, why, state, recent = [], answers, isUnsent } = deviation;
+  const what = isUnsent
+    ? "got a message that no log shows as sent. Add the whole logs of all processes, also of removed ones"
+    : `took a step that ${printable(protocol)} does not take`;
   return [
     ...hanging(
       "",
-      `${paint("red", "✗")} ${paint("bold", printable(path))}, line ${line}: process ${process} took a step that ${printable(protocol)} does not take`,
+      `${paint("red", "✗")} ${paint("bold", printable(path))}, line ${line}: process ${process} ${what}`,
       width,
     ),
     ...recent.flatMap((step) =>
