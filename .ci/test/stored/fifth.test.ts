@@ -4,11 +4,13 @@
  * | files | how they were made |
  * |---|---|
  * | `fifth-jobs.json` | What `runOnce` gave to a store for a daily job that was five seconds late, with another name for the machine. |
+ * | `parts/late-messages.json`, `parts/fast-clock.json` | `walks ./slow.mjs --seeds 1 --walks 1 --json --shard 1/1`, with that crisis |
  * | `fifth-disks` | Three electors with default options, until one was elected. |
  *
  * The records of `spread` are in `impl/hosts/store/spread/test/format.test.ts`. The rows of fences need servers, and are
  * in `impl/hosts/test/stores/fence/raise-fence.test.ts`.
  */
+import { execFileSync } from "node:child_process";
 import { cpSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
@@ -43,4 +45,13 @@ test("Processes boot from files that name their voters, and go on from their ter
   });
   const reign = await Promise.race(electors.map((elector) => elector.whenLeader()));
   expect(reign!.epoch).toBeGreaterThan(883_414_035);
+});
+
+test.each([
+  ["late-messages", { lateTicks: 2 }],
+  ["fast-clock", { extraTicks: 3 }],
+])("Walks under %s are merged with the ticks that they had", { tags: "long" }, (crisis, ticks) => {
+  const program = [join(import.meta.dirname, "../../../model/cli/bin.js"), "merge", `${crisis}.json`];
+  const out = execFileSync(process.execPath, program, { cwd: join(released, "parts"), stdio: "pipe" });
+  expect(JSON.parse(String(out)).scenario).toMatchObject(ticks);
 });

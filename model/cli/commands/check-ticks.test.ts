@@ -41,6 +41,11 @@ test.for(crises)("if %s replaces no leader, check names %s", { tags: "long" }, a
   expect(result).toMatchObject({ status: 0, out: expect.stringContaining(`or raise ${option}.`) });
 });
 
+test("the walks of check have the ticks of the command walks, whose seeds they repeat", async () => {
+  const { out } = await run("check", 8, "--crisis fast-clock --strategy walk --walks 1 --json");
+  expect(JSON.parse(out).scenario.extraTicks).toBe(3);
+});
+
 test("an undecided recovery is sent to the matrix with the same ticks, since walks cannot decide it", async () => {
   const { out } = await run("check", 8, "--crisis fast-clock --recovers --max-states 3");
   expect(out).toContain("npx interregnum matrix ./8.mts --nodes 2 --crisis fast-clock --extra-ticks ");

@@ -217,9 +217,11 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
   const processes = Array.from({ length: usual.nodes }, (_, i) => i + 1);
   const parameters = parametersFrom(given.set, model, subject.isBuiltIn ? processes : undefined);
   const mostCallSeconds = given["max-call"] ?? 10;
-  const fault = subject.isBuiltIn
-    ? { scenario: usual }
-    : await fitFault({ model, scenario: usual, parameters }, changesFrom(given), terminal, mostCallSeconds);
+  // A seed must give the same walk here as in the command `walks`.
+  const fault =
+    subject.isBuiltIn || given.strategy === "walk"
+      ? { scenario: usual }
+      : await fitFault({ model, scenario: usual, parameters }, changesFrom(given), terminal, mostCallSeconds);
   const { scenario } = fault;
   const claims = claimsAndRecoveries(given, subject, scenario, asked.model);
   const strategy = strategyFrom(given);

@@ -88,7 +88,16 @@ interface OfSeed {
   readonly verdicts: readonly Pick<Verdict, "claim" | "kind" | "verdict" | "claimed" | "steps">[];
 }
 
-async function run(args: readonly string[], context: Context): Promise<ExitStatus> {
+/** A part does not store its scenario. Up to version 0.3.0, these two crises had fixed ticks. */
+function addEarlierTicks(args: readonly string[], { merged }: Context): readonly string[] {
+  if (!/^0\.[1-3]\./.test(merged?.interregnum ?? "")) return args;
+  const { given } = parsed("walks", options, 1, args);
+  if (given.crisis === "late-messages" && given["late-ticks"] === undefined) return [...args, "--late-ticks", "2"];
+  return given.crisis === "fast-clock" && given["extra-ticks"] === undefined ? [...args, "--extra-ticks", "3"] : args;
+}
+
+async function run(typed: readonly string[], context: Context): Promise<ExitStatus> {
+  const args = addEarlierTicks(typed, context);
   const { given, positionals } = parsed("walks", options, 1, args);
   const { terminal } = context;
   const [argument] = positionals;
@@ -146,7 +155,7 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
       return judge({ verdicts, stopped: "walks" }, { countsUnclaimed: true }).outcome === "failed" ? 1 : 0;
     },
   };
-  return swept(sweep, given, ["walks", ...args], context);
+  return swept(sweep, given, ["walks", ...typed], context);
 }
 
 /** The options for the walks of all seeds. */
