@@ -47,8 +47,8 @@ test("the walks of check have the ticks of the command walks, whose seeds they r
 });
 
 test("an undecided recovery is sent to the matrix with the same ticks, since walks cannot decide it", async () => {
-  const { out } = await run("check", 8, "--crisis fast-clock --recovers --max-states 3");
-  expect(out).toContain("npx interregnum matrix ./8.mts --nodes 2 --crisis fast-clock --extra-ticks ");
+  const { out } = await run("check", 500, "--crisis fast-clock --extra-ticks 400 --recovers --max-states 3");
+  expect(out).toContain("npx interregnum matrix ./500.mts --nodes 2 --crisis fast-clock --extra-ticks 400");
 });
 
 test("a checkpoint of a release keeps its short pause", { tags: "long" }, async () => {
