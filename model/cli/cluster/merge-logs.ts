@@ -74,5 +74,5 @@ function unsent(item: LoggedStep, byProcess: ReadonlyMap<ProcessId, readonly Log
   const why = has
     ? `it received ${canonical(action.type === "deliver" ? action.message : null)} from process ${from}, whose log does not say that it sent it: that log is cut off, or is of another run`
     : `it received a message from process ${from}, incarnation ${sender}, of which there is no log`;
-  return { path: journal.path, line, process, why, isUnsent: true };
+  return { path: journal.path, line, process, why, isBetweenLogs: true };
 }

@@ -49,8 +49,8 @@ export interface Deviation {
   readonly line: number;
   readonly process: ProcessId;
   readonly why: string;
-  /** Present if the step may be right, but the logs do not show its message as sent. */
-  readonly isUnsent?: true;
+  /** Present if the line does not fit the other logs. One of them may be missing. */
+  readonly isBetweenLogs?: true;
   /** The state before the wrong step, and the steps of the same boot before it. */
   readonly state?: unknown;
   readonly recent?: readonly {
@@ -72,7 +72,7 @@ export function replayed(protocol: Protocol, journals: readonly Journal[]): read
   for (const journal of journals) {
     const replay = callReducer(journal, 1, () => new Replay(...findWriter(protocol, journal), journal));
     const how = left === null ? "start" : bootedFrom(left, journal);
-    if (typeof how !== "string") return how;
+    if (typeof how !== "string") return { ...how, isBetweenLogs: true };
     if (left !== null && !continues(journal, left.where.journal)) {
       // The last write before the crash reached the disk, although the log does not confirm it.
       if (how === "restart" && left.unsure !== null && bootsFrom(journal, left, left.unsureDurable)) {

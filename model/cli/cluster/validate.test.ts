@@ -266,7 +266,7 @@ describe("interregnum validate", () => {
     const own = logs.filter((text) => JSON.parse(text.split("\n")[0]!).process === 1);
     const { out, status } = await run(own, "--crashed");
     expect(status).toBe(1);
-    expect(out.replaceAll(/\s+/g, " ")).toContain("process 1 got a message that no log shows as sent. Add");
+    expect(out.replaceAll(/\s+/g, " ")).toContain("process 1 did something that the other logs do not explain");
   });
 
   test("shows a step that the reducer does not take, with its file and line, and ends with 1", async () => {

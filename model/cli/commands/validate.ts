@@ -170,9 +170,9 @@ export function validationLines(
 
 /** A step that the checked code does not take, as lines of text: the steps before it, and the reason. */
 function deviationLines(protocol: string, deviation: Deviation, { width, paint }: Page): readonly string[] {
-  const { path, line, process, why, state, recent = [], answers, isUnsent } = deviation;
-  const what = isUnsent
-    ? "got a message that no log shows as sent. Add the whole logs of all processes, also of removed ones"
+  const { path, line, process, why, state, recent = [], answers, isBetweenLogs } = deviation;
+  const what = isBetweenLogs
+    ? "did something that the other logs do not explain. Check that you have the whole log of every boot, also of removed processes"
     : `took a step that ${printable(protocol)} does not take`;
   return [
     ...hanging(
