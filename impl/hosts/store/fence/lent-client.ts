@@ -1,4 +1,5 @@
 /** A transaction of the fence on a connection of `pg` or `mysql2`, and the client that its work gets. */
+import { isPromise } from "../../duty.ts";
 import type { HostError } from "../../portable/error.ts";
 import { type Body, describeLateStatement, EarlyEnd } from "./database.ts";
 import { readText, removeComments } from "./statements.ts";
@@ -24,23 +25,36 @@ const senders = new Map<PropertyKey, (statement: unknown) => string>([
   ["rollback", () => "rollback"],
 ]);
 
-/** The client, but each statement must pass `admit`. */
-function guard<Client extends object>(client: Client, admit: (text: string) => void): Client {
+/** The error for a statement that must not be sent. */
+type Judge = (text: string) => HostError | undefined;
+
+/** The client, but each statement must pass `judge`. So must those of the other handles that it gives out. */
+function guard<Client extends object>(client: Client, judge: Judge): Client {
   return new Proxy(client, {
     get(_client, name) {
       // The pool would lend the open transaction to other code. The fence releases the connection itself.
       if (name === "release") return () => {};
       const member: unknown = Reflect.get(client, name);
+      // `mysql2` has the same connection with callbacks here.
+      if (name === "connection" && "release" in Object(member)) return guard(member as object, judge);
       const read = senders.get(name);
       if (typeof member !== "function" || read === undefined) return member;
       return (...values: unknown[]): unknown => {
-        admit(removeComments(read(values[0])));
-        const result = member.apply(client, values);
+        const refusal = judge(removeComments(read(values[0])));
+        if (refusal !== undefined) return refuse(refusal, values.at(-1));
+        const result: unknown = member.apply(client, values);
         // A prepared statement of `mysql2` has an `execute` of its own.
-        return name === "prepare" ? result.then((statement: object) => guard(statement, admit)) : result;
+        if (name !== "prepare" || !isPromise(result)) return result;
+        return result.then((statement) => guard(statement as object, judge));
       };
     },
   });
+}
+
+/** Code with callbacks would not catch an error that is thrown. */
+function refuse(error: HostError, callback: unknown): void {
+  if (typeof callback !== "function") throw error;
+  queueMicrotask(() => callback(error));
 }
 
 /**
@@ -57,20 +71,25 @@ export async function transactOn<Value>(
   body: Body<Value>,
   discard: () => void,
 ): Promise<Value> {
-  let describeRefusal: (() => HostError) | undefined;
-  function admit(text: string): void {
-    if (describeRefusal !== undefined) throw describeRefusal();
-    if (endings.some((pattern) => pattern.test(text))) describeRefusal = () => new EarlyEnd();
+  let isOver = false;
+  let hasWorkEndedIt = false;
+  let earlyEnd: EarlyEnd | undefined;
+  function judge(text: string): HostError | undefined {
+    if (isOver) return describeLateStatement();
+    if (hasWorkEndedIt) earlyEnd ??= new EarlyEnd();
+    hasWorkEndedIt ||= endings.some((pattern) => pattern.test(text));
+    return earlyEnd;
   }
   try {
     for (const statement of beginning) await run(statement);
-    const value = await body(guard(connection, admit), run);
-    describeRefusal = describeLateStatement;
+    const value = await body(guard(connection, judge), run);
+    isOver = true;
     await run("commit");
     return value;
   } catch (error) {
-    describeRefusal = describeLateStatement;
+    isOver = true;
     await run("rollback").catch(discard);
-    throw error;
+    // A query builder may have wrapped this error, which says that a part may be committed.
+    throw earlyEnd ?? error;
   }
 }

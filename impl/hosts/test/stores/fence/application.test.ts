@@ -91,6 +91,22 @@ describe.skipIf(isPassedOver)("A fence", () => {
     expect(await read()).toBe(0);
   });
 
+  test.each(lenders)("guards calls with callbacks in %s, and keeps its own error", async (place, driver) => {
+    const { pool, name, read } = await setUp(place, driver);
+    const fence = await raiseFence(pool, name, { epoch: 1 });
+    let refusal: unknown;
+    const outcome = fence.transaction(async (client) => {
+      const handle = place === "MySQL" ? Object(client).connection : client;
+      const send = (text: string): Promise<unknown> => new Promise((resolve) => handle.query(text, resolve));
+      await send("commit");
+      await raiseFence(pool, name, { epoch: 2 });
+      refusal = await send(`update ${name} set total = 5`);
+      await send("commit");
+      throw new Error("a query builder's error", { cause: refusal });
+    });
+    expect([await findCode(outcome), Object(refusal).code, await read()]).toEqual(["transaction", "transaction", 0]);
+  });
+
   test.each(orms)(
     "leaves %s in %s working after a duplicate key, and does not warn",
     async (_name, place, driver, openOrm) => {
