@@ -2,8 +2,8 @@
 import type { Entry } from "../catalogue/entry.ts";
 import { createFacts } from "../checker/decide/facts.ts";
 import { lengthen } from "../checker/decide/inputs.ts";
-import { isReplacedInWalks } from "../checker/decide/replacement.ts";
-import type { Limits, Progress } from "../checker/index.ts";
+import { isReplacedOrThrows } from "../checker/decide/replacement.ts";
+import { calmScenario, type Limits, type Progress } from "../checker/index.ts";
 import type { Answer } from "./answer.ts";
 
 /** The fields of a scenario that say how long a fault lasts. */
@@ -20,8 +20,11 @@ export function* findTicksOfFailover(
   limits: Limits,
 ): Generator<Progress, number | null> {
   const subject = { model, options: { ...limits, parameters }, choice: { facts } };
+  // A leader that another fault has replaced says nothing about this one.
+  const { nodes, start, requests, network, links } = scenario;
+  const alone = { ...calmScenario, nodes, start, requests, network, links };
   const isEnough = (ticks: number): Generator<Progress, boolean> =>
-    isReplacedInWalks(subject, { ...scenario, [budget]: ticks });
+    isReplacedOrThrows(subject, { ...alone, [budget]: ticks });
   let ticks = scenario[budget]!;
   for (const most of [ticks, lengthen(ticks), lengthen(lengthen(ticks))]) {
     if (yield* isEnough(most)) {

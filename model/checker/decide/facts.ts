@@ -53,6 +53,7 @@ interface GrowthFact extends Space {
 /** The search that has seen a leader replaced, or `null` if this way of searching has not. */
 interface FailoverFact extends Pick<Space, "scenario" | "way"> {
   readonly found: Exploration | null;
+  readonly hasThrown: boolean;
 }
 
 /** A new table. What is added to it does not change the one that it begins with. */

@@ -5,7 +5,7 @@ import type { ExploreOptions } from "../explore/options.ts";
 import type { Exploration } from "../explore/result.ts";
 import { calmScenario, hazards, type Scenario } from "../semantics/scenario.ts";
 import type { Progress } from "../state-space/limits.ts";
-import { InputError } from "../util/errors.ts";
+import { InputError, ProtocolError } from "../util/errors.ts";
 import { withOnly } from "./attempt.ts";
 import { areAlike, type Facts } from "./facts.ts";
 import { countWalkSteps, leaderStaysAfterFaults } from "./failover.ts";
@@ -89,6 +89,13 @@ export function* isReplacedInWalks(subject: Subject, given: Scenario): Generator
   return (yield* search(subject, scenario, { ...walkIn({ ...scenario, missedTicks }), traces: false })) !== null;
 }
 
+/** Whether those walks see a leader replaced, or get to a step that throws, as a broken takeover does. Yields progress. */
+export function* isReplacedOrThrows(subject: Subject, given: Scenario): Generator<Progress, boolean> {
+  if (yield* isReplacedInWalks(subject, given)) return true;
+  const { failovers } = subject.choice.facts;
+  return failovers.some(({ scenario, hasThrown }) => hasThrown && areAlike(scenario, { ...given, bounds: {} }));
+}
+
 function walkIn(scenario: Scenario): ExploreOptions {
   return { strategy: "walk", aimed: true, walks, steps: Math.max(200, countWalkSteps(scenario)) };
 }
@@ -110,13 +117,15 @@ function* search(
   const limits = { parameters, ...(signal && { signal }), ...(memory && { memory }) };
   const asked = withOnly(model, [leaderStaysAfterFaults(scenario)]);
   let found: Exploration | null = null;
+  let hasThrown = false;
   try {
     const result = yield* exploring(asked, scenario, { ...limits, ...how, endAtViolation: true, findsGrowth: false });
     if (result.verdicts[0]!.verdict === "violated") found = result;
   } catch (error) {
     // Nobody has asked about these faults, so a step may throw under them.
     if (!(error instanceof InputError)) throw error;
+    hasThrown = error instanceof ProtocolError;
   }
-  if (signal?.aborted !== true) failovers.push({ scenario, way, found });
+  if (signal?.aborted !== true) failovers.push({ scenario, way, found, hasThrown });
   return found;
 }

@@ -9,12 +9,10 @@ const directory = mkdtempSync(join(tmpdir(), "interregnum-ticks-"));
 afterAll(() => rmSync(directory, { recursive: true }));
 const fixture = new URL("../test/fixtures/counted-timeout.ts", import.meta.url).href;
 
-function run(command: string, timeout: number, words: string): Promise<Recording> {
-  const file = `./${timeout}.mts`;
-  writeFileSync(
-    join(directory, file),
-    `import { countUpTo } from "${fixture}";\nexport default countUpTo(${timeout});`,
-  );
+/** @param given - the arguments of `countUpTo` */
+function run(command: string, given: number | string, words: string): Promise<Recording> {
+  const file = `./${String(given).replaceAll(/\W/g, "")}.mts`;
+  writeFileSync(join(directory, file), `import { countUpTo } from "${fixture}";\nexport default countUpTo(${given});`);
   return recorded([command, file, "--nodes", "2", ...words.split(" ")], { directory, width: 300 });
 }
 
@@ -39,6 +37,16 @@ test.for(crises)("under %s, check and matrix outlast a count of 30", { tags: "lo
 test.for(crises)("if %s replaces no leader, check names %s", { tags: "long" }, async ([crisis, option]) => {
   const result = await run("check", 500, `--crisis ${crisis}`);
   expect(result).toMatchObject({ status: 0, out: expect.stringContaining(`or raise ${option}.`) });
+  expect(JSON.parse((await run("check", 500, `--crisis ${crisis} --json`)).out).caveat).toContain(option);
+});
+
+test("a crash that also replaces the leader does not keep the pause short", async () => {
+  expect(await run("check", 8, "--crisis paused-process --crashes 1")).toMatchObject({ status: 1 });
+});
+
+test("a takeover that throws is reached", async () => {
+  const result = await run("check", '8, () => { throw new Error("no address"); }', "--crisis fast-clock");
+  expect(result).toMatchObject({ status: 2, err: expect.stringContaining("no address") });
 });
 
 test("the walks of check have the ticks of the command walks, whose seeds they repeat", async () => {
@@ -65,4 +73,10 @@ test("a comparison that sees no leader replaced keeps the recorded ticks, and sa
   const { rows } = JSON.parse((await run("matrix", 500, `${options} --json`)).out);
   expect(rows[0].cells[0].scenario).toMatchObject(faults);
   expect((await run("matrix", 500, options)).out).toContain("or raise --extra-ticks.");
+});
+
+test("a comparison also says if no pause replaces a leader", { tags: "long" }, async () => {
+  const options = "--crisis paused-process --expect pause.json";
+  await run("matrix", 500, `${options} --update`);
+  expect((await run("matrix", 500, options)).out).toContain("or raise --missed-ticks.");
 });

@@ -331,9 +331,11 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
   const memory = { full: whatWasFull(mostMemory(given)), hasDisk: given.disk !== undefined };
   const { user, system } = process.cpuUsage(begun);
   const seconds = (user + system) / 1e6;
+  const isFailoverOpen = fault.harmless !== undefined && mayTimeOut(model, result) && result.verdicts.some(isRefutable);
+  const caveat = isFailoverOpen ? describeHarmlessFault(crisisOf(given.crisis!).name, fault.harmless!) : undefined;
   const report = (): string =>
     given.json
-      ? JSON.stringify({ ...result, ...(onFifo && { onFifo }), seconds }, null, 2)
+      ? JSON.stringify({ ...result, ...(onFifo && { onFifo }), caveat, seconds }, null, 2)
       : reportOf(
           result,
           {
@@ -345,11 +347,7 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
             skipsOwn: advice.skipsOwn,
             ...(onFifo && { onFifo }),
             hasLimit: isChosen || chosen.toTheEnd === true || given["max-states"] !== undefined,
-            ...(fault.harmless &&
-              mayTimeOut(model, result) &&
-              result.verdicts.some(isRefutable) && {
-                caveat: describeHarmlessFault(crisisOf(given.crisis!).name, fault.harmless),
-              }),
+            ...(caveat && { caveat }),
             call: { subject: argument, options: [...typed, ...(fault.options ?? [])] },
           },
           { ...terminal, isShort: request?.format === "short" },

@@ -108,7 +108,7 @@ function describeLongPauses(all: readonly Decision[]): readonly string[] {
 }
 
 /** A warning if even the longest pause may have ended before a timeout. */
-function describePause(all: readonly Decision[]): readonly string[] {
+export function describePause(all: readonly Decision[]): readonly string[] {
   const ticks = all.flatMap(({ pauseWithoutFailover }) => pauseWithoutFailover ?? []);
   if (ticks.length === 0) return [];
   return [

@@ -9,6 +9,7 @@ import { wrapped } from "../../../../output/text/layout.ts";
 import { printable } from "../../../../output/text/words.ts";
 import type { Page } from "../../../../output/trace/lines.ts";
 import type { ExitStatus } from "../../../process/stage.ts";
+import { describePause } from "../../../report/left-out.ts";
 import { type Cell, type CellRecord, listCells } from "../cells.ts";
 import { describeHarmlessFaults, listSearchesOfRow } from "../matrix-notes.ts";
 import { compareTables, type Difference, wordOf } from "./compare.ts";
@@ -60,7 +61,8 @@ export function openExpectation(file: TableFile, entries: readonly Entry[], isUp
       const differences = compareTables(expected, cells, witnesses);
       const changes = differences.map(({ change }) => change);
       const status = changes.includes("worse") ? 1 : changes.includes("undecided") ? 3 : 0;
-      const leftOut = describeHarmlessFaults(all).flatMap((sentence) => wrapped(sentence, page.width));
+      const pauses = describePause(all.map(({ own, exploration }) => own ?? exploration));
+      const leftOut = [...pauses, ...describeHarmlessFaults(all)].flatMap((sentence) => wrapped(sentence, page.width));
       return { status, lines: [...leftOut, ...differenceLines(differences, cells.length, file, page)], differences };
     },
   };
