@@ -24,7 +24,7 @@ const servers: readonly Need[] = ["debian", "conda", "stores"];
 
 const suites: readonly Suite[] = [
   { name: "servers/rules", paths: ["impl/hosts/test/stores/stores.test.ts"], hasRealClocks: true, needs: servers },
-  { name: "servers/stores", paths: ["impl/hosts/test/stores/"], hasRealClocks: true, needs: servers },
+  { name: "servers/stores", paths: ["impl/hosts/test/stores/"], hasRealClocks: true, needs: [...servers, "tools"] },
   {
     name: "servers/processes",
     paths: [
