@@ -2,6 +2,7 @@
 
 import { realpathSync, type Stats, statSync } from "node:fs";
 import { relative, resolve } from "node:path";
+import { setImmediate } from "node:timers/promises";
 import { pathToFileURL } from "node:url";
 import type { Model } from "../../../spec/model.ts";
 import { editDistance } from "../../../spec/spelling.ts";
@@ -155,6 +156,10 @@ async function imported(file: string, path: string): Promise<Exports> {
   } catch (error) {
     throw importProblem(error, file, path, tsconfig);
   } finally {
+    // In Node 20, tsx posts each import from another thread, and the module can overtake that message. Between these
+    // two waits, the event loop delivers what was posted.
+    await setImmediate();
+    await setImmediate();
     noteRequired();
   }
 }
