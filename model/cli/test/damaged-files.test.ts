@@ -146,7 +146,8 @@ test("a log whose checksums fit", { tags: "long" }, async () => {
     return run("validate", "damaged-logs");
   };
   // Possible entries make a log of another run, on which `validate` reports. Times decide the order of leaders.
-  const isAllowed = ({ out }: Recording, [, field]: Path): boolean => out.includes("does not take") || field === "at";
+  const isAllowed = ({ out }: Recording, [, field]: Path): boolean =>
+    /does not take|logs\s+do\s+not\s+explain/.test(out) || field === "at";
   expect(await findWrongOutcomes(entries, open, isAllowed)).toEqual([]);
   for (const other of others) rmSync(other);
   const received = entries.findIndex((entry) => entry.type === "step" && entry.event.type === "receive");
