@@ -42,13 +42,25 @@ function guard<Client extends object>(client: Client, judge: Judge): Client {
       return (...values: unknown[]): unknown => {
         const refusal = judge(removeComments(read(values[0])));
         if (refusal !== undefined) return refuse(refusal, values.at(-1));
-        const result: unknown = member.apply(client, values);
-        // A prepared statement of `mysql2` has an `execute` of its own.
-        if (name !== "prepare" || !isPromise(result)) return result;
-        return result.then((statement) => guard(statement as object, judge));
+        const send = (given: readonly unknown[]): unknown => Reflect.apply(member, client, given);
+        return name === "prepare" ? prepareGuarded(send, values, judge) : send(values);
       };
     },
   });
+}
+
+/** A prepared statement of `mysql2` has an `execute` of its own. It comes in a promise, or through a callback. */
+function prepareGuarded(
+  send: (values: readonly unknown[]) => unknown,
+  values: readonly unknown[],
+  judge: Judge,
+): unknown {
+  const [text, callback] = values;
+  if (typeof callback === "function") {
+    return send([text, (error: unknown, statement?: object) => callback(error, statement && guard(statement, judge))]);
+  }
+  const result = send(values);
+  return isPromise(result) ? result.then((statement) => guard(statement as object, judge)) : result;
 }
 
 /** Code with callbacks would not catch an error that is thrown. */
@@ -61,7 +73,7 @@ function refuse(error: HostError, callback: unknown): void {
  * Begins a transaction, and ends it. `discard` is called if it may still be open.
  *
  * @remarks
- * The client throws once the transaction is over, whoever has ended it. Otherwise a late statement would run outside
+ * The client throws once the fence or the work has ended the transaction. Otherwise a late statement would run outside
  * of the fence, for example in a `Promise.all` of which another part has failed.
  */
 export async function transactOn<Value>(

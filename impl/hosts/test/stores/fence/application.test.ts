@@ -1,5 +1,6 @@
 // @module-tag long
 /** What a fence does to the application around it: to its pool, its server, and its work if connections fall silent. */
+import { promisify } from "node:util";
 import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { hostTime } from "../../../portable/time.ts";
 import { raiseFence } from "../../../store/index.ts";
@@ -105,6 +106,21 @@ describe.skipIf(isPassedOver)("A fence", () => {
       throw new Error("a query builder's error", { cause: refusal });
     });
     expect([await findCode(outcome), Object(refusal).code, await read()]).toEqual(["transaction", "transaction", 0]);
+  });
+
+  test("refuses the late use of a statement that mysql2 has prepared for a callback", async () => {
+    const { pool, name, read } = await setUp(...lenders[1]);
+    const fence = await raiseFence(pool, name, { epoch: 1 });
+    const execute = await fence.transaction(async (client) => {
+      const { connection } = Object(client);
+      const prepare = promisify(connection.prepare.bind(connection));
+      await expect(prepare("no statement")).rejects.toThrow("syntax");
+      const statement = await prepare(`update ${name} set total = total + 1`);
+      const addOne = promisify(statement.execute.bind(statement));
+      await addOne();
+      return addOne;
+    });
+    expect([await findCode(execute()), await read()]).toEqual(["transaction", 1]);
   });
 
   test.each(orms)(
