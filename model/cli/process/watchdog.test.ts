@@ -93,6 +93,16 @@ describe("Ctrl-C ends the program at once", () => {
   });
 });
 
+test("a step that never returns is noticed after a slow step in an earlier search", async () => {
+  // The first search finds the length of the fault, and evaluates none of the user's claims.
+  const step = `globalThis.hasBeen ??= busy(1500) ?? true; if (globalThis.isChecking && count === 9) { ${hang} }`;
+  const claim = "if (processes[0].state > 5) globalThis.isChecking = true;";
+  await withFile("counting.mjs", counting({ step, claim }), async (file) => {
+    const { status, err } = await interregnum(["check", file, "--crisis", "fast-clock", "--max-call", "3"]);
+    expect([status, err]).toEqual([2, expect.stringContaining("step did not return within 3 seconds")]);
+  });
+});
+
 test("the matrix also ends if a step of the protocol never returns", async () => {
   await withFile("counting.mjs", counting({ step: hang }), async (file) => {
     const { status, err } = await interregnum(["matrix", file, "--max-call", "1"]);

@@ -245,7 +245,8 @@ test("Two clusters that were founded apart say so, and unite once they list each
   expect([fleet.leaders.length, fleet.votersOf(1)]).toEqual([1, three]);
 });
 
-test("A cluster that has met a rival takes its next epoch above that of the rival, even after a restart", async () => {
+/** Process 1 founds one cluster, and processes 2 and 3 found another. Then the partition between them ends. */
+async function meetRival(): Promise<Fleet> {
   const fleet = new Fleet();
   await fleet.found([1], 1);
   fleet.at(1).cutOff([2, 3]);
@@ -253,19 +254,18 @@ test("A cluster that has met a rival takes its next epoch above that of the riva
   await fleet.whenReady([2, 3]);
   fleet.at(1).cutOff([]);
   await advance(2_000);
+  return fleet;
+}
+
+test("A cluster that has met a rival takes its next epoch above that of the rival, even after a restart", async () => {
+  const fleet = await meetRival();
   await fleet.stop(2, 3);
   await fleet.roll([1], [1]);
   expect(fleet.epochs.at(-1)).toBeGreaterThan(Math.max(...fleet.epochs.slice(0, -1)));
 });
 
 test("Two clusters that have met do not take the same epoch when both elect again", async () => {
-  const fleet = new Fleet();
-  await fleet.found([1], 1);
-  fleet.at(1).cutOff([2, 3]);
-  await fleet.start([2, 3], three);
-  await fleet.whenReady([2, 3]);
-  fleet.at(1).cutOff([]);
-  await advance(2_000);
+  const fleet = await meetRival();
   await fleet.stop(1, 2, 3);
   await fleet.start([2, 3], three);
   await fleet.whenReady([2, 3]);
