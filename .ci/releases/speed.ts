@@ -6,7 +6,7 @@
  * It is never compared if it needs a server, a browser, the real clock or a file that its page does not show in full.
  * Neither are `new`, `certificates`, and commands inside a sentence.
  *
- * - `INTERREGNUM_COMMANDS=all` compares over 200 commands, with the whole matrix.
+ * - `INTERREGNUM_COMMANDS=all` compares over 200 commands, with the whole matrix. That takes hours.
  * - `INTERREGNUM_COMMANDS=prove` compares those that contain this text.
  * - `INTERREGNUM_RELEASE=third` compares with an earlier release.
  */
@@ -14,6 +14,7 @@ import assert from "node:assert/strict";
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
+import { setImmediate } from "node:timers/promises";
 import { bundleRelease } from "./build.ts";
 import { createProject, findPackage, type Version } from "./packages.ts";
 import { type Command, findCommands } from "./speed/commands.ts";
@@ -95,5 +96,7 @@ test(`No command does several times the work that it did in the ${release} relea
       const remedy = "If it does more on purpose, add an exception to .ci/releases/speed.ts.";
       assert.ok(!isSlower, `It takes more than ${factorMax} times the processor time: ${times}. ${remedy}`);
     });
+    // Measurements block the event loop. Without this turn, Node would print nothing until the last one has ended.
+    await setImmediate();
   }
 });
