@@ -148,8 +148,19 @@ export class Confluence<V extends Vocabulary> {
         : this.#cores.others(core).find((other) => other.need === 0 && other.label === label);
     return (
       transition !== undefined &&
+      !this.#repeatsOwnMessage(position, cell, transition) &&
       this.#isConfluent(position, transition, this.#start(position, cell, transition, coming, situation))
     );
+  }
+
+  /**
+   * Whether, over the network `set`, a process sends itself a message that is in flight already. A loss before
+   * that step leaves one such message, and a loss after it leaves none. `ConfluentSteps` checks messages to others.
+   */
+  #repeatsOwnMessage(position: number, cell: number, { outcomes }: Occurrence): boolean {
+    if (this.#space.scenario.network !== "set" || outcomes === null) return false;
+    const { inbox } = this.#space.cells.cell(position, cell);
+    return outcomes.some(({ toSelf }) => toSelf.some((envelope) => inbox.includes(envelope)));
   }
 
   /** The start of the search: the core itself, with everything that may arrive before the transition. */

@@ -10,7 +10,7 @@ import type { Model } from "../../../../spec/model.ts";
 import raftElection from "../../../catalogue/known/raft-election.ts";
 import { calmScenario, type Exploration, explore, InputError, type Scenario } from "../../index.ts";
 import type { RandomVocabulary } from "../generators/random-claim.ts";
-import { arbitraryModel, arbitrarySensibleScenario } from "../generators/random-protocol.ts";
+import { arbitraryModel, arbitrarySensibleScenario, modelOf } from "../generators/random-protocol.ts";
 import { exploreNaively, type NaiveResult } from "../naive/explore.ts";
 import type { NaiveScenario } from "../naive/scenario.ts";
 import { diamondsOf } from "../support/diamonds.ts";
@@ -131,6 +131,29 @@ describe("every silent transition of a random protocol", () => {
       { numRuns: 3 * samples },
     );
     expect(tried).toBeGreaterThan(15 * samples);
+  });
+
+  test("commutes with the loss of a message that a process sends to itself again", () => {
+    // A timer sends the message. Its arrival would exceed the bound, so it can only be lost.
+    const model = modelOf({
+      answers: [
+        { mode: "same", heard: "keep", effects: [{ send: "a", to: "next" }] },
+        { mode: 2, heard: "keep", effects: [] },
+      ],
+      start: { mode: "same", heard: "keep", effects: [{ set: "first" }] },
+      salt: 78,
+      knows: { self: false, sender: false },
+      timers: [1],
+      durable: "nothing",
+      leaders: ["nobody", "nobody", "nobody", "nobody"],
+      epochs: false,
+      requests: "one",
+      configurations: "default",
+      claims: [],
+    });
+    const faults = { network: "set", timing: "asynchronous", crashes: 1, restarts: 1, losses: 1 } as const;
+    const scenario = { ...calmScenario, ...faults, nodes: 1, bounds: { mode: 1 } };
+    expect(diamondsOf(model, scenario, [], "projections", 300)?.flaws).toEqual(new Set());
   });
 
   test.each(conditions)("would not, without the condition of %s", { tags: "long" }, (condition) => {
