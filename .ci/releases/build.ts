@@ -46,5 +46,7 @@ async function compileFile(directory: string, file: string): Promise<void> {
   const { code } = await transform(readFileSync(join(directory, file), "utf8"), { loader: "ts", target: "node20" });
   const target = join(directory, "dist", file.replace(/\.ts$/, ".js"));
   mkdirSync(dirname(target), { recursive: true });
-  writeFileSync(target, code.replaceAll(/((?:from |import\(|import )"\.[^"]*)\.ts"/g, '$1.js"'));
+  // Declarations begin a line. The patches of the museum have indented imports in strings, which must stay.
+  const imports = /((?:^(?:import|export|\}).* from |^import |import\()"\.[^"]*)\.ts"/gm;
+  writeFileSync(target, code.replaceAll(imports, '$1.js"'));
 }

@@ -4,7 +4,7 @@
  *
  * A command fails if it takes more than two processor seconds and exceeds its factor, in two measurements of both sides.
  * It is never compared if it needs a server, a browser, the real clock or a file that its page does not show in full.
- * Neither are `new`, `certificates`, and commands inside a sentence.
+ * Neither are `new`, `certificates`, `--resume`, and commands inside a sentence.
  *
  * - `INTERREGNUM_COMMANDS=all` compares over 200 commands, with the whole matrix. That takes hours.
  * - `INTERREGNUM_COMMANDS=prove` compares those that contain this text.

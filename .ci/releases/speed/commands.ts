@@ -11,8 +11,11 @@ export interface Command {
 /** These compute a result and end. The others need a server, a browser, the real clock or the files of an earlier command. */
 const computing = /^(check |matrix\b|docs |walks |prove\b|costs\b|museum\b|connectivity\b|claims\b|--|$)/;
 
-/** A queue needs a server, `dist` needs a clone, and brackets are placeholders. */
-const incomplete = /--queue| \.\/dist\/| [<[(]/;
+/**
+ * A queue needs a server, `dist` needs a clone, and brackets are placeholders. `--resume` needs the checkpoint of an
+ * earlier command, which the comparison stops in the release as soon as it has run long enough.
+ */
+const incomplete = /--queue|--resume| \.\/dist\/| [<[(]/;
 
 /** The commands of a page that start a line or fill the first cell of a table's row. */
 export function findCommands(page: string, text: string): readonly Command[] {
