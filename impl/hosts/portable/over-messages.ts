@@ -21,7 +21,7 @@ import type { Channel, ChannelListener, Transport, TransportHost } from "./trans
 export interface Messages {
   /**
    * Sends a text to the process with this name, or to all. It may get lost. Errors go to `onError`, also a wait of 10
-   * seconds. While the list changes, the name can be one that `processes` does not have.
+   * seconds. While processes with different lists run, the name can be one that `processes` does not have.
    */
   send(to: string, text: string): unknown;
   /** Calls `receive` with each text for this process. Returns a function that ends this. */
