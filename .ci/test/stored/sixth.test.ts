@@ -5,7 +5,6 @@
  * |---|---|
  * | `sixth-jobs.json` | What the job below gave to a store, with another name for the machine. In `changed`, a process for 05:00 has joined. |
  * | `sixth-disks`, `sixth-logs` | One elector with default options, whose cluster then grew to three. |
- * | `sixth-newcomer.txt` | The storage of process 4 with the list of 1 and 4, after it has met the voters 1, 2 and 3. |
  * | `lease.matrix.json` | `matrix` with the options in the test below, and `--update` |
  */
 import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
@@ -14,8 +13,6 @@ import { join } from "node:path";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { createElector } from "../../../impl/hosts/node/index.ts";
 import { readLastRun, runDue } from "../../../impl/hosts/store/index.ts";
-import { createMemoryStorage } from "../../../impl/hosts/test/bus.ts";
-import { advance, Fleet } from "../../../impl/hosts/test/fleet.ts";
 import { freePorts } from "../../../impl/hosts/test/ports.ts";
 import { Memory } from "../../../impl/hosts/test/stores/servers/memory.ts";
 import { registry } from "../../../model/catalogue/registry.ts";
@@ -79,15 +76,6 @@ test("Their logs, in which the voters change, are validated", async () => {
   expect({ status, err }).toEqual({ status: 0, err: "" });
   expect(out).toContain("raft-production: 4 boots, 74 steps");
   expect(out).toContain("led  web-0");
-});
-
-test("A newcomer calls the voters that it was seeking", async () => {
-  const fleet = new Fleet();
-  const storage = createMemoryStorage();
-  await storage.save(readFileSync(join(released, "sixth-newcomer.txt"), "utf8"));
-  await fleet.start([4], [1, 4], { storage });
-  await advance(1_000);
-  expect([...fleet.unlistedCalls]).toEqual(["2", "3"]);
 });
 
 test("An expected table still passes", { tags: "long" }, async () => {

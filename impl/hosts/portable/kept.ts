@@ -3,7 +3,7 @@ import { fromJson, toJson } from "../../../spec/values.ts";
 import type { ProcessId } from "../../../spec/vocabulary.ts";
 import { checksum } from "../checksum.ts";
 import type { VotersDurable } from "../voters/vocabulary.ts";
-import type { KeptContacts } from "./agreed-voters/introduction.ts";
+import type { Contact } from "./agreed-voters/introduction.ts";
 import { HostError } from "./error.ts";
 import type { Voting } from "./voting.ts";
 
@@ -30,7 +30,7 @@ export interface Kept {
   /** Earlier values of `voting`, as long as processes with these may still take part. */
   readonly formerVotings?: readonly Voting[];
   /** With agreed voters, this replaces the fields above. Earlier releases ignore it, and drop it when they vote. */
-  readonly agreed?: KeptContacts & { readonly durable: VotersDurable };
+  readonly agreed?: { readonly durable: VotersDurable; readonly contacts: readonly Contact[] };
 }
 
 /** The owner of a file. Files of other owners are refused. */

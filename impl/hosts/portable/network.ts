@@ -108,10 +108,8 @@ export class Network {
   readonly #beatMs: number;
   readonly #links: Map<ProcessId, Link> = new Map();
   readonly #retry: Retry;
-  /** The processes that this one expects although they are not listed. */
+  /** The processes that this one calls although they are not listed. */
   #unlisted: readonly ProcessId[] = [];
-  /** Those of them that it calls. The others are left to call this one. */
-  #sought: readonly ProcessId[] = [];
   /** The connections that the process with the higher number has opened, and that may cross a call of the other. */
   readonly #reversed: WeakSet<Connection> = new WeakSet();
   /** When each process first greeted this one; `null` once it has sent a message, or was refused. */
@@ -160,11 +158,9 @@ export class Network {
     return [...this.#links.values()].filter(({ connection }) => connection !== null).map(({ other }) => other);
   }
 
-  /** Whether the first call to each process has succeeded or failed, and each that is left to call has done so. */
+  /** Whether the first call to each process has succeeded or failed. */
   get hasTriedAll(): boolean {
-    const isAwaited = (other: ProcessId): boolean =>
-      this.#calls(other) || (this.#callsAll && this.#unlisted.includes(other) && !this.#cutOff.has(other));
-    return [...this.#links.values()].every(({ other, isTried }) => isTried || !isAwaited(other));
+    return [...this.#links.values()].every(({ other, isTried }) => isTried || !this.#calls(other));
   }
 
   /** The listed processes that have begun to connect in the last ten seconds, and have not sent a message yet. */
@@ -173,16 +169,14 @@ export class Network {
     return [...this.#greetedAtMs].filter(([, atMs]) => atMs !== null && atMs > oldestMs).map(([other]) => other);
   }
 
-  /** Expects these processes besides the listed ones, in place of those given before, and keeps calling the sought ones. */
-  expectAlso(processes: readonly ProcessId[], isSought: (process: ProcessId) => boolean): void {
+  /** Keeps calling these processes besides the listed ones, in place of those that were given before. */
+  callAlso(processes: readonly ProcessId[]): void {
     const { self, others } = this.#options;
-    const before = this.#sought;
+    const before = this.#unlisted;
     this.#unlisted = processes.filter((process) => process !== self && !others.includes(process));
-    this.#sought = this.#unlisted.filter(isSought);
-    for (const other of this.#unlisted) {
-      const isNew = !this.#links.has(other) || (this.#sought.includes(other) && !before.includes(other));
+    for (const other of this.#unlisted.filter((process) => !before.includes(process))) {
       const link = this.#links.get(other) ?? this.#addLink(other);
-      if (isNew && this.#party !== null && link.connection === null && !this.#cutOff.has(other)) link.open();
+      if (this.#party !== null && link.connection === null && !this.#cutOff.has(other)) link.open();
     }
   }
 
@@ -360,16 +354,12 @@ export class Network {
     return link;
   }
 
-  /** Whether each of two processes can call the other. */
-  get #callsAll(): boolean {
-    return this.#options.admitsUnlisted && this.#options.transport.connectsToAll === true;
-  }
-
   /** Whether this process opens connections to another one. */
   #calls(other: ProcessId): boolean {
-    const { self, others } = this.#options;
+    const { self, others, admitsUnlisted, transport } = this.#options;
     if (this.#cutOff.has(other)) return false;
-    return others.includes(other) ? other > self || this.#callsAll : this.#callsAll && this.#sought.includes(other);
+    const callsAll = admitsUnlisted && transport.connectsToAll === true;
+    return others.includes(other) ? other > self || callsAll : callsAll && this.#unlisted.includes(other);
   }
 
   #dial(other: ProcessId): void {

@@ -21,7 +21,8 @@ import type { Channel, ChannelListener, Transport, TransportHost } from "./trans
 export interface Messages {
   /**
    * Sends a text to the process with this name, or to all. It may get lost. Errors go to `onError`, also a wait of 10
-   * seconds. While processes with different lists run, the name can be one that `processes` does not have.
+   * seconds. While the list changes, the name can be one that `processes` does not have. An error for such a name
+   * is only reported if that process has been heard.
    */
   send(to: string, text: string): unknown;
   /** Calls `receive` with each text for this process. Returns a function that ends this. */
@@ -60,9 +61,10 @@ export function overMessages(messages: Messages): Transport {
       reportHanging(call.sinceMs);
       await sent;
     } catch (error) {
-      // The program need not know a process that is not in its list.
-      const isListed = packet[1] === host?.name || host?.others.includes(packet[1]);
-      if (isListed) host?.report(describeTransportError(error));
+      // The program need not know a removed process. But one that has sent a packet runs, and waits for an answer.
+      const [, to, , toEnd] = packet;
+      const isNeeded = toEnd !== null || to === host?.name || host?.others.includes(to);
+      if (isNeeded) host?.report(describeTransportError(error));
     }
     sending.delete(call);
   }

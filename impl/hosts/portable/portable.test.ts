@@ -187,20 +187,41 @@ describe("two processes with one id that start together", () => {
   });
 });
 
-test.each(["connect", "send"])("During a replacement, %s may fail for a name that it does not know", async (method) => {
-  await Promise.all(["a", "b"].map((id) => start(id)));
+test.each(["connect", "send"])("After a removal, %s may fail for the name that it no longer knows", async (method) => {
+  const storages = names.map(() => createMemoryStorage());
+  const electors = await Promise.all(names.map((id, i) => start(id, { storage: storages[i] })));
   await advance(10_000);
+  await close(...electors);
   const fail = vi.fn((): never => {
     throw new TypeError("no address");
   });
-  const send = async (to: string, text: string): Promise<unknown> =>
-    to === "c" ? fail() : bus.messages.send(to, text);
-  const own = overMessages({ ...bus.messages, send });
-  const connect = (to: string) => (to === "c" && method === "connect" ? fail() : own.connect(to));
-  await start("d", { processes: ["a", "b", "d"], transport: { ...own, connect } });
+  const receivers = new Set<(text: string) => void>();
+  for (const [i, id] of ["a", "b"].entries()) {
+    const own = overMessages({
+      async send(to, text) {
+        if (to === "c") fail();
+        for (const receive of receivers) receive(text);
+      },
+      listen(receive) {
+        receivers.add(receive);
+        return () => receivers.delete(receive);
+      },
+    });
+    const connect = (to: string) => (to === "c" && method === "connect" ? fail() : own.connect(to));
+    await start(id, { processes: ["a", "b"], storage: storages[i], transport: { ...own, connect } });
+  }
   await advance(10_000);
   expect(fail).toHaveBeenCalled();
   expect([findLeaders().length, errors]).toEqual([1, []]);
+});
+
+test("If send cannot answer a new process, that is an error", async () => {
+  const send = (to: string, text: string): unknown =>
+    to === "a" ? bus.messages.send(to, text) : Promise.reject(new Error(`no topic for ${to}`));
+  await start("a", { processes: ["a"], transport: overMessages({ ...bus.messages, send }) });
+  await start("b");
+  await advance(5_000);
+  expect(listErrors("transport")).toEqual([expect.stringContaining("no topic for b")]);
 });
 
 test.each([true, undefined])("With connectsToAll: %s, a leader calls a missing lower number or not", async (isSet) => {

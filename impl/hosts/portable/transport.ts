@@ -23,9 +23,8 @@ export interface Transport {
    */
   readonly mayHaveTwin?: boolean;
   /**
-   * Whether `connect` may also be called for a process with a lower number. Without that, a new process cannot find
-   * the running ones, so stop all processes before you change their list. If one rollout both adds and removes
-   * processes, `connect` also gets names that are not in `others`.
+   * Whether `connect` may also be called for a process with a lower number, and for a voter that is not in `others`.
+   * Without that, a new process cannot find the running ones, so stop all processes before you change their list.
    */
   readonly connectsToAll?: boolean;
 }

@@ -23,8 +23,6 @@ export class Fleet {
   readonly epochs: number[] = [];
   readonly errors: string[] = [];
   readonly warnings: string[] = [];
-  /** The names that a transport was asked to call, although its process did not list them. */
-  readonly unlistedCalls: Set<string> = new Set();
   /** How long a work goes on after its signal. If that is longer than an election, a deposed leader shows as an overlap. */
   windDownMs = 4_000;
   /** How often a leader has lost the lead without a handover. */
@@ -60,16 +58,11 @@ export class Fleet {
   async start(ids: readonly number[], processes: readonly number[], more: object = {}): Promise<void> {
     await this.stop(...ids);
     for (const id of ids) {
-      const transport = this.#wire.connect();
       const elector = await createElector({
         id,
         processes,
         transport: {
-          ...transport,
-          connect: (to) => {
-            if (!processes.includes(Number(to))) this.unlistedCalls.add(to);
-            return transport.connect(to);
-          },
+          ...this.#wire.connect(),
           connectsToAll: true,
           isRefused: async (to) => !this.running.has(Number(to)),
         },

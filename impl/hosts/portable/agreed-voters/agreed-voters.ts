@@ -75,7 +75,7 @@ export class AgreedVoters implements Membership {
     const cluster = this.#configure(this.#booted.parameters.firstEpoch);
     const { raft: _, ...voters } = cluster.parameters;
     this.#booted = cluster;
-    this.#reception.readContacts(files.kept?.agreed ?? { contacts: [] });
+    this.#reception.learn(files.kept?.agreed?.contacts ?? []);
     this.#isSearching = true;
     clock.arm(network.meetingMs, () => {
       this.#isSearching = false;
@@ -86,7 +86,7 @@ export class AgreedVoters implements Membership {
       durable: readDurable(cluster, files.kept),
       voters,
       describeFile: (durable: VotersDurable) =>
-        describeFile(cluster, durable, this.#reception.describeContacts(durable.roster?.voters ?? [])),
+        describeFile(cluster, durable, this.#reception.listContacts(durable.roster?.voters ?? [])),
       surround: (given) => this.#surround(given),
     }));
     this.noteMayLead();
@@ -140,9 +140,9 @@ export class AgreedVoters implements Membership {
     if (introduction === undefined) this.#met.set(other, this.#countVoters(terms));
     else {
       this.#met.set(other, null);
-      this.#reception.readIntroduction(introduction);
+      this.#reception.learn([...introduction.listed, ...introduction.unlisted]);
       this.#leastEpoch = Math.max(this.#leastEpoch, introduction.firstEpoch);
-      this.#expectVoters();
+      this.#callVoters();
     }
     this.#ask({ type: "connected", process: other });
   }
@@ -284,7 +284,7 @@ export class AgreedVoters implements Membership {
     if (isSameList(voters, before)) return;
     this.#voters = voters;
     this.#settling.note(this.#parts.findLeadership().leader, this.#voters);
-    this.#expectVoters();
+    this.#callVoters();
     this.#parts.reporter.log(`the voters are ${this.#names.list(voters)}`);
     if (this.#state?.purpose !== "override" || this.#roster?.version !== 0) return;
     const { processes, parameters } = this.#booted;
@@ -294,8 +294,8 @@ export class AgreedVoters implements Membership {
       this.#parts.warn(describeRepeatedEpochs());
   }
 
-  #expectVoters(): void {
-    const known = this.#voters.filter((voter) => this.#names.has(voter));
-    this.#parts.network.expectAlso(known, (voter) => this.#reception.isSought(voter));
+  /** Only a voter that was called may count as silent. It need not list this process, so it may never call by itself. */
+  #callVoters(): void {
+    this.#parts.network.callAlso(this.#voters.filter((voter) => this.#names.has(voter)));
   }
 }

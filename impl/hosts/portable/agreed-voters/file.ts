@@ -5,18 +5,19 @@ import { toFixedDurable } from "../../voters/fixed.ts";
 import { fixRoster, unite, wishOf } from "../../voters/roster.ts";
 import type { Roster, Voters, VotersDurable } from "../../voters/vocabulary.ts";
 import type { Kept } from "../kept.ts";
-import type { KeptContacts } from "./introduction.ts";
+import type { Contact } from "./introduction.ts";
 
+/** @param contacts - those of the voters, which a process must still find after they have left its list */
 export function describeFile(
   cluster: Cluster<Voters>,
   durable: VotersDurable,
-  contacts: KeptContacts,
+  contacts: readonly Contact[],
 ): Omit<Kept, "incarnation"> {
   return {
     durable: toFixedDurable(durable),
     members: listMembers(cluster, durable.roster),
     voting: { voters: durable.roster?.voters ?? wishOf(cluster), quorums: "majorities" },
-    agreed: { durable, ...contacts },
+    agreed: { durable, contacts },
   };
 }
 

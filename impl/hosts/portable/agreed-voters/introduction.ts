@@ -1,15 +1,7 @@
 /** What processes with agreed voters add to their terms, and how they tell a stranger from a process of their cluster. */
-import type { ProcessId } from "../../../../spec/vocabulary.ts";
 
 /** The name of a process, and its address if the transport has addresses. */
 export type Contact = readonly [name: string, address: string | null];
-
-/** What a process stores, so that it still finds the voters that are not in its list. */
-export interface KeptContacts {
-  readonly contacts: readonly Contact[];
-  /** The voters that it must call, since they may not list it either. */
-  readonly sought?: readonly ProcessId[];
-}
 
 export interface Introduction {
   /** The identity of the sender's cluster; `null` if it knows none. */

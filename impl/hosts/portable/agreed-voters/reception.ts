@@ -10,7 +10,7 @@ import { type Names, numberOf } from "../names.ts";
 import type { Services } from "../services.ts";
 import { canonical, type Terms } from "../terms.ts";
 import { listMembers } from "./file.ts";
-import { areFoundedApart, areStrangers, type Contact, type Introduction, type KeptContacts } from "./introduction.ts";
+import { areFoundedApart, areStrangers, type Contact, type Introduction } from "./introduction.ts";
 import { describeFixedList, describeFoundedApart, describeOtherAddresses } from "./reports.ts";
 
 /** What the reception reads of its process. */
@@ -26,8 +26,6 @@ export class Reception {
   readonly #look: () => Standing;
   /** The token of the program that has last answered a call to each process. */
   readonly #reached = new Map<ProcessId, string | undefined>();
-  /** The unlisted processes that stood in a list without this one. They may not know of it, and would never call. */
-  readonly #sought = new Set<ProcessId>();
 
   constructor(names: Names, services: Services, parts: Parts, look: () => Standing) {
     this.#names = names;
@@ -36,30 +34,15 @@ export class Reception {
     this.#look = look;
   }
 
-  describeContacts(voters: readonly ProcessId[]): KeptContacts {
-    const contacts = this.#listContacts(voters);
-    const sought = voters.filter((voter) => this.#sought.has(voter));
-    return sought.length === 0 ? { contacts } : { contacts, sought };
+  /** The contacts of those processes whose names are known. */
+  listContacts(processes: readonly ProcessId[]): readonly Contact[] {
+    const known = processes.filter((process) => this.#names.has(process)).map((process) => this.#names.of(process));
+    return known.map((name) => [name, this.#services.addresses?.find(name) ?? null]);
   }
 
-  readContacts({ contacts, sought = [] }: KeptContacts): void {
-    this.#learn(contacts);
-    this.#seek(sought);
-  }
-
-  readIntroduction({ listed, unlisted }: Introduction): void {
-    this.#learn([...listed, ...unlisted]);
-    const processes = listed.map(([name]) => numberOf(name));
-    if (!processes.includes(this.#look().cluster.self)) this.#seek(processes);
-  }
-
-  /**
-   * Whether this process calls a voter that it does not list. With an address, that does no harm. But a program's own
-   * transport may only know the names in its list. If a rollout only adds or only removes, it needs no others: the
-   * process with the longer list calls.
-   */
-  isSought(voter: ProcessId): boolean {
-    return this.#services.addresses !== undefined || this.#sought.has(voter);
+  /** Learns of further processes. What is known stays, since the source may be outdated. */
+  learn(contacts: readonly Contact[]): void {
+    for (const contact of contacts) if (!this.#names.has(numberOf(contact[0]))) this.#note(contact);
   }
 
   introduce(to: ProcessId): Introduction {
@@ -67,8 +50,8 @@ export class Reception {
     return {
       identity: roster?.identity ?? null,
       isNew: roster === null,
-      listed: this.#listContacts(cluster.processes),
-      unlisted: this.#listContacts(roster?.voters.filter((voter) => !cluster.processes.includes(voter)) ?? []),
+      listed: this.listContacts(cluster.processes),
+      unlisted: this.listContacts(roster?.voters.filter((voter) => !cluster.processes.includes(voter)) ?? []),
       reached: this.#reached.get(to) ?? null,
       firstEpoch: cluster.parameters.firstEpoch ?? 0,
     };
@@ -119,23 +102,6 @@ export class Reception {
     const isLater = gate.incarnation > other.incarnation;
     if (isLater) reporter.reportOnce(describeOtherSetting("parameters", { self, other: name, here, there }));
     return "other parameters";
-  }
-
-  /** The contacts of those processes whose names are known. */
-  #listContacts(processes: readonly ProcessId[]): readonly Contact[] {
-    const known = processes.filter((process) => this.#names.has(process)).map((process) => this.#names.of(process));
-    return known.map((name) => [name, this.#services.addresses?.find(name) ?? null]);
-  }
-
-  /** Learns of further processes. What is known stays, since the source may be outdated. */
-  #learn(contacts: readonly Contact[]): void {
-    for (const contact of contacts) if (!this.#names.has(numberOf(contact[0]))) this.#note(contact);
-  }
-
-  #seek(processes: readonly ProcessId[]): void {
-    const listed = this.#look().cluster.processes;
-    for (const process of processes)
-      if (this.#names.has(process) && !listed.includes(process)) this.#sought.add(process);
   }
 
   /** Returns `false` if this process has no room for the name, or must not call the address. */

@@ -274,6 +274,15 @@ test("Two clusters that have met do not take the same epoch when both elect agai
   expect(fleet.epochs.at(-1)).toBeGreaterThan(Math.max(...fleet.epochs.slice(0, -1)));
 });
 
+test("Newcomers ask the voters that they should replace, although they only meet the new list", async () => {
+  const fleet = new Fleet();
+  const next = [3, 4, 5];
+  await fleet.found(three, 1);
+  await fleet.roll(next, next);
+  await advance(10_000);
+  expect([fleet.mostWorks, fleet.leaders, fleet.warnings]).toEqual([1, [1], []]);
+});
+
 test("Newcomers that should replace two voters elect nobody while they are cut off from the third", async () => {
   const fleet = new Fleet();
   const next = [1, 4, 5];
