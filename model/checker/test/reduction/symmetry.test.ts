@@ -108,6 +108,8 @@ test("a protocol that is declared symmetric, whether it is or not, is refused or
 }, () => {
   const refused = new Map<string, number>();
   let explored = 0;
+  // Some seeds miss one of the rare refusals. These cases come first, and have them all.
+  const examples = fc.sample(fc.tuple(arbitraryModel, mostlySymmetricScenario), { seed: 1979, numRuns: 200 });
   fc.assert(
     fc.property(arbitraryModel, mostlySymmetricScenario, (model, scenario) => {
       const naive = exploreNaively(model, scenario, { limit: 800 });
@@ -138,7 +140,7 @@ test("a protocol that is declared symmetric, whether it is or not, is refused or
       expect(verdictsOf(found)).toEqual(twinVerdictsOf(naive));
       expect(found.depth).toBe(naive.depth);
     }),
-    { numRuns: Math.max(120, Math.ceil(runs / 2)) },
+    { examples, numRuns: examples.length + Math.max(120, Math.ceil(runs / 2)) },
   );
   // Both cases must occur, or this test would say nothing.
   expect(explored).toBeGreaterThan(0);
