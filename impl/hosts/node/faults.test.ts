@@ -72,17 +72,23 @@ async function forgetful(port: number): Promise<{ readonly port: number; readonl
 describe("a connection", () => {
   test("that no longer forwards anything is replaced, and the election continues", async () => {
     const processes = await addresses(3);
-    const between = await forgetful(Number(processes[2]!.split(":")[1]));
+    // Either process may open the connection.
+    const toFirst = await forgetful(Number(processes[1]!.split(":")[1]));
+    const toSecond = await forgetful(Number(processes[2]!.split(":")[1]));
     const dataDir = scratch();
     // Process 3 is down, so 1 and 2 need each other.
     const first = await begun({
       id: 1,
-      processes: { ...processes, 2: `127.0.0.1:${between.port}` },
+      processes: { ...processes, 2: `127.0.0.1:${toSecond.port}` },
       dataDir,
     });
-    const electors = [first, await begun({ id: 2, processes, dataDir })];
+    const electors = [
+      first,
+      await begun({ id: 2, processes: { ...processes, 1: `127.0.0.1:${toFirst.port}` }, dataDir }),
+    ];
     expect(await until(() => followed(electors), 20_000)).toBe(true);
-    between.forget();
+    toFirst.forget();
+    toSecond.forget();
     const silent = (): number => electors.reduce((sum, { counters }) => sum + (counters.refused.silent ?? 0), 0);
     expect(await until(() => silent() > 0, 20_000)).toBe(true);
     expect(await until(() => first.connected.includes(2) && followed(electors), 20_000)).toBe(true);
