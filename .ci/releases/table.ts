@@ -5,6 +5,7 @@ export const releases = {
   third: { version: "0.1.0", commit: "e04b141de60ccf11855b652209d2950ea8c65cb9" },
   fourth: { version: "0.2.0", commit: "02314f0ae1ee6782d59edd25ac0db7d9cfa32fb3" },
   fifth: { version: "0.3.0", commit: "a677b47d85dfc37e465d2896be4b6f3bb002bc94" },
+  sixth: { version: "0.4.0", commit: "d1c208791ff1e5bcb24d8ee628f03cf077f2547d" },
 } as const;
 
 export type Release = keyof typeof releases;
