@@ -25,6 +25,8 @@ if (!Object.hasOwn(benchmarks, name)) {
   console.error(`There is no benchmark “${name}”. Choose among: ${Object.keys(benchmarks).join(", ")}.`);
   process.exit(2);
 }
+// With this variable, Node 20 reads certificates before any program starts. That adds 0.2 s to each measured command.
+delete process.env.NODE_EXTRA_CA_CERTS;
 await import("./prepare.js");
 if (process.exitCode) process.exit();
 endWith(spawn(process.execPath, [...benchmarks[name], ...options], { stdio: "inherit" }));

@@ -1,91 +1,80 @@
-// Compiles the rooms into dist: the files that `tsc -b` writes, but no type is checked,
-// since everybody who installs from a clone waits for this. `npm run check:types` checks
-// types, and `.ci/run` compares the files of both. The command line is then bundled.
-import { existsSync, readdirSync, rmSync, writeFileSync } from "node:fs";
-import { createRequire } from "node:module";
-import { dirname, join, relative } from "node:path";
-import { fileURLToPath } from "node:url";
-import { setFlagsFromString } from "node:v8";
+// `npm run build` builds dist. Only one build runs at a time, and others wait for it. With `--if-changed`, a build
+// that finds its work done after that wait does nothing.
+import { once } from "node:events";
+import { cpSync, mkdirSync, readdirSync, renameSync, rmSync, statSync, writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
+import { Worker } from "node:worker_threads";
+import { lock } from "proper-lockfile";
+import { findCurrentBuild, hashSources, locateCommand, root, stamp } from "./sources.js";
 
-// The compiler runs for seconds only: optimising it takes a third of the time, and does not pay.
-setFlagsFromString("--no-opt");
-setFlagsFromString("--sparkplug");
-// `import` would read its 9 MB once more, for the names of its exports.
-const ts = createRequire(import.meta.url)("typescript");
+const dist = join(root, "dist");
+const waitMinutesMax = 5;
+const attemptsMax = 3;
+const earlierCommandsMax = 10;
 
-const rooms = ["spec", "impl", "model", "proofs"];
-const root = fileURLToPath(new URL("..", import.meta.url));
-const host = {
-  getCanonicalFileName: (file) => file,
-  getCurrentDirectory: () => root,
-  getNewLine: () => ts.sys.newLine,
-};
-
-/** The files and options of a configuration file. */
-function projectOf(file) {
-  const { config, error } = ts.readConfigFile(file, ts.sys.readFile);
-  if (error !== undefined) throw new Error(ts.formatDiagnostic(error, host));
-  return ts.parseJsonConfigFileContent(config, ts.sys, dirname(file), undefined, file);
-}
-
-/** Some files, each of which is compiled by itself. */
-function programOf(files, options) {
-  return ts.createProgram(files, {
-    ...options,
-    rootDir: root,
-    outDir: join(root, "dist"),
-    composite: false,
-    // No file needs another one: `isolatedDeclarations` sees to that.
-    noCheck: true,
-    noResolve: true,
-    noLib: true,
-  });
-}
-
-/** Without `#private`, a class of `interregnum-elect` has the same type as the one of this package. */
-function writeFile(file, text) {
-  ts.sys.writeFile(file, file.endsWith(".d.ts") ? text.replaceAll(/^ +#private;\r?\n/gm, "") : text);
-}
-
-/** Removes what was compiled of files that are gone: it would be packed. */
-function removeOutdated(directory) {
-  for (const entry of readdirSync(join(root, "dist", directory), { withFileTypes: true })) {
-    const file = join(directory, entry.name);
-    const source = join(root, file.replace(/(\.d\.ts|\.js)(\.map)?$/, ".ts"));
-    if (entry.isDirectory()) removeOutdated(file);
-    else if (!existsSync(source)) rmSync(join(root, "dist", file));
+/** Takes the lock until this process ends. The lock of a process that was killed expires after 10 seconds. */
+async function takeLock() {
+  mkdirSync(dist, { recursive: true });
+  const deadline = performance.now() + waitMinutesMax * 60_000;
+  for (let attempt = 0; performance.now() < deadline; attempt++) {
+    try {
+      return await lock(dist, { lockfilePath: join(dist, "build.lock"), update: 1000, onCompromised });
+    } catch (error) {
+      if (error.code !== "ELOCKED") throw error;
+    }
+    if (attempt === 0) console.error("interregnum: waiting for another build of this clone.");
+    await sleep(200);
   }
+  throw new Error(`Another build has run for ${waitMinutesMax} minutes. Stop it, and try again.`);
 }
 
-/** `prepare.js` takes the build for complete only if this file is newer than all sources. */
-const stamp = join(root, "dist/built");
-rmSync(stamp, { force: true });
+/** This process was suspended, and another build has taken the lock. Both may have written to dist. */
+function onCompromised() {
+  rmSync(stamp, { force: true });
+  console.error("Another build has taken over from this one. Try again.");
+  process.exit(1);
+}
 
-const { options, projectReferences } = projectOf(join(root, "tsconfig.json"));
-const files = projectReferences
-  .map(({ path }) => ts.resolveProjectReferencePath({ path }))
-  // Tests run from their sources.
-  .filter((file) => !file.endsWith("tsconfig.test.json"))
-  .flatMap((file) => projectOf(file).fileNames);
-/** What the entries are made of. The declarations of `interregnum/testing` also import the rules for options. */
-const imported = /^(spec|impl|model.(checker|foreign|scheduler|testing|output.text.option-rules))\b/;
-const isCommand = (file) => !imported.test(relative(root, file));
-const programs = [
-  programOf(
-    files.filter((file) => !isCommand(file)),
-    options,
-  ),
-  // No program imports the command line, so that nobody needs its declarations.
-  programOf(files.filter(isCommand), { ...options, declaration: false }),
-];
-// Where one file cannot be read, none is written, so the last build stays whole.
-let errors = programs.flatMap((program) => program.getSyntacticDiagnostics());
-if (errors.length === 0) errors = programs.flatMap((program) => program.emit(undefined, writeFile).diagnostics);
-if (errors.length === 0) {
-  for (const room of rooms) removeOutdated(room);
-  await import("./commonjs.js");
-  await import("./bundle.js");
-  await import("./page.js");
-  writeFileSync(stamp, "");
-} else console.error(ts.formatDiagnostics(errors, host));
-process.exitCode = errors.length === 0 ? 0 : 1;
+/** Compiles until no source has changed meanwhile, and returns the hash of the sources. */
+async function compile() {
+  for (let attempt = 0; attempt < attemptsMax; attempt++) {
+    const hash = hashSources();
+    // A new thread imports the compiled files anew, and leaves this thread free to renew the lock.
+    const [status] = await once(new Worker(new URL("./compile.js", import.meta.url)), "exit");
+    if (status !== 0) throw new Error(`The compiler ended with status ${status}.`);
+    if (hashSources() === hash) return hash;
+  }
+  throw new Error(`The sources changed during each of ${attemptsMax} builds. Try again when nothing writes to them.`);
+}
+
+/** Copies the bundled command line to its folder. The latest other copies stay, since they may still be running. */
+function copyCommand(target) {
+  const folder = dirname(target);
+  const unfinished = join(folder, "unfinished");
+  rmSync(unfinished, { recursive: true, force: true });
+  cpSync(join(dist, "cli"), unfinished, { recursive: true });
+  const earlier = readdirSync(folder)
+    .map((name) => join(folder, name))
+    .filter((copy) => copy !== target && copy !== unfinished)
+    .sort((a, b) => statSync(b).mtimeMs - statSync(a).mtimeMs);
+  for (const copy of earlier.slice(earlierCommandsMax)) rmSync(copy, { recursive: true });
+  // The same sources may have been built before, and that command may be running. So each file is replaced whole.
+  mkdirSync(target, { recursive: true });
+  for (const name of readdirSync(unfinished)) renameSync(join(unfinished, name), join(target, name));
+  rmSync(unfinished, { recursive: true });
+}
+
+try {
+  await takeLock();
+  if (!process.argv.includes("--if-changed") || findCurrentBuild() === undefined) {
+    const hash = await compile();
+    copyCommand(locateCommand(hash));
+    writeFileSync(stamp, hash);
+  }
+} catch (error) {
+  // esbuild has printed its errors. If the compiled code throws while the page imports it, only the stack has the place.
+  const place = error.stack?.match(/^ +at .*\/dist\/(spec|impl|model|proofs)\/.*/m)?.[0] ?? "";
+  if (error.errors === undefined) console.error(`${error.message}\n${place}`.trimEnd());
+  process.exitCode = 1;
+}

@@ -8,12 +8,26 @@ import { fileURLToPath } from "node:url";
 import { build } from "esbuild";
 import { pinned, pinnedRecoveries } from "../dist/model/catalogue/pins.js";
 import { mapOf } from "../dist/model/matrix/map.js";
-import { difference, playedExhibits as exhibits, sourcesOf } from "../dist/model/museum/index.js";
+import { difference, playedExhibits, sourcesOf } from "../dist/model/museum/index.js";
 import { collectLicences } from "./licences.js";
 
 const root = fileURLToPath(new URL("..", import.meta.url));
 const source = join(root, "model/web");
 const target = join(root, "dist/page");
+
+/** An exhibit changes lines of a reducer. If somebody has edited these lines, the rest must still be built. */
+function fitsItsReducer(exhibit) {
+  try {
+    sourcesOf(exhibit);
+    return true;
+  } catch (error) {
+    if (error.code !== "museum-patch") throw error;
+    console.error(`interregnum: ${exhibit.place.file} was edited, so the explorer lacks the exhibit ${exhibit.name}.`);
+    return false;
+  }
+}
+
+const exhibits = playedExhibits.filter(fitsItsReducer);
 
 const shared = { absWorkingDir: source, bundle: true, minify: true, logLevel: "warning" };
 const script = {

@@ -1,8 +1,6 @@
 // `node .scripts/with.js FOLDER COMMAND...` runs a command with the tools that FOLDER's own
 // package.json lists, and installs these first where they are missing or outdated.
-// `npm ci` leaves them out: few need them, and some are large. Those of
-// .ci/tools have a folder of their own: they bring another TypeScript along, which
-// build.js would import if they lay beside it.
+// `npm ci` leaves them out: few need them, and some are large.
 import { spawn, spawnSync } from "node:child_process";
 import { existsSync, statSync } from "node:fs";
 import { delimiter, resolve } from "node:path";

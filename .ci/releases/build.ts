@@ -1,6 +1,6 @@
 /** Builds the released commits from the history of this clone, as packages that a program can import. */
 import { execFileSync, spawnSync } from "node:child_process";
-import { cpSync, mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from "node:fs";
+import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { transform } from "esbuild";
 import { type Release, releases } from "./table.ts";
@@ -40,6 +40,8 @@ export function bundleRelease(release: Release, directory: string): void {
   const input = execFileSync("git", ["archive", releases[release].commit, ".scripts"], { cwd: root });
   execFileSync("tar", ["-xf", "-"], { cwd: directory, input });
   execFileSync(process.execPath, [".scripts/bundle.js"], { cwd: directory, stdio: "pipe" });
+  // With these scripts, the command would take the directory for a clone, and build it again.
+  rmSync(join(directory, ".scripts"), { recursive: true });
 }
 
 async function compileFile(directory: string, file: string): Promise<void> {

@@ -55,7 +55,7 @@ export function gatherSubject(
     return findBuiltIn(claim, isOwn);
   };
   const isOwn = (path: string): boolean =>
-    isBuiltIn ? path.startsWith(`interregnum/dist/spec/algorithms/${name}/`) : !path.startsWith("interregnum/dist/");
+    isBuiltIn ? path.startsWith(`interregnum/spec/algorithms/${name}/`) : !path.startsWith("interregnum/spec/");
   const findCounterexample = (claim: string): Counterexample | undefined => {
     const found = listFailures(explored, claim).flatMap(({ explored: one, finding }) => {
       const { decision } = faults[explored.indexOf(one)]!;
@@ -187,16 +187,17 @@ function describeStop(stopped: NonNullable<Exploration["stopped"]>): string {
 /** A larger file is generated or bundled, and parsing it would take long. */
 const mostBytes = 1_000_000;
 
-/** The user's files, and the compiled claims of this package. */
+/** The user's files, and the sources of this package's claims: the compiler would put a predicate on one line. */
 function readSources(hasAlgorithms: boolean, directory: string): ReadonlyMap<string, string> {
-  const spec = join(packageRoot(), "dist/spec");
+  const spec = join(packageRoot(), "spec");
   const ours = ["claims", ...(hasAlgorithms ? ["algorithms"] : [])]
     .filter((folder) => existsSync(join(spec, folder)))
     .flatMap((folder) => readdirSync(join(spec, folder), { recursive: true }).map((file) => `${folder}/${file}`))
+    .filter((file) => !file.endsWith(".test.ts"))
     .sort();
   const files = [
     ...Object.keys(importedFiles(directory)).map((file) => [file, resolve(directory, file)] as const),
-    ...ours.map((file) => [`interregnum/dist/spec/${file.replaceAll("\\", "/")}`, join(spec, file)] as const),
+    ...ours.map((file) => [`interregnum/spec/${file.replaceAll("\\", "/")}`, join(spec, file)] as const),
   ];
   return new Map(
     files

@@ -18,7 +18,8 @@ export function version(): string {
  * The bundled program names each of its parts by a hash of its content. So its first file identifies all of them.
  */
 export function build(): string {
-  const main = join(packageRoot(), "dist/cli/main.js");
-  const hash = existsSync(main) ? createHash("sha256").update(readFileSync(main)).digest("hex").slice(0, 8) : "sources";
+  // In a clone, dist/cli may already be a later build than the bundle that is running.
+  const main = [new URL("main.js", import.meta.url), join(packageRoot(), "dist/cli/main.js")].find(existsSync);
+  const hash = main ? createHash("sha256").update(readFileSync(main)).digest("hex").slice(0, 8) : "sources";
   return `${version()}-${hash}`;
 }
