@@ -59,7 +59,8 @@ function ended(line) {
 /** The verdict of each claim without the length of its trace, the rows of tables with verdicts, and costs. */
 function readVerdict(stdout) {
   const ofClaim = /^[^:.]+: (holds( within bounds| with probability 1)?|violated|undecided)/;
-  const ofTable = /^[✓✗] | [✓✗] +([✓✗]|stuck|loops)|^messages(, worst case| on average)/;
+  const ofTable =
+    /^[✓✗] | [✓✗] +([✓✗]|stuck|loops)|( (yes|no|YES|loops|stuck)\*?){4}$|^messages(, worst case| on average)/;
   return stdout
     .split("\n")
     .map((line) => line.trim().replaceAll(/ +/g, " "))

@@ -5,7 +5,7 @@ import { pinned, pinnedRecoveries } from "../../model/catalogue/pins.ts";
 import { describeProved } from "../../model/cli/report/proved.ts";
 import { type MapCell, mapOf } from "../../model/matrix/map.ts";
 import { electsInMinority } from "../../model/matrix/minority.ts";
-import { markStaggeredStart } from "../../model/matrix/staggered.ts";
+import { lateStartNote, showLateStart } from "../../model/matrix/staggered.ts";
 import { describeAmounts, rateMark, withoutProof } from "../../model/matrix/words.ts";
 import { writeList, writeTable } from "../../model/output/pages/markdown.ts";
 import { explainWords, vocabulary } from "../../model/output/text/vocabulary.ts";
@@ -45,7 +45,7 @@ export function makeReadmeTable(): string {
       label: fault.replace("lost write", "lost write to disk"),
       cells: ids.map((id) => findCell(id, fault)),
     })),
-    { label: "no fault, late start", cells: ids.map((id) => ({ marks: markStaggeredStart(id) })) },
+    { label: "no fault, late start", cells: ids.map((id) => ({ marks: showLateStart(id) })) },
   ];
   const minorities = ids.map((id) => electsInMinority(rows.find((row) => row.id === id)!).replace("yes", "**yes**"));
   const shown = writeTable(
@@ -56,7 +56,8 @@ export function makeReadmeTable(): string {
     ],
   );
   const legend = explainWords(lines.flatMap(({ cells }) => cells.flatMap(({ marks }) => marks.map(withoutProof))));
-  return [shown, writeList(legend.map(([word, meaning]) => `**${word}**: ${meaning}.`))].join("\n\n");
+  const meanings = legend.map(([word, meaning]) => `**${word}**: ${meaning}.`);
+  return [shown, writeList([...meanings, `**late start**: ${lateStartNote}`])].join("\n\n");
 }
 
 /** A table with more faults is too wide for a page. */

@@ -128,7 +128,7 @@ export const recoveryLooks: Readonly<Record<string, Readonly<Record<string, Reco
     partition: { ...driftingApart, model: anyModel(paxosWithAllBallots) },
     "paused process": toTheEnd,
     // With all five late ticks, a graph has no room for the states, and diagrams take too long.
-    "late messages": { relativeEpochs: true, lateTicks: 2 },
+    "late messages": { ...quickerInSets, lateTicks: 2 },
   },
   "omni-paxos": {
     ...largeToTheEnd,

@@ -64,7 +64,7 @@ export async function run(
 }
 
 async function dispatch(args: readonly string[], context: Context): Promise<ExitStatus> {
-  if (args.length === 0) return (await import("./commands/matrix/matrix.ts")).showFirstScreen(context.terminal);
+  if (args.length === 0) return (await import("./commands/matrix/first-screen.ts")).showFirstScreen(context.terminal);
   const isAll = args.includes("--all");
   const isHelp = args[0] === "help" || args.includes("--help") || args.includes("-h");
   const [first, ...rest] = isHelp ? args.filter((word) => word !== "--all") : args;

@@ -1,12 +1,23 @@
 import { expect, test } from "vitest";
+import { bully } from "../../impl/algorithms/bully/index.ts";
 import { atMostOneLeads } from "../../spec/claims/election.ts";
 import { changed } from "../catalogue/entry.ts";
 import { explore } from "../checker/index.ts";
 import { exploreNaively } from "../checker/test/naive/explore.ts";
-import { findStaggeredEntry, markStaggeredStart } from "./staggered.ts";
+import { findStaggeredEntry, markStaggeredStart, showLateStart } from "./staggered.ts";
 
 test("The token ring has two leaders without any fault, if its processes start one by one", () => {
   expect(markStaggeredStart("token-ring")).toEqual(["fenced", "recovers"]);
+});
+
+test("Bully has no cell, since two lead if process 3 starts after the timeout of process 2", () => {
+  const second = { self: 2, processes: [1, 2, 3] };
+  const third = { self: 3, processes: [1, 2, 3] };
+  const [waiting] = bully.step(second, bully.init(second), { type: "start" });
+  const [timedOut] = bully.step(second, waiting, { type: "timeout", timer: "answer" });
+  const [late] = bully.step(third, bully.init(third), { type: "start" });
+  expect([bully.leadership(second, timedOut).leader, bully.leadership(third, late).leader]).toEqual([2, 3]);
+  expect(showLateStart("bully")).toEqual(["–", "–"]);
 });
 
 test.each([

@@ -35,3 +35,12 @@ export function markStaggeredStart(row: string): readonly [safety: string, recov
   const recovery = decideRecovery({ recovery: verdicts, others: verdicts, isUnearned, hasEpochs });
   return [withoutProof(markSafety(safety)), markRecovery(recovery)];
 }
+
+/** The premise of the line for a late start. Every table with that line shows it. */
+export const lateStartNote =
+  "the processes start one by one, but none is so late that it misses a message. Bully has no cell, since it gets two leaders if process 3 starts after process 2 has timed out.";
+
+/** The cell of that line. Bully's favourable answer would hide that a real late start breaks it. */
+export function showLateStart(row: string): readonly [safety: string, recovery: string] {
+  return row === "bully" ? ["–", "–"] : markStaggeredStart(row);
+}

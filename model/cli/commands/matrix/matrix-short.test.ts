@@ -7,9 +7,9 @@ import { recorded } from "../../test/fixtures/recorder.ts";
 
 const map = mapOf(pinned, pinnedRecoveries);
 
-/** Checks that a command prints the pinned answers for so many faults, and explains their words. Returns its lines. */
-async function expectPinned(args: readonly string[], faults: number): Promise<readonly string[]> {
-  const { out, status } = await recorded(args, { algorithms: registry });
+test("`matrix` prints the pinned answers for every fault, and explains their words", { tags: "long" }, async () => {
+  const faults = 15;
+  const { out, status } = await recorded(["matrix"], { algorithms: registry });
   const lines = out.split("\n");
   expect([status, lines.filter((line) => columns(line) > 80)]).toEqual([0, []]);
   const table = lines.slice(3, 3 + faults);
@@ -20,7 +20,7 @@ async function expectPinned(args: readonly string[], faults: number): Promise<re
     expect(line.slice(21).replaceAll(/ +/g, " ")).toBe(marks.replaceAll(" proved", "").replaceAll("recovers", "✓"));
   }
   expect(lines[0]).toContain("start together");
-  expect(lines[3 + faults]).toMatch(/^no fault, late start fenced( +\(one\)){3}( +✓){4}$/);
+  expect(lines[3 + faults]).toMatch(/^no fault, late start fenced +–( +\(one\)){2} +✓ +– +✓ +✓$/);
   expect(lines[4 + faults]).toMatch(/^A minority elects\? +yes +yes +no ≤ +no ≤$/);
   const legend = lines.slice(5 + faults).join(" ");
   const shown = new Set(table.flatMap((line) => line.slice(21).match(/\w+|[≤(✓]/g) ?? []));
@@ -28,16 +28,6 @@ async function expectPinned(args: readonly string[], faults: number): Promise<re
     [],
   );
   expect(legend).toContain("For ring, Raft and Paxos, one leader per epoch is proved if disks lose nothing.");
-  return lines;
-}
-
-test("the first screen fits, has the pinned answers, and says what to use in a program", { tags: "long" }, async () => {
-  const lines = await expectPinned([], 7);
-  expect(lines.length).toBeLessThanOrEqual(23);
-  expect(lines.join(" ")).toMatch(/createStoreElector.*createElector.*recovers from a missing link/);
-  expect(map["raft-production"]!["missing-link"]!.recovery).toBe("recovers");
-});
-
-test("`matrix` has every fault, and says what a slow network is", { tags: "long" }, async () => {
-  expect((await expectPinned(["matrix"], 15)).join(" ")).toContain("slow network: unlimited delay");
+  expect(legend).toContain("slow network: unlimited delay");
+  expect(legend).toContain("none is so late that it misses a message");
 });

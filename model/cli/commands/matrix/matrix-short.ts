@@ -2,16 +2,16 @@
 
 import { crises, slowNetwork } from "../../../../spec/crisis.ts";
 import { rows } from "../../../catalogue/index.ts";
-import { findProvedClaim } from "../../../catalogue/proved.ts";
-import { type CellResult, foundIn, safetyOf } from "../../../matrix/cell-result.ts";
+import type { CellResult } from "../../../matrix/cell-result.ts";
 import { electsInMinority } from "../../../matrix/minority.ts";
-import { markStaggeredStart } from "../../../matrix/staggered.ts";
+import { lateStartNote, showLateStart } from "../../../matrix/staggered.ts";
 import { rateMark } from "../../../matrix/words.ts";
 import { padded, wrapped } from "../../../output/text/layout.ts";
 import { listed } from "../../../output/text/words.ts";
 import type { Paint, Terminal } from "../../process/terminal.ts";
 import { marksOf, paintMark } from "../../report/answers.ts";
-import { entriesOfTheMatrix, type Gathered, gathered } from "./matrix-runs.ts";
+import { isProvedThroughout } from "../../report/proved.ts";
+import { type ExploredLines, printFaultLines } from "./fault-lines.ts";
 
 /** The rows of the matrix that are shown as columns, with their widths in the left and in the right half. */
 const shown = [
@@ -36,22 +36,12 @@ const labels: Readonly<Record<string, string>> = {
 };
 
 /** A slow network comes last, since its answers depend on the crises that it includes. */
-const allFaults = [...crises.filter((crisis) => crisis !== slowNetwork), slowNetwork].map(({ name }) => name);
-
-/** What the short matrix shows. */
-export interface Selection {
-  /** The names of the crises; all by default. */
-  readonly faults?: readonly string[];
-  /** The number of processes, if more than three. Recovery is left out then. */
-  readonly nodes?: number;
-  /** The last lines, which say what to do next. */
-  readonly ending?: readonly string[];
-}
+const faults = [...crises.filter((crisis) => crisis !== slowNetwork), slowNetwork].map(({ name }) => name);
 
 const safetyLegend = [
   "fenced: two may lead, each in its own epoch (the number of an election). Safe if",
   "each writes its epoch to your data before reading, and lower epochs are refused.",
-  "two: not safe. ( ): luck, and more faults may break it. ≤: limited search.",
+  "two: not safe. ( ): not promised; more faults may break it. ≤: limited search.",
 ];
 
 const recoveryLegend = "✓: one leads for good. loops: may elect forever. stuck: never one leader again.";
@@ -64,22 +54,11 @@ const next = "More: npx interregnum --all | matrix ./my-protocol.ts | check bull
 /**
  * Prints the short matrix.
  *
- * @returns the results, and the number of cells
+ * @param nodes - the number of processes, if more than three. Recovery is left out then.
  */
-export async function shortMatrix(
-  terminal: Terminal,
-  { faults = allFaults, nodes, ending = [next] }: Selection,
-): Promise<{ readonly all: readonly CellResult[]; readonly count: number }> {
+export async function shortMatrix(terminal: Terminal, nodes?: number): Promise<ExploredLines> {
   const { paint, width } = terminal;
-  const lines = faults.map((name) =>
-    shown.map(({ row }) => entriesOfTheMatrix.find((entry) => entry.row === row && entry.crisis === name)!),
-  );
-  const sofar: Gathered[] = [];
-  let printed = 0;
-  const tell = (text: readonly string[]): void => {
-    terminal.progress?.(null);
-    terminal.out(text.join("\n"));
-  };
+  const tell = (text: readonly string[]): void => terminal.out(text.join("\n"));
   const isWide = nodes !== undefined;
   const names = shown.map(({ name }) => name);
   const half = labelWidth + shown.reduce((sum, { widths }) => sum + widths[0], 0);
@@ -91,37 +70,27 @@ export async function shortMatrix(
     paint("bold", questions.trimEnd()),
     paint("bold", joinCells("", isWide ? [names] : [names, names])),
   ]);
-  const onFound = (one: Gathered): void => {
-    sofar.push(one);
-    const all = foundIn(sofar);
-    for (; printed < lines.length; printed++) {
-      const line = lines[printed]!.flatMap(({ id }) => all.find(({ entry }) => entry.id === id) ?? []);
-      if (line.length < shown.length) return;
-      const crisis = faults[printed]!;
-      tell([lineOf(labels[crisis] ?? crisis, line.map(marksOf), paint)]);
-    }
-  };
-  const entries = lines.flat();
-  const question = { safety: true, recovery: true, isBrief: true, isTimed: false, ...(nodes && { nodes }) };
-  const all = foundIn(await gathered({ ...question, entries, onFound }, terminal));
-  if (printed < lines.length) tell([`Interrupted after ${printed} of ${lines.length} faults.`]);
-  else if (!isWide) tell([describeStaggeredStart(paint), ...describeMinorities(width)]);
+  const writeLine = (fault: string, cells: readonly CellResult[]): string =>
+    lineOf(labels[fault] ?? fault, cells.map(marksOf), paint);
+  const algorithms = shown.map(({ row }) => row);
+  const { all, count } = await printFaultLines({ faults, algorithms, nodes, writeLine }, terminal);
+  if (all.length === count && !isWide) tell([describeStaggeredStart(paint), ...describeMinorities(width)]);
   const notes = [
     ...safetyLegend,
     ...(isWide ? [] : [recoveryLegend]),
     ...(all.flatMap(marksOf).includes("undecided") ? ["undecided: not known."] : []),
-    ...(!isWide && faults.includes(slowNetwork.name) ? [slowNetworkNote] : []),
+    ...(isWide ? [] : [slowNetworkNote, `late start: ${lateStartNote}`]),
     ...describeProved(all),
   ];
   const wrap = (texts: readonly string[]): readonly string[] => texts.flatMap((text) => wrapped(text, width));
-  const steps = wrap(isWide ? [suggestCheck(nodes)] : ending);
+  const steps = wrap([isWide ? suggestCheck(nodes) : next]);
   tell(["", ...wrap(notes), ...steps.map((line) => paint("bold", line))]);
-  return { all, count: entries.length };
+  return { all, count };
 }
 
 /** The line for processes that do not start together, and meet no fault. */
 function describeStaggeredStart(paint: Paint): string {
-  const marks = shown.map(({ row }) => markStaggeredStart(row));
+  const marks = shown.map(({ row }) => showLateStart(row));
   return lineOf("no fault, late start", marks, paint);
 }
 
@@ -142,12 +111,9 @@ function suggestCheck(nodes: number): string {
   return `To see a run: npx interregnum check raft --nodes ${nodes} --crisis partition --claim at-most-one-leads`;
 }
 
-/** The columns with a proof in every cell that is not luck, as a sentence. Only faults of a disk are left then. */
+/** The columns with a proof, as a sentence. */
 function describeProved(all: readonly CellResult[]): readonly string[] {
-  const proved = shown.filter(({ row }) => {
-    const cells = all.filter((found) => found.entry.row === row && safetyOf(found).word !== "two");
-    return cells.length > 0 && cells.every((one) => safetyOf(one).isLuck || findProvedClaim(one.entry) !== undefined);
-  });
+  const proved = shown.filter(({ row }) => isProvedThroughout(row, all));
   return proved.length === 0
     ? []
     : [`For ${listed(proved.map(({ name }) => name))}, one leader per epoch is proved if disks lose nothing.`];

@@ -5,7 +5,9 @@ import { registry } from "../../../catalogue/registry.ts";
 import { recorded } from "../../test/fixtures/recorder.ts";
 
 describe("the crisis matrix", () => {
-  test("as JSON has a verdict and a number of states for each crisis, as far as it was explored", async () => {
+  test("as JSON has a verdict and a number of states for each crisis, as far as it was explored", {
+    tags: ["long", "gate"],
+  }, async () => {
     let asked = 0;
     const signal = {
       get aborted(): boolean {
@@ -35,7 +37,7 @@ describe("the crisis matrix", () => {
   });
 
   test.each([
-    [[], 7],
+    [[], 6],
     [["matrix"], 15],
   ])("%j shows the results so far after an interruption, and ends with status 3", async (args, faults) => {
     const signal = { aborted: true };

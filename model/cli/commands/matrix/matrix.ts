@@ -18,7 +18,6 @@ import { commandOf } from "../../report/found.ts";
 import { grid, gridWidth } from "../../report/grid.ts";
 import { listProved } from "../../report/proved.ts";
 import { swept } from "../../sweep/sweep.ts";
-import { firstScreen } from "./first-screen.ts";
 import { showBreakingPoints } from "./matrix-breaking.ts";
 import { asJson } from "./matrix-json.ts";
 import { checkJunitPath, writeMatrixJunit } from "./matrix-junit.ts";
@@ -60,12 +59,6 @@ export const matrix: Command = {
   ],
   run,
 };
-
-/** What happens without any argument. */
-export async function showFirstScreen(terminal: Terminal): Promise<ExitStatus> {
-  const { all, count } = await shortMatrix(terminal, firstScreen);
-  return statusOf(all, count);
-}
 
 async function run(args: readonly string[], context: Context): Promise<ExitStatus> {
   const { given, positionals } = parsed("matrix", options, 1, args);
@@ -112,7 +105,7 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
         "matrix: the short matrix is too small for --shard and --queue\nAdd --all for the whole matrix, or name a protocol.",
       );
     }
-    const { all, count } = await shortMatrix(terminal, hasMore ? { nodes } : {});
+    const { all, count } = await shortMatrix(terminal, hasMore ? nodes : undefined);
     writeMatrixJunit(given.junit, terminal.directory, {
       all,
       seconds: readProcessorTime() / 1000,
