@@ -5,17 +5,24 @@
  * |---|---|
  * | `sixth-jobs.json` | What the job below gave to a store, with another name for the machine. In `changed`, a process for 05:00 has joined. |
  * | `sixth-disks`, `sixth-logs` | One elector with default options, whose cluster then grew to three. |
- * | `lease.matrix.json` | `matrix` with the options in the test below, and `--update` |
+ * | `sixth-frames.txt` | What web-0 sent to web-1 until both had founded a cluster, each frame after its millisecond. |
+ * | `*.matrix.json` | `matrix` with the options in the tests below, and `--update` |
  */
 import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test, vi } from "vitest";
 import { createElector } from "../../../impl/hosts/node/index.ts";
+import {
+  type ChannelListener,
+  createElector as createPortable,
+  type Transport,
+} from "../../../impl/hosts/portable/index.ts";
 import { readLastRun, runDue } from "../../../impl/hosts/store/index.ts";
 import { freePorts } from "../../../impl/hosts/test/ports.ts";
 import { Memory } from "../../../impl/hosts/test/stores/servers/memory.ts";
 import { registry } from "../../../model/catalogue/registry.ts";
+import { interregnum } from "../../../model/cli/test/fixtures/program.ts";
 import { recorded } from "../../../model/cli/test/fixtures/recorder.ts";
 
 const released = join(import.meta.dirname, "released");
@@ -43,7 +50,7 @@ test("A record with two schedules has the next slot of each", async () => {
 test.each([
   ["new", slots],
   ["done", slots.slice(1)],
-])("A job that was %s recognises its schedule, and catches up", async (sample, missed) => {
+])("A job that was %s recognises its schedule, and catches up", { tags: ["long", "gate"] }, async (sample, missed) => {
   vi.setSystemTime("2025-03-03T12:00Z");
   onTestFinished(() => void vi.useRealTimers());
   const ran: Date[] = [];
@@ -51,7 +58,9 @@ test.each([
   expect(ran).toEqual(missed);
 });
 
-test("Processes boot from files with agreed voters, and keep their cluster and their term", async () => {
+test("Processes boot from files with agreed voters, and keep their cluster and their term", {
+  tags: ["long", "gate"],
+}, async () => {
   const dataDir = mkdtempSync(join(tmpdir(), "interregnum-stored-"));
   cpSync(join(released, "sixth-disks"), dataDir, { recursive: true });
   const readRoster = (file: string): { readonly identity: string; readonly term: number } =>
@@ -76,6 +85,52 @@ test("Their logs, in which the voters change, are validated", async () => {
   expect({ status, err }).toEqual({ status: 0, err: "" });
   expect(out).toContain("raft-production: 4 boots, 74 steps");
   expect(out).toContain("led  web-0");
+});
+
+test("A process follows the leader of the stored frames, and stores the voters in them", async () => {
+  const startMs = Date.UTC(2026, 11, 1);
+  vi.useFakeTimers({ now: startMs });
+  onTestFinished(() => void vi.useRealTimers());
+  let listener: ChannelListener | undefined;
+  const channel = { start: (given: ChannelListener) => void (listener = given), send() {}, close() {} };
+  const transport: Transport = {
+    listen: (host) => void setTimeout(() => host.accept(channel)),
+    connect: () => expect.unreachable("web-0 has the lower number, so it connects"),
+    close() {},
+  };
+  const saved: string[] = [];
+  const storage = { load: () => null, save: (text: string) => void saved.push(text) };
+  const elector = await createPortable({
+    id: "web-1",
+    processes: ["web-0", "web-1"],
+    mayLead: false,
+    transport,
+    storage,
+  });
+  onTestFinished(() => elector.close());
+  for (const [, ms, frame] of readFileSync(join(released, "sixth-frames.txt"), "utf8").matchAll(/^(\d+) (.+)/gm)) {
+    await vi.advanceTimersByTimeAsync(startMs + Number(ms) - Date.now());
+    listener!.receive(frame!);
+  }
+  await vi.advanceTimersByTimeAsync(1);
+  const voters = [170316840493222, 215992210454266];
+  expect(elector.leadership).toEqual({ leader: voters[0], epoch: 872985601 });
+  const { roster } = JSON.parse(saved.at(-1)!.split("\n")[0]!).agreed.durable;
+  expect(roster).toEqual({ identity: "p6lcbioi870tgsfe", voters, term: 872985601, version: 0 });
+});
+
+// These name no crisis, so they would notice a new row that a table had to have.
+test.each([
+  ["bully", "bully"],
+  ["priority-incarnation", join(import.meta.dirname, "../../../model/bench/checker/elections/priority-incarnation.ts")],
+])("The whole expected table of %s still passes", { tags: ["long", "gate"] }, async (name, protocol) => {
+  const { status, out, err } = await interregnum([
+    "matrix",
+    protocol,
+    "--expect",
+    join(released, `${name}.matrix.json`),
+  ]);
+  expect({ status, err }, out).toEqual({ status: 0, err: "" });
 });
 
 test("An expected table still passes", { tags: "long" }, async () => {
