@@ -7,8 +7,8 @@ import { childSeconds } from "./child-time.ts";
 export interface MeasuredCommand {
   /** The command line. */
   readonly name: string;
-  /** What the measurement shows. */
-  readonly words: string;
+  /** What the measurement shows. Without it, the verdicts that the command prints are shown. */
+  readonly words?: string;
   /** Whether the command is measured only once, because it takes long. */
   readonly isLong?: boolean;
 }
@@ -32,23 +32,20 @@ export interface CommandRun extends Required<Pick<CommandTime, "cpuSeconds" | "w
 }
 
 /** Whether five processes can have two leaders, without further options. */
-export const questions: readonly (MeasuredCommand & { readonly hasCounterexample: boolean })[] = [
-  ["bully", "calm", "holds"],
-  ["bully", "leader-crash", "holds"],
-  ["raft", "calm", "holds within bounds"],
-  ["raft", "leader-crash", "holds within bounds"],
-  ["raft", "partition", "violated"],
-].map(([algorithm, crisis, words]) => ({
+export const questions: readonly MeasuredCommand[] = [
+  ["bully", "calm"],
+  ["bully", "leader-crash"],
+  ["raft", "calm"],
+  ["raft", "leader-crash"],
+  ["raft", "partition"],
+].map(([algorithm, crisis]) => ({
   name: `npx interregnum check ${algorithm} --crisis ${crisis} --nodes 5 --claim at-most-one-leads`,
-  words: words!,
-  hasCounterexample: words === "violated",
 }));
 
 /** Whether five processes recover from a crash. Raft with options has too many states: it does not end with four. */
 export const recoveries: readonly MeasuredCommand[] = ["token-ring", "bully", "raft", "paxos", "record-lease"].map(
   (algorithm) => ({
     name: `npx interregnum check ${algorithm} --crisis leader-crash --nodes 5 --recovers`,
-    words: "holds",
     isLong: true,
   }),
 );
@@ -83,7 +80,7 @@ export const commands: readonly MeasuredCommand[] = [
   ...questions,
   ...recoveries,
   { name: "npx interregnum walks raft --nodes 7 --seeds 1 --walks 100", words: "100 walks of up to 1,000 steps" },
-  { name: "npx interregnum", words: "the first screen: 28 cells" },
+  { name: "npx interregnum", words: "the first screen: 24 cells" },
   { name: "npx interregnum --nodes 4", words: "how many lead, in 60 cells", isLong: true },
   { name: "npx interregnum --nodes 5", words: "how many lead, in 60 cells", isLong: true },
   { name: "npx interregnum matrix raft-production", words: "one algorithm under its crises", isLong: true },
@@ -97,7 +94,28 @@ export function timed({ name, words, isLong = false }: MeasuredCommand, runs: nu
   const [cpuSeconds, wallSeconds, megabytes] = (["cpuSeconds", "wallSeconds", "megabytes"] as const).map((figure) =>
     findMedian(all.map((run) => run[figure])),
   ) as [number, number, number];
-  return { name, words, runs: all.length, cpuSeconds, wallSeconds, megabytes };
+  return {
+    name,
+    words: words ?? readVerdicts(all.map(({ output }) => output)),
+    runs: all.length,
+    cpuSeconds,
+    wallSeconds,
+    megabytes,
+  };
+}
+
+/**
+ * The different verdicts on the claims in some reports of `check`, such as `holds, violated`.
+ *
+ * @throws Error if a report has none
+ */
+export function readVerdicts(reports: readonly string[]): string {
+  const verdicts = reports.flatMap((report) => {
+    const lines = [...report.matchAll(/^[(✓✗ ][^:\n]+:\s+(holds\s+within\s+bounds|holds|violated|undecided)/gm)];
+    if (lines.length === 0) throw new Error(`bench: this report has no verdict:\n${report}`);
+    return lines.map(([, verdict]) => verdict!.replaceAll(/\s+/g, " "));
+  });
+  return [...new Set(verdicts)].join(", ");
 }
 
 /** The middle one of some figures; of an even number, the upper one. */
@@ -111,14 +129,10 @@ const reportMemory = `data:text/javascript,${encodeURIComponent(`
   import { isMainThread } from "node:worker_threads";
   if (isMainThread) process.on("exit", () => writeSync(3, String(process.resourceUsage().maxRSS)));`)}`;
 
-/** Runs a command once. Not through npx, which takes longer to start than the program. */
+/** Runs a command once, as in an installed package: without npx, and without the look for changed sources of a clone. */
 export function runCommand(name: string, cwd: string = packageRoot()): CommandRun {
   const [before, begun] = [childSeconds(), performance.now()];
-  const args = [
-    "--import",
-    reportMemory,
-    ...name.replace("npx interregnum", "node model/cli/bin.js").split(" ").slice(1),
-  ];
+  const args = ["--import", reportMemory, "dist/cli/main.js", ...name.split(" ").slice(2)];
   const stdio: StdioOptions = ["ignore", "pipe", "pipe", "pipe"];
   const { error, status, output } = spawnSync(process.execPath, args, {
     encoding: "utf8",

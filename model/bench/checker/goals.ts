@@ -38,11 +38,11 @@ function goalsIn({ rows, spin, commands, choices }: BenchRecord): readonly Goal[
     ["`--nodes 5`: elapsed s", five?.wallSeconds, "at most", 600],
     ["`--nodes 5`: MB", five?.megabytes, "at most", 4096],
     ...questions.map(
-      ({ name, hasCounterexample }): Goal => [
+      ({ name }): Goal => [
         `\`${name}\`: processor s`,
         seconds(name),
         "at most",
-        hasCounterexample ? 5 : 30,
+        named(commands, name)?.words === "violated" ? 5 : 30,
       ],
     ),
     ...choices.map(

@@ -22,6 +22,7 @@ import {
 import {
   arbitraryEpochTable,
   clockOf,
+  type EpochTable,
   type EpochVocabulary,
   epochLivenessClaims,
   epochModelOf,
@@ -47,6 +48,21 @@ const arbitraryEpochScenario: fc.Arbitrary<Scenario> = arbitrarySensibleScenario
 const arbitraryPair: fc.Arbitrary<Scenario> = fc
   .record({ timing: fc.constantFrom("timely" as const, "asynchronous" as const), losses: fc.nat({ max: 1 }) })
   .map((some) => ({ ...calmScenario, ...some, nodes: 2, bounds: { spread: 2, inflight: 2 } }));
+
+/** How many interesting cases of each kind a test must meet. The fixed examples give one, whatever the seed. */
+const leastCases = Math.max(1, Math.floor(runs / 250));
+
+/** Each process begins its next epoch at every timeout, and always leads. */
+const rising: EpochTable = {
+  start: { mode: "same", epoch: "same", effects: [{ set: "first" }] },
+  answers: [{ mode: "same", epoch: "next", effects: [{ set: "first" }] }],
+  salt: 0,
+  knowsItself: false,
+  timers: [1, 1],
+  leads: [true, true, true],
+};
+
+const pair: Scenario = { ...calmScenario, nodes: 2, bounds: { spread: 2, inflight: 2 } };
 
 const relative: ExploreOptions = { generate: true, relativeEpochs: true, toTheEnd: true, examples: true };
 
@@ -76,9 +92,10 @@ describe("random protocols of epochs", () => {
         if (found.verdicts.some(({ verdict }) => verdict === "violated")) seen.violated++;
         if (cut > 0) seen.cut++;
       }),
-      { numRuns: Math.ceil(runs / 5) },
+      // Without time, the epochs drift apart until the bound cuts them off. An example counts as a run.
+      { numRuns: 1 + Math.ceil(runs / 5), examples: [[rising, { ...pair, timing: "asynchronous" }]] },
     );
-    expect(Math.min(...Object.values(seen))).toBeGreaterThanOrEqual(Math.floor(runs / 250));
+    expect(Math.min(...Object.values(seen))).toBeGreaterThanOrEqual(leastCases);
   });
 
   test("have the same ones if epochs may only be shifted by multiples of a period", { tags: "random" }, () => {
@@ -97,9 +114,9 @@ describe("random protocols of epochs", () => {
         );
         if (explore(plain, scenario, relative).states < states) higher++;
       }),
-      { numRuns: Math.ceil(runs / 10) },
+      { numRuns: 1 + Math.ceil(runs / 10), examples: [[rising, pair, 2]] },
     );
-    expect(higher).toBeGreaterThanOrEqual(Math.floor(runs / 250));
+    expect(higher).toBeGreaterThanOrEqual(leastCases);
   });
 
   test("recover exactly if they recover with epochs on a clock that tells them apart", { tags: "random" }, () => {
@@ -123,9 +140,16 @@ describe("random protocols of epochs", () => {
           if (verdict === "holds") seen.holds++;
         }
       }),
-      { numRuns: Math.ceil(runs / 4) },
+      // Two processes never get down to one leader. A process that is alone is one.
+      {
+        numRuns: 2 + Math.ceil(runs / 4),
+        examples: [
+          [rising, pair],
+          [rising, { ...pair, nodes: 1 }],
+        ],
+      },
     );
-    expect(Math.min(...Object.values(seen))).toBeGreaterThanOrEqual(Math.floor(runs / 250));
+    expect(Math.min(...Object.values(seen))).toBeGreaterThanOrEqual(leastCases);
   });
 });
 
