@@ -8,7 +8,7 @@ import { transformSync } from "esbuild";
 import { asserting, snippetsOfText } from "../../docs/test/snippets.ts";
 import { root } from "./build.ts";
 import { createProject, findPackage, type Version } from "./packages.ts";
-import { allReleases } from "./table.ts";
+import { comparedReleases } from "./table.ts";
 
 const helpers = readFileSync(join(root, "docs/test/same.ts"), "utf8").replace(
   /function (same|shows)/g,
@@ -42,7 +42,7 @@ const corrected = [
 
 const seen = new Set<string>();
 
-for (const release of allReleases) {
+for (const release of comparedReleases) {
   test(`The programs in the manual of the ${release} release`, async (context) => {
     const pages = readdirSync(join(findPackage(release), "docs"), { recursive: true }).map((file) => `docs/${file}`);
     const snippets = ["README.md", ...pages.filter((page) => page.endsWith(".md") && !page.includes("/invariants/"))]

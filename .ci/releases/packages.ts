@@ -5,14 +5,14 @@ import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { pathToFileURL } from "node:url";
 import { buildRelease, root } from "./build.ts";
-import { allReleases, type Release } from "./table.ts";
+import { comparedReleases, type Release } from "./table.ts";
 
 export type Version = Release | "today";
 
 export const scratch: string = mkdtempSync(join(tmpdir(), "interregnum-releases-"));
 process.on("exit", () => rmSync(scratch, { recursive: true, force: true }));
 
-for (const release of allReleases) await buildRelease(release, findPackage(release));
+for (const release of comparedReleases) await buildRelease(release, findPackage(release));
 
 export function findPackage(version: Version): string {
   return version === "today" ? root : join(scratch, version);

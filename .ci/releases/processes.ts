@@ -8,7 +8,7 @@ import { freePorts } from "../../impl/hosts/test/ports.ts";
 import { registry } from "../../model/catalogue/registry.ts";
 import { recorded } from "../../model/cli/test/fixtures/recorder.ts";
 import { importEntry, scratch, type Version, waitUntil } from "./packages.ts";
-import { allReleases, listReleasesFrom } from "./table.ts";
+import { comparedReleases, listReleasesFrom } from "./table.ts";
 
 /** Three processes of one program. Each can be replaced by another version, which finds its files. */
 async function createCluster(context: TestContext, name: "raft" | "lease", options: object = {}) {
@@ -41,7 +41,7 @@ async function createCluster(context: TestContext, name: "raft" | "lease", optio
   return { start, close, agree, findLeaders, running, errors, epochs, logDir };
 }
 
-for (const release of allReleases) {
+for (const release of comparedReleases) {
   for (const [name, options] of [
     ["raft", {}],
     ["lease", { tickMs: 50 }],
@@ -98,7 +98,7 @@ for (const release of listReleasesFrom("second")) {
   });
 }
 
-for (const release of allReleases) {
+for (const release of comparedReleases) {
   // The first release has no default algorithm.
   const options = release === "first" ? {} : { algorithm: undefined, isMessage: undefined };
   test(`Processes that may not lead elect a process of the ${release} release, and take over later`, async (context) => {
@@ -120,6 +120,7 @@ for (const [release, oldOptions, said] of [
   ["first", {}, /process 2 has a tick of 250 ms, and process 1 runs the first release, whose default is tickMs: 50/],
   ["second", { tickMs: 50 }, /process 2 has a tick of 250 ms, and process 1 of at most 125 ms/],
 ] as const) {
+  if (!comparedReleases.includes(release)) continue;
   test(`A grantor of the ${release} release with a shorter tick gives no lease to today's process`, async (context) => {
     const options: { tickMs?: number } = { ...oldOptions };
     const cluster = await createCluster(context, "lease", options);

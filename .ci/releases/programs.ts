@@ -6,6 +6,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { transformSync } from "esbuild";
 import { createProject } from "./packages.ts";
+import { comparedReleases } from "./table.ts";
 
 const programs = [
   ["first.ts", "first"],
@@ -15,6 +16,7 @@ const programs = [
 
 for (const [name, release] of programs) {
   for (const version of [release, "today"] as const) {
+    if (version !== "today" && !comparedReleases.includes(version)) continue;
     test(`The program ${name} runs with the package of: ${version}`, () => {
       const cwd = createProject(version);
       const source = readFileSync(join(import.meta.dirname, "programs", name), "utf8");

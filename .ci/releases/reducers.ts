@@ -15,7 +15,7 @@ import { canonical } from "../../model/checker/index.ts";
 import type { Model } from "../../spec/model.ts";
 import type { Protocol } from "../../spec/protocol.ts";
 import { findPackage, importEntry } from "./packages.ts";
-import { allReleases } from "./table.ts";
+import { allReleases, comparedReleases } from "./table.ts";
 
 const all = { preVote: true, checkQuorum: true, leaderLease: true, transfer: true, resign: true };
 
@@ -78,6 +78,7 @@ function compareWith(released: Protocol, kept: Protocol, differences: string[]):
 }
 
 for (const [i, release] of allReleases.entries()) {
+  if (!comparedReleases.includes(release)) continue;
   const { exports } = JSON.parse(readFileSync(join(findPackage(release), "package.json"), "utf8"));
   for (const [name, { model, exported }] of Object.entries(registry)) {
     if (!(`./${name}/model` in exports)) continue;

@@ -14,7 +14,11 @@ export const allReleases: readonly Release[] = Object.keys(releases) as Release[
 
 export const latestRelease: Release = allReleases.at(-1)!;
 
-/** A release and all later ones. */
+/** The gate sets INTERREGNUM_RELEASES=latest. The full run compares with all releases. */
+export const comparedReleases: readonly Release[] =
+  process.env["INTERREGNUM_RELEASES"] === "latest" ? [latestRelease] : allReleases;
+
+/** A release and all later ones, as far as this run compares with them. */
 export function listReleasesFrom(release: Release): readonly Release[] {
-  return allReleases.slice(allReleases.indexOf(release));
+  return allReleases.slice(allReleases.indexOf(release)).filter((each) => comparedReleases.includes(each));
 }
