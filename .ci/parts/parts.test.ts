@@ -16,7 +16,7 @@ function callVitest(args: readonly string[], slice?: string): string {
 
 const calls = parts.flatMap(({ run }) => (typeof run === "string" ? [] : [run]));
 
-test("Each test file is in one part, or in all the shards or slices of one suite", () => {
+test("Each test file is in one part, or in all the shards or slices of one suite", { tags: ["long", "gate"] }, () => {
   const listed: readonly { file: string }[] = JSON.parse(callVitest(["list", "--filesOnly", "--json"]));
   const known = listed.map(({ file }) => relative(".", file).replaceAll("\\", "/"));
   // A file with another ending, or in another folder, would never run.

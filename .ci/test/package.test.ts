@@ -136,13 +136,13 @@ describe("An entry, bundled for a platform without Node's modules unless it is m
     expect(both.zipped - alone.zipped).toBeLessThanOrEqual(heaviest["interregnum/NAME/model"]!);
   });
 
-  test("A program that only elects over a store does not carry spread", async () => {
+  test("A program that only elects over a store does not carry spread", { tags: ["long", "gate"] }, async () => {
     const measure = async (names: string): Promise<number> =>
       (await bundled(`export { ${names} } from "./impl/hosts/store/index.ts";`, "node")).zipped;
     expect(await measure("createStoreElector")).toBeLessThan((await measure("createStoreElector, spread")) - 9_000);
   });
 
-  test("A program without a schedule does not carry croner", async () => {
+  test("A program without a schedule does not carry croner", { tags: ["long", "gate"] }, async () => {
     const hasCroner = async (names: string): Promise<boolean> =>
       (await bundled(`export { ${names} } from "./impl/hosts/store/index.ts";`, "node")).kept.some((input) =>
         input.includes("croner"),

@@ -31,5 +31,5 @@ describe("the examples in docstrings", () => {
     expect(names.filter((name) => !own.some(({ code }) => code.includes(`${name}(`)))).toEqual([]);
   });
 
-  testSnippets(snippets, "examples", ["model/checker/decide/decide.ts"]);
+  testSnippets(snippets, "examples", (where) => (where.startsWith("model/checker/decide/decide.ts:") ? ["long"] : []));
 });

@@ -24,7 +24,9 @@ const guides = [
 const pages = ["README.md", ...guides, "docs/reference/costs.md", ...algorithms];
 
 describe.each(pages)("the programs in %s", (page) => {
-  testSnippets(snippetsOfPage(page), page.replaceAll(/\W+/g, "-"));
+  testSnippets(snippetsOfPage(page), page.replaceAll(/\W+/g, "-"), () =>
+    page.includes("/checker/") ? ["long", "gate"] : [],
+  );
 });
 
 const sections = ["How it works", "An election", "How it fails", "What is claimed", "In code"];

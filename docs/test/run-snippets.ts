@@ -8,9 +8,13 @@ import { type Snippet, written } from "./snippets.ts";
  * declares what it needs from outside, such as a database, is only compiled.
  *
  * @param name - the name of the files into which they are written
- * @param slowFiles - the files whose programs run only with the long tests
+ * @param tagsOf - the tags of the test that runs the program at this place; none by default
  */
-export function testSnippets(snippets: readonly Snippet[], name: string, slowFiles: readonly string[] = []): void {
+export function testSnippets(
+  snippets: readonly Snippet[],
+  name: string,
+  tagsOf: (where: string) => string[] = () => [],
+): void {
   const files = written(snippets, name);
 
   test("compile under the rules of the repository", { tags: "long" }, () => {
@@ -19,8 +23,7 @@ export function testSnippets(snippets: readonly Snippet[], name: string, slowFil
 
   for (const [index, { where, code }] of snippets.entries()) {
     if (/^declare /m.test(code)) continue;
-    const tags = slowFiles.some((file) => where.startsWith(`${file}:`)) ? ["long"] : [];
-    test(`run with the promised results: ${where}`, { tags }, async () => {
+    test(`run with the promised results: ${where}`, { tags: tagsOf(where) }, async () => {
       await import(pathToFileURL(files[index]!).href);
     });
   }

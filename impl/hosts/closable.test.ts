@@ -23,7 +23,7 @@ test("await using waits for the work, and gives the lease back, also if the bloc
   expect(store.record?.holder).toBeNull();
 });
 
-test("await using closes an elector between processes", async () => {
+test("await using closes an elector between processes", { tags: ["long", "gate"] }, async () => {
   const storage = { load: (): null => null, save: (): void => {} };
   let signal: AbortSignal;
   {

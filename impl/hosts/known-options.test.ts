@@ -155,7 +155,7 @@ describe("Every host accepts a whole configuration, and warns about the other ke
       expect(cluster.leaders).toEqual([]);
     },
   };
-  test.each(Object.entries(hosts))("%s", async (name, run) => {
+  test.each(Object.entries(hosts))("%s", { tags: ["long", "gate"] }, async (name, run) => {
     const warn = vi.spyOn(console, "warn").mockImplementation(() => {});
     await run();
     expect(warn).toHaveBeenCalledWith(expect.stringMatching(`${name} ignores the unknown options? httpPort`));

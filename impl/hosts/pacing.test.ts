@@ -15,6 +15,7 @@ test.each([
   [0.5, 3, 1, 713, 938],
 ])(
   "at %d ms, with %i processes of which %i stop, the median failover is below %i ms, and the longest below %i ms",
+  { tags: ["long", "gate"] },
   (latencyMs, size, down, median, most) => {
     const times = simulateFailovers({ latencyMs, size, down }, 24).toSorted((a, b) => a - b);
     expect(times[12]).toBeLessThan(median);
@@ -22,31 +23,35 @@ test.each([
   },
 );
 
-test.each([{}, { 2: 1 }])("each election timeout is one that the checker explores: priorities %j", (priority) => {
-  const model = raftProductionModelWith({ ...hostParameters, priority });
-  const [setAt, shares] = [new Map<number, number>(), [] as number[]];
-  let now = (): number => 0;
-  const step: Protocol<RaftProduction>["step"] = (cluster, state, event) => {
-    if (event.type === "timeout" && event.timer === "election") {
-      shares.push(now() - setAt.get(cluster.self)! - [electionTicks(cluster)].flat()[0]!);
+test.each([{}, { 2: 1 }])(
+  "each election timeout is one that the checker explores: priorities %j",
+  { tags: ["long", "gate"] },
+  (priority) => {
+    const model = raftProductionModelWith({ ...hostParameters, priority });
+    const [setAt, shares] = [new Map<number, number>(), [] as number[]];
+    let now = (): number => 0;
+    const step: Protocol<RaftProduction>["step"] = (cluster, state, event) => {
+      if (event.type === "timeout" && event.timer === "election") {
+        shares.push(now() - setAt.get(cluster.self)! - [electionTicks(cluster)].flat()[0]!);
+      }
+      const [next, ...effects] = model.protocol.step(cluster, state, event);
+      if (effects.some((one) => one.type === "setTimer" && one.timer === "election")) setAt.set(cluster.self, now());
+      return [next, ...effects];
+    };
+    const algorithm = { ...model, protocol: { ...model.protocol, step } };
+    const cluster = createMemoryCluster({ algorithm, size: 5, latencyTicks: [0.5, 0.7], diskTicks: 0 });
+    now = () => cluster.now;
+    for (let round = 0; round < 25; round++) {
+      cluster.advance(15);
+      const stopped = [...cluster.leaders, cluster.processes[round % 5]!];
+      for (const process of stopped) process.crash();
+      cluster.advance(15);
+      for (const process of stopped) process.restart();
     }
-    const [next, ...effects] = model.protocol.step(cluster, state, event);
-    if (effects.some((one) => one.type === "setTimer" && one.timer === "election")) setAt.set(cluster.self, now());
-    return [next, ...effects];
-  };
-  const algorithm = { ...model, protocol: { ...model.protocol, step } };
-  const cluster = createMemoryCluster({ algorithm, size: 5, latencyTicks: [0.5, 0.7], diskTicks: 0 });
-  now = () => cluster.now;
-  for (let round = 0; round < 25; round++) {
-    cluster.advance(15);
-    const stopped = [...cluster.leaders, cluster.processes[round % 5]!];
-    for (const process of stopped) process.crash();
-    cluster.advance(15);
-    for (const process of stopped) process.restart();
-  }
-  expect(shares.length).toBeGreaterThan(50);
-  expect(shares.filter((share) => share < -1e-9 || share > 1 + 1e-9)).toEqual([]);
-});
+    expect(shares.length).toBeGreaterThan(50);
+    expect(shares.filter((share) => share < -1e-9 || share > 1 + 1e-9)).toEqual([]);
+  },
+);
 
 const log = { term: 0, index: 0 };
 const follower = { role: "follower", term: 1, votedFor: null, leader: 2, heard: true, log } as const;

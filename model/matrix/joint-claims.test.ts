@@ -24,14 +24,18 @@ function summarize(decision: Decision): unknown {
   return [judge(decision).outcome, decision.verdicts.map(({ trace: _, ...verdict }) => verdict)];
 }
 
-test.each(["calm", "amnesia", "partition"])("under %s, each part has the verdicts of its own search", (crisis) => {
-  const nobodyLeads = always("nobody leads", ({ processes }) => processes.every((one) => !one.leadership.leader));
-  const { model, own, scenario } = createEntry([oneLeaderPerEpoch(), atMostOneLeads(), nobodyLeads], crisis);
-  const options = { triesRequests: false };
-  const both = decide(joinClaims(model, own!)!, scenario, options);
-  for (const part of [model, own!])
-    expect(summarize(takePart(both, part))).toEqual(summarize(decide(part, scenario, options)));
-});
+test.each(["calm", "amnesia", "partition"])(
+  "under %s, each part has the verdicts of its own search",
+  { tags: ["long", "gate"] },
+  (crisis) => {
+    const nobodyLeads = always("nobody leads", ({ processes }) => processes.every((one) => !one.leadership.leader));
+    const { model, own, scenario } = createEntry([oneLeaderPerEpoch(), atMostOneLeads(), nobodyLeads], crisis);
+    const options = { triesRequests: false };
+    const both = decide(joinClaims(model, own!)!, scenario, options);
+    for (const part of [model, own!])
+      expect(summarize(takePart(both, part))).toEqual(summarize(decide(part, scenario, options)));
+  },
+);
 
 test("claims stay apart if they mean something else by a name, or need more states or a graph", () => {
   const history = { name: "steps", words: "a count", initial: 0, next: (count: unknown) => Number(count) + 1 };

@@ -22,14 +22,16 @@ function decideCell(subject: Flaw | Model, crisis: string): CellResult & Recover
   return foundIn([{ entry, answer: finish(decideAnyEntry(entry, true, { maxStates: 2_000 })) }]).find(hasRecovery)!;
 }
 
-test("a correct election with rising terms can recover, and its released fields still say undecided", () => {
+test("a correct election with rising terms can recover, and its released fields still say undecided", {
+  tags: ["long", "gate"],
+}, () => {
   const cell = decideCell("none", "leader crash");
   expect(recoveryOf(cell)).toEqual({ word: "undecided", isWithinBounds: false, because: null, outlook: "can recover" });
   expect(cell.recovery).toMatchObject({ recovery: "undecided", stays: "undecided" });
   expect(cell.recovery.wayBack!.bounds["state.term"]).toBeGreaterThanOrEqual(2);
 });
 
-test("with equal timeouts it may loop, and the run is one of the naive explorer", () => {
+test("with equal timeouts it may loop, and the run is one of the naive explorer", { tags: ["long", "gate"] }, () => {
   const cell = decideCell("equal timeouts", "calm");
   expect(recoveryOf(cell)).toMatchObject({ word: "undecided", outlook: "may loop" });
   const { trace, scenario, steps } = cell.recovery.longRun!;
@@ -40,12 +42,20 @@ test("with equal timeouts it may loop, and the run is one of the naive explorer"
 test.for([
   ["none", "holds within bounds"],
   ["gives up", "undecided"],
-] as const)("diagrams and the graph agree on a way back beyond the bounds, with the flaw “%s”", ([flaw, verdict]) => {
-  const model = { ...anyModel(withFlaw(flaw)), claims: [oneCanLeadAgain()] };
-  const scenario = { ...calmScenario, losses: 1, bounds: { "state.term": 3 } };
-  for (const options of [{}, { strategy: "diagrams", rounds: true }, { strategy: "diagrams", rounds: false }] as const)
-    expect(explore(model, scenario, options).verdicts[0]!.verdict).toBe(verdict);
-});
+] as const)(
+  "diagrams and the graph agree on a way back beyond the bounds, with the flaw “%s”",
+  { tags: ["long", "gate"] },
+  ([flaw, verdict]) => {
+    const model = { ...anyModel(withFlaw(flaw)), claims: [oneCanLeadAgain()] };
+    const scenario = { ...calmScenario, losses: 1, bounds: { "state.term": 3 } };
+    for (const options of [
+      {},
+      { strategy: "diagrams", rounds: true },
+      { strategy: "diagrams", rounds: false },
+    ] as const)
+      expect(explore(model, scenario, options).verdicts[0]!.verdict).toBe(verdict);
+  },
+);
 
 test("late messages and a fast clock outlast the longest timer, unless the algorithm is built in", () => {
   const protocol = { name: "mine", model: anyModel(withFlaw("none")), nodes: 2, bounds: {}, parameters: null };
@@ -86,11 +96,13 @@ test.for(["fast clock", "late messages"])("the crisis %s outlasts a timeout that
   expect(safetyOf(decideCell(countBeats(0), crisis)).word).toBe("two");
 });
 
-test("a leader whose lease runs out after a hundred ticks has not lasted", () => {
+test("a leader whose lease runs out after a hundred ticks has not lasted", { tags: ["long", "gate"] }, () => {
   expect(recoveryOf(decideCell(countBeats(100), "calm")).outlook).toBe("may loop");
 });
 
-test("a violation with two late ticks is found, although the longer delay has too many states", () => {
+test("a violation with two late ticks is found, although the longer delay has too many states", {
+  tags: ["long", "gate"],
+}, () => {
   const isLate = ({ faults, processes }: World): boolean =>
     faults.lateTicks === 2 && processes.every(({ leadership }) => leadership.epoch === 6);
   const model = { ...anyModel(withFlaw("none")), claims: [never("late in the sixth term", isLate)] };

@@ -56,7 +56,9 @@ test("the answer is undecided if no leader is replaced within bounds that cut of
   expect(marksOf(decide(shifts(900, 902), "reordered messages", { beats: 2 }))[0]).toBe("undecided");
 });
 
-test("walks find two leaders far beyond the bounds, and the command has bounds that show them", () => {
+test("walks find two leaders far beyond the bounds, and the command has bounds that show them", {
+  tags: ["long", "gate"],
+}, () => {
   const found = decide(shifts(25, 20), "calm", { beats: 2 });
   expect(marksOf(found)[0]).toBe("two");
   expect(commandOf(found, "epochs tell leaders apart")).toContain("--bound beats=20 ");

@@ -100,7 +100,7 @@ test("A search starts again, with the result of a new one, and keeps the old che
   expect(JSON.parse(resumed.out)).toEqual({ ...JSON.parse(fresh.out), seconds: expect.any(Number) });
 });
 
-test("A search also starts again if only a step has changed", async () => {
+test("A search also starts again if only a step has changed", { tags: ["long", "gate"] }, async () => {
   await run(...check, "--max-states", "40", "--checkpoint", "today");
   const { model } = registry["lease"]!;
   const protocol: typeof model.protocol = { ...model.protocol, step: (_cluster, state) => [state] };

@@ -32,7 +32,9 @@ test.each(["running", "done", "failed"])("The record of a late job that is %s ke
   expect(await runOnce(job, () => {})).toMatchObject({ hasRun: false, reason: status });
 });
 
-test("Processes boot from files that name their voters, and go on from their term", async () => {
+test("Processes boot from files that name their voters, and go on from their term", {
+  tags: ["long", "gate"],
+}, async () => {
   const dataDir = mkdtempSync(join(tmpdir(), "interregnum-stored-"));
   cpSync(join(released, "fifth-disks"), dataDir, { recursive: true });
   const processes = Object.fromEntries((await freePorts(3)).map((port, i) => [i + 1, `127.0.0.1:${port}`]));

@@ -28,7 +28,7 @@ test.each(Object.entries(links))("The link %s opens the same run", (address, sho
   expect({ steps: run.places.length - 1, at: run.at, claim, leaders, problem }).toEqual({ ...shown, problem: null });
 });
 
-test("Named processes boot from their files, and go on from their term", async () => {
+test("Named processes boot from their files, and go on from their term", { tags: ["long", "gate"] }, async () => {
   const dataDir = mkdtempSync(join(tmpdir(), "interregnum-stored-"));
   cpSync(join(released, "named-disks"), dataDir, { recursive: true });
   const { term } = JSON.parse(readFileSync(join(dataDir, readdirSync(dataDir)[0]!), "utf8").split("\n")[0]!).durable;

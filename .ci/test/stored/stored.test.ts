@@ -47,7 +47,9 @@ async function jsonOf(...args: readonly string[]): Promise<unknown> {
   return JSON.parse(out);
 }
 
-test("electors boot from their files with the term and the vote that they had", async () => {
+test("electors boot from their files with the term and the vote that they had", {
+  tags: ["long", "gate"],
+}, async () => {
   const directory = mkdtempSync(join(tmpdir(), "interregnum-stored-"));
   cleanups.push(() => rmSync(directory, { recursive: true, force: true }));
   const [dataDir, logDir] = [join(directory, "disks"), join(directory, "logs")];

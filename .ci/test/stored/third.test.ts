@@ -20,7 +20,7 @@ import { checkElection, checkRuns } from "../../../model/testing/index.ts";
 const read = (file: string): string => readFileSync(join(import.meta.dirname, "released", file), "utf8");
 const replays = JSON.parse(read("replays.json"));
 
-test("Test vectors are written as they were", async () => {
+test("Test vectors are written as they were", { tags: ["long", "gate"] }, async () => {
   const directory = mkdtempSync(join(tmpdir(), "interregnum-stored-"));
   onTestFinished(() => rmSync(directory, { recursive: true }));
   await recorded(["check", "bully", "--nodes", "2", "--vectors", "new.jsonl"], { algorithms: registry, directory });
@@ -32,7 +32,7 @@ test("A replay of checkRuns shows its violation", () => {
   expect(() => checkRuns(bullyModel, options)).toThrow(/at most one leads.*partition {2}1 \| 2/s);
 });
 
-test("A replay of checkElection shows its violation", async () => {
+test("A replay of checkElection shows its violation", { tags: ["long", "gate"] }, async () => {
   const election = { ...createLease("deletes any lock"), replay: replays.checkElection };
   await expect(checkElection(election)).rejects.toThrow(/late request \(2203 ms\).*at most one leads: processes/s);
 });

@@ -91,7 +91,9 @@ test("Repeated messages do not make the leader send more", () => {
   expect(trio.entries).toBe(1002);
 });
 
-test("Of 1,000 proposals at once, only those of the first batch are sent more than once", () => {
+test("Of 1,000 proposals at once, only those of the first batch are sent more than once", {
+  tags: ["long", "gate"],
+}, () => {
   const trio = new Trio({}).elect().run(...Array.from({ length: 1000 }, () => propose));
   trio.expectEqualLogs();
   expect(trio.entries).toBe(1 + (63 * 64) / 2 + (1001 - 64));

@@ -31,7 +31,7 @@ test.each(["resign", "close"] as const)(
   },
 );
 
-test("close returns although the work never ends and no tick passes", async () => {
+test("close returns although the work never ends and no tick passes", { tags: ["long", "gate"] }, async () => {
   const onError = vi.fn();
   const { leader } = elect({ onError });
   void leader.lead(() => new Promise(() => {}));

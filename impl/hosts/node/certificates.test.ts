@@ -46,7 +46,7 @@ describe("with credentials", () => {
   test.each([
     ["DNS:1", "DNS:process-2"],
     ["IP:127.0.0.1", "DNS:localhost"],
-  ])("the alternative names %s and %s are enough", async (one, two) => {
+  ])("the alternative names %s and %s are enough", { tags: ["long", "gate"] }, async (one, two) => {
     const { hasLeader, said } = await startPair(await issue(one), await issue(two));
     expect([await until(hasLeader, patienceMs), said]).toEqual([true, [[], []]]);
   });
@@ -54,24 +54,28 @@ describe("with credentials", () => {
   test.each([
     ["DNS:3", true],
     ["DNS:observer", false],
-  ])("a process that is not listed, with the alternative name %s, can join: %s", async (alternative, canJoin) => {
-    const { processes, electors, said, hasLeader } = await startPair(await issue("DNS:1"), await issue("DNS:2"));
-    await until(hasLeader, patienceMs);
-    const [port] = await freePorts(1);
-    const third = await createElector({
-      id: 3,
-      processes: { ...processes, 3: `127.0.0.1:${port}` },
-      dataDir: mkdtempSync(join(directory, "disk-")),
-      credentials: await issue(alternative),
-      onError() {},
-      tickMs: 40,
-    });
-    open.push(third);
-    const hasJoined = (): boolean => third.isReady && electors[0]!.connected.includes(3);
-    await until(() => hasJoined() || said[0]!.length > 0, patienceMs);
-    const refusals = canJoin ? [] : [expect.stringContaining("process 3 does not name it")];
-    expect([hasJoined(), said[0]]).toEqual([canJoin, refusals]);
-  });
+  ])(
+    "a process that is not listed, with the alternative name %s, can join: %s",
+    { tags: ["long", "gate"] },
+    async (alternative, canJoin) => {
+      const { processes, electors, said, hasLeader } = await startPair(await issue("DNS:1"), await issue("DNS:2"));
+      await until(hasLeader, patienceMs);
+      const [port] = await freePorts(1);
+      const third = await createElector({
+        id: 3,
+        processes: { ...processes, 3: `127.0.0.1:${port}` },
+        dataDir: mkdtempSync(join(directory, "disk-")),
+        credentials: await issue(alternative),
+        onError() {},
+        tickMs: 40,
+      });
+      open.push(third);
+      const hasJoined = (): boolean => third.isReady && electors[0]!.connected.includes(3);
+      await until(() => hasJoined() || said[0]!.length > 0, patienceMs);
+      const refusals = canJoin ? [] : [expect.stringContaining("process 3 does not name it")];
+      expect([hasJoined(), said[0]]).toEqual([canJoin, refusals]);
+    },
+  );
 
   const faults = [
     ["has expired", { days: -1 }],
@@ -107,7 +111,9 @@ describe("with credentials", () => {
     expect([said, electors[1]!.connected]).toEqual([[[message], [message]], []]);
   });
 
-  test("expired certificates are renewed without a restart, even if the key comes first", async () => {
+  test("expired certificates are renewed without a restart, even if the key comes first", {
+    tags: ["long", "gate"],
+  }, async () => {
     const current = await Promise.all([1, 2].map((id) => issue(`DNS:${id}`, { days: -1 })));
     const renewed = await Promise.all([1, 2].map((id) => issue(`DNS:${id}`)));
     const { said, hasLeader } = await startPair(
@@ -129,7 +135,9 @@ describe("with credentials", () => {
     });
   });
 
-  test("an observer follows the election, and names a certificate that it refuses", async () => {
+  test("an observer follows the election, and names a certificate that it refuses", {
+    tags: ["long", "gate"],
+  }, async () => {
     const { processes, hasLeader } = await startPair(await issue("DNS:1"), await issue("DNS:2"));
     await until(hasLeader, patienceMs);
     const said: string[] = [];

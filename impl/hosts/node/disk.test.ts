@@ -89,7 +89,7 @@ describe("the disk of a process", () => {
     expect(synced.sort()).toEqual([top, join(top, "a")]);
   });
 
-  test("repeats a rename that another program blocks, but not forever", async () => {
+  test("repeats a rename that another program blocks, but not forever", { tags: ["long", "gate"] }, async () => {
     const busy = Object.assign(new Error("operation not permitted"), { code: "EPERM" });
     let failures = 2;
     const rename: typeof files.rename = (from, to) => (failures-- > 0 ? Promise.reject(busy) : files.rename(from, to));

@@ -71,7 +71,9 @@ describe("an election between processes", () => {
     ).toBe(true);
   });
 
-  test("continues without a disconnected process, and includes it again when it is back", async () => {
+  test("continues without a disconnected process, and includes it again when it is back", {
+    tags: ["long", "gate"],
+  }, async () => {
     const electors = await three();
     await until(() => followed(electors), 20_000);
     const cut = leaderOf(electors)!;

@@ -70,7 +70,9 @@ async function forgetful(port: number): Promise<{ readonly port: number; readonl
 }
 
 describe("a connection", () => {
-  test("that no longer forwards anything is replaced, and the election continues", async () => {
+  test("that no longer forwards anything is replaced, and the election continues", {
+    tags: ["long", "gate"],
+  }, async () => {
     const processes = await addresses(3);
     // Either process may open the connection.
     const toFirst = await forgetful(Number(processes[1]!.split(":")[1]));
@@ -95,7 +97,9 @@ describe("a connection", () => {
   });
 });
 
-test("a message that may be older than a few ticks is not delivered, but a recent one is", async () => {
+test("a message that may be older than a few ticks is not delivered, but a recent one is", {
+  tags: ["long", "gate"],
+}, async () => {
   const processes = await addresses(2);
   const elector = await begun({ id: 2, processes, dataDir: scratch() });
   expect(await until(() => elector.counters.writes > 0, 20_000)).toBe(true);
@@ -148,7 +152,9 @@ test("after a long computation, messages that have arrived are read before overd
 });
 
 describe("two processes with the same number", () => {
-  test("do not take part together: the later one is refused and reports why, until the other one has ended", async () => {
+  test("do not take part together: the later one is refused and reports why, until the other one has ended", {
+    tags: ["long", "gate"],
+  }, async () => {
     const processes = await addresses(4);
     const three = only(processes, 1, 2, 3);
     const errors: unknown[] = [];
@@ -172,7 +178,9 @@ describe("two processes with the same number", () => {
     expect(await until(() => again.connected.includes(3), 20_000)).toBe(true);
   });
 
-  test("that start together: the one that is not at the address takes no part, and reports why", async () => {
+  test("that start together: the one that is not at the address takes no part, and reports why", {
+    tags: ["long", "gate"],
+  }, async () => {
     const processes = await addresses(4);
     const errors: unknown[] = [];
     const shared = { processes: only(processes, 1, 2, 3) };
@@ -215,7 +223,9 @@ describe("two processes with the same number", () => {
 });
 
 describe("processes that were started differently", () => {
-  test("with other parameters: the later one is ignored, and reports both values", async () => {
+  test("with other parameters: the later one is ignored, and reports both values", {
+    tags: ["long", "gate"],
+  }, async () => {
     const processes = await addresses(3);
     const errors: unknown[] = [];
     const electors = await Promise.all([1, 2].map((id) => begun({ id, processes, dataDir: scratch() })));
@@ -284,7 +294,9 @@ describe("processes that were started differently", () => {
 });
 
 describe("epochs", () => {
-  test("keep increasing if all files were lost, and begin at firstEpoch if it is set", async () => {
+  test("keep increasing if all files were lost, and begin at firstEpoch if it is set", {
+    tags: ["long", "gate"],
+  }, async () => {
     const processes = await addresses(1);
     const epochOf = async (options: Partial<DefaultElectorOptions>): Promise<number> => {
       const elector = await begun({ id: 1, processes, dataDir: scratch(), ...options });
@@ -320,7 +332,7 @@ test("a leader that closes transfers the lead: its successor stands because it i
   expect(JSON.parse(candidacy!).event).toMatchObject({ from: leader!.id, message: { type: "TimeoutNow" } });
 });
 
-test("a leader that resigns and is closed twice at the same time is closed", async () => {
+test("a leader that resigns and is closed twice at the same time is closed", { tags: ["long", "gate"] }, async () => {
   const processes = await addresses(2);
   const dataDir = scratch();
   const electors = await Promise.all([1, 2].map((id) => begun({ id, processes, dataDir })));
@@ -331,7 +343,9 @@ test("a leader that resigns and is closed twice at the same time is closed", asy
   expect([leader!.reign, leader!.connected]).toEqual([null, []]);
 });
 
-test("a leader that was paused for too long no longer leads when its reign is read", async () => {
+test("a leader that was paused for too long no longer leads when its reign is read", {
+  tags: ["long", "gate"],
+}, async () => {
   const processes = await addresses(2);
   const dataDir = scratch();
   const electors = await Promise.all([1, 2].map((id) => begun({ id, processes, dataDir })));

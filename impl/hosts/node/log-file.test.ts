@@ -106,7 +106,9 @@ test("logs stay within their limit across restarts, and validate checks what is 
   expect(statSync(earlier).size).toBeGreaterThan(200_000);
 });
 
-test("a full disk is reported once, and the election continues without a log that ends in mid-line", async () => {
+test("a full disk is reported once, and the election continues without a log that ends in mid-line", {
+  tags: ["long", "gate"],
+}, async () => {
   await start(1, 1e6);
   const disk = limitDisk(30);
   const reports = (): unknown[] => errors.filter(({ code }) => code === "log");

@@ -35,7 +35,7 @@ async function observer(options: ObserverOptions): Promise<Observer<AbortSignal>
 }
 
 describe("an observer of processes", () => {
-  test("knows the leader, even if it starts first, and after a change", async () => {
+  test("knows the leader, even if it starts first, and after a change", { tags: ["long", "gate"] }, async () => {
     const processes = await addresses();
     const early = await observer({ processes });
     expect(early.leadership).toEqual({ leader: null });
@@ -79,7 +79,7 @@ describe("an observer of processes", () => {
     expect(others.map(({ leadership }) => leadership.leader)).toEqual([leader.id, leader.id]);
   });
 
-  test("reports once why it is refused", async () => {
+  test("reports once why it is refused", { tags: ["long", "gate"] }, async () => {
     const processes = await addresses();
     await three(processes);
     const errors: unknown[] = [];
@@ -90,7 +90,7 @@ describe("an observer of processes", () => {
     expect([errors.length, stranger.leaderName]).toEqual([1, null]);
   });
 
-  test("ignores processes with invalid answers", async () => {
+  test("ignores processes with invalid answers", { tags: ["long", "gate"] }, async () => {
     const server = createServer((socket) => socket.on("error", () => {}).end("HTTP/1.1 400 Bad Request\r\n\r\n"));
     await new Promise<void>((resolve) => server.listen(0, "127.0.0.1", resolve));
     const { port } = server.address() as { readonly port: number };

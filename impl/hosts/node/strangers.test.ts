@@ -28,7 +28,9 @@ async function found(ports: readonly (number | undefined)[], said: string[] = []
   return pair;
 }
 
-test("A new installation on a reused address joins no stranger, and disturbs none", async () => {
+test("A new installation on a reused address joins no stranger, and disturbs none", {
+  tags: ["long", "gate"],
+}, async () => {
   const [a, b, reused, c, d] = await freePorts(5);
   const said: string[] = [];
   const ours = await found([a, b, reused], said);
@@ -41,7 +43,7 @@ test("A new installation on a reused address joins no stranger, and disturbs non
   expect(said).not.toContain("duplicate");
 });
 
-test("A replaced machine joins from a new address", async () => {
+test("A replaced machine joins from a new address", { tags: ["long", "gate"] }, async () => {
   const [a, b, old, moved] = await freePorts(4);
   await found([a, b, old]);
   const replaced = await start(3, [a, b, moved]);
@@ -49,7 +51,7 @@ test("A replaced machine joins from a new address", async () => {
   expect(replaced.counters.refused["another cluster"]).toBeUndefined();
 });
 
-test("A newcomer learns the address of a voter that it does not list", async () => {
+test("A newcomer learns the address of a voter that it does not list", { tags: ["long", "gate"] }, async () => {
   const [a, b, c] = await freePorts(3);
   await found([a, b]);
   const newcomer = await start(3, [a, undefined, c]);

@@ -96,7 +96,9 @@ test("A lease is not granted to a process with another tick, and both say why, o
   expect(messagesOf(2)).toContain("process 2 has a tick of 250 ms, and process 1 of 50 ms");
 });
 
-test("A grantor that returns with a shorter tick outwaits the lease that it granted before", async () => {
+test("A grantor that returns with a shorter tick outwaits the lease that it granted before", {
+  tags: ["long", "gate"],
+}, async () => {
   const { start } = await prepareCluster(3, lease);
   const [grantor, slow] = [await start(1, 250), await start(2, 250)];
   await slow.whenLeader();
@@ -106,7 +108,9 @@ test("A grantor that returns with a shorter tick outwaits the lease that it gran
   expect(slow.reign).toBeNull();
 });
 
-test("With Bully the later process withdraws, since each side would elect a leader", async () => {
+test("With Bully the later process withdraws, since each side would elect a leader", {
+  tags: ["long", "gate"],
+}, async () => {
   const { start, errors } = await prepareCluster(2, { algorithm: bullyModel, isMessage: isBullyMessage });
   const earlier = await start(1, 40);
   const reign = await earlier.whenLeader();

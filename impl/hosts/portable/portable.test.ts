@@ -107,7 +107,9 @@ describe("an election over messages", () => {
     },
   );
 
-  test("writes at the first start, so a primary of Viewstamped Replication that returns does not lead its view again", async () => {
+  test("writes at the first start, so a primary of Viewstamped Replication that returns does not lead its view again", {
+    tags: ["long", "gate"],
+  }, async () => {
     const options = { ...pickAlgorithm("viewstamped"), processes: [1, 2, 3] };
     const storage = createMemoryStorage();
     const primary = await start(1, { ...options, storage });
@@ -138,7 +140,7 @@ describe("an election over messages", () => {
     expect(open[0]!.counters.refused.garbage).toBeGreaterThan(0);
   });
 
-  test("reports a network that fails once, and continues when it works again", async () => {
+  test("reports a network that fails once, and continues when it works again", { tags: ["long", "gate"] }, async () => {
     let isDown = true;
     const send = async (to: string, text: string): Promise<unknown> =>
       isDown ? Promise.reject(new Error("not connected")) : bus.messages.send(to, text);
@@ -187,33 +189,37 @@ describe("two processes with one id that start together", () => {
   });
 });
 
-test.each(["connect", "send"])("After a removal, %s may fail for the name that it no longer knows", async (method) => {
-  const storages = names.map(() => createMemoryStorage());
-  const electors = await Promise.all(names.map((id, i) => start(id, { storage: storages[i] })));
-  await advance(10_000);
-  await close(...electors);
-  const fail = vi.fn((): never => {
-    throw new TypeError("no address");
-  });
-  const receivers = new Set<(text: string) => void>();
-  for (const [i, id] of ["a", "b"].entries()) {
-    const own = overMessages({
-      async send(to, text) {
-        if (to === "c") fail();
-        for (const receive of receivers) receive(text);
-      },
-      listen(receive) {
-        receivers.add(receive);
-        return () => receivers.delete(receive);
-      },
+test.each(["connect", "send"])(
+  "After a removal, %s may fail for the name that it no longer knows",
+  { tags: ["long", "gate"] },
+  async (method) => {
+    const storages = names.map(() => createMemoryStorage());
+    const electors = await Promise.all(names.map((id, i) => start(id, { storage: storages[i] })));
+    await advance(10_000);
+    await close(...electors);
+    const fail = vi.fn((): never => {
+      throw new TypeError("no address");
     });
-    const connect = (to: string) => (to === "c" && method === "connect" ? fail() : own.connect(to));
-    await start(id, { processes: ["a", "b"], storage: storages[i], transport: { ...own, connect } });
-  }
-  await advance(10_000);
-  expect(fail).toHaveBeenCalled();
-  expect([findLeaders().length, errors]).toEqual([1, []]);
-});
+    const receivers = new Set<(text: string) => void>();
+    for (const [i, id] of ["a", "b"].entries()) {
+      const own = overMessages({
+        async send(to, text) {
+          if (to === "c") fail();
+          for (const receive of receivers) receive(text);
+        },
+        listen(receive) {
+          receivers.add(receive);
+          return () => receivers.delete(receive);
+        },
+      });
+      const connect = (to: string) => (to === "c" && method === "connect" ? fail() : own.connect(to));
+      await start(id, { processes: ["a", "b"], storage: storages[i], transport: { ...own, connect } });
+    }
+    await advance(10_000);
+    expect(fail).toHaveBeenCalled();
+    expect([findLeaders().length, errors]).toEqual([1, []]);
+  },
+);
 
 test("If send cannot answer a new process, that is an error", async () => {
   const send = (to: string, text: string): unknown =>
@@ -224,16 +230,20 @@ test("If send cannot answer a new process, that is an error", async () => {
   expect(listErrors("transport")).toEqual([expect.stringContaining("no topic for b")]);
 });
 
-test.each([true, undefined])("With connectsToAll: %s, a leader calls a missing lower number or not", async (isSet) => {
-  const called = new Set<string>();
-  for (const id of [2, 3]) {
-    const transport = bus.connect();
-    const connect = (to: string) => called.add(to) && transport.connect(to);
-    await start(id, { processes: [1, 2, 3], transport: { ...transport, connect, connectsToAll: isSet! } });
-  }
-  await advance(30_000);
-  expect([findLeaders().length, called.has("1")]).toEqual([1, isSet === true]);
-});
+test.each([true, undefined])(
+  "With connectsToAll: %s, a leader calls a missing lower number or not",
+  { tags: ["long", "gate"] },
+  async (isSet) => {
+    const called = new Set<string>();
+    for (const id of [2, 3]) {
+      const transport = bus.connect();
+      const connect = (to: string) => called.add(to) && transport.connect(to);
+      await start(id, { processes: [1, 2, 3], transport: { ...transport, connect, connectsToAll: isSet! } });
+    }
+    await advance(30_000);
+    expect([findLeaders().length, called.has("1")]).toEqual([1, isSet === true]);
+  },
+);
 
 describe("the order of names", () => {
   const listSelfFirst = (id: string): readonly string[] => [id, ...names.filter((name) => name !== id)];
@@ -251,13 +261,17 @@ describe("the order of names", () => {
     },
   );
 
-  test.each(["viewstamped", "lease", "stoller", "token-ring"])("of a majority counts with %s", async (name) => {
-    for (const id of names)
-      await start(id, { ...pickAlgorithm(name), processes: id === "c" ? listSelfFirst(id) : names });
-    await advance(15_000);
-    expect(reigns.length).toBeGreaterThan(0);
-    expect(open[2]!.counters.sent).toBe(0);
-  });
+  test.each(["viewstamped", "lease", "stoller", "token-ring"])(
+    "of a majority counts with %s",
+    { tags: ["long", "gate"] },
+    async (name) => {
+      for (const id of names)
+        await start(id, { ...pickAlgorithm(name), processes: id === "c" ? listSelfFirst(id) : names });
+      await advance(15_000);
+      expect(reigns.length).toBeGreaterThan(0);
+      expect(open[2]!.counters.sent).toBe(0);
+    },
+  );
 
   const stranger = { ...registry["omni-paxos"]!.model.protocol, name: "raft", hostRequirements: undefined };
 

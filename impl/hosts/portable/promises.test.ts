@@ -244,6 +244,7 @@ describe("without a fault no message is lost:", () => {
 
   test.each([500, 1_600, 2_700, 3_800, 4_500])(
     "if the leader of Bully as published returns after %i ms",
+    { tags: ["long", "gate"] },
     async (ms) => {
       const { model: algorithm, isMessage } = registry["garcia-molina"]!;
       for (const id of names) await start(id, { algorithm, isMessage });
@@ -301,7 +302,9 @@ test.each([
   expect(errors.map(({ isFatal }) => isFatal)).toEqual([true]);
 });
 
-test("A leader keeps its reign if each follower restarts as soon as the one before is ready", async () => {
+test("A leader keeps its reign if each follower restarts as soon as the one before is ready", {
+  tags: ["long", "gate"],
+}, async () => {
   const disks = new Map(names.map((id) => [id, createMemoryStorage()]));
   for (const [id, storage] of disks) await start(id, { storage });
   await advance(3_000);

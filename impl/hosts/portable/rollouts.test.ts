@@ -94,18 +94,23 @@ test.each([
   expectOrderlyLeaders();
 });
 
-test.each(memberships)("A change of the voters waits across a restart, and can be undone: %s", async (_, options) => {
-  common = options;
-  await start(three, three);
-  await start([1], three, withLearners(2, 3));
-  await start([1], three, withLearners(2, 3));
-  await start([1], three);
-  expectOrderlyLeaders();
-  expect(open.get(1)!.isReady).toBe(true);
-});
+test.each(memberships)(
+  "A change of the voters waits across a restart, and can be undone: %s",
+  { tags: ["long", "gate"] },
+  async (_, options) => {
+    common = options;
+    await start(three, three);
+    await start([1], three, withLearners(2, 3));
+    await start([1], three, withLearners(2, 3));
+    await start([1], three);
+    expectOrderlyLeaders();
+    expect(open.get(1)!.isReady).toBe(true);
+  },
+);
 
 test.each(memberships)(
   "Learners do not count as a majority of the old list, and a removed voter is not awaited: %s",
+  { tags: ["long", "gate"] },
   async (_, options) => {
     common = options;
     await start(three, three, withLearners(2, 3));
@@ -163,6 +168,7 @@ async function missElections(): Promise<void> {
 
 test.each(memberships)(
   "With firstEpoch, a shorter list waits for a process that knows the latest epoch: %s",
+  { tags: ["long", "gate"] },
   async (_, options) => {
     common = options;
     await missElections();
@@ -174,6 +180,7 @@ test.each(memberships)(
 
 test.each(memberships)(
   "A shorter list also waits if firstEpoch is above the stored epochs, since others may have passed it: %s",
+  { tags: ["long", "gate"] },
   async (_, options) => {
     common = options;
     await missElections();
@@ -189,6 +196,7 @@ test.each(memberships)(
 
 test.each(memberships)(
   "With a raised firstEpoch, epochs rise after the removal of a majority, which the host cannot know: %s",
+  { tags: ["long", "gate"] },
   async (_, options) => {
     common = options;
     await missElections();
@@ -200,7 +208,7 @@ test.each(memberships)(
   },
 );
 
-test("With firstEpoch, the removal of a majority gives a warning", async () => {
+test("With firstEpoch, the removal of a majority gives a warning", { tags: ["long", "gate"] }, async () => {
   await missElections();
   await start([1, 2], [1, 2], { firstEpoch: 0 }, 6_000);
   expect(listLeaders()).toHaveLength(1);
@@ -222,7 +230,9 @@ test("A leader with a longer tick overlaps with its successor for up to 3 of its
   expect(warnings).toContainEqual(expect.stringContaining("process 1 has a tick of 600 ms, and process 2 of 250 ms"));
 });
 
-test("With a fixed list, a process that has missed a change of the list says for whom it waits", async () => {
+test("With a fixed list, a process that has missed a change of the list says for whom it waits", {
+  tags: ["long", "gate"],
+}, async () => {
   common = fixed;
   await start(three, three);
   await stop(3);
@@ -272,19 +282,23 @@ test.each([
   ["new certificates and no pre-votes", { parameters: { preVote: false } }, null],
   ["new certificates and zookeeper", pickAlgorithm("zookeeper"), null],
   ["new certificates and a lease", pickAlgorithm("lease"), null],
-])("One process leads at a time if the followers restart at once, with %s", async (_, before, after) => {
-  bus = new Wire();
-  for (const gapMs of [1_200, 1_450, 1_700]) {
-    await start(three, three, before, 3_000);
-    const [old] = listLeaders();
-    const [first, second] = three.filter((id) => id !== old);
-    if (after === null) bus = new Wire();
-    await start([first!], three, after ?? before, gapMs);
-    await start([second!], three, after ?? before, 3_000);
-    expectOrderlyLeaders();
-    expect(listLeaders()).not.toEqual([old]);
-  }
-});
+])(
+  "One process leads at a time if the followers restart at once, with %s",
+  { tags: ["long", "gate"] },
+  async (_, before, after) => {
+    bus = new Wire();
+    for (const gapMs of [1_200, 1_450, 1_700]) {
+      await start(three, three, before, 3_000);
+      const [old] = listLeaders();
+      const [first, second] = three.filter((id) => id !== old);
+      if (after === null) bus = new Wire();
+      await start([first!], three, after ?? before, gapMs);
+      await start([second!], three, after ?? before, 3_000);
+      expectOrderlyLeaders();
+      expect(listLeaders()).not.toEqual([old]);
+    }
+  },
+);
 
 test("A candidate that has asked a restarted process wins as soon as that may help", async () => {
   bus = new Wire();
@@ -316,7 +330,9 @@ test("A handover does not wait for followers that have just restarted", async ()
   expect(followers).toContain(listLeaders()[0]);
 });
 
-test("With a fixed list, new processes that elect alone cause a warning, although no old process connects to them", async () => {
+test("With a fixed list, new processes that elect alone cause a warning, although no old process connects to them", {
+  tags: ["long", "gate"],
+}, async () => {
   common = fixed;
   await start(three, three);
   await start([4, 5], five, withLearners(1, 2), 9_000);
@@ -327,7 +343,9 @@ test("With a fixed list, new processes that elect alone cause a warning, althoug
   expect([mostLeaders, five.filter((id) => open.get(id)!.isReady)]).toEqual([1, five]);
 });
 
-test("With a fixed list, the undo of half a removal causes a warning in both groups", async () => {
+test("With a fixed list, the undo of half a removal causes a warning in both groups", {
+  tags: ["long", "gate"],
+}, async () => {
   common = fixed;
   await start(five, five);
   await stop(4, 5);
@@ -414,6 +432,7 @@ test.each(["omni-paxos", "zookeeper"])(
 
 test.each(memberships)(
   "A process without a leader does not ask for the start of removed processes: %s",
+  { tags: ["long", "gate"] },
   async (_, options) => {
     common = options;
     await start(five, five);

@@ -84,12 +84,16 @@ describe.each(["resign", "close"] as const)("%s hands the lead over within a tic
 test.each([
   [3, [2], 3],
   [5, [2, 3], 4],
-])("If of %i processes %j have just fallen silent, process %i gets the second offer", async (size, gone, id) => {
-  const leader = await start(size);
-  silent = new Set(gone);
-  leader.resign();
-  expect(await awaitLeader()).toEqual({ id, ticks: 4 });
-});
+])(
+  "If of %i processes %j have just fallen silent, process %i gets the second offer",
+  { tags: ["long", "gate"] },
+  async (size, gone, id) => {
+    const leader = await start(size);
+    silent = new Set(gone);
+    leader.resign();
+    expect(await awaitLeader()).toEqual({ id, ticks: 4 });
+  },
+);
 
 test("If all offers are lost, the process votes in an ordinary election", async () => {
   const leader = await start(3);
@@ -139,7 +143,7 @@ describe("a request", () => {
     ["a learner", { type: "transfer", to: 2 }],
     ["a process that is not connected", { type: "transfer", to: 5 }],
     ["nobody, where the algorithm refuses that", { type: "resign" }],
-  ])("to hand the lead to %s leaves the reign alone", async (_whom, request) => {
+  ])("to hand the lead to %s leaves the reign alone", { tags: ["long", "gate"] }, async (_whom, request) => {
     const leader = await start(5, { learners: [2] });
     silent.add(5);
     await advance(8);

@@ -66,16 +66,20 @@ test.each([
   [0.9, 1],
   [1.2, 2],
   [1.8, 2],
-])("If a renewal suddenly takes %d ticks, no reign ends, and each has %i requests in flight", async (ticks, most) => {
-  const electors = await lead();
-  const reigns = listReigns(electors);
-  // A renewal is two requests.
-  latencyMs = (ticks * tickMs) / 2;
-  await advance(12);
-  expect([listReigns(electors), mostInFlight]).toEqual([reigns, most * count]);
-});
+])(
+  "If a renewal suddenly takes %d ticks, no reign ends, and each has %i requests in flight",
+  { tags: ["long", "gate"] },
+  async (ticks, most) => {
+    const electors = await lead();
+    const reigns = listReigns(electors);
+    // A renewal is two requests.
+    latencyMs = (ticks * tickMs) / 2;
+    await advance(12);
+    expect([listReigns(electors), mostInFlight]).toEqual([reigns, most * count]);
+  },
+);
 
-test("One silent connection for each election costs no reign", async () => {
+test("One silent connection for each election costs no reign", { tags: ["long", "gate"] }, async () => {
   const electors = await lead();
   const reigns = listReigns(electors);
   silent = count;
@@ -83,7 +87,9 @@ test("One silent connection for each election costs no reign", async () => {
   expect(listReigns(electors)).toEqual(reigns);
 });
 
-test("Requests do not pile up while the store is silent, and all lead again afterwards", async () => {
+test("Requests do not pile up while the store is silent, and all lead again afterwards", {
+  tags: ["long", "gate"],
+}, async () => {
   const electors = await lead();
   silent = Number.POSITIVE_INFINITY;
   await advance(15);

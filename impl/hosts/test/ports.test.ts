@@ -4,7 +4,7 @@ import { createServer } from "node:net";
 import { expect, onTestFinished, test } from "vitest";
 import { freePort, freePorts } from "./ports.ts";
 
-test("Two processes get different ports, although nobody listens on them", async () => {
+test("Two processes get different ports, although nobody listens on them", { tags: ["long", "gate"] }, async () => {
   const own = await freePorts(60);
   const code = "console.log(JSON.stringify(await (await import(process.argv[1])).freePorts(60)))";
   const args = ["--import", "tsx", "--input-type=module", "--eval", code, new URL("ports.ts", import.meta.url).href];

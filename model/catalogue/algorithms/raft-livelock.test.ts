@@ -35,7 +35,9 @@ test("with pre-votes alone a leader inside the chain stays, and one at its end b
   expect(told("pre-vote; a chain led from its end")["a majority can follow a leader again"]).toBe("violated");
 });
 
-test("with both options a leader stays: surely after one inside the chain, almost surely after one at the end", () => {
+test("with both options a leader stays: surely after one inside the chain, almost surely after one at the end", {
+  tags: ["long", "gate"],
+}, () => {
   expect(told("pre-vote, check-quorum; a chain led from within")["a leader comes to stay, whatever is drawn"]).toBe(
     "holds",
   );

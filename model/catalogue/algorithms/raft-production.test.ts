@@ -17,7 +17,7 @@ test.each<[string, Partial<Scenario>]>([
   ["in a partition", { partitions: 1, bounds: { term: 1 } }],
   ["where a log grows", { requests: 1, bounds: { term: 1 } }],
   ["on a slow network", { timing: "asynchronous", network: "duplicating", bounds: { term: 1 } }],
-])("with every option off, the graph is Raft's %s", (_words, scenario) => {
+])("with every option off, the graph is Raft's %s", { tags: ["long", "gate"] }, (_words, scenario) => {
   const counts = [raftModel, plainModel].map((model) => {
     const claims = ["one leader per epoch", "one vote per term"];
     const found = explore(

@@ -39,7 +39,9 @@ function ending(step: (step: ReturnType<Protocol["step"]>) => ReturnType<Protoco
 }
 
 // openraft did this (databendlabs/openraft#2088).
-test("a transfer never ends if the request to stand is lost and the leader waits forever", () => {
+test("a transfer never ends if the request to stand is lost and the leader waits forever", {
+  tags: ["long", "gate"],
+}, () => {
   expect(
     verdictOf(
       lost!,
@@ -49,12 +51,16 @@ test("a transfer never ends if the request to stand is lost and the leader waits
   ).toBe("violated");
 });
 
-test("if time may stand still, a transfer need not end, although every message arrives", () => {
+test("if time may stand still, a transfer need not end, although every message arrives", {
+  tags: ["long", "gate"],
+}, () => {
   const timeless = { ...transfersEnd, fairness: { ...transfersEnd.fairness, time: "none" as const } };
   expect(verdictOf(lost!, { claims: [timeless as never] }, transfersEnd.name)).toBe("violated");
 });
 
-test("a leader that takes up its lease again after it gave up a transfer is detected", () => {
+test("a leader that takes up its lease again after it gave up a transfer is detected", {
+  tags: ["long", "gate"],
+}, () => {
   const again = ending(([state, ...effects]) => {
     const leader = state as Extract<RaftProduction["State"], { role: "leader" }>;
     return [{ ...leader, transferee: null, lease: "held" }, ...effects];

@@ -24,7 +24,7 @@ describe("two-phase commit", () => {
     });
   });
 
-  test("stays consistent after a crash unless a disk is wiped", () => {
+  test("stays consistent after a crash unless a disk is wiped", { tags: ["long", "gate"] }, () => {
     const crash = { ...spontaneous, nodes: 3, crashes: 1 };
     const verdict = (scenario: Scenario) => exploreNaively(twoPhaseCommit, scenario).verdicts[0];
     expect(verdict({ ...crash, restarts: 1 })).toEqual({ claim: "consistent", verdict: "holds" });

@@ -88,17 +88,21 @@ describe("Itai and Rodeh's election (Fokkink and Pang, 2006: probability one, in
     expect(chosen).toMatchObject([{ verdict: "violated" }]);
   });
 
-  test.each([3, 5, 7])("sends at most n² identities in a round, in a ring of %i", (nodes) => {
-    for (let seed = 1; seed <= 20; seed += 1) {
-      const { trace } = walk(anyModel(itaiRodehModel), { ...calmScenario, nodes }, choosingBy(seed), { steps: 400 });
-      const rounds = trace.steps.flatMap(({ effects }) => (effects as readonly Effect<ItaiRodeh>[]).flatMap(roundOf));
-      expect(rounds.length).toBeGreaterThan(nodes);
-      for (const round of new Set(rounds)) {
-        const sent = rounds.filter((other) => other === round).length;
-        expect(sent).toBeLessThanOrEqual(itaiRodehMessagesOfARoundAtMost(nodes));
+  test.each([3, 5, 7])(
+    "sends at most n² identities in a round, in a ring of %i",
+    { tags: ["long", "gate"] },
+    (nodes) => {
+      for (let seed = 1; seed <= 20; seed += 1) {
+        const { trace } = walk(anyModel(itaiRodehModel), { ...calmScenario, nodes }, choosingBy(seed), { steps: 400 });
+        const rounds = trace.steps.flatMap(({ effects }) => (effects as readonly Effect<ItaiRodeh>[]).flatMap(roundOf));
+        expect(rounds.length).toBeGreaterThan(nodes);
+        for (const round of new Set(rounds)) {
+          const sent = rounds.filter((other) => other === round).length;
+          expect(sent).toBeLessThanOrEqual(itaiRodehMessagesOfARoundAtMost(nodes));
+        }
       }
-    }
-  });
+    },
+  );
 });
 
 function roundOf(effect: Effect<ItaiRodeh>): readonly number[] {

@@ -51,7 +51,7 @@ test("a search with more requests that would not end still finds what is near", 
   ]);
 });
 
-test("what lies beyond that search is left to the walks", () => {
+test("what lies beyond that search is left to the walks", { tags: ["long", "gate"] }, () => {
   const { verdicts, trial } = decide(createModel(40, 2), alone, options);
   expect(verdicts).toMatchObject([{ verdict: "violated" }]);
   expect(trial!.refutations).toMatchObject([{ strategy: "walk" }]);

@@ -11,7 +11,7 @@ const claims = ["at most one leads"];
 const firstTerm = { ...calmScenario, partitions: 1, bounds: { term: 1 } };
 
 describe("the chance of a fault", () => {
-  test("is missing if the bound allows no second leader, and then the bound rises", () => {
+  test("is missing if the bound allows no second leader, and then the bound rises", { tags: ["long", "gate"] }, () => {
     const options = { maxStates: 2_000 };
     expect(finish(findFailover(raftModel, firstTerm, options))).toBe("missing");
     expect(finish(raiseBoundsUntilFailover(raftModel, firstTerm, options))).toEqual({

@@ -118,7 +118,9 @@ describe("a bound or a limit:", () => {
     expect(stopped).toBe("states");
   });
 
-  test("a limit may leave out initial states, and then those that were found decide nothing", () => {
+  test("a limit may leave out initial states, and then those that were found decide nothing", {
+    tags: ["long", "gate"],
+  }, () => {
     type V = Omit<Counter, "Parameters"> & { readonly Parameters: "well" | "ill" };
     const processes = [1, 2];
     // The first configuration starts with 1, in ten thousand ways. The second one never reaches 1.

@@ -38,7 +38,7 @@ function sentBy(name: string): readonly object[] {
 
 describe.each(Object.keys(messageTests))("the messages of %s", (name) => {
   const isMessage = messageTests[name]!;
-  const tags = name === "raft" ? [] : ["long"];
+  const tags = name === "raft" ? ["long", "gate"] : ["long"];
   let walked: readonly object[] | undefined;
   // The walks take up to seconds, so only a test that runs may start them.
   const listSent = (): readonly object[] => (walked ??= sentBy(name));

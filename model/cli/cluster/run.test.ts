@@ -119,7 +119,7 @@ describe("interregnum run", () => {
     });
   });
 
-  test("ends with 2 at a pause on Windows, and says why", async () => {
+  test("ends with 2 at a pause on Windows, and says why", { tags: ["long", "gate"] }, async () => {
     const directory = mkdtempSync(join(tmpdir(), "interregnum-run-"));
     writeFileSync(join(directory, "faults.txt"), "pause 1");
     const { platform } = process;

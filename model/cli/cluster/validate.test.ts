@@ -74,7 +74,9 @@ describe("logs of a cluster with many faults", () => {
     }
   });
 
-  test("are not checked for claims about the first epoch if they start at a later one", () => {
+  test("are not checked for claims about the first epoch if they start at a later one", {
+    tags: ["long", "gate"],
+  }, () => {
     const { model: algorithm } = registry["raft-production"]!;
     const [whole, later] = [0, 1_000].map((firstEpoch) =>
       judgement(textsOf(stormy(1, algorithm, false, firstEpoch)), algorithm).judgements.find(
@@ -148,7 +150,7 @@ describe("a difference to the checked code is found", () => {
   const steps = (entries: readonly LogEntry[]): readonly (readonly [number, StepEntry])[] =>
     entries.flatMap((entry, i) => (entry.type === "step" ? [[i, entry] as const] : []));
 
-  test("effects that differ from those of the reducer, in any step", () => {
+  test("effects that differ from those of the reducer, in any step", { tags: ["long", "gate"] }, () => {
     fc.assert(
       fc.property(fc.nat(), (n) => {
         let line = 0;

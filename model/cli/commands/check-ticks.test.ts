@@ -22,11 +22,15 @@ const crises = [
   ["late-messages", "--late-ticks"],
 ] as const;
 
-test.for(crises)("check finds two leaders under %s, unless %s keeps the fault short", async ([crisis, option]) => {
-  const found = await run("check", 8, `--crisis ${crisis}`);
-  expect(found).toMatchObject({ status: 1, out: expect.stringContaining(`--crisis ${crisis} ${option} `) });
-  expect(await run("check", 8, `--crisis ${crisis} ${option} 3`)).toMatchObject({ status: 0 });
-});
+test.for(crises)(
+  "check finds two leaders under %s, unless %s keeps the fault short",
+  { tags: ["long", "gate"] },
+  async ([crisis, option]) => {
+    const found = await run("check", 8, `--crisis ${crisis}`);
+    expect(found).toMatchObject({ status: 1, out: expect.stringContaining(`--crisis ${crisis} ${option} `) });
+    expect(await run("check", 8, `--crisis ${crisis} ${option} 3`)).toMatchObject({ status: 0 });
+  },
+);
 
 test.for(crises)("under %s, check and matrix outlast a count of 30", { tags: "long" }, async ([crisis]) => {
   expect(await run("check", 30, `--crisis ${crisis}`)).toMatchObject({ status: 1 });
@@ -40,11 +44,11 @@ test.for(crises)("if %s replaces no leader, check names %s", { tags: "long" }, a
   expect(JSON.parse((await run("check", 500, `--crisis ${crisis} --json`)).out).caveat).toContain(option);
 });
 
-test("a crash that also replaces the leader does not keep the pause short", async () => {
+test("a crash that also replaces the leader does not keep the pause short", { tags: ["long", "gate"] }, async () => {
   expect(await run("check", 8, "--crisis paused-process --crashes 1")).toMatchObject({ status: 1 });
 });
 
-test("a takeover that throws is reached", async () => {
+test("a takeover that throws is reached", { tags: ["long", "gate"] }, async () => {
   const result = await run("check", '8, () => { throw new Error("no address"); }', "--crisis fast-clock");
   expect(result).toMatchObject({ status: 2, err: expect.stringContaining("no address") });
 });
@@ -54,7 +58,9 @@ test("the walks of check have the ticks of the command walks, whose seeds they r
   expect(JSON.parse(out).scenario.extraTicks).toBe(3);
 });
 
-test("an undecided recovery is sent to the matrix with the same ticks, since walks cannot decide it", async () => {
+test("an undecided recovery is sent to the matrix with the same ticks, since walks cannot decide it", {
+  tags: ["long", "gate"],
+}, async () => {
   const { out } = await run("check", 500, "--crisis fast-clock --extra-ticks 400 --recovers --max-states 3");
   expect(out).toContain("npx interregnum matrix ./500.mts --nodes 2 --crisis fast-clock --extra-ticks 400");
 });

@@ -78,7 +78,7 @@ describe("a claim is not tested", () => {
     expect(status).toBe(0);
   });
 
-  test("in JSON, and in JUnit", async () => {
+  test("in JSON, and in JUnit", { tags: ["long", "gate"] }, async () => {
     const directory = mkdtempSync(join(tmpdir(), "untested-"));
     onTestFinished(() => rmSync(directory, { recursive: true }));
     const file = join(directory, "junit.xml");
@@ -106,7 +106,7 @@ test("a violated claim that is not made says so, and how to make it", { tags: "l
   expect(checked.out).toMatch(/\(✗\) at most one leads: violated.* To claim it under every fault/);
 });
 
-test("a claim that only the further scenarios of a page have can be named", async () => {
+test("a claim that only the further scenarios of a page have can be named", { tags: ["long", "gate"] }, async () => {
   const options = "--nodes 2 --requests 1 --set transfer=true --bound term=1";
   const { out, status } = await checking(`raft-production ${options} --claim a-transfer-is-given-up-cleanly`);
   expect(out).toContain("✓ a transfer is given up cleanly");
@@ -121,11 +121,13 @@ test("A vote that Raft repeats after a lost disk counts with the log that the vo
 test.for([
   "raft --nodes 2 --claim leaders-are-up-to-date",
   "chang-roberts --crisis missing-link --claim the-others-have-lost",
-])("`check %s` says not tested, as its page does", async (line) => {
+])("`check %s` says not tested, as its page does", { tags: ["long", "gate"] }, async (line) => {
   expect((await checkingAsJson(line)).verdicts[0]).toHaveProperty("notTested");
 });
 
-test("a condition that does not occur leaves the exit status, and `explore` knows that of empty logs", async () => {
+test("a condition that does not occur leaves the exit status, and `explore` knows that of empty logs", {
+  tags: ["long", "gate"],
+}, async () => {
   const line = "raft --bound term=1 --requests 0 --claim leaders-are-up-to-date";
   expect(await checking(line)).toMatchObject({ status: 0, out: expect.stringContaining("up to date: not tested") });
   expect((await checking(`${line} --set log={"1":{"term":1,"index":1}}`)).out).toContain("up to date: holds");

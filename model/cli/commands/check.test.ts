@@ -95,7 +95,7 @@ test("--max-states ends an endless exploration with status 3", { tags: "long" },
   });
 });
 
-test("a bound makes the model finite, and the verdict says so", async () => {
+test("a bound makes the model finite, and the verdict says so", { tags: ["long", "gate"] }, async () => {
   const { status, out } = await recorded(["check", "./endless.ts", "--timing", "asynchronous", "--bound", "count=2"]);
   expect(status).toBe(0);
   expect(out).toContain("27 states");

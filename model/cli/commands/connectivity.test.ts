@@ -29,7 +29,7 @@ test("has a line for every algorithm on every graph, and a command for each viol
   );
 });
 
-test("as JSON has the same results, with links as `check` accepts them", async () => {
+test("as JSON has the same results, with links as `check` accepts them", { tags: ["long", "gate"] }, async () => {
   const { out } = await recorded(["connectivity", "--nodes", "2", "--json"], { algorithms });
   const found = JSON.parse(out) as { links: string; algorithm: string; placements: number }[];
   expect(found.map(({ algorithm }) => algorithm)).toEqual(rows.map(({ id }) => id));

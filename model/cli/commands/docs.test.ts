@@ -125,7 +125,7 @@ test("It removes its own outdated pictures, and touches nothing else", { tags: "
   expect(read("notes/again.md")).toBe("my notes");
 });
 
-test("A built-in algorithm has its reasons", async () => {
+test("A built-in algorithm has its reasons", { tags: ["long", "gate"] }, async () => {
   expect((await run("docs", "chang-roberts", "--nodes", "2")).status).toBe(0);
   expect(read("invariants/chang-roberts.md")).toContain("every order of events of 2 processes");
   expect(read("invariants/chang-roberts.md")).toContain("**Why it holds.** Only [the highest is elected]");
@@ -187,7 +187,7 @@ test("After Ctrl-C, the finished faults get a page of their own, and the whole p
   expect(await runFor(0)).toMatchObject({ status: 3, err: "Interrupted: no page was written." });
 });
 
-test("The results say how late the messages are", async () => {
+test("The results say how late the messages are", { tags: ["long", "gate"] }, async () => {
   const page = await document("late", guide, "--crisis", "late-messages", "--nodes", "2");
   expect(page).toMatch(/## Results\n\n.*at most 2 late ticks under \*late messages\*/);
 });
@@ -200,14 +200,14 @@ export const protocol = {
   step: (_, state, { type }) => [type === "request" ? "disabled" : state],
 };`;
 
-test("A loop in which a crashed process stays down says so", async () => {
+test("A loop in which a crashed process stays down says so", { tags: ["long", "gate"] }, async () => {
   const page = await document("down", fixedLeader.replace("fixed", "down"), "--crisis", "crash-and-return");
   expect(page).toContain("| crash and return | loops |");
   expect(page).toContain("A crashed process never restarts in the loop under: crash and return.");
   expect(page).not.toContain("also gets stuck");
 });
 
-test("A loop says if too little was explored to rule out that it is stuck", async () => {
+test("A loop says if too little was explored to rule out that it is stuck", { tags: ["long", "gate"] }, async () => {
   const code = `${fixedLeader.replace("fixed", "endless")}
     protocol.leadership = ({ self }) => ({ leader: self });
     protocol.step = ({ self }, state, { type }) =>

@@ -22,7 +22,7 @@ test("a proof is shown with its actions, an election and the steps of the reduce
   expect(out).toContain("✓ The reducer, tested in 64 generated clusters of 1 to 9 processes");
 });
 
-test("a file without a proof is refused", () =>
+test("a file without a proof is refused", { tags: ["long", "gate"] }, () =>
   inDirectory(async (directory) => {
     writeFileSync(
       join(directory, "own.mjs"),
@@ -31,7 +31,8 @@ test("a file without a proof is refused", () =>
     );
     const { status, err } = await recorded(["prove", "./own.mjs"], { directory });
     expect({ status, err }).toEqual({ status: 2, err: expect.stringContaining("./own.mjs exports no proof") });
-  }));
+  }),
+);
 
 /** Writes `own.mjs`, with one initial state and further source text. */
 function writeProof(directory: string, states: string, more = ""): void {
@@ -83,7 +84,7 @@ describe("without a part of the proof", () => {
     expect(out).toContain("    broken  No process grants its vote to two candidates in one term.\n");
   });
 
-  test("the JSON has the same counterexample", async () => {
+  test("the JSON has the same counterexample", { tags: ["long", "gate"] }, async () => {
     const { conditions } = JSON.parse((await recorded([...args, "--json"])).out).proofs[0];
     const violated = conditions.filter(({ outcome }: { outcome: string }) => outcome !== "holds");
     expect(violated).toEqual([

@@ -87,7 +87,7 @@ test("a file that has become shorter is an error", () => {
 describe("check --disk", () => {
   const endless = ["check", "./endless.ts", "--timing", "asynchronous", "--bound", "count=9", "--json"];
 
-  test("has the same result, and leaves no file behind", async () => {
+  test("has the same result, and leaves no file behind", { tags: ["long", "gate"] }, async () => {
     const [on, off] = [await recorded([...endless, "--disk", directory]), await recorded(endless)];
     const without = ({ out, ...rest }: typeof on): unknown => ({ ...rest, out: { ...JSON.parse(out), seconds: 0 } });
     expect(without(on)).toEqual(without(off));

@@ -23,7 +23,7 @@ test("--json says which steps repeat, and under which fairness assumptions", asy
   });
 });
 
-test("with --fairness none, a run may stop at the beginning", async () => {
+test("with --fairness none, a run may stop at the beginning", { tags: ["long", "gate"] }, async () => {
   const { status, out } = await recorded(["check", "./patient.ts", "--fairness", "none", "--claim", "somebody-asks"]);
   expect(status).toBe(1);
   expect(out).toContain("violated: nothing happens any more");

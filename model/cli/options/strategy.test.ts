@@ -7,7 +7,7 @@ import { recorded, recordedAsJson } from "../test/fixtures/recorder.ts";
 const endless = ["check", "./endless.ts", "--timing", "asynchronous"];
 
 describe("depth first", () => {
-  test("has the same result for a finite model as breadth first", async () => {
+  test("has the same result for a finite model as breadth first", { tags: ["long", "gate"] }, async () => {
     const args = ["check", "./hasty.ts", "--to-the-end", "--json"];
     const [breadth, depth] = await Promise.all(
       [args, [...args, "--strategy", "depth"]].map(
@@ -39,7 +39,7 @@ describe("depth first", () => {
 });
 
 describe("walks", () => {
-  test("show a violation with the seed, and end with status 1", async () => {
+  test("show a violation with the seed, and end with status 1", { tags: ["long", "gate"] }, async () => {
     const { status, out } = await recorded(["check", "./hasty.ts", "--strategy", "walk", "--seed", "7"]);
     expect(status).toBe(1);
     expect(out).toContain("seed 7; not all states");
@@ -142,7 +142,9 @@ test.each([
 });
 
 describe("a profile", () => {
-  test("is printed on request: events that were handled, ignored or never received, and states that bounds cut off", async () => {
+  test("is printed on request: events that were handled, ignored or never received, and states that bounds cut off", {
+    tags: ["long", "gate"],
+  }, async () => {
     const { out } = await recorded(["check", "./hasty.ts", "--profile", "--to-the-end", "--bound", "following=0"]);
     expect(out).toContain("Profile  of all ");
     expect(out).toMatch(/ {2}follower {2}times out: patience +\d/);
@@ -151,7 +153,7 @@ describe("a profile", () => {
     expect(without).not.toContain("Profile");
   });
 
-  test("is complete in the JSON", async () => {
+  test("is complete in the JSON", { tags: ["long", "gate"] }, async () => {
     const args = ["check", "./endless.ts", "--timing", "asynchronous", "--bound", "count=1", "--profile", "--json"];
     const { profile } = JSON.parse((await recorded(args)).out) as Exploration;
     // Each of three processes counts from 0 to 1 in four of the eight states. In the other four, the bound cuts it off.

@@ -32,7 +32,9 @@ test("a call is reported with its arguments after it has run for the given time"
   expect(callOf(0)).toBeNull();
 });
 
-test("a long time without a check counts as little, and time without processor time does not count", () => {
+test("a long time without a check counts as little, and time without processor time does not count", {
+  tags: ["long", "gate"],
+}, () => {
   inCall(() => {
     callOf(0);
     busy(1500);

@@ -31,7 +31,9 @@ describe("a trace in another format than text", () => {
     expect([protocol, claim, trace.steps.length]).toEqual(["hasty", "at most one leads", 3]);
   });
 
-  test("of an infinite run says which steps repeat, and can be replayed, but not written as a test", async () => {
+  test("of an infinite run says which steps repeat, and can be replayed, but not written as a test", {
+    tags: ["long", "gate"],
+  }, async () => {
     const about = ["check", "./patient.ts", "--claim", "one-leads-in-the-end"];
     const { out } = await recorded([...about, "--trace", "svg"]);
     expect(readXml(out).text).toContain("is violated: a loop of 2 steps after 2 steps");
@@ -56,7 +58,7 @@ describe("a trace in another format than text", () => {
     expect(err).toMatch(/^This is the trace of “.+”\. For the trace of “.+”, use --claim\.$/);
   });
 
-  test("is left out if there is none, and a message says so", async () => {
+  test("is left out if there is none, and a message says so", { tags: ["long", "gate"] }, async () => {
     const args = ["check", "./endless.ts", "--timing", "asynchronous", "--bound", "count=2", "--trace", "svg"];
     const { status, out, err } = await recorded(args);
     expect(status).toBe(0);

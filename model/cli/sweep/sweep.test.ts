@@ -45,7 +45,7 @@ describe("merge refuses", () => {
     return err;
   };
 
-  test("a part that is missing, occurs twice, or belongs to another sweep", async () => {
+  test("a part that is missing, occurs twice, or belongs to another sweep", { tags: ["long", "gate"] }, async () => {
     const [one, two] = await partsOf(walks, 2, "first");
     const [other] = await partsOf([...walks, "--seed", "9"], 2, "second");
     expect(await refused(two!)).toContain("1 part of 2 missing: 1/2");

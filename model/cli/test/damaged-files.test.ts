@@ -120,7 +120,7 @@ test("a part without a checksum is refused if a run is missing, repeated or from
   }
 });
 
-test("a result from the queue", async () => {
+test("a result from the queue", { tags: ["long", "gate"] }, async () => {
   const part = JSON.parse((await run(...walks)).out);
   const open = async (content: unknown): Promise<Recording> => {
     try {

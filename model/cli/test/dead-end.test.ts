@@ -42,13 +42,17 @@ test.each([
   [{}, { symmetry: true }],
   [{}, { strategy: "diagrams" }],
   [{}, { strategy: "depth" }],
-] as const)("A split vote without timers is a dead end with %j and %j", (faults, options) => {
-  const decision = decide(slip, { ...pair, ...faults }, options);
-  const end = expect.objectContaining({ timers: {}, inbox: [], leadership: { leader: null, epoch: 1 } });
-  expect(decision.deadEnd!.steps.at(-1)!.after.processes).toEqual([end, end]);
-  expect(judge(decision).outcome).toBe("passed");
-  expect(describeLeftOut(decision).join()).toMatch(/Dead end: .* process \d times out: election\./);
-});
+] as const)(
+  "A split vote without timers is a dead end with %j and %j",
+  { tags: ["long", "gate"] },
+  (faults, options) => {
+    const decision = decide(slip, { ...pair, ...faults }, options);
+    const end = expect.objectContaining({ timers: {}, inbox: [], leadership: { leader: null, epoch: 1 } });
+    expect(decision.deadEnd!.steps.at(-1)!.after.processes).toEqual([end, end]);
+    expect(judge(decision).outcome).toBe("passed");
+    expect(describeLeftOut(decision).join()).toMatch(/Dead end: .* process \d times out: election\./);
+  },
+);
 
 test("A rare dead end is found among runs that end with a leader", () => {
   // Only eleven timeouts of a in a row elect nobody.
@@ -76,7 +80,7 @@ test.each<[string, Model, Scenario]>([
     { ...idle, protocol: { ...idle.protocol, leadership: () => ({ leader: null }) } },
     calmScenario,
   ],
-])("An end is no dead end if %s", (_, model, scenario) => {
+])("An end is no dead end if %s", { tags: ["long", "gate"] }, (_, model, scenario) => {
   const { terminal, deadEnd } = decide(model, scenario);
   expect(terminal).toBeGreaterThan(0);
   expect(deadEnd).toBeUndefined();

@@ -21,7 +21,9 @@ const run = (line: string) => recorded(line.split(" "), { directory, width: 400 
 const requests = `requests: () => ["go"],`;
 const alone = "atMostOneLeads(everythingBut())";
 
-test("a witness that a request reaches is seen, although its claim stays undecided", async () => {
+test("a witness that a request reaches is seen, although its claim stays undecided", {
+  tags: ["long", "gate"],
+}, async () => {
   const protocol = `init: () => ({ leads: false, term: 0 }),
     step: (_, state, { type }) => type === "start" ? [state] : [{ leads: true, term: state.term + 1 }, setTimer("beat")],`;
   const { status, byClaim } = await check(
@@ -56,7 +58,9 @@ test("requests are also made in a long pause", { tags: "long" }, async () => {
   expect(status).toBe(1);
 });
 
-test("recovery fails if a request makes a leader whose epoch is then forgotten", async () => {
+test("recovery fails if a request makes a leader whose epoch is then forgotten", {
+  tags: ["long", "gate"],
+}, async () => {
   const protocol = `leadership: ({ self }, { leads, isForced, term }) => ({ leader: leads || isForced ? self : null, epoch: isForced ? term + 1 : term }),
     step: (_, { isForced, ...state }, { type }) => type === "request" ? [{ ...state, isForced: true }, setTimer("beat")] : [state],`;
   const epochs = "epochs: { state: later, message: later, saturation: 2 },";
@@ -65,7 +69,7 @@ test("recovery fails if a request makes a leader whose epoch is then forgotten",
   expect(status).toBe(1);
 });
 
-test("a cell says that a bound has cut off runs with requests", async () => {
+test("a cell says that a bound has cut off runs with requests", { tags: ["long", "gate"] }, async () => {
   const protocol = `step: ({ self }, state, { type }) => self === 1 || type === "start" ? [state] : [{ ...state, term: state.term + 1 }, setTimer("beat")],`;
   const file = save("deep", write(alone, protocol, `${requests} bounds: { term: ({ term }) => term },`));
   const options = `${file} --nodes 2 --crisis calm --bound term=5 --max-states 500`;
@@ -74,7 +78,9 @@ test("a cell says that a bound has cut off runs with requests", async () => {
   expect((await run(`matrix ${options} --safe --notes`)).out).toMatch(/calm +one ≤/);
 });
 
-test("the pause grows if it replaces no leader, and the report says if that was not enough", async () => {
+test("the pause grows if it replaces no leader, and the report says if that was not enough", {
+  tags: ["long", "gate"],
+}, async () => {
   const ask = async (limit: number): Promise<string> =>
     (await run(`matrix ${save(`counted-${limit}`, write(alone, writeBackup(limit)))} ${paused} --safe --notes`)).out;
   const near = await ask(30);
@@ -83,13 +89,13 @@ test("the pause grows if it replaces no leader, and the report says if that was 
   expect(await ask(500)).toContain("No leader was seen to be replaced in a pause of up to 75 ticks.");
 });
 
-test("the pause in which two lead also counts for claims about infinite runs", async () => {
+test("the pause in which two lead also counts for claims about infinite runs", { tags: ["long", "gate"] }, async () => {
   const options = `${save("missed", write("oneLeadsForGood(everythingBut())", writeBackup(7)))} ${paused}`;
   expect((await run(`docs ${options}`)).out).toContain("Violated");
   expect((await run(`matrix ${options} --safe --notes`)).status).toBe(1);
 });
 
-test("a claim that needs luck after a request holds only with probability 1", async () => {
+test("a claim that needs luck after a request holds only with probability 1", { tags: ["long", "gate"] }, async () => {
   const race = `init: ({ self }) => self === 1 ? "leads" : "follows",
     timers: () => ({ beat: [1, 2] }),
     leadership: ({ self }, role) => ({ leader: role === "leads" ? self : null }),
@@ -112,7 +118,7 @@ test("a claim that needs epochs is tested if they appear after a request", async
   expect([verdicts[0]!.verdict, verdicts[0]!.notTested]).toEqual(["holds", undefined]);
 });
 
-test("a voluntary handover does not keep the pause short", async () => {
+test("a voluntary handover does not keep the pause short", { tags: ["long", "gate"] }, async () => {
   const protocol = `init: ({ self }) => ({ leads: self === 1, term: 0, missed: 0 }),
     step({ self }, state, { type }) {
       if (type === "start") return [state, setTimer("beat")];
@@ -148,7 +154,7 @@ test.each([6, 30])(
   },
 );
 
-test("matrix and docs say which link was missing", async () => {
+test("matrix and docs say which link was missing", { tags: ["long", "gate"] }, async () => {
   const file = save("link", write(alone, writeBackup(1)));
   const note = "Only the link between processes 2 and 3 was missing.";
   expect((await run(`matrix ${file} --crisis missing-link --safe --notes`)).out).toContain(note);
@@ -158,7 +164,7 @@ test("matrix and docs say which link was missing", async () => {
   expect(readFileSync(join(directory, "link", page), "utf8")).toContain(note);
 });
 
-test("matrix says that its status leaves out an undecided recovery", async () => {
+test("matrix says that its status leaves out an undecided recovery", { tags: ["long", "gate"] }, async () => {
   const { out } = await recorded("matrix raft --crisis lost-message --requests 0 --max-states 3 --notes".split(" "), {
     algorithms: registry,
     width: 400,

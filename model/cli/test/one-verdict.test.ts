@@ -84,7 +84,7 @@ test.for(Object.keys(smallModels).filter((name) => !isEndless(name)))("%s", { ta
 test.for(Object.keys(smallModels).filter(isEndless))("%s", { tags: "long" }, askEveryWay);
 
 describe("what was left out is named:", () => {
-  test("the requests that were tried, beside the verdict", async () => {
+  test("the requests that were tried, beside the verdict", { tags: ["long", "gate"] }, async () => {
     const file = save("a harmless request");
     expect((await run(`check ./${file}.mjs`)).out).toMatch(/✓ at most one leads: +holds, also with up to 3 requests/);
     expect((await run(`check ./${file}.mjs --requests 0`)).out).toMatch(/✓ at most one leads: +holds without requests/);
@@ -157,7 +157,9 @@ test("the run to an exception is printed, written and replayed", { tags: "long" 
   }
 });
 
-test("a row of the matrix does not contradict itself: a counterexample counts for each claim that it violates", async () => {
+test("a row of the matrix does not contradict itself: a counterexample counts for each claim that it violates", {
+  tags: ["long", "gate"],
+}, async () => {
   const counting = `import { atMostOneLeads, crises, send, setTimer } from "interregnum";
 export default {
   protocol: {

@@ -81,12 +81,16 @@ test("--recovers fails where the matrix says refused, and its trace can be repla
   expect((await recorded(["replay", file], { directory, algorithms: registry })).status).toBe(0);
 });
 
-test.each(["check", "matrix", "docs", "matrix --breaking-points"])("%s reports an unknown key once", async (line) => {
-  const [command, ...flags] = line.split(" ");
-  const options = [...(flags.length > 0 ? flags : ["--crisis", "calm"]), "--nodes", "2"].join(" ");
-  const { text } = await run(command!, write("atMostOneLeads()", "", "invariants: [],"), options);
-  expect(text.split('Not used: The key "invariants" of the model is unknown.')).toHaveLength(2);
-});
+test.each(["check", "matrix", "docs", "matrix --breaking-points"])(
+  "%s reports an unknown key once",
+  { tags: ["long", "gate"] },
+  async (line) => {
+    const [command, ...flags] = line.split(" ");
+    const options = [...(flags.length > 0 ? flags : ["--crisis", "calm"]), "--nodes", "2"].join(" ");
+    const { text } = await run(command!, write("atMostOneLeads()", "", "invariants: [],"), options);
+    expect(text.split('Not used: The key "invariants" of the model is unknown.')).toHaveLength(2);
+  },
+);
 
 test("An export that misses a part of the model by one letter is refused", async () => {
   const source = `${write("atMostOneLeads()").replace("export default", "const model =")}
@@ -97,7 +101,9 @@ export const request = () => ["elect"];`;
   expect(text).toContain("Did you mean requests?");
 });
 
-test("Breaking points name what they leave out, and search a claim that has the name of a built-in one", async () => {
+test("Breaking points name what they leave out, and search a claim that has the name of a built-in one", {
+  tags: ["long", "gate"],
+}, async () => {
   const source = write(`always("at most one leads", () => false), oneLeadsForGood()`, "", `requests: () => ["elect"],`);
   const { text } = await run("matrix", source, "--breaking-points --nodes 2");
   expect(text).toContain("were not checked: “one leads for good”.");
@@ -105,7 +111,9 @@ test("Breaking points name what they leave out, and search a claim that has the 
   expect(text).toMatch(/“at most one leads”.* violated/);
 });
 
-test("A claim about events that was changed after a checkpoint is checked on the stored states", async () => {
+test("A claim about events that was changed after a checkpoint is checked on the stored states", {
+  tags: ["long", "gate"],
+}, async () => {
   const count = `step: (_, state) => state.term < 40 ? [{ ...state, term: state.term + 1 }, setTimer("beat")] : [state],`;
   const model = (isWrong: boolean): string =>
     write(

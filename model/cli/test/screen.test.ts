@@ -40,7 +40,7 @@ const calls = [
   "validate logs --crashed --steps",
 ];
 
-test.each(calls)("%s", async (call) => {
+test.each(calls)("%s", { tags: ["long", "gate"] }, async (call) => {
   const locate = (word: string): string =>
     word.endsWith(".ts") ? fixture(word) : /\.json$|^logs$/.test(word) ? join(stored, word) : word;
   const args = call.split(" ").map(locate);

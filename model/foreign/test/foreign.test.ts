@@ -33,12 +33,16 @@ describe("A program that keeps the rules", () => {
   test.each([
     ["needs-start", false],
     ["none", true],
-  ])("has the states that the naive checker finds for its reducer: %s, setsState %s", (fault, setsState) => {
-    const { states, transitions } = exploreNaively(reducer, tiny);
-    expect(states).toBeGreaterThan(300);
-    expect(decide(modelWith(fault, { setsState }), tiny)).toMatchObject({ states, transitions, foreign: true });
-    expect(decide(reducer, tiny).foreign).toBeUndefined();
-  });
+  ])(
+    "has the states that the naive checker finds for its reducer: %s, setsState %s",
+    { tags: ["long", "gate"] },
+    (fault, setsState) => {
+      const { states, transitions } = exploreNaively(reducer, tiny);
+      expect(states).toBeGreaterThan(300);
+      expect(decide(modelWith(fault, { setsState }), tiny)).toMatchObject({ states, transitions, foreign: true });
+      expect(decide(reducer, tiny).foreign).toBeUndefined();
+    },
+  );
 
   test("passes the tests of reducers, and fails them with a planted bug", { tags: "long" }, () => {
     const options = { faults, bounds: { term: 1 } };

@@ -87,34 +87,38 @@ test("the known run of record-lease needs a version to come back, which no real 
   expect(refused?.why).toMatch(/^no message .*"version":0/);
 });
 
-test.for(rows)("no cell and no breaking point of $id is better than a counterexample", (row) => {
-  const entries = catalogue.filter((entry) => entry.row === row.id);
-  const { calm, faults } = planSearch(entries, { maxStates: 0 });
-  const runs = [...known, ...stored].filter((run) => belongsTo(row, run) && run.schedule.processes.length === 3);
-  const findRuns = (scenario: Scenario, isWanted: (claim: string) => boolean): readonly unknown[] =>
-    runs
-      .filter((run) => isWanted(run.claim))
-      .filter((run) => budgetNames.every((name) => !run.scenario[name] || budgetIn(scenario, name) > 0))
-      .filter((run) => isViolation(row, run, scenario))
-      .map(({ claim, scenario }) => [claim, scenario]);
-  for (const fault of faults) {
-    const { thresholds, safeWrites } = points[row.id]!.faults.find((one) => one.fault === fault.name)!;
-    const [one, fenced] = [thresholds[0], safeWrites ?? thresholds[1]];
-    for (const [claim, threshold] of [[alone, one] as const, [apart, fenced] as const]) {
-      const amount = threshold?.searchedUpTo ?? null;
-      if (amount === null) continue;
-      expect(
-        findRuns(addFaults(calm, [[fault, amount]]), (name) => name === claim),
-        fault.name,
-      ).toEqual([]);
+test.for(rows)(
+  "no cell and no breaking point of $id is better than a counterexample",
+  { tags: ["long", "gate"] },
+  (row) => {
+    const entries = catalogue.filter((entry) => entry.row === row.id);
+    const { calm, faults } = planSearch(entries, { maxStates: 0 });
+    const runs = [...known, ...stored].filter((run) => belongsTo(row, run) && run.schedule.processes.length === 3);
+    const findRuns = (scenario: Scenario, isWanted: (claim: string) => boolean): readonly unknown[] =>
+      runs
+        .filter((run) => isWanted(run.claim))
+        .filter((run) => budgetNames.every((name) => !run.scenario[name] || budgetIn(scenario, name) > 0))
+        .filter((run) => isViolation(row, run, scenario))
+        .map(({ claim, scenario }) => [claim, scenario]);
+    for (const fault of faults) {
+      const { thresholds, safeWrites } = points[row.id]!.faults.find((one) => one.fault === fault.name)!;
+      const [one, fenced] = [thresholds[0], safeWrites ?? thresholds[1]];
+      for (const [claim, threshold] of [[alone, one] as const, [apart, fenced] as const]) {
+        const amount = threshold?.searchedUpTo ?? null;
+        if (amount === null) continue;
+        expect(
+          findRuns(addFaults(calm, [[fault, amount]]), (name) => name === claim),
+          fault.name,
+        ).toEqual([]);
+      }
+      const { safety, recovery, marks } = map[row.id]![plainName(fault.name)]!;
+      const isMissed = (claim: string): boolean =>
+        isSteppingDown(claim)
+          ? !["refused", "stuck"].includes(recovery)
+          : safety !== "two" && !(claim === alone && safety.startsWith("fenced"));
+      expect(findRuns(entries.find(({ crisis }) => crisis === fault.name)!.scenario, isMissed), fault.name).toEqual([]);
+      // If more of a fault gives two, a better cell is luck.
+      if (fenced?.broken && safety !== "two") expect(marks[0], fault.name).toMatch(/^\(|undecided|or two/);
     }
-    const { safety, recovery, marks } = map[row.id]![plainName(fault.name)]!;
-    const isMissed = (claim: string): boolean =>
-      isSteppingDown(claim)
-        ? !["refused", "stuck"].includes(recovery)
-        : safety !== "two" && !(claim === alone && safety.startsWith("fenced"));
-    expect(findRuns(entries.find(({ crisis }) => crisis === fault.name)!.scenario, isMissed), fault.name).toEqual([]);
-    // If more of a fault gives two, a better cell is luck.
-    if (fenced?.broken && safety !== "two") expect(marks[0], fault.name).toMatch(/^\(|undecided|or two/);
-  }
-});
+  },
+);

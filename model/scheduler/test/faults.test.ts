@@ -46,25 +46,29 @@ test.each([
   ["refusal", true, "ECONNREFUSED at 1, 1 at 12"],
   ["error after effect", true, "ECONNRESET at 2, 2 at 12"],
   ["outage", true, "ECONNREFUSED at 1, ECONNREFUSED at 11"],
-])("The first of two calls has this fault: %s (ordered: %s)", async (kind, ordered, expected) => {
-  const said = await observe<ReturnType<typeof createCounter>>(
-    (say, counter, { id }) => {
-      const add = (): unknown => id === 1 && counter.add().then(say, ({ code }) => say(code));
-      add();
-      setTimeout(add, 10);
-    },
-    { at: "call of add", kind, ms: 30 },
-    { shared: createCounter, ordered },
-  );
-  expect(said).toBe(expected);
-});
+])(
+  "The first of two calls has this fault: %s (ordered: %s)",
+  { tags: ["long", "gate"] },
+  async (kind, ordered, expected) => {
+    const said = await observe<ReturnType<typeof createCounter>>(
+      (say, counter, { id }) => {
+        const add = (): unknown => id === 1 && counter.add().then(say, ({ code }) => say(code));
+        add();
+        setTimeout(add, 10);
+      },
+      { at: "call of add", kind, ms: 30 },
+      { shared: createCounter, ordered },
+    );
+    expect(said).toBe(expected);
+  },
+);
 
 test.each([
   ["late message", "a at 31, b at 31, c at 51"],
   ["lost message", "b at 11, c at 51"],
   ["duplicate", "a at 1, a at 1, b at 11, c at 51"],
   ["outage", "c at 51"],
-] as const)("The first of three messages has this fault: %s", async (kind, expected) => {
+] as const)("The first of three messages has this fault: %s", { tags: ["long", "gate"] }, async (kind, expected) => {
   const said = await observe(
     async (say, _, self) => {
       if (self.id === 2) return self.listen(say);
@@ -86,6 +90,7 @@ test.each([
   ["timer", "restart", "boot 1 at 0, boot 2 at 0, 10 at 10, 20 at 20, 50 at 50"],
 ] as const)(
   "The time of day and the steady clock at three timers, if before the first %s: %s",
+  { tags: ["long", "gate"] },
   async (at, kind, expected) => {
     const said = await observe(
       (say, _, { id, kept }) => {
@@ -102,7 +107,7 @@ test.each([
   },
 );
 
-test("The timers of a slow clock end later for everybody else", async () => {
+test("The timers of a slow clock end later for everybody else", { tags: ["long", "gate"] }, async () => {
   const said = await observe(
     (say, _, self) => (self.id === 2 ? self.listen(say) : setTimeout(() => self.send(2, performance.now()), 50)),
     { at: "start", kind: "slow clock" },
@@ -111,7 +116,9 @@ test("The timers of a slow clock end later for everybody else", async () => {
   expect(said).toBe("50 at 101");
 });
 
-test("A listener on the shared object is called by a message, with a copy, until it is removed", async () => {
+test("A listener on the shared object is called by a message, with a copy, until it is removed", {
+  tags: ["long", "gate"],
+}, async () => {
   const said = await observe<{ bus: EventEmitter }>(
     async (say, { bus }, { id }) => {
       const listener = ({ n }: { n: number }): void => say(n);
@@ -148,16 +155,22 @@ function createClient() {
 test.each([
   ["late reply", "null 1 at 32"],
   ["refusal", "Error: the connection was refused undefined at 1"],
-])("A callback in the style of Node gets the reply or the error: %s", async (kind, expected) => {
-  const said = await observe<ReturnType<typeof createClient>>(
-    (say, client, { id }) => id === 1 && client.push("a", (error, length) => say(`${error} ${length}`)),
-    { at: "call of push", kind, ms: 30 },
-    { shared: createClient },
-  );
-  expect(said).toBe(expected);
-});
+])(
+  "A callback in the style of Node gets the reply or the error: %s",
+  { tags: ["long", "gate"] },
+  async (kind, expected) => {
+    const said = await observe<ReturnType<typeof createClient>>(
+      (say, client, { id }) => id === 1 && client.push("a", (error, length) => say(`${error} ${length}`)),
+      { at: "call of push", kind, ms: 30 },
+      { shared: createClient },
+    );
+    expect(said).toBe(expected);
+  },
+);
 
-test("A transaction is one request, a method can be immediate, and one without a promise leaves no error", async () => {
+test("A transaction is one request, a method can be immediate, and one without a promise leaves no error", {
+  tags: ["long", "gate"],
+}, async () => {
   const said = await observe<ReturnType<typeof createClient>>(
     async (say, client, { id }) => {
       if (id === 2) return;
@@ -229,7 +242,7 @@ test("A stop may throw because of a fault, but not without one", { tags: "long" 
   expect(await findClaim(() => Promise.reject(new Error("broken")))).toBe("no error is left uncaught");
 });
 
-test("Every way to wait or to read the time is simulated", async () => {
+test("Every way to wait or to read the time is simulated", { tags: ["long", "gate"] }, async () => {
   const { promisify } = await import("node:util");
   const timers = await import("node:timers/promises");
   const said = await observe(async (say, _, { id }) => {
@@ -306,7 +319,7 @@ test.each([
   expect(report.leaderReturns).toBe(claim !== "a leader returns");
 });
 
-test("Walks vary the seed, and a claim of the user can fail", async () => {
+test("Walks vary the seed, and a claim of the user can fail", { tags: ["long", "gate"] }, async () => {
   const { counterexample, checked } = await exploreElection({
     leaseMs: 100,
     faults: [],
@@ -332,7 +345,9 @@ test("A stop that never returns is a violation", { tags: "long" }, async () => {
   expect(counterexample?.claim).toBe("stop returns");
 });
 
-test("In a replacement two programs have one id, one disk and the same messages, until the old one is stopped", async () => {
+test("In a replacement two programs have one id, one disk and the same messages, until the old one is stopped", {
+  tags: ["long", "gate"],
+}, async () => {
   const said: string[] = [];
   await checkElection({
     leaseMs: 100,

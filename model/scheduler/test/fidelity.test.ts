@@ -45,6 +45,7 @@ test.each([
 
 test.each(["setTimeout", "setInterval", "setImmediate"] as const)(
   "The callback of %s gets its timer as this",
+  { tags: ["long", "gate"] },
   async (name) => {
     const verdict = await judge(ignore, (_, self) => {
       const start: (ring: () => void) => unknown = globalThis[name];
@@ -57,7 +58,7 @@ test.each(["setTimeout", "setInterval", "setImmediate"] as const)(
   },
 );
 
-test("os.uptime() reads the simulated clock", async () => {
+test("os.uptime() reads the simulated clock", { tags: ["long", "gate"] }, async () => {
   const verdict = await judge(ignore, (_, self) => {
     const before = os.uptime();
     setTimeout(() => self.claim("time passes", Math.round((os.uptime() - before) * 1000) === 153), 153);
@@ -82,7 +83,7 @@ test("Redis tells buffers apart that are not UTF-8", async () => {
   expect(await redis.get(mine)).toBe(mine.toString());
 });
 
-test("Redis accepts what changes nothing about a lock", async () => {
+test("Redis accepts what changes nothing about a lock", { tags: ["long", "gate"] }, async () => {
   const verdict = await judge(await loadFakeRedis("redis"), async (redis) => {
     Reflect.get(redis, "on")("message", ignore);
     Reflect.get(redis, "unref")();
@@ -102,7 +103,9 @@ test("A client of pg emits notice and drain, and refuses LISTEN instead of its l
   await expect(client.query("listen jobs")).rejects.toMatchObject({ code: "scheduler-fake" });
 });
 
-test("A synchronous store gives no verdict until its writes are immediate, too", async () => {
+test("A synchronous store gives no verdict until its writes are immediate, too", {
+  tags: ["long", "gate"],
+}, async () => {
   function createStore() {
     const items = new Map<string, number>();
     return { getItem: (key: string) => items.get(key), setItem: (key: string, n: number) => void items.set(key, n) };
@@ -152,7 +155,7 @@ test.each<[string, boolean, () => unknown]>([
     () => process.on("uncaughtException", ignore).on("uncaughtExceptionMonitor", () => process.exit(1)),
   ],
   ["a failed start", false, () => process.on("unhandledRejection", ignore) && Promise.reject(new Error("no start"))],
-])("A rejection with %s is handled: %s", async (_, isHandled, listen) => {
+])("A rejection with %s is handled: %s", { tags: ["long", "gate"] }, async (_, isHandled, listen) => {
   const verdict = await judge(ignore, () => {
     setTimeout(() => Promise.reject(new Error("no connection")), 5);
     return listen();
@@ -162,6 +165,7 @@ test.each<[string, boolean, () => unknown]>([
 
 test.each(["text", undefined, { code: 1 }])(
   "A rejection with %j reaches uncaughtException as an error",
+  { tags: ["long", "gate"] },
   async (reason) => {
     const codes = new Set<unknown>();
     const verdict = await judge(ignore, () => {
@@ -177,7 +181,7 @@ test.each<[string, string | undefined, () => void]>([
   ["exits with 143", undefined, () => process.exit(143)],
   ["exits with 1", "no error is left uncaught", () => process.exit(1)],
   ["throws", "no error is left uncaught", () => rethrow(new Error("no stop"))],
-])("A stop that logs a rejection and then %s violates: %s", async (_, claim, end) => {
+])("A stop that logs a rejection and then %s violates: %s", { tags: ["long", "gate"] }, async (_, claim, end) => {
   let hasStopped = false;
   async function stop(): Promise<void> {
     hasStopped = true;
@@ -200,31 +204,39 @@ test.each<[string, string | undefined, () => void]>([
 test.each([
   ["SIGTERM", "no error is left uncaught"],
   ["shutdown", "passes"],
-])("A handler of %s throws, and the code that has emitted it catches errors: %s", async (name, expected) => {
-  async function emit(events: NodeJS.EventEmitter): Promise<void> {
-    events.once(name, rethrow).emit(name, new Error("no connection"));
-  }
-  expect(await judge(ignore, () => emit(process).catch(ignore))).toBe(expected);
-});
+])(
+  "A handler of %s throws, and the code that has emitted it catches errors: %s",
+  { tags: ["long", "gate"] },
+  async (name, expected) => {
+    async function emit(events: NodeJS.EventEmitter): Promise<void> {
+      events.once(name, rethrow).emit(name, new Error("no connection"));
+    }
+    expect(await judge(ignore, () => emit(process).catch(ignore))).toBe(expected);
+  },
+);
 
-test("An exit with a status that Node refuses throws", async () => {
+test("An exit with a status that Node refuses throws", { tags: ["long", "gate"] }, async () => {
   expect(await judge(ignore, () => setTimeout(() => process.exit("SIGTERM"), 5))).toBe("no error is left uncaught");
 });
 
-test.each([true, false])("A pass says whether a listener got an error: %s", async (isRejected) => {
-  const { text } = await exploreElection({
-    ...{ leaseMs: 100, processes: 1, walks: 0, faults: [] },
-    process() {
-      process.on("unhandledRejection", ignore);
-      if (isRejected) void Promise.reject(new Error("no connection"));
-      return { leads: () => true };
-    },
-  });
-  expect(text).toContain("No claim is violated");
-  expect(text.includes("A listener got an uncaught error")).toBe(isRejected);
-});
+test.each([true, false])(
+  "A pass says whether a listener got an error: %s",
+  { tags: ["long", "gate"] },
+  async (isRejected) => {
+    const { text } = await exploreElection({
+      ...{ leaseMs: 100, processes: 1, walks: 0, faults: [] },
+      process() {
+        process.on("unhandledRejection", ignore);
+        if (isRejected) void Promise.reject(new Error("no connection"));
+        return { leads: () => true };
+      },
+    });
+    expect(text).toContain("No claim is violated");
+    expect(text.includes("A listener got an uncaught error")).toBe(isRejected);
+  },
+);
 
-test("Each process has its own exitCode, which is the status of its exit", async () => {
+test("Each process has its own exitCode, which is the status of its exit", { tags: ["long", "gate"] }, async () => {
   const before = process.exitCode;
   const { counterexample } = await exploreElection({
     leaseMs: 1000,
@@ -241,12 +253,14 @@ test("Each process has its own exitCode, which is the status of its exit", async
   expect(process.exitCode).toBe(before);
 });
 
-test("The report of a run without any leader names a stuck task queue as a possible cause", async () => {
+test("The report of a run without any leader names a stuck task queue as a possible cause", {
+  tags: ["long", "gate"],
+}, async () => {
   const { text } = await exploreElection({ leaseMs: 1000, faults: [], process: () => ({ leads: () => false }) });
   expect(text).toContain("Bluebird.setScheduler");
 });
 
-test("A handler reaches an object that a method has just returned", async () => {
+test("A handler reaches an object that a method has just returned", { tags: ["long", "gate"] }, async () => {
   function open() {
     const socket = { onmessage: ignore, close: ignore };
     setTimeout(() => socket.onmessage(), 10);
@@ -280,7 +294,7 @@ test.each([{}, { table: {} }])(
   },
 );
 
-test("A pass says that a process had a long timer", async () => {
+test("A pass says that a process had a long timer", { tags: ["long", "gate"] }, async () => {
   const { text } = await exploreElection({
     ...{ leaseMs: 100, processes: 1, walks: 0, faults: [] },
     process() {
@@ -295,17 +309,21 @@ test.each([
   [1, true, false],
   [0, false, false],
   [0, true, true],
-])("All exit with the status %i. One has led: %s. The check passes: %s", async (status, leads, passes) => {
-  const { text, counterexample } = await exploreElection({
-    ...{ leaseMs: 100, processes: 1, walks: 0, faults: [] },
-    process() {
-      setTimeout(() => process.exit(status), 500);
-      return { leads: () => leads };
-    },
-  });
-  expect(counterexample?.claim).toBe(passes ? undefined : "a leader returns");
-  expect(text).toContain("called process.exit");
-});
+])(
+  "All exit with the status %i. One has led: %s. The check passes: %s",
+  { tags: ["long", "gate"] },
+  async (status, leads, passes) => {
+    const { text, counterexample } = await exploreElection({
+      ...{ leaseMs: 100, processes: 1, walks: 0, faults: [] },
+      process() {
+        setTimeout(() => process.exit(status), 500);
+        return { leads: () => leads };
+      },
+    });
+    expect(counterexample?.claim).toBe(passes ? undefined : "a leader returns");
+    expect(text).toContain("called process.exit");
+  },
+);
 
 test.each([
   ["math.min('3000', '400') .. ' ' .. math.max('3000', 100)", "400 3000"],
@@ -348,7 +366,7 @@ test("The package redis takes no number for a text", async () => {
   await expect(redis.setEx("a", 1, 1)).rejects.toThrow(TypeError);
 });
 
-test("A process emits to its own listeners, and sends no real signal", async () => {
+test("A process emits to its own listeners, and sends no real signal", { tags: ["long", "gate"] }, async () => {
   const verdict = await judge(ignore, (_, self) => {
     const events: NodeJS.EventEmitter = process;
     events.once("shutdown", ignore);
@@ -380,7 +398,7 @@ test.each([
 test.each([
   [9, undefined],
   [30, "a leader returns"],
-])("A late gap of %i leases violates: %s", async (leases, claim) => {
+])("A late gap of %i leases violates: %s", { tags: ["long", "gate"] }, async (leases, claim) => {
   const { counterexample } = await exploreElection({
     ...{ leaseMs: 100, processes: 1, walks: 0, faults: [] },
     process() {
@@ -405,7 +423,7 @@ test("Redis aborts a malformed transaction, counts in 64 bits, and lets a lazy c
   expect([await redis.get("a"), redis.status]).toEqual(["9007199254740993", "ready"]);
 });
 
-test("Timers and dates look like those of Node", async () => {
+test("Timers and dates look like those of Node", { tags: ["long", "gate"] }, async () => {
   const verdict = await judge(ignore, (_, self) => {
     const [once, often] = [Object(setTimeout(ignore, 50)), Object(setInterval(ignore, 50))];
     setTimeout(() => self.claim("one has ended", once._destroyed && !often._destroyed), 60);

@@ -28,7 +28,9 @@ test("A run that ends after a crash is an infinite run without a leader", () => 
   ]);
 });
 
-test("With missing links, elections of Paxos repeat with later epochs, also from later states", () => {
+test("With missing links, elections of Paxos repeat with later epochs, also from later states", {
+  tags: ["long", "gate"],
+}, () => {
   const first = begin({ algorithm: "paxos", faults: ["missing-link"], nodes: 3 });
   const [{ run } = {}] = findingsFrom(first);
   const { codes, repeatsFrom } = run!;

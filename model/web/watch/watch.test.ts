@@ -100,7 +100,9 @@ describe.each(Object.keys(registry).filter((name) => registry[name]!.family === 
   });
 });
 
-test("A request is committed with a majority; that of a leader which is cut off is replaced", () => {
+test("A request is committed with a majority; that of a leader which is cut off is replaced", {
+  tags: ["long", "gate"],
+}, () => {
   let film = runOn(runOn(startFilm("raft-log", 3), 50, isLed), 8);
   const [old] = listLeaders(film) as [number];
   const perform = (what: Intervention, beats: number): void => {
@@ -123,7 +125,9 @@ test("A request is committed with a majority; that of a leader which is cut off 
   expect(readLogs()).toEqual(Array(3).fill({ compacted: 0, terms: [1, 1, 2], committed: 3 }));
 });
 
-test("The cluster of the front page elects one leader after another, and has at most one process down", () => {
+test("The cluster of the front page elects one leader after another, and has at most one process down", {
+  tags: ["long", "gate"],
+}, () => {
   let film = startFilm("raft-production", 5);
   for (let beat = 0; beat < 200; beat++) film = goForwardWithCrashes(film);
   const all = film.frames.map(({ moment }) => moment.processes);
@@ -255,7 +259,7 @@ describe("The question to the checker", () => {
     expect(ask(cut, "steps").found.map(({ claim }) => claim)).toEqual(["at most one leads"]);
   });
 
-  test("One of three may stop, but not two", () => {
+  test("One of three may stop, but not two", { tags: ["long", "gate"] }, () => {
     const verdictOf = (film: Film) =>
       ask(film, "runs").endless!.find(({ claim }) => claim === "one can lead again")!.verdict;
     const one = stopLeader(elected);

@@ -90,7 +90,7 @@ describe("a mistake in Raft's reducer is found", () => {
     expect(difference).toMatchObject({ action: { type: "deliver", message: { voteGranted: true } } });
   });
 
-  test("a second vote in a term", async () => {
+  test("a second vote in a term", { tags: ["long", "gate"] }, async () => {
     const wrong = await changed(raftLink, source, [
       "voter.votedFor === null || voter.votedFor === from",
       "voter.votedFor !== 0 || from === 0",
@@ -179,7 +179,9 @@ describe("a mistake that small clusters hide is found from generated states", ()
     model: { ...raftLink.model, protocol: { ...protocol, ...parts } },
   });
 
-  test("synod: a proposer takes the last reported value instead of that of the highest ballot", async () => {
+  test("synod: a proposer takes the last reported value instead of that of the highest ballot", {
+    tags: ["long", "gate"],
+  }, async () => {
     const source = ["impl/algorithms/synod/synod.ts", "synod"] as const;
     const wrong = await changed(synodLink, source, ["(b !== null && a.ballot < b.ballot)", "b !== null"]);
     expect(find(wrong)).toMatchObject({ happening: { letter: { message: { type: "promise" } } } });

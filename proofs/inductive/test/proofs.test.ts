@@ -37,7 +37,7 @@ describe.each(Object.entries(proofs))("%s", (name, { link: { specification }, su
     expect(failed).toEqual([]);
   });
 
-  test("the axioms are true of real clusters, and an election succeeds in them", () => {
+  test("the axioms are true of real clusters, and an election succeeds in them", { tags: ["long", "gate"] }, () => {
     for (const processes of [1, 2, 3, 4, 5]) {
       const universe = clusterOf(specification, processes, success);
       const facts = universe.factsAtTheBeginning();

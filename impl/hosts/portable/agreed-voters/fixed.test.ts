@@ -18,18 +18,24 @@ async function validateLogs(fleet: Fleet): Promise<readonly string[]> {
   return judgements.filter(({ isKept }) => isKept).map(({ claim }) => claim);
 }
 
-test.each(three)("An upgrade and a downgrade under leader %i disturb nothing, and leave valid logs", async (leader) => {
-  const fleet = new Fleet();
-  await fleet.found(three, leader, { ...fixed, firstEpoch: 0 });
-  for (const options of [{}, fixed, {}]) {
-    await fleet.roll(three, three, { ...options, firstEpoch: 0 });
-    await fleet.expectSettled(three);
-  }
-  expect([fleet.errors, fleet.warnings]).toEqual([[], []]);
-  expect(await validateLogs(fleet)).toEqual(expect.arrayContaining(["one vote per term", "epochs never go back"]));
-});
+test.each(three)(
+  "An upgrade and a downgrade under leader %i disturb nothing, and leave valid logs",
+  { tags: ["long", "gate"] },
+  async (leader) => {
+    const fleet = new Fleet();
+    await fleet.found(three, leader, { ...fixed, firstEpoch: 0 });
+    for (const options of [{}, fixed, {}]) {
+      await fleet.roll(three, three, { ...options, firstEpoch: 0 });
+      await fleet.expectSettled(three);
+    }
+    expect([fleet.errors, fleet.warnings]).toEqual([[], []]);
+    expect(await validateLogs(fleet)).toEqual(expect.arrayContaining(["one vote per term", "epochs never go back"]));
+  },
+);
 
-test("The voters do not change while a process with a fixed list runs, and the logs of the change are valid", async () => {
+test("The voters do not change while a process with a fixed list runs, and the logs of the change are valid", {
+  tags: ["long", "gate"],
+}, async () => {
   const fleet = new Fleet();
   await fleet.found(three, 1, fixed);
   await fleet.roll([2, 3], five);

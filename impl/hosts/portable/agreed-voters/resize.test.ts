@@ -32,7 +32,9 @@ const rollbacks = changes.flatMap(([from, to]) =>
   upTo(from).flatMap((leader) => upTo(Math.max(from, to)).map((steps) => ({ from, to, leader, steps }))),
 );
 
-test("A cluster grows from 1 to 3 to 5, shrinks to 1, and grows again with its old files", async () => {
+test("A cluster grows from 1 to 3 to 5, shrinks to 1, and grows again with its old files", {
+  tags: ["long", "gate"],
+}, async () => {
   const fleet = new Fleet();
   const sizes = new Map<number, number>();
   for (const size of [1, 3, 5, 3, 1, 3]) {
@@ -61,19 +63,24 @@ test.each([
   [three, [1, 2], 2],
   [three, [1], 3],
   [three, [1], 1],
-])("From %j to %j under leader %i, the removed processes can be stopped last", async (from, to, leader) => {
-  const fleet = new Fleet();
-  fleet.windDownMs = 0;
-  await fleet.found(from, leader);
-  await fleet.roll(to, to);
-  await advance(5_000);
-  for (const id of from.slice(to.length)) await fleet.stop(id);
-  await fleet.expectSettled(to);
-  expect([fleet.warnings, fleet.depositions]).toEqual([[], 0]);
-});
+])(
+  "From %j to %j under leader %i, the removed processes can be stopped last",
+  { tags: ["long", "gate"] },
+  async (from, to, leader) => {
+    const fleet = new Fleet();
+    fleet.windDownMs = 0;
+    await fleet.found(from, leader);
+    await fleet.roll(to, to);
+    await advance(5_000);
+    for (const id of from.slice(to.length)) await fleet.stop(id);
+    await fleet.expectSettled(to);
+    expect([fleet.warnings, fleet.depositions]).toEqual([[], 0]);
+  },
+);
 
 test.each([700, 1_300, 1_600, 2_200])(
   "A leader that lacks its majority for %i ms of a removal ends its work first",
+  { tags: ["long", "gate"] },
   async (downMs) => {
     const fleet = new Fleet(downMs);
     await fleet.found(five, 1);
@@ -84,7 +91,9 @@ test.each([700, 1_300, 1_600, 2_200])(
   },
 );
 
-test("A leader does not count on its predecessor, which has left, when it removes a voter", async () => {
+test("A leader does not count on its predecessor, which has left, when it removes a voter", {
+  tags: ["long", "gate"],
+}, async () => {
   const fleet = new Fleet();
   await fleet.found(three, 1);
   await fleet.roll([4, 2, 1], [1, 2, 4], {}, 3_000);
@@ -92,7 +101,9 @@ test("A leader does not count on its predecessor, which has left, when it remove
   expect(fleet.depositions).toBe(0);
 });
 
-test("With allowTwoLeadersOnDisconnect, the closed ports of removed processes do not depose a leader", async () => {
+test("With allowTwoLeadersOnDisconnect, the closed ports of removed processes do not depose a leader", {
+  tags: ["long", "gate"],
+}, async () => {
   const fleet = new Fleet();
   const hasty = { allowTwoLeadersOnDisconnect: true };
   await fleet.found(five, 1, hasty);
@@ -118,7 +129,7 @@ test.each(upTo(30))(
   },
 );
 
-test("A newcomer finds a leader that neither lists it nor is in its list", async () => {
+test("A newcomer finds a leader that neither lists it nor is in its list", { tags: ["long", "gate"] }, async () => {
   const fleet = new Fleet();
   await fleet.found(three, 3);
   await fleet.roll([4, 2, 1], [1, 2, 4]);
@@ -132,15 +143,21 @@ test.each([
   ["witnesses", { witnesses: [2, 3] }, { witnesses: [1] }, three],
   ["learners", {}, { learners: [1, 2] }, [3]],
   ["learners, which include the only voter", { learners: [2, 3] }, { learners: [1] }, [2, 3]],
-])("A rollout that waits for readiness changes the %s", async (_, before, after, voters) => {
-  const fleet = new Fleet();
-  await fleet.found(three, 1, { parameters: before });
-  await fleet.roll([3, 2, 1], three, { parameters: after });
-  await fleet.expectSettled(voters);
-  expect([fleet.errors, fleet.warnings]).toEqual([[], []]);
-});
+])(
+  "A rollout that waits for readiness changes the %s",
+  { tags: ["long", "gate"] },
+  async (_, before, after, voters) => {
+    const fleet = new Fleet();
+    await fleet.found(three, 1, { parameters: before });
+    await fleet.roll([3, 2, 1], three, { parameters: after });
+    await fleet.expectSettled(voters);
+    expect([fleet.errors, fleet.warnings]).toEqual([[], []]);
+  },
+);
 
-test("A single voter that may not lead admits the newcomers, without a reign of its own", async () => {
+test("A single voter that may not lead admits the newcomers, without a reign of its own", {
+  tags: ["long", "gate"],
+}, async () => {
   const fleet = new Fleet();
   await fleet.found([1], 1);
   await fleet.roll([2, 3], three);
@@ -150,7 +167,7 @@ test("A single voter that may not lead admits the newcomers, without a reign of 
 });
 
 describe("A process without a file", () => {
-  test("follows the leader, and votes only above the epoch of its clock", async () => {
+  test("follows the leader, and votes only above the epoch of its clock", { tags: ["long", "gate"] }, async () => {
     const fleet = new Fleet();
     await fleet.found(three, 1);
     const { epoch, signal } = fleet.at(1).reign!;
@@ -186,20 +203,24 @@ describe("A process without a file", () => {
 });
 
 describe("Without a majority of the voters,", () => {
-  test.each([[[1]], [[1, 2]], [three]])("the shorter list %j elects after a wait, and warns", async (list) => {
-    const fleet = new Fleet();
-    await fleet.found(five, 5);
-    await fleet.stop(1, 2);
-    await fleet.transferTo(4);
-    await fleet.stop(...five);
-    await fleet.start(list.slice(0, 2), list);
-    await advance(2_000);
-    expect(fleet.leaders).toEqual([]);
-    await fleet.expectSettled(list);
-    expect(fleet.warnings).toEqual([override]);
-  });
+  test.each([[[1]], [[1, 2]], [three]])(
+    "the shorter list %j elects after a wait, and warns",
+    { tags: ["long", "gate"] },
+    async (list) => {
+      const fleet = new Fleet();
+      await fleet.found(five, 5);
+      await fleet.stop(1, 2);
+      await fleet.transferTo(4);
+      await fleet.stop(...five);
+      await fleet.start(list.slice(0, 2), list);
+      await advance(2_000);
+      expect(fleet.leaders).toEqual([]);
+      await fleet.expectSettled(list);
+      expect(fleet.warnings).toEqual([override]);
+    },
+  );
 
-  test("a shorter list waits while a removed process answers", async () => {
+  test("a shorter list waits while a removed process answers", { tags: ["long", "gate"] }, async () => {
     const fleet = new Fleet();
     await fleet.found(five, 5);
     await fleet.roll([1], [1]);
@@ -220,7 +241,7 @@ describe("Without a majority of the voters,", () => {
     expect(fleet.leaders).toEqual([1]);
   });
 
-  test("processes that have not got a longer list yet never elect alone", async () => {
+  test("processes that have not got a longer list yet never elect alone", { tags: ["long", "gate"] }, async () => {
     const fleet = new Fleet();
     await fleet.found(three, 1);
     await fleet.roll([4, 5, 3], five);
@@ -274,7 +295,9 @@ test("Two clusters that have met do not take the same epoch when both elect agai
   expect(fleet.epochs.at(-1)).toBeGreaterThan(Math.max(...fleet.epochs.slice(0, -1)));
 });
 
-test("Newcomers ask the voters that they should replace, although they only meet the new list", async () => {
+test("Newcomers ask the voters that they should replace, although they only meet the new list", {
+  tags: ["long", "gate"],
+}, async () => {
   const fleet = new Fleet();
   const next = [3, 4, 5];
   await fleet.found(three, 1);
@@ -283,7 +306,9 @@ test("Newcomers ask the voters that they should replace, although they only meet
   expect([fleet.mostWorks, fleet.leaders, fleet.warnings]).toEqual([1, [1], []]);
 });
 
-test("Newcomers that should replace two voters elect nobody while they are cut off from the third", async () => {
+test("Newcomers that should replace two voters elect nobody while they are cut off from the third", {
+  tags: ["long", "gate"],
+}, async () => {
   const fleet = new Fleet();
   const next = [1, 4, 5];
   await fleet.found(three, 1);

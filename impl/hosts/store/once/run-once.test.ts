@@ -267,7 +267,7 @@ test.each([
 test.each([
   ["an operator's call", { takeOver: true }],
   ["the next slot", { at: at + dayMs }],
-])("After a longer outage, it aborts before %s runs", async (_, options) => {
+])("After a longer outage, it aborts before %s runs", { tags: ["long", "gate"] }, async (_, options) => {
   const a = call("a", { everyMs: dayMs }, untilAbort);
   await pass(2);
   a.isCut = true;
@@ -290,7 +290,7 @@ test.each([
   ["a day ahead, the next slot waits for a run that reaches the store", dayMs, at + dayMs, false],
   ["a day ahead, the same slot waits for a run that is cut off", dayMs, at, true],
   ["5 minutes ahead, the next slot waits for a run that is cut off", 300_000, at + dayMs, true],
-])("With a clock that is %s", async (_, aheadMs, slot, isCut) => {
+])("With a clock that is %s", { tags: ["long", "gate"] }, async (_, aheadMs, slot, isCut) => {
   // The runner's times in the record look that much older to the other call.
   const setBack = (time: string): string => new Date(Date.parse(time) - aheadMs).toISOString();
   const store: Store = {

@@ -29,7 +29,7 @@ describe.each([
   const daily = ["0 0", "30 1", "0 2", "30 2", "0 3", "30 23"].map((start) => `${start} * * *`);
   const others = ["0 * * * *", "*/15 * * * *", "0 */2 * * *", "0 2 * * 0", "0 9 * * 1-5", "0,30 1-3 * * *"];
 
-  test("every moment has the same slots around it, in both directions", () => {
+  test("every moment has the same slots around it, in both directions", { tags: ["long", "gate"] }, () => {
     for (const cron of [...daily, ...others]) {
       const calendar = open(cron, zone);
       const slots = listSlots(calendar, calendar.latest(change - 6 * hourMs), change + 6 * hourMs);

@@ -58,7 +58,7 @@ test.each([
   expect(service.warnings).toEqual(missed.map((slots) => `the job "fees" has missed ${slots}`));
 });
 
-test("All means the latest 1,000", async () => {
+test("All means the latest 1,000", { tags: ["long", "gate"] }, async () => {
   await restart("01T00:00:30", "01T16:42:30", { cron: "* * * * *", catchUp: "all" });
   await passUntil("01T18:00:30");
   expect(service.warnings).toEqual(['the job "fees" has missed the slots from 01T00:01 to 01T00:02']);
@@ -84,6 +84,7 @@ test.each([
 
 test.each([2, 3])(
   "An outage that swallows the answer to write %d neither loses nor repeats the slot",
+  { tags: ["long", "gate"] },
   async (write) => {
     service.memory.deliver = async (act) => {
       const answer = act();
@@ -133,7 +134,7 @@ test("A copy that is stopped lets its run finish, and records it", async () => {
   expect([copy.result, (await readLastRun(service.job))?.status]).toEqual(["returned", "done"]);
 });
 
-test("After a long run comes the slot that is the latest then", async () => {
+test("After a long run comes the slot that is the latest then", { tags: ["long", "gate"] }, async () => {
   for (const _ of [1, 2]) service.start({ cron: "*/5 * * * *" }, () => sleep(12 * 60_000));
   await passUntil("01T00:25");
   expect(service.completed).toEqual(["01T00:00", "01T00:10"]);
@@ -237,7 +238,7 @@ test("A copy whose run fails while it catches up lets another copy repeat it", a
   expect(service.completed).toEqual(["01T03:00", "02T03:00", "03T03:00"]);
 });
 
-test("A yearly job outlasts the limit of a timer", async () => {
+test("A yearly job outlasts the limit of a timer", { tags: ["long", "gate"] }, async () => {
   service.start({ cron: "0 0 1 8 *" });
   await vi.advanceTimersByTimeAsync(62 * 86_400_000);
   expect(service.completed).toEqual(["2027-08-01T00:00"]);

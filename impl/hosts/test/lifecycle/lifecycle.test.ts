@@ -308,7 +308,9 @@ describe.each(hosts)("an election $name", (host) => {
     expect(first.isReady).toBe(false);
   });
 
-  test("reports a time without a leader once, with its cause, and a later one again", async () => {
+  test("reports a time without a leader once, with its cause, and a later one again", {
+    tags: ["long", "gate"],
+  }, async () => {
     const first = await start();
     for (const round of [1, 2]) {
       errors = [];
@@ -394,7 +396,7 @@ describe.each(hosts)("an election $name", (host) => {
     });
   });
 
-  test("leaves nothing behind, at whatever moment it is closed", async () => {
+  test("leaves nothing behind, at whatever moment it is closed", { tags: ["long", "gate"] }, async () => {
     for (const ms of [0, 50, 750, 800, 850, 1_000, 1_500, 2_500]) {
       election = await host.start({ size: 3, graceMs: 900, onError });
       let runs = 0;

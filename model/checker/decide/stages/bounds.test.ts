@@ -96,7 +96,9 @@ test("With a fault, the searches go far beyond the first changes of leader", { t
   expect(decide(model, { ...calmScenario, crashes: 1 }, options).verdicts).toMatchObject([{ verdict: "violated" }]);
 });
 
-test("The note on a low bound takes few states, although heartbeats would pile up without time", () => {
+test("The note on a low bound takes few states, although heartbeats would pile up without time", {
+  tags: ["long", "gate"],
+}, () => {
   const search = deciding(raftModel, { ...two, bounds: { term: 1 } }, { triesRequests: false });
   let next = search.next();
   for (; next.done !== true; next = search.next()) expect(next.value.states).toBeLessThan(50_000);

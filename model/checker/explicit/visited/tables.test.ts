@@ -164,7 +164,7 @@ describe("the visited set", () => {
     ["in memory", undefined],
     ["on a disk", diskInMemory(0)],
     ["partly on a disk", diskInMemory(1_000_000)],
-  ])("is the same set after its partitions were divided: %s", (_, disk) => {
+  ])("is the same set after its partitions were divided: %s", { tags: ["long", "gate"] }, (_, disk) => {
     let news = 0;
     const visited = new VisitedSet(
       2,

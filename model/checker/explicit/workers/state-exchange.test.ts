@@ -26,18 +26,22 @@ function found({ visited }: { visited: VisitedSet }): readonly string[] {
   return Array.from(visited.ofLevel(0), (state) => state.join());
 }
 
-test.each([1, 2, 3, 5])("%i workers store each state once, although each of them finds all", (count) => {
-  const memory = sharedMemory(count, fields);
-  const workers = Array.from({ length: count }, (_, me) => workerOf(me, memory));
-  const states = Array.from({ length: 3000 }, (_, i) => Int32Array.of(i % 17, i, i >> 5));
-  for (const { visited } of workers) for (const state of states) visited.add(state);
-  for (const { visited } of workers) visited.flush();
-  for (const { exchange, visited } of workers) expect(exchange.exchange(visited, () => {})).toBe(true);
-  for (const { visited } of workers) visited.endLevel();
-  const all = workers.flatMap(found);
-  expect(all.toSorted()).toEqual(states.map((state) => state.join()).toSorted());
-  for (const one of workers) expect(found(one).length).toBeGreaterThan(2000 / count);
-});
+test.each([1, 2, 3, 5])(
+  "%i workers store each state once, although each of them finds all",
+  { tags: ["long", "gate"] },
+  (count) => {
+    const memory = sharedMemory(count, fields);
+    const workers = Array.from({ length: count }, (_, me) => workerOf(me, memory));
+    const states = Array.from({ length: 3000 }, (_, i) => Int32Array.of(i % 17, i, i >> 5));
+    for (const { visited } of workers) for (const state of states) visited.add(state);
+    for (const { visited } of workers) visited.flush();
+    for (const { exchange, visited } of workers) expect(exchange.exchange(visited, () => {})).toBe(true);
+    for (const { visited } of workers) visited.endLevel();
+    const all = workers.flatMap(found);
+    expect(all.toSorted()).toEqual(states.map((state) => state.join()).toSorted());
+    for (const one of workers) expect(found(one).length).toBeGreaterThan(2000 / count);
+  },
+);
 
 test("states without room in a ring buffer are sent later", { tags: "long" }, () => {
   const memory = sharedMemory(2, fields);

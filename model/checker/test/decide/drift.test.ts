@@ -172,7 +172,7 @@ describe("a correct twin with true declarations holds", () => {
   const mayForget = { ...forgetful, ...relative, mayForget: true };
   const forgetting = drifting({ mostTries: 2 }, claimInEveryKind(noEpochHasTwoLeaders, mayForget));
 
-  test("if the protocol compares epochs by their order", () => {
+  test("if the protocol compares epochs by their order", { tags: ["long", "gate"] }, () => {
     expect(summarize(decideWithDefaultBounds(plain, down))).toEqual(butLast("holds"));
   });
 
@@ -180,11 +180,11 @@ describe("a correct twin with true declarations holds", () => {
     expect(summarize(decideWithDefaultBounds(ordered, cutOff))).toEqual(butLast("holds"));
   });
 
-  test("if the claim is about one epoch at a time", () => {
+  test("if the claim is about one epoch at a time", { tags: ["long", "gate"] }, () => {
     expect(summarize(decideWithDefaultBounds(forgetting, cutOff))).toEqual(forAll("holds"));
   });
 
-  test("also for a leadsTo, if merged gaps are asked for", () => {
+  test("also for a leadsTo, if merged gaps are asked for", { tags: ["long", "gate"] }, () => {
     for (const model of [plain, ordered]) {
       expect(summarize(decide(model, cutOff, merged))).toEqual(forAll("holds"));
       expect(summarize(decide(model, down, merged))).toEqual(forAll("holds"));

@@ -61,7 +61,7 @@ test("each component is fair as a whole, and its dead edges are those of random 
   );
 });
 
-test("a long chain of random steps is removed in a single pass", () => {
+test("a long chain of random steps is removed in a single pass", { tags: ["long", "gate"] }, () => {
   const length = 100_000;
   // Each state leads at random to the next one or back to the first. The last state leads out or back to the first.
   const outcomes = Array.from({ length }, (_, state) => [state + 1 < length ? state + 1 : -1, 0]);

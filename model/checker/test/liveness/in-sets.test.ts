@@ -225,7 +225,7 @@ describe("with merged gaps between epochs", () => {
     epochs: { state: withEpoch, message: withEpoch },
   };
 
-  test("a claim does not hold if it fails only after a wide gap", () => {
+  test("a claim does not hold if it fails only after a wide gap", { tags: ["long", "gate"] }, () => {
     const scenario = { ...calmScenario, nodes: 2, partitions: 1 };
     const verdictOf = (found: Exploration): string => found.verdicts[0]!.verdict;
     expect(verdictOf(explore(chase, { ...scenario, bounds: { spread: 4 } }, { relativeEpochs: true }))).toBe(

@@ -61,7 +61,9 @@ const model: Model<Counting> = {
 
 const alone = { ...calmScenario, nodes: 1 };
 
-test("What was not seen is undecided if its history variable forgets and it has no mark", () => {
+test("What was not seen is undecided if its history variable forgets and it has no mark", {
+  tags: ["long", "gate"],
+}, () => {
   expect(explore(model, { ...alone, bounds: { term: 3 } }).verdicts[0]!.verdict).toBe("holds");
   const { verdicts } = explore(model, alone, { relativeEpochs: true });
   expect(verdicts.map(({ verdict }) => verdict)).toEqual(["undecided", "holds", "violated", "violated"]);

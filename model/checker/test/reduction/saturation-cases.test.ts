@@ -70,7 +70,7 @@ describe("Raft of two processes", () => {
     expect(twin).toMatchObject({ verdict: "holds", almostSurely: true });
   });
 
-  test("has a run in which one term rises alone, if a process may be gone for good", () => {
+  test("has a run in which one term rises alone, if a process may be gone for good", { tags: ["long", "gate"] }, () => {
     const { verdicts } = explore(raft, returning, saturatedAt(2));
     expect(verdicts.map(({ verdict }) => verdict)).toEqual(["violated", "undecided"]);
     expect(verdicts.map(({ trace }) => trace?.saturation)).toEqual([2, undefined]);
@@ -110,7 +110,9 @@ function courier(
 const epochOf = (event: Event<V>): number =>
   event.type === "receive" && event.message !== "ping" ? event.message.epoch : 0;
 
-test("fairness follows a message whose stored epoch changes, so a counterexample is not dismissed as unfair", () => {
+test("fairness follows a message whose stored epoch changes, so a counterexample is not dismissed as unfair", {
+  tags: ["long", "gate"],
+}, () => {
   // Process 1 raises its epoch while fewer than three of its messages are in flight. Process 2 confirms each message.
   const { protocol, ...model } = courier((state) => state, []);
   const limited: typeof protocol.step = (cluster, state, event) => {
@@ -201,11 +203,11 @@ describe("a process that catches up one by one needs finitely many steps, but a 
     return exhaustive && verdicts[0]!.verdict;
   };
 
-  test("so it is undecided whether it catches up, whatever the saturation", () => {
+  test("so it is undecided whether it catches up, whatever the saturation", { tags: ["long", "gate"] }, () => {
     for (const width of [2, 3, 4, 5]) expect(verdictOf(null, saturatedAt(width))).toBe("undecided");
   });
 
-  test("although it does catch up from any distance that is explored exactly", () => {
+  test("although it does catch up from any distance that is explored exactly", { tags: ["long", "gate"] }, () => {
     for (const most of [3, 4, 5]) {
       expect(verdictOf(most, { relativeEpochs: true })).toBe("holds");
       expect(verdictOf(most, saturatedAt(most + 1))).toBe("holds");

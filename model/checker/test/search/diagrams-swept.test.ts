@@ -11,6 +11,7 @@ test.each([
   [RoundSearch, 4, 701_064, 5_229_760],
 ] as const)(
   "frequent pauses and removals of unused nodes change no result: %#",
+  { tags: ["long", "gate"] },
   (Search, nodes, states, transitions) => {
     const scenario: Scenario = { ...calmScenario, nodes, timing: "asynchronous", network: "set", bounds: { term: 1 } };
     const model = checkModel(raftElection, "explore");

@@ -23,16 +23,20 @@ const hello: Model = {
   claims: [],
 };
 
-test.each([false, true])("diagrams make the relations of late ticks once for all partitions; rounds: %s", (rounds) => {
-  const scenario = { ...calmScenario, nodes: 7, partitions: 1, lateTicks: 1 };
-  const chain = vi.spyOn(Relations.prototype, "chain");
-  const { states, transitions } = explore(hello, scenario, { strategy: "diagrams", rounds });
-  const chains = chain.mock.calls.length;
-  chain.mockRestore();
-  expect(explore(hello, scenario)).toMatchObject({ states, transitions });
-  // There are 63 partitions, and a late tick has 343 chains.
-  expect(chains).toBeLessThan(1_000);
-});
+test.each([false, true])(
+  "diagrams make the relations of late ticks once for all partitions; rounds: %s",
+  { tags: ["long", "gate"] },
+  (rounds) => {
+    const scenario = { ...calmScenario, nodes: 7, partitions: 1, lateTicks: 1 };
+    const chain = vi.spyOn(Relations.prototype, "chain");
+    const { states, transitions } = explore(hello, scenario, { strategy: "diagrams", rounds });
+    const chains = chain.mock.calls.length;
+    chain.mockRestore();
+    expect(explore(hello, scenario)).toMatchObject({ states, transitions });
+    // There are 63 partitions, and a late tick has 343 chains.
+    expect(chains).toBeLessThan(1_000);
+  },
+);
 
 test("a round of billions of states pauses", () => {
   const processes = [1, 2, 3, 4, 5];

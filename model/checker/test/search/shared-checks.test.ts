@@ -28,7 +28,7 @@ test("a second exploration calls the reducer again unless it shares its checks",
   expect(first).toBeGreaterThan(50);
 });
 
-test("other faults and other clusters have their own results", () => {
+test("other faults and other clusters have their own results", { tags: ["long", "gate"] }, () => {
   const { model } = counting();
   for (const other of [{}, { nodes: 3 }, { crashes: 1, restarts: 1 }, { network: "unordered", losses: 1 }] as const) {
     const changed = { ...scenario, ...other };

@@ -56,7 +56,9 @@ test("they agree if messages are late or wait out a partition, which is rare in 
   );
 });
 
-test("they agree if the last return is torn and no process can return again, which is rare in random scenarios", () => {
+test("they agree if the last return is torn and no process can return again, which is rare in random scenarios", {
+  tags: ["long", "gate"],
+}, () => {
   const scenario: Scenario = { ...calmScenario, crashes: 3, restarts: 1, tornSteps: 1, bounds: { depth: 7 } };
   const naive = exploreNaively(changRobertsModel, scenario, { limit: 2000 })!;
   expect(naive.states).toBe(1_060);

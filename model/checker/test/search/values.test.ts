@@ -69,7 +69,7 @@ describe("the order of a set", () => {
     "one rotation": ["violated", (heard: readonly number[]) => (heard.join() === "2,3,1" ? 2 : 1)],
   } as const;
 
-  test.each(Object.entries(choices))("is explored as it is: %s", (_, [verdict, choose]) => {
+  test.each(Object.entries(choices))("is explored as it is: %s", { tags: ["long", "gate"] }, (_, [verdict, choose]) => {
     const crashes = { ...scenario, crashes: 1, restarts: 1 };
     const naive = exploreNaively(gather(choose), crashes, safety);
     expect(naive.verdicts[0]!.verdict).toBe(verdict);
@@ -144,7 +144,7 @@ const terms: Model<Terms> = {
   },
 };
 
-test("Symmetry and relative epochs give the counts of the naive explorer", () => {
+test("Symmetry and relative epochs give the counts of the naive explorer", { tags: ["long", "gate"] }, () => {
   const bounded = { ...calmScenario, bounds: { term: 1 } };
   expect(explore(terms, bounded, { symmetry: true }).states).toBe(orbitsNaively(terms, bounded)!.orbits);
   const relative = { relativeEpochs: true };

@@ -38,7 +38,7 @@ function check(file: string, options = bounded, terminal: Partial<Terminal> = {}
   return recorded(["check", file, "--recovers", ...options], { directory, width: 1_000, ...terminal });
 }
 
-test("The printed declaration decides recovery when it is pasted", async () => {
+test("The printed declaration decides recovery when it is pasted", { tags: ["long", "gate"] }, async () => {
   const { status, out } = await check(writeModel());
   expect(status).toBe(3);
   const [epochs] = /^ {2}epochs: \{$.*?^ {2}\},$/ms.exec(out)!;
@@ -75,7 +75,7 @@ function stall(term) {
   expect(out).toContain("saturation: 2,");
 });
 
-test("The matrix prints the declaration too, but not into JSON", async () => {
+test("The matrix prints the declaration too, but not into JSON", { tags: ["long", "gate"] }, async () => {
   const command = ["matrix", writeModel(), "--crisis", "calm", ...bounded];
   const text = await recorded(command, { directory });
   const json = await recorded([...command, "--json"], { directory });

@@ -41,7 +41,7 @@ describe("matrix --breaking-points", () => {
     for (const command of commands) await expectViolation(command);
   });
 
-  test("of a protocol without leaders are those of its own claims", async () => {
+  test("of a protocol without leaders are those of its own claims", { tags: ["long", "gate"] }, async () => {
     const { out } = await search("./lock.ts --nodes 2 --json");
     const { tables } = JSON.parse(out) as {
       tables: { claim: string; faults: { fault: string; answer: string; commands: string[] }[] }[];
@@ -101,6 +101,6 @@ test.each(rows)("a recorded command of $id shows its violation", { tags: "long" 
 test.each([
   "record-lease --late-ticks 11 --max-states 1000 --claim at-most-one-leads",
   "omni-paxos --late-ticks 5 --losses 1 --max-states 1000 --claim at-most-one-leads",
-])("check %s counts a known run that its search does not reach", (args) =>
+])("check %s counts a known run that its search does not reach", { tags: ["long", "gate"] }, (args) =>
   expectViolation(`npx interregnum check ${args}`),
 );

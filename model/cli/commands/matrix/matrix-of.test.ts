@@ -10,7 +10,7 @@ import { recorded } from "../../test/fixtures/recorder.ts";
 const surroundings = { algorithms: registry, directory: join(import.meta.dirname, "../../test/fixtures") };
 
 describe("the matrix of one protocol", () => {
-  test("has a line for each crisis, and commands that show the violations", async () => {
+  test("has a line for each crisis, and commands that show the violations", { tags: ["long", "gate"] }, async () => {
     const { out, err, status } = await recorded(["matrix", "bully", "--notes"], surroundings);
     expect({ err, status }).toEqual({ err: "", status: 0 });
     for (const { name } of crises) expect(out).toMatch(new RegExp(`^${name} +\\(?(one|fenced|two)`, "m"));
@@ -32,7 +32,9 @@ describe("the matrix of one protocol", () => {
     expect(out).toMatch(/^calm +two +stuck +✗ at most one leads/m);
   });
 
-  test("has one next step and few other lines, and its notes stay in the JSON", async () => {
+  test("has one next step and few other lines, and its notes stay in the JSON", {
+    tags: ["long", "gate"],
+  }, async () => {
     const args = ["matrix", "./hasty.ts", "--nodes", "2"];
     const { out } = await recorded(args, surroundings);
     expect(out.match(/^npx .*/gm)).toEqual([
@@ -103,7 +105,7 @@ describe("the matrix of one protocol", () => {
     expect(out).toContain("The number of states seems to grow without end");
   });
 
-  test("as JSON has the same cells as the whole matrix", async () => {
+  test("as JSON has the same cells as the whole matrix", { tags: ["long", "gate"] }, async () => {
     const { out } = await recorded(["matrix", "lelann", "--json"], surroundings);
     const { rows } = JSON.parse(out) as { rows: { id: string; cells: { crisis: string; leaders: string }[] }[] };
     expect(rows.map(({ id }) => id)).toEqual(["lelann"]);

@@ -22,7 +22,7 @@ test.each([
   ["another process", [2], 8],
   ["the coordinator", [0], 8],
   ["the coordinator and two others", [0, 1, 3], 10],
-])("After a kill of %s, only their keys move", (_, victims, mostTicks) =>
+])("After a kill of %s, only their keys move", { tags: ["long", "gate"] }, (_, victims, mostTicks) =>
   withFour(async (fleet) => {
     for (const peer of victims.map((at) => fleet.peers[at]!)) fleet.kill(peer);
     const { moves, ticks } = await fleet.settle();
@@ -67,7 +67,7 @@ test.each([1, 3, 5, "its first work"] as const)(
     }),
 );
 
-test("A process that restarts just after its lease has expired waits, too", () =>
+test("A process that restarts just after its lease has expired waits, too", { tags: ["long", "gate"] }, () =>
   withFour(async (fleet) => {
     fleet.kill(fleet.peers[3]!);
     await fleet.pass(12);
@@ -76,7 +76,8 @@ test("A process that restarts just after its lease has expired waits, too", () =
     expect([fleet.shares, shards.isReady]).toEqual([[40, 40, 40, 0], false]);
     await fleet.pass(7);
     expect([fleet.shares, shards.isReady]).toEqual([[30, 30, 30, 30], true]);
-  }));
+  }),
+);
 
 test.each([
   [0, 2.2],
@@ -152,37 +153,44 @@ test("A store of objects gets at most one write of a record in a second", () =>
     expect(await closed).toBe(0);
   }));
 
-test("Processes with different ticks wait for the lease that the holder has asked for", () =>
-  withFour(async (fleet) => {
-    const slow = await fleet.join(1, { keys, tickMs: 8 * tickMs });
-    await fleet.pass(60);
-    expect([(await fleet.settle()).moves, new Set(fleet.shares)]).toEqual([0, new Set([24])]);
-    slow.deliver = refuse;
-    await fleet.pass(60);
-    expect(fleet.shares).toEqual([30, 30, 30, 30, 0]);
-  }));
+test(
+  "Processes with different ticks wait for the lease that the holder has asked for",
+  { tags: ["long", "gate"] },
+  () =>
+    withFour(async (fleet) => {
+      const slow = await fleet.join(1, { keys, tickMs: 8 * tickMs });
+      await fleet.pass(60);
+      expect([(await fleet.settle()).moves, new Set(fleet.shares)]).toEqual([0, new Set([24])]);
+      slow.deliver = refuse;
+      await fleet.pass(60);
+      expect(fleet.shares).toEqual([30, 30, 30, 30, 0]);
+    }),
+);
 
 describe("If the store fails", () => {
-  test.each(["read", "write"])("for long, each key starts again where it was: from a %s on", (failing) =>
-    withFour(async (fleet) => {
-      const before = fleet.peers.map(({ shards }) => shards.owned);
-      for (const peer of fleet.peers)
-        peer.deliver = (act, _, verb) => (verb === "write" || verb === failing ? refuse() : act());
-      await fleet.pass(4.1);
-      expect(fleet.shares).toEqual([0, 0, 0, 0]);
-      await fleet.pass(40);
-      expect(fleet.peers[1]!.errors.map(({ code, message }) => code ?? message)).toEqual([
-        "connection refused",
-        "no-leader",
-      ]);
-      expect(fleet.peers[1]!.shards.isHealthy).toBe(false);
-      for (const peer of fleet.peers) {
-        peer.deliver = deliverSoon;
-        await fleet.pass(1);
-      }
-      await fleet.settle();
-      expect(fleet.peers.map(({ shards }) => shards.owned)).toEqual(before);
-    }),
+  test.each(["read", "write"])(
+    "for long, each key starts again where it was: from a %s on",
+    { tags: ["long", "gate"] },
+    (failing) =>
+      withFour(async (fleet) => {
+        const before = fleet.peers.map(({ shards }) => shards.owned);
+        for (const peer of fleet.peers)
+          peer.deliver = (act, _, verb) => (verb === "write" || verb === failing ? refuse() : act());
+        await fleet.pass(4.1);
+        expect(fleet.shares).toEqual([0, 0, 0, 0]);
+        await fleet.pass(40);
+        expect(fleet.peers[1]!.errors.map(({ code, message }) => code ?? message)).toEqual([
+          "connection refused",
+          "no-leader",
+        ]);
+        expect(fleet.peers[1]!.shards.isHealthy).toBe(false);
+        for (const peer of fleet.peers) {
+          peer.deliver = deliverSoon;
+          await fleet.pass(1);
+        }
+        await fleet.settle();
+        expect(fleet.peers.map(({ shards }) => shards.owned)).toEqual(before);
+      }),
   );
 
   test("again and again for all, no process takes itself for too slow", () =>
