@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { amnesia, calm, crises, reorderedMessages, slowNetwork } from "../../spec/crisis.ts";
 import { calmScenario, hazards } from "../checker/index.ts";
-import { allCrises, findCrisis, fitCrisis, isIncludedIn, recoveryScenarioOf, scenarioOf } from "./crises.ts";
+import { allCrises, findCrisis, isIncludedIn, scenarioOf } from "./crises.ts";
 import { registry } from "./registry.ts";
 
 test.each(crises)("the scenario of “$name” holds the hazards of that crisis and no others", (crisis) => {
@@ -19,20 +19,24 @@ test("a slow network is duplicating and asynchronous, without budgets", () => {
 });
 
 test("recovery from a slow network is decided without lost or repeated messages, from others as they are", () => {
-  expect(recoveryScenarioOf(slowNetwork)).toEqual({ ...calmScenario, network: "unordered", timing: "asynchronous" });
+  expect(scenarioOf(slowNetwork, { isForRecovery: true })).toEqual({
+    ...calmScenario,
+    network: "unordered",
+    timing: "asynchronous",
+  });
   for (const crisis of crises.filter((one) => one !== slowNetwork)) {
-    expect(recoveryScenarioOf(crisis)).toEqual(scenarioOf(crisis));
+    expect(scenarioOf(crisis, { isForRecovery: true })).toEqual(scenarioOf(crisis));
   }
 });
 
 test("a pause outlasts the longest timer, and the crash of a leader spares the store", () => {
   const fitTo = (algorithm: string, crisis: string): unknown =>
-    fitCrisis(findCrisis(crisis), registry[algorithm]!.model, 3);
-  expect(fitTo("lease", "paused process")).toEqual({ missedTicks: 7 });
-  expect(fitTo("raft", "paused process")).toEqual({ missedTicks: 5 });
-  expect(fitTo("lease", "leader crash")).toEqual({ crashing: [2, 3] });
-  expect(fitTo("lease", "store crash")).toEqual({ crashing: [1] });
-  expect(fitTo("raft", "leader crash")).toEqual({});
+    scenarioOf(findCrisis(crisis), { model: registry[algorithm]!.model });
+  expect(fitTo("lease", "paused process")).toEqual({ ...calmScenario, missedTicks: 7 });
+  expect(fitTo("raft", "paused process")).toEqual({ ...calmScenario, missedTicks: 5 });
+  expect(fitTo("lease", "leader crash")).toEqual({ ...calmScenario, crashes: 1, crashing: [2, 3] });
+  expect(fitTo("lease", "store crash")).toEqual({ ...calmScenario, crashes: 1, crashing: [1] });
+  expect(fitTo("raft", "leader crash")).toEqual({ ...calmScenario, crashes: 1 });
 });
 
 test.each([

@@ -1,6 +1,7 @@
 import { type Crisis, crises, type Hazard, leaderCrash, storeCrash } from "../../spec/crisis.ts";
 import type { Model } from "../../spec/model.ts";
 import { bothWays, calmScenario, configurationsOf, type Link, type Scenario } from "../checker/index.ts";
+import { mostNodes } from "../checker/semantics/check-scenario.ts";
 
 /** Every crisis of the matrix, and the one that only models with a store have. */
 export const allCrises: readonly Crisis[] = [...crises, storeCrash];
@@ -32,49 +33,81 @@ const changes: Readonly<Record<Hazard, Partial<Scenario>>> = {
   "fast clock": { extraTicks: 3 },
   // A heartbeat that is two ticks late arrives after the timeout of most failure detectors.
   delay: { lateTicks: 2 },
-  // The two processes with the highest ranks do not reach each other. They are also neighbours in the ring.
-  "missing link": {
-    links: bothWays([
-      [1, 2],
-      [1, 3],
-    ]),
-  },
+  // It depends on the number of processes: see `linksIn`.
+  "missing link": {},
 };
 
+/** What the scenario of a crisis depends on. */
+export interface CrisisSetting {
+  /** Without a model, faults have their least ticks, and every process may crash. */
+  readonly model?: Model;
+  /** Whether the model is a user's; `false` by default. */
+  readonly isOwn?: boolean;
+  /** 3 by default. */
+  readonly nodes?: number | undefined;
+  readonly parameters?: unknown;
+  /** The fields that the user has set. */
+  readonly changes?: Partial<Scenario>;
+  /** Whether the question is if the algorithm recovers; `false` by default. */
+  readonly isForRecovery?: boolean;
+}
+
 /**
- * The scenario in which a crisis is explored. It has three processes, and each fault happens once.
+ * The scenario in which a crisis is explored. Each fault happens once. Every command gets its scenario here.
  *
  * @remarks
  * With asynchronous timing the network is `duplicating`. It loses, repeats and reorders messages without a
  * budget, and its process states include those of every other network.
+ *
+ * An algorithm can only recover after the last fault, but that network delivers every message again and again. So for
+ * recovery it is replaced by one that neither loses nor repeats messages. They still take any time and overtake each
+ * other, and timers run out at any moment.
  */
-export function scenarioOf(crisis: Crisis): Scenario {
-  if (crisis.hazards.includes("asynchrony")) {
-    const others = crisis.hazards.filter((hazard) => !["loss", "duplication", "reordering"].includes(hazard));
-    return { ...merged(others), network: "duplicating" };
-  }
-  return merged(crisis.hazards);
+export function scenarioOf(crisis: Crisis, setting: CrisisSetting = {}): Scenario {
+  const { model, isOwn, nodes = calmScenario.nodes, parameters, changes: given = {}, isForRecovery } = setting;
+  const isSlow = crisis.hazards.includes("asynchrony");
+  const counted = crisis.hazards.filter((hazard) => !isSlow || !["loss", "duplication", "reordering"].includes(hazard));
+  const isCancelled = given.crashes === 0 && crisis.hazards.includes("crash");
+  return {
+    ...merged(counted),
+    ...(isSlow && { network: isForRecovery ? "unordered" : "duplicating" }),
+    ...(model && !isCancelled && fitCrisis(crisis, model, nodes, parameters)),
+    ...(model && isOwn && fitTicks(crisis, model, nodes, parameters)),
+    ...linksIn(crisis, nodes),
+    nodes,
+    ...given,
+  };
 }
 
-/**
- * The scenario that decides whether an algorithm recovers from a crisis.
- *
- * @remarks
- * An algorithm can only recover after the last fault. But the `duplicating` network delivers every message
- * again and again, forever. No algorithm recovers from that, and no real network does it. So the slow network
- * is replaced by one that neither loses nor repeats messages. Messages take any time and overtake each other,
- * and timers run out at any moment.
- */
-export function recoveryScenarioOf(crisis: Crisis): Scenario {
-  const scenario = scenarioOf(crisis);
-  return scenario.network === "duplicating" ? { ...scenario, network: "unordered" } : scenario;
+/** A field that a crisis has set differently in earlier releases. */
+export interface EarlierMeaning {
+  readonly crisis: string;
+  readonly field: keyof Scenario;
+  readonly value: Scenario[keyof Scenario];
+  /** The versions whose parts of `walks` have it. A checkpoint names its scenario itself. */
+  readonly inParts?: RegExp;
 }
+
+/** Checkpoints and parts keep the scenario with which they were written. */
+export const earlierMeanings: readonly EarlierMeaning[] = [
+  { crisis: "leader crash", field: "crashing", value: undefined },
+  { crisis: "paused process", field: "missedTicks", value: 3 },
+  { crisis: "fast clock", field: "extraTicks", value: 3, inParts: /^0\.[1-3]\./ },
+  { crisis: "late messages", field: "lateTicks", value: 2, inParts: /^0\.[1-3]\./ },
+  // These are the links of three processes, so every further process was cut off.
+  {
+    crisis: "missing link",
+    field: "links",
+    value: linksIn(findCrisis("missing link"), 3).links,
+    inParts: /^0\.[1-4]\./,
+  },
+];
 
 /**
  * What a crisis changes in its scenario for one model. A pause outlasts the longest timer by a tick. The crash of a
  * leader spares the store, and the crash of the store spares all others.
  */
-export function fitCrisis(crisis: Crisis, model: Model, nodes: number, parameters?: unknown): Partial<Scenario> {
+function fitCrisis(crisis: Crisis, model: Model, nodes: number, parameters?: unknown): Partial<Scenario> {
   const { store } = model;
   if (crisis.hazards.includes("pause")) {
     return { missedTicks: Math.max(changes.pause.missedTicks!, findLongestTimer(model, nodes, parameters) + 1) };
@@ -89,7 +122,7 @@ export function fitCrisis(crisis: Crisis, model: Model, nodes: number, parameter
  * The ticks of late messages and of a fast clock for a user's protocol. Like a pause, they outlast its longest timer by
  * a tick. The built-in algorithms keep the amounts with which their results and breaking points are recorded.
  */
-export function fitTicks({ hazards }: Crisis, model: Model, nodes: number, parameters?: unknown): Partial<Scenario> {
+function fitTicks({ hazards }: Crisis, model: Model, nodes: number, parameters?: unknown): Partial<Scenario> {
   const outlast = (least: number): number => Math.max(least, findLongestTimer(model, nodes, parameters) + 1);
   if (hazards.includes("delay")) return { lateTicks: outlast(changes.delay.lateTicks!) };
   return hazards.includes("fast clock") ? { extraTicks: outlast(changes["fast clock"].extraTicks!) } : {};
@@ -107,9 +140,10 @@ export function findFitted({ hazards }: Crisis, given: Partial<Scenario>): keyof
   return budget !== undefined && given[budget] === undefined ? budget : undefined;
 }
 
-/** If a link is missing: all links except the one between processes 2 and 3. */
-export function linksIn({ hazards }: Crisis, nodes: number): Partial<Scenario> {
-  if (!hazards.includes("missing link")) return {};
+/** If a link is missing: all links except the one between processes 2 and 3, which are neighbours in a ring. */
+function linksIn({ hazards }: Crisis, nodes: number): Partial<Scenario> {
+  // The checker refuses more processes, and the list of their pairs could fill the memory first.
+  if (!hazards.includes("missing link") || nodes > mostNodes) return {};
   const all = Array.from({ length: nodes }, (_, i) => i + 1);
   const pairs = all.flatMap((one) => all.slice(one).map((other): Link => [one, other]));
   return { links: bothWays(pairs.filter((pair) => `${pair}` !== "2,3")) };

@@ -15,7 +15,7 @@ import { raftAsynchronous } from "./algorithms/raft-asynchronous.ts";
 import { raftLogEntries } from "./algorithms/raft-log.ts";
 import { raftProductionEntries } from "./algorithms/raft-production.ts";
 import { ringEntries } from "./algorithms/rings.ts";
-import { fitCrisis, listCrises, scenarioOf } from "./crises.ts";
+import { listCrises, scenarioOf } from "./crises.ts";
 import type { Entry, Row } from "./entry.ts";
 import { fencingEntries } from "./fencing/entries.ts";
 import raftElection from "./known/raft-election.ts";
@@ -37,9 +37,7 @@ function makeCell(row: Row, crisis: Crisis): Entry {
   const relative = inAllEpochs?.[crisis.name];
   const look = recoveryLooks[id]?.[crisis.name];
   const scenario = {
-    ...scenarioOf(crisis),
-    ...fitCrisis(crisis, model, calmScenario.nodes, parameters),
-    ...ticksOf(row, crisis),
+    ...scenarioOf(crisis, { model, parameters, changes: ticksOf(row, crisis) }),
     ...(row.requests === undefined ? {} : { requests: row.requests }),
     bounds: relative ?? row.boundsIn?.[crisis.name] ?? row.bounds,
   };

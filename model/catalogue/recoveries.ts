@@ -13,7 +13,7 @@ import {
   type StaysAfter,
   type Verdict,
 } from "../checker/index.ts";
-import { findCrisis, recoveryScenarioOf } from "./crises.ts";
+import { findCrisis, scenarioOf } from "./crises.ts";
 import { changed, type Entry } from "./entry.ts";
 import { steppingDownClaims } from "./leaders.ts";
 
@@ -136,7 +136,7 @@ export function isMilderForRecovery(entry: Entry): boolean {
 /** An entry of the matrix with the settings that decide whether it recovers. */
 export function lookedAtForRecovery({ symmetry: _, ...entry }: Entry): Entry {
   const { lookForRecovery: look, scenario } = entry;
-  const { network } = recoveryScenarioOf(findCrisis(entry.crisis!));
+  const { network } = scenarioOf(findCrisis(entry.crisis!), { isForRecovery: true });
   // Fairness can only require a restart. So a store that must return may also keep its disk.
   const restarts = mustReturn(entry) ? Math.max(1, scenario.restarts) : scenario.restarts;
   if (look === undefined) return { ...entry, scenario: { ...scenario, network, restarts } };

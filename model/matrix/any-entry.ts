@@ -170,7 +170,7 @@ export function* decideAnyEntry(row: Entry, isRecoveryAsked: boolean, limits: Li
   });
   if (limits.signal?.aborted === true) return answer();
 
-  // Infinite runs say nothing on a duplicating network: see `recoveryScenarioOf`.
+  // Infinite runs say nothing on a duplicating network: see `scenarioOf`.
   const { scenario } = entry;
   const isFenced = needsRuns(verdicts);
   if (isFenced && exploration.stopped === null && exploration.cut > 0 && scenario.network !== "duplicating") {

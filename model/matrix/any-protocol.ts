@@ -4,7 +4,7 @@ import { sometimes } from "../../spec/claim.ts";
 import { oneLeaderPerEpoch } from "../../spec/claims/election.ts";
 import type { Crisis, Hazard } from "../../spec/crisis.ts";
 import type { Model } from "../../spec/model.ts";
-import { findFitted, fitCrisis, fitTicks, linksIn, listCrises, scenarioOf } from "../catalogue/crises.ts";
+import { findFitted, listCrises, scenarioOf } from "../catalogue/crises.ts";
 import { changed, type Entry } from "../catalogue/entry.ts";
 import { leadersClaims } from "../catalogue/leaders.ts";
 import { recoveryClaims } from "../catalogue/recoveries.ts";
@@ -48,6 +48,9 @@ export function entriesFor(protocol: AnyProtocol): readonly Entry[] {
   });
   const asked = changed(model, { claims });
   const isPossible = ({ hazards }: Crisis): boolean => hazards.every((hazard) => nodes >= (leastNodes[hazard] ?? 1));
+  const isOwn = protocol.isBuiltIn !== true;
+  const listChanges = ({ hazards }: Crisis): Partial<Scenario> =>
+    lateTicks !== undefined && hazards.includes("delay") ? { lateTicks, ...changes } : changes;
   const entries = listCrises(model)
     .filter((crisis) => (crises.length === 0 ? isPossible(crisis) : crises.includes(crisis.name)))
     .map(
@@ -57,16 +60,9 @@ export function entriesFor(protocol: AnyProtocol): readonly Entry[] {
         title: `${model.protocol.name}: ${crisis.name}`,
         row: name,
         crisis: crisis.name,
-        scenario: {
-          ...scenarioOf(crisis),
-          ...fitCrisis(crisis, model, nodes, parameters),
-          ...(protocol.isBuiltIn !== true && fitTicks(crisis, model, nodes, parameters)),
-          ...linksIn(crisis, nodes),
-          ...(lateTicks !== undefined && crisis.hazards.includes("delay") ? { lateTicks } : {}),
-          ...{ ...changes, nodes, bounds },
-        },
+        scenario: scenarioOf(crisis, { model, isOwn, nodes, parameters, changes: { ...listChanges(crisis), bounds } }),
         given: Object.keys(changes),
-        fitted: protocol.isBuiltIn ? undefined : findFitted(crisis, { ...changes, ...(lateTicks && { lateTicks }) }),
+        fitted: isOwn ? findFitted(crisis, listChanges(crisis)) : undefined,
         parameters,
         model: asked,
         ...(model.claims.length === 0 ? {} : { own: model }),

@@ -1,7 +1,7 @@
 /** How many can lead in a cell of the matrix with more than three processes. */
 import { atMostOneLeads } from "../../spec/claims/election.ts";
 import { epochsTellLeadersApart } from "../../spec/claims/fencing.ts";
-import { findCrisis, fitCrisis, linksIn } from "../catalogue/crises.ts";
+import { findCrisis, scenarioOf } from "../catalogue/crises.ts";
 import { changed, type Entry } from "../catalogue/entry.ts";
 import { leadersClaims } from "../catalogue/leaders.ts";
 import { findProvedClaim } from "../catalogue/proved.ts";
@@ -29,10 +29,12 @@ export function enlargeEntry(entry: Entry, nodes: number): Entry {
   const crisis = findCrisis(entry.crisis!);
   const isUnbounded = Object.keys(scenario.bounds).length === 0;
   const bounds = isUnbounded ? {} : rows.find(({ id }) => id === entry.row)!.bounds;
+  // These amounts belong to the row.
+  const { extraTicks, lateTicks = 0, requests } = scenario;
   return {
     ...entry,
     model: changed(model, { claims: leadersClaims() }),
-    scenario: { ...scenario, ...fitCrisis(crisis, model, nodes, parameters), ...linksIn(crisis, nodes), nodes, bounds },
+    scenario: scenarioOf(crisis, { model, nodes, parameters, changes: { extraTicks, lateTicks, requests, bounds } }),
     relativeEpochs: false,
   };
 }

@@ -6,9 +6,11 @@
  * | `sixth-jobs.json` | What the job below gave to a store, with another name for the machine. In `changed`, a process for 05:00 has joined. |
  * | `sixth-disks`, `sixth-logs` | One elector with default options, whose cluster then grew to three. |
  * | `sixth-frames.txt` | What web-0 sent to web-1 until both had founded a cluster, each frame after its millisecond. |
+ * | `missing-link.checkpoint`, `parts/missing-link.json` | `check` and `walks` with the options in the tests below |
  * | `*.matrix.json` | `matrix` with the options in the tests below, and `--update` |
  */
-import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
+
+import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, onTestFinished, test, vi } from "vitest";
@@ -24,6 +26,7 @@ import { Memory } from "../../../impl/hosts/test/stores/servers/memory.ts";
 import { registry } from "../../../model/catalogue/registry.ts";
 import { interregnum } from "../../../model/cli/test/fixtures/program.ts";
 import { recorded } from "../../../model/cli/test/fixtures/recorder.ts";
+import { linksAsTyped } from "../../../model/output/text/links.ts";
 
 const released = join(import.meta.dirname, "released");
 const jobs = JSON.parse(readFileSync(join(released, "sixth-jobs.json"), "utf8"));
@@ -117,6 +120,23 @@ test("A process follows the leader of the stored frames, and stores the voters i
   expect(elector.leadership).toEqual({ leader: voters[0], epoch: 872985601 });
   const { roster } = JSON.parse(saved.at(-1)!.split("\n")[0]!).agreed.durable;
   expect(roster).toEqual({ identity: "p6lcbioi870tgsfe", voters, term: 872985601, version: 0 });
+});
+
+test("A checkpoint and a part keep the links that cut off the fourth process, and a new part keeps its own", {
+  tags: ["long", "gate"],
+}, async () => {
+  const directory = mkdtempSync(join(tmpdir(), "interregnum-stored-"));
+  onTestFinished(() => rmSync(directory, { recursive: true }));
+  const run = async (line: string): Promise<string> =>
+    (await interregnum(line.split(" ").map((word) => word.replace(/^\./, directory)))).out;
+  const readLinks = async (line: string): Promise<string> => linksAsTyped(JSON.parse(await run(line)).scenario.links);
+  const question = "bully --crisis missing-link --nodes 4 --json";
+  cpSync(join(released, "missing-link.checkpoint"), join(directory, "checkpoint"));
+  cpSync(join(released, "parts/missing-link.json"), join(directory, "old.json"));
+  writeFileSync(join(directory, "new.json"), await run(`walks ${question} --seeds 1 --walks 2 --shard 1/1`));
+  expect(await readLinks(`check ${question} --claim leaders-outrank-followers --resume ./checkpoint`)).toBe("1-2,1-3");
+  expect(await readLinks("merge ./old.json")).toBe("1-2,1-3");
+  expect(await readLinks("merge ./new.json")).toBe("1-2,1-3,1-4,2-4,3-4");
 });
 
 // These name no crisis, so they would notice a new row that a table had to have.

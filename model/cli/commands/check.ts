@@ -2,7 +2,6 @@
 
 import { resolve } from "node:path";
 import type { Model } from "../../../spec/model.ts";
-import { recoveryScenarioOf, scenarioOf } from "../../catalogue/crises.ts";
 import { changed } from "../../catalogue/entry.ts";
 import { exploringOnFifo } from "../../catalogue/explore-entry.ts";
 import { countKnownRuns } from "../../catalogue/known-runs.ts";
@@ -53,6 +52,7 @@ import {
   budgetOptions,
   changesFrom,
   crisisOf,
+  listEarlierMeanings,
   scenarioFrom,
   scenarioOptions,
 } from "../options/scenario.ts";
@@ -208,11 +208,7 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
   const { model } = subject;
   // The default bounds of a built-in model are on epochs.
   const relativeEpochs = given["relative-epochs"] || given.saturation !== undefined;
-  const usual = scenarioFrom(
-    given,
-    relativeEpochs ? { ...subject, bounds: {} } : subject,
-    given.recovers ? recoveryScenarioOf : scenarioOf,
-  );
+  const usual = scenarioFrom(given, relativeEpochs ? { ...subject, bounds: {} } : subject, given.recovers);
   checkedScenario(model, usual);
   const processes = Array.from({ length: usual.nodes }, (_, i) => i + 1);
   const parameters = parametersFrom(given.set, model, subject.isBuiltIn ? processes : undefined);
@@ -297,7 +293,7 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
   const fallbacks: Fallbacks = {
     mayRestart: (error) => mayRestart(error, given.claim.length > 0),
     findEarlier(error) {
-      const earlier = findEarlierScenario(error, usual, given);
+      const earlier = findEarlierScenario(error, usual, listEarlierMeanings(given));
       if (earlier !== null)
         terminal.err(
           `${given.resume} has the scenario that this crisis had in an earlier release, and the search keeps it.`,

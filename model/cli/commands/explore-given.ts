@@ -1,6 +1,7 @@
 /** Prepares the argument of `interregnum explore`: an algorithm, a protocol, a trace, or logs of real processes. */
 
 import { basename, resolve } from "node:path";
+import { isDeepStrictEqual } from "node:util";
 import { toJson } from "../../../spec/values.ts";
 import { scenarioOf } from "../../catalogue/crises.ts";
 import { describeChange, nameEarlier } from "../../catalogue/earlier/index.ts";
@@ -81,14 +82,11 @@ function writeSetting(given: Given<typeof settingOptions>, subject: Subject): st
     );
   }
   const usual: Readonly<Record<string, unknown>> = {
-    ...(given.crisis === undefined ? calmScenario : scenarioOf(crisisOf(given.crisis))),
+    ...(given.crisis === undefined ? calmScenario : scenarioOf(crisisOf(given.crisis), { nodes })),
   };
   const processes = isBuiltIn ? Array.from({ length: nodes }, (_, i) => i + 1) : undefined;
   const changes = {
-    // The page makes a missing link in its own way, so links are always given.
-    ...Object.fromEntries(
-      Object.entries(fields).filter(([name, value]) => value !== usual[name] || (name === "links" && value !== null)),
-    ),
+    ...Object.fromEntries(Object.entries(fields).filter(([name, value]) => !isDeepStrictEqual(value, usual[name]))),
     ...(Object.keys(given.bound).length > 0 && { bounds }),
     ...(Object.keys(given.set).length > 0 && { parameters: parametersFrom(given.set, model, processes) }),
   };

@@ -1,6 +1,8 @@
 /** `interregnum walks`: random walks with many seeds. */
+import { findCrisis, scenarioOf } from "../../catalogue/crises.ts";
 import { hasRequests } from "../../checker/decide/inputs.ts";
 import {
+  calmScenario,
   checkScenario,
   type Exploration,
   exploring,
@@ -18,11 +20,18 @@ import { claimsFrom } from "../options/claims.ts";
 import { type Command, type Context, helpOption } from "../options/command.ts";
 import { type Given, inNameOf, parsed } from "../options/options.ts";
 import { parametersFrom } from "../options/parameters.ts";
-import { boundOptions, budgetOptions, scenarioFrom, scenarioInWords, scenarioOptions } from "../options/scenario.ts";
+import {
+  boundOptions,
+  budgetOptions,
+  listEarlierMeanings,
+  scenarioFrom,
+  scenarioInWords,
+  scenarioOptions,
+} from "../options/scenario.ts";
 import { memoryTaken } from "../process/memory.ts";
 import { watched } from "../process/progress.ts";
 import { type ExitStatus, enter } from "../process/stage.ts";
-import { quoted } from "../report/check-command.ts";
+import { listChanges, quoted } from "../report/check-command.ts";
 import type { Found } from "../sweep/part.ts";
 import { type Sweep, sweepOptions, swept } from "../sweep/sweep.ts";
 
@@ -88,16 +97,23 @@ interface OfSeed {
   readonly verdicts: readonly Pick<Verdict, "claim" | "kind" | "verdict" | "claimed" | "steps">[];
 }
 
-/** A part does not store its scenario. Up to version 0.3.0, these two crises had fixed ticks. */
-function addEarlierTicks(args: readonly string[], { merged }: Context): readonly string[] {
-  if (!/^0\.[1-3]\./.test(merged?.interregnum ?? "")) return args;
+/**
+ * A part stores its command, and not its scenario. So the command of an old part gets the options for what its crisis
+ * meant then. Builds of version 0.4.0 differ in the links, so a new command names those.
+ */
+function fixMeaning(args: readonly string[], { merged }: Context): readonly string[] {
   const { given } = parsed("walks", options, 1, args);
-  if (given.crisis === "late-messages" && given["late-ticks"] === undefined) return [...args, "--late-ticks", "2"];
-  return given.crisis === "fast-clock" && given["extra-ticks"] === undefined ? [...args, "--extra-ticks", "3"] : args;
+  const fields = listEarlierMeanings(given).flatMap(({ crisis, field, value, inParts }) => {
+    if (field === "links" && (given.nodes ?? 3) <= 3) return [];
+    if (merged !== undefined) return inParts?.test(merged.interregnum) ? [[field, value]] : [];
+    return field === "links" ? [[field, scenarioOf(findCrisis(crisis), { nodes: given.nodes }).links]] : [];
+  });
+  const added = listChanges({ ...calmScenario, ...Object.fromEntries(fields) }, calmScenario);
+  return [...args, ...added.flatMap((option) => option.split(" "))];
 }
 
 async function run(typed: readonly string[], context: Context): Promise<ExitStatus> {
-  const args = addEarlierTicks(typed, context);
+  const args = fixMeaning(typed, context);
   const { given, positionals } = parsed("walks", options, 1, args);
   const { terminal } = context;
   const [argument] = positionals;
@@ -155,7 +171,7 @@ async function run(typed: readonly string[], context: Context): Promise<ExitStat
       return judge({ verdicts, stopped: "walks" }, { countsUnclaimed: true }).outcome === "failed" ? 1 : 0;
     },
   };
-  return swept(sweep, given, ["walks", ...typed], context);
+  return swept(sweep, given, ["walks", ...(context.merged === undefined ? args : typed)], context);
 }
 
 /** The options for the walks of all seeds. */

@@ -5,7 +5,7 @@ import type { AnyProtocol } from "../../matrix/any-protocol.ts";
 import type { Subject } from "../load/subject.ts";
 import type { Given } from "./options.ts";
 import { parametersFrom } from "./parameters.ts";
-import { boundsFrom, changesFrom, crisisOf, scenarioFrom, settingOptions } from "./scenario.ts";
+import { boundsFrom, changesFrom, readCrisis, settingOptions } from "./scenario.ts";
 
 /** The options of `check` for scenarios. Each changes the scenario of every crisis. */
 export const everyCrisisOptions = {
@@ -44,8 +44,6 @@ export function readProtocol(name: string, subject: Subject, given: Given<typeof
   const { nodes = calmScenario.nodes } = given;
   const processes = subject.isBuiltIn ? Array.from({ length: Math.min(nodes, 1000) }, (_, i) => i + 1) : undefined;
   const parameters = parametersFrom(given.set, subject.model, processes);
-  // This refuses a crisis that the model cannot have.
-  for (const crisis of given.crisis) scenarioFrom({ ...given, crisis }, subject);
   const lateTicks = given["late-ticks"];
   const { nodes: _, ...changes } = changesFrom({
     ...given,
@@ -64,7 +62,7 @@ export function readProtocol(name: string, subject: Subject, given: Given<typeof
     bounds,
     parameters,
     changes,
-    crises: given.crisis.map((crisis) => crisisOf(crisis).name),
+    crises: given.crisis.map((crisis) => readCrisis(crisis, subject).name),
   };
 }
 

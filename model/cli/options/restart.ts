@@ -1,5 +1,7 @@
 /** Resumes a search whose checkpoint was written before its crisis, its algorithm or its claims changed. */
 
+import { isDeepStrictEqual } from "node:util";
+import type { EarlierMeaning } from "../../catalogue/crises.ts";
 import { SubjectDifference } from "../../checker/explicit/checkpoint/subject.ts";
 import { type Decision, type ExploreOptions, InputError, type Progress, type Scenario } from "../../checker/index.ts";
 
@@ -27,39 +29,25 @@ export function explainChange(error: unknown, hasNamedClaims: boolean): string |
   return error.code === "checkpoint-bounds" ? "its bounds differ" : null;
 }
 
-/** The options that say what the user has chosen beside a crisis. */
-interface CrisisGiven {
-  readonly crisis: string | undefined;
-  readonly crashing: unknown;
-  readonly "missed-ticks": number | undefined;
-  readonly "extra-ticks": number | undefined;
-  readonly "late-ticks": number | undefined;
-}
-
-/** The ticks that these crises had before they were derived from the timers. */
-const earlierTicks = [
-  { crisis: "paused-process", option: "missed-ticks", field: "missedTicks", ticks: 3 },
-  { crisis: "fast-clock", option: "extra-ticks", field: "extraTicks", ticks: 3 },
-  { crisis: "late-messages", option: "late-ticks", field: "lateTicks", ticks: 2 },
-] as const;
-
 /**
  * The scenario that a crisis had in an earlier release, if the checkpoint was refused because it has that one;
- * otherwise `null`. Faults then had fixed ticks, and a crash could also stop the store of a lease.
+ * otherwise `null`.
  *
- * @param scenario - with the ticks that follow from the timers alone, which a pause also had for a while
+ * @param scenario - with the ticks that follow from the timers alone, which a fault also had for a while
  */
-export function findEarlierScenario(error: unknown, scenario: Scenario, given: CrisisGiven): Scenario | null {
+export function findEarlierScenario(
+  error: unknown,
+  scenario: Scenario,
+  meanings: readonly EarlierMeaning[],
+): Scenario | null {
   if (!(error instanceof SubjectDifference)) return null;
   const { aspects, there } = error;
-  const { crashing: _, ...anyCrash } = scenario;
-  for (const { crisis, option, field, ticks } of earlierTicks) {
-    if (given.crisis !== crisis || given[option] !== undefined) continue;
-    const earlier = [ticks, scenario[field]].find((each) => each === there[field]);
-    return aspects.includes(field) && earlier !== undefined ? { ...scenario, [field]: earlier } : null;
-  }
-  const wasAny = aspects.includes("crashing") && there["crashing"] === undefined;
-  return given.crisis === "leader-crash" && given.crashing === undefined && wasAny ? anyCrash : null;
+  const isStored = ({ field, value }: EarlierMeaning): boolean =>
+    aspects.includes(field) && [value, scenario[field]].some((each) => isDeepStrictEqual(each, there[field]));
+  const field = meanings.find(isStored)?.field;
+  if (field === undefined) return null;
+  const { [field]: _, ...rest } = scenario;
+  return (field in there ? { ...rest, [field]: there[field] } : rest) as Scenario;
 }
 
 /** What is done if a checkpoint is refused. */

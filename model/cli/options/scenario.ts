@@ -1,7 +1,7 @@
 /** Makes a scenario from options. */
 
 import type { Crisis } from "../../../spec/crisis.ts";
-import { allCrises, fitCrisis, fitTicks, listCrises, scenarioOf } from "../../catalogue/crises.ts";
+import { allCrises, type EarlierMeaning, earlierMeanings, listCrises, scenarioOf } from "../../catalogue/crises.ts";
 import { type Budgets, boundsOf, calmScenario, InputError, type Scenario } from "../../checker/index.ts";
 import { findField } from "../../checker/semantics/measures.ts";
 import { linksFrom, linksInWords } from "../../output/text/links.ts";
@@ -93,18 +93,22 @@ type ScenarioGiven = Given<typeof scenarioOptions & typeof budgetOptions & typeo
 /**
  * The scenario that was asked for: that of the crisis, or the calm one, with the changes from other options.
  *
- * @param inCrisis - returns the scenario of a crisis
- * @throws InputError if a bound does not exist or is not a number
+ * @throws InputError if a bound does not exist or is not a number, or if the crisis cannot happen
  */
-export function scenarioFrom(
-  given: ScenarioGiven,
-  subject: Subject,
-  inCrisis: (crisis: Crisis) => Scenario = scenarioOf,
-): Scenario {
-  const { crisis, bound } = given;
-  const base =
-    crisis === undefined ? calmScenario : { ...inCrisis(crisisOf(crisis)), ...fitTo(subject, crisisOf(crisis), given) };
-  return { ...base, ...changesFrom(given), bounds: boundsFrom(bound, subject) };
+export function scenarioFrom(given: ScenarioGiven, subject: Subject, isForRecovery = false): Scenario {
+  const { model, isBuiltIn } = subject;
+  const { nodes = calmScenario.nodes, set = {} } = given;
+  const crisis = readCrisis(given.crisis ?? "calm", subject);
+  if (crisis.hazards.includes("missing link") && nodes < 3 && given.links === undefined) {
+    throw new InputError(
+      "scenario-links",
+      `check: the missing link is that between processes 2 and 3, and --nodes is ${nodes}\nUse at least three processes, or name the working links with --links.`,
+    );
+  }
+  const readsTimers = !isBuiltIn || crisis.hazards.includes("pause");
+  const parameters = readsTimers ? parametersFrom(set, model, undefined) : undefined;
+  const changes = { ...changesFrom(given), bounds: boundsFrom(given.bound, subject) };
+  return scenarioOf(crisis, { model, isOwn: !isBuiltIn, nodes, parameters, changes, isForRecovery });
 }
 
 /** The fields of a scenario that options set, except its bounds. */
@@ -117,22 +121,24 @@ export function changesFrom({ links, crashing, ...rest }: Omit<ScenarioGiven, "b
   return { ...linked, ...aimed, ...Object.fromEntries(explicit) };
 }
 
-/** What a crisis means for this model: how many ticks a fault lasts, and who crashes. */
-function fitTo({ name, model, isBuiltIn }: Subject, crisis: Crisis, given: ScenarioGiven): Partial<Scenario> {
-  if (!listCrises(model).includes(crisis)) {
-    throw new InputError(
-      "crisis-store",
-      `check: ${name} has no store that could crash\nUse --crisis leader-crash, or name the process of the store in the model: store: 1.`,
-    );
-  }
-  if (given.crashes === 0 && crisis.hazards.includes("crash")) return {};
-  const { nodes = calmScenario.nodes, set = {} } = given;
-  const readsTimers = !isBuiltIn || crisis.hazards.includes("pause");
-  const parameters = readsTimers ? parametersFrom(set, model, undefined) : undefined;
-  return {
-    ...fitCrisis(crisis, model, nodes, parameters),
-    ...(!isBuiltIn && fitTicks(crisis, model, nodes, parameters)),
-  };
+/**
+ * Finds a crisis by its name as it is typed.
+ *
+ * @throws InputError if it cannot happen to this model
+ */
+export function readCrisis(typed: string, { name, model }: Subject): Crisis {
+  const crisis = crisisOf(typed);
+  if (listCrises(model).includes(crisis)) return crisis;
+  throw new InputError(
+    "crisis-store",
+    `check: ${name} has no store that could crash\nUse --crisis leader-crash, or name the process of the store in the model: store: 1.`,
+  );
+}
+
+/** What the crisis has meant in earlier releases, except for the fields that other options set. */
+export function listEarlierMeanings(given: ScenarioGiven): readonly EarlierMeaning[] {
+  const changes = changesFrom(given);
+  return earlierMeanings.filter(({ crisis, field }) => plainName(crisis) === given.crisis && !(field in changes));
 }
 
 /** Reads a list of processes, such as `2,3`. */

@@ -1,5 +1,4 @@
-import type { Crisis } from "../../../spec/crisis.ts";
-import { findCrisis, fitCrisis, recoveryScenarioOf, scenarioOf } from "../../catalogue/crises.ts";
+import { findCrisis, scenarioOf } from "../../catalogue/crises.ts";
 import type { Entry } from "../../catalogue/index.ts";
 import { mustReturn } from "../../catalogue/recoveries.ts";
 import { registry } from "../../catalogue/registry.ts";
@@ -11,10 +10,13 @@ import { budgetOptions, fieldOf, scenarioOptions } from "../options/scenario.ts"
 const tickBudgets = ["missedTicks", "extraTicks", "lateTicks"] as const;
 
 /** The command that explores an entry of the matrix, on one line so that it can be copied. */
-export function checkCommand(entry: Entry, inCrisis: (crisis: Crisis) => Scenario = scenarioOf): string {
+export function checkCommand(entry: Entry, isForRecovery = false): string {
   const { algorithm, scenario, model, parameters } = entry;
   const crisis = findCrisis(entry.crisis!);
-  const usual = { ...inCrisis(crisis), ...fitCrisis(crisis, model, scenario.nodes, parameters) };
+  const usual = {
+    ...scenarioOf(crisis, { model, nodes: scenario.nodes, parameters, isForRecovery }),
+    nodes: calmScenario.nodes,
+  };
   // Ticks that depend on the timers are always shown: they differ between protocols.
   const fitted = Object.hasOwn(registry, algorithm) ? ["missedTicks" as const] : tickBudgets;
   const changes = listChanges(scenario, usual, [...(entry.given ?? []), ...fitted.filter((name) => scenario[name])]);
@@ -28,7 +30,7 @@ export function checkCommand(entry: Entry, inCrisis: (crisis: Crisis) => Scenari
 
 /** The command that decides whether an entry of the matrix recovers. */
 export function recoveryCommand(entry: Entry): string {
-  return `${checkCommand(entry, recoveryScenarioOf)} --recovers${mustReturn(entry) ? " --fairness returns=weak" : ""}`;
+  return `${checkCommand(entry, true)} --recovers${mustReturn(entry) ? " --fairness returns=weak" : ""}`;
 }
 
 /**

@@ -5,12 +5,12 @@ import { leadersOfEpochs } from "../../../spec/claims/election.ts";
 import type { Crisis } from "../../../spec/crisis.ts";
 import type { Model } from "../../../spec/model.ts";
 import type { ProcessId } from "../../../spec/vocabulary.ts";
-import { allCrises, fitCrisis, scenarioOf } from "../../catalogue/crises.ts";
+import { allCrises, scenarioOf } from "../../catalogue/crises.ts";
 import { earlierVersions, nameEarlier } from "../../catalogue/earlier/index.ts";
 import { changed } from "../../catalogue/entry.ts";
 import { leadersClaims, withClaims } from "../../catalogue/leaders.ts";
 import { type Algorithm, registry } from "../../catalogue/registry.ts";
-import { bothWays, type Link, type Scenario, type Snapshot } from "../../checker/index.ts";
+import type { Scenario, Snapshot } from "../../checker/index.ts";
 import { Simulation } from "../../checker/simulate/simulation.ts";
 import { plainName } from "../../output/text/words.ts";
 import { decodeStart } from "./start.ts";
@@ -77,7 +77,14 @@ export function withAlgorithm({ faults: names, nodes, changes = {} }: Setting, a
 /** A setting whose faults fit the algorithm, as on the command line: a pause outlasts its timers, and so on. */
 export function fitSetting(algorithm: string, names: readonly string[], nodes: number): Setting {
   const { model } = algorithms[algorithm]!;
-  const changes = Object.assign({}, ...names.map((name) => fitCrisis(faults.get(name)!, model, nodes)));
+  const fitted = names.map((name) => scenarioOf(faults.get(name)!, { model, nodes }));
+  const changes = Object.assign(
+    {},
+    ...fitted.map(({ missedTicks, crashing }) => ({
+      ...(missedTicks > 0 && { missedTicks }),
+      ...(crashing && { crashing }),
+    })),
+  );
   return { algorithm, faults: names, nodes, ...(Object.keys(changes).length === 0 ? {} : { changes }) };
 }
 
@@ -124,15 +131,7 @@ export function scenarioWith({ faults: names, nodes, changes = {} }: Setting): S
   const together = names.flatMap((name) => faults.get(name) ?? []);
   const hazards = [...new Set(together.flatMap((crisis) => crisis.hazards))];
   const { parameters: _parameters, symmetry: _symmetry, from: _from, order: _order, ...fields } = changes;
-  const scenario = scenarioOf({ name: "", words: "", times: "once", hazards });
-  return { ...scenario, nodes, links: scenario.links === null ? null : withoutOneLink(nodes), ...fields };
-}
-
-/** All links except the one between processes 2 and 3, as in the crisis *missing link*. */
-function withoutOneLink(nodes: number): Scenario["links"] {
-  const ids = Array.from({ length: nodes }, (_, i) => i + 1);
-  const pairs = ids.flatMap((one) => ids.slice(one).map((other): Link => [one, other]));
-  return bothWays(pairs.filter(([one, other]) => one !== 2 || other !== 3));
+  return scenarioOf({ name: "", words: "", times: "once", hazards }, { nodes, changes: fields });
 }
 
 /**
