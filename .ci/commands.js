@@ -60,7 +60,7 @@ function ended(line) {
 function readVerdict(stdout) {
   const ofClaim = /^[^:.]+: (holds( within bounds| with probability 1)?|violated|undecided)/;
   const ofTable =
-    /^[✓✗] | [✓✗] +([✓✗]|stuck|loops)|( (yes|no|YES|loops|stuck)\*?){4}$|^messages(, worst case| on average)/;
+    /^[✓✗] | [✓✗] +([✓✗]|stuck|loops)|( (yes|loops|stuck)\*?){4}$|^minority elects|^messages(, worst case| on average)/;
   return stdout
     .split("\n")
     .map((line) => line.trim().replaceAll(/ +/g, " "))

@@ -74,7 +74,7 @@ try {
   }
 } catch (error) {
   // esbuild has printed its errors. If the compiled code throws while the page imports it, only the stack has the place.
-  const place = error.stack?.match(/^ +at .*\/dist\/(spec|impl|model|proofs)\/.*/m)?.[0] ?? "";
-  if (error.errors === undefined) console.error(`${error.message}\n${place}`.trimEnd());
+  const [, file] = /\/dist\/((?:spec|impl|model|proofs)\/[^:]+)\.js/.exec(error.stack) ?? [];
+  if (error.errors === undefined) console.error(file === undefined ? error.message : `${file}.ts: ${error.message}`);
   process.exitCode = 1;
 }

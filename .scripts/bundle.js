@@ -1,4 +1,4 @@
-// Bundles the compiled command line into dist/cli: hundreds of small files take Node
+// Bundles the command line into dist/cli: hundreds of small files take Node
 // four times as long to load. A command loads the files that it shares with no other
 // command only when it runs.
 import { copyFileSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
@@ -24,7 +24,10 @@ const entries = [
 
 const { metafile } = await build({
   absWorkingDir: root,
-  entryPoints: entries.map((entry) => `dist/${entry}.js`),
+  // From the sources, so that an error names the file that somebody has edited. The maps are not packed.
+  entryPoints: entries.map((entry) => `${entry}.ts`),
+  sourcemap: "external",
+  sourcesContent: false,
   entryNames: "[name]",
   outdir: target,
   bundle: true,

@@ -1,5 +1,5 @@
 // Compiles each file by itself into dist, with Oxc. It checks no types: `npm run check:types` does that.
-// Then come the CommonJS copy, the command line and the page. `build.js` runs this file while it holds the lock.
+// Then come the command line, the CommonJS copy and the page. `build.js` runs this file while it holds the lock.
 import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { stripVTControlCharacters } from "node:util";
@@ -51,6 +51,6 @@ const outputs = compileSources();
 rmSync(stamp, { force: true });
 for (const [file, text] of outputs) replaceFile(file, text);
 for (const room of rooms) removeOutdated(join(root, "dist", room), outputs);
-await import("./commonjs.js");
 await import("./bundle.js");
+await import("./commonjs.js");
 await import("./page.js");

@@ -22,12 +22,13 @@ function fitsItsReducer(exhibit) {
     return true;
   } catch (error) {
     if (error.code !== "museum-patch") throw error;
-    console.error(`interregnum: ${exhibit.place.file} was edited, so the explorer lacks the exhibit ${exhibit.name}.`);
     return false;
   }
 }
 
 const exhibits = playedExhibits.filter(fitsItsReducer);
+if (exhibits.length < playedExhibits.length)
+  console.error("interregnum: the command `explore` leaves out its example bugs for the lines that you have edited.");
 
 const shared = { absWorkingDir: source, bundle: true, minify: true, logLevel: "warning" };
 const script = {

@@ -48,8 +48,11 @@ const breakBully = (): void => edit(bully, "above.length === 0", "above.length <
 
 function run(line: string, program = "model/cli/bin.js"): Promise<Ended> {
   return new Promise((resolve) => {
-    const child = execFile(process.execPath, [program, ...line.split(" ")], { cwd: clone }, (_, out, err) =>
-      resolve({ status: child.exitCode, out, err }),
+    const child = execFile(
+      process.execPath,
+      [program, ...line.split(" ").filter(Boolean)],
+      { cwd: clone },
+      (_, out, err) => resolve({ status: child.exitCode, out, err }),
     );
   });
 }
@@ -74,8 +77,9 @@ test("A syntax error gives its place and no verdict, and leaves the last build w
 });
 
 test.each([
-  ['import "./absent.ts";', "absent"],
-  ['throw new Error("no luck");', "no luck"],
+  ['import "./absent.ts";', "bully/bully.ts:"],
+  ['throw new Error("no luck");', "bully/bully.ts: no luck"],
+  ['import { absent } from "ts-pattern"; absent();', "bully/bully.ts: "],
 ])("A build that fails halfway gives no verdict, and is repeated after the undo: %s", async (line, cause) => {
   edit(bully, "\nimport ", `\n${line}import `);
   expect(await check()).toEqual({ status: 2, out: "", err: expect.stringContaining(cause) });
@@ -87,7 +91,20 @@ test("The README's change of Raft is checked, although the museum changes that l
   const [, from, to] = /^- (durable.*)\n\+ (.*)/m.exec(readFileSync(join(root, "README.md"), "utf8"))!;
   edit("impl/algorithms/raft/raft.ts", from!, to!);
   const { status, err } = await run("check raft --crisis crash-and-return --claim one-vote-per-term");
-  expect({ status, err }).toEqual({ status: 1, err: expect.stringContaining("the explorer lacks the exhibit") });
+  expect({ status, err }).toEqual({ status: 1, err: expect.stringContaining("leaves out its example bugs") });
+});
+
+test("A misspelt name is shown at its place in the source", async () => {
+  edit(bully, "above.length === 0", "abve.length === 0");
+  const line = readFileSync(join(clone, bully), "utf8").split("abve")[0]!.split("\n").length;
+  expect(await check()).toMatchObject({ status: 2, err: expect.stringContaining(`at ${bully}:${line}:`) });
+});
+
+test("The first screen names the promise that an edit has broken, and calls that algorithm proved no more", async () => {
+  edit("impl/algorithms/raft/raft.ts", "=> ({ term, votedFor, log })", "=> ({ term, votedFor: null, log })");
+  const { status, out } = await run("");
+  expect([status, out]).toEqual([1, expect.stringMatching(/^Paxos and ring: one leader.*Raft breaks its promise/ms)]);
+  expect(await run(/npx interregnum (.*)/.exec(out)![1]!)).toMatchObject({ status: 1 });
 });
 
 test("An edit during the build is checked, too", async () => {

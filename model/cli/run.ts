@@ -1,10 +1,12 @@
 /** Runs the command that was typed, and explains errors. */
+
 import type { StepError } from "../checker/index.ts";
 import { InputError } from "../checker/util/errors.ts";
 import { abridge, insteadOf, printable } from "../output/text/words.ts";
 import type { Command, Context } from "./options/command.ts";
 import { unexpected } from "./process/last-resort.ts";
 import { withoutPasswords } from "./process/passwords.ts";
+import { withSourcePlaces } from "./process/source-places.ts";
 import type { ExitStatus } from "./process/stage.ts";
 import { currentStage } from "./process/stage.ts";
 import type { Terminal } from "./process/terminal.ts";
@@ -101,7 +103,7 @@ async function commandNamed(name: string, { algorithms }: Context): Promise<Comm
 
 /** The text of an error: what is wrong, and on lines of their own where and what to do. */
 export function problemText({ code, message }: InputError, { paintError }: Pick<Terminal, "paintError">): string {
-  const text = withoutPasswords(message);
+  const text = withSourcePlaces(withoutPasswords(message));
   // These messages limit themselves, and have whole runs.
   const [what, ...rest] = (code.startsWith("program-") ? text.split("\n") : shorten(text)).map(printable);
   const lines = rest.map((line) => `  ${line}`);

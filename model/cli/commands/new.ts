@@ -1,4 +1,5 @@
 /** `interregnum new`: writes a small protocol with claims to start from. */
+
 import { writeFileSync } from "node:fs";
 import { basename, extname, resolve } from "node:path";
 import { InputError } from "../../checker/index.ts";
@@ -7,6 +8,7 @@ import { type Command, type Context, helpOption } from "../options/command.ts";
 import { parsed } from "../options/options.ts";
 import type { ExitStatus } from "../process/stage.ts";
 import { quoted } from "../report/check-command.ts";
+import { locatePage } from "../report/manual.ts";
 import { exampleProtocol } from "./example-protocol.ts";
 import { nameExpectedTable } from "./matrix/matrix-call.ts";
 
@@ -63,7 +65,7 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
       `  ${expecting} --update`,
       `  ${expecting}`,
       "",
-      "A majority vote corrects it: see docs/guides/check-a-protocol.md in the repository.",
+      `A majority vote corrects it: see ${locatePage("guides/check-a-protocol.md", terminal.directory)}`,
     ].join("\n"),
   );
   return 0;

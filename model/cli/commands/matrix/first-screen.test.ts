@@ -26,7 +26,7 @@ test("It fits a screen, has the pinned answers, and explains their words", { tag
       .map((mark) => mark.replace(" proved", "").replace(" ≤", "*")),
   );
   const table = lines.slice(5, 12).map((line) => line.slice(17).replaceAll(/ +/g, " "));
-  expect(table).toEqual([...expected.map((cells) => cells.join(" ")), "no* no* YES YES"]);
+  expect(table).toEqual([...expected.map((cells) => cells.join(" ")), "no* no* YES YES (YES: needs no quorum)"]);
   const explained = ["1", "yes", "yes*", ...lines.slice(12).map((line) => line.slice(0, 10).trim())];
   expect([...expected.flat(), "*"].filter((cell) => !explained.includes(cell))).toEqual([]);
   expect(out).toContain("Raft, Paxos and ring: one leader per term has a proof");

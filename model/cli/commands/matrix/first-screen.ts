@@ -1,16 +1,18 @@
 /** What `interregnum` shows without any argument. It fits a screen of 80 by 24 with the prompt. */
-import { join, relative } from "node:path";
+
 import { rows } from "../../../catalogue/index.ts";
+import { judge } from "../../../checker/index.ts";
 import { type CellResult, hasRecovery, recoveryOf, safetyOf } from "../../../matrix/cell-result.ts";
 import { electsInMinority } from "../../../matrix/minority.ts";
 import { hanging, padded, wrapped } from "../../../output/text/layout.ts";
-import { listed, printable } from "../../../output/text/words.ts";
-import { packageRoot } from "../../../package-root.ts";
+import { listed } from "../../../output/text/words.ts";
 import type { ExitStatus } from "../../process/stage.ts";
 import type { Paint, Terminal } from "../../process/terminal.ts";
+import { commandOf } from "../../report/found.ts";
+import { locatePage } from "../../report/manual.ts";
 import { isProvedThroughout } from "../../report/proved.ts";
 import { printFaultLines } from "./fault-lines.ts";
-import { statusOf } from "./matrix-status.ts";
+import { isViolated, statusOf } from "./matrix-status.ts";
 
 /** The titles of the columns, by the rows of the matrix. */
 const titles: Readonly<Record<string, string>> = { raft: "Raft", paxos: "Paxos", "token-ring": "ring", bully: "Bully" };
@@ -73,7 +75,9 @@ export async function showFirstScreen(terminal: Terminal): Promise<ExitStatus> {
   const table = { faults: Object.keys(labels), algorithms: Object.keys(titles), writeLine };
   const { all, count } = await printFaultLines(table, terminal);
   if (all.length === count) terminal.out(writeMinorities(paint));
-  terminal.out(["", ...writeLegend(all, terminal), "", ...writeNextSteps(terminal)].join("\n"));
+  const broken = all.find(isViolated);
+  const ending = broken === undefined ? writeNextSteps(terminal) : writeBrokenPromise(broken, terminal);
+  terminal.out(["", ...writeLegend(all, terminal), "", ...ending].join("\n"));
   return statusOf(all, count);
 }
 
@@ -83,7 +87,7 @@ function writeHead({ paint, width }: Terminal): readonly string[] {
   return [
     ...wrapped("interregnum: leader election in TypeScript. Its model checker now tries every", width),
     ...wrapped("order of events in four algorithms, with 3 nodes and one fault at a time.", width),
-    "",
+    ...wrapped("The nodes start together. A partition heals, but a link stays down.", width),
     paint("bold", `${padded("", widths.label)}${safety}Recovers? (liveness)`),
     paint("bold", joinCells("", names, names)),
   ];
@@ -109,7 +113,7 @@ function writeMinorities(paint: Paint): string {
     if (answer === "undecided") return paint("yellow", answer);
     return answer === "yes" ? paint("red", "YES") : paint("green", answer.replace(" ≤", "*"));
   });
-  return joinCells("minority elects?", cells, []);
+  return joinCells("minority elects?", cells, ["(YES: needs no quorum)"]);
 }
 
 function joinCells(label: string, safety: readonly string[], recovery: readonly string[]): string {
@@ -127,24 +131,27 @@ function writeLegend(all: readonly CellResult[], { paint, width }: Terminal): re
     ...Object.values(marks)
       .filter((mark) => shown.has(mark))
       .flatMap(({ text, colour, meaning }) => (meaning === undefined ? [] : explain(paint(colour, text), meaning))),
-    ...explain("*", "Checked up to a limit. Not checked here: late starts, disk faults."),
+    ...explain("*", "Checked only up to a limit on terms or on the delay of messages."),
     ...(proved.length === 0
       ? []
       : wrapped(`${listed(proved)}: one leader per term has a proof, if disks lose nothing.`, width)),
   ];
 }
 
+/** Only an edited reducer gets here. Its bad cells look like those that Bully is known to have. */
+function writeBrokenPromise(cell: CellResult, { paint, width }: Terminal): readonly string[] {
+  const { row, crisis } = cell.entry;
+  const { claim } = judge(cell.exploration).failed[0]!;
+  const text = `${titles[row!]} breaks its promise “${claim}” in the line “${labels[crisis!]}”, so the exit status is 1. See how:`;
+  return [...hanging(`${paint("red", "✗")} `, text, width), commandOf(cell, claim)];
+}
+
 /** One step for each use of the kit. These lines are not wrapped, so that they can be copied. */
 function writeNextSteps({ paint, directory }: Terminal): readonly string[] {
-  const locate = (page: string): string => {
-    const file = join(packageRoot(), "docs", page);
-    const near = relative(directory, file);
-    return printable(near.length < file.length ? near : file);
-  };
   const steps = [
     ["Run the checker", "npx interregnum check bully --crisis lost-message"],
-    ["Elect in your code", locate("guides/keep-a-leader.md")],
-    ["Read the invariants", locate("invariants/README.md")],
+    ["Elect in your code", locatePage("guides/keep-a-leader.md", directory)],
+    ["Read the invariants", locatePage("invariants/README.md", directory)],
   ] as const;
   return steps.map(([use, step]) => padded(paint("bold", use), widths.step) + step);
 }
