@@ -19,6 +19,7 @@ import type { StateSpace } from "../state-space/state-space.ts";
 import { traceOfActions } from "../trace/trace.ts";
 import { InputError } from "../util/errors.ts";
 import { type Choose, choosingBy } from "../util/random.ts";
+import { findRisingEpoch, risesOfAField } from "./rising-epoch.ts";
 
 /** What grows, and the beginning of a run in which it does. */
 export interface GrowingRun {
@@ -26,10 +27,7 @@ export interface GrowingRun {
   trace?(): Trace;
 }
 
-/** How often a field must rise. Few counters of a finite model go that far. */
-const risesOfAField = 1_100;
-
-/** The same if the field is only to be bounded. A bound on a counter that has an end gives no wrong verdict. */
+/** How often a field must rise if it is only to be bounded. A bound on a counter that has an end gives no wrong verdict. */
 const risesForABound = 40;
 
 /** The options of the search that may have no end. */
@@ -88,7 +86,8 @@ export function* findGrowingRun(
   // One that shifts with epochs makes each step slow if these rise. Then the states show it, so it comes last.
   const isSlow = ({ history }: Claim): boolean => history?.shift !== undefined;
   const found = yield* walkWith(() => listAll().filter((claim) => !isSlow(claim)), model, scenario, options);
-  return found ?? (model.claims.some(isSlow) ? yield* walkWith(listAll, model, scenario, options) : null);
+  const walked = found ?? (model.claims.some(isSlow) ? yield* walkWith(listAll, model, scenario, options) : null);
+  return walked ?? (yield* findRisingEpoch(model, scenario, options));
 }
 
 function* walkWith(

@@ -193,14 +193,14 @@ export function* chooseBounds(inquiry: Inquiry, isFarAhead: boolean): Generator<
     inquiry.nextBounds = { ...chosen, [name]: name === "inflight" ? nodes : 1 };
     return true;
   };
-  function* findGrowth(where: Scenario): Generator<Progress, Growth | undefined> {
+  function* findGrowth(where: Scenario, isBrief?: boolean): Generator<Progress, Growth | undefined> {
     const attempt = new Attempt(
       withOnly(model, inquiry.hasLowLimit ? inquiry.finite : inquiry.open),
       where,
       inquiry.shared,
       choice,
     );
-    yield* attempt.lookForGrowth();
+    yield* attempt.lookForGrowth(isBrief);
     return attempt.growing?.growth;
   }
   // Walks can miss a rise that needs rare timing. On a slow network, elections fail again and again.
@@ -213,6 +213,8 @@ export function* chooseBounds(inquiry: Inquiry, isFarAhead: boolean): Generator<
   // The history variable of a claim that is decided needs no bound.
   const isGone = first.growing?.growth.of === "history" && inquiry.open.every(({ history }) => history === undefined);
   let growth = (isGone ? yield* findGrowth(scenario) : first.growing?.growth) ?? (yield* findGrowth(slow));
+  // Under a low limit those were only short walks, which an epoch that rarely rises escapes.
+  if (inquiry.hasLowLimit && model.bounds === undefined) growth ??= yield* findGrowth(scenario, false);
   while (growth !== undefined && add(growth.bound ?? nameBound(growth.field!))) {
     if (!isFarAhead && isInVain(inquiry, inquiry.nextBounds, inquiry.options.maxStates ?? mostStates)) return;
     growth = yield* findGrowth(inquiry.narrow(inquiry.nextBounds));
