@@ -1,7 +1,9 @@
 import { type Crisis, crises, type Hazard, leaderCrash, storeCrash } from "../../spec/crisis.ts";
 import type { Model } from "../../spec/model.ts";
-import { bothWays, calmScenario, configurationsOf, type Link, type Scenario } from "../checker/index.ts";
+import { type OpenFault, openFault, tickBudgets } from "../checker/decide/harder.ts";
+import { bothWays, calmScenario, type Link, type Scenario } from "../checker/index.ts";
 import { mostNodes } from "../checker/semantics/check-scenario.ts";
+import { findLongestTimer } from "../checker/semantics/longest-timer.ts";
 
 /** Every crisis of the matrix, and the one that only models with a store have. */
 export const allCrises: readonly Crisis[] = [...crises, storeCrash];
@@ -128,16 +130,19 @@ function fitTicks({ hazards }: Crisis, model: Model, nodes: number, parameters?:
   return hazards.includes("fast clock") ? { extraTicks: outlast(changes["fast clock"].extraTicks!) } : {};
 }
 
-/** The least ticks that {@link fitTicks} gives. */
-export const leastTicks: Readonly<Record<"lateTicks" | "extraTicks", Partial<Scenario>>> = {
-  lateTicks: changes.delay,
-  extraTicks: changes["fast clock"],
-};
-
-/** The budget that {@link fitTicks} sets in a crisis, unless the user has given it. */
-export function findFitted({ hazards }: Crisis, given: Partial<Scenario>): keyof typeof leastTicks | undefined {
-  const budget = hazards.includes("delay") ? "lateTicks" : hazards.includes("fast clock") ? "extraTicks" : undefined;
-  return budget !== undefined && given[budget] === undefined ? budget : undefined;
+/**
+ * The fault of a crisis whose ticks the user has not set. Of a built-in algorithm, only a pause has other lengths.
+ *
+ * @param scenario - what {@link scenarioOf} has made with this setting
+ */
+export function findOpenFault(
+  scenario: Scenario,
+  { changes: given = {}, isOwn = false }: CrisisSetting,
+): OpenFault | undefined {
+  const budget = tickBudgets.find((name) => scenario[name] && given[name] === undefined);
+  if (budget === undefined || (budget !== "missedTicks" && !isOwn)) return undefined;
+  const least = { ...changes.delay, ...changes["fast clock"] }[budget];
+  return { ...openFault(budget, scenario[budget]!, least), mayBeCounted: isOwn };
 }
 
 /** If a link is missing: all links except the one between processes 2 and 3, which are neighbours in a ring. */
@@ -147,20 +152,6 @@ function linksIn({ hazards }: Crisis, nodes: number): Partial<Scenario> {
   const all = Array.from({ length: nodes }, (_, i) => i + 1);
   const pairs = all.flatMap((one) => all.slice(one).map((other): Link => [one, other]));
   return { links: bothWays(pairs.filter((pair) => `${pair}` !== "2,3")) };
-}
-
-/** In ticks; 0 if there is none, or if the model is invalid: the explorer then says what is wrong with it. */
-export function findLongestTimer(model: Model, nodes: number, parameters: unknown): number {
-  try {
-    const ticks = configurationsOf(model, nodes, parameters ?? model.parameters ?? null).flatMap((configuration) =>
-      configuration.processes.flatMap((self) =>
-        Object.values(model.protocol.timers({ ...configuration, self })).flat(),
-      ),
-    );
-    return ticks.filter(Number.isSafeInteger).reduce((longest, one) => Math.max(longest, one), 0);
-  } catch {
-    return 0;
-  }
 }
 
 /** What a slow network can do by delaying and losing messages, and by timers that run out at any moment. */

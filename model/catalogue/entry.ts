@@ -1,6 +1,7 @@
 import type { Model } from "../../spec/model.ts";
 import type { HeldWithin } from "../checker/decide/choice-options.ts";
 import type { Facts } from "../checker/decide/facts.ts";
+import type { OpenFault } from "../checker/decide/harder.ts";
 import type { Exploration, Scenario } from "../checker/index.ts";
 import type { Graph } from "./graphs.ts";
 
@@ -33,8 +34,8 @@ export interface Entry {
   readonly own?: Model;
   /** For an entry that is not recorded: the fields of its scenario that the user has set. */
   readonly given?: readonly string[];
-  /** The ticks that such an entry has from the timers of its protocol, unless they are those of a pause. */
-  readonly fitted?: "lateTicks" | "extraTicks" | undefined;
+  /** The fault of such an entry whose ticks the user has not set. */
+  readonly fault?: OpenFault | undefined;
   /** While such an entry is decided: what the searches of its protocol have learned. */
   readonly facts?: Facts;
   /** Set if such an entry is decided for an expected table. It is empty while that table is written. */
@@ -47,6 +48,9 @@ export interface Entry {
 
 /** The bounds that the checker has chosen for a row of an expected table. */
 export interface RecordedBounds {
+  /** Whether version 0.4.0 has written the table. The row then gets only the searches of that version. */
+  readonly isEarlier?: boolean;
+  readonly recovers?: boolean;
   /** The amount of each fault in the row. */
   readonly faults?: Readonly<Record<string, number>> | undefined;
   readonly leaders?: HeldWithin | undefined;

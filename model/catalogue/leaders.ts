@@ -12,6 +12,7 @@ import {
   noOutdatedLeaderStays,
   noRefusedLeaderStays,
 } from "../../spec/claims/fencing.ts";
+import { oneLeadsAgainAndAgain } from "../../spec/claims/recovery.ts";
 import { identify } from "../../spec/copies.ts";
 import type { Model } from "../../spec/model.ts";
 import type { Verdict } from "../checker/index.ts";
@@ -43,6 +44,11 @@ export function steppingDownClaims(nodes: number, hasHistory = true): readonly L
 /** Whether a claim is one of {@link steppingDownClaims}. */
 export function isSteppingDown(claim: string): boolean {
   return steppingDownNames.has(claim);
+}
+
+/** Of the claims about recovery, the long walks for “one leads for good” stand for the others. */
+export function needsLongWalks(claim: string): boolean {
+  return !isSteppingDown(claim) && claim !== oneLeadsAgainAndAgain().name;
 }
 
 const steppingDownNames: ReadonlySet<string> = new Set(

@@ -54,7 +54,7 @@ export interface RecoveryEvidence {
   /** If it is undecided: a scenario from each of whose states a way to one leader exists, if one was searched. */
   readonly wayBack?: Scenario;
   /** If it is undecided: a long run without a lasting leader, if a walk has found one. */
-  readonly longRun?: LongRun & { readonly scenario: Scenario };
+  readonly longRun?: LongRun;
 }
 
 /** The limit on states if bounds cut off successors. A counterexample may be found, but recovery cannot be shown. */

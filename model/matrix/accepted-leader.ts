@@ -88,7 +88,7 @@ export function* decideWithAcceptance(question: RecoveryQuestion, search: Search
   const { saturation: _, ...unmerged } = options;
   const exact = yield* deciding(model, scenario, { ...unmerged, claims: names });
   const verdicts = weakened.verdicts.map((one) => exact.verdicts.find(({ claim }) => claim === one.claim) ?? one);
-  const violated = names.flatMap((name) => listRefutations(findSource(name, exact.trial) ?? exact, [name]));
+  const violated = listRefutations(exact, names);
   const stopped = exact.stopped === "interrupted" ? exact.stopped : weakened.stopped;
   return dropNeedless(addRefutations({ ...weakened, verdicts, stopped }, violated), names);
 }

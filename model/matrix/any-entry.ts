@@ -1,16 +1,16 @@
 /** Decides a cell that is not recorded: one of a user's protocol, or one with other options. */
 
-import { livenessKinds } from "../../spec/claim.ts";
 import { atMostOneLeads, somebodyLeads } from "../../spec/claims/election.ts";
 import type { Model } from "../../spec/model.ts";
-import { leastTicks } from "../catalogue/crises.ts";
 import { changed, type Entry } from "../catalogue/entry.ts";
 import { exploringOnFifo } from "../catalogue/explore-entry.ts";
 import { needsRuns, steppingDownClaims } from "../catalogue/leaders.ts";
-import { addRefutations, findSource, isRefutable, listRefutations } from "../checker/decide/decision.ts";
+import { shorten } from "../checker/decide/choice-options.ts";
+import { findSource, isRefutable } from "../checker/decide/decision.ts";
+import { createFacts, isPartOf } from "../checker/decide/facts.ts";
 import { raiseBounds } from "../checker/decide/failover.ts";
-import { listLongPauses } from "../checker/decide/inputs.ts";
-import { isFinished } from "../checker/decide/judge.ts";
+import { addOutlook } from "../checker/decide/outlook.ts";
+import { lengthenFault } from "../checker/decide/replacement.ts";
 import {
   type DecideOptions,
   type Decision,
@@ -22,15 +22,15 @@ import {
   type Verdict,
 } from "../checker/index.ts";
 import { type Answer, asExplored, asWhole, without } from "./answer.ts";
-import { decideRecoveryOf, recoveringInLongPauses, recoveringWithRequests } from "./any-recovery.ts";
-import { chooseEffort, limitTime, shorten } from "./effort.ts";
+import { addRecoveryOutlook, decideRecoveryOf } from "./any-recovery.ts";
+import { chooseOptions, limitTime } from "./effort.ts";
 import { joinClaims, takePart } from "./joint-claims.ts";
-import { lengthenFault } from "./lengthen.ts";
-import { addOutlook } from "./outlook.ts";
+import { widenScenario } from "./shared-runs.ts";
 import { addRuns, type Trial } from "./trial.ts";
 
 interface Manner extends Pick<DecideOptions, "testsBounds" | "recorded"> {
   readonly isTooLarge?: boolean;
+  readonly hasOutlook?: boolean;
 }
 
 /**
@@ -39,26 +39,19 @@ interface Manner extends Pick<DecideOptions, "testsBounds" | "recorded"> {
  */
 export function* decideClaims(
   model: Model,
-  { scenario, parameters, given = [], facts, fitted }: Entry,
-  limits: Limits,
-  { testsBounds = true, isTooLarge = false, recorded }: Manner = {},
+  entry: Entry,
+  limit: () => Limits,
+  { testsBounds = true, isTooLarge = false, hasOutlook = true, recorded }: Manner = {},
 ): Generator<Progress, Decision> {
-  const tries = { triesRequests: !given.includes("requests"), triesLongPause: !given.includes("missedTicks") };
-  const decision = yield* deciding(model, scenario, {
-    ...limits,
-    ...tries,
-    parameters,
-    testsBounds,
-    recorded,
-    shortFault: fitted && leastTicks[fitted],
-    choice: { ...chooseEffort(limits, isTooLarge && recorded === undefined), facts },
-  });
-  const lifted = yield* liftBoundsWithRequests(model, decision, limits);
+  const options = chooseOptions(entry, limit(), { keepsLimit: isTooLarge && recorded === undefined });
+  const first = yield* deciding(model, entry.scenario, { ...options, testsBounds, recorded });
+  const look = entry.recorded?.isEarlier === true ? { isSearched: false } : {};
+  const decision = hasOutlook ? yield* addOutlook(model, first, { ...options, ...limit() }, look) : first;
   // A cell has one mark for the runs with and without requests, so a bound that cuts off either counts.
-  const verdicts = lifted.verdicts.map(
+  const verdicts = decision.verdicts.map(
     (one): Verdict => (isCutWithRequests(one) ? { ...one, verdict: "holds within bounds" } : one),
   );
-  return { ...lifted, verdicts };
+  return { ...decision, verdicts };
 }
 
 /** Whether a bound has cut off runs with requests, and no others. */
@@ -66,62 +59,30 @@ export function isCutWithRequests({ withRequests }: Verdict): boolean {
   return withRequests !== undefined && withRequests.withinBounds > withRequests.same;
 }
 
-/** If a search in all epochs has replaced the bounds without requests, tries the same with them. Yields progress. */
-function* liftBoundsWithRequests(model: Model, given: Decision, limits: Limits): Generator<Progress, Decision> {
-  const cut = given.verdicts.filter(isCutWithRequests);
-  const whole = given.trial?.inAllEpochs;
-  if (whole === undefined || cut.length === 0) return given;
-  const claims = cut.map(({ claim }) => claim);
-  const requests = Math.max(...cut.map(({ withRequests }) => withRequests!.withinBounds));
-  const choice = { ...chooseEffort(limits, true), from: 0 };
-  const options = { ...limits, parameters: given.parameters, claims, choice, findsDeadEnd: false };
-  const found = yield* deciding(model, { ...whole.scenario, requests }, options);
-  const verdicts = given.verdicts.map((one): Verdict => {
-    const there = found.verdicts.find(({ claim }) => claim === one.claim);
-    if (!cut.includes(one) || there?.verdict !== "holds") return one;
-    const { notTested: _, ...tested } = one;
-    return {
-      ...(there.liveness && !there.notTested ? tested : one),
-      ...(there.liveness && { liveness: there.liveness }),
-      withRequests: { same: requests, withinBounds: requests },
-    };
-  });
-  const violated = claims.flatMap((name) => listRefutations(findSource(name, found.trial) ?? found, [name]));
-  return addRefutations({ ...given, verdicts }, violated);
+/** The entry with enough ticks to replace a leader. Yields progress. */
+export function* lengthenEntry(
+  entry: Entry,
+  limits: Limits,
+): Generator<Progress, Entry & Pick<Answer, "isFaultHarmless">> {
+  const { model, scenario, parameters, fault, recorded, facts = createFacts() } = entry;
+  // Version 0.4.0 has left a pause as it was, and a pause has a note of its own if it is harmless.
+  const isPause = fault?.budget === "missedTicks";
+  if (fault === undefined || (isPause && recorded?.isEarlier === true)) return entry;
+  const found = yield* lengthenFault({ model, options: { ...limits, parameters }, choice: { facts } }, scenario, fault);
+  if (found !== null) return { ...entry, scenario: found };
+  // Walks that see nothing are no reason to test less than an expected table has.
+  const ticks = Math.max(scenario[fault.budget]!, recorded?.faults?.[fault.budget] ?? 0);
+  return { ...entry, scenario: { ...scenario, [fault.budget]: ticks }, ...(!isPause && { isFaultHarmless: true }) };
 }
 
-/**
- * Looks for counterexamples in the longer pause in which two lead, and in those that walks have tried. Walks cannot
- * refute a claim about infinite runs. Yields progress.
- */
-export function* refuteInWider(
-  model: Model,
-  given: Decision,
-  wider: Scenario,
-  limits: Limits,
-): Generator<Progress, Decision> {
-  const { scenario, parameters } = given;
-  const longer = given.longPauses === undefined ? [] : listLongPauses(scenario);
-  let decision = given;
-  for (const missedTicks of [wider.missedTicks, ...longer.filter((ticks) => ticks > wider.missedTicks)]) {
-    const claims = decision.verdicts
-      .filter((one) => isRefutable(one) && livenessKinds.some((kind) => kind === one.kind))
-      .map(({ claim }) => claim);
-    if (missedTicks <= scenario.missedTicks || claims.length === 0) continue;
-    const most = missedTicks === wider.missedTicks ? limits : shorten(limits);
-    const choice = chooseEffort(most, true);
-    const options = { ...most, parameters, claims, choice, triesRequests: false, findsDeadEnd: false };
-    const found = yield* deciding(model, { ...scenario, requests: wider.requests, missedTicks }, options);
-    const violated = claims.flatMap((name) => listRefutations(findSource(name, found.trial) ?? found, [name]));
-    decision = { ...addRefutations(decision, violated), longPauses: { ...given.longPauses, liveness: missedTicks } };
-    if (!isFinished(found)) break;
-  }
-  return decision;
+/** The entry in a scenario of which no harder form is tried. */
+function fix(entry: Entry, scenario: Scenario): Entry {
+  return { ...entry, scenario, given: ["requests"], fault: entry.fault && { ...entry.fault, longer: [] } };
 }
 
 /** Decides how many can lead, the protocol's own claims and, if asked, whether it recovers. Yields progress. */
 export function* decideAnyEntry(row: Entry, isRecoveryAsked: boolean, limits: Limits): Generator<Progress, Answer> {
-  const asked = yield* lengthenFault(row, limits);
+  const asked = yield* lengthenEntry(row, limits);
   // A table that is compared with a file must not depend on how busy the machine is.
   const limit = (): Limits => (asked.recorded === undefined ? limitTime(limits) : limits);
   const { model, parameters } = asked;
@@ -132,30 +93,28 @@ export function* decideAnyEntry(row: Entry, isRecoveryAsked: boolean, limits: Li
     joint === null || ofOwn === undefined
       ? ofLeaders
       : { ...ofOwn, claims: [...ofOwn.claims, ...(ofLeaders?.claims ?? [])] };
-  const both = yield* decideClaims(joint ?? model, asked, limit(), { recorded: ofBoth });
+  const both = yield* decideClaims(joint ?? model, asked, limit, { recorded: ofBoth });
   let decision = joint === null ? both : takePart(both, model);
-  // If two lead only with requests or in a longer pause, all else is asked about that scenario.
-  const { requests, missedTicks } = (findSource(atMostOneLeads().name, decision.trial) ?? asked).scenario;
+  // If two lead only with requests or in a longer fault, all else is asked about that scenario.
+  const wider = widenScenario(asked.scenario, (findSource(atMostOneLeads().name, decision.trial) ?? asked).scenario);
   const earlier = decision.trial?.refutations ?? [];
-  if (requests > asked.scenario.requests || missedTicks > asked.scenario.missedTicks) {
-    widened = { ...asked, scenario: { ...asked.scenario, requests, missedTicks } };
-    decision = yield* decideClaims(model, { ...widened, given: ["requests", "missedTicks"] }, limit(), {
-      recorded: ofLeaders,
-    });
+  if (!isPartOf(wider, asked.scenario)) {
+    widened = { ...asked, scenario: wider };
+    const again = yield* decideClaims(model, fix(asked, wider), limit, { recorded: ofLeaders });
+    decision = { ...again, ...(both.longPauses && { longPauses: both.longPauses }) };
   }
   const isTooLarge =
     widened === asked && decision.verdicts.some((one) => isRefutable(one) && one.verdict === "undecided");
-  const ownAsAsked =
+  const own =
     asked.own &&
     (joint === null
-      ? yield* decideClaims(asked.own, asked, limit(), { isTooLarge, recorded: ofOwn })
+      ? yield* decideClaims(asked.own, asked, limit, { isTooLarge, recorded: ofOwn })
       : takePart(both, asked.own));
-  let own = ownAsAsked && (yield* refuteInWider(asked.own!, ownAsAsked, widened.scenario, limit()));
   const { trial: tried, verdicts } = decision;
   const exploration = asWhole(decision);
   const entry = asExplored(widened, exploration);
   const easier = exploringOnFifo(model, exploration, { ...limit(), parameters });
-  let safety = { exploration, onFifo: easier === null ? null : yield* easier };
+  const safety = { exploration, onFifo: easier === null ? null : yield* easier };
   const isMissing = ({ verdicts: [one] }: Exploration): boolean =>
     verdicts.some(({ claim, verdict }) => claim === one!.claim && verdict !== "violated");
   const refutations = [...(tried?.refutations ?? []), ...(widened === asked ? [] : earlier.filter(isMissing))];
@@ -175,31 +134,26 @@ export function* decideAnyEntry(row: Entry, isRecoveryAsked: boolean, limits: Li
   const isFenced = needsRuns(verdicts);
   if (isFenced && exploration.stopped === null && exploration.cut > 0 && scenario.network !== "duplicating") {
     const stepping = changed(model, { claims: steppingDownClaims(scenario.nodes) });
-    const raised: Entry = { ...entry, scenario: raiseBounds(scenario), given: ["requests", "missedTicks"] };
-    const beyond = yield* decideClaims(stepping, raised, limit(), { testsBounds: false, isTooLarge: true });
+    const manner = { testsBounds: false, isTooLarge: true, hasOutlook: false };
+    const beyond = yield* decideClaims(stepping, fix(entry, raiseBounds(scenario)), limit, manner);
     if (beyond.verdicts.some(({ verdict }) => verdict === "violated")) trial = addRuns(trial, asWhole(beyond));
   }
   if (isRecoveryAsked) {
     // The recorded bounds take the place of searches that cannot end. A bug often stops the growth, and then they can.
     const isBrief = asked.recorded?.recovery !== undefined && exploration.growth !== undefined;
-    const usual = yield* recoveringWithRequests(entry, isBrief && !model.epochs ? shorten(limits) : limit(), isBrief);
-    const longer = both.longPauses === undefined ? [] : listLongPauses(asked.scenario);
-    const { found: inAllEpochs, tried: ticks } = yield* recoveringInLongPauses(entry, usual, longer, limit());
-    const found = yield* addOutlook(widened, { recovery: inAllEpochs, exploration, trial }, limit());
-    if (ticks > scenario.missedTicks) {
-      const noted: Decision = { ...exploration, longPauses: { ...both.longPauses, recovery: ticks } };
-      safety = { ...safety, exploration: noted };
-      own &&= { ...own, longPauses: { ...own.longPauses, recovery: ticks } };
-    }
+    const most = isBrief && !model.epochs ? shorten(limits) : limit();
+    // Version 0.4.0 has said that a pause is survived only if that was decided for one which replaces a leader.
+    const needsFailover = asked.recorded?.isEarlier === true && asked.recorded.recovers === true;
+    const long = needsFailover ? (yield* lengthenEntry({ ...entry, recorded: {} }, limits)).scenario : scenario;
+    const recovery = yield* decideRecoveryOf({ ...entry, scenario: long }, most, isBrief);
+    const found = yield* addRecoveryOutlook(widened, { recovery, exploration, trial }, limit());
     if (widened === asked || found.recovery === "never again") return { ...answer(), recovery: without(found) };
     // A request or a longer pause may be the only way out of a state in which the given scenario is stuck.
-    const faults = { requests: asked.scenario.requests, missedTicks: asked.scenario.missedTicks };
-    const narrow = { ...entry, scenario: { ...scenario, ...faults } };
-    const given = yield* decideRecoveryOf(narrow, limit(), true);
+    const given = yield* decideRecoveryOf(fix(entry, { ...asked.scenario, bounds: scenario.bounds }), limit(), true);
     if (given.recovery !== "never again") return { ...answer(), recovery: without(found) };
     trial = addRuns(trial, found.exploration);
     return { ...answer(), recovery: without(given) };
   }
-  if (isFenced) trial = addRuns(trial, (yield* decideRecoveryOf(entry, limit(), true)).exploration);
+  if (isFenced) trial = addRuns(trial, (yield* decideRecoveryOf(fix(entry, scenario), limit(), true)).exploration);
   return answer();
 }

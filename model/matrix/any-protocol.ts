@@ -4,7 +4,7 @@ import { sometimes } from "../../spec/claim.ts";
 import { oneLeaderPerEpoch } from "../../spec/claims/election.ts";
 import type { Crisis, Hazard } from "../../spec/crisis.ts";
 import type { Model } from "../../spec/model.ts";
-import { findFitted, listCrises, scenarioOf } from "../catalogue/crises.ts";
+import { findOpenFault, listCrises, scenarioOf } from "../catalogue/crises.ts";
 import { changed, type Entry } from "../catalogue/entry.ts";
 import { leadersClaims } from "../catalogue/leaders.ts";
 import { recoveryClaims } from "../catalogue/recoveries.ts";
@@ -49,26 +49,27 @@ export function entriesFor(protocol: AnyProtocol): readonly Entry[] {
   const asked = changed(model, { claims });
   const isPossible = ({ hazards }: Crisis): boolean => hazards.every((hazard) => nodes >= (leastNodes[hazard] ?? 1));
   const isOwn = protocol.isBuiltIn !== true;
-  const listChanges = ({ hazards }: Crisis): Partial<Scenario> =>
-    lateTicks !== undefined && hazards.includes("delay") ? { lateTicks, ...changes } : changes;
   const entries = listCrises(model)
     .filter((crisis) => (crises.length === 0 ? isPossible(crisis) : crises.includes(crisis.name)))
-    .map(
-      (crisis): Entry => ({
+    .map((crisis): Entry => {
+      const late = lateTicks !== undefined && crisis.hazards.includes("delay") && { lateTicks };
+      const setting = { model, isOwn, nodes, parameters, changes: { ...late, ...changes, bounds } };
+      const scenario = scenarioOf(crisis, setting);
+      return {
         id: `${name}, ${crisis.name}`,
         algorithm: name,
         title: `${model.protocol.name}: ${crisis.name}`,
         row: name,
         crisis: crisis.name,
-        scenario: scenarioOf(crisis, { model, isOwn, nodes, parameters, changes: { ...listChanges(crisis), bounds } }),
+        scenario,
         given: Object.keys(changes),
-        fitted: isOwn ? findFitted(crisis, listChanges(crisis)) : undefined,
+        fault: findOpenFault(scenario, setting),
         parameters,
         model: asked,
         ...(model.claims.length === 0 ? {} : { own: model }),
         promise: "at most one leads",
-      }),
-    );
+      };
+    });
   const problems = entries.map(({ scenario }) => findProblem(model, scenario));
   const first = problems.find((problem) => problem !== null);
   if (first !== undefined && (crises.length > 0 || !problems.includes(null))) throw first;

@@ -1,10 +1,12 @@
 /** The results for a cell of the crisis matrix, with what the other cells of its row add. */
+
 import { findCrisis, isIncludedIn } from "../catalogue/crises.ts";
 import type { Entry, Evidence } from "../catalogue/entry.ts";
 import { isOnePromisedIn, isPromisedIn } from "../catalogue/promised.ts";
 import { findProvedClaim } from "../catalogue/proved.ts";
 import { hasWideBounds, type RecoveryEvidence } from "../catalogue/recoveries.ts";
-import type { Exploration, Verdict } from "../checker/index.ts";
+import type { LongRun } from "../checker/decide/long-run.ts";
+import type { Exploration, Scenario, Trace, Verdict } from "../checker/index.ts";
 import { type Answer, asExplored, evidenceIn, recoveryEvidenceIn } from "./answer.ts";
 import {
   type CellVerdicts,
@@ -91,7 +93,18 @@ export function recoveryOf({ recovery, exploration, trial }: RecoveryResult): Re
 /** A run without a lasting leader that is no counterexample: one whose loop lacks a declaration, or a long walk. */
 export function findLongRunIn({ exploration, longRun }: RecoveryEvidence): RecoveryEvidence["longRun"] {
   const trace = exploration.verdicts.find((verdict) => verdict.longRun !== undefined)?.longRun;
-  return trace === undefined ? longRun : { trace, steps: trace.steps.length, scenario: exploration.scenario };
+  return trace === undefined ? longRun : describeLoop(trace, exploration.scenario);
+}
+
+/** The same for one of the protocol's claims, if that is undecided. */
+export function findLongRunOf({ verdict, longRun, longWalk }: Verdict, scenario: Scenario): LongRun | undefined {
+  if (verdict !== "undecided") return undefined;
+  return longRun === undefined ? longWalk : describeLoop(longRun, scenario);
+}
+
+function describeLoop(trace: Trace, scenario: Scenario): LongRun {
+  const requests = Math.max(scenario.requests, trace.steps.filter(({ action }) => action.type === "request").length);
+  return { trace, steps: trace.steps.length, scenario: { ...scenario, requests } };
 }
 
 /** Whether the recovery of a cell was explored. */

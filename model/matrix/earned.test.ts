@@ -1,20 +1,21 @@
 // @module-tag long
 /** Tries to refute every favourable cell of the matrix that rests on bounds, or on the length of a pause. */
+
 import { describe, expect, test } from "vitest";
 import { atMostOneLeads } from "../../spec/claims/election.ts";
 import { epochsTellLeadersApart } from "../../spec/claims/fencing.ts";
 import { catalogue, type Entry } from "../catalogue/index.ts";
 import { pinned, pinnedRecoveries } from "../catalogue/pins.ts";
-import { lookedAtForRecovery } from "../catalogue/recoveries.ts";
+import { lookedAtForRecovery, recoveryClaimsFor } from "../catalogue/recoveries.ts";
 import { createFacts } from "../checker/decide/facts.ts";
 import { countWalkSteps, findFailover } from "../checker/decide/failover.ts";
+import { findLongRun } from "../checker/decide/long-run.ts";
 import { refuteBeyondBounds } from "../checker/decide/refute.ts";
 import { isReplacedWithin } from "../checker/decide/replacement.ts";
 import { finish } from "../checker/explore/explore.ts";
 import { asymmetryOf } from "../checker/reduction/symmetry/asymmetry.ts";
 import { plainName } from "../output/text/words.ts";
 import { type MapCell, mapOf } from "./map.ts";
-import { walkLong } from "./outlook.ts";
 
 const map = mapOf(pinned, pinnedRecoveries);
 const cellOf = ({ row, crisis }: Entry): MapCell => map[row!]![plainName(crisis!)]!;
@@ -63,6 +64,6 @@ describe("where a cell can recover, a leader is replaced within the bounds, and 
     const { model, scenario, parameters } = entry;
     const subject = { model, options: { parameters }, choice: { facts: createFacts() } };
     expect(finish(isReplacedWithin(subject, scenario))).toBe(true);
-    expect(finish(walkLong(entry, scenario, {}))?.steps).toBeUndefined();
+    expect(finish(findLongRun(model, scenario, recoveryClaimsFor(entry)[0]!, { parameters }))?.steps).toBeUndefined();
   });
 });

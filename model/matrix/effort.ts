@@ -1,24 +1,35 @@
-import { type ChoiceOptions, usualStatesUntilFailover } from "../checker/decide/choice-options.ts";
-import type { Limits } from "../checker/index.ts";
+/** The options and the limits of the searches for a cell that is not recorded. */
+import type { Entry } from "../catalogue/entry.ts";
+import { chooseEffort, measureEffort } from "../checker/decide/choice-options.ts";
+import type { Harder } from "../checker/decide/harder.ts";
+import type { DecideOptions, Decision, Limits } from "../checker/index.ts";
 
-/** The default of `--max-states` in `matrix` and `docs`. */
-export const usualStatesOfACell = 100_000;
-
-/** How many times the usual work is wanted. Below 1, no search goes beyond the limit on states. */
-function measureEffort({ maxStates = usualStatesOfACell }: Limits): number {
-  return maxStates / usualStatesOfACell;
-}
-
-/** How `decide` spends the effort. With `keepsLimit`, no search goes beyond the limit on states. */
-export function chooseEffort(limits: Limits, keepsLimit = false): ChoiceOptions {
-  const effort = measureEffort(limits);
-  const statesUntilFailover = effort < 1 || keepsLimit ? limits.maxStates : effort * usualStatesUntilFailover;
-  return { goesOnAtLimit: true, statesUntilFailover };
-}
-
-/** The limits of a search that is not expected to end, such as one in a longer pause. */
-export function shorten(limits: Limits): Limits {
-  return { ...limits, maxStates: Math.ceil((limits.maxStates ?? usualStatesOfACell) / 5) };
+/** What the user has not set is also tried in greater amounts. With `keepsLimit`, no search goes beyond the limit. */
+export function chooseOptions(
+  { scenario, parameters, given = [], facts, fault, recorded }: Entry,
+  limits: Limits,
+  { keepsLimit = false, isRecovery = false }: { readonly keepsLimit?: boolean; readonly isRecovery?: boolean } = {},
+): DecideOptions {
+  // A table of version 0.4.0 has accepted nothing that only a later search finds.
+  const wasTried = ({ change, way, scenario: harder }: Harder, { verdicts, stopped }: Decision): boolean => {
+    if (change !== "longer fault") return change !== "requests" || !isRecovery || stopped === null;
+    if (fault!.budget !== "missedTicks" || way === "walks") return fault!.budget === "missedTicks";
+    return (
+      harder.requests === scenario.requests &&
+      (!isRecovery || verdicts.every(({ verdict }) => verdict.startsWith("holds")))
+    );
+  };
+  const choice = { ...chooseEffort(limits, keepsLimit), facts };
+  const triesRequests = !given.includes("requests");
+  return {
+    ...limits,
+    parameters,
+    fault,
+    isRecovery,
+    triesRequests,
+    choice,
+    ...(recorded?.isEarlier && { mayTry: wasTried }),
+  };
 }
 
 /** The last resort for each question, in seconds. Work is counted, but even a few states may be very large. */

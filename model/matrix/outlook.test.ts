@@ -6,7 +6,6 @@ import type { Model } from "../../spec/model.ts";
 import type { Protocol } from "../../spec/protocol.ts";
 import type { Vocabulary } from "../../spec/vocabulary.ts";
 import type { World } from "../../spec/world.ts";
-import { leastTicks } from "../catalogue/crises.ts";
 import { anyModel } from "../catalogue/registry.ts";
 import { finish } from "../checker/explore/explore.ts";
 import { calmScenario, decide, explore } from "../checker/index.ts";
@@ -109,7 +108,8 @@ test("a violation with two late ticks is found, although the longer delay has to
   const scenario = { ...calmScenario, nodes: 2, lateTicks: 9 };
   const options = { strategy: "breadth", maxStates: explore(model, { ...scenario, lateTicks: 2 }).states + 1 } as const;
   expect(decide(model, scenario, options).verdicts[0]!.verdict).toBe("undecided");
-  expect(decide(model, scenario, { ...options, shortFault: leastTicks.lateTicks }).verdicts[0]!.verdict).toBe(
-    "violated",
-  );
+  expect(
+    decide(model, scenario, { ...options, fault: { budget: "lateTicks", shorter: 2, longer: [] } }).verdicts[0]!
+      .verdict,
+  ).toBe("violated");
 });

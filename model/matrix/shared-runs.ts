@@ -1,10 +1,12 @@
 /** A counterexample of any search counts for every claim that it violates, and for every crisis that includes its own. */
+
 import type { Model } from "../../spec/model.ts";
 import type { Evidence } from "../catalogue/entry.ts";
 import { modelOf, mustReturn, type RecoveryEvidence, recoveryIn, stayingIn } from "../catalogue/recoveries.ts";
 import { countRuns } from "../checker/decide/count-runs.ts";
 import { isPartOf } from "../checker/decide/facts.ts";
-import type { Decision, Exploration } from "../checker/index.ts";
+import { tickBudgets } from "../checker/decide/harder.ts";
+import type { Decision, Exploration, Scenario } from "../checker/index.ts";
 import { checkModel } from "../checker/semantics/check-model.ts";
 import type { Answer } from "./answer.ts";
 
@@ -46,7 +48,7 @@ function findMilderLongRun({ entry }: RecoveryEvidence, milder: readonly Cell[])
 /**
  * A decision with the counterexamples of other searches.
  *
- * @param mayWiden - whether a run also counts if it needs more requests or a longer pause
+ * @param mayWiden - whether a run also counts if it needs more requests or a longer fault
  */
 export function countAllRuns(
   model: Model,
@@ -57,11 +59,18 @@ export function countAllRuns(
   const complete = checkModel(model, "matrix");
   const { scenario } = decision;
   return searches.reduce((known: Decision, search) => {
-    const requests = Math.max(scenario.requests, search.scenario.requests);
-    const missedTicks = scenario.missedTicks === 0 ? 0 : Math.max(scenario.missedTicks, search.scenario.missedTicks);
-    const where = mayWiden ? { ...decision, scenario: { ...scenario, requests, missedTicks } } : decision;
+    const where = mayWiden ? { ...decision, scenario: widenScenario(scenario, search.scenario) } : decision;
     return countRuns(complete, known, [search], where);
   }, decision);
+}
+
+/** A scenario with the requests and the ticks of another, where those are more. It gets no new kind of fault. */
+export function widenScenario(scenario: Scenario, other: Scenario): Scenario {
+  const names = ["requests" as const, ...tickBudgets.filter((name) => scenario[name])];
+  return {
+    ...scenario,
+    ...Object.fromEntries(names.map((name) => [name, Math.max(scenario[name]!, other[name] ?? 0)])),
+  };
 }
 
 /** The searches of a decision, each with only the verdicts whose traces belong to its scenario. */

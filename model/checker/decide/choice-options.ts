@@ -3,7 +3,10 @@
 import { type Claim, isLiveness } from "../../../spec/claim.ts";
 import type { ExploreOptions } from "../explore/options.ts";
 import { hazards, type Scenario } from "../semantics/scenario.ts";
+import type { Limits } from "../state-space/limits.ts";
+import type { Decision } from "./decision.ts";
 import type { Facts } from "./facts.ts";
+import type { Harder, OpenFault } from "./harder.ts";
 
 /** The options of {@link decide}. Those that name a search, such as `strategy` or `symmetry`, turn the choice off. */
 export interface DecideOptions extends ExploreOptions {
@@ -26,11 +29,23 @@ export interface DecideOptions extends ExploreOptions {
    */
   readonly recorded?: HeldWithin | undefined;
   /**
-   * Fewer ticks, with which counterexamples are also looked for if there are too many states.
+   * The fault whose other lengths are tried, too.
    *
    * @internal
    */
-  readonly shortFault?: Partial<Scenario> | undefined;
+  readonly fault?: OpenFault | undefined;
+  /**
+   * Whether the claims are those of recovery, which counts only if it is decided with a request.
+   *
+   * @internal
+   */
+  readonly isRecovery?: boolean;
+  /**
+   * Leaves out the harder scenarios that an expected table has not had.
+   *
+   * @internal
+   */
+  readonly mayTry?: (harder: Harder, known: Decision) => boolean;
   /** When other searches are tried. */
   readonly choice?: ChoiceOptions;
 }
@@ -133,3 +148,23 @@ export function hasLowLimit({ maxStates }: ExploreOptions, choice: ChoiceOptions
 
 /** For each this many of the `statesUntilFailover`, diagrams get a millisecond. */
 export const statesPerMillisecond = 1_000;
+
+/** The default of `--max-states` in `matrix` and `docs`. */
+export const usualStatesOfACell = 100_000;
+
+/** How many times the usual work is wanted. Below 1, no search goes beyond the limit on states. */
+export function measureEffort({ maxStates = usualStatesOfACell }: Limits): number {
+  return maxStates / usualStatesOfACell;
+}
+
+/** How `decide` spends the effort. With `keepsLimit`, no search goes beyond the limit on states. */
+export function chooseEffort(limits: Limits, keepsLimit = false): ChoiceOptions {
+  const effort = measureEffort(limits);
+  const statesUntilFailover = effort < 1 || keepsLimit ? limits.maxStates : effort * usualStatesUntilFailover;
+  return { goesOnAtLimit: true, statesUntilFailover };
+}
+
+/** The limits of a search that is not expected to end, such as one in a longer pause. */
+export function shorten<L extends Limits>(limits: L): L {
+  return { ...limits, maxStates: Math.ceil((limits.maxStates ?? usualStatesOfACell) / 5) };
+}

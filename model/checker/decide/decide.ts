@@ -62,7 +62,9 @@ const decideKeys: readonly (keyof DecideOptions)[] = [
   "triesLongPause",
   "findsDeadEnd",
   "recorded",
-  "shortFault",
+  "fault",
+  "isRecovery",
+  "mayTry",
   "choice",
 ];
 const choiceKeys: readonly (keyof ChoiceOptions)[] = [

@@ -1,8 +1,10 @@
 /** The result of `decide`. */
+import { livenessKinds } from "../../../spec/claim.ts";
 import type { Exploration, Verdict } from "../explore/result.ts";
 import type { Scenario } from "../semantics/scenario.ts";
 import type { Trace } from "../semantics/trace-types.ts";
 import type { FailoverCoverage } from "./failover.ts";
+import type { TickBudget } from "./harder.ts";
 
 /** The searches in other scenarios than the given one. Each has only the verdicts that replace earlier ones. */
 export interface Trial {
@@ -27,11 +29,16 @@ export interface Decision extends Exploration {
    */
   readonly requests?: { readonly explored: number; readonly tried: number };
   /**
-   * The ticks of the longest pauses in which a counterexample was looked for.
+   * The ticks of the longest faults in which a counterexample was looked for; of pauses, unless `budget` says otherwise.
    *
    * @internal
    */
-  readonly longPauses?: { readonly walks?: number; readonly liveness?: number; readonly recovery?: number };
+  readonly longPauses?: {
+    readonly budget?: TickBudget;
+    readonly walks?: number;
+    readonly liveness?: number;
+    readonly recovery?: number;
+  };
   /** Set if longer pauses were tried, and none was seen to replace a leader: the ticks of the longest. */
   readonly pauseWithoutFailover?: number;
   /** The bounds of the scenario, if a verdict depends on them and no leader was seen to be replaced within them. */
@@ -62,6 +69,11 @@ export function isRefutable({ kind, verdict }: Verdict): boolean {
   return kind !== "sometimes" && verdict !== "violated";
 }
 
+/** Whether a claim is about infinite runs. */
+export function isAboutRuns({ kind }: Pick<Verdict, "kind">): boolean {
+  return livenessKinds.some((one) => one === kind);
+}
+
 /** A decision with the counterexamples of further searches. */
 export function addRefutations(decision: Decision, found: readonly Exploration[]): Decision {
   if (found.length === 0) return decision;
@@ -74,14 +86,14 @@ export function addRefutations(decision: Decision, found: readonly Exploration[]
 }
 
 /** A search for each of these claims that it has found violated, with only that verdict. */
-export function listRefutations(search: Exploration, claims: readonly string[]): readonly Exploration[] {
+export function listRefutations(search: Decision, claims: readonly string[]): readonly Exploration[] {
   return search.verdicts
     .filter(({ claim, kind, verdict }) => kind !== "sometimes" && verdict === "violated" && claims.includes(claim))
-    .map((verdict) => keepOnly(search, verdict));
+    .map((verdict) => keepOnly(findSource(verdict.claim, search.trial) ?? search, verdict));
 }
 
 /** A search with only one of its verdicts. */
 export function keepOnly(search: Exploration, verdict: Verdict): Exploration {
-  const { growth: _, covered: __, unmarked: ___, ...rest }: Decision = search;
+  const { growth: _, covered: __, unmarked: ___, trial: ____, ...rest }: Decision = search;
   return { ...rest, verdicts: [verdict] };
 }

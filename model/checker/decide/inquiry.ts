@@ -1,4 +1,5 @@
 /** One question to the planner, and what its searches have found so far. */
+
 import { type Claim, isLiveness } from "../../../spec/claim.ts";
 import type { Model } from "../../../spec/model.ts";
 import { exploreKeys } from "../explore/input.ts";
@@ -12,6 +13,8 @@ import { Attempt, withOnly } from "./attempt.ts";
 import { type ChoiceOptions, type DecideOptions, hasLowLimit, usualPatience } from "./choice-options.ts";
 import type { Decision } from "./decision.ts";
 import { createFacts, type Facts, hasMoreStates } from "./facts.ts";
+import { type OpenFault, openFault } from "./harder.ts";
+import { isFinished } from "./judge.ts";
 import { Refusals } from "./refusals.ts";
 
 type Bounds = Scenario["bounds"];
@@ -19,11 +22,11 @@ type Bounds = Scenario["bounds"];
 /** What the searches of a stage may conclude: only what a run shows, also that a claim holds within bounds, or anything. */
 export type Conclusion = "runs" | "bounds" | "anything";
 
-/** Runs the searches of the plan for another question, without its guards. Yields progress. */
+/** Runs the searches of the plan for another question, and of its guards only that of `testsBounds`. Yields progress. */
 export type Ask = (
   model: Model,
   scenario: Scenario,
-  options: ExploreOptions,
+  options: DecideOptions,
   choice: ChoiceOptions,
 ) => Generator<Progress, Decision>;
 
@@ -187,6 +190,18 @@ export class Inquiry {
   isAtGivenLimit({ stopped }: Exploration): boolean {
     if (stopped !== "states" && stopped !== "cells") return false;
     return this.options[stopped === "states" ? "maxStates" : "maxCells"] !== undefined;
+  }
+
+  /** Whether a limit of the caller has ended all searches. */
+  isAtOwnLimit(decision: Decision): boolean {
+    return !isFinished(decision) && this.options.maxStates !== undefined && this.choice.goesOnAtLimit !== true;
+  }
+
+  /** The fault whose other lengths are tried. */
+  get fault(): OpenFault | undefined {
+    const { missedTicks } = this.scenario;
+    const { fault, triesLongPause } = this.asked;
+    return triesLongPause === true && missedTicks > 0 ? openFault("missedTicks", missedTicks) : fault;
   }
 
   get isInterrupted(): boolean {

@@ -1,5 +1,6 @@
-/** Looks for a long run without a lasting leader. It needs no declaration, and it decides no claim. */
-import { oneLeadsForGood } from "../../../spec/claims/recovery.ts";
+/** Looks for a long run that does not meet a claim about infinite runs. It needs no declaration, and decides nothing. */
+
+import type { LivenessClaim } from "../../../spec/claim.ts";
 import type { Model } from "../../../spec/model.ts";
 import type { Vocabulary } from "../../../spec/vocabulary.ts";
 import { AimAtLeader } from "../explicit/aim.ts";
@@ -10,35 +11,29 @@ import {
   RandomWalker,
   type WalkStep,
 } from "../explicit/random-walk.ts";
+import type { ExploreOptions } from "../explore/options.ts";
+import type { Verdict } from "../explore/result.ts";
 import { findForeign } from "../semantics/foreign.ts";
+import { findLongestTimer } from "../semantics/longest-timer.ts";
 import type { Scenario } from "../semantics/scenario.ts";
-import type { Trace } from "../semantics/trace-types.ts";
 import { globalTransitions, transitionKinds } from "../semantics/transition-kinds.ts";
-import type { Limits, Progress } from "../state-space/limits.ts";
+import { withPredicates } from "../state-space/claims.ts";
+import type { Progress } from "../state-space/limits.ts";
 import { openStateSpace } from "../state-space/open.ts";
 import type { StateSpace } from "../state-space/state-space.ts";
 import { retaken, traceOfActions } from "../trace/trace.ts";
 import { InputError } from "../util/errors.ts";
 import { type Choose, choosingBy } from "../util/random.ts";
+import { countWalkSteps } from "./failover.ts";
 
-/** A fair run in which no leader has lasted, as long as it was followed. */
-export interface LongRun {
-  /** Its beginning: the faults, and some steps after them. */
-  readonly trace: Trace;
-  /** The number of all its steps. */
-  readonly steps: number;
-}
+/** A fair run that has not met a claim, as long as it was followed. */
+export type LongRun = NonNullable<Verdict["longWalk"]>;
 
-/** What is looked for. */
-export interface LongRunOptions extends Pick<Limits, "signal"> {
-  readonly parameters: unknown;
-  /** For how many ticks a single leader must stay to count as lasting. Without time, timeouts are counted instead. */
-  readonly lasting: number;
-  /** The most steps in which faults and requests can happen. */
-  readonly faultySteps: number;
-  /** Whether a fair run must restart a crashed process. */
-  readonly mustReturn: boolean;
-}
+/**
+ * A claim is met once it has lasted this many of the longest timers. The least ticks are for a timeout that counts
+ * short timers. Without time, timeouts are counted instead.
+ */
+const lasting = { timers: 4, leastTicks: 30 } as const;
 
 /** The walks whose faults begin soon, and those that first let many elections fail, for the bugs of late epochs. */
 const walks = { early: 60, late: 10 } as const;
@@ -66,28 +61,26 @@ const firstChoice: Choose = () => 0;
 export function* findLongRun(
   given: Model,
   scenario: Scenario,
-  options: LongRunOptions,
+  claim: LivenessClaim,
+  { parameters, signal, fairness }: ExploreOptions,
 ): Generator<Progress, LongRun | null> {
   // Such a program repeats the whole run for each step.
   if (findForeign(given.protocol)?.setsState === false) return null;
+  const ticks = Math.max(lasting.leastTicks, lasting.timers * findLongestTimer(given, scenario.nodes, parameters));
+  const mustReturn = (fairness?.returns ?? claim.fairness.returns ?? "none") !== "none";
   try {
-    const { model, space } = openStateSpace(
-      "matrix",
-      given,
-      { ...scenario, bounds: {} },
-      () => [oneLeadsForGood()],
-      options.parameters,
-    );
+    const unbounded = { ...scenario, bounds: {} };
+    const { model, space } = openStateSpace("decide", given, unbounded, () => withPredicates([claim]), parameters);
     const faulty = new RandomWalker(space, new AimAtLeader(space));
     const hasty = new RandomWalker(space, new FairAim(space, false));
-    for (let seed = 0; seed < walks.early + walks.late && options.signal?.aborted !== true; seed++) {
+    for (let seed = 0; seed < walks.early + walks.late && signal?.aborted !== true; seed++) {
       const choose = choosingBy(seed);
       const lateness = Math.max(0, seed + 1 - walks.early) / walks.late;
       const usual = faulty.begin(choose);
       const first = lateness === 0 ? usual : hasty.begin(firstChoice);
       const steps: WalkStep[] = [];
       const take = (walker: RandomWalker<Vocabulary>, draw: Choose, share: number): void => {
-        for (let left = share * options.faultySteps; left > 0; left--) {
+        for (let left = share * countWalkSteps(scenario); left > 0; left--) {
           const step = walker.step(steps.at(-1)?.state ?? first, draw);
           if (step === null || step === "quiet") return;
           steps.push(step);
@@ -96,12 +89,15 @@ export function* findLongRun(
       // Short beginnings come first, since they are easier to read.
       take(hasty, firstChoice, 2 * lateness);
       take(faulty, choose, lateness || seed / walks.early);
-      const reign = options.lasting * (seed % patient.every === 0 ? patient.times : 1);
-      const rest = yield* walkFairly(space, steps.at(-1)?.state ?? first, choose, reign, options);
+      const aim = new FairAim(space, mustReturn);
+      aim.begin(choose);
+      const reign = ticks * (seed % patient.every === 0 ? patient.times : 1);
+      const past = [first, ...steps.map(({ state }) => state)];
+      const rest = yield* walkFairly(space, past, { claim, aim, choose, reign, long: longTimes * ticks, signal });
       if (rest === null) continue;
       const shown = [...steps, ...rest.slice(0, shownSteps * space.size)];
       const trace = traceOfActions(space, [first, ...shown.map(({ state }) => state)], shown);
-      return { trace: retaken(model, trace), steps: steps.length + rest.length };
+      return { trace: retaken(model, trace), steps: steps.length + rest.length, scenario: unbounded };
     }
     return null;
   } catch (error) {
@@ -111,42 +107,57 @@ export function* findLongRun(
   }
 }
 
-/** The steps of a run without faults; `null` if a leader lasts for a `reign` in it. Yields progress. */
+interface FairWalk {
+  readonly claim: LivenessClaim;
+  readonly aim: FairAim;
+  readonly choose: Choose;
+  /** After how much time the claim counts as met, and after how much as missed. */
+  readonly reign: number;
+  readonly long: number;
+  readonly signal: ExploreOptions["signal"];
+}
+
+/** The steps without faults that follow some states; `null` if they meet the claim. Yields progress. */
 function* walkFairly(
   space: StateSpace<Vocabulary>,
-  from: Int32Array,
-  choose: Choose,
-  reign: number,
-  { lasting, mustReturn, signal }: LongRunOptions,
+  past: readonly Int32Array[],
+  { claim: { kind }, aim, choose, reign, long, signal }: FairWalk,
 ): Generator<Progress, readonly WalkStep[] | null> {
-  const aim = new FairAim(space, mustReturn);
-  aim.begin(choose);
   const walker = new RandomWalker(space, aim);
   const unit = space.scenario.timing === "timely" ? "tick" : "timeout";
-  const hasOneLeader = (state: Int32Array): boolean =>
-    space.evaluator.checkedByState(1, state, state[space.size]!) !== 0;
+  const isTrue = (bit: number, state: Int32Array): boolean =>
+    space.evaluator.checkedByState(bit, state, state[space.size]!) !== 0;
+  /** Whether the run still waits for a state in which the predicate is true. */
+  const waitsAfter = (hasWaited: boolean, state: Int32Array): boolean =>
+    !isTrue(1, state) && (hasWaited || (kind === "leadsTo" ? isTrue(2, state) : kind !== "eventually"));
   const steps: WalkStep[] = [];
-  let state = from;
+  let state = past.at(-1)!;
+  let waits = past.reduce(waitsAfter, kind === "eventually");
   let time = 0;
   let reignBegan = 0;
-  let lastWithoutLeader = 0;
+  let lastMissed = 0;
+  let lastMet = 0;
   while (steps.length < mostSteps && space.inFlight(state) <= mostInFlight * space.size) {
     if (steps.length % stepsAtOnce === 0)
       yield { states: steps.length, transitions: 0, depth: steps.length, frontier: 0 };
     if (signal?.aborted === true) return null;
     const step = walker.step(state, choose);
-    if (step === null || step === "quiet" || aim.hasOnlyFaults) return hasOneLeader(state) ? null : steps;
+    if (step === null || step === "quiet" || aim.hasOnlyFaults) return waits ? steps : null;
     steps.push(step);
     state = step.state;
     if (step.action.type === unit) time++;
-    if (!hasOneLeader(state)) {
-      if (time > longTimes * lasting) return steps;
-      reignBegan = time;
-      lastWithoutLeader = steps.length;
+    waits = waitsAfter(waits, state);
+    if (waits) {
+      if (time > long) return steps;
+      if (kind === "eventuallyAlways") reignBegan = time;
+      lastMissed = steps.length;
+    } else {
+      if (time - reignBegan >= reign) return null;
+      lastMet = steps.length;
     }
-    if (time - reignBegan >= reign) return null;
   }
-  return lastWithoutLeader > steps.length / 2 ? steps : null;
+  const half = steps.length / 2;
+  return (kind === "eventuallyAlways" ? lastMissed > half : lastMet < half) ? steps : null;
 }
 
 type Choice = LocalChoices | GlobalChoice;

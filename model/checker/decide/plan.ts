@@ -1,15 +1,16 @@
 /** The order of all searches, for callers that name none. `docs/architecture.md` says when each stage applies. */
+
 import type { Model } from "../../../spec/model.ts";
-import type { ExploreOptions } from "../explore/options.ts";
 import type { Scenario } from "../semantics/scenario.ts";
 import type { Progress } from "../state-space/limits.ts";
-import type { ChoiceOptions } from "./choice-options.ts";
+import type { ChoiceOptions, DecideOptions } from "./choice-options.ts";
 import type { Decision } from "./decision.ts";
 import { type Conclusion, Inquiry, type Stage } from "./inquiry.ts";
 import { boundedMessages, failoverBounds, recordedBounds, risingBounds } from "./stages/bounds.ts";
 import { firstLevels, manyStates, namedSearch, restOfBreadth } from "./stages/breadth.ts";
 import { combination } from "./stages/combine.ts";
-import { beyondBounds, givenBounds, longPause, notes, requests, shortFault } from "./stages/guards.ts";
+import { beyondBounds, givenBounds, notes } from "./stages/guards.ts";
+import { harderScenarios } from "./stages/harder.ts";
 import { largeGraphs, runsOnDiagrams, smallGraphs } from "./stages/infinite-runs.ts";
 import { fewMessages, firstWalks, knownRuns, lowestBounds, moreWalks } from "./stages/runs.ts";
 import { allEpochs, glance, levels, rounds, symmetry } from "./stages/shortcuts.ts";
@@ -48,17 +49,16 @@ export const plan: readonly Step[] = [
   ["few messages", fewMessages, "runs"],
   ["combination", combination, "revises"],
   ["beyond the bounds", beyondBounds, "revises"],
-  ["shorter fault", shortFault, "revises"],
-  ["longer pauses", longPause, "revises"],
-  ["requests", requests, "revises"],
+  ["harder scenarios", harderScenarios, "revises"],
   ["given bounds", givenBounds, "revises"],
   ["replays and notes", notes, "revises"],
 ];
 
-/** Runs each stage that applies. Yields progress. */
-export function* followPlan(inquiry: Inquiry, last?: Stage): Generator<Progress, Decision> {
+/** Runs each stage that applies, and stops before `end`. Yields progress. */
+export function* followPlan(inquiry: Inquiry, end?: Stage): Generator<Progress, Decision> {
   const done = new Set<Stage>();
   for (const [, stage, concludes] of plan) {
+    if (stage === end) break;
     if (concludes !== "revises") {
       // The first search always begins. Until it reads the signal, Ctrl-C ends a step that never returns.
       if (inquiry.decision !== null || (done.size > 0 && inquiry.isOver)) continue;
@@ -67,19 +67,18 @@ export function* followPlan(inquiry: Inquiry, last?: Stage): Generator<Progress,
     if (done.has(stage) || !stage.applies(inquiry)) continue;
     for (const progress of stage.run(inquiry)) yield describeProgress(inquiry, progress);
     if (stage.comesAgain?.(inquiry) !== true) done.add(stage);
-    if (stage === last) break;
   }
   return inquiry.decision!;
 }
 
-/** Does the same as `exploring`, and tries other searches if there are many states. No guard follows. Yields progress. */
+/** Does the same as `exploring`, and tries other searches if there are many states. Yields progress. */
 export function choosing(
   model: Model,
   scenario: Scenario,
-  options: ExploreOptions,
+  options: DecideOptions,
   choice: ChoiceOptions,
 ): Generator<Progress, Decision> {
-  return followPlan(new Inquiry(model, scenario, { ...options, choice }, choosing), combination);
+  return followPlan(new Inquiry(model, scenario, { ...options, choice }, choosing), harderScenarios);
 }
 
 /** Progress has the violations and the growth of the first search. What another one finds is not yet a result. */

@@ -1,4 +1,5 @@
-/** Whether bounds are wide enough: a leader must be replaced within them. */
+/** Whether bounds are wide enough, and a fault long enough: a leader must be replaced within them. */
+
 import type { Model } from "../../../spec/model.ts";
 import { exploring } from "../explore/explore.ts";
 import type { ExploreOptions } from "../explore/options.ts";
@@ -9,6 +10,7 @@ import { InputError, ProtocolError } from "../util/errors.ts";
 import { withOnly } from "./attempt.ts";
 import { areAlike, type Facts } from "./facts.ts";
 import { countWalkSteps, leaderStaysAfterFaults } from "./failover.ts";
+import type { OpenFault } from "./harder.ts";
 import { fitBounds } from "./refute.ts";
 
 /** A protocol, the options of its searches, and what is known about it. */
@@ -89,11 +91,36 @@ export function* isReplacedInWalks(subject: Subject, given: Scenario): Generator
   return (yield* search(subject, scenario, { ...walkIn({ ...scenario, missedTicks }), traces: false })) !== null;
 }
 
-/** Whether those walks see a leader replaced, or get to a step that throws, as a broken takeover does. Yields progress. */
-export function* isReplacedOrThrows(subject: Subject, given: Scenario): Generator<Progress, boolean> {
-  if (yield* isReplacedInWalks(subject, given)) return true;
-  const { failovers } = subject.choice.facts;
-  return failovers.some(({ scenario, hasThrown }) => hasThrown && areAlike(scenario, { ...given, bounds: {} }));
+/**
+ * The scenario that gets the main search: its fault lasts until walks see it replace a leader. Yields progress.
+ *
+ * @returns `null` if even the longest fault replaces none
+ */
+export function* lengthenFault(
+  subject: Subject,
+  given: Scenario,
+  fault?: OpenFault,
+): Generator<Progress, Scenario | null> {
+  if (fault?.mayBeCounted !== true) return given;
+  const { budget, longer } = fault;
+  // A leader that another fault has replaced says nothing about this one.
+  const { nodes, start, requests, network, links } = given;
+  const alone = { ...calmScenario, nodes, start, requests, network, links };
+  // A step that throws counts, too: a broken takeover does.
+  function* isEnough(ticks: number): Generator<Progress, boolean> {
+    const long = { ...alone, [budget]: ticks };
+    if (yield* isReplacedInWalks(subject, long)) return true;
+    return subject.choice.facts.failovers.some(({ scenario, hasThrown }) => hasThrown && areAlike(scenario, long));
+  }
+  let ticks = given[budget]!;
+  for (const most of [ticks, ...longer]) {
+    if (yield* isEnough(most)) {
+      while (ticks < most && !(yield* isEnough(ticks))) ticks = Math.min(most, Math.ceil(1.5 * ticks));
+      return { ...given, [budget]: ticks };
+    }
+    ticks = Math.max(ticks, most);
+  }
+  return null;
 }
 
 function walkIn(scenario: Scenario): ExploreOptions {

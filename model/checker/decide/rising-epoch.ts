@@ -37,7 +37,7 @@ export function* findRisingEpoch(
   const { nodes, bounds } = scenario;
   const isBounded = Object.keys(bounds).some((name) => name === "depth" || findMeasure(model, name) !== undefined);
   // Such a program repeats the whole run for each step.
-  if (isBounded || findForeign(model.protocol)?.setsState === false) return null;
+  if (isBounded || signal?.aborted === true || findForeign(model.protocol)?.setsState === false) return null;
   const open = (where: Scenario): StateSpace<Vocabulary> => {
     const narrow = { ...where, bounds: { inflight: 4 * nodes * nodes, ...where.bounds } };
     return openStateSpace("decide", model, narrow, () => [], parameters).space;

@@ -62,6 +62,13 @@ export interface Verdict {
    * it was tried. It is a counterexample if the declaration in `undeclared` is true. Only {@link decide} sets it.
    */
   readonly longRun?: Trace;
+  /**
+   * Of a claim about infinite runs that is undecided: a fair run that has not met it in all its `steps`. The trace is
+   * its beginning, with all faults. That is no verdict, and only the commands look for it.
+   */
+  readonly longWalk?: { readonly trace: Trace; readonly steps: number; readonly scenario: Scenario };
+  /** Of a `recoverable` claim that is undecided: a scenario with bounds in which it holds. Only the commands set it. */
+  readonly wayBack?: Scenario;
   /** The search that has decided it. Only {@link decide} sets it, if it has combined several searches. */
   readonly decidedBy?: DecidedBy;
   /** Set if it was decided within bounds that {@link decide} has chosen: these, beside those of the scenario. */

@@ -2,14 +2,19 @@
 
 import { resolve } from "node:path";
 import type { Model } from "../../../spec/model.ts";
-import { changed } from "../../catalogue/entry.ts";
+import { findOpenFault } from "../../catalogue/crises.ts";
+import { changed, type Entry } from "../../catalogue/entry.ts";
 import { exploringOnFifo } from "../../catalogue/explore-entry.ts";
 import { countKnownRuns } from "../../catalogue/known-runs.ts";
+import { needsLongWalks } from "../../catalogue/leaders.ts";
 import { usualStatesUntilFailover } from "../../checker/decide/choice-options.ts";
 import { tryWhatIsLeftOut } from "../../checker/decide/decide.ts";
 import { findSource, isRefutable } from "../../checker/decide/decision.ts";
-import { mayTimeOut } from "../../checker/decide/inputs.ts";
+import { createFacts } from "../../checker/decide/facts.ts";
 import { isFinished } from "../../checker/decide/judge.ts";
+import { addOutlook } from "../../checker/decide/outlook.ts";
+import { lengthenFault } from "../../checker/decide/replacement.ts";
+import { mayTimeOut } from "../../checker/decide/stages/guards.ts";
 import {
   checkScenario,
   type Decision,
@@ -55,6 +60,7 @@ import {
   listEarlierMeanings,
   scenarioFrom,
   scenarioOptions,
+  tickOptions,
 } from "../options/scenario.ts";
 import { strategyFrom, strategyOptions } from "../options/strategy.ts";
 import { workerOptions, workersFrom } from "../options/workers.ts";
@@ -81,7 +87,6 @@ import { VectorFile } from "../report/vectors.ts";
 import { markUnmet } from "./check-conditions.ts";
 import { writeException } from "./check-exception.ts";
 import { checkHelp } from "./check-help.ts";
-import { fitFault } from "./check-ticks.ts";
 import { adviseEpochs } from "./epochs/advise.ts";
 
 const claimOptions = {
@@ -215,10 +220,19 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
   const mostCallSeconds = given["max-call"] ?? 10;
   // A seed must give the same walk here as in the command `walks`.
   const fault =
-    subject.isBuiltIn || given.strategy === "walk"
-      ? { scenario: usual }
-      : await fitFault({ model, scenario: usual, parameters }, changesFrom(given), terminal, mostCallSeconds);
-  const { scenario } = fault;
+    given.strategy === "walk"
+      ? undefined
+      : findOpenFault(usual, { changes: changesFrom(given), isOwn: !subject.isBuiltIn });
+  const { lengthened, wasInterrupted } = await lengthenAsked(
+    { model, scenario: usual, parameters, fault },
+    terminal,
+    mostCallSeconds,
+  );
+  const scenario = lengthened ?? usual;
+  const ticks =
+    fault && scenario[fault.budget] !== usual[fault.budget]
+      ? [[tickOptions[fault.budget], `${scenario[fault.budget]}`] as const]
+      : [];
   const claims = claimsAndRecoveries(given, subject, scenario, asked.model);
   const strategy = strategyFrom(given);
   const limits: ExploreOptions = limitsFrom(given);
@@ -273,22 +287,26 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
   // Bounds that the user gives keep their meaning.
   const hasDefaultBounds = Object.values(given.bound).every((most) => most === "none");
   const tries = {
-    shortFault: fault.shortFault,
+    isRecovery: given.recovers,
     testsBounds: hasDefaultBounds,
     triesRequests: given.requests === undefined,
     choice: { lastResort: readProcessorTime, statesUntilFailover: given["max-states"] ?? usualStatesUntilFailover },
   };
-  const search: Search = function* (scenario, { strategy: name, ...all }) {
-    const options = { ...all, ...tries, ...(isChosen && { strategy: name! }) };
+  const search: Search = function* (where, { strategy: name, ...all }) {
+    // A checkpoint of an earlier release keeps the ticks that it has.
+    const options = { ...all, ...tries, ...(where === scenario && { fault }), ...(isChosen && { strategy: name! }) };
     const decideModel = function* (decided: Model): Generator<Progress, Decision> {
-      if (vectors === undefined) return yield* deciding(decided, scenario, options);
+      if (vectors === undefined) return yield* deciding(decided, where, options);
       // The vectors are the steps of one plain search: a reduction could leave some out, and other searches add some.
       const noting = changed(vectors.model, { claims: decided.claims });
-      return yield* tryWhatIsLeftOut(decided, yield* exploring(noting, scenario, { ...all, strategy: name! }), options);
+      return yield* tryWhatIsLeftOut(decided, yield* exploring(noting, where, { ...all, strategy: name! }), options);
     };
-    if (!given.recovers) return yield* decideModel(model);
-    const refused = listRecoveryClaims(asked.model, scenario.nodes).slice(-scenario.nodes);
-    return yield* decideWithAcceptance({ model, scenario, options, refused, bounds: subject.bounds }, decideModel);
+    const refused = listRecoveryClaims(asked.model, where.nodes).slice(-where.nodes);
+    const question = { model, scenario: where, options, refused, bounds: subject.bounds };
+    const decision = yield* given.recovers ? decideWithAcceptance(question, decideModel) : decideModel(model);
+    const found = yield* addOutlook(model, decision, options, given.recovers ? { isWalked: needsLongWalks } : {});
+    const isOpen = found.verdicts.some(({ verdict }) => verdict === "undecided");
+    return isOpen && all.signal?.aborted === true ? { ...found, stopped: "interrupted" } : found;
   };
   const fallbacks: Fallbacks = {
     mayRestart: (error) => mayRestart(error, given.claim.length > 0),
@@ -305,7 +323,7 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
   const { result, onFifo } = await terminal
     .interruptible(
       async (interruption) => {
-        const signal = fault.wasInterrupted ? { aborted: true } : interruption;
+        const signal = wasInterrupted ? { aborted: true } : interruption;
         const together = { ...chosen, signal, ...(crew === undefined ? {} : { crew }) };
         const exploration = resumeOrRestart(search, scenario, together, fallbacks);
         const found = await watched(exploration, terminal, { ...watching, ...telling }).finally(() => crew?.dismiss());
@@ -327,8 +345,8 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
   const memory = { full: whatWasFull(mostMemory(given)), hasDisk: given.disk !== undefined };
   const { user, system } = process.cpuUsage(begun);
   const seconds = (user + system) / 1e6;
-  const isFailoverOpen = fault.harmless !== undefined && mayTimeOut(model, result) && result.verdicts.some(isRefutable);
-  const caveat = isFailoverOpen ? describeHarmlessFault(crisisOf(given.crisis!).name, fault.harmless!) : undefined;
+  const isFailoverOpen = lengthened === null && mayTimeOut(model, result) && result.verdicts.some(isRefutable);
+  const caveat = isFailoverOpen ? describeHarmlessFault(crisisOf(given.crisis!).name, fault!.budget) : undefined;
   const report = (): string =>
     given.json
       ? JSON.stringify({ ...result, ...(onFifo && { onFifo }), caveat, seconds }, null, 2)
@@ -344,7 +362,7 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
             ...(onFifo && { onFifo }),
             hasLimit: isChosen || chosen.toTheEnd === true || given["max-states"] !== undefined,
             ...(caveat && { caveat }),
-            call: { subject: argument, options: [...typed, ...(fault.options ?? [])] },
+            call: { subject: argument, options: [...typed, ...ticks] },
           },
           { ...terminal, isShort: request?.format === "short" },
         );
@@ -372,6 +390,20 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
   const choice = choiceInWords(traces, request);
   if (choice !== "") terminal.err(choice);
   return status;
+}
+
+/** Runs {@link lengthenFault}, which calls a user's code, with a progress line and Ctrl-C. */
+async function lengthenAsked(
+  { model, scenario, parameters, fault }: Pick<Entry, "model" | "scenario" | "parameters" | "fault">,
+  terminal: Context["terminal"],
+  mostCallSeconds: number,
+): Promise<{ readonly lengthened: Scenario | null; readonly wasInterrupted?: true }> {
+  if (fault?.mayBeCounted !== true) return { lengthened: scenario };
+  return terminal.interruptible(async (signal) => {
+    const subject = { model, options: { parameters, signal }, choice: { facts: createFacts() } };
+    const lengthened = await watched(lengthenFault(subject, scenario, fault), terminal, { isAsked: false });
+    return signal.aborted ? { lengthened: scenario, wasInterrupted: true } : { lengthened };
+  }, mostCallSeconds);
 }
 
 function checkedScenario(model: Model, scenario: Scenario): void {

@@ -95,7 +95,13 @@ export async function exploreForPage(
     faults,
     recovery: elects ? writeRecovery(decided, question) : undefined,
     isInterrupted: gaps.length > 0,
-    leftOut: [...gaps, ...describeRowLeftOut(faults.map(({ decision }) => decision))],
+    leftOut: [
+      ...gaps,
+      ...describeRowLeftOut(
+        faults.map(({ decision }) => decision),
+        decided.flatMap(({ answer }) => answer.recovery?.exploration ?? []),
+      ),
+    ],
     roles: drawRoles(joinChanges(decided.flatMap(({ changes }) => changes))),
   };
 }

@@ -1,14 +1,14 @@
 /** The searches of `interregnum docs` under one fault. They may run in a thread, so their results are plain data. */
-import type { Model } from "../../../spec/model.ts";
+
 import { changed, type Entry } from "../../catalogue/entry.ts";
 import { catalogue } from "../../catalogue/index.ts";
-import { hasRequests, mostRequests } from "../../checker/decide/inputs.ts";
+import { usualStatesOfACell } from "../../checker/decide/choice-options.ts";
+import { mostRequests } from "../../checker/decide/harder.ts";
+import { hasRequests } from "../../checker/decide/requests.ts";
 import { type Decision, exploring, InputError, type Limits, type Progress } from "../../checker/index.ts";
 import type { Answer } from "../../matrix/answer.ts";
-import { decideClaims, refuteInWider } from "../../matrix/any-entry.ts";
-import { usualStatesOfACell } from "../../matrix/effort.ts";
+import { decideClaims, lengthenEntry } from "../../matrix/any-entry.ts";
 import { decideEntry, type Question } from "../../matrix/findings.ts";
-import { lengthenFault } from "../../matrix/lengthen.ts";
 import { countAllRuns, listSearches } from "../../matrix/shared-runs.ts";
 import { type Change, recordRoles } from "../../output/pages/pictures/roles.ts";
 
@@ -50,10 +50,10 @@ export function* decideForPage(
   question: PageQuestion,
   given: Required<Pick<Limits, "signal" | "memory">>,
 ): Generator<Progress, PageAnswer> {
-  const entry = yield* lengthenFault(row, given);
+  const entry = yield* lengthenEntry(row, given);
   const { scenario, parameters, own: model = changed(entry.model, { claims: [] }) } = entry;
   const limits = { ...given, maxStates: question.mostStates ?? usualStatesOfACell };
-  const decision = yield* decideClaims(model, entry, limits, { testsBounds: question.page!.testsBounds });
+  const decision = yield* decideClaims(model, entry, () => limits, { testsBounds: question.page!.testsBounds });
   // A search of its own records the roles: those above end early, and call the protocol with other names and epochs.
   const { protocol, listChanges } = recordRoles(model.protocol);
   const recording = changed(model, { protocol, claims: [] });
@@ -77,7 +77,9 @@ export function* decideForPage(
     const usual = asked.given === undefined ? undefined : usualStatesOfACell;
     const mostStates = limits.maxStates < usualStatesOfACell ? limits.maxStates : usual;
     const answer = yield* decideEntry(asked, { ...question, mostStates }, given);
-    const all = asked.given === undefined ? decision : yield* addFindings(model, decision, answer, limits);
+    // What the searches of the matrix have found counts for the protocol's own claims, as in `matrix`.
+    const searches = asked.given && answer.safety ? listSearches({ ...answer, ...answer.safety }) : [];
+    const all = countAllRuns(model, decision, searches);
     return limits.signal.aborted
       ? { page: { ...page, isInterrupted: true } }
       : { ...answer, page: { ...page, decision: all } };
@@ -86,14 +88,4 @@ export function* decideForPage(
     if (!(error instanceof InputError)) throw error;
     return { page: { ...page, problem: error.message.split("\n")[0]! } };
   }
-}
-
-/** Counts what the searches of the matrix have found for the protocol's own claims, as `matrix` does. Yields progress. */
-function* addFindings(model: Model, decision: Decision, answer: Answer, limits: Limits): Generator<Progress, Decision> {
-  if (answer.safety === undefined) return decision;
-  const { exploration } = answer.safety;
-  const wider = yield* refuteInWider(model, decision, exploration.scenario, limits);
-  const { longPauses }: Decision = exploration;
-  const noted = { ...wider, ...(longPauses && { longPauses: { ...longPauses, ...wider.longPauses } }) };
-  return countAllRuns(model, noted, listSearches({ ...answer, exploration }));
 }

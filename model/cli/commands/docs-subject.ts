@@ -8,14 +8,16 @@ import { findCondition } from "../../catalogue/conditions/index.ts";
 import { listUnmet } from "../../catalogue/conditions/search.ts";
 import { isLuckIn } from "../../catalogue/promised.ts";
 import { addReason, findReasons } from "../../catalogue/reasons.ts";
+import { usualStatesOfACell } from "../../checker/decide/choice-options.ts";
 import { findSource } from "../../checker/decide/decision.ts";
 import type { Exploration } from "../../checker/index.ts";
 import { asExplored, withBoundsOf } from "../../matrix/answer.ts";
 import { isCutWithRequests } from "../../matrix/any-entry.ts";
-import { usualStatesOfACell } from "../../matrix/effort.ts";
+import { findLongRunOf } from "../../matrix/cell-result.ts";
 import { escapeText, writeCode } from "../../output/pages/markdown.ts";
 import { sequenceDiagram } from "../../output/pages/pictures/sequence.ts";
 import { type FindPredicate, indexPredicates, type Predicate } from "../../output/pages/predicates.ts";
+import type { Explained } from "../../output/pages/subject.ts";
 import {
   type Counterexample,
   type Explored,
@@ -89,11 +91,20 @@ export function gatherSubject(
         claim,
         predicate: findSourceOf(claim),
         counterexample: findCounterexample(claim.name),
+        outlooks: faults.flatMap((fault) => findOutlook(fault, claim.name)),
       })),
     examples: claims.filter(({ kind }) => kind === "sometimes"),
     terms: (isBuiltIn && findReasons(name)?.terms) || {},
     draw: (trace, title) => sequenceDiagram(trace, title),
   };
+}
+
+function findOutlook({ entry, decision }: Found["faults"][number], name: string): NonNullable<Explained["outlooks"]> {
+  const verdict = decision.verdicts.find(({ claim }) => claim === name);
+  if (verdict?.verdict !== "undecided") return [];
+  const run = findLongRunOf(verdict, decision.scenario);
+  if (run !== undefined) return [{ fault: entry.crisis!, run }];
+  return verdict.wayBack ? [{ fault: entry.crisis!, bounds: describeBounds(verdict.wayBack.bounds) }] : [];
 }
 
 function describeFault({ entry, decision }: Found["faults"][number], claims: Found["claims"]): Explored {

@@ -1,6 +1,6 @@
 /** `interregnum walks`: random walks with many seeds. */
 import { findCrisis, scenarioOf } from "../../catalogue/crises.ts";
-import { hasRequests } from "../../checker/decide/inputs.ts";
+import { hasRequests } from "../../checker/decide/requests.ts";
 import {
   calmScenario,
   checkScenario,

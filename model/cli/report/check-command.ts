@@ -2,12 +2,11 @@ import { findCrisis, scenarioOf } from "../../catalogue/crises.ts";
 import type { Entry } from "../../catalogue/index.ts";
 import { mustReturn } from "../../catalogue/recoveries.ts";
 import { registry } from "../../catalogue/registry.ts";
+import { tickBudgets } from "../../checker/decide/harder.ts";
 import { calmScenario, canonical, type Scenario } from "../../checker/index.ts";
 import { linksAsTyped } from "../../output/text/links.ts";
 import { plainName, printable } from "../../output/text/words.ts";
 import { budgetOptions, fieldOf, scenarioOptions } from "../options/scenario.ts";
-
-const tickBudgets = ["missedTicks", "extraTicks", "lateTicks"] as const;
 
 /** The command that explores an entry of the matrix, on one line so that it can be copied. */
 export function checkCommand(entry: Entry, isForRecovery = false): string {

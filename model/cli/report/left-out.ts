@@ -1,6 +1,7 @@
 /** What a decision has left out, in words. */
 
 import { livenessKinds } from "../../../spec/claim.ts";
+import { tickBudgets } from "../../checker/decide/harder.ts";
 import type { Decision, Scenario, Verdict } from "../../checker/index.ts";
 import { describeDeadEnd } from "../../output/text/dead-end.ts";
 import { describeDeclarations, quoteAll } from "../../output/text/declarations.ts";
@@ -61,17 +62,18 @@ export function describeLeftOut(decision: Decision): readonly string[] {
           `In all epochs, no leader stays behind an epoch that another process knows. That every epoch with a leader stays known, so that your data accepts the leader, was checked with ${describeBounds(acceptedWithin)}.`,
         ]),
     ...(requests !== undefined && (isLeft || isUnseen) ? [describeRequests([decision])] : []),
+    ...(isLeft ? describeLongFaults([decision]) : []),
     ...describeDeadEnd([decision]),
     ...describeDeclarations([decision]),
   ];
 }
 
 /** The same for the decisions of one protocol under several crises. */
-export function describeRowLeftOut(all: readonly Decision[]): readonly string[] {
+export function describeRowLeftOut(all: readonly Decision[], recoveries: readonly Decision[] = []): readonly string[] {
   const withRequests = all.filter(({ requests }) => requests !== undefined);
   return [
     ...(withRequests.length === 0 ? [] : [describeRequests(withRequests)]),
-    ...describeLongPauses(all),
+    ...describeLongFaults(all, recoveries),
     ...describePause(all),
     ...describeMissingLink(all),
     ...describeDeclarations(all),
@@ -90,21 +92,25 @@ function describeMissingLink(all: readonly Decision[]): readonly string[] {
   ];
 }
 
-/** Which longer pauses were tried for which kind of claim. Of several decisions, the least counts. */
-function describeLongPauses(all: readonly Decision[]): readonly string[] {
-  const kinds = [
-    ["walks", "claims about states and steps"],
-    ["liveness", "claims about infinite runs"],
-    ["recovery", "recovery"],
-  ] as const;
-  const tried = kinds.flatMap(([kind, words]) => {
-    const ticks = all.flatMap(({ longPauses }) => longPauses?.[kind] ?? []);
-    return ticks.length === 0 ? [] : [`up to ${Math.min(...ticks)} ticks for ${words}`];
+const longerFaults = { missedTicks: "longer pauses", extraTicks: "a faster clock", lateTicks: "later messages" };
+
+/** Which longer faults were tried for which kind of claim. Of several decisions, the least counts. */
+function describeLongFaults(all: readonly Decision[], recoveries: readonly Decision[] = []): readonly string[] {
+  return tickBudgets.flatMap((budget) => {
+    const list = (some: readonly Decision[], kind: "walks" | "liveness" | "recovery"): readonly number[] =>
+      some.flatMap(({ longPauses: long }) => ((long?.budget ?? "missedTicks") === budget && long?.[kind]) || []);
+    const kinds = [
+      [list(all, "walks"), "claims about states and steps"],
+      [list(all, "liveness"), "claims about infinite runs"],
+      // Parts of version 0.4.0 have these ticks beside the others.
+      [[...list(recoveries, "liveness"), ...list(all, "recovery")], "recovery"],
+    ] as const;
+    const tried = kinds.flatMap(([ticks, words]) =>
+      ticks.length === 0 ? [] : `up to ${Math.min(...ticks)} ticks for ${words}`,
+    );
+    if (tried.length === 0) return [];
+    return `Short searches also tried ${longerFaults[budget]}: ${tried.join("; ")}. They can miss a violation. For a verdict on more ticks, add --${tickOptions[budget]}.`;
   });
-  if (tried.length === 0) return [];
-  return [
-    `Short searches also tried longer pauses: ${tried.join("; ")}. They can miss a violation. For a verdict on a longer pause, add --missed-ticks.`,
-  ];
 }
 
 /** A warning if even the longest pause may have ended before a timeout. */

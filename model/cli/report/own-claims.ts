@@ -23,6 +23,12 @@ export function isUntested({ verdict, notTested, liveness }: Verdict): boolean {
   return notTested !== undefined || (verdict.startsWith("holds") && liveness?.vacuous === "never called for");
 }
 
+/** An undecided claim, as a cell shows it. */
+export function markOpen({ longRun, longWalk, wayBack }: Verdict): string {
+  if ((longRun ?? longWalk) !== undefined) return "may loop";
+  return wayBack === undefined ? "undecided" : "can recover ≤";
+}
+
 /** All claims together: the first failed one, or else the worst verdict, also of a claim outside its premises. */
 export function claimsMark(exploration: Exploration, paint: Paint): string {
   const { failed, open } = judge(exploration);
@@ -37,8 +43,9 @@ export function claimsMark(exploration: Exploration, paint: Paint): string {
   const isPromised = (refutable.length > 0 ? refutable : exploration.verdicts).some(({ claimed }) => claimed);
   const shown = exploration.verdicts.filter(({ claimed, kind }) => kind !== "sometimes" || (claimed && isPromised));
   if (shown.length === 0) return "";
-  if (open.length > 0) return paint("yellow", "undecided");
-  if (shown.some(({ verdict }) => verdict === "undecided")) return paint("yellow", "(undecided)");
+  const undecided = (open.length > 0 ? open : shown.filter(({ verdict }) => verdict === "undecided")).map(markOpen);
+  const worst = ["may loop", "undecided", "can recover ≤"].find((mark) => undecided.includes(mark));
+  if (worst !== undefined) return paint("yellow", bracket(worst, open.length > 0));
   const claims = shown.filter(({ kind }) => kind !== "sometimes");
   const untested = claims.filter(isUntested).length;
   if (untested > 0) return paint("yellow", untested === claims.length ? "not tested" : `${untested} not tested`);

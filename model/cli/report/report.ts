@@ -2,6 +2,7 @@
 
 import { findSource } from "../../checker/decide/decision.ts";
 import type { Decision, Exploration, Trace, Verdict } from "../../checker/index.ts";
+import { describeLongRun } from "../../output/text/claims.ts";
 import { hanging, padded } from "../../output/text/layout.ts";
 import { counted, grouped, listed, printable } from "../../output/text/words.ts";
 import { type Page, traceLines } from "../../output/trace/lines.ts";
@@ -159,19 +160,22 @@ function tracesLines(result: Decision, told: Told, page: Page): readonly string[
   return lines;
 }
 
-/** The first run that only lacks a declaration to be a counterexample. */
+const lacksSaturation =
+  "Its loop was replayed on the protocol many times. It could still end at some gap between epochs that was not tried, so it is no verdict. If saturation: 2 is true of the protocol and you add it to epochs, this is a counterexample.";
+
+/** The first run that only lacks a declaration to be a counterexample, and the long walks of the other claims. */
 function longRunLines({ verdicts }: Decision, page: Page): readonly string[] {
-  const suspected = verdicts.find(({ longRun, verdict }) => longRun !== undefined && verdict !== "violated");
-  if (suspected === undefined) return [];
-  const why =
-    "Its loop was replayed on the protocol many times. It could still end at some gap between epochs that was not tried, so it is no verdict. If saturation: 2 is true of the protocol and you add it to epochs, this is a counterexample.";
-  return [
-    "",
-    ...hanging("", page.paint("bold", `A long run that seems to violate “${nameOf(suspected)}”`), page.width),
-    ...hanging("  ", why, page.width),
-    "",
-    ...traceLines(suspected.longRun!, { ...page, isSuspected: true }),
-  ];
+  const open = verdicts.filter(({ verdict }) => verdict !== "violated");
+  const loop = open.find(({ longRun }) => longRun !== undefined);
+  return open
+    .filter((one) => one === loop || (one.longWalk !== undefined && one.longRun === undefined))
+    .flatMap((one) => [
+      "",
+      ...hanging("", page.paint("bold", `A long run that seems to violate “${nameOf(one)}”`), page.width),
+      ...hanging("  ", one === loop ? lacksSaturation : describeLongRun(one.longWalk!), page.width),
+      "",
+      ...traceLines(one.longRun ?? one.longWalk!.trace, { ...page, isSuspected: true }),
+    ]);
 }
 
 const returnsHint =

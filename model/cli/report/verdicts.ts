@@ -1,4 +1,5 @@
 /** The verdicts of a report: one line for each claim. */
+
 import { type Crisis, hasHazard } from "../../../spec/crisis.ts";
 import { isCounted } from "../../checker/decide/judge.ts";
 import { circumstances, type Decision, type Scenario, type Verdict } from "../../checker/index.ts";
@@ -11,7 +12,7 @@ import type { Page } from "../../output/trace/lines.ts";
 import { breachInWords, remarkOn, soonInWords } from "../options/fairness.ts";
 import type { Format } from "../process/terminal.ts";
 import { partsInWords } from "./failed-parts.ts";
-import { countRequests, describeNarrowBounds, qualifyRequests } from "./left-out.ts";
+import { countRequests, describeBounds, describeNarrowBounds, qualifyRequests } from "./left-out.ts";
 import { howToClaim } from "./own-claims.ts";
 import type { Advice } from "./summary.ts";
 
@@ -114,9 +115,24 @@ function describeClaim(result: Verdict, decision: Decision, { isNamed = false }:
   const narrow = (isNarrow && describeNarrowBounds(decision)) || "";
   // A claim without premises is only a question.
   const premises = claimed || (isNamed && under.length === 0) ? "" : describeGap(under, scenario);
-  return [outcomeOf(result) + conditionOf(result, scenario) + requests, narrow, remark, soon, premises]
+  return [
+    outcomeOf(result) + conditionOf(result, scenario) + requests,
+    describeOutlook(result),
+    narrow,
+    remark,
+    soon,
+    premises,
+  ]
     .filter((part) => part !== "")
     .join("; ");
+}
+
+/** What is known about an undecided claim, in the words of the matrix. */
+function describeOutlook({ verdict, longRun, longWalk, wayBack }: Verdict): string {
+  if (verdict !== "undecided") return "";
+  if ((longRun ?? longWalk) !== undefined) return "may loop";
+  const bounds = describeBounds(wayBack?.bounds ?? {});
+  return wayBack === undefined ? "" : `can recover${bounds && ` within ${bounds}`}`;
 }
 
 /** The condition of a claim that holds with late messages: it may fail if messages take longer than was explored. */

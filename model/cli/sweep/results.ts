@@ -75,6 +75,8 @@ const liveness = v.object({
   edges: count,
 });
 
+const longRun = v.object({ trace, steps: count, scenario: scenarioSchema });
+
 const exploration = v.object({
   algorithm: name,
   scenario: scenarioSchema,
@@ -95,6 +97,9 @@ const exploration = v.object({
       failed: v.exactOptional(v.array(name)),
       trace: v.exactOptional(trace),
       liveness: v.exactOptional(liveness),
+      longRun: v.exactOptional(trace),
+      longWalk: v.exactOptional(longRun),
+      wayBack: v.exactOptional(scenarioSchema),
     }),
   ),
 });
@@ -119,7 +124,7 @@ const matrix = v.object({
       stays: v.picklist(["surely", "almost surely", "not always", "undecided"]),
       exploration,
       wayBack: v.exactOptional(scenarioSchema),
-      longRun: v.exactOptional(v.object({ trace, steps: count, scenario: scenarioSchema })),
+      longRun: v.exactOptional(longRun),
     }),
   ),
   trial: v.exactOptional(

@@ -6,7 +6,7 @@ import { writeEvidence } from "./evidence.ts";
 import { escapeText, writeBlock, writeCode, writeFolded, writeList } from "./markdown.ts";
 import { explainColumn, writePremises } from "./premises.ts";
 import { restsOn, writeReason, writeWithLines } from "./reason.ts";
-import { type ShowRun, writeBreak, writeFailure } from "./runs.ts";
+import { type ShowRun, writeBreak, writeFailure, writeOutlooks } from "./runs.ts";
 import { type Explained, type LinkTo, listFailures, type Subject } from "./subject.ts";
 
 /** What the sections of a page share. */
@@ -71,6 +71,7 @@ export function writeClaim(
     ...(bugs.length === 0 ? [] : ["**Bugs that it catches.**", writeList(bugs)]),
     `**Premises.** ${premises}`,
     ...writeFailure(explained, explored, showAs(section.place)),
+    ...writeOutlooks(explained, showAs(`${section.place}-long-run`)),
     ...(users.length === 0
       ? []
       : [

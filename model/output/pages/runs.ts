@@ -1,6 +1,8 @@
 /** The runs in the section of a claim: one of a changed reducer, and one of the reducer as it is. */
+
 import type { Trace } from "../../checker/index.ts";
-import { counted } from "../text/words.ts";
+import { describeLongRun } from "../text/claims.ts";
+import { counted, listed } from "../text/words.ts";
 import { escapeText, writeBlock, writeCode } from "./markdown.ts";
 import { writeReason } from "./reason.ts";
 import { tellTrace } from "./story.ts";
@@ -57,6 +59,28 @@ export function writeFailure(
       ...(address === undefined ? [] : [writePlayComment(address)]),
       ...commands,
     ]),
+  ];
+}
+
+/** Markdown: what is known where the claim is undecided, with the first long run. */
+export function writeOutlooks({ outlooks = [] }: Explained, show: ShowRun): readonly string[] {
+  const ways = outlooks.flatMap(({ fault, run, bounds }) =>
+    run ? [] : `*${fault}*${bounds ? ` (${escapeText(bounds)})` : ""}`,
+  );
+  const lines =
+    ways.length === 0
+      ? []
+      : [`**Where it can recover.** It is undecided, but holds within bounds, under ${listed(ways)}.`];
+  const loops = outlooks.filter(({ run }) => run !== undefined);
+  const { fault, run } = loops[0] ?? {};
+  if (run === undefined) return lines;
+  const faults = listed(loops.map((one) => `*${one.fault}*`));
+  return [
+    ...lines,
+    `**Where it may loop.** A long run seems to violate it under ${faults}. This one is under *${fault}*. ${describeLongRun(run)}`,
+    ...(run.trace.steps.length > mostSteps
+      ? ["It is too long to draw. `interregnum matrix` with `--trace` prints it."]
+      : show(run.trace, `A long run: ${fault}`, [])),
   ];
 }
 

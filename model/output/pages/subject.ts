@@ -1,6 +1,7 @@
 /** What a page of invariants is made of. Texts are plain, unless their description says Markdown. */
+
 import type { Claim } from "../../../spec/claim.ts";
-import type { NotTested, Scenario, Trace, VerdictName } from "../../checker/index.ts";
+import type { NotTested, Scenario, Trace, Verdict, VerdictName } from "../../checker/index.ts";
 import type { Predicate } from "./predicates.ts";
 
 /** The result of one exploration for one claim. */
@@ -95,6 +96,12 @@ export interface Explained {
   readonly predicate: Predicate;
   readonly teaching?: Teaching | undefined;
   readonly counterexample?: Counterexample | undefined;
+  /** The faults under which it is undecided, but a long run does not meet it, or a way back exists within bounds. */
+  readonly outlooks?: readonly {
+    readonly fault: string;
+    readonly run?: Verdict["longWalk"];
+    readonly bounds?: string;
+  }[];
   /** Markdown: its premises, if they come from the crisis matrix and not from the claim. */
   readonly premises?: string;
   /** Markdown: sentences on evidence that is not among the findings. */

@@ -11,7 +11,8 @@ export const vocabulary = {
   recovers: "after the last fault one process leads for good, and your data accepts its epoch",
   "can recover":
     "a way to one leader exists from every state within the bounds, but it is not shown that every run takes it",
-  "may loop": "a long run never kept one leader, but it is not shown that it can go on forever",
+  "may loop":
+    "a long run never kept one leader, or never met your claim, but it is not shown that it can go on forever",
   loops: "elections can go on forever without a lasting leader",
   stuck: "it can reach a state after which there is never exactly one leader again",
   refused: "a leader can stay whose epoch is below that of an earlier one, so your data refuses it for good",
@@ -31,7 +32,7 @@ export const glosses: Readonly<Partial<Record<string, string>>> = {
   two: "epochs do not protect your data from two leaders",
   recovers: "one leads for good after the fault",
   "can recover": "a way to one leader was found from each state",
-  "may loop": "a long run never kept one leader",
+  "may loop": "a long run never kept one leader, or never met your claim",
   loops: "elections can go on forever",
   stuck: "no way back to one leader",
   refused: "a leader with an old epoch can stay",

@@ -3,10 +3,10 @@
 import { type Claim, isLiveness, type LivenessClaim } from "../../../spec/claim.ts";
 import { withClaims } from "../../catalogue/leaders.ts";
 import { recoveryClaims } from "../../catalogue/recoveries.ts";
+import { chooseEffort } from "../../checker/decide/choice-options.ts";
 import { isFinished } from "../../checker/decide/judge.ts";
 import { deciding, type Verdict } from "../../checker/index.ts";
 import { asWhole } from "../../matrix/answer.ts";
-import { chooseEffort } from "../../matrix/effort.ts";
 import { placesOf } from "./address.ts";
 import { wayAlong } from "./along.ts";
 import { algorithms, boundsFrom, type Game, gameOf, type Setting } from "./game.ts";

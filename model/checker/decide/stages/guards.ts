@@ -1,19 +1,19 @@
 /** The stages that test the verdicts against what the scenario has left out. */
+import type { Model } from "../../../../spec/model.ts";
 import type { Verdict } from "../../explore/result.ts";
 import { findLack } from "../../explore/tested.ts";
+import { configurationsOf } from "../../semantics/check-model.ts";
 import { confirmForeign } from "../../semantics/foreign.ts";
 import { hazards } from "../../semantics/scenario.ts";
 import type { Progress } from "../../state-space/limits.ts";
-import { statesOfFirstLevels, withoutFarSearch } from "../choice-options.ts";
+import { statesOfFirstLevels } from "../choice-options.ts";
 import { countRuns } from "../count-runs.ts";
 import { findDeadEnd } from "../dead-end.ts";
-import { addRefutations, type Decision, findSource, isRefutable, listRefutations } from "../decision.ts";
-import { isPartOf } from "../facts.ts";
-import { hasRequests, mayTimeOut, mostRequests, tryLongPause, tryRequests } from "../inputs.ts";
+import { type Decision, findSource } from "../decision.ts";
 import type { Inquiry, Stage } from "../inquiry.ts";
-import { isFinished } from "../judge.ts";
 import { isReplacedWithin, isSoonReplaced, statesForAFailover } from "../replacement.ts";
 import { listCounterexamples } from "../replay.ts";
+import { hasRequests } from "../requests.ts";
 import { dependsOnBounds, testBounds } from "../test-bounds.ts";
 
 /** Tries what holds within the bounds of the scenario without them. */
@@ -21,58 +21,6 @@ export const beyondBounds: Stage = {
   applies: ({ asked, decision }) => asked.testsBounds === true && dependsOnBounds(decision!),
   *run(inquiry) {
     inquiry.decision = yield* testBounds(inquiry, inquiry.decision!);
-  },
-};
-
-/** A long fault has all runs of a short one, but may have too many states for a search to reach them. */
-export const shortFault: Stage = {
-  applies(inquiry) {
-    const { asked, scenario, decision } = inquiry;
-    const isLonger = asked.shortFault !== undefined && !isPartOf(scenario, { ...scenario, ...asked.shortFault });
-    const isOneSearch = asked.strategy === "walk" || (asked.checkpoints ?? asked.resume ?? asked.disk) !== undefined;
-    return (
-      isLonger &&
-      !isOneSearch &&
-      mayGoOn(inquiry) &&
-      !isFinished(decision!) &&
-      decision!.verdicts.some(isPartlySearched)
-    );
-  },
-  *run(inquiry) {
-    const { model, scenario, asked, shared, choice, decision } = inquiry;
-    const open = decision!.verdicts.filter(isPartlySearched);
-    const claims = open.map(({ claim }) => claim);
-    // A far search that has ended with the long fault has had all runs of one with the short fault.
-    const wasFar = open.every(({ bounds }) => bounds !== undefined && !("inflight" in bounds));
-    const effort = wasFar ? { ...choice, statesUntilFailover: withoutFarSearch } : choice;
-    const found = yield* inquiry.ask(model, { ...scenario, ...asked.shortFault }, { ...shared, claims }, effort);
-    inquiry.decision = addRefutations(decision!, listRefutations(found, claims));
-  },
-};
-
-/** Tries a pause at several times its length. */
-export const longPause: Stage = {
-  applies: (inquiry) => inquiry.asked.triesLongPause === true && inquiry.scenario.missedTicks > 0 && mayGoOn(inquiry),
-  *run(inquiry) {
-    inquiry.decision = yield* tryLongPause(inquiry, inquiry.decision!);
-  },
-};
-
-/** Tries the requests that the model declares, also in the longer pauses. */
-export const requests: Stage = {
-  applies: ({ model, decision }) => hasRequests(model, decision!) && decision!.scenario.requests === 0,
-  *run(inquiry) {
-    const { triesRequests = true, strategy, maxStates } = inquiry.asked;
-    const given = inquiry.decision!;
-    const isAtOwnLimit = !isFinished(given) && maxStates !== undefined && inquiry.choice.goesOnAtLimit !== true;
-    // Walks that were asked for are a quick look, and stay one.
-    if (!triesRequests || !mayGoOn(inquiry) || strategy === "walk" || isAtOwnLimit) {
-      inquiry.decision = { ...given, requests: { explored: 0, tried: 0 } };
-      return;
-    }
-    const tried = yield* tryRequests(inquiry, given);
-    const paused = longPause.applies(inquiry) ? yield* tryLongPause(inquiry, tried, mostRequests) : tried;
-    inquiry.decision = inquiry.isInterrupted && paused.requests?.tried ? { ...paused, stopped: "interrupted" } : paused;
   },
 };
 
@@ -128,11 +76,16 @@ function* hasFailover(inquiry: Inquiry): Generator<Progress, boolean> {
   return (yield* isSoonReplaced(inquiry, scenario)) || (yield* isReplacedWithin(inquiry, scenario, maxStates));
 }
 
-function isPartlySearched(one: Verdict): boolean {
-  return isRefutable(one) && (one.verdict === "undecided" || one.bounds !== undefined);
+/** Whether a timeout could replace a leader: there is a leader, another process and a timer. */
+export function mayTimeOut(model: Model, { scenario, parameters, leaderless }: Decision): boolean {
+  if (leaderless === true || scenario.nodes === 1) return false;
+  return configurationsOf(model, scenario.nodes, parameters).some((configuration) =>
+    configuration.processes.some((self) => Object.keys(model.protocol.timers({ ...configuration, self })).length > 0),
+  );
 }
 
-function mayGoOn({ decision }: Inquiry): boolean {
+/** Whether further searches may follow. */
+export function mayGoOn({ decision }: Inquiry): boolean {
   return !["interrupted", "memory", "violated"].includes(decision!.stopped ?? "");
 }
 

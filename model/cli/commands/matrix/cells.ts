@@ -14,13 +14,14 @@ import { asExplored } from "../../../matrix/answer.ts";
 import {
   type CellResult,
   findLongRunIn,
+  findLongRunOf,
   hasRecovery,
   type RecoveryResult,
   recoveryOf,
   safetyOf,
   shownOf,
 } from "../../../matrix/cell-result.ts";
-import { claimInWords } from "../../../output/text/claims.ts";
+import { claimInWords, describeLongRun } from "../../../output/text/claims.ts";
 import { wrapped } from "../../../output/text/layout.ts";
 import { reasonInWords } from "../../../output/text/not-tested.ts";
 import { bracket } from "../../../output/text/vocabulary.ts";
@@ -30,7 +31,7 @@ import { breachInWords } from "../../options/fairness.ts";
 import { marksOf } from "../../report/answers.ts";
 import { quoted } from "../../report/check-command.ts";
 import { breachCommandOf, commandForRun, commandOf } from "../../report/found.ts";
-import { isUntested } from "../../report/own-claims.ts";
+import { isUntested, markOpen } from "../../report/own-claims.ts";
 
 /** A cell as plain data. An expected table has a line for each. */
 export interface CellRecord {
@@ -121,7 +122,8 @@ function readClaim(entry: Entry, own: Decision, verdict: Verdict): Cell {
   const isBounded = verdict.verdict === "holds within bounds";
   // What should happen sometimes need not do so outside its premises.
   const isExcused = verdict.kind === "sometimes" && verdict.verdict === "violated" && !claimed;
-  const word = isUntested(verdict) || isExcused ? "not tested" : isBounded ? "holds ≤" : verdict.verdict;
+  const found = verdict.verdict === "undecided" ? markOpen(verdict) : verdict.verdict;
+  const word = isUntested(verdict) || isExcused ? "not tested" : isBounded ? "holds ≤" : found;
   const cell: Cell = {
     entry,
     crisis: entry.crisis!,
@@ -132,6 +134,10 @@ function readClaim(entry: Entry, own: Decision, verdict: Verdict): Cell {
     bounds: word === "holds ≤" ? { ...own.scenario.bounds, ...source.scenario.bounds, ...verdict.bounds } : {},
   };
   if (notTested !== undefined) return { ...cell, reason: { words: `It was not tested: ${reasonInWords(notTested)}.` } };
+  if (word === "can recover ≤")
+    return { ...cell, faults: listFaults(verdict.wayBack!), bounds: verdict.wayBack!.bounds };
+  const run = findLongRunOf(verdict, own.scenario);
+  if (run !== undefined) return { ...cell, reason: { words: describeLongRun(run), trace: run.trace } };
   if (word !== "violated") return cell;
   const command = `${commandForRun(asExplored(entry, source), verdict)} --claim ${quoted(plainName(claim) || claim)}`;
   return { ...cell, reason: explain(verdict, command) };
@@ -169,7 +175,7 @@ export function reasonLines({ reason, answer }: Cell, page: Page): readonly stri
   const { words, trace, command } = reason;
   return [
     ...wrapped(words, page.width),
-    ...(trace === undefined ? [] : traceLines(trace, { ...page, isSuspected: answer === "may loop" })),
+    ...(trace === undefined ? [] : traceLines(trace, { ...page, isSuspected: answer.includes("may loop") })),
     ...(command === undefined ? [] : [command]),
   ];
 }

@@ -1,5 +1,5 @@
+import { usualStatesOfACell } from "../../../checker/decide/choice-options.ts";
 import { calmScenario } from "../../../checker/index.ts";
-import { usualStatesOfACell } from "../../../matrix/effort.ts";
 import { everyCrisisOptions } from "../../options/every-crisis.ts";
 import type { Given } from "../../options/options.ts";
 import { quoted } from "../../report/check-command.ts";

@@ -59,7 +59,7 @@ export function asJson(all: readonly CellResult[], seconds: number, shown: reado
   return { rows: shown.map(rowOf), seconds };
 }
 
-/** A verdict without its trace. */
-function briefly({ claim, kind, verdict, claimed, steps, bounds }: Verdict): unknown {
-  return { claim, kind, verdict, claimed, steps, bounds };
+/** A verdict without its counterexample. */
+function briefly({ claim, kind, verdict, claimed, steps, bounds, longWalk }: Verdict): unknown {
+  return { claim, kind, verdict, claimed, steps, bounds, longWalk };
 }

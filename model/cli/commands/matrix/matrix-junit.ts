@@ -72,7 +72,7 @@ function rate(cell: Cell): Result {
   const { answer, bounds, entry } = cell;
   if (answer === "violated") return { failed: cell.reason!.words };
   if (isFailure(cell)) return { skipped: `${answer}, which counts only with --expect` };
-  if (isOpen(cell) || answer === "can recover ≤") return { skipped: answer };
+  if (isOpen(cell) || answer.includes("can recover")) return { skipped: answer };
   const areChosen = Object.keys(bounds).some((name) => !(name in entry.scenario.bounds));
   return areChosen ? { skipped: `undecided beyond ${describeBounds(bounds)}` } : {};
 }

@@ -1,8 +1,8 @@
 /** The notes on the table of one protocol. `--notes` prints them, and the JSON always has them. */
 import { oneCanLeadAgain } from "../../../../spec/claims/recovery.ts";
 import { listCrises } from "../../../catalogue/crises.ts";
-import { hasRequests } from "../../../checker/decide/inputs.ts";
 import { isFinished } from "../../../checker/decide/judge.ts";
+import { hasRequests } from "../../../checker/decide/requests.ts";
 import type { Decision, Exploration } from "../../../checker/index.ts";
 import { type CellResult, hasRecovery, recoveryOf, safetyOf } from "../../../matrix/cell-result.ts";
 import { describeDeadEnd } from "../../../output/text/dead-end.ts";
@@ -89,7 +89,10 @@ function describeLeftOut(all: readonly CellResult[]): readonly string[] {
   return [
     ...(uncounted.length === 0 ? [] : [`Promised in none of these rows, so not counted: ${quoteAll(uncounted)}.`]),
     ...describeChosenBounds(all),
-    ...describeRowLeftOut(listDecisions(all)),
+    ...describeRowLeftOut(
+      listDecisions(all),
+      all.flatMap(({ recovery }) => recovery?.exploration ?? []),
+    ),
     ...describeHarmlessFaults(all),
     ...describeDeadEnds(all),
     ...describeRecoveryWithRequests(all),
@@ -102,7 +105,7 @@ function describeLeftOut(all: readonly CellResult[]): readonly string[] {
 /** A sentence for each row whose late or extra ticks were not seen to replace a leader. */
 export function describeHarmlessFaults(all: readonly CellResult[]): readonly string[] {
   const harmless = isLeaderless(all) ? [] : all.filter(({ isFaultHarmless }) => isFaultHarmless);
-  return harmless.map(({ entry }) => describeHarmlessFault(entry.crisis!, entry.fitted!));
+  return harmless.map(({ entry }) => describeHarmlessFault(entry.crisis!, entry.fault!.budget));
 }
 
 /** The first dead end, and the rows that have one. */
@@ -117,7 +120,7 @@ function describeDeadEnds(all: readonly CellResult[]): readonly string[] {
 function listOpenRecoveries(all: readonly CellResult[]): readonly Decision[] {
   const open = all.filter(hasRecovery).filter((found) => recoveryOf(found).word === "undecided");
   return open.map(({ recovery }) => {
-    const { requests: _, ...search }: Decision = recovery.exploration;
+    const { requests: _, longPauses: __, ...search }: Decision = recovery.exploration;
     // The claims on recovery are not the user's, so their marks are nothing to advise.
     return { ...search, verdicts: search.verdicts.filter(({ undeclared }) => undeclared === "epochs.saturation") };
   });

@@ -1,8 +1,8 @@
 /** `interregnum matrix ./my-protocol.ts`: one protocol under every crisis. */
 
 import type { Entry } from "../../../catalogue/index.ts";
+import { usualStatesOfACell } from "../../../checker/decide/choice-options.ts";
 import { entriesFor, isElection } from "../../../matrix/any-protocol.ts";
-import { usualStatesOfACell } from "../../../matrix/effort.ts";
 import type { Question } from "../../../matrix/findings.ts";
 import { type Subject, subjectOf } from "../../load/subject.ts";
 import type { Context } from "../../options/command.ts";

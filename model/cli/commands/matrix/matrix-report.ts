@@ -1,7 +1,7 @@
 /** What follows the table of one protocol: a short legend, what was left out, and one next step. */
 import { usualPremises } from "../../../../spec/claims/recovery.ts";
 import { isPromisedIn } from "../../../catalogue/promised.ts";
-import { hasRequests } from "../../../checker/decide/inputs.ts";
+import { hasRequests } from "../../../checker/decide/requests.ts";
 import type { CellResult } from "../../../matrix/cell-result.ts";
 import { countTicks, tickWords } from "../../../matrix/words.ts";
 import { wrapped } from "../../../output/text/layout.ts";
@@ -125,7 +125,16 @@ export function adviseNextStep(all: readonly CellResult[], call: MatrixCall, { w
 }
 
 /** The answers that are failures, the most serious first. */
-const bySeriousness: readonly string[] = ["violated", "two", "stuck", "refused", "loops", "may loop", "(violated)"];
+const bySeriousness: readonly string[] = [
+  "violated",
+  "two",
+  "stuck",
+  "refused",
+  "loops",
+  "may loop",
+  "(violated)",
+  "(may loop)",
+];
 
 /** The failures within the premises come first. Of the same answer, the shortest run does. */
 function sortFailures(all: readonly CellResult[]): readonly Cell[] {
@@ -141,7 +150,7 @@ function sortFailures(all: readonly CellResult[]): readonly Cell[] {
 
 /** Only a claim can promise something for a disk that forgets. Without time, no election is sure to end. */
 function isWithinPremises({ entry, column, answer }: Cell): boolean {
-  if (column === "claim") return answer === "violated";
+  if (column === "claim") return answer === "violated" || (answer === "may loop" && entry.scenario.timing === "timely");
   const { amnesia, lostWrites = 0, timing } = entry.scenario;
   if (amnesia + lostWrites > 0 || (timing !== "timely" && answer.includes("loop"))) return false;
   return isPromisedIn(entry) || usualPremises.some(({ name }) => name === entry.crisis);

@@ -39,9 +39,11 @@ const ranges: Readonly<Record<CellRecord["column"], ReadonlyMap<string, Range>>>
   ]),
   claim: new Map([
     ["holds", [0, 0]],
-    ["violated", [2, 2]],
-    ["undecided", [0, 2]],
-    ["not tested", [0, 2]],
+    ["can recover", [0, 1]],
+    ["may loop", [2, 3]],
+    ["violated", [3, 3]],
+    ["undecided", [0, 3]],
+    ["not tested", [0, 3]],
   ]),
 };
 
@@ -64,18 +66,20 @@ export function keyOf({ crisis, column, claim }: CellRecord): string {
  * The cells that differ, in the order of this run, and then those that have gone.
  *
  * @param witnesses - the names of the protocol's witnesses. They have a cell only while they fail
+ * @param isEarlier - whether version 0.4.0 has written the table, which took no long walks for the protocol's claims
  */
 export function compareTables<C extends CellRecord>(
   expected: readonly CellRecord[],
   cells: readonly C[],
   witnesses: readonly string[] = [],
+  isEarlier = false,
 ): readonly Difference<C>[] {
   const left = new Map(expected.map((cell) => [keyOf(cell), cell]));
   const differences: Difference<C>[] = [];
   for (const now of cells) {
     const before = left.get(keyOf(now));
     left.delete(keyOf(now));
-    const change = before === undefined ? rateNew(now) : compareCells(before, now);
+    const change = before === undefined ? rateNew(now) : compareCells(before, now, isEarlier);
     if (change !== null) differences.push({ change, now, ...(before && { before }) });
   }
   for (const before of left.values())
@@ -85,15 +89,20 @@ export function compareTables<C extends CellRecord>(
 
 /** Nobody has accepted the failure of a new cell. */
 function rateNew(now: CellRecord): Change {
-  return rangeOf(now)[0] >= failing && isPromised(now) ? "worse" : "changed";
+  return rangeOf(now)[0] >= failing && wordOf(now) !== "may loop" && isPromised(now) ? "worse" : "changed";
 }
 
-function compareCells(before: CellRecord, now: CellRecord): Change | null {
+function compareCells(before: CellRecord, now: CellRecord, isEarlier: boolean): Change | null {
   const [bestBefore, worstBefore] = rangeOf(before);
   const [best, worst] = rangeOf(now);
   // A claim has also gone from a row if its premises no longer cover that, or if it says nothing any more.
   if (isPromised(before) && !isPromised(now)) return "worse";
   if (wordOf(now) === "not tested" && worstBefore < failing) return "worse";
+  // Knowing more is not getting worse.
+  const isConfirmed = wordOf(before) === "may loop" && ["loops", "violated"].includes(wordOf(now));
+  const isFirstWalk =
+    isEarlier && now.column === "claim" && wordOf(before) === "undecided" && wordOf(now) === "may loop";
+  if (isFirstWalk || (isConfirmed && isPromised(before) === isPromised(now))) return "changed";
   if (best > worstBefore || (best > bestBefore && best >= failing)) return "worse";
   if (best >= failing && isPromised(now) && !isPromised(before)) return "worse";
   // A failure may have gone only because its fault is shorter now.

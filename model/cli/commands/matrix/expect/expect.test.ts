@@ -35,6 +35,7 @@ test("an update writes a line for each cell, and lists what it accepts", () => {
   expect(read("table.json")).toMatchInlineSnapshot(`
     "{
       "format": 1,
+      "searches": 2,
       "options": "--crisis leader-crash --max-states 1000 --nodes 2",
       "cells": [
         { "crisis": "leader crash", "column": "leaders", "answer": "two", "faults": { "crashes": 1 }, "bounds": {} },
@@ -141,7 +142,7 @@ test("the table in the manual opens, and any damage to it is read or refused", {
     write("sample.json", text);
     return readTable({ path: "sample.json", absolute: join(directory, "sample.json"), call }, []);
   };
-  expect(open(sample)).toEqual(JSON.parse(sample).cells);
+  expect(open(sample)).toEqual(JSON.parse(sample));
   const values = [...sample.matchAll(/"[^"]*"|\d+|\{[^{}]*\}/g)];
   fc.assert(
     fc.property(fc.constantFrom(...values), fc.json({ maxDepth: 2 }), ({ 0: old, index }, other) => {

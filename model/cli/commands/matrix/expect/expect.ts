@@ -31,6 +31,9 @@ export interface Expectation {
   conclude(all: readonly CellResult[], page: Page, wasInterrupted: boolean): Comparison;
 }
 
+const earlierNote =
+  "This table is from version 0.4.0, so only what that version searched can fail. --update adds longer faults, and more searches for claims about infinite runs.";
+
 /**
  * Reads the file, or checks that it can be written.
  *
@@ -38,10 +41,12 @@ export interface Expectation {
  */
 export function openExpectation(file: TableFile, entries: readonly Entry[], isUpdate: boolean): Expectation {
   if (isUpdate) checkReplaceable(file);
-  const expected = isUpdate ? [] : readTable(file, entries);
+  const table = isUpdate ? undefined : readTable(file, entries);
+  const expected = table?.cells ?? [];
+  const isEarlier = table !== undefined && table.searches === undefined;
   const witnesses = (entries[0]!.own?.claims ?? []).flatMap(({ witness }) => witness?.name ?? []);
   return {
-    recorded: new Map(entries.map((entry) => [entry.crisis!, readBounds(entry, expected)])),
+    recorded: new Map(entries.map((entry) => [entry.crisis!, { ...readBounds(entry, expected), isEarlier }])),
     conclude(all, page, wasInterrupted) {
       if (wasInterrupted || all.flatMap(listSearchesOfRow).some(({ stopped }) => stopped === "memory")) {
         const cause = wasInterrupted ? "The run was interrupted" : "The memory was full";
@@ -58,11 +63,13 @@ export function openExpectation(file: TableFile, entries: readonly Entry[], isUp
             : wrapped(`It replaces all cells of a table that was written with ${other}.`, page.width);
         return { status: 0, lines: [...acceptanceLines(cells, file, page), ...replaced], differences: [] };
       }
-      const differences = compareTables(expected, cells, witnesses);
+      const differences = compareTables(expected, cells, witnesses, isEarlier);
       const changes = differences.map(({ change }) => change);
       const status = changes.includes("worse") ? 1 : changes.includes("undecided") ? 3 : 0;
       const pauses = describePause(all.map(({ own, exploration }) => own ?? exploration));
-      const leftOut = [...pauses, ...describeHarmlessFaults(all)].flatMap((sentence) => wrapped(sentence, page.width));
+      const leftOut = [...pauses, ...describeHarmlessFaults(all), ...(isEarlier ? [earlierNote] : [])].flatMap(
+        (sentence) => wrapped(sentence, page.width),
+      );
       return { status, lines: [...leftOut, ...differenceLines(differences, cells.length, file, page)], differences };
     },
   };
@@ -74,12 +81,21 @@ function readBounds({ crisis, scenario }: Entry, expected: readonly CellRecord[]
   const chosenIn = ({ bounds }: CellRecord): Scenario["bounds"] =>
     Object.fromEntries(Object.entries(bounds).filter(([name]) => !Object.hasOwn(scenario.bounds, name)));
   const findHeld = (column: CellRecord["column"]): HeldWithin | undefined => {
-    const cells = row.filter((cell) => cell.column === column && Object.keys(chosenIn(cell)).length > 0);
+    const cells = row.filter(
+      (cell) => cell.column === column && wordOf(cell) !== "can recover" && Object.keys(chosenIn(cell)).length > 0,
+    );
     return cells[0] && { claims: cells.flatMap(listHoldingClaims), bounds: chosenIn(cells[0]) };
   };
-  const recovery = row.find((cell) => wordOf(cell) === "can recover");
+  const recovery = row.find((cell) => cell.column === "recovery" && wordOf(cell) === "can recover");
   const faults = expected.find((cell) => cell.crisis === crisis && cell.column === "leaders")?.faults;
-  return { faults, leaders: findHeld("leaders"), own: findHeld("claim"), recovery: recovery && chosenIn(recovery) };
+  const recovers = expected.some((cell) => cell.crisis === crisis && wordOf(cell) === "recovers");
+  return {
+    faults,
+    recovers,
+    leaders: findHeld("leaders"),
+    own: findHeld("claim"),
+    recovery: recovery && chosenIn(recovery),
+  };
 }
 
 function listHoldingClaims(cell: CellRecord): readonly string[] {

@@ -18,19 +18,24 @@ import { isAnswer, keyOf } from "./compare.ts";
 
 const format = 1;
 
+/** The second set of searches has longer faults of every kind, and the outlook of every claim. 0.4.0 wrote no number. */
+const searches = 2;
+
 /** The file, and the call that it belongs to. */
 export interface TableFile extends CheckpointPath {
   readonly call: MatrixCall;
 }
 
-interface Table {
+export interface Table {
   readonly format: typeof format;
+  readonly searches?: number;
   readonly options: string;
   readonly cells: readonly CellRecord[];
 }
 
 const tableSchema: Schema<Table> = v.object({
   format: v.literal(format),
+  searches: v.exactOptional(count),
   options: v.string(),
   cells: v.array(
     v.object({
@@ -53,12 +58,12 @@ export function writeUpdateCommand({ call, path }: TableFile): string {
 }
 
 /**
- * Reads the cells of an expected table.
+ * Reads an expected table.
  *
  * @param entries - the rows that will be compared with it
  * @throws InputError if the file is missing or damaged, or if it is for other options
  */
-export function readTable(file: TableFile, entries: readonly Entry[]): readonly CellRecord[] {
+export function readTable(file: TableFile, entries: readonly Entry[]): Table {
   const refuse = (code: string, problem: string, remedy: string): InputError =>
     new InputError(code, `matrix: ${file.path} ${problem}\n${remedy}\n${writeUpdateCommand(file)}`);
   const refuseDamaged = (problem: string): InputError =>
@@ -85,7 +90,7 @@ export function readTable(file: TableFile, entries: readonly Entry[]): readonly 
   if (problem !== undefined) throw refuseDamaged(problem);
   const misfit = findMisfit(cells, entries);
   if (misfit !== undefined) throw refuse("expect-model", `does not fit the model: ${misfit}`, "Write the file again:");
-  return cells;
+  return content as Table;
 }
 
 function readWhole({ path, absolute }: TableFile): string {
@@ -196,7 +201,7 @@ export function findOtherOptions(file: TableFile): string | undefined {
  */
 export function writeTable(file: TableFile, cells: readonly CellRecord[]): void {
   const lines = cells.map((cell) => `    ${JSON.stringify(toRecord(cell), null, 1).replaceAll(/\n */g, " ")}`);
-  const text = `{\n  "format": ${format},\n  "options": ${JSON.stringify(writeOptions(file.call))},\n  "cells": [\n${lines.join(",\n")}\n  ]\n}\n`;
+  const text = `{\n  "format": ${format},\n  "searches": ${searches},\n  "options": ${JSON.stringify(writeOptions(file.call))},\n  "cells": [\n${lines.join(",\n")}\n  ]\n}\n`;
   try {
     // A symbolic link stays one.
     const absolute = exists(file) ? realpathSync(file.absolute) : file.absolute;

@@ -1,0 +1,49 @@
+// @module-tag long
+// @module-tag gate
+import { expect, test } from "vitest";
+import {
+  alwaysEventually,
+  eventually,
+  eventuallyAlways,
+  leadsTo,
+  type Model,
+  setTimer,
+  type World,
+} from "../../../spec/index.ts";
+import { finish } from "../explore/explore.ts";
+import { calmScenario } from "../index.ts";
+import { findLongRun } from "./long-run.ts";
+
+/** Its only run counts the ticks. */
+const clock: Model = {
+  claims: [],
+  protocol: {
+    name: "clock",
+    init: () => 0,
+    durable: () => null,
+    leadership: () => ({ leader: null }),
+    timers: () => ({ next: 1 }),
+    step: (_cluster, count) => [Number(count) + 1, setTimer("next")],
+  },
+};
+
+const read = ({ processes }: World): number => Number(processes[0]!.state);
+const once = (world: World): boolean => read(world) === 5;
+const often = (world: World): boolean => read(world) % 40 === 0;
+const late = (world: World): boolean => read(world) > 100;
+const never = (): boolean => false;
+
+test.each([
+  [false, eventually("once", once)],
+  [true, eventually("never", never)],
+  [false, alwaysEventually("often", often)],
+  [true, alwaysEventually("once", once)],
+  [false, eventuallyAlways("late", late)],
+  [true, eventuallyAlways("often", often)],
+  [false, leadsTo("once, then late", once, late)],
+  [false, leadsTo("never called for", never, never)],
+  [true, leadsTo("once, then never", once, never)],
+  [true, leadsTo("late, then once", late, once)],
+])("A long run is found exactly if the claim is false: case %#", (isFalse, claim) => {
+  expect(finish(findLongRun(clock, { ...calmScenario, nodes: 1 }, claim, {})) !== null).toBe(isFalse);
+});

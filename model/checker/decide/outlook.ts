@@ -1,0 +1,181 @@
+/**
+ * What is known about a claim on infinite runs that the plan has left undecided: a long run that does not meet it, a
+ * violation within bounds, or a way back from every state within them. Every command asks here, for every such claim.
+ */
+import { isLiveness } from "../../../spec/claim.ts";
+import type { Model } from "../../../spec/model.ts";
+import { mostStatesInSets } from "../explore/diagrams.ts";
+import type { Exploration, Verdict } from "../explore/result.ts";
+import { checkModel } from "../semantics/check-model.ts";
+import type { Scenario } from "../semantics/scenario.ts";
+import type { Progress } from "../state-space/limits.ts";
+import { unlessRefused } from "./attempt.ts";
+import { chooseEffort, type DecideOptions, statesPerMillisecond, usualStatesOfACell } from "./choice-options.ts";
+import { addRefutations, type Decision, isAboutRuns, listRefutations } from "./decision.ts";
+import { isPartOf, type Size } from "./facts.ts";
+import { raiseBounds } from "./failover.ts";
+import { type Harder, listHarder, mostRequests } from "./harder.ts";
+import { hasLongQueues, isForSets, suitsRounds } from "./in-sets.ts";
+import { Inquiry } from "./inquiry.ts";
+import { isFinished } from "./judge.ts";
+import { findLongRun } from "./long-run.ts";
+import { choosing } from "./plan.ts";
+import { isReplacedWithin } from "./replacement.ts";
+import { hasRequests } from "./requests.ts";
+import { chooseBounds, widen } from "./stages/bounds.ts";
+import { namedSearch } from "./stages/breadth.ts";
+import { share } from "./test-bounds.ts";
+
+type Bounds = Scenario["bounds"];
+
+/** A state of a graph takes about as long as this many of a search for claims about states. */
+const costInAGraph = 5;
+
+/** Where and how far to look. */
+interface Look {
+  /** That of the decision by default. */
+  readonly scenario?: Scenario;
+  /** The bounds that were chosen for safety; without them, low ones are chosen. */
+  readonly bounds?: Bounds | undefined;
+  /** Whether a search within bounds follows the walks; by default, unless the plan has seen all states within its own. */
+  readonly isSearched?: boolean;
+  readonly isWalked?: (claim: string) => boolean;
+}
+
+/** Takes long walks, and searches within bounds with far more work. Yields progress. */
+export function* addOutlook(
+  model: Model,
+  given: Decision,
+  asked: DecideOptions,
+  { scenario = given.scenario, bounds, isSearched = !isFinished(given), isWalked = () => true }: Look = {},
+): Generator<Progress, Decision> {
+  const inquiry = new Inquiry(checkModel(model, "decide"), scenario, asked, choosing);
+  const open = listOpen(given, asked);
+  const isOver = given.stopped === "violated" || given.stopped === "memory" || inquiry.isAtOwnLimit(given);
+  if (open.length === 0 || isOver || inquiry.isInterrupted || namedSearch.applies(inquiry)) return given;
+  const claims = inquiry.claims.filter(isLiveness).filter(({ name }) => open.includes(name));
+  const addsRequests = asked.triesRequests !== false && hasRequests(model, given);
+  const isLong = (one: Harder): boolean => one.change === "longer fault" && asked.mayTry?.(one, given) !== false;
+  const long = listHarder(scenario, inquiry.fault, false).find(isLong)?.scenario ?? scenario;
+  const walked = claims.filter(({ name, kind }) => kind !== "recoverable" && isWalked(name));
+  let decision = given;
+  const note = (name: string, fields: Partial<Verdict>): void => {
+    decision = {
+      ...decision,
+      verdicts: decision.verdicts.map((one) => (one.claim === name ? { ...one, ...fields } : one)),
+    };
+  };
+  for (const claim of walked) {
+    const longWalk = yield* findLongRun(
+      model,
+      { ...long, ...(addsRequests && { requests: mostRequests }) },
+      claim,
+      asked,
+    );
+    if (longWalk !== null) note(claim.name, { longWalk });
+  }
+  // After a long run the claim has its answer, and a search can only turn that into a verdict.
+  const runs = decision.verdicts.filter(({ longWalk }) => longWalk).length;
+  const isAnswered = runs > 0 && runs === walked.length;
+  // Without time, nearly every election can go on forever, and no bound on epochs makes the states finite.
+  if (!isSearched || (isAnswered && scenario.timing !== "timely")) return decision;
+  const limits = { maxStates: usualStatesOfACell, ...share(asked), staysAfter: false };
+  const effort = chooseEffort(limits);
+  const statesUntilFailover = Math.max(limits.maxStates, effort.statesUntilFailover! / (isAnswered ? 4 : 1));
+  const choice = { ...effort, statesUntilFailover, facts: inquiry.choice.facts };
+  const options = { ...limits, claims: open, recorded: asked.recorded, choice };
+  // As for recovery itself, the first request counts.
+  for (const requests of new Set([Math.max(scenario.requests, Number(addsRequests)), scenario.requests])) {
+    const found = yield* searchWithinBounds(
+      new Inquiry(inquiry.model, { ...scenario, requests }, options, choosing),
+      bounds,
+    );
+    if (found === null) continue;
+    const holding = found.verdicts.filter(({ claim, verdict }) => open.includes(claim) && verdict.startsWith("holds"));
+    // A request may be the only way back, unless every fair run takes one without it.
+    const counts = requests === scenario.requests || asked.isRecovery === true;
+    if (found.exhaustive && runs === 0 && holding.length === open.length && counts) {
+      const withRequests = { same: requests, withinBounds: requests };
+      for (const one of holding) note(one.claim, { ...one, ...(addsRequests && { withRequests }) });
+      const { verdicts, trial } = decision;
+      const tried = addsRequests && {
+        requests: { explored: requests, tried: Math.max(1, given.requests?.tried ?? 0) },
+      };
+      if (verdicts.every(({ verdict }) => verdict === "holds" || verdict === "violated"))
+        decision = { ...found, scenario, verdicts, ...tried, ...(trial && { trial }) };
+    }
+    for (const { claim, kind } of holding) if (kind === "recoverable") note(claim, { wayBack: found.scenario });
+    return addRefutations(decision, listRefutations(found, open));
+  }
+  return decision;
+}
+
+/** The names of the undecided claims about infinite runs. The claims of recovery are one question. */
+function listOpen({ verdicts }: Decision, { isRecovery = false }: DecideOptions): readonly string[] {
+  const all = verdicts.filter(isAboutRuns);
+  const open = all.filter(
+    ({ verdict, withRequests, longRun }) =>
+      verdict === "undecided" || (isRecovery && (withRequests?.same === 0 || longRun !== undefined)),
+  );
+  const hasFailed = all.some(({ verdict }) => verdict === "violated");
+  return (isRecovery && open.length > 0 ? (hasFailed ? [] : all) : open).map(({ claim }) => claim);
+}
+
+/**
+ * Searches within bounds in which a leader can be replaced, each time with the work of `statesUntilFailover`.
+ *
+ * @returns a search that has decided some claim, with all bounds in its scenario; `null` if none has
+ */
+function* searchWithinBounds(inquiry: Inquiry, known: Bounds | undefined): Generator<Progress, Exploration | null> {
+  const { scenario, asked: options } = inquiry;
+  if (options.recorded !== undefined) {
+    inquiry.nextBounds = options.recorded.bounds;
+    const again = yield* search(inquiry);
+    return again === "too large" ? null : again;
+  }
+  if (known === undefined) {
+    yield* inquiry.first.lookForGrowth();
+    yield* chooseBounds(inquiry, true);
+    // A protocol with two leaders may replace one within its first epoch. Recovery needs room for a second.
+    inquiry.nextBounds = raiseBounds({ ...scenario, bounds: inquiry.nextBounds }).bounds;
+    yield* widen(inquiry);
+  } else inquiry.nextBounds = known;
+  // If even safety has needed a bound on messages, a graph has room only for the narrowest.
+  const found = known?.["inflight"] === undefined ? yield* search(inquiry) : "too large";
+  if (found !== "too large") return found;
+  if (!suitsRounds(scenario)) return null;
+  inquiry.nextBounds = { ...inquiry.nextBounds, inflight: scenario.nodes };
+  const narrower = (yield* widen(inquiry, ["inflight"])) ? yield* search(inquiry) : null;
+  return narrower === "too large" ? null : narrower;
+}
+
+/** One search within the next bounds. A violation counts even if these are too narrow to replace a leader. */
+function* search(inquiry: Inquiry): Generator<Progress, Exploration | "too large" | null> {
+  const { claims, nextBounds, options, choice } = inquiry;
+  const scenario = inquiry.narrow(nextBounds);
+  const states = choice.statesUntilFailover!;
+  const isFar = states > options.maxStates!;
+  const isInSets =
+    isFar && scenario.timing === "timely" && suitsRounds(scenario) && claims.filter(isLiveness).every(isForSets);
+  const way = isInSets
+    ? ({ strategy: "diagrams", rounds: true, maxStates: mostStatesInSets } as const)
+    : { maxStates: isFar ? Math.ceil(states / costInAGraph) : states };
+  const attempt = inquiry.begin(claims, { ...way, findsGrowth: false }, nextBounds);
+  const share = isInSets && hasLongQueues(scenario) ? 1 / 4 : 1;
+  const work = isFar ? (share * states) / statesPerMillisecond : Number.POSITIVE_INFINITY;
+  // The searches for safety have had about the same states, though with other history variables.
+  const exceeds = (size: Size): boolean =>
+    isInSets
+      ? size.way === "diagrams rounds" && !size.hasEnded && size.work >= work
+      : size.way === "breadth" && size.states > 2 * way.maxStates;
+  if (choice.facts.sizes.some((size) => exceeds(size) && isPartOf(size.scenario, scenario))) return "too large";
+  // Once all states are there, the claims get twice as much work again.
+  const hasAllStates = (): boolean => attempt.progress.depth > 0 && attempt.progress.frontier === 0;
+  const found = yield* unlessRefused(attempt.spending(3 * work, () => attempt.milliseconds > work && !hasAllStates()));
+  if (found === null || inquiry.isInterrupted) return null;
+  const result = { ...found, stopped: found.stopped === "interrupted" ? "states" : found.stopped } as const;
+  const verdicts = found.verdicts.filter(isAboutRuns).map(({ verdict }) => verdict);
+  if (found.exhaustive || verdicts.includes("violated")) return result;
+  if (!verdicts.some((verdict) => verdict.startsWith("holds"))) return found.stopped === null ? null : "too large";
+  return (yield* isReplacedWithin(inquiry, scenario)) ? result : null;
+}

@@ -1,0 +1,32 @@
+// @module-tag long
+import { expect, test } from "vitest";
+import { tokenRingModel } from "../../../impl/algorithms/token-ring/model.ts";
+import { oneLeaderPerEpoch } from "../../../spec/claims/election.ts";
+import { anyModel } from "../../catalogue/registry.ts";
+import { createElection } from "../../cli/test/fixtures/polls.ts";
+import { finish } from "../explore/explore.ts";
+import { calmScenario, decide } from "../index.ts";
+import { findRisingEpoch } from "./rising-epoch.ts";
+
+const withPolls = (lastTerm = -1) => anyModel(createElection({ polls: true, lastTerm }, [oneLeaderPerEpoch()]));
+
+test("The term of an election with PreVote has no limit", { tags: "gate" }, () => {
+  expect(finish(findRisingEpoch(withPolls(), calmScenario, {}))).toMatchObject({ growth: { field: "term" } });
+});
+
+test.each([5, 40, 1_000])("A cap at term %i is a limit", (lastTerm) => {
+  expect(finish(findRisingEpoch(withPolls(lastTerm), calmScenario, {}))).toBeNull();
+});
+
+test("So are the faults, if each election needs one", () => {
+  expect(finish(findRisingEpoch(anyModel(tokenRingModel), { ...calmScenario, losses: 30 }, {}))).toBeNull();
+});
+
+test("A check bounds the term, unless the model is finite", () => {
+  const options = { choice: { statesUntilFailover: 10_000_000 } };
+  expect(decide(withPolls(), calmScenario, options).verdicts[0]).toMatchObject({
+    verdict: "holds within bounds",
+    bounds: { "state.term": expect.any(Number) },
+  });
+  expect(decide(withPolls(40), calmScenario, options)).toMatchObject({ exhaustive: true });
+});

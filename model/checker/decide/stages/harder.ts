@@ -1,0 +1,177 @@
+/** The one loop that tries the harder scenarios, for every kind of claim. */
+import { isClaimed } from "../../../../spec/claim.ts";
+import type { Exploration, Verdict } from "../../explore/result.ts";
+import { circumstances } from "../../semantics/scenario.ts";
+import type { Progress } from "../../state-space/limits.ts";
+import { chooseEffort, shorten, usualStatesOfACell, withoutFarSearch } from "../choice-options.ts";
+import { addRefutations, type Decision, isAboutRuns, isRefutable, listRefutations } from "../decision.ts";
+import { isPartOf } from "../facts.ts";
+import { countWalkSteps } from "../failover.ts";
+import { type Harder, listHarder, mostRequests } from "../harder.ts";
+import type { Inquiry, Stage } from "../inquiry.ts";
+import { isFinished } from "../judge.ts";
+import { refuteBeyondBounds } from "../refute.ts";
+import { isReplacedInWalks } from "../replacement.ts";
+import {
+  addSightings,
+  countDecided,
+  countExplored,
+  hasRequests,
+  isUnseen,
+  noteRequests,
+  searchWithRequests,
+  type Tried,
+} from "../requests.ts";
+import { share } from "../test-bounds.ts";
+import { mayGoOn, mayTimeOut } from "./guards.ts";
+
+export const harderScenarios: Stage = {
+  applies: () => true,
+  *run(inquiry) {
+    const { model, asked, fault } = inquiry;
+    const given = inquiry.decision!;
+    const { scenario } = given.trial?.raised ?? given;
+    const lacksRequests = hasRequests(model, given) && (scenario.requests === 0 || asked.isRecovery === true);
+    const addsRequests = lacksRequests && asked.triesRequests !== false && !inquiry.isAtOwnLimit(given);
+    const all = mayGoOn(inquiry) ? listHarder(scenario, fault, addsRequests && asked.strategy !== "walk") : [];
+    const tried: Tried[] = [];
+    for (const harder of all) {
+      const claims = selectClaims(inquiry, harder, tried).map(({ claim }) => claim);
+      if (claims.length === 0 || inquiry.isInterrupted || asked.mayTry?.(harder, inquiry.decision!) === false) continue;
+      const searches = yield* (harder.way === "walks" ? walk : search)(inquiry, harder, claims, tried);
+      for (const found of searches) {
+        const open = inquiry.decision!.verdicts.filter((one) => isRefutable(one) && claims.includes(one.claim));
+        const refuted = addRefutations(
+          inquiry.decision!,
+          listRefutations(
+            found,
+            open.map(({ claim }) => claim),
+          ),
+        );
+        inquiry.decision = harder.change === "requests" ? addSightings(refuted, found) : refuted;
+      }
+      tried.push({ ...harder, searches });
+    }
+    if (lacksRequests && (scenario.requests === 0 || addsRequests))
+      inquiry.decision = noteRequests(inquiry.decision!, tried);
+    yield* noteLongerFaults(
+      inquiry,
+      tried.filter(({ change }) => change === "longer fault"),
+    );
+    if (inquiry.isInterrupted && all.length > 0) inquiry.decision = { ...inquiry.decision!, stopped: "interrupted" };
+  },
+};
+
+/** The claims of which a scenario can show something new. */
+function selectClaims(
+  inquiry: Inquiry,
+  { change, way, scenario }: Harder,
+  tried: readonly Tried[],
+): readonly Verdict[] {
+  const { asked, choice } = inquiry;
+  const decision = inquiry.decision!;
+  const open = decision.verdicts.filter(isRefutable);
+  if (way === "walks") {
+    const isSeen =
+      change === "requests" && (choice.hasWalks === false || countExplored(decision, tried) === mostRequests);
+    // Walks cannot refute a claim about infinite runs.
+    return isSeen ? [] : open.filter((one) => !isAboutRuns(one));
+  }
+  const isTooLarge = (earlier: Tried): boolean =>
+    earlier.change === change &&
+    earlier.way === way &&
+    isPartOf(earlier.scenario, scenario) &&
+    !isFinished(earlier.searches[0]!);
+  if (tried.some(isTooLarge)) return [];
+  switch (change) {
+    case "shorter fault": {
+      // A long fault has all runs of a short one, but may have too many states for a search to reach them.
+      const isOneSearch = (asked.checkpoints ?? asked.resume ?? asked.disk) !== undefined;
+      const partly = open.filter(({ verdict, bounds }) => verdict === "undecided" || bounds !== undefined);
+      return isOneSearch || isFinished(decision) ? [] : partly;
+    }
+    case "longer fault":
+      return open.filter(isAboutRuns);
+    case "requests":
+      return decision.verdicts.filter((one) => isRefutable(one) || isUnseen(one));
+    case "requests without bounds": {
+      // A search in all epochs has replaced the bounds without requests, and may do so with them.
+      const counts = open.map((one) => ({ one, ...countDecided(one, tried) }));
+      const cut = counts.filter(({ one, same, withinBounds }) => one.verdict === "holds" && withinBounds > same);
+      const isMost = Math.max(...cut.map(({ withinBounds }) => withinBounds)) === scenario.requests;
+      return isMost && decision.trial?.inAllEpochs && !asked.isRecovery ? cut.map(({ one }) => one) : [];
+    }
+  }
+}
+
+function* search(
+  inquiry: Inquiry,
+  { change, scenario }: Harder,
+  claims: readonly string[],
+  tried: readonly Tried[],
+): Generator<Progress, readonly Decision[]> {
+  const { model, asked, choice, ask } = inquiry;
+  const verdicts = inquiry.decision!.verdicts.filter(({ claim }) => claims.includes(claim));
+  if (change === "shorter fault") {
+    // A far search that has ended with the long fault has had all runs of one with the short fault.
+    const wasFar = verdicts.every(({ bounds }) => bounds !== undefined && !("inflight" in bounds));
+    const effort = wasFar ? { ...choice, statesUntilFailover: withoutFarSearch } : choice;
+    return [yield* ask(model, scenario, { ...inquiry.shared, claims }, effort)];
+  }
+  const isThorough = asked.isRecovery === true && asked.relativeEpochs !== true;
+  if (change === "requests" && !isThorough) return yield* searchWithRequests(inquiry, scenario, claims, tried);
+  const usual = { maxStates: usualStatesOfACell, ...share(inquiry.options), symmetry: false, staysAfter: false };
+  const limits = change === "longer fault" ? shorten(usual) : usual;
+  // The first request decides whether a protocol recovers, so it gets every search.
+  const holds = inquiry.decision!.verdicts.every(({ verdict }) => verdict.startsWith("holds"));
+  const isDecisive = change === "requests" && scenario.requests === 1 && holds;
+  const effort = {
+    ...choice,
+    ...chooseEffort(limits, !isDecisive),
+    ...(change === "requests without bounds" && { from: 0 }),
+  };
+  return [
+    yield* ask(model, scenario, { ...limits, claims, testsBounds: isThorough && asked.testsBounds === true }, effort),
+  ];
+}
+
+/** The counterexamples of walks, each in the scenario with only the ticks and requests that it needs. */
+function* walk(
+  inquiry: Inquiry,
+  { change, scenario }: Harder,
+  claims: readonly string[],
+): Generator<Progress, readonly Exploration[]> {
+  const { model, options, fault } = inquiry;
+  const { parameters, signal, memory } = options;
+  const limits = { parameters, ...(signal && { signal }), ...(memory && { memory }), claims, raisesBounds: false };
+  const budget = change === "longer fault" ? fault!.budget : "missedTicks";
+  const effort = {
+    walks: change === "requests" ? 100 : 60,
+    steps: countWalkSteps({ ...scenario, missedTicks: scenario[budget]! }),
+  };
+  return (yield* refuteBeyondBounds(model, scenario, { ...limits, ...effort })).map((found) => {
+    const verdict = found.verdicts[0]!;
+    const count = (name: typeof budget | "requests"): number =>
+      Math.max(inquiry.scenario[name]!, verdict.trace!.steps.filter(({ action }) => `${action.type}s` === name).length);
+    const requests = Math.max(count("requests"), Number(change === "requests"));
+    const needed = { ...found.scenario, [budget]: count(budget), requests };
+    const claimed = isClaimed(model.claims.find(({ name }) => name === verdict.claim)!, circumstances(needed));
+    return { ...found, scenario: needed, verdicts: [{ ...verdict, claimed }] };
+  });
+}
+
+/** Records the longest faults that were tried, and whether a pause has replaced no leader. Yields progress. */
+function* noteLongerFaults(inquiry: Inquiry, tried: readonly Tried[]): Generator<Progress, void> {
+  if (tried.length === 0) return;
+  const { budget, longer } = inquiry.fault!;
+  const ticks = tried.map(({ way, scenario }) => [way === "walks" ? way : "liveness", scenario[budget]!] as const);
+  const longPauses = { budget, ...Object.fromEntries(ticks.sort(([, a], [, b]) => a - b)) };
+  const decision = { ...inquiry.decision!, longPauses };
+  inquiry.decision = decision;
+  if (budget !== "missedTicks" || !decision.verdicts.some(isRefutable) || !mayTimeOut(inquiry.model, decision)) return;
+  const requests = Math.max(...tried.map(({ scenario }) => scenario.requests));
+  for (const missedTicks of longer)
+    if ((yield* isReplacedInWalks(inquiry, { ...decision.scenario, requests, missedTicks })) || inquiry.isInterrupted)
+      return;
+  inquiry.decision = { ...decision, pauseWithoutFailover: longer.at(-1)! };
+}
