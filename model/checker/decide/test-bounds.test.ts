@@ -1,5 +1,7 @@
 // @module-tag long
+
 import { describe, expect, test } from "vitest";
+import { itaiRodehModel } from "../../../impl/algorithms/itai-rodeh/model.ts";
 import { always, type Model, setTimer, type Vocabulary } from "../../../spec/index.ts";
 import { calmScenario, type Decision, decide, deciding, explore, type Scenario } from "../index.ts";
 
@@ -86,4 +88,11 @@ describe("Amnesia rules out relative epochs, so the real ones are tried without 
     expect(verdicts).toMatchObject([{ verdict: "violated" }, { verdict: "holds within bounds" }]);
     expect(trial?.refutations).toMatchObject([{ scenario: { bounds: { term: 20 } } }]);
   });
+});
+
+test("Without faults, given bounds need no room for a second leader, which some protocols never elect", () => {
+  const { epochs: _, ...model } = itaiRodehModel;
+  const options = { claims: ["at most one leads"], testsBounds: true };
+  const { verdicts } = decide(model, { ...calmScenario, bounds: { round: 2 } }, options);
+  expect(verdicts[0]!.verdict).toBe("holds within bounds");
 });

@@ -65,7 +65,6 @@ describe("check, matrix and docs do not contradict each other:", () => {
           .split("\n")
           .filter((line) => line.startsWith(`| ${crisis!.replace("-", " ")} |`));
         const { word } = decideRecovery({ recovery, others: [], isUnearned: false, hasEpochs: false });
-        console.log(file, nodes, safety.verdicts[0]!.verdict, ofClaim!.answer, word, ofRecovery!.answer, rows);
         expect(rows.length).toBeGreaterThanOrEqual(2);
         expect(new Set([safety.verdicts[0]!.verdict, ofClaim!.answer, rows[0]!].flatMap(rate)).size).toBeLessThan(2);
         expect(new Set([word, ofRecovery!.answer].flatMap(rate)).size).toBeLessThan(2);
