@@ -32,6 +32,7 @@ import type { Subject as Protocol } from "../load/subject.ts";
 import { isShortest } from "../options/strategy.ts";
 import { checkCommand, listChanges, quoted } from "../report/check-command.ts";
 import { describeBounds, describeNarrowBounds } from "../report/left-out.ts";
+import { markOpen } from "../report/own-claims.ts";
 import type { Found } from "./docs-explore.ts";
 import { origin } from "./docs-files.ts";
 
@@ -128,8 +129,9 @@ function describeFault({ entry, decision }: Found["faults"][number], claims: Fou
         covered === undefined ? describeStop(stopped) : `unfinished: all states with ${describeBounds(covered.bounds)}`,
     }),
     narrow: describeNarrowBounds(decision),
-    findings: verdicts.map(({ claim, kind, verdict, notTested, claimed, steps = null }) => ({
+    findings: verdicts.map(({ claim, kind, verdict, notTested, claimed, steps = null }, index) => ({
       ...{ claim, claimed, steps, isLuck: isLuckIn(entry, claim) },
+      ...(verdict === "undecided" && notTested === undefined && { outlook: markOpen(verdicts[index]!) }),
       ...(notTested === undefined || kind === "sometimes" ? { verdict } : { verdict: "not tested", reason: notTested }),
     })),
     writeCommand: (claim) => {

@@ -85,12 +85,17 @@ function summarize({ claims, examples, explored }: Subject, remedy: string): rea
   const violated = [...refutable, ...examples].filter((claim) =>
     listFailures(explored, claim.name).some(({ finding }) => finding.claimed),
   );
-  const open = refutable.filter((claim) =>
-    listResults(explored, claim.name).some(({ finding }) => finding.verdict === "undecided"),
-  );
+  const listOpen = (mayLoop: boolean): typeof refutable =>
+    refutable.filter((claim) =>
+      listResults(explored, claim.name).some(
+        ({ finding: { verdict, outlook } }) => verdict === "undecided" && (outlook === "may loop") === mayLoop,
+      ),
+    );
+  const [looping, open] = [listOpen(true), listOpen(false)];
   const bare = refutable.filter(({ reason }) => reason === undefined);
   return [
     ...(violated.length === 0 ? [] : [`Violated within the premises: ${name(violated)}.`]),
+    ...(looping.length === 0 ? [] : [`May loop under some faults: ${name(looping)}. The page shows a long run.`]),
     ...(open.length === 0 ? [] : [`Undecided under some faults: ${name(open)}. ${remedy}`]),
     ...(bare.length === 0 ? [] : [`To say why a claim holds, give it a “reason”. There is none for ${name(bare)}.`]),
   ];

@@ -12,8 +12,8 @@ const marks: Readonly<Record<Finding["verdict"], string>> = {
 };
 
 /** Markdown: a verdict in a table. It is in brackets outside the premises of the claim, and bold if it fails within them. */
-export function markFinding({ verdict, claimed, isProved, isLuck }: Finding): string {
-  const mark = isProved === true ? "proved" : marks[verdict];
+export function markFinding({ verdict, outlook, claimed, isProved, isLuck }: Finding): string {
+  const mark = isProved === true ? "proved" : (outlook ?? marks[verdict]);
   if (verdict === "not tested" || verdict === "undecided") return mark;
   return verdict === "violated" && claimed
     ? `**${mark}**`

@@ -8,6 +8,8 @@ import type { Predicate } from "./predicates.ts";
 export interface Finding {
   readonly claim: string;
   readonly verdict: VerdictName | "not tested";
+  /** If it is undecided: what a cell of the matrix shows, such as “may loop”. */
+  readonly outlook?: string;
   /** Why it was not tested. */
   readonly reason?: NotTested;
   /** Whether the claim is made under the scenario. */
