@@ -24,6 +24,8 @@ import { findRisingEpoch, risesOfAField } from "./rising-epoch.ts";
 /** What grows, and the beginning of a run in which it does. */
 export interface GrowingRun {
   readonly growth: Growth;
+  /** Set if each rise takes many steps, so that even a deep search has seen few elections. */
+  readonly isSlow?: true;
   trace?(): Trace;
 }
 

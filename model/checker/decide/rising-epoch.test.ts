@@ -22,6 +22,10 @@ test("So are the faults, if each election needs one", () => {
   expect(finish(findRisingEpoch(anyModel(tokenRingModel), { ...calmScenario, losses: 30 }, {}))).toBeNull();
 });
 
+test("A first check goes on beyond a hundred levels, since they have few elections with PreVote", () => {
+  expect(decide(withPolls(), calmScenario, {}).depth).toBeGreaterThan(120);
+});
+
 test("A check bounds the term, unless the model is finite", () => {
   const options = { choice: { statesUntilFailover: 10_000_000 } };
   expect(decide(withPolls(), calmScenario, options).verdicts[0]).toMatchObject({

@@ -33,7 +33,7 @@ export function* findRisingEpoch(
   model: Model,
   scenario: Scenario,
   { parameters, signal }: ExploreOptions,
-): Generator<void, { readonly growth: Growth } | null> {
+): Generator<void, { readonly growth: Growth; readonly isSlow: true } | null> {
   const { nodes, bounds } = scenario;
   const isBounded = Object.keys(bounds).some((name) => name === "depth" || findMeasure(model, name) !== undefined);
   // Such a program repeats the whole run for each step.
@@ -44,14 +44,18 @@ export function* findRisingEpoch(
   };
   try {
     // On a slow network, only a cap can stop the epoch.
-    const slow = open({ ...calmScenario, nodes, timing: "asynchronous" });
-    const field = findEpochField(slow);
+    const slow: Scenario = { ...calmScenario, nodes, timing: "asynchronous" };
+    const field = findEpochField(open(slow));
     if (field === undefined) return null;
     const near = yield* climb(open(scenario), field, risesWithoutFault * nodes, signal);
-    const far = near && (yield* climb(slow, field, risesOfAField, signal));
-    if (near === null || far === null) return null;
+    if (near === null) return null;
+    // Old messages pile up to the bound and make each step slow, so room for two broadcasts comes first.
+    const far =
+      (yield* climb(open({ ...slow, bounds: { inflight: 2 * (nodes - 1) } }), field, risesOfAField, signal)) ??
+      (yield* climb(open(slow), field, risesOfAField, signal));
+    if (far === null) return null;
     const declared = Object.entries(model.bounds ?? {}).find(([, measure]) => measure(far.state) > risesOfAField / 10);
-    return { growth: { field, most: near.epoch, step: null, bound: declared?.[0] ?? null } };
+    return { growth: { field, most: near.epoch, step: null, bound: declared?.[0] ?? null }, isSlow: true };
   } catch (error) {
     // The search itself reports a faulty protocol, with a run, if it gets that far.
     if (error instanceof InputError) return null;

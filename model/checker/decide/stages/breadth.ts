@@ -53,7 +53,7 @@ export function isHopeless(inquiry: Inquiry, { growing, milliseconds, isDeep }: 
   const isLimited = maxStates !== undefined && inquiry.choice.goesOnAtLimit !== true;
   if (growing === null || isLimited || toTheEnd === true) return false;
   if (inquiry.drifts && inquiry.finite.length === 0) return true;
-  if (!inquiry.hasLowLimit) return isDeep || milliseconds > workDespiteGrowth;
+  if (!inquiry.hasLowLimit) return (isDeep && !growing.isSlow) || milliseconds > workDespiteGrowth;
   // A graph that reaches its low limit is searched for loops, and one that is given up is not.
   return milliseconds > (inquiry.infinite.length > 0 ? 3 : 1) * workDespiteGrowth;
 }
