@@ -12,6 +12,7 @@ export function chooseOptions(
 ): DecideOptions {
   // A table of version 0.4.0 has accepted nothing that only a later search finds.
   const wasTried = ({ change, way, scenario: harder }: Harder, { verdicts, stopped }: Decision): boolean => {
+    if (way === "glance" || way === "pursuit") return false;
     if (change !== "longer fault") return change !== "requests" || !isRecovery || stopped === null;
     if (fault!.budget !== "missedTicks" || way === "walks") return fault!.budget === "missedTicks";
     return (

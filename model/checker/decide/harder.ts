@@ -19,7 +19,8 @@ export interface OpenFault {
 export interface Harder {
   readonly scenario: Scenario;
   readonly change: "shorter fault" | "longer fault" | "requests" | "requests without bounds";
-  readonly way: "search" | "walks";
+  /** A "glance" has the first levels alone. A "pursuit" is a far search, made only after a suspicious run. */
+  readonly way: "search" | "walks" | "glance" | "pursuit";
 }
 
 /** The most requests in one run. */
@@ -43,6 +44,8 @@ export function listHarder(given: Scenario, fault: OpenFault | undefined, addsRe
   const inLong = (one?: Partial<Scenario>): readonly object[] => (one ? long.map((each) => ({ ...each, ...one })) : []);
   const list = (change: Harder["change"], way: Harder["way"], all: readonly object[]): readonly Harder[] =>
     all.map((fields) => ({ change, way, scenario: { ...given, ...fields } }));
+  const searched = [...long, ...inLong(asked[0])];
+  const counted = fault?.mayBeCounted === true ? searched : [];
   return [
     ...list("shorter fault", "search", short),
     ...list("longer fault", "walks", long),
@@ -50,6 +53,8 @@ export function listHarder(given: Scenario, fault: OpenFault | undefined, addsRe
     ...list("requests", "walks", asked.slice(-1)),
     ...list("longer fault", "walks", inLong(asked.at(-1))),
     ...list("requests without bounds", "search", unbounded),
-    ...list("longer fault", "search", [...long, ...inLong(asked[0])]),
+    ...list("longer fault", "search", searched),
+    ...list("longer fault", "glance", counted),
+    ...list("longer fault", "pursuit", counted),
   ];
 }

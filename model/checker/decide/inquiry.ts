@@ -10,7 +10,13 @@ import type { Scenario } from "../semantics/scenario.ts";
 import { selectedClaims, type VerdictName } from "../state-space/claims.ts";
 import type { Progress } from "../state-space/limits.ts";
 import { Attempt, withOnly } from "./attempt.ts";
-import { type ChoiceOptions, type DecideOptions, hasLowLimit, usualPatience } from "./choice-options.ts";
+import {
+  type ChoiceOptions,
+  type DecideOptions,
+  hasLowLimit,
+  usualPatience,
+  usualStatesOfACell,
+} from "./choice-options.ts";
 import type { Decision } from "./decision.ts";
 import { createFacts, type Facts, hasMoreStates } from "./facts.ts";
 import { type OpenFault, openFault } from "./harder.ts";
@@ -195,6 +201,12 @@ export class Inquiry {
   /** Whether a limit of the caller has ended all searches. */
   isAtOwnLimit(decision: Decision): boolean {
     return !isFinished(decision) && this.options.maxStates !== undefined && this.choice.goesOnAtLimit !== true;
+  }
+
+  /** The limit of a search in another scenario: that of a cell of the matrix, in every command. */
+  get statesOfAFurtherSearch(): number {
+    const { maxStates = usualStatesOfACell } = this.options;
+    return this.choice.goesOnAtLimit === true ? maxStates : Math.min(maxStates, usualStatesOfACell);
   }
 
   /** The fault whose other lengths are tried. */

@@ -25,6 +25,7 @@ import { retaken, traceOfActions } from "../trace/trace.ts";
 import { InputError } from "../util/errors.ts";
 import { type Choose, choosingBy } from "../util/random.ts";
 import { countWalkSteps } from "./failover.ts";
+import { tickBudgets } from "./harder.ts";
 
 /** A fair run that has not met a claim, as long as it was followed. */
 export type LongRun = NonNullable<Verdict["longWalk"]>;
@@ -67,6 +68,8 @@ export function* findLongRun(
   // Such a program repeats the whole run for each step.
   if (findForeign(given.protocol)?.setsState === false) return null;
   const ticks = Math.max(lasting.leastTicks, lasting.timers * findLongestTimer(given, scenario.nodes, parameters));
+  const faultyTicks = Math.max(...tickBudgets.map((budget) => scenario[budget] ?? 0));
+  const faultySteps = countWalkSteps({ ...scenario, missedTicks: faultyTicks });
   const mustReturn = (fairness?.returns ?? claim.fairness.returns ?? "none") !== "none";
   try {
     const unbounded = { ...scenario, bounds: {} };
@@ -80,7 +83,7 @@ export function* findLongRun(
       const first = lateness === 0 ? usual : hasty.begin(firstChoice);
       const steps: WalkStep[] = [];
       const take = (walker: RandomWalker<Vocabulary>, draw: Choose, share: number): void => {
-        for (let left = share * countWalkSteps(scenario); left > 0; left--) {
+        for (let left = share * faultySteps; left > 0; left--) {
           const step = walker.step(steps.at(-1)?.state ?? first, draw);
           if (step === null || step === "quiet") return;
           steps.push(step);

@@ -10,11 +10,11 @@ import { checkModel } from "../semantics/check-model.ts";
 import type { Scenario } from "../semantics/scenario.ts";
 import type { Progress } from "../state-space/limits.ts";
 import { unlessRefused } from "./attempt.ts";
-import { chooseEffort, type DecideOptions, statesPerMillisecond, usualStatesOfACell } from "./choice-options.ts";
+import { chooseEffort, type DecideOptions, statesPerMillisecond } from "./choice-options.ts";
 import { addRefutations, type Decision, isAboutRuns, listRefutations } from "./decision.ts";
 import { isPartOf, type Size } from "./facts.ts";
 import { raiseBounds } from "./failover.ts";
-import { type Harder, listHarder, mostRequests } from "./harder.ts";
+import { listHarder, mostRequests, openFault } from "./harder.ts";
 import { hasLongQueues, isForSets, suitsRounds } from "./in-sets.ts";
 import { Inquiry } from "./inquiry.ts";
 import { isFinished } from "./judge.ts";
@@ -47,67 +47,74 @@ export function* addOutlook(
   model: Model,
   given: Decision,
   asked: DecideOptions,
-  { scenario = given.scenario, bounds, isSearched = !isFinished(given), isWalked = () => true }: Look = {},
+  { scenario = given.scenario, bounds, isSearched, isWalked = () => true }: Look = {},
 ): Generator<Progress, Decision> {
   const inquiry = new Inquiry(checkModel(model, "decide"), scenario, asked, choosing);
   const open = listOpen(given, asked);
   const isOver = given.stopped === "violated" || given.stopped === "memory" || inquiry.isAtOwnLimit(given);
   if (open.length === 0 || isOver || inquiry.isInterrupted || namedSearch.applies(inquiry)) return given;
-  const claims = inquiry.claims.filter(isLiveness).filter(({ name }) => open.includes(name));
   const addsRequests = asked.triesRequests !== false && hasRequests(model, given);
-  const isLong = (one: Harder): boolean => one.change === "longer fault" && asked.mayTry?.(one, given) !== false;
-  const long = listHarder(scenario, inquiry.fault, false).find(isLong)?.scenario ?? scenario;
+  const claims = inquiry.claims.filter(isLiveness).filter(({ name }) => open.includes(name));
   const walked = claims.filter(({ name, kind }) => kind !== "recoverable" && isWalked(name));
+  const long = { ...lengthenOnce(inquiry, given), ...(addsRequests && { requests: mostRequests }) };
   let decision = given;
-  const note = (name: string, fields: Partial<Verdict>): void => {
-    decision = {
-      ...decision,
-      verdicts: decision.verdicts.map((one) => (one.claim === name ? { ...one, ...fields } : one)),
-    };
-  };
   for (const claim of walked) {
-    const longWalk = yield* findLongRun(
-      model,
-      { ...long, ...(addsRequests && { requests: mostRequests }) },
-      claim,
-      asked,
-    );
-    if (longWalk !== null) note(claim.name, { longWalk });
+    const longWalk = yield* findLongRun(model, long, claim, asked);
+    if (longWalk !== null) decision = note(decision, claim.name, { longWalk });
   }
   // After a long run the claim has its answer, and a search can only turn that into a verdict.
-  const runs = decision.verdicts.filter(({ longWalk }) => longWalk).length;
-  const isAnswered = runs > 0 && runs === walked.length;
+  const isAnswered = walked.length > 0 && decision.verdicts.filter(({ longWalk }) => longWalk).length === walked.length;
   // Without time, nearly every election can go on forever, and no bound on epochs makes the states finite.
-  if (!isSearched || (isAnswered && scenario.timing !== "timely")) return decision;
-  const limits = { maxStates: usualStatesOfACell, ...share(asked), staysAfter: false };
+  if (isAnswered && scenario.timing !== "timely") return decision;
+  if (!(isSearched ?? (!isFinished(given) || (addsRequests && given.requests?.explored === 0)))) return decision;
+  const limits = { ...share(asked), maxStates: inquiry.statesOfAFurtherSearch, staysAfter: false };
   const effort = chooseEffort(limits);
   const statesUntilFailover = Math.max(limits.maxStates, effort.statesUntilFailover! / (isAnswered ? 4 : 1));
   const choice = { ...effort, statesUntilFailover, facts: inquiry.choice.facts };
   const options = { ...limits, claims: open, recorded: asked.recorded, choice };
   // As for recovery itself, the first request counts.
   for (const requests of new Set([Math.max(scenario.requests, Number(addsRequests)), scenario.requests])) {
-    const found = yield* searchWithinBounds(
-      new Inquiry(inquiry.model, { ...scenario, requests }, options, choosing),
-      bounds,
-    );
+    const bounded = new Inquiry(inquiry.model, { ...scenario, requests }, options, choosing);
+    const found = yield* searchWithinBounds(bounded, bounds);
     if (found === null) continue;
-    const holding = found.verdicts.filter(({ claim, verdict }) => open.includes(claim) && verdict.startsWith("holds"));
-    // A request may be the only way back, unless every fair run takes one without it.
-    const counts = requests === scenario.requests || asked.isRecovery === true;
-    if (found.exhaustive && runs === 0 && holding.length === open.length && counts) {
-      const withRequests = { same: requests, withinBounds: requests };
-      for (const one of holding) note(one.claim, { ...one, ...(addsRequests && { withRequests }) });
-      const { verdicts, trial } = decision;
-      const tried = addsRequests && {
-        requests: { explored: requests, tried: Math.max(1, given.requests?.tried ?? 0) },
-      };
-      if (verdicts.every(({ verdict }) => verdict === "holds" || verdict === "violated"))
-        decision = { ...found, scenario, verdicts, ...tried, ...(trial && { trial }) };
-    }
-    for (const { claim, kind } of holding) if (kind === "recoverable") note(claim, { wayBack: found.scenario });
-    return addRefutations(decision, listRefutations(found, open));
+    const left = listOpen(decision, asked);
+    decision = addRefutations(decision, listRefutations(found, left));
+    const holding = found.verdicts.filter(({ claim, verdict }) => left.includes(claim) && verdict.startsWith("holds"));
+    const ways = holding.filter(({ kind }) => kind === "recoverable");
+    // The added request may be the only way back. Recovery has further claims, which would show that.
+    if (ways.length > 0 && requests > scenario.requests && asked.isRecovery !== true) continue;
+    for (const { claim } of ways) decision = note(decision, claim, { wayBack: found.scenario });
+    const isWhole =
+      found.exhaustive && holding.length === left.length && !decision.verdicts.some(({ longWalk }) => longWalk);
+    return isWhole ? acceptWhole(decision, { ...found, verdicts: holding }, addsRequests) : decision;
   }
   return decision;
+}
+
+/** The scenario with a longer fault, unless the user has set its ticks. */
+function lengthenOnce({ scenario, fault, asked }: Inquiry, known: Decision): Scenario {
+  if (fault === undefined) return scenario;
+  const [long] = listHarder(scenario, openFault(fault.budget, scenario[fault.budget]!), false);
+  return asked.mayTry?.(long!, known) === false ? scenario : long!.scenario;
+}
+
+function note(decision: Decision, name: string, fields: Partial<Verdict>): Decision {
+  return { ...decision, verdicts: decision.verdicts.map((one) => (one.claim === name ? { ...one, ...fields } : one)) };
+}
+
+/** The bounds have cut nothing off, so the model is finite, and what holds in this search holds. */
+function acceptWhole(given: Decision, found: Exploration, addsRequests: boolean): Decision {
+  const { requests: most } = found.scenario;
+  const verdicts = given.verdicts.map((own): Verdict => {
+    const whole = found.verdicts.find(({ claim }) => claim === own.claim);
+    return whole === undefined
+      ? own
+      : { ...whole, ...(addsRequests && { withRequests: { same: most, withinBounds: most } }) };
+  });
+  const tried = addsRequests && { requests: { explored: most, tried: Math.max(1, given.requests?.tried ?? 0) } };
+  const isComplete = verdicts.every(({ verdict }) => verdict === "holds" || verdict === "violated");
+  const { growth: _, covered: __, ...rest } = given;
+  return { ...(isComplete ? { ...rest, ...found, scenario: given.scenario } : given), verdicts, ...tried };
 }
 
 /** The names of the undecided claims about infinite runs. The claims of recovery are one question. */
@@ -161,8 +168,8 @@ function* search(inquiry: Inquiry): Generator<Progress, Exploration | "too large
     ? ({ strategy: "diagrams", rounds: true, maxStates: mostStatesInSets } as const)
     : { maxStates: isFar ? Math.ceil(states / costInAGraph) : states };
   const attempt = inquiry.begin(claims, { ...way, findsGrowth: false }, nextBounds);
-  const share = isInSets && hasLongQueues(scenario) ? 1 / 4 : 1;
-  const work = isFar ? (share * states) / statesPerMillisecond : Number.POSITIVE_INFINITY;
+  const part = isInSets && hasLongQueues(scenario) ? 1 / 4 : 1;
+  const work = isFar ? (part * states) / statesPerMillisecond : Number.POSITIVE_INFINITY;
   // The searches for safety have had about the same states, though with other history variables.
   const exceeds = (size: Size): boolean =>
     isInSets

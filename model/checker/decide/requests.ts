@@ -48,6 +48,11 @@ export function hasRequests(
   );
 }
 
+/** The most states of a short search with requests. */
+export function limitWithRequests({ options: { maxStates = mostStatesWithRequests }, decision }: Inquiry): number {
+  return Math.min(maxStates, mostStatesWithRequests, Math.max(mostStatesForAProbe, 10 * decision!.states));
+}
+
 /** The searches with one more request. Yields progress. */
 export function* searchWithRequests(
   inquiry: Inquiry,
@@ -58,8 +63,8 @@ export function* searchWithRequests(
   const { model, decision } = inquiry;
   const before = listSearches(tried).at(-1);
   const isRelative = inquiry.options.relativeEpochs === true && inquiry.options.saturation === undefined;
-  const { symmetry = false, maxStates: limit = mostStatesWithRequests, ...common } = share(inquiry.options);
-  const maxStates = Math.min(limit, mostStatesWithRequests, Math.max(mostStatesForAProbe, 10 * decision!.states));
+  const { symmetry = false, ...common } = share(inquiry.options);
+  const maxStates = limitWithRequests(inquiry);
   const options = { ...common, claims, maxStates, staysAfter: false };
   if (isRelative && leastGrowth * (before?.states ?? 0) > maxStates)
     return [yield* exploring(model, scenario, { ...options, findsGrowth: false })];

@@ -46,7 +46,8 @@ function suggestNext(
     return [purpose, [...again, ...write], [player, "trace.json"]];
   }
   if (violated.length > 0) return ["see which events never come", [...again, "--profile"]];
-  if (stopped !== null && stopped !== "decided") {
+  const hasOutlook = verdicts.some(({ longWalk, wayBack }) => longWalk ?? wayBack);
+  if (stopped !== null && stopped !== "decided" && !hasOutlook) {
     // Walks decide nothing about recovery. The matrix can say that the protocol can recover, or may loop.
     if (options.some(([name]) => name === "recovers")) {
       const row = options.some(([name]) => name === "crisis") ? [] : ["--crisis", "calm"];

@@ -109,7 +109,7 @@ function describeLongFaults(all: readonly Decision[], recoveries: readonly Decis
       ticks.length === 0 ? [] : `up to ${Math.min(...ticks)} ticks for ${words}`,
     );
     if (tried.length === 0) return [];
-    return `Short searches also tried ${longerFaults[budget]}: ${tried.join("; ")}. They can miss a violation. For a verdict on more ticks, add --${tickOptions[budget]}.`;
+    return `Short searches also tried ${longerFaults[budget]}: ${tried.join("; ")}. They can miss a violation, even one with fewer ticks. For a verdict on more ticks, add --${tickOptions[budget]}.`;
   });
 }
 

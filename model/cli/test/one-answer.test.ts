@@ -109,6 +109,35 @@ describe("A second timeout, which only a longer fault reaches,", () => {
   });
 });
 
+describe("If a longer fault has too many states for its short search,", () => {
+  const saveRanking = (design: object, claim = ""): string =>
+    save(
+      "ranking",
+      `import { never } from "interregnum";
+      import { createRanking } from "${new URL("fixtures/second-count.ts", import.meta.url)}";
+      export default createRanking(${JSON.stringify(design)}, [${claim}]);`,
+    );
+
+  test.each([
+    ["a long run", "paused-process", { patience: 3, settling: 8 }],
+    ["a long run", "late-messages --nodes 2", { patience: 6, settling: 30 }],
+    ["a loop", "fast-clock --nodes 2", { patience: 6, settling: 20, needsRequest: true }],
+  ])("%s leads to the state that is stuck under %s", async (_, crisis, design) => {
+    const question = `${saveRanking(design)} --crisis ${crisis}`;
+    expect((await readCells(question))[1]!.answer).toBe("stuck");
+    expect((await check(`${question} --recovers`)).verdicts).toContainEqual(
+      expect.objectContaining({ claim: "one can lead again", verdict: "violated" }),
+    );
+  });
+
+  test("its first levels still count for a claim about states", async () => {
+    const claim = 'never("it stays", ({ processes: [, { state }] }) => state.isAsked && state.reign === 15)';
+    const file = saveRanking({ patience: 20, settling: 15, needsRequest: true }, claim);
+    for (const command of ["check", "matrix"])
+      expect(await run(`${command} ${file} --nodes 2 --crisis fast-clock`)).toMatchObject({ status: 1 });
+  });
+});
+
 function editTable(name: string, edit: (text: string) => string): void {
   writeFileSync(join(directory, name), edit(readFileSync(join(directory, name), "utf8")));
 }
@@ -142,7 +171,7 @@ describe("A process that returns from a partition with a higher term, and is ign
     const [highest, ...others] = processes.map(({ leadership }) => leadership).sort((a, b) => b.epoch! - a.epoch!);
     expect([cut, highest!.leader, others.some(({ leader }) => leader === null)]).toEqual([null, null, false]);
     expect((await readCells(ask("lead")))[2]!.answer).toBe("may loop");
-    expect(await readPage(ask("lead"))).toContain("**Where it may loop.**");
+    expect(await readPage(ask("lead"))).toMatch(/\| partition \| may loop \|.*\*\*Where it may loop\.\*\*/s);
   });
 
   test("fails the table of the correct protocol, unless 0.4.0 has written that", { tags: "gate" }, async () => {

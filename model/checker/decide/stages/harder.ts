@@ -1,15 +1,19 @@
 /** The one loop that tries the harder scenarios, for every kind of claim. */
-import { isClaimed } from "../../../../spec/claim.ts";
+
+import { isClaimed, isLiveness } from "../../../../spec/claim.ts";
+import { exploring } from "../../explore/explore.ts";
 import type { Exploration, Verdict } from "../../explore/result.ts";
 import { circumstances } from "../../semantics/scenario.ts";
+import type { Trace } from "../../semantics/trace-types.ts";
 import type { Progress } from "../../state-space/limits.ts";
-import { chooseEffort, shorten, usualStatesOfACell, withoutFarSearch } from "../choice-options.ts";
+import { chooseEffort, shorten, withoutFarSearch } from "../choice-options.ts";
 import { addRefutations, type Decision, isAboutRuns, isRefutable, listRefutations } from "../decision.ts";
 import { isPartOf } from "../facts.ts";
 import { countWalkSteps } from "../failover.ts";
-import { type Harder, listHarder, mostRequests } from "../harder.ts";
+import { type Harder, listHarder, mostRequests, type TickBudget } from "../harder.ts";
 import type { Inquiry, Stage } from "../inquiry.ts";
 import { isFinished } from "../judge.ts";
+import { findLongRun } from "../long-run.ts";
 import { refuteBeyondBounds } from "../refute.ts";
 import { isReplacedInWalks } from "../replacement.ts";
 import {
@@ -18,12 +22,16 @@ import {
   countExplored,
   hasRequests,
   isUnseen,
+  limitWithRequests,
   noteRequests,
   searchWithRequests,
   type Tried,
 } from "../requests.ts";
 import { share } from "../test-bounds.ts";
 import { mayGoOn, mayTimeOut } from "./guards.ts";
+
+/** A pursuit may have this many times the states of a cell. */
+const reachOfAPursuit = 10;
 
 export const harderScenarios: Stage = {
   applies: () => true,
@@ -38,29 +46,27 @@ export const harderScenarios: Stage = {
     for (const harder of all) {
       const claims = selectClaims(inquiry, harder, tried).map(({ claim }) => claim);
       if (claims.length === 0 || inquiry.isInterrupted || asked.mayTry?.(harder, inquiry.decision!) === false) continue;
-      const searches = yield* (harder.way === "walks" ? walk : search)(inquiry, harder, claims, tried);
-      for (const found of searches) {
-        const open = inquiry.decision!.verdicts.filter((one) => isRefutable(one) && claims.includes(one.claim));
-        const refuted = addRefutations(
-          inquiry.decision!,
-          listRefutations(
-            found,
-            open.map(({ claim }) => claim),
-          ),
-        );
-        inquiry.decision = harder.change === "requests" ? addSightings(refuted, found) : refuted;
-      }
+      const searches = yield* { search, walks: walk, glance, pursuit: pursue }[harder.way](
+        inquiry,
+        harder,
+        claims,
+        tried,
+      );
+      for (const found of searches) inquiry.decision = addFindings(inquiry.decision!, found, harder);
       tried.push({ ...harder, searches });
     }
     if (lacksRequests && (scenario.requests === 0 || addsRequests))
       inquiry.decision = noteRequests(inquiry.decision!, tried);
-    yield* noteLongerFaults(
-      inquiry,
-      tried.filter(({ change }) => change === "longer fault"),
-    );
+    yield* noteLongerFaults(inquiry, tried);
     if (inquiry.isInterrupted && all.length > 0) inquiry.decision = { ...inquiry.decision!, stopped: "interrupted" };
   },
 };
+
+function addFindings(decision: Decision, found: Exploration, { change }: Harder): Decision {
+  const open = decision.verdicts.filter(isRefutable).map(({ claim }) => claim);
+  const refuted = addRefutations(decision, listRefutations(found, open));
+  return change === "requests" ? addSightings(refuted, found) : refuted;
+}
 
 /** The claims of which a scenario can show something new. */
 function selectClaims(
@@ -77,6 +83,13 @@ function selectClaims(
     // Walks cannot refute a claim about infinite runs.
     return isSeen ? [] : open.filter((one) => !isAboutRuns(one));
   }
+  if (way === "pursuit") {
+    const covering = tried.filter((earlier) => earlier.way === "search" && isPartOf(scenario, earlier.scenario));
+    const isCovered = covering.some(({ searches }) => isFinished(searches[0]!));
+    const hasFailed = tried.some((earlier) => earlier.way === way && !earlier.searches.every(isFinished));
+    // An undecided claim gets its long run from the outlook.
+    return isCovered || hasFailed ? [] : open.filter((one) => isAboutRuns(one) && one.verdict !== "undecided");
+  }
   const isTooLarge = (earlier: Tried): boolean =>
     earlier.change === change &&
     earlier.way === way &&
@@ -91,7 +104,7 @@ function selectClaims(
       return isOneSearch || isFinished(decision) ? [] : partly;
     }
     case "longer fault":
-      return open.filter(isAboutRuns);
+      return open.filter((one) => isAboutRuns(one) === (way === "search"));
     case "requests":
       return decision.verdicts.filter((one) => isRefutable(one) || isUnseen(one));
     case "requests without bounds": {
@@ -120,8 +133,14 @@ function* search(
   }
   const isThorough = asked.isRecovery === true && asked.relativeEpochs !== true;
   if (change === "requests" && !isThorough) return yield* searchWithRequests(inquiry, scenario, claims, tried);
-  const usual = { maxStates: usualStatesOfACell, ...share(inquiry.options), symmetry: false, staysAfter: false };
+  const usual = {
+    ...share(inquiry.options),
+    maxStates: inquiry.statesOfAFurtherSearch,
+    symmetry: false,
+    staysAfter: false,
+  };
   const limits = change === "longer fault" ? shorten(usual) : usual;
+  const maxStates = Math.max(limits.maxStates, change === "requests" ? limitWithRequests(inquiry) : 0);
   // The first request decides whether a protocol recovers, so it gets every search.
   const holds = inquiry.decision!.verdicts.every(({ verdict }) => verdict.startsWith("holds"));
   const isDecisive = change === "requests" && scenario.requests === 1 && holds;
@@ -130,9 +149,43 @@ function* search(
     ...chooseEffort(limits, !isDecisive),
     ...(change === "requests without bounds" && { from: 0 }),
   };
-  return [
-    yield* ask(model, scenario, { ...limits, claims, testsBounds: isThorough && asked.testsBounds === true }, effort),
-  ];
+  const testsBounds = isThorough && asked.testsBounds === true;
+  return [yield* ask(model, scenario, { ...limits, maxStates, claims, testsBounds }, effort)];
+}
+
+/** Finds what needs more steps of one kind in a row than a random walk takes. */
+function* glance(
+  inquiry: Inquiry,
+  { scenario }: Harder,
+  claims: readonly string[],
+): Generator<Progress, readonly Exploration[]> {
+  const limits = shorten({ ...share(inquiry.options), maxStates: inquiry.statesOfAFurtherSearch });
+  return [yield* exploring(inquiry.model, scenario, { ...limits, claims, symmetry: false, findsGrowth: false })];
+}
+
+/** If a run misses some claim about infinite runs, gives all of them a far search with the ticks of that run. */
+function* pursue(
+  inquiry: Inquiry,
+  { scenario }: Harder,
+  claims: readonly string[],
+  tried: readonly Tried[],
+): Generator<Progress, readonly Exploration[]> {
+  const { model, options, fault, choice, ask } = inquiry;
+  const known = tried.flatMap((earlier) => (isPartOf(earlier.scenario, scenario) ? earlier.searches : []));
+  const cutOff = known.filter((one) => !isFinished(one)).flatMap(({ verdicts }) => verdicts);
+  let run = cutOff.find((one) => isAboutRuns(one) && one.verdict === "violated")?.trace;
+  for (const claim of inquiry.claims.filter(isLiveness))
+    if (claims.includes(claim.name)) run ??= (yield* findLongRun(model, scenario, claim, options))?.trace;
+  if (run === undefined) return [];
+  const needed = { ...scenario, [fault!.budget]: countNeeded(inquiry, run, fault!.budget) };
+  const maxStates = reachOfAPursuit * inquiry.statesOfAFurtherSearch;
+  const limits = { ...share(options), maxStates, symmetry: false, staysAfter: false };
+  return [yield* ask(model, needed, { ...limits, claims }, { ...choice, ...chooseEffort(limits, true) })];
+}
+
+/** The ticks or requests that a run needs, and at least those of the given scenario. */
+function countNeeded({ scenario }: Inquiry, { steps }: Trace, name: TickBudget | "requests"): number {
+  return Math.max(scenario[name]!, steps.filter(({ action }) => `${action.type}s` === name).length);
 }
 
 /** The counterexamples of walks, each in the scenario with only the ticks and requests that it needs. */
@@ -151,17 +204,16 @@ function* walk(
   };
   return (yield* refuteBeyondBounds(model, scenario, { ...limits, ...effort })).map((found) => {
     const verdict = found.verdicts[0]!;
-    const count = (name: typeof budget | "requests"): number =>
-      Math.max(inquiry.scenario[name]!, verdict.trace!.steps.filter(({ action }) => `${action.type}s` === name).length);
-    const requests = Math.max(count("requests"), Number(change === "requests"));
-    const needed = { ...found.scenario, [budget]: count(budget), requests };
+    const requests = Math.max(countNeeded(inquiry, verdict.trace!, "requests"), Number(change === "requests"));
+    const needed = { ...found.scenario, [budget]: countNeeded(inquiry, verdict.trace!, budget), requests };
     const claimed = isClaimed(model.claims.find(({ name }) => name === verdict.claim)!, circumstances(needed));
     return { ...found, scenario: needed, verdicts: [{ ...verdict, claimed }] };
   });
 }
 
 /** Records the longest faults that were tried, and whether a pause has replaced no leader. Yields progress. */
-function* noteLongerFaults(inquiry: Inquiry, tried: readonly Tried[]): Generator<Progress, void> {
+function* noteLongerFaults(inquiry: Inquiry, all: readonly Tried[]): Generator<Progress, void> {
+  const tried = all.filter(({ change, way }) => change === "longer fault" && (way === "walks" || way === "search"));
   if (tried.length === 0) return;
   const { budget, longer } = inquiry.fault!;
   const ticks = tried.map(({ way, scenario }) => [way === "walks" ? way : "liveness", scenario[budget]!] as const);
