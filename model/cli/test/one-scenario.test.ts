@@ -25,7 +25,7 @@ const cases = ["raft", "lease", "./mine.ts"].flatMap((name) => [3, 4, 5].map((no
 test.each(cases)("All commands begin with the same scenarios for %s with %i processes", (name, nodes) => {
   const isBuiltIn = name in registry;
   const { model, bounds } = registry[name] ?? { ...registry["lease"]!, bounds: {} };
-  const subject: Subject = { name, title: name, model, bounds, isBuiltIn };
+  const subject: Subject = { name, title: name, line: "", model, bounds, isBuiltIn };
   for (const crisis of listCrises(model)) {
     const args = ["--crisis", plainName(crisis.name), "--nodes", `${nodes}`];
     const ofCheck = readScenario(subject, args);
