@@ -38,6 +38,8 @@ export interface Decision extends Exploration {
     readonly walks?: number;
     readonly liveness?: number;
     readonly recovery?: number;
+    /** A scenario in which a long run has missed a claim, and the search after it has decided nothing. */
+    readonly suspected?: Scenario;
   };
   /** Set if longer pauses were tried, and none was seen to replace a leader: the ticks of the longest. */
   readonly pauseWithoutFailover?: number;

@@ -130,6 +130,20 @@ describe("If a longer fault has too many states for its short search,", () => {
     );
   });
 
+  test("matrix names the ticks of a failure", async () => {
+    const { out } = await run(`matrix ${saveRanking({ patience: 1, settling: 12 })} --nodes 2 --crisis paused-process`);
+    expect(out.replaceAll("\n", " ")).toMatch(/only with a longer fault under paused process \(\d\d ticks\)/);
+  });
+
+  test.each(["check --recovers", "matrix", "docs --out ./pages"])(
+    "%s warns of a long run that has no loop",
+    async (command) => {
+      const file = saveRanking({ patience: 1, settling: 12, countsOn: true });
+      const { out } = await run(`${command} ${file} --nodes 2 --crisis paused-process --max-states 5000`);
+      expect(out.replaceAll("\n", " ")).toMatch(/With longer pauses, the protocol may loop: .* add --missed-ticks 21/);
+    },
+  );
+
   test("its first levels still count for a claim about states", async () => {
     const claim = 'never("it stays", ({ processes: [, { state }] }) => state.isAsked && state.reign === 15)';
     const file = saveRanking({ patience: 20, settling: 15, needsRequest: true }, claim);

@@ -170,7 +170,7 @@ function* pursue(
   claims: readonly string[],
   tried: readonly Tried[],
 ): Generator<Progress, readonly Exploration[]> {
-  const { model, options, fault, choice, ask } = inquiry;
+  const { model, options, fault } = inquiry;
   const known = tried.flatMap((earlier) => (isPartOf(earlier.scenario, scenario) ? earlier.searches : []));
   const cutOff = known.filter((one) => !isFinished(one)).flatMap(({ verdicts }) => verdicts);
   let run = cutOff.find((one) => isAboutRuns(one) && one.verdict === "violated")?.trace;
@@ -179,8 +179,10 @@ function* pursue(
   if (run === undefined) return [];
   const needed = { ...scenario, [fault!.budget]: countNeeded(inquiry, run, fault!.budget) };
   const maxStates = reachOfAPursuit * inquiry.statesOfAFurtherSearch;
-  const limits = { ...share(options), maxStates, symmetry: false, staysAfter: false };
-  return [yield* ask(model, needed, { ...limits, claims }, { ...choice, ...chooseEffort(limits, true) })];
+  // If a counter grows in that run, nearly every state is new to its process, which takes far longer.
+  const { maxCells = inquiry.statesOfAFurtherSearch } = options;
+  const way = { claims, symmetry: false, staysAfter: false, findsGrowth: false };
+  return [yield* exploring(model, needed, { ...share(options), maxStates, maxCells, ...way })];
 }
 
 /** The ticks or requests that a run needs, and at least those of the given scenario. */
@@ -217,7 +219,11 @@ function* noteLongerFaults(inquiry: Inquiry, all: readonly Tried[]): Generator<P
   if (tried.length === 0) return;
   const { budget, longer } = inquiry.fault!;
   const ticks = tried.map(({ way, scenario }) => [way === "walks" ? way : "liveness", scenario[budget]!] as const);
-  const longPauses = { budget, ...Object.fromEntries(ticks.sort(([, a], [, b]) => a - b)) };
+  const isOpen = (one: Exploration): boolean =>
+    !isFinished(one) && one.verdicts.every(({ verdict }) => verdict !== "violated");
+  const suspected = all.find(({ way, searches }) => way === "pursuit" && searches.some(isOpen))?.scenario;
+  const longest = Object.fromEntries(ticks.sort(([, a], [, b]) => a - b));
+  const longPauses = { budget, ...longest, ...(suspected && { suspected }) };
   const decision = { ...inquiry.decision!, longPauses };
   inquiry.decision = decision;
   if (budget !== "missedTicks" || !decision.verdicts.some(isRefutable) || !mayTimeOut(inquiry.model, decision)) return;

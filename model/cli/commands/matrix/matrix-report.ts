@@ -1,4 +1,5 @@
 /** What follows the table of one protocol: a short legend, what was left out, and one next step. */
+
 import { usualPremises } from "../../../../spec/claims/recovery.ts";
 import { isPromisedIn } from "../../../catalogue/promised.ts";
 import { hasRequests } from "../../../checker/decide/requests.ts";
@@ -10,10 +11,11 @@ import { counted, listed, plainName } from "../../../output/text/words.ts";
 import { plainly, type Terminal } from "../../process/terminal.ts";
 import { amountsLegend } from "../../report/amounts.ts";
 import { legendOf, marksOf } from "../../report/answers.ts";
+import { describeSuspicions } from "../../report/left-out.ts";
 import { claimsMark } from "../../report/own-claims.ts";
 import { type Cell, isFailure, listCells, nameCell, reasonLines } from "./cells.ts";
 import { type MatrixCall, nameExpectedTable, writeCommand } from "./matrix-call.ts";
-import { listNotes, listWarnings } from "./matrix-notes.ts";
+import { listNotes, listSearchesOfRow, listWarnings } from "./matrix-notes.ts";
 import { isLeaderless, nameProved } from "./matrix-table.ts";
 
 /** What is printed besides. */
@@ -42,7 +44,10 @@ export function explainTable(
 function explainBriefly(all: readonly CellResult[], { width, paint }: Terminal): readonly string[] {
   const words = explainWords(listMarks(all)).filter(([word]) => word in glosses);
   const legend = words.map(([word]) => `${paint("bold", word)}: ${glosses[word]}.`).join(" ");
-  return [legend, describeLeftOut(all)].filter((text) => text !== "").flatMap((text) => wrapped(text, width));
+  const longer = [...describeLongerFailures(all), ...describeSuspicions(all.flatMap(listSearchesOfRow))];
+  return [legend, ...longer, describeLeftOut(all)]
+    .filter((text) => text !== "")
+    .flatMap((text) => wrapped(text, width));
 }
 
 function explainFully(all: readonly CellResult[], terminal: Terminal): readonly string[] {
@@ -71,6 +76,18 @@ function listMarks(all: readonly CellResult[]): readonly string[] {
     // The names of claims are no verdicts.
     found.own === undefined ? "" : claimsMark(found.own, plainly).replace(/^(✗|holds).*?( ≤)?$/, "$2"),
   ]);
+}
+
+/** Names the rows with a failure that lies beyond the ticks of their other cells. */
+function describeLongerFailures(all: readonly CellResult[]): readonly string[] {
+  const rows = all.flatMap((found) => {
+    const { crisis, fault, scenario } = found.entry;
+    if (fault === undefined) return [];
+    const failures = listCells(found).filter(isFailure);
+    const most = Math.max(...failures.map(({ faults }) => faults[fault.budget] ?? 0));
+    return most > scenario[fault.budget]! ? `${crisis} (${counted(most, "tick")})` : [];
+  });
+  return rows.length === 0 ? [] : [`A failure was found only with a longer fault under ${listed(rows)}.`];
 }
 
 /** One sentence. Where rows differ, it has the least that was explored. */
