@@ -23,7 +23,20 @@ test("So are the faults, if each election needs one", () => {
 });
 
 test("A first check goes on beyond a hundred levels, since they have few elections with PreVote", () => {
-  expect(decide(withPolls(), calmScenario, {}).depth).toBeGreaterThan(120);
+  const model = createElection({ polls: true }, [oneLeaderPerEpoch()]);
+  // Polls count only without a leader and for the next term, which keeps the levels small. Term 7 forgets votes.
+  const protocol: typeof model.protocol = {
+    ...model.protocol,
+    timers: () => ({ timer: [3, 4], heartbeat: 1 }),
+    step(cluster, state, event) {
+      const isPoll = event.type === "receive" && ["poll", "yes"].includes(event.message.type);
+      if (isPoll && (state.leader !== null || event.message.term !== state.term + 1)) return [state];
+      return model.protocol.step(cluster, { ...state, hasVoted: state.hasVoted && state.term !== 7 }, event);
+    },
+  };
+  const [found] = decide({ ...model, protocol }, calmScenario, {}).verdicts;
+  expect(found!.verdict).toBe("violated");
+  expect(found!.steps).toBeGreaterThan(100);
 });
 
 test("A check bounds the term, unless the model is finite", () => {

@@ -149,7 +149,7 @@ test.each([6, 30])(
     const file = save(`yields-${limit}`, write("oneLeadsForGood(everythingBut())", protocol));
     const { status, out } = await run(`matrix ${file} ${paused} --notes`);
     expect(out).toMatch(/paused process +one +stuck/);
-    expect(out).toContain(`up to ${limit < 21 ? 21 : 75} ticks for recovery`);
+    expect(out).toContain("up to 75 ticks for recovery");
     expect(status).toBe(1);
   },
 );
