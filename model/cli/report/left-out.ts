@@ -117,8 +117,9 @@ function describeLongFaults(all: readonly Decision[], recoveries: readonly Decis
 
 /** A warning for each long run in a longer fault. The verdicts stand for the shorter one. */
 export function describeSuspicions(all: readonly Decision[]): readonly string[] {
-  const sentences = all.flatMap(({ longPauses: { budget = "missedTicks", suspected } = {} }) => {
-    if (suspected === undefined) return [];
+  const sentences = all.flatMap(({ longPauses }) => {
+    if (longPauses?.suspected === undefined) return [];
+    const { budget = "missedTicks", suspected } = longPauses;
     const requests = suspected.requests === 0 ? "" : ` --requests ${suspected.requests}`;
     return `With ${longerFaults[budget]}, the protocol may loop: a long run did not meet a claim about infinite runs. To look into it, add --${tickOptions[budget]} ${suspected[budget]}${requests}.`;
   });

@@ -68,7 +68,7 @@ function addFindings(decision: Decision, found: Exploration, { change }: Harder)
   return change === "requests" ? addSightings(refuted, found) : refuted;
 }
 
-/** The claims of which a scenario can show something new. */
+/** The claims that are worth trying in a scenario. */
 function selectClaims(
   inquiry: Inquiry,
   { change, way, scenario }: Harder,
