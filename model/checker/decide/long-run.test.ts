@@ -1,6 +1,8 @@
 // @module-tag long
 // @module-tag gate
+
 import { expect, test } from "vitest";
+import { isLiveness } from "../../../spec/claim.ts";
 import {
   alwaysEventually,
   eventually,
@@ -10,6 +12,8 @@ import {
   setTimer,
   type World,
 } from "../../../spec/index.ts";
+import { anyModel } from "../../catalogue/registry.ts";
+import patient from "../../cli/test/fixtures/patient.ts";
 import { finish } from "../explore/explore.ts";
 import { calmScenario } from "../index.ts";
 import { findLongRun } from "./long-run.ts";
@@ -46,4 +50,11 @@ test.each([
   [true, leadsTo("late, then once", late, once)],
 ])("A long run is found exactly if the claim is false: case %#", (isFalse, claim) => {
   expect(finish(findLongRun(clock, { ...calmScenario, nodes: 1 }, claim, {})) !== null).toBe(isFalse);
+});
+
+test("A walk ends soon if it meets its claim while time stands still", () => {
+  const model = anyModel(patient);
+  const claim = model.claims.filter(isLiveness).find(({ name }) => name === "nobody is lost")!;
+  const depths = Array.from(findLongRun(model, calmScenario, claim, {}), ({ depth }) => depth);
+  expect(Math.max(...depths)).toBe(500);
 });

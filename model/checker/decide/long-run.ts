@@ -49,6 +49,9 @@ const longTimes = 25;
 const mostSteps = 50_000;
 const mostInFlight = 100;
 
+/** While time stands still, as without timers, a claim is met once it has lasted this many steps for each process. */
+const lastingSteps = 200;
+
 /** The number of steps after the last fault that a trace has, for each process. */
 const shownSteps = 20;
 
@@ -140,6 +143,7 @@ function* walkFairly(
   let reignBegan = 0;
   let lastMissed = 0;
   let lastMet = 0;
+  let lastTick = 0;
   while (steps.length < mostSteps && space.inFlight(state) <= mostInFlight * space.size) {
     if (steps.length % stepsAtOnce === 0)
       yield { states: steps.length, transitions: 0, depth: steps.length, frontier: 0 };
@@ -148,14 +152,18 @@ function* walkFairly(
     if (step === null || step === "quiet" || aim.hasOnlyFaults) return waits ? steps : null;
     steps.push(step);
     state = step.state;
-    if (step.action.type === unit) time++;
+    if (step.action.type === unit) {
+      time++;
+      lastTick = steps.length;
+    }
     waits = waitsAfter(waits, state);
     if (waits) {
       if (time > long) return steps;
       if (kind === "eventuallyAlways") reignBegan = time;
       lastMissed = steps.length;
     } else {
-      if (time - reignBegan >= reign) return null;
+      const timeless = steps.length - Math.max(lastTick, kind === "eventuallyAlways" ? lastMissed : 0);
+      if (time - reignBegan >= reign || timeless >= lastingSteps * space.size) return null;
       lastMet = steps.length;
     }
   }

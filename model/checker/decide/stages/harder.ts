@@ -1,6 +1,7 @@
 /** The one loop that tries the harder scenarios, for every kind of claim. */
 
 import { isClaimed, isLiveness } from "../../../../spec/claim.ts";
+import { oneLeadsForGood } from "../../../../spec/claims/recovery.ts";
 import { exploring } from "../../explore/explore.ts";
 import type { Exploration, Verdict } from "../../explore/result.ts";
 import { circumstances } from "../../semantics/scenario.ts";
@@ -174,8 +175,11 @@ function* pursue(
   const known = tried.flatMap((earlier) => (isPartOf(earlier.scenario, scenario) ? earlier.searches : []));
   const cutOff = known.filter((one) => !isFinished(one)).flatMap(({ verdicts }) => verdicts);
   let run = cutOff.find((one) => isAboutRuns(one) && one.verdict === "violated")?.trace;
-  for (const claim of inquiry.claims.filter(isLiveness))
-    if (claims.includes(claim.name)) run ??= (yield* findLongRun(model, scenario, claim, options))?.trace;
+  const open = inquiry.claims.filter(isLiveness).filter(({ name }) => claims.includes(name));
+  // The claims of recovery are one question, and a run without a lasting leader stands for all of them.
+  const strongest = open.find(({ name }) => name === oneLeadsForGood().name) ?? open[0]!;
+  for (const claim of inquiry.asked.isRecovery === true ? [strongest] : open)
+    run ??= (yield* findLongRun(model, scenario, claim, options))?.trace;
   if (run === undefined) return [];
   const needed = { ...scenario, [fault!.budget]: countNeeded(inquiry, run, fault!.budget) };
   const maxStates = reachOfAPursuit * inquiry.statesOfAFurtherSearch;
