@@ -58,7 +58,8 @@ function ended(line) {
 
 /** The verdict of each claim without the length of its trace, the rows of tables with verdicts, and costs. */
 function readVerdict(stdout) {
-  const ofClaim = /^[^:.]+: (holds( within bounds| with probability 1)?|violated|undecided)/;
+  // A sentence of the note on requests may come to stand at the beginning of a line.
+  const ofClaim = /^(?!For what holds)[^:.]+: (holds( within bounds| with probability 1)?|violated|undecided)/;
   const ofTable =
     /^[✓✗] | [✓✗] +([✓✗]|stuck|loops)|( (yes|loops|stuck)\*?){4}$|^minority elects|^messages(, worst case| on average)/;
   return stdout
