@@ -1,8 +1,10 @@
 /** The one way to a verdict: it chooses searches, tests what they left out, and merges what they found. */
+
 import type { Model } from "../../../spec/model.ts";
 import type { Vocabulary } from "../../../spec/vocabulary.ts";
 import { finish } from "../explore/explore.ts";
 import { dropOptions, readInput } from "../explore/input.ts";
+import type { Verdict } from "../explore/result.ts";
 import { markUncalled } from "../explore/tested.ts";
 import { checkModel } from "../semantics/check-model.ts";
 import { readKeys } from "../semantics/known-keys.ts";
@@ -47,11 +49,26 @@ export function* deciding<V extends Vocabulary>(
   scenario: Scenario,
   options: DecideOptions = {},
 ): Generator<Progress, Decision> {
+  return yield* decidingAloud(model, scenario, options);
+}
+
+/** Does the same as {@link deciding}. Before it yields, it tells the verdicts so far, which later searches may change. */
+export function* decidingAloud<V extends Vocabulary>(
+  model: Model<V>,
+  scenario: Scenario,
+  options: DecideOptions,
+  tell?: (verdicts: readonly Verdict[]) => void,
+): Generator<Progress, Decision> {
   const complete = checkModel<Vocabulary>(model, "decide");
   const ofInput = readInput(complete, scenario, options, "decide", decideKeys);
   const { choice = {} } = options;
   const unknown = [...ofInput, ...readKeys(choice, choiceKeys, "the option choice")];
-  const decision = yield* followPlan(new Inquiry(complete, dropOptions(scenario), options, choosing));
+  const inquiry = new Inquiry(complete, dropOptions(scenario), options, choosing);
+  for (const progress of followPlan(inquiry)) {
+    tell?.(inquiry.verdictsSoFar);
+    yield progress;
+  }
+  const decision = inquiry.decision!;
   const unused = [...new Set([...unknown, ...(decision.unused ?? [])])];
   return { ...decision, verdicts: markUncalled(decision.verdicts), ...(unused.length > 0 && { unused }) };
 }

@@ -152,6 +152,15 @@ export class Inquiry {
     return this.open.filter(isLiveness);
   }
 
+  /** What is known now. Until the searches are over, an open claim has no verdict. */
+  get verdictsSoFar(): readonly Verdict[] {
+    if (this.decision !== null) return this.decision.verdicts;
+    const found = [this.first.result, ...this.found].flatMap((search) => search?.verdicts ?? []);
+    const earned = (this.isCoverageEnough && this.coverage?.holding) || [];
+    const known = [...found, ...earned].filter(({ verdict }) => verdict !== "undecided");
+    return this.claims.flatMap(({ name }) => known.find(({ claim }) => claim === name) ?? []);
+  }
+
   isSeen(witness: string): boolean {
     return this.#listVerdicts(witness).includes("holds");
   }

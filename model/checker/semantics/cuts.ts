@@ -62,6 +62,21 @@ export function listIsolated(
   return processes.map(({ process }) => process).filter((one) => !up.includes(one) || !isConnected(one));
 }
 
+/** Whether a failing link can isolate every process. No leader is demanded until such a link has healed. */
+export function mayIsolateAll(scenario: Scenario, store: number | undefined): boolean {
+  if (!hasFailingLinks(scenario)) return false;
+  const { nodes, links, crashes } = scenario;
+  const names = Array.from({ length: nodes }, (_, position) => position + 1);
+  const nameAll = (side: readonly number[]): readonly number[] => side.map((position) => names[position]!);
+  // With crashes, the answer may be yes although no run has that state.
+  if (crashes > 0) return true;
+  const processes = names.map((process) => ({ process, status: "up" }));
+  return listCuts(scenario).some(({ sides, failing }) => {
+    const failed = listCutLinks({ cut: [nameAll(sides[0]), nameAll(sides[1])], failing: failing! });
+    return listIsolated(processes, failed, { links, store }).length === nodes;
+  });
+}
+
 /** Every division of n processes into two sides that are not empty: 2^(n-1) - 1 of them. */
 function listPartitions(positions: readonly number[]): readonly Cut[] {
   const cuts: Cut[] = [];

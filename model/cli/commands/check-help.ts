@@ -25,6 +25,7 @@ export const checkHelp: Pick<Command, "description" | "brief" | "examples"> = {
       ["--set name=value", "Set a parameter of the algorithm"],
       ["--trace NAME", "The form of the trace: text, short, svg, json, test"],
       ["--watch", "Check again whenever you save your file"],
+      ["--notes", "Also print how the verdicts were reached"],
       ["--json", "Print the whole result as JSON"],
     ],
   },

@@ -8,7 +8,7 @@ import { exploringOnFifo } from "../../catalogue/explore-entry.ts";
 import { countKnownRuns } from "../../catalogue/known-runs.ts";
 import { needsLongWalks } from "../../catalogue/leaders.ts";
 import { usualStatesUntilFailover } from "../../checker/decide/choice-options.ts";
-import { tryWhatIsLeftOut } from "../../checker/decide/decide.ts";
+import { decidingAloud, tryWhatIsLeftOut } from "../../checker/decide/decide.ts";
 import { findSource, isRefutable } from "../../checker/decide/decision.ts";
 import { createFacts } from "../../checker/decide/facts.ts";
 import { isFinished } from "../../checker/decide/judge.ts";
@@ -18,18 +18,16 @@ import { mayTimeOut } from "../../checker/decide/stages/guards.ts";
 import {
   checkScenario,
   type Decision,
-  deciding,
-  type Exploration,
   type ExploreOptions,
   exploring,
   InputError,
-  judge,
   type Progress,
   ProtocolError,
   type Scenario,
   StepError,
   withWitnesses,
 } from "../../checker/index.ts";
+import { mayIsolateAll } from "../../checker/semantics/cuts.ts";
 import { decideWithAcceptance } from "../../matrix/accepted-leader.ts";
 import { wrapped } from "../../output/text/layout.ts";
 import { plainName } from "../../output/text/words.ts";
@@ -70,10 +68,13 @@ import { type Watching, watched } from "../process/progress.ts";
 import { type ExitStatus, enter } from "../process/stage.ts";
 import { runOnChange } from "../process/watch.ts";
 import { EarlyTraces } from "../report/early.ts";
+import { endingLines } from "../report/ending.ts";
 import { EndlessWarning } from "../report/growth.ts";
-import { describeHarmlessFault } from "../report/left-out.ts";
+import { describeHarmlessFault, whileIsolated } from "../report/left-out.ts";
 import { otherForms, writeForCi, writeGraph } from "../report/other-forms.ts";
+import { ProvisionalVerdicts } from "../report/provisional.ts";
 import { reportOf, type Told } from "../report/report.ts";
+import { statusOf } from "../report/result.ts";
 import {
   choiceInWords,
   isWithinReport,
@@ -134,6 +135,10 @@ const modelOptions = {
 } as const;
 
 const outputOptions = {
+  notes: {
+    takes: "flag",
+    words: "Also print the strategy, the witnesses, the fairness, and searches that were given up",
+  },
   profile: {
     takes: "flag",
     words: "Also count the events in each role, and what each bound cut",
@@ -275,12 +280,18 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
   const isAlongWith = given.crisis !== undefined && given.network === undefined && given.timing === undefined;
   const isEasier = isAlongWith && strategy.strategy === "breadth";
   const isChosen = given.strategy !== undefined || given.workers !== undefined;
+  const hasLimit = isChosen || chosen.toTheEnd === true || given["max-states"] !== undefined;
   const endless = new EndlessWarning(model.epochs !== undefined && !isChosen && !relativeEpochs);
   const warn: Watching["warn"] = (progress, now) => {
     const warning = endless.note(progress, now);
     return warning === null ? null : [...wrapped(warning, terminal.width), ""].join("\n");
   };
-  const watching: Watching = { isAsked: given.progress, warn };
+  const provisional = new ProvisionalVerdicts(terminal);
+  const watching: Watching = {
+    isAsked: given.progress,
+    ...(hasLimit && { warn }),
+    ...(!given.json && { provisional }),
+  };
   const early = new EarlyTraces(withWitnesses(model.claims), terminal);
   const isShownEarly = !given.json && request === null && !isEasier;
   const telling = isShownEarly ? { tell: early.note.bind(early) } : {};
@@ -296,7 +307,8 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
     // A checkpoint of an earlier release keeps the ticks that it has.
     const options = { ...all, ...tries, ...(where === scenario && { fault }), ...(isChosen && { strategy: name! }) };
     const decideModel = function* (decided: Model): Generator<Progress, Decision> {
-      if (vectors === undefined) return yield* deciding(decided, where, options);
+      if (vectors === undefined)
+        return yield* decidingAloud(decided, where, options, (verdicts) => provisional.note(verdicts));
       // The vectors are the steps of one plain search: a reduction could leave some out, and other searches add some.
       const noting = changed(vectors.model, { claims: decided.claims });
       return yield* tryWhatIsLeftOut(decided, yield* exploring(noting, where, { ...all, strategy: name! }), options);
@@ -304,6 +316,7 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
     const refused = listRecoveryClaims(asked.model, where.nodes).slice(-where.nodes);
     const question = { model, scenario: where, options, refused, bounds: subject.bounds };
     const decision = yield* given.recovers ? decideWithAcceptance(question, decideModel) : decideModel(model);
+    provisional.note(decision.verdicts);
     const found = yield* addOutlook(model, decision, options, given.recovers ? { isWalked: needsLongWalks } : {});
     const isOpen = found.verdicts.some(({ verdict }) => verdict === "undecided");
     return isOpen && all.signal?.aborted === true ? { ...found, stopped: "interrupted" } : found;
@@ -347,45 +360,45 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
   const seconds = (user + system) / 1e6;
   const isFailoverOpen = lengthened === null && mayTimeOut(model, result) && result.verdicts.some(isRefutable);
   const caveat = isFailoverOpen ? describeHarmlessFault(crisisOf(given.crisis!).name, fault!.budget) : undefined;
-  const report = (): string =>
-    given.json
-      ? JSON.stringify({ ...result, ...(onFifo && { onFifo }), caveat, seconds }, null, 2)
-      : reportOf(
-          result,
-          {
-            ...told(subject, seconds),
-            ...memory,
-            shown: early.shown,
-            isNamed: advice.isNamed,
-            ...(given.claimed && { leftOut: listLeftOut(given, subject, scenario, claims) }),
-            skipsOwn: advice.skipsOwn,
-            ...(onFifo && { onFifo }),
-            hasLimit: isChosen || chosen.toTheEnd === true || given["max-states"] !== undefined,
-            ...(caveat && { caveat }),
-            call: { subject: argument, options: [...typed, ...ticks] },
-          },
-          { ...terminal, isShort: request?.format === "short" },
-        );
-  const advice = {
+  const isUndemanded = given.recovers && mayIsolateAll(scenario, model.store) && result.verdicts.some(isRefutable);
+  const hasVerdict = (name: string): boolean => result.verdicts.some(({ claim }) => claim === name);
+  const advice: Told = {
     ...told(subject, seconds),
+    ...memory,
+    hasLimit,
+    hasNotes: given.notes,
+    isSmoke: given.smoke,
     isNamed: given.claim.length > 0 || given.recovers,
+    mustBeTested: given.claim.length === 0 ? [] : claims.filter(hasVerdict),
     skipsOwn: given.recovers && given.claim.length === 0 && asked.model.claims.length > 0,
+    wasWarned: endless.isGiven,
+    shown: early.shown,
+    ...(given.claimed && { leftOut: listLeftOut(given, subject, scenario, claims) }),
+    ...(onFifo && { onFifo }),
+  };
+  const report = async (): Promise<void> => {
+    if (given.json)
+      return terminal.out(JSON.stringify({ ...result, ...(onFifo && { onFifo }), caveat, seconds }, null, 2));
+    terminal.out(reportOf(result, advice, { ...terminal, isShort: request?.format === "short" }));
+    const { hasDeclaration, hints } = await adviseEpochs(subject, [result], terminal, given.notes);
+    const caveats = [...(caveat ? [caveat] : []), ...(isUndemanded ? [`Left out: ${whileIsolated}.`] : []), ...hints];
+    const call = { subject: argument, options: [...typed, ...ticks] };
+    terminal.out(endingLines(result, { ...advice, hasDeclaration, caveats }, call, terminal).join("\n"));
   };
   writeForCi(given, result, advice, subject.isBuiltIn ? undefined : argument, terminal);
   vectors?.finish(result);
-  const hasVerdict = (name: string): boolean => result.verdicts.some(({ claim }) => claim === name);
-  const status = statusOf(result, given.smoke, given.claim.length === 0 ? [] : claims.filter(hasVerdict));
+  const status = statusOf(result, advice.isSmoke, advice.mustBeTested);
   if (request === null || isWithinReport(request)) {
-    terminal.out(report());
+    await report();
     if (!isFinished(result)) tellStopped();
-    if (!given.json) await adviseEpochs(subject, [result], terminal);
     return status;
   }
   const traces = tracesOf(result, onFifo);
   const [first] = traces;
   const text = first === undefined ? null : renderedTrace(request, first, subject, terminal.directory);
   if (text !== null && request.out !== undefined) writeTrace(text, request.out);
-  terminal.out(text !== null && request.out === undefined ? text.trimEnd() : report());
+  if (text !== null && request.out === undefined) terminal.out(text.trimEnd());
+  else await report();
   if (!isFinished(result)) tellStopped();
   const choice = choiceInWords(traces, request);
   if (choice !== "") terminal.err(choice);
@@ -439,15 +452,4 @@ function told({ title, model, isBuiltIn }: Subject, seconds: number): Told {
     hasEpochs: model.epochs !== undefined,
     noClaims: `${model.claims.length === 0 ? "There are no claims" : "No claim is made in this scenario"}. The states were only counted.`,
   };
-}
-
-/**
- * The exit status of `check`. An interruption comes before a violation, because the rest was not explored.
- *
- * @param isSmoke - whether an unfinished exploration also ends with 0 if it found no violation
- * @param named - the claims that were asked for by name. If one of them was not tested, the question is still open
- */
-export function statusOf(result: Exploration, isSmoke = false, named: readonly string[] = []): ExitStatus {
-  const { outcome } = judge(result, { countsUnclaimed: true, mustBeTested: named, isSmoke });
-  return result.stopped === "interrupted" ? 3 : ({ passed: 0, failed: 1, open: 3 } as const)[outcome];
 }

@@ -223,6 +223,14 @@ export function scenarioInWords(scenario: Scenario): readonly string[] {
   ];
 }
 
+/** A scenario in one phrase, without its bounds and the settings that have their defaults. */
+export function describeScenarioBriefly(scenario: Scenario): string {
+  const [settings, ...faults] = scenarioInWords({ ...scenario, bounds: {} });
+  const [, ...defaults] = scenarioInWords(calmScenario)[0]!.split(", ");
+  const changed = settings!.split(", ").filter((setting) => !defaults.includes(setting));
+  return [...changed, faults.join("; ")].join(", ");
+}
+
 function processesInWords(processes: readonly number[]): string {
   return `${processes.length === 1 ? "process" : "processes"} ${listed(processes)}`;
 }

@@ -22,6 +22,8 @@ export interface Watching {
   readonly tell?: (progress: Progress, now: number) => string | null;
   /** Returns a warning to print on standard error, or `null`. */
   readonly warn?: (progress: Progress, now: number) => string | null;
+  /** Results that may still change: lines above the progress line of a terminal, or else news for a log. */
+  readonly provisional?: { listLines(): readonly string[]; log(now: number): void };
   /** Returns milliseconds, for tests. */
   readonly clock?: () => number;
 }
@@ -36,7 +38,15 @@ export interface Watching {
 export async function watched<R>(
   exploration: Generator<Progress, R>,
   { progress, out, err, width }: Pick<Terminal, "progress" | "out" | "err" | "width">,
-  { what = "", patience = 400, isAsked = false, tell, warn, clock = () => performance.now() }: Watching = {},
+  {
+    what = "",
+    patience = 400,
+    isAsked = false,
+    tell,
+    warn,
+    provisional,
+    clock = () => performance.now(),
+  }: Watching = {},
 ): Promise<R> {
   const begun = clock();
   const pace = new Pace();
@@ -61,10 +71,13 @@ export async function watched<R>(
         progress?.(null);
         err(warning);
       }
+      provisional?.log(now);
       if (print !== undefined && now >= due) {
         due = now + pause;
         isShown = true;
-        print(what + progressLine(next.value, pace, process.memoryUsage.rss(), width - what.length));
+        const above = progress && provisional ? provisional.listLines() : [];
+        const line = what + progressLine(next.value, pace, process.memoryUsage.rss(), width - what.length);
+        print([...above, line].join("\n"));
       }
       await setImmediate();
     }

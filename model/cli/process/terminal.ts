@@ -2,7 +2,7 @@
 
 import { availableParallelism } from "node:os";
 import { styleText } from "node:util";
-import { fitLines } from "../../output/text/layout.ts";
+import { clipped, fitLines } from "../../output/text/layout.ts";
 import { printable } from "../../output/text/words.ts";
 import type { End } from "./watchdog.ts";
 
@@ -29,8 +29,10 @@ export interface Terminal {
   readonly paint: Paint;
   /** Colours for standard error. */
   readonly paintError: Paint;
-  /** Rewrites the progress line, or removes it with `null`; absent if standard error is not a terminal. */
+  /** Rewrites the lines of progress, or removes them with `null`; absent if standard error is not a terminal. */
   readonly progress?: ((line: string | null) => void) | undefined;
+  /** Writes news that depend on timing to standard error; absent if that is a terminal, which has `progress`. */
+  readonly log?: ((text: string) => void) | undefined;
   /** The keys that are typed, one by one: a letter or an escape sequence; absent if there is no terminal. */
   readonly keys?: (() => AsyncIterable<string>) | undefined;
   /** The directory that paths are relative to. */
@@ -97,6 +99,21 @@ export function escapeCommands(text: string, stream: { readonly isTTY?: boolean 
     .replaceAll("##[", "#\\u0023[");
 }
 
+/**
+ * What replaces the lines of progress on a terminal. The cursor ends in their first line, so that the next call finds
+ * them. For that, no line may wrap or scroll out of the window.
+ */
+export function drawProgress(
+  text: string | null,
+  { columns, rows }: Pick<NodeJS.WriteStream, "columns" | "rows">,
+): string {
+  const erase = "\r\u001b[J";
+  if (text === null) return erase;
+  const all = text.split("\n").map((line) => clipped(line, Math.max(1, (columns || 80) - 1)));
+  const above = all.slice(0, -1).slice(0, Math.max(0, (rows || 24) - 2));
+  return erase + [...above, all.at(-1)].join("\n") + (above.length === 0 ? "" : `\r\u001b[${above.length}A`);
+}
+
 function colours(format: Format, text: string): string {
   return styleText(format, text);
 }
@@ -126,9 +143,6 @@ async function* keysOf(stdin: NodeJS.ReadStream): AsyncIterable<string> {
  */
 export function thisTerminal(args: readonly string[], end: End): Terminal {
   const { stdin, stdout, stderr } = process;
-  const rewrite = (line: string | null): void => {
-    stderr.write(`\r\u001b[2K${line === null ? "" : line.slice(0, Math.max(0, (stderr.columns ?? 80) - 1))}`);
-  };
   const write = (text: string, stream: NodeJS.WriteStream): void =>
     void stream.write(`${escapeCommands(text, stream)}\n`);
   return {
@@ -145,7 +159,9 @@ export function thisTerminal(args: readonly string[], end: End): Terminal {
     },
     paint: hasColours(stdout, process.env) ? colours : plainly,
     paintError: hasColours(stderr, process.env) ? colours : plainly,
-    ...(stderr.isTTY === true ? { progress: rewrite } : {}),
+    ...(stderr.isTTY === true
+      ? { progress: (text) => void stderr.write(drawProgress(text, stderr)) }
+      : { log: (text) => write(text, stderr) }),
     ...(stdin.isTTY === true && stdout.isTTY === true ? { keys: () => keysOf(stdin) } : {}),
     directory: process.cwd(),
     processors: availableParallelism(),

@@ -1,20 +1,32 @@
 /** What `check` found in other scenarios than the given one. */
-import type { Exploration, Scenario, Trial } from "../../checker/index.ts";
+import type { Decision, Exploration, Scenario, Trial } from "../../checker/index.ts";
 import { claimInWords } from "../../output/text/claims.ts";
 import { counted, printable } from "../../output/text/words.ts";
 import { listChanges } from "./check-command.ts";
 
-/** What was tried and found, as sentences. */
-export function trialInWords(first: Exploration, { inAllEpochs, chance, raised, refutations }: Trial): string {
-  const refuted = refutations.flatMap(({ scenario, verdicts: [verdict] }) => {
+/** A sentence for each run that needs more than the given scenario. */
+export function describeRefutations({ trial, scenario: given }: Decision): readonly string[] {
+  return (trial?.refutations ?? []).flatMap(({ scenario, verdicts: [verdict] }) => {
     const name = printable(claimInWords(verdict!.claim, verdict!.kind));
-    const flags = flagsFor(scenario, first.scenario);
+    const flags = flagsFor(scenario, given);
     return flags === "" ? [] : `“${name}” is ${verdict!.kind === "sometimes" ? "seen" : "violated"} with ${flags}.`;
   });
+}
+
+/** A sentence if a verdict depends on default bounds, and no higher ones were enough either. */
+export function describeMissingChance({ trial, verdicts }: Decision): readonly string[] {
+  const isAtStake = verdicts.some(
+    ({ kind, verdict }) => verdict === "holds within bounds" || (kind !== "sometimes" && verdict === "undecided"),
+  );
+  const isMissing = trial?.chance === "missing" && isAtStake;
+  return isMissing ? [`${noChance}, or within higher ones. Choose bounds with --bound.`] : [];
+}
+
+/** How the default bounds were tested, as sentences. */
+export function trialInWords(first: Exploration, { inAllEpochs, chance, raised, refutations }: Trial): string {
   const isLeft = first.verdicts.some(({ verdict }) => verdict === "holds within bounds");
   const isRefuted = refutations.some(({ verdicts: [verdict] }) => verdict!.kind !== "sometimes");
   const survived = `Searches beyond the bounds found no ${isRefuted ? "other " : ""}violation.`;
-  const isOpen = first.verdicts.some(({ kind, verdict }) => kind !== "sometimes" && verdict === "undecided");
   const states = counted(inAllEpochs?.states ?? 0, "state");
   const how = inAllEpochs?.relativeEpochs === true ? ", by --relative-epochs" : "";
   return [
@@ -22,17 +34,14 @@ export function trialInWords(first: Exploration, { inAllEpochs, chance, raised, 
       ? []
       : [`What depended on the default bounds was then decided without them${how}: ${states}.`]),
     ...(raised === undefined ? [] : [raisedInWords(raised, first.scenario)]),
-    ...(chance === "missing" && (isLeft || isOpen)
-      ? [`${noChance}, or within higher ones. Choose bounds with --bound.`]
-      : []),
-    ...refuted,
     ...(isLeft && chance !== undefined && first.stopped === null ? [survived] : []),
   ].join(" ");
 }
 
 const noChance = "No new leader was seen after the faults within the default bounds";
 
-function raisedInWords({ scenario, states, stopped }: Exploration, usual: Scenario): string {
+/** Why the default bounds were raised, and to what. */
+export function raisedInWords({ scenario, states, stopped }: Exploration, usual: Scenario): string {
   const end = stopped === null || stopped === "decided" ? "" : ", not finished. Give these bounds to explore them all";
   return `${noChance}, so the verdicts are for ${flagsFor(scenario, usual)}: ${counted(states, "state")}${end}.`;
 }

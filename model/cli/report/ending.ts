@@ -1,9 +1,15 @@
-/** The last lines of a report: the command to run next. */
-import type { Exploration } from "../../checker/index.ts";
+/** The last lines of a report: the result, what limits it, and the command to run next. */
+
+import type { Decision } from "../../checker/index.ts";
+import { columns, wrapAdvice, wrapped } from "../../output/text/layout.ts";
 import { plainName, printable } from "../../output/text/words.ts";
+import type { Page } from "../../output/trace/lines.ts";
 import { budgetOptions, settingOptions } from "../options/scenario.ts";
 import { quoted } from "./check-command.ts";
-import { isExpected } from "./verdicts.ts";
+import { listLimits } from "./limits.ts";
+import { describeResult, lacksOnlyBounds } from "./result.ts";
+import type { Advice } from "./summary.ts";
+import { isApart, isExpected } from "./verdicts.ts";
 
 /** A call of `check`, as it was typed. */
 export interface Call {
@@ -13,14 +19,20 @@ export interface Call {
   readonly options: readonly (readonly [name: string, value?: string])[];
 }
 
-/** The lines that end the report of a call. */
-export function endingLines(result: Exploration, call: Call): readonly string[] {
-  const [purpose, ...commands] = suggestNext(result, call);
-  return [
-    "",
-    `Next, ${purpose}:`,
-    ...commands.map((words) => `  npx interregnum ${printable(words.map(quoted).join(" "))}`),
-  ];
+/** What follows the verdicts and traces of a call. */
+export function endingLines(result: Decision, advice: Advice, call: Call, { width, paint }: Page): readonly string[] {
+  const [purpose, ...commands] = suggestNext(result, advice, call);
+  const sentences = [describeResult(result, advice, paint), ...listLimits(result, advice)];
+  const written = commands.map((words) => `npx interregnum ${printable(words.map(quoted).join(" "))}`);
+  return ["", ...sentences.flatMap((sentence) => wrapAdvice(sentence, width)), ...nextLines(purpose, written, width)];
+}
+
+/** The next step, after an empty line. A command is never wrapped, so that it can be copied. */
+export function nextLines(purpose: string, commands: readonly string[], width: number): readonly string[] {
+  const head = `Next, ${purpose}:`;
+  const whole = `${head} ${commands[0]}`;
+  if (commands.length === 1 && columns(whole) <= width) return ["", whole];
+  return ["", ...wrapped(head, width), ...commands.map((command) => `  ${command}`)];
 }
 
 /** The options that choose claims or write something. A suggested command has its own. */
@@ -28,9 +40,11 @@ const notRepeated = "claim claimed trace trace-out junit github graph vectors pr
 
 /** What to do next, and the arguments of the commands that do it. */
 function suggestNext(
-  { verdicts, stopped, foreign }: Exploration & { readonly foreign?: true },
+  result: Decision,
+  advice: Advice,
   { subject, options }: Call,
 ): readonly [purpose: string, ...commands: (readonly string[])[]] {
+  const { verdicts, stopped, foreign } = result;
   const typed = (isKept: (name: string) => boolean): readonly string[] =>
     options.filter(([name]) => isKept(name)).flatMap(([name, ...value]) => [`--${name}`, ...(value as string[])]);
   const again = ["check", subject, ...typed((name) => !notRepeated.split(" ").includes(name))];
@@ -42,12 +56,21 @@ function suggestNext(
     const player = foreign ? "replay" : "explore";
     const { trace, "trace-out": file } = Object.fromEntries(options as Iterable<readonly [string, string]>);
     if (trace === "json" && file !== undefined) return [purpose, [player, file]];
-    const write = ["--claim", plainName(first.claim) || first.claim, "--trace", "json", "--trace-out", "trace.json"];
-    return [purpose, [...again, ...write], [player, "trace.json"]];
+    const alone = [...again, "--claim", plainName(first.claim) || first.claim];
+    if (isApart(first, advice)) return ["see a counterexample", [...alone, "--trace", "short"]];
+    return [purpose, [...alone, "--trace", "json", "--trace-out", "trace.json"], [player, "trace.json"]];
   }
   if (violated.length > 0) return ["see which events never come", [...again, "--profile"]];
+  if (advice.hasDeclaration === true) {
+    if (advice.hasNotes !== true)
+      return ["print that declaration", ["check", subject, ...typed(() => true), "--notes"]];
+    return [
+      "paste that declaration, and check again",
+      ["check", subject, ...typed((name) => !["notes", "bound"].includes(name))],
+    ];
+  }
   const hasOutlook = verdicts.some(({ longWalk, wayBack }) => longWalk ?? wayBack);
-  if (stopped !== null && stopped !== "decided" && !hasOutlook) {
+  if (stopped !== null && stopped !== "decided" && !hasOutlook && !lacksOnlyBounds(result)) {
     // Walks decide nothing about recovery. The matrix can say that the protocol can recover, or may loop.
     if (options.some(([name]) => name === "recovers")) {
       const row = options.some(([name]) => name === "crisis") ? [] : ["--crisis", "calm"];

@@ -17,7 +17,12 @@ export function growthInWords(growth: Growth): string {
   const { field, of, bound } = growth;
   const name = field === null ? "inflight" : of === undefined ? (bound ?? nameBound(field)) : "depth";
   const advice = `To limit it, use --bound ${quoted(`${name}=N`)}. N must leave room to replace a leader.`;
-  return `The number of states seems to grow without end: ${describeCause(growth)}. ${advice}`;
+  return `${describeGrowth(growth)} ${advice}`;
+}
+
+/** The same without advice. */
+export function describeGrowth(growth: Growth): string {
+  return `The number of states seems to grow without end: ${describeCause(growth)}.`;
 }
 
 function describeCause({ field, of, most, step }: Growth): string {
@@ -28,7 +33,7 @@ function describeCause({ field, of, most, step }: Growth): string {
   return `${what} ${of === undefined ? `keeps growing, to ${grouped(most)} so far` : "keeps taking new values"}${when}`;
 }
 
-/** Warns once during an exploration if the state space seems to be infinite. */
+/** Warns once if the state space seems to be infinite, in an exploration that the checker may not give up. */
 export class EndlessWarning {
   #begun: number | null = null;
   #isGiven = false;
@@ -37,6 +42,10 @@ export class EndlessWarning {
   /** @param triesEpochs - whether relative epochs may still decide the claims */
   constructor(triesEpochs: boolean) {
     this.#next = triesEpochs ? " Relative epochs are tried first: they may need no bound." : "";
+  }
+
+  get isGiven(): boolean {
+    return this.#isGiven;
   }
 
   /** @returns the warning if it is due, otherwise `null` */

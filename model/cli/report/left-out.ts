@@ -12,7 +12,7 @@ import { counted, listed, printable } from "../../output/text/words.ts";
 import { tickOptions } from "../options/scenario.ts";
 import { quoted } from "./check-command.ts";
 
-/** What stands beside a verdict that holds without the declared requests. The end of the report has the details. */
+/** What `--notes` puts beside a verdict that holds without the declared requests. */
 export function qualifyRequests({ withRequests }: Verdict, { requests }: Pick<Decision, "requests">): string {
   if (requests === undefined) return "";
   if (requests.tried === 0 || withRequests === undefined) return " without requests";
@@ -23,7 +23,7 @@ export function qualifyRequests({ withRequests }: Verdict, { requests }: Pick<De
   return withRequests.withinBounds > 0 ? " without requests" : " without requests; undecided with them";
 }
 
-/** What stands beside a verdict if the given bounds leave no room for a second leader. */
+/** What to say if the given bounds leave no room for a second leader. */
 export function describeNarrowBounds({ boundsWithoutFailover, scenario, trial }: Decision): string | undefined {
   if (boundsWithoutFailover === undefined) return undefined;
   const given = describeBounds(boundsWithoutFailover);
@@ -35,11 +35,10 @@ export function countRequests(most: number): string {
   return most === 1 ? "1 request" : `up to ${most} requests`;
 }
 
-/** The sentences for the end of a report. */
+/** All of it, for a JUnit file. */
 export function describeLeftOut(decision: Decision): readonly string[] {
-  const { covered, requests, verdicts, acceptedWithin } = decision;
+  const { covered, verdicts } = decision;
   const isLeft = verdicts.some(({ kind, verdict }) => kind !== "sometimes" && verdict !== "violated");
-  const isUnseen = verdicts.some(({ kind, verdict }) => kind === "sometimes" && verdict !== "holds");
   const found = verdicts.some(({ kind, verdict }) => kind !== "sometimes" && verdict === "violated")
     ? "no other"
     : "no";
@@ -59,12 +58,8 @@ export function describeLeftOut(decision: Decision): readonly string[] {
           `A leader can be replaced within these bounds. The checker has chosen them, so the search counts as unfinished. If they are enough for you, add ${writeBounds(covered.bounds).join(" ")}.`,
         ]
       : []),
-    ...(acceptedWithin === undefined
-      ? []
-      : [
-          `In all epochs, no leader stays behind an epoch that another process knows. That every epoch with a leader stays known, so that your data accepts the leader, was checked with ${describeBounds(acceptedWithin)}.`,
-        ]),
-    ...(requests !== undefined && (isLeft || isUnseen) ? [describeRequests([decision])] : []),
+    ...describeAcceptance(decision),
+    ...(mayDependOnRequests(decision) ? [describeRequests([decision])] : []),
     ...(isLeft ? describeLongFaults([decision]) : []),
     ...describeIsolation([decision]),
     ...describeDeadEnd([decision]),
@@ -72,7 +67,21 @@ export function describeLeftOut(decision: Decision): readonly string[] {
   ];
 }
 
-/** The same for the decisions of one protocol under several crises. */
+/** How it was shown that a store accepts the leader, if that has needed bounds. */
+export function describeAcceptance({ acceptedWithin }: Decision): readonly string[] {
+  if (acceptedWithin === undefined) return [];
+  return [
+    `In all epochs, no leader stays behind an epoch that another process knows. That every epoch with a leader stays known, so that your data accepts the leader, was checked with ${describeBounds(acceptedWithin)}.`,
+  ];
+}
+
+/** Whether the scenario lacks the model's requests, and these could change a verdict. */
+export function mayDependOnRequests({ requests, verdicts }: Decision): boolean {
+  const mayChange = ({ kind, verdict }: Verdict): boolean => verdict !== (kind === "sometimes" ? "holds" : "violated");
+  return requests !== undefined && verdicts.some(mayChange);
+}
+
+/** What the decisions of one protocol under several crises have left out. */
 export function describeRowLeftOut(all: readonly Decision[], recoveries: readonly Decision[] = []): readonly string[] {
   const withRequests = all.filter(({ requests }) => requests !== undefined);
   return [
@@ -101,6 +110,9 @@ export function describeIsolation(all: readonly Decision[]): readonly string[] {
   ];
 }
 
+/** What a verdict on recovery leaves out if a failed link can cut off every process. */
+export const whileIsolated = "recovery while a failed link isolates every process";
+
 /** The fault *missing link* removes one fixed link. A protocol that treats its processes differently may need another. */
 function describeMissingLink(all: readonly Decision[]): readonly string[] {
   const lacksThatLink = ({ scenario: { links, nodes } }: Decision): boolean =>
@@ -116,7 +128,7 @@ function describeMissingLink(all: readonly Decision[]): readonly string[] {
 const longerFaults = { missedTicks: "longer pauses", extraTicks: "a faster clock", lateTicks: "later messages" };
 
 /** Which longer faults were tried for which kind of claim. Of several decisions, the least counts. */
-function describeLongFaults(all: readonly Decision[], recoveries: readonly Decision[] = []): readonly string[] {
+export function describeLongFaults(all: readonly Decision[], recoveries: readonly Decision[] = []): readonly string[] {
   return tickBudgets.flatMap((budget) => {
     const list = (some: readonly Decision[], kind: "walks" | "liveness" | "recovery"): readonly number[] =>
       some.flatMap(({ longPauses: long }) => ((long?.budget ?? "missedTicks") === budget && long?.[kind]) || []);
@@ -153,7 +165,8 @@ export function holdsWithinChosenBounds({ verdict, bounds }: Verdict): boolean {
   return verdict === "holds within bounds" && bounds !== undefined;
 }
 
-function writeBounds(bounds: Scenario["bounds"]): readonly string[] {
+/** Bounds as options. */
+export function writeBounds(bounds: Scenario["bounds"]): readonly string[] {
   return Object.entries(bounds).map(([name, most]) => `--bound ${quoted(`${name}=${most}`)}`);
 }
 
@@ -163,7 +176,7 @@ export function describeBounds(bounds: Scenario["bounds"]): string {
 }
 
 /** What was decided with the requests that were tried, and what stayed open. Of several decisions, the least counts. */
-function describeRequests(all: readonly Decision[]): string {
+export function describeRequests(all: readonly Decision[]): string {
   const trials = all.filter(({ requests }) => requests!.tried > 0);
   if (trials.length === 0)
     return "The model declares requests, and none was made. For a verdict with requests, add --requests 1.";

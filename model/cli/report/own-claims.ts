@@ -3,9 +3,7 @@
 import { atMostOneLeads } from "../../../spec/claims/election.ts";
 import { isOpenClaim } from "../../checker/decide/decision.ts";
 import { type Exploration, judge, type Verdict } from "../../checker/index.ts";
-import { claimInWords } from "../../output/text/claims.ts";
 import { bracket } from "../../output/text/vocabulary.ts";
-import { printable } from "../../output/text/words.ts";
 import type { Paint } from "../process/terminal.ts";
 
 /** The violated claims that the model does not make in this crisis. */
@@ -31,14 +29,10 @@ export function markOpen({ longRun, longWalk, wayBack }: Verdict): string {
   return wayBack === undefined ? "undecided" : "can recover ≤";
 }
 
-/** All claims together: the first failed one, or else the worst verdict, also of a claim outside its premises. */
+/** All claims together: the worst verdict, also of a claim outside its premises. */
 export function claimsMark(exploration: Exploration, paint: Paint): string {
   const { failed } = judge(exploration);
-  const [first, ...others] = failed;
-  if (first !== undefined) {
-    const name = `${first.kind === "sometimes" ? "sometimes: " : ""}${printable(claimInWords(first.claim, first.kind))}`;
-    return paint("red", `✗ ${name}${others.length === 0 ? "" : `, and ${others.length} more`}`);
-  }
+  if (failed.length > 0) return paint("red", "✗ violated");
   if (unclaimedViolationsIn(exploration).length > 0) return paint("yellow", "(violated)");
   // A witness is made under every fault, even if its claim is not.
   const refutable = exploration.verdicts.filter(({ kind }) => kind !== "sometimes");

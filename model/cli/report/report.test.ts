@@ -2,6 +2,7 @@ import { expect, test } from "vitest";
 import { calm, everythingBut, leaderCrash, lostMessage } from "../../../spec/crisis.ts";
 import {
   calmScenario,
+  type Decision,
   type Exploration,
   type Scenario,
   type Snapshot,
@@ -10,10 +11,11 @@ import {
   type Verdict,
 } from "../../checker/index.ts";
 import { columns } from "../../output/text/layout.ts";
-import { statusOf } from "../commands/check.ts";
 import { plainly } from "../process/terminal.ts";
+import { endingLines } from "./ending.ts";
 import { reportOf, type Told } from "./report.ts";
-import { type Advice, summaryLines } from "./summary.ts";
+import { statusOf } from "./result.ts";
+import { type Advice, describeExtent } from "./summary.ts";
 
 const base: Exploration = {
   algorithm: "toy",
@@ -55,10 +57,93 @@ const verdict = (rest: Partial<Verdict>): Verdict => ({
   under: everythingBut(),
   ...rest,
 });
-const report = (result: Partial<Exploration>): string => reportOf({ ...base, ...result }, told, page);
+const notes = { hasNotes: true };
+
+function report(changes: Partial<Decision>, more: Partial<Told> = {}, width = page.width): string {
+  const result = { ...base, ...changes };
+  const advice = { ...told, ...more };
+  const ending = endingLines(result, advice, { subject: "toy", options: [] }, { ...page, width });
+  return [reportOf(result, advice, { ...page, width }), ...ending].join("\n");
+}
+
+/** The paragraph with the result and its limits, on one line. */
+function conclude(changes: Partial<Decision>, more: Partial<Told> = {}): string {
+  return onOneLine(report(changes, more).split("\n\n").at(-2)!);
+}
+
+const chosen = { "state.term": 11 };
+const withinChosenBounds: Partial<Decision> = {
+  exhaustive: false,
+  stopped: "states",
+  growth: { field: "term", most: 1100, step: null },
+  covered: { bounds: chosen, states: 40091 },
+  verdicts: [
+    verdict({ verdict: "holds within bounds", bounds: chosen, decidedBy: "bounded" }),
+    verdict({ claim: "somebody leads", kind: "sometimes", witnessOf: ["safe"] }),
+  ],
+};
+
+test("bounds that the checker has chosen are said once, and the search that it gave up only in the notes", () => {
+  expect(report(withinChosenBounds, { hasLimit: false })).toBe(
+    `
+toy  A toy: 3 processes, no faults
+
+✓ safe: holds within bounds
+
+  explored  40,091 states in 1.3 s
+
+No violation up to term 11. “term” keeps growing, so the checker chose this
+bound, and exits with status 3. To accept it as a pass, add
+--bound state.term=11.
+
+Next, try every kind of fault: npx interregnum matrix toy`.slice(1),
+  );
+  const detailed = report(withinChosenBounds, { hasLimit: false, ...notes });
+  expect(detailed).toMatch(/Witnesses reached.*strategy.*given up after 2,255,243 states/s);
+  expect(detailed.match(/--bound/g)).toHaveLength(1);
+});
+
+const broken = verdict({ claim: "bad", verdict: "violated" });
+const untested = verdict({ claim: "idle", notTested: { needs: "a crash" } });
+const unfinished = { exhaustive: false, stopped: "states", verdicts: [verdict({ verdict: "undecided" })] } as const;
+
+test.each<[string, Partial<Decision>, Partial<Told>]>([
+  ["Passed (exit status 0): 2 claims hold, 1 was not tested.", { verdicts: [verdict({}), verdict({}), untested] }, {}],
+  ["Nothing tested (exit status 0): “idle” was not tested.", { verdicts: [untested] }, {}],
+  ["was not tested. A claim that --claim names must be tested.", { verdicts: [untested] }, { mustBeTested: ["idle"] }],
+  ["Failed (exit status 1): “bad” is violated, 1 claim holds. Every", { verdicts: [verdict({}), broken] }, {}],
+  ["Failed (exit status 1): “bad” never happens.", { verdicts: [{ ...broken, kind: "sometimes" }] }, {}],
+  ["(exit status 1): “bad” is violated. No promise is broken", { verdicts: [{ ...broken, claimed: false }] }, {}],
+  ["Interrupted (exit status 3): “bad” is violated.", { verdicts: [broken], stopped: "interrupted" }, {}],
+  ["Undecided (exit status 3): no violation was found; “safe” is undecided. Not finished", unfinished, {}],
+  ["No violation found (exit status 0): “safe” is undecided. That is no pass", unfinished, { isSmoke: true }],
+  ["up to term 11 were explored, too few for a verdict", { ...withinChosenBounds, ...unfinished }, {}],
+  ["was checked up to term 11", { ...withinChosenBounds, verdicts: [broken, ...withinChosenBounds.verdicts!] }, {}],
+])("the result says: %s", (words, result, more) => {
+  expect(conclude(result, more)).toContain(words);
+});
+
+test("a claim that may loop is not called a pass, although the status is 0", () => {
+  const longWalk = { trace: trace(1), steps: 900, scenario: calmScenario };
+  expect(conclude({ verdicts: [verdict({ longWalk })] })).toMatch(/^Open \(exit status 0\): “safe” may loop/);
+});
+
+test.each([
+  [{ same: 1, withinBounds: 2 }, "Runs with 1 request are included. For more, add --requests 2."],
+  [{ same: 0, withinBounds: 2 }, "Runs with requests were checked only within bounds. For more, add --requests 1."],
+  [{ same: 0, withinBounds: 0 }, "Runs with requests are not decided. For more, add --requests 1."],
+])("one line speaks of requests, and the weakest claim counts: %j", (withRequests, line) => {
+  const verdicts = [verdict({ withRequests: { same: 3, withinBounds: 3 } }), verdict({ claim: "b", withRequests })];
+  expect(report({ verdicts, requests: { explored: 1, tried: 3 } }).match(/.*request.*/g)).toEqual([line]);
+});
+
+test("the first line names the settings that are not the usual ones", () => {
+  const scenario: Scenario = { ...calmScenario, timing: "asynchronous", crashes: 1 };
+  expect(report({ scenario })).toMatch(/^toy {2}A toy: 3 processes, asynchronous timers, at most 1 crash\n/);
+});
 
 test("each count has its unit", () => {
-  expect(report({})).toBe(
+  expect(reportOf(base, { ...told, ...notes }, page)).toBe(
     `
 toy  A toy
   3 processes, fifo network, timely timers, started together
@@ -67,24 +152,26 @@ toy  A toy
 There are no claims. The states were only counted.
 
   explored  2,255,243 states, 16,946,124 transitions, depth 24
-  time      1.25 s of processor time
-Every reachable state was explored.`.slice(1),
+  time      1.25 s of processor time`.slice(1),
   );
 });
 
 test("every verdict has its mark and its text", () => {
-  const text = report({
-    verdicts: [
-      verdict({ claim: "a" }),
-      verdict({ claim: "b", verdict: "holds within bounds" }),
-      verdict({ claim: "c", verdict: "violated", steps: 1 }),
-      verdict({ claim: "d", verdict: "violated", steps: 0 }),
-      verdict({ claim: "e", verdict: "undecided" }),
-      verdict({ claim: "f", kind: "sometimes", steps: 3, witnessOf: ["a", "b"] }),
-      verdict({ claim: "g", kind: "sometimes", verdict: "violated", witnessOf: ["c"] }),
-      verdict({ claim: "h", kind: "sometimes", verdict: "undecided" }),
-    ],
-  });
+  const text = report(
+    {
+      verdicts: [
+        verdict({ claim: "a" }),
+        verdict({ claim: "b", verdict: "holds within bounds" }),
+        verdict({ claim: "c", verdict: "violated", steps: 1 }),
+        verdict({ claim: "d", verdict: "violated", steps: 0 }),
+        verdict({ claim: "e", verdict: "undecided" }),
+        verdict({ claim: "f", kind: "sometimes", steps: 3, witnessOf: ["a", "b"] }),
+        verdict({ claim: "g", kind: "sometimes", verdict: "violated", witnessOf: ["c"] }),
+        verdict({ claim: "h", kind: "sometimes", verdict: "undecided" }),
+      ],
+    },
+    notes,
+  );
   expect(text).toContain(`
 ✓ a: holds
 ✓ b: holds within bounds
@@ -99,7 +186,7 @@ Witnesses reached: “f”.
 
 test("a verdict stands once, and before its counterexample", () => {
   const verdicts = [verdict({ verdict: "violated", steps: 2, trace: trace(2) }), verdict({ claim: "other" })];
-  const text = reportOf({ ...base, verdicts }, { ...told, call: { subject: "toy", options: [] } }, page);
+  const text = reportOf({ ...base, verdicts }, told, page);
   expect(text.match(/violated|holds?|the beginning/g)).toEqual(["violated", "holds", "the beginning"]);
 });
 
@@ -109,7 +196,7 @@ test("a claim stands in brackets outside its premises, unless it was selected by
     verdict({}),
   ];
   const scenario = { ...calmScenario, partitions: 1 };
-  expect(report({ scenario, verdicts })).toContain(`
+  expect(report({ scenario, verdicts }, notes)).toContain(`
  ✓  safe:      holds
 (✗) one leads: violated in 9 steps; not promised under partition
 ( ): outside the claim's premises. --claimed leaves such claims out.
@@ -122,7 +209,7 @@ To see a counterexample: --claim one-leads
 test("if a search in all epochs has decided everything, the one within bounds is not reported", () => {
   const bounded = { scenario: { ...calmScenario, bounds: { term: 2 } }, exhaustive: false, cut: 7 };
   const trial = { inAllEpochs: { ...base, states: 55, relativeEpochs: true }, refutations: [] };
-  const show = (verdicts: readonly Verdict[]): string => reportOf({ ...base, ...bounded, verdicts, trial }, told, page);
+  const show = (verdicts: readonly Verdict[]): string => report({ ...bounded, verdicts, trial });
   expect(show([verdict({})])).toContain("explored  55 states");
   expect(show([verdict({})])).not.toMatch(/bounds|≤/);
   expect(show([verdict({}), verdict({ claim: "b", verdict: "holds within bounds" })])).toContain("term ≤ 2");
@@ -132,11 +219,7 @@ test("if a bound leaves an infinite run undecided, the summary says why, and whi
   const liveness = { fairness: null, almostSurely: false, vacuous: null, staysAfter: null, states: 1, edges: 1 };
   const verdicts = [verdict({ verdict: "undecided", liveness })];
   const summary = (rest: Partial<Exploration>, hasEpochs: boolean): string =>
-    reportOf(
-      { ...base, exhaustive: false, cut: 7, verdicts, ...rest },
-      { ...told, hasEpochs },
-      { ...page, width: 200 },
-    );
+    conclude({ exhaustive: false, cut: 7, verdicts, ...rest }, { hasEpochs, ...notes });
   const why = "cut 7 successors. States beyond the bounds could decide the undecided claims.";
   expect(summary({}, true)).toContain(`${why} If the protocol only compares epochs by their order`);
   expect(summary({}, true)).toContain(`--saturation 2 needs no bound on epochs.`);
@@ -192,7 +275,10 @@ test("a `sometimes` claim that is not made in the scenario may be unseen", () =>
 });
 
 test.each<[Partial<Exploration>, string]>([
-  [{ exhaustive: false, cut: 7 }, "Every state within the bounds was explored; the bounds cut 7 successors."],
+  [
+    { exhaustive: false, cut: 7, scenario: { ...calmScenario, bounds: { term: 2 } } },
+    "Every state with term ≤ 2 was explored.",
+  ],
   [{ exhaustive: false, stopped: "decided" }, "The exploration ended early, since every claim is decided."],
   [{ exhaustive: false, stopped: "interrupted" }, "Not finished: interrupted after 2,255,243 states, depth 24."],
   [{ exhaustive: false, stopped: "memory" }, "Not finished: the memory was used up after 2,255,243 states, depth 24."],
@@ -207,7 +293,7 @@ test.each<[Partial<Exploration>, string]>([
     "Not finished: --max-states was reached after 2,255,243 states, depth 24.",
   ],
 ])("the report says how much was explored: %j", (result, words) => {
-  expect(report(result)).toContain(words);
+  expect(conclude(result)).toContain(words);
 });
 
 test("the report names the option that allows more memory", () => {
@@ -217,7 +303,7 @@ test("the report names the option that allows more memory", () => {
 test("after the memory is used up, only options that give more of it are recommended", () => {
   const result = { ...base, verdicts: [], exhaustive: false, stopped: "memory" } as const;
   const advised = (advice: Pick<Advice, "full" | "hasDisk">): string =>
-    summaryLines(result, { noClaims: "", ...advice }, { width: 120, paint: plainly }).join(" ");
+    describeExtent(result, { noClaims: "", ...advice });
   expect(advised({ full: "process" })).toContain("Raise --memory, use --disk, or set a --bound.");
   expect(advised({ full: "process", hasDisk: true })).toContain("Raise --memory, or set a --bound.");
   expect(advised({ full: "heap" })).toContain("The heap of JavaScript was full: set a --bound, or give Node more");
@@ -271,7 +357,9 @@ test.each([40, 80, 120])("no line is wider than a page of %i columns", (width) =
     duplicates: 1,
     bounds: { term: 2, inflight: 6 },
   };
-  const lines = reportOf({ ...base, scenario, verdicts }, told, { width, paint: plainly }).split("\n");
+  const lines = report({ scenario, verdicts }, {}, width)
+    .split("\n")
+    .filter((line) => !line.startsWith("  npx "));
   expect(Math.max(...lines.map(columns))).toBeLessThanOrEqual(width);
 });
 

@@ -3,15 +3,17 @@
 import { findSource } from "../../checker/decide/decision.ts";
 import type { Decision, Exploration, Trace, Verdict } from "../../checker/index.ts";
 import { describeLongRun } from "../../output/text/claims.ts";
-import { hanging, padded } from "../../output/text/layout.ts";
+import { hanging, padded, wrapped } from "../../output/text/layout.ts";
 import { counted, grouped, listed, printable } from "../../output/text/words.ts";
 import { type Page, traceLines } from "../../output/trace/lines.ts";
 import { fairnessInWords } from "../options/fairness.ts";
-import { scenarioInWords } from "../options/scenario.ts";
+import { describeScenarioBriefly, scenarioInWords } from "../options/scenario.ts";
 import { depthInWords, lengthInWords, strategyInWords } from "../options/strategy.ts";
-import { type Call, endingLines } from "./ending.ts";
+import { describeGrowth } from "./growth.ts";
+import { holdsWithinChosenBounds } from "./left-out.ts";
 import { profileLines } from "./profile.ts";
-import { type Advice, findDecidingSearch, summaryLines, unitOf } from "./summary.ts";
+import { lacksOnlyBounds } from "./result.ts";
+import { type Advice, describeOtherSearches, findDecidingSearch, findWidestSearch, unitOf } from "./summary.ts";
 import { isApart, nameOf, verdictLines } from "./verdicts.ts";
 
 /** What the report contains in addition to the exploration. */
@@ -25,35 +27,50 @@ export interface Told extends Advice {
   readonly shown?: ReadonlySet<string>;
   /** The same exploration on a FIFO network, where a trace is easier to follow. */
   readonly onFifo?: Exploration;
-  /** A further sentence on what was left out. */
-  readonly caveat?: string;
-  /** The call that is reported. The next command is derived from it. */
-  readonly call?: Call;
 }
 
-/** The whole report, without a line break at the end. */
+/** A report up to its conclusion, without a line break at the end. */
 export function reportOf(result: Decision, told: Told, whole: Page): string {
   const page: Page = result.leaderless === true ? { ...whole, isLeaderless: true } : whole;
-  const search = findDecidingSearch(result);
+  const isDetailed = told.hasNotes === true || result.profile !== undefined;
   return [
-    ...headerLines(search, told, page),
+    ...headerLines(findDecidingSearch(result), told, page),
     "",
     ...verdictLines(result, told, page),
-    ...fairnessLines(result, page),
+    ...(told.hasNotes ? fairnessLines(result, page) : []),
     "",
-    ...countLines(search, told, page),
-    ...summaryLines(result, told, page),
-    ...(told.caveat === undefined ? [] : hanging("", told.caveat, page.width)),
+    ...(isDetailed ? countLines(findDecidingSearch(result), told, page) : sizeLines(result, told, page)),
+    ...(told.hasNotes ? noteLines(result, told, page) : []),
     ...(result.profile === undefined ? [] : profileLines(result.profile, result, page)),
     ...tracesLines(result, told, page),
     ...longRunLines(result, page),
-    ...(told.call === undefined ? [] : endingLines(result, told.call)),
   ].join("\n");
 }
 
-function headerLines({ algorithm, scenario }: Exploration, { title }: Told, { width, paint }: Page): readonly string[] {
-  const parts = scenarioInWords(scenario).flatMap((part) => hanging("  ", part, width));
-  return [...hanging(`${paint("bold", printable(algorithm))}  `, printable(title), width), ...parts];
+function headerLines({ algorithm, scenario }: Exploration, told: Told, { width, paint }: Page): readonly string[] {
+  const name = `${paint("bold", printable(algorithm))}  `;
+  const title = printable(told.title);
+  if (told.hasNotes !== true) return hanging(name, `${title}: ${describeScenarioBriefly(scenario)}`, width);
+  return [...hanging(name, title, width), ...scenarioInWords(scenario).flatMap((part) => hanging("  ", part, width))];
+}
+
+/** The size of the search that the result rests on, and the time of all searches. */
+function sizeLines(result: Decision, { seconds }: Told, { width, paint }: Page): readonly string[] {
+  const search = findWidestSearch(result);
+  const covered = result.verdicts.some(holdsWithinChosenBounds) ? result.covered : undefined;
+  const size = counted((covered ?? search).states, unitOf(search));
+  const threads = search.workers === 1 ? "" : ` of processor time, ${counted(search.workers, "worker")}`;
+  return hanging(
+    `  ${paint("dim", "explored")}  `,
+    `${size} in ${seconds.toFixed(seconds < 1 ? 2 : 1)} s${threads}`,
+    width,
+  );
+}
+
+function noteLines(result: Decision, told: Told, { width }: Page): readonly string[] {
+  // That result names only the field that grows.
+  const growth = result.growth !== undefined && lacksOnlyBounds(result) ? [describeGrowth(result.growth)] : [];
+  return [...growth, ...describeOtherSearches(result, told)].flatMap((sentence) => wrapped(sentence, width));
 }
 
 const oneVictim = "only runs in which a first fault hits the last process; by symmetry they stand for all";

@@ -1,18 +1,29 @@
-/** What a report says about its searches: how much was explored, and what was left out. */
+/** What a report says about its searches: how much was explored, and what `--notes` adds. */
+
 import { isSteppingDown } from "../../catalogue/leaders.ts";
 import { countManyStates } from "../../checker/decide/choice-options.ts";
+import { isRefutable } from "../../checker/decide/decision.ts";
+import { isFinished } from "../../checker/decide/judge.ts";
 import type { Decision, Exploration } from "../../checker/index.ts";
-import { quoteAll } from "../../output/text/declarations.ts";
-import { wrapped } from "../../output/text/layout.ts";
 import { counted, grouped } from "../../output/text/words.ts";
-import type { Page } from "../../output/trace/lines.ts";
 import { depthInWords } from "../options/strategy.ts";
-import { trialInWords } from "./bounds-trial.ts";
-import { growthInWords } from "./growth.ts";
-import { describeLeftOut } from "./left-out.ts";
+import { raisedInWords, trialInWords } from "./bounds-trial.ts";
+import { describeBounds, describeLongFaults, holdsWithinChosenBounds } from "./left-out.ts";
 
 /** What the summary needs in addition to the exploration. */
 export interface Advice {
+  /** Whether `--notes` was given. */
+  readonly hasNotes?: boolean;
+  /** Whether `--smoke` was given. */
+  readonly isSmoke?: boolean;
+  /** The claims that `--claim` has named. */
+  readonly mustBeTested?: readonly string[];
+  /** Whether the user was told during the search that its states seem to have no end. */
+  readonly wasWarned?: boolean;
+  /** Whether the checker has found a declaration of epochs that may decide more. */
+  readonly hasDeclaration?: boolean;
+  /** Further sentences on what was left out. */
+  readonly caveats?: readonly string[];
   /** Whether the claims were selected by name; `false` by default. */
   readonly isNamed?: boolean;
   /** Whether the claims are the user's own; `false` by default. */
@@ -43,17 +54,38 @@ export function findDecidingSearch(result: Decision): Exploration {
   return isDecided && profile === undefined ? (trial?.inAllEpochs ?? result) : result;
 }
 
-/** How much of the state space was explored, and what could decide undecided claims. */
-export function summaryLines(result: Decision, advice: Advice, { width }: Page): readonly string[] {
+/** The search whose size and bounds stand for the result: that with raised bounds, if the default ones were too low. */
+export function findWidestSearch(result: Decision): Exploration {
   const search = findDecidingSearch(result);
-  const { inAllEpochs: _, ...rest } = result.trial ?? { refutations: [] };
+  return search === result && isFinished(result) ? (result.trial?.raised ?? result) : search;
+}
+
+/** How much of the state space was explored, and what could decide undecided claims. */
+export function describeExtent(result: Decision, advice: Advice): string {
+  if (result.stopped === "interrupted") return extent(result, advice);
+  const search = findWidestSearch(result);
+  if (search === result.trial?.raised && !isFinished(search)) return raisedInWords(search, result.scenario);
+  return `${extent(search, advice)}${remedy(result, advice)}`;
+}
+
+/** Whether the checker has ended a search by itself, because its states seem to have no end. */
+export function isGivenUp({ stopped, growth }: Exploration, { hasLimit = true }: Advice): boolean {
+  return stopped === "states" && growth !== undefined && !hasLimit;
+}
+
+/** What `--notes` says about searches that were given up, or that have changed no verdict. */
+export function describeOtherSearches(result: Decision, advice: Advice): readonly string[] {
+  const { trial, covered, verdicts, states } = result;
+  const { inAllEpochs: _, ...rest } = trial ?? { refutations: [] };
+  const isEarned = verdicts.some(holdsWithinChosenBounds);
   return [
-    `${extent(search, advice)}${remedy(result, advice)}`,
-    result.trial === undefined ? "" : trialInWords(result, search === result ? result.trial : rest),
-    result.growth === undefined ? "" : growthInWords(result.growth),
-    ...describeLeftOut(result),
-    ...(advice.leftOut?.length ? [`Not checked, since they are not promised here: ${quoteAll(advice.leftOut)}.`] : []),
-  ].flatMap((sentence) => (sentence === "" ? [] : wrapped(sentence, width)));
+    isGivenUp(result, advice) &&
+      `The search without a bound was given up after ${counted(states, unitOf(result))}. With --max-states, it goes on to that limit.`,
+    covered && `All ${counted(covered.states, "state")} with ${describeBounds(covered.bounds)} were explored.`,
+    covered && isEarned && "A leader can be replaced within these bounds.",
+    trial && trialInWords(result, findDecidingSearch(result) === result ? trial : rest),
+    ...(verdicts.some(isRefutable) ? describeLongFaults([result]) : []),
+  ].flatMap((sentence) => sentence || []);
 }
 
 /** What could decide claims over infinite runs if a bound cut off relevant states; otherwise an empty text. */
@@ -86,7 +118,7 @@ function mayBeSeenInSets(result: Exploration): boolean {
 }
 
 /** How much of the state space was explored. */
-function extent(result: Exploration, { full, hasDisk = false, hasLimit = true }: Advice): string {
+function extent(result: Exploration, { full, hasDisk = false, hasNotes = false }: Advice): string {
   const { exhaustive, stopped, cut, states, symmetry, strategy, relativeEpochs, saturation, reduction, depth } = result;
   const seen = counted(states, unitOf(result));
   const alike = [
@@ -106,10 +138,11 @@ function extent(result: Exploration, { full, hasDisk = false, hasLimit = true }:
     const rest = full === "process" ? " or set a --bound" : ` set a --bound, or ${node}`;
     return `Raise --memory,${disk}${inSets}${rest}.`;
   };
-  if (exhaustive) return `Every reachable state was explored${names}.`;
+  const done = alike.length > 0 && !hasNotes ? "is covered" : `was explored${names}`;
+  if (exhaustive) return `Every reachable state ${done}.`;
   switch (stopped) {
     case null:
-      return `Every state within the bounds was explored${names}; the bounds cut ${counted(cut, "successor")}.`;
+      return `Every state with ${describeBounds(result.scenario.bounds)} ${done}${hasNotes ? `; the bounds cut ${counted(cut, "successor")}` : ""}.`;
     case "decided":
       return "The exploration ended early, since every claim is decided. --to-the-end explores all states.";
     case "violated":
@@ -125,8 +158,6 @@ function extent(result: Exploration, { full, hasDisk = false, hasLimit = true }:
     case "walks":
       return `Random walks explored only a part of the states: ${seen}. More --walks, more --steps or another --seed may find more.`;
     case "states":
-      if (!hasLimit && result.growth !== undefined)
-        return `Not finished: the search was given up after ${seen}, ${depthInWords(result)}. With --max-states, it goes on to that limit.`;
       return `Not finished: --max-states was reached after ${seen}, depth ${grouped(depth)}. Raise it,${inSets} or set a --bound.`;
   }
 }

@@ -14,7 +14,7 @@ import { breachInWords, remarkOn, soonInWords } from "../options/fairness.ts";
 import type { Format } from "../process/terminal.ts";
 import { listChanges } from "./check-command.ts";
 import { partsInWords } from "./failed-parts.ts";
-import { countRequests, describeBounds, describeNarrowBounds, qualifyRequests } from "./left-out.ts";
+import { countRequests, describeBounds, qualifyRequests } from "./left-out.ts";
 import { howToClaim } from "./own-claims.ts";
 import type { Advice } from "./summary.ts";
 
@@ -33,12 +33,17 @@ export function nameOf({ claim, kind }: Pick<Verdict, "claim" | "kind">): string
   return printable(claimInWords(claim, kind));
 }
 
-/** A line for each claim, and what the brackets mean. Witnesses that were reached share a line. */
+/** A line for each claim, and for each witness that is missed. `--notes` adds the others, and what the brackets mean. */
 export function verdictLines(result: Decision, advice: Advice, page: Page): readonly string[] {
   const { width, paint } = page;
   const reached = result.verdicts.filter(({ witnessOf = [], verdict }) => witnessOf.length > 0 && verdict === "holds");
   const place = (verdict: Verdict): number => (verdict.kind === "sometimes" ? 1 : isApart(verdict, advice) ? 2 : 0);
-  const shown = result.verdicts.filter((one) => !reached.includes(one)).sort((a, b) => place(a) - place(b));
+  // The line of a claim says that its witness was not reached.
+  const isSaid = (one: Verdict): boolean =>
+    advice.hasNotes !== true && one.witnessOf !== undefined && one.verdict === "violated" && !isExpected(one);
+  const shown = result.verdicts
+    .filter((one) => !reached.includes(one) && !isSaid(one))
+    .sort((a, b) => place(a) - place(b));
   if (shown.length === 0) return wrapped(advice.noClaims, width);
   const rows = shown.map((verdict): Row => {
     const [mark, format] = chooseMark(verdict);
@@ -50,10 +55,10 @@ export function verdictLines(result: Decision, advice: Advice, page: Page): read
       text: verdict.kind === "sometimes" ? describeExample(verdict, result) : describeClaim(verdict, result, advice),
     };
   });
+  if (advice.hasNotes !== true) return layOut(rows, page);
   const notes = [
     ...(reached.length === 0 ? [] : [`Witnesses reached: ${listed(reached.map((one) => `“${nameOf(one)}”`))}.`]),
     ...explainBrackets(shown, advice),
-    ...describeSkipped(advice),
   ];
   return [...layOut(rows, page), ...notes.flatMap((note) => wrapped(note, width)).map((line) => paint("dim", line))];
 }
@@ -98,11 +103,11 @@ function explainBrackets(shown: readonly Verdict[], advice: Advice): readonly st
   ];
 }
 
-function describeClaim(result: Verdict, decision: Decision, { isNamed = false }: Advice): string {
+function describeClaim(result: Verdict, decision: Decision, { isNamed = false, hasNotes = false }: Advice): string {
   const { scenario } = decision;
   const { claimed, under, liveness, notTested } = result;
   if (notTested !== undefined) {
-    const most = "isCondition" in notTested ? (result.withRequests?.withinBounds ?? 0) : 0;
+    const most = hasNotes && "isCondition" in notTested ? (result.withRequests?.withinBounds ?? 0) : 0;
     const reason = reasonInWords(notTested);
     return most === 0
       ? `not tested: ${reason}`
@@ -111,16 +116,11 @@ function describeClaim(result: Verdict, decision: Decision, { isNamed = false }:
   const remark = liveness === undefined ? "" : remarkOn(liveness);
   const soon = remark === "" && liveness?.staysAfter ? soonInWords(liveness.staysAfter) : "";
   const requests = result.verdict.startsWith("holds") ? qualifyRequests(result, decision) : "";
-  // The report on default bounds says by itself that they were too low.
-  const isSaid = decision.trial?.raised !== undefined || decision.trial?.chance === "missing";
-  const isNarrow = ["holds within bounds", "undecided"].includes(result.verdict) && !isSaid;
-  const narrow = (isNarrow && describeNarrowBounds(decision)) || "";
   // A claim without premises is only a question.
   const premises = claimed || (isNamed && under.length === 0) ? "" : describeGap(under, scenario);
   return [
-    outcomeOf(result) + conditionOf(result, scenario) + requests,
+    outcomeOf(result) + (hasNotes ? conditionOf(result, scenario) + requests : ""),
     describeOutlook(result, scenario),
-    narrow,
     remark,
     soon,
     premises,

@@ -29,6 +29,13 @@ export function wrapped(text: string, width: number): readonly string[] {
     : wrapAnsi(text, width, { hard: true }).split("\n");
 }
 
+/** Does the same as {@link wrapped}, and keeps an option such as `--bound term=2` on one line, so that it can be copied. */
+export function wrapAdvice(text: string, width: number): readonly string[] {
+  const glued = text.replaceAll(/(--[a-z-]+) (?=\S*[\d=])/g, "$1\u00a0");
+  const fits = glued.split(" ").every((word) => columns(word) <= width);
+  return wrapped(fits ? glued : text, width).map((line) => line.replaceAll(/(--[a-z-]+)\u00a0/g, "$1 "));
+}
+
 const longestWord = 32;
 const withoutSpaces = /[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}\p{sc=Thai}]/u;
 
@@ -103,6 +110,11 @@ export function layOutTable(
 export function atBothEnds(left: string, right: string, width: number): readonly string[] {
   const gap = width - columns(left) - columns(right);
   return gap >= 2 ? [left + " ".repeat(gap) + right] : [left, " ".repeat(Math.max(0, width - columns(right))) + right];
+}
+
+/** The beginning of a line that fits into `width` columns. */
+export function clipped(line: string, width: number): string {
+  return wrapAnsi(line, width, { hard: true, wordWrap: false, trim: false }).split("\n", 1)[0]!;
 }
 
 /** Shortens `text` in the middle if it has more than `most` characters. */

@@ -36,7 +36,6 @@ export const glosses: Readonly<Partial<Record<string, string>>> = {
   loops: "elections can go on forever",
   stuck: "no way back to one leader",
   refused: "a leader with an old epoch can stay",
-  proved: "for any number of processes",
   "≤": "within the bounds",
   "( )": "not promised",
 } satisfies Partial<Record<keyof typeof vocabulary, string>>;

@@ -1,4 +1,4 @@
-/** Prints a declaration of epochs to paste, if a claim about infinite runs is undecided for lack of one. */
+/** Offers a declaration of epochs to paste, if a claim about infinite runs is undecided for lack of one. */
 import { livenessKinds } from "../../../../spec/claim.ts";
 import type { Exploration } from "../../../checker/index.ts";
 import { type CellResult, hasRecovery, recoveryOf } from "../../../matrix/cell-result.ts";
@@ -10,18 +10,32 @@ import type { Terminal } from "../../process/terminal.ts";
 import { type Proposal, proposeEpochs } from "./propose.ts";
 import { takeLast } from "./take-last.ts";
 
-/** Prints the advice for these searches, if there is any. After Ctrl-C it prints nothing. */
+/** What is left to say after the result. */
+interface EpochAdvice {
+  /** Whether there is a declaration to paste. */
+  readonly hasDeclaration: boolean;
+  /** The one line that points to the notes, unless these were printed. */
+  readonly hints: readonly string[];
+}
+
+const noAdvice: EpochAdvice = { hasDeclaration: false, hints: [] };
+
+/** Looks for a declaration that helps these searches, and prints it with `--notes`. After Ctrl-C there is no advice. */
 export async function adviseEpochs(
   { model, isBuiltIn }: Subject,
   searches: readonly Exploration[],
   terminal: Terminal,
-): Promise<void> {
-  if (isBuiltIn || model.epochs !== undefined || isForeignLoaded()) return;
+  hasNotes: boolean,
+): Promise<EpochAdvice> {
+  if (isBuiltIn || model.epochs !== undefined || isForeignLoaded()) return noAdvice;
   const open = searches.filter(mayNeedEpochs);
-  if (open.length === 0 || searches.some(({ stopped }) => stopped === "interrupted")) return;
+  if (open.length === 0 || searches.some(({ stopped }) => stopped === "interrupted")) return noAdvice;
   const proposal = await terminal.interruptible((signal) => takeLast(() => proposeEpochs(model, open), signal));
-  if (proposal === null || proposal.growing.length === 0) return;
-  terminal.out(["", ...describeProposal(proposal, terminal.width)].join("\n"));
+  if (proposal === null || proposal.growing.length === 0) return noAdvice;
+  if (hasNotes) terminal.out(["", ...describeProposal(proposal, terminal.width)].join("\n"));
+  const hasDeclaration = proposal.code !== undefined;
+  const hint = `A declaration of “epochs” may decide more: --notes ${hasDeclaration ? "prints one to paste" : "says what grows"}.`;
+  return { hasDeclaration, hints: hasNotes ? [] : [hint] };
 }
 
 /** The searches of a row of the matrix whose undecided claims the table shows. */

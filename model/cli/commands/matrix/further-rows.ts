@@ -1,7 +1,6 @@
 /** How the further rows of a user's matrix differ from the others: a protocol may not be written for them. */
 import { findCrisis, isFurther } from "../../../catalogue/crises.ts";
 import type { Entry } from "../../../catalogue/entry.ts";
-import { hanging } from "../../../output/text/layout.ts";
 import { printable } from "../../../output/text/words.ts";
 import { checkCommand } from "../../report/check-command.ts";
 import { type Cell, listFaults } from "./cells.ts";
@@ -31,10 +30,4 @@ export function listRefusedCells(all: readonly Gathered[]): readonly Cell[] {
     });
     return [refused, ...violated];
   });
-}
-
-/** Such a cell in a table whose first column has this width. */
-export function drawRefusedCell({ crisis, column, reason }: Cell, first: number, width: number): readonly string[] {
-  const text = `${column === "claim" ? "✗" : "not tested:"} ${reason!.words}`;
-  return [...hanging(`${crisis.padEnd(first)}  `, text, width), `  ${reason!.command}`];
 }

@@ -2,11 +2,13 @@
 
 import { resolve } from "node:path";
 import { type CellResult, foundIn, hasRecovery } from "../../../matrix/cell-result.ts";
+import { wrapped } from "../../../output/text/layout.ts";
 import type { Context } from "../../options/command.ts";
 import type { ExitStatus } from "../../process/stage.ts";
 import { build } from "../../process/version.ts";
 import { noticingInterruption, swept } from "../../sweep/sweep.ts";
 import { adviseEpochs, listShownSearches } from "../epochs/advise.ts";
+import { explainCells } from "./below-table.ts";
 import { type BrokenPromise, type Cell, toRecord } from "./cells.ts";
 import type { Comparison, Expectation } from "./expect/expect.ts";
 import { announce } from "./first-violation.ts";
@@ -18,9 +20,10 @@ import { listNotes, listWarnings } from "./matrix-notes.ts";
 import { protocolFrom } from "./matrix-of.ts";
 import type { GivenToMatrix } from "./matrix-options.ts";
 import { adviseNextStep, explainTable } from "./matrix-report.ts";
+import { describeTable } from "./matrix-result.ts";
 import { type Gathered, sweepOf } from "./matrix-runs.ts";
 import { statusOfOne } from "./matrix-status.ts";
-import { drawTable, GrowingTable } from "./matrix-table.ts";
+import { GrowingTable } from "./matrix-table.ts";
 
 /** One protocol under every crisis. */
 export async function runOne(
@@ -52,9 +55,7 @@ export async function runOne(
   const wanted = { trace: given.trace, notes: given.notes || isOfOtherVersion };
   const hasTable = !given.json && (expectation === undefined || given.update || given.notes);
   const table = new GrowingTable(subject, job.entries, question.recovery, terminal, wanted.notes);
-  // Recorded rows may be those of several variants. And only the end shows that a protocol has no leaders.
-  const hasKnownColumns = job.entries.every(({ given, own }) => given !== undefined && (question.recovery || !own));
-  const isGrowing = hasTable && hasKnownColumns && job.entries.length > 1 && given.shard === undefined;
+  const isGrowing = hasTable && given.shard === undefined;
   const onFound = (found: Gathered): void => (isGrowing ? table.add(found) : undefined);
   let isAnnounced = false;
   const onBroken = (broken: BrokenPromise, isEarly = false): void => {
@@ -63,6 +64,7 @@ export async function runOne(
     isAnnounced = true;
     if (!given.json && expectation === undefined && given.shard === undefined) announce(broken, isEarly, terminal);
   };
+  let reported: readonly Gathered[] | undefined;
   let all: readonly CellResult[] = [];
   let refused: readonly Cell[] = [];
   const report = (gathered: readonly Gathered[], seconds: number): ExitStatus => {
@@ -70,13 +72,14 @@ export async function runOne(
       if (answer.early) onBroken({ ...answer.early, crisis: entry.crisis! }, true);
     all = foundIn(gathered);
     refused = listRefusedCells(gathered);
-    if (table.isBegun) table.end(all, refused);
+    reported = gathered;
+    if (hasTable) table.end(gathered);
     const comparison = expectation?.conclude(all, refused, { ...terminal, isShort: !given.trace }, wasInterrupted());
     const notes = [...listWarnings(all), ...listNotes(all), ...(expectation?.notes ?? [])];
     if (hasTable) {
-      const rows = table.isBegun ? [] : drawTable(subject, all, terminal, wanted.notes, refused);
-      const below = all.length === 0 && refused.length > 0 ? [] : explainTable(all, wanted, terminal);
-      terminal.out([...rows, ...below, ...(comparison ? [""] : [])].join("\n"));
+      const names = explainCells(all, refused, terminal);
+      const below = all.length === 0 ? [] : explainTable(all, wanted, terminal);
+      terminal.out([...names, ...below, ...(comparison ? [""] : [])].join("\n"));
     }
     if (given.json) {
       const json = {
@@ -101,10 +104,13 @@ export async function runOne(
   };
   const sweep = sweepOf({ ...question, ...job, onFound, onBroken, recorded: expectation?.recorded }, report);
   const status = await swept(sweep, given, command, { ...context, terminal });
-  if (given.json || expectation !== undefined || all.length === 0) return status;
-  const isWhole = !question.recovery || all.every(hasRecovery);
-  if (isWhole && !wasInterrupted()) await adviseEpochs(subject, all.flatMap(listShownSearches), terminal);
-  if (!given.trace) terminal.out(adviseNextStep(all, call, terminal, refused).join("\n"));
+  if (given.json || expectation !== undefined || reported === undefined) return status;
+  const isCutShort = wasInterrupted() || (context.merged === undefined && reported.length < job.entries.length);
+  const isWhole = !isCutShort && (!question.recovery || all.every(hasRecovery));
+  const { hints } = await adviseEpochs(subject, isWhole ? all.flatMap(listShownSearches) : [], terminal, wanted.notes);
+  const result = [...describeTable({ all, refused, status, isCutShort }, terminal.paint), ...hints];
+  const next = given.trace || reported.length === 0 ? [] : adviseNextStep(all, call, terminal, refused);
+  terminal.out(["", ...result.flatMap((sentence) => wrapped(sentence, terminal.width)), ...next].join("\n"));
   return status;
 }
 

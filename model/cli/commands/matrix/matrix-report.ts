@@ -4,20 +4,24 @@ import { usualPremises } from "../../../../spec/claims/recovery.ts";
 import { isPromisedIn } from "../../../catalogue/promised.ts";
 import { mustReturn } from "../../../catalogue/recoveries.ts";
 import { hasRequests } from "../../../checker/decide/requests.ts";
+import { mayIsolateAll } from "../../../checker/semantics/cuts.ts";
 import type { CellResult } from "../../../matrix/cell-result.ts";
 import { countTicks, tickWords } from "../../../matrix/words.ts";
 import { wrapped } from "../../../output/text/layout.ts";
 import { explainWords, glosses } from "../../../output/text/vocabulary.ts";
-import { counted, listed, plainName } from "../../../output/text/words.ts";
+import { counted, listed, plainName, printable } from "../../../output/text/words.ts";
 import { plainly, type Terminal } from "../../process/terminal.ts";
 import { amountsLegend } from "../../report/amounts.ts";
 import { legendOf, marksOf } from "../../report/answers.ts";
+import { nextLines } from "../../report/ending.ts";
+import { whileIsolated } from "../../report/left-out.ts";
 import { claimsMark } from "../../report/own-claims.ts";
+import { nameProved } from "./below-table.ts";
 import { type Cell, isFailure, listCells, nameCell, reasonLines } from "./cells.ts";
 import { findWeight } from "./further-rows.ts";
 import { type MatrixCall, nameExpectedTable, writeCommand } from "./matrix-call.ts";
 import { listNotes, listWarnings } from "./matrix-notes.ts";
-import { isLeaderless, nameProved } from "./matrix-table.ts";
+import { isLeaderless } from "./matrix-table.ts";
 
 /** What is printed besides. */
 interface Wanted {
@@ -45,7 +49,7 @@ export function explainTable(
 function explainBriefly(all: readonly CellResult[], { width, paint }: Terminal): readonly string[] {
   const words = explainWords(listMarks(all)).filter(([word]) => word in glosses);
   const legend = words.map(([word]) => `${paint("bold", word)}: ${glosses[word]}.`).join(" ");
-  return [legend, ...describeLongerFailures(all), describeLeftOut(all)]
+  return [legend, ...describeLongerFailures(all), `${describeLeftOut(all)} See --notes.`]
     .filter((text) => text !== "")
     .flatMap((text) => wrapped(text, width));
 }
@@ -57,14 +61,14 @@ function explainFully(all: readonly CellResult[], terminal: Terminal): readonly 
     failures.find(({ claim, answer }) => (cell.claim ?? cell.answer) === (claim ?? answer)) === cell;
   const commands = failures.filter(isFirst).flatMap(({ reason }) => reason?.command ?? []);
   return [
-    ...legendOf(listMarks(all), terminal),
+    ...legendOf([...listMarks(all), ...(all.some(nameProved) ? ["proved"] : [])], terminal),
     ...amountsLegend(
       all.map(({ entry }) => entry),
       recoveries,
       terminal,
     ),
     "",
-    ...listNotes(all).flatMap((sentence) => wrapped(sentence, terminal.width)),
+    ...[describeLeftOut(all), ...listNotes(all)].flatMap((sentence) => wrapped(sentence, terminal.width)),
     ...(commands.length < 2 ? [] : ["A counterexample for each kind of failure:", ...new Set(commands)]),
   ];
 }
@@ -72,8 +76,7 @@ function explainFully(all: readonly CellResult[], terminal: Terminal): readonly 
 function listMarks(all: readonly CellResult[]): readonly string[] {
   return all.flatMap((found) => [
     ...(isLeaderless(all) ? [] : marksOf(found)),
-    nameProved(found) === "" ? "" : "proved",
-    // The names of claims are no verdicts.
+    // These words explain themselves.
     found.own === undefined ? "" : claimsMark(found.own, plainly).replace(/^(✗|holds).*?( ≤)?$/, "$2"),
   ]);
 }
@@ -108,13 +111,18 @@ function describeLeftOut(all: readonly CellResult[]): string {
   const parts = [
     "further faults",
     ...(returning.length === 0 ? [] : [`recovery if the crashed process stays down under ${listed(returning, "or")}`]),
+    ...(all.some(isUndemanded) ? [whileIsolated] : []),
     ...(ticks.length === 0 ? [] : [`faults over ${least === most ? "" : `${least} to `}${counted(most, "tick")}`]),
     ...(rows.length === 0 ? [] : [`a change of leader under ${listed(rows, "or")}`]),
     ...(takesRequests && good.length > 0
       ? [requests === 0 ? "most requests" : `more than ${counted(requests, "request")}`]
       : []),
   ];
-  return `Left out: ${parts.join(", ")}. See --notes.`;
+  return `Left out: ${parts.join("; ")}.`;
+}
+
+function isUndemanded({ entry, recovery }: CellResult): boolean {
+  return recovery !== undefined && mayIsolateAll(entry.scenario, entry.model.store);
 }
 
 /** The most serious failure within the premises, with a command for its run. Without one, how to keep the table. */
@@ -129,22 +137,22 @@ export function adviseNextStep(
   const entries = all.map(({ entry }) => entry);
   const thrown = refused.find(({ entry }) => findWeight(entry, entries) !== "nothing");
   if (thrown !== undefined && cell?.answer !== "violated") {
-    const text = `Next, see the run in which the protocol throws under ${thrown.crisis}:`;
-    return ["", ...wrapped(text, width), thrown.reason!.command!];
+    return nextLines(
+      `see the run in which the protocol throws under ${thrown.crisis}`,
+      [thrown.reason!.command!],
+      width,
+    );
   }
   if (cell === undefined) {
     const isRecorded = all.some(({ entry }) => entry.given === undefined);
-    return isRecorded
-      ? [
-          "",
-          "Next, find the smallest faults that break it:",
-          writeCommand({ ...call, options: [] }, "--breaking-points"),
-        ]
-      : [
-          "",
-          "Next, record this table for your CI:",
-          writeCommand(call, "--expect", nameExpectedTable(call.subject), "--update"),
-        ];
+    if (isRecorded)
+      return nextLines(
+        "find the smallest faults that break it",
+        [writeCommand({ ...call, options: [] }, "--breaking-points")],
+        width,
+      );
+    const record = writeCommand(call, "--expect", nameExpectedTable(call.subject), "--update");
+    return nextLines("record this table for your CI", [record], width);
   }
   // The run may be that of a milder row.
   const row = all.find(({ entry }) => entry === cell.entry)!;
@@ -153,7 +161,12 @@ export function adviseNextStep(
   );
   const crises = [...sources.slice(0, 1), row].flatMap(({ entry }) => ["--crisis", plainName(entry.crisis!)]);
   const command = cell.reason?.command ?? writeCommand(call, ...(isNamed ? [] : crises), "--trace");
-  return ["", ...wrapped(`Next, see the run for ${nameCell(cell)}: ${cell.answer}`, width), command];
+  return nextLines(`see ${nameRun(cell)} under ${cell.crisis}`, [command], width);
+}
+
+function nameRun({ claim, column, answer }: Cell): string {
+  if (claim === undefined) return column === "leaders" ? "the run with two leaders" : `the run behind “${answer}”`;
+  return `the run that ${answer.includes("violated") ? "violates" : "seems to violate"} “${printable(claim)}”`;
 }
 
 /** The answers that are failures, the most serious first. */

@@ -39,7 +39,7 @@ export function statusOfOne(
 }
 
 /** Whether a required exploration is unfinished. A recovery with bounds may stop at its limit of states. */
-function isUnfinished({ exploration, recovery, own }: CellResult): boolean {
+export function isUnfinished({ exploration, recovery, own }: CellResult): boolean {
   const stopped = recovery?.exploration.stopped;
   if (own !== undefined && judge(own).outcome === "open") return true;
   return !isFinished(exploration) || stopped === "interrupted" || stopped === "memory";

@@ -1,13 +1,13 @@
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { registry } from "../../../catalogue/registry.ts";
-import { foundIn } from "../../../matrix/cell-result.ts";
 import { everyCrisisOptions } from "../../options/every-crisis.ts";
 import { parsed } from "../../options/options.ts";
 import { plainly, type Terminal } from "../../process/terminal.ts";
 import { protocolFrom } from "./matrix-of.ts";
 import { type Gathered, gathered } from "./matrix-runs.ts";
-import { drawTable, GrowingTable } from "./matrix-table.ts";
+import { GrowingTable } from "./matrix-table.ts";
+import { drawFootnotes, Layout } from "./table-layout.ts";
 
 function createTerminal(processors: number, printed: string[] = []): Terminal {
   return {
@@ -33,36 +33,50 @@ const entries = job.entries.filter(({ crisis }) => ["calm", "leader crash", "los
 const asked = { ...job, ...question, entries };
 const alone = await gathered(asked, createTerminal(1));
 const [calm, crash, loss] = alone as readonly [Gathered, Gathered, Gathered];
-const splitCells = (lines: readonly string[]): readonly (readonly string[])[] =>
-  lines.map((line) => line.split(/ {2,}/));
+const listNames = (lines: readonly string[]): readonly string[] => lines.slice(2).map((line) => line.split("  ")[0]!);
 
-test("a row is printed as soon as it and those above it are known", () => {
+test("a row waits for milder crises, and for no other row", () => {
   const printed: string[] = [];
   const table = new GrowingTable(subject, entries, true, createTerminal(1, printed));
   table.add(loss);
   expect(printed).toEqual([]);
   table.add(calm);
-  expect(printed).toHaveLength(3);
+  expect(listNames(printed)).toEqual(["calm", "lost message"]);
   table.add(crash);
-  table.end(foundIn(alone));
-  const whole = drawTable(subject, foundIn(alone), createTerminal(1));
-  expect(splitCells(printed.slice(2))).toEqual(splitCells(whole.slice(2)));
+  table.end(alone);
+  expect(listNames(printed)).toEqual(["calm", "lost message", "leader crash"]);
 });
 
-test("a row waits for a milder crisis below it, and an interruption does not lose it", () => {
+test("an interruption does not lose a row that waits", () => {
   const printed: string[] = [];
   const table = new GrowingTable(subject, [crash.entry, calm.entry], true, createTerminal(1, printed));
   table.add(crash);
   expect(printed).toEqual([]);
-  table.end(foundIn([crash]));
+  table.end([crash]);
   expect(printed.at(-1)).toMatch(/^leader crash +two/);
 });
 
-test("if the bounds have no room in the line, they stand at the right, and do not look like a crisis", () => {
+test("at 80 columns each row has one line, and each cell begins below its title", () => {
   const printed: string[] = [];
-  const terminal = { ...createTerminal(1, printed), width: 58 };
-  new GrowingTable(subject, entries, true, terminal).add(calm);
-  expect(printed[2]).toBe("bounds".padStart(terminal.width));
+  const table = new GrowingTable(subject, job.entries, true, { ...createTerminal(1, printed), width: 80 });
+  for (const row of alone) table.add(row);
+  const [, head, ...rows] = printed.map((line) => [...line.matchAll(/(?<=^| {2})\S/g)].map(({ index }) => index));
+  expect(rows).toHaveLength(3);
+  for (const starts of rows) expect(head).toEqual(expect.arrayContaining(starts));
+  expect(printed.filter((line) => line.length > 80)).toEqual([]);
+});
+
+test("bounds that have no room in their column become footnotes, one for equal bounds", () => {
+  const footnotes: string[] = [];
+  const layout = new Layout([{ crisis: "partition", bounds: "term ≤ 2" }], 24, false, footnotes);
+  const all = ["term ≤ 2", "term ≤ 2, inflight ≤ 3", "incarnation ≤ 10", "term ≤ 2, inflight ≤ 3"];
+  expect(all.flatMap((bounds) => layout.draw({ crisis: "calm", bounds }))).toEqual([
+    "calm       term ≤ 2",
+    "calm       see [1]",
+    "calm       see [2]",
+    "calm       see [1]",
+  ]);
+  expect(drawFootnotes(footnotes, 80)).toEqual(["[1] term ≤ 2, inflight ≤ 3   [2] incarnation ≤ 10"]);
 });
 
 test("threads load a user's file, and find the same results", { tags: "long" }, async () => {

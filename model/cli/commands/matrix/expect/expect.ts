@@ -89,7 +89,11 @@ export function openExpectation(file: TableFile, entries: readonly Entry[], isUp
       const leftOut = [...pauses, ...describeHarmlessFaults(all), ...notes].flatMap((sentence) =>
         wrapped(sentence, page.width),
       );
-      return { status, lines: [...leftOut, ...differenceLines(differences, cells.length, file, page)], differences };
+      return {
+        status,
+        lines: [...leftOut, ...differenceLines(differences, { cells: cells.length, status }, file, page)],
+        differences,
+      };
     },
   };
 }

@@ -1,8 +1,11 @@
 /** What `--expect` prints: the cells that differ, or those that `--update` accepts. */
+
 import { hanging, wrapped } from "../../../../output/text/layout.ts";
 import { counted, printable } from "../../../../output/text/words.ts";
 import type { Page } from "../../../../output/trace/lines.ts";
+import type { ExitStatus } from "../../../process/stage.ts";
 import { describeBounds } from "../../../report/left-out.ts";
+import { labelResult } from "../../../report/result.ts";
 import { type Cell, type CellRecord, isFailure, isOpen, nameCell, reasonLines } from "../cells.ts";
 import { type Change, type Difference, isFaultSmaller } from "./compare.ts";
 import { type TableFile, writeUpdateCommand } from "./file.ts";
@@ -31,7 +34,7 @@ function describeScope({ faults, bounds }: CellRecord): string {
 /** The runs of the worse cells, then a line for each cell that differs, and what to do. */
 export function differenceLines(
   all: readonly Difference<Cell>[],
-  cells: number,
+  { cells, status }: { readonly cells: number; readonly status: ExitStatus },
   file: TableFile,
   page: Page,
 ): readonly string[] {
@@ -53,10 +56,16 @@ export function differenceLines(
     ...runLines(all, page),
     ...lists,
     "",
+    ...wrapped(describeComparison(status, path, paint), width),
     ...(isLost ? wrapped(cause, width) : []),
     ...wrapped(`If you accept these changes, update ${path}:`, width),
     writeUpdateCommand(file),
   ];
+}
+
+function describeComparison(status: ExitStatus, path: string, paint: Page["paint"]): string {
+  if (status === 1) return `${labelResult("Failed", status, paint)} the table is worse than ${path}.`;
+  return `${labelResult(status === 0 ? "Passed" : "Undecided", status, paint)} no cell is known to be worse than in ${path}.`;
 }
 
 /** One bug mostly makes several cells worse by the same run, which is printed once. */

@@ -1,0 +1,124 @@
+/** The result of one protocol's matrix in words: what is broken, what is open, and which exit status follows. */
+import type { Entry } from "../../../catalogue/entry.ts";
+import type { CellResult } from "../../../matrix/cell-result.ts";
+import { counted } from "../../../output/text/words.ts";
+import type { ExitStatus } from "../../process/stage.ts";
+import type { Paint } from "../../process/terminal.ts";
+import { labelResult } from "../../report/result.ts";
+import { groupFindings, listBroken, listEntries, nameRows } from "./below-table.ts";
+import { type Cell, listCells } from "./cells.ts";
+import { findWeight } from "./further-rows.ts";
+import { listSearchesOfRow } from "./matrix-notes.ts";
+import { isUnfinished } from "./matrix-status.ts";
+import { isLeaderless } from "./matrix-table.ts";
+
+/** The end of a run without `--expect`. */
+export interface Outcome {
+  readonly all: readonly CellResult[];
+  readonly refused: readonly Cell[];
+  readonly status: ExitStatus;
+  /** Whether the user has interrupted the run. */
+  readonly isCutShort: boolean;
+}
+
+/** The outcome, with its rows and the cells that the table shows. */
+interface Table extends Outcome {
+  readonly entries: readonly Entry[];
+  readonly cells: readonly Cell[];
+}
+
+/** Up to three sentences: the status with its cause, the failures that do not count for it, and what is open. */
+export function describeTable(outcome: Outcome, paint: Paint): readonly string[] {
+  const { all, refused } = outcome;
+  const cells = all.flatMap(listCells).filter(({ column }) => column !== "leaders" || !isLeaderless(all));
+  const table = { ...outcome, cells, entries: listEntries(all, refused) };
+  const [word, cause] = explainStatus(table);
+  return [`${labelResult(word, outcome.status, paint)} ${cause}`, ...describeUncounted(table), ...describeOpen(table)];
+}
+
+function explainStatus(table: Table): readonly [word: string, cause: string] {
+  const { all, refused, entries, status, isCutShort } = table;
+  const found = listBroken(all, refused);
+  const rows = [...new Set(found.map(([, entry]) => entry))];
+  const promises = counted(groupFindings(found).size, "promise is", "promises are");
+  const broken = found.length === 0 ? "no promise is broken" : `${promises} broken ${locate(rows, table)}`;
+  if (isCutShort) return ["Interrupted", `so far, ${broken}.`];
+  if (status === 1) return ["Failed", `${broken}.`];
+  if (status === 2) return ["Failed", "the protocol throws, or refuses the scenario."];
+  const counting = found.length === 0 ? broken : `${broken}, which does not count`;
+  if (status === 0) {
+    const isRecorded = entries.some(({ given }) => given === undefined);
+    if (found.length > 0) return ["Passed with three processes", `${counting}.`];
+    if (isRecorded || findRows(table, "claim", /^(holds|may loop)/).length > 0) return ["Passed", `${broken}.`];
+    return ["No promise tested", "no claim is both promised and tested in these rows."];
+  }
+  const unfinished = all.filter((one) => findWeight(one.entry, entries) === "everything" && isUnfinished(one));
+  const stops = unfinished.flatMap(listSearchesOfRow).map(({ stopped }) => stopped);
+  const undecided = unfinished.filter(({ entry }) => listUndecided(table).includes(entry));
+  const where = (some: readonly CellResult[]): string =>
+    locate(
+      some.map(({ entry }) => entry),
+      table,
+    );
+  const known = found.length === 0 ? "no broken promise was found" : counting;
+  if (stops.includes("memory")) return ["Undecided", `${known}, but the memory was used up. Set a --bound.`];
+  if (stops.includes("interrupted"))
+    return ["Undecided", `${known}, but a search ran out of time. To allow more, raise --max-states.`];
+  const hasBounds = (one: CellResult): boolean => listCells(one).some(({ answer }) => answer.includes("≤"));
+  const without = undecided.length > 0 ? undecided : unfinished.filter((one) => !hasBounds(one));
+  if (without.length > 0)
+    return [
+      "Undecided",
+      `${known}, but the search is unfinished ${where(without)}. Raise --max-states, or accept the table with --expect.`,
+    ];
+  return [
+    found.length === 0 ? "No violation within bounds" : "Undecided",
+    `${counting}, but the checker chose the bounds ${where(unfinished)}. To accept them as a pass, record the table with --expect.`,
+  ];
+}
+
+/** The failures that break no promise. */
+function describeUncounted(table: Table): readonly string[] {
+  const { all, refused, entries } = table;
+  const broken = listBroken(all, refused).map(([, entry]) => entry);
+  const split = findRows(table, "leaders", /^two/).filter((entry) => !broken.includes(entry));
+  const lost = findRows(table, "recovery", /^(stuck|loops|refused)/);
+  const failures = [
+    ...(split.length === 0 ? [] : [`two can lead ${nameRows(split, entries)}`]),
+    ...(lost.length === 0 ? [] : [`it can fail to recover ${nameRows(lost, entries)}`]),
+  ];
+  if (failures.length === 0) return [];
+  const subject = failures.length === 1 ? "That does not count" : "Neither counts";
+  return [`Warning: ${failures.join("; ")}. ${subject} for the status; with --expect, any cell that gets worse does.`];
+}
+
+function describeOpen(table: Table): readonly string[] {
+  const thrown = table.refused.filter(({ claim }) => claim === undefined).map(({ entry }) => entry);
+  const questions = [
+    ["a promise", findRows(table, "claim", openPromise)],
+    ["how many lead", findRows(table, "leaders", openLeaders)],
+    ["recovery", findRows(table, "recovery", /undecided|may loop|can recover/)],
+    ["all that follows the error", thrown],
+  ] as const;
+  const open = questions.flatMap(([what, rows]) => (rows.length === 0 ? [] : `${what} ${locate(rows, table)}`));
+  return open.length === 0 ? [] : [`Still open: ${open.join("; ")}.`];
+}
+
+const openPromise = /^(undecided|may loop|can recover)/;
+const openLeaders = /undecided| or /;
+
+function listUndecided(table: Table): readonly Entry[] {
+  return [...findRows(table, "claim", openPromise), ...findRows(table, "leaders", openLeaders)];
+}
+
+function findRows({ cells }: Table, column: Cell["column"], answer: RegExp): readonly Entry[] {
+  const some = cells.filter((cell) => cell.column === column && answer.test(cell.answer));
+  return [...new Set(some.map(({ entry }) => entry))];
+}
+
+/** Names a few rows, and counts more. */
+function locate(rows: readonly Entry[], { entries }: Table): string {
+  return rows.length <= 2 || rows.length === entries.length
+    ? nameRows(rows, entries)
+    : `in ${rows.length} of ${entries.length} rows`;
+}

@@ -1,0 +1,67 @@
+/** What limits the result of `check`. Each limit is said once, and `--notes` has its details. */
+import { isRefutable } from "../../checker/decide/decision.ts";
+import type { Decision } from "../../checker/index.ts";
+import { describeDeadEnd } from "../../output/text/dead-end.ts";
+import { describeDeclarations, quoteAll } from "../../output/text/declarations.ts";
+import { describeMissingChance, describeRefutations } from "./bounds-trial.ts";
+import {
+  countRequests,
+  describeAcceptance,
+  describeBounds,
+  describeIsolation,
+  describeNarrowBounds,
+  describeRequests,
+  mayDependOnRequests,
+} from "./left-out.ts";
+import type { Advice } from "./summary.ts";
+import { describeSkipped } from "./verdicts.ts";
+
+/** The sentences below the result. */
+export function listLimits(result: Decision, advice: Advice): readonly string[] {
+  const { hasNotes = false, leftOut = [], caveats = [] } = advice;
+  return [
+    ...describeRefutations(result),
+    ...warnOfBounds(result),
+    ...(hasNotes ? describeAcceptance(result) : nameAssumptions(result)),
+    ...(mayDependOnRequests(result) ? (hasNotes ? [describeRequests([result])] : summariseRequests(result)) : []),
+    ...describeSkipped(advice),
+    ...(leftOut.length === 0 ? [] : [`Not checked, since they are not promised here: ${quoteAll(leftOut)}.`]),
+    ...caveats,
+    ...describeIsolation([result]),
+    ...describeDeadEnd([result]),
+    ...describeDeclarations([result]),
+  ];
+}
+
+/** A sentence if the bounds leave no room for a second leader. */
+function warnOfBounds(result: Decision): readonly string[] {
+  const { trial, verdicts } = result;
+  if (!verdicts.some(({ verdict }) => verdict === "holds within bounds" || verdict === "undecided")) return [];
+  if (trial?.chance === "missing") return describeMissingChance(result);
+  // The result names raised bounds.
+  const narrow = trial?.raised === undefined ? describeNarrowBounds(result) : undefined;
+  return narrow === undefined ? [] : [`Warning: ${narrow}. A failover may need higher bounds.`];
+}
+
+function nameAssumptions({ verdicts, acceptedWithin }: Decision): readonly string[] {
+  const isFair = verdicts.some(({ verdict, liveness }) => verdict.startsWith("holds") && liveness?.fairness);
+  return [
+    ...(isFair ? ["Infinite runs are assumed to be fair; --notes says how."] : []),
+    ...(acceptedWithin
+      ? [`That your data accepts the leader was checked with ${describeBounds(acceptedWithin)}.`]
+      : []),
+  ];
+}
+
+/** With how many requests all verdicts stay the same. */
+function summariseRequests({ verdicts }: Decision): readonly string[] {
+  const holding = verdicts.filter((one) => isRefutable(one) && one.verdict !== "undecided");
+  const isUnseen = verdicts.some(({ kind, verdict }) => kind === "sometimes" && verdict !== "holds");
+  if (holding.length === 0 && !isUnseen) return [];
+  const countLeast = (of: "same" | "withinBounds"): number =>
+    holding.length === 0 ? 0 : Math.min(...holding.map(({ withRequests }) => withRequests?.[of] ?? 0));
+  const same = countLeast("same");
+  if (same > 0) return [`Runs with ${countRequests(same)} are included. For more, add --requests ${same + 1}.`];
+  const extent = countLeast("withinBounds") > 0 ? "were checked only within bounds" : "are not decided";
+  return [`Runs with requests ${extent}. For more, add --requests 1.`];
+}

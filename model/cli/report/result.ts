@@ -1,0 +1,144 @@
+/** The paragraph of a report that says whether the check has passed, and why it ends with its status. */
+import { isAboutRuns, isOpenClaim, isRefutable } from "../../checker/decide/decision.ts";
+import { isFinished } from "../../checker/decide/judge.ts";
+import { type Decision, type Exploration, judge, type Scenario, type Verdict } from "../../checker/index.ts";
+import { counted, listed, printable } from "../../output/text/words.ts";
+import type { ExitStatus } from "../process/stage.ts";
+import type { Paint } from "../process/terminal.ts";
+import { describeGrowth, growthInWords } from "./growth.ts";
+import { holdsWithinChosenBounds, writeBounds } from "./left-out.ts";
+import { isUntested } from "./own-claims.ts";
+import { type Advice, describeExtent, isGivenUp } from "./summary.ts";
+import { isExpected, nameOf } from "./verdicts.ts";
+
+/**
+ * The exit status of `check`. An interruption comes before a violation, because the rest was not explored.
+ *
+ * @param isSmoke - whether an unfinished exploration also ends with 0 if it found no violation
+ * @param named - the claims that were asked for by name. If one of them was not tested, the question is still open
+ */
+export function statusOf(result: Exploration, isSmoke = false, named: readonly string[] = []): ExitStatus {
+  const { outcome } = judge(result, { countsUnclaimed: true, mustBeTested: named, isSmoke });
+  return result.stopped === "interrupted" ? 3 : ({ passed: 0, failed: 1, open: 3 } as const)[outcome];
+}
+
+/** The words that begin a result, such as `Failed (exit status 1):`. */
+export function labelResult(word: string, status: ExitStatus, paint: Paint): string {
+  const colour = word === "Passed" ? "green" : word === "Failed" ? "red" : "yellow";
+  return `${paint("bold", paint(colour, word))} (exit status ${status}):`;
+}
+
+/** Whether only the bounds that the checker has chosen keep a decision from a pass. */
+export function lacksOnlyBounds({ verdicts, stopped, covered }: Decision): boolean {
+  const counting = verdicts.filter(isExpected);
+  return (
+    stopped !== "interrupted" &&
+    covered !== undefined &&
+    counting.some((one) => holdsWithinChosenBounds(one) && !isUntested(one)) &&
+    counting.every(({ verdict }) => verdict.startsWith("holds"))
+  );
+}
+
+/** The result of `check`, as one paragraph. */
+export function describeResult(result: Decision, advice: Advice, paint: Paint): string {
+  const status = statusOf(result, advice.isSmoke, advice.mustBeTested);
+  if (lacksOnlyBounds(result) && status === 3) return describeChosenBounds(result, paint);
+  const isExcused = status !== statusOf(result, false, advice.mustBeTested);
+  const word = isExcused ? "No violation found" : chooseWord(result, status);
+  const opening = word === "Undecided" && result.verdicts.length > 0 ? "no violation was found; " : "";
+  return [
+    `${labelResult(word, status, paint)} ${opening}${tally(result.verdicts) || "there is no claim to check"}.`,
+    ...(isExcused ? ["That is no pass, but --smoke accepts it."] : explainStatus(result, status, advice)),
+    ...describeScope(result, advice),
+  ].join(" ");
+}
+
+function chooseWord({ verdicts, stopped }: Decision, status: ExitStatus): string {
+  if (stopped === "interrupted") return "Interrupted";
+  if (status === 1) return "Failed";
+  if (status === 3) return "Undecided";
+  const claims = verdicts.filter(isExpected).filter(({ witnessOf }) => witnessOf === undefined);
+  if (claims.some(isOpenClaim)) return "Open";
+  return claims.every(isUntested) ? "Nothing tested" : "Passed";
+}
+
+/** What a tally says of one claim and of several, the worst first. */
+const outcomes = {
+  violated: ["is violated", "are violated"],
+  unseen: ["never happens", "never happen"],
+  looping: ["may loop", "may loop"],
+  undecided: ["is undecided", "are undecided"],
+  holding: ["holds", "hold"],
+  bounded: ["holds within bounds", "hold within bounds"],
+  untested: ["was not tested", "were not tested"],
+} as const;
+
+function findOutcome(one: Verdict): keyof typeof outcomes {
+  if (one.verdict === "violated")
+    return !isExpected(one) ? "untested" : one.kind === "sometimes" ? "unseen" : "violated";
+  if (isOpenClaim(one)) return (one.longRun ?? one.longWalk) === undefined ? "undecided" : "looping";
+  if (isUntested(one)) return "untested";
+  return one.verdict === "holds" ? "holding" : "bounded";
+}
+
+/** Counts the claims by their verdicts, such as `“safe” is violated, 2 claims hold, 1 was not tested`. */
+export function tally(verdicts: readonly Verdict[]): string {
+  const shown = verdicts.filter((one) => one.witnessOf === undefined || (isExpected(one) && one.verdict !== "holds"));
+  const parts: string[] = [];
+  let hasNoun = false;
+  for (const [outcome, [ofOne, ofSeveral]] of Object.entries(outcomes)) {
+    const some = shown.filter((one) => findOutcome(one) === outcome);
+    if (some.length === 0) continue;
+    const isNamed: boolean = some.length === 1 && parts.length === 0;
+    const subject = isNamed ? `“${nameOf(some[0]!)}”` : hasNoun ? some.length : counted(some.length, "claim");
+    parts.push(`${subject} ${some.length === 1 ? ofOne : ofSeveral}`);
+    hasNoun = !isNamed;
+  }
+  return parts.join(", ");
+}
+
+/** A sentence if the status is not the one that the verdicts suggest. */
+function explainStatus(result: Decision, status: ExitStatus, { isNamed, mustBeTested }: Advice): readonly string[] {
+  if (status === 1 && isNamed !== true && judge(result).failed.length === 0)
+    return ["No promise is broken: these faults are outside the premises. To count only promises, add --claimed."];
+  if (status === 0 && result.verdicts.filter(isExpected).some(isOpenClaim))
+    return ["A long run is no counterexample, so it does not change the status."];
+  if (status === 3 && mustBeTested !== undefined && statusOf(result) === 0)
+    return ["A claim that --claim names must be tested."];
+  return [];
+}
+
+function describeChosenBounds({ covered, growth }: Decision, paint: Paint): string {
+  const { bounds } = covered!;
+  const isOne = Object.keys(bounds).length === 1;
+  const cause = growth?.field ? `“${printable(growth.field)}” keeps growing` : "There are too many states";
+  return [
+    paint("bold", `No violation up to ${nameBounds(bounds)}.`),
+    `${cause}, so the checker chose ${isOne ? "this bound" : "these bounds"}, and exits with status 3.`,
+    `To accept ${isOne ? "it" : "them"} as a pass, add ${writeBounds(bounds).join(" ")}.`,
+  ].join(" ");
+}
+
+function nameBounds(bounds: Scenario["bounds"]): string {
+  return listed(Object.entries(bounds).map(([name, most]) => `${printable(name.replace(/^state\./, ""))} ${most}`));
+}
+
+/** How far the searches went for the claims that are not violated, and why they went no further. */
+function describeScope(result: Decision, advice: Advice): readonly string[] {
+  const { verdicts, covered, growth, stopped } = result;
+  const claims = verdicts.filter(({ kind }) => kind !== "sometimes");
+  const isSettled = claims.length > 0 && !claims.some(isRefutable);
+  if (isSettled && stopped === "decided" && advice.hasNotes !== true) return [];
+  if (isFinished(result)) return [describeExtent(result, advice)];
+  const open = verdicts.filter((one) => isExpected(one) && one.verdict === "undecided");
+  const isEarned = verdicts.some(holdsWithinChosenBounds);
+  const sentences = isGivenUp(result, advice) ? [] : [describeExtent(result, advice)];
+  // A bound decides next to nothing about infinite runs.
+  const needsBound = !isEarned && (open.length === 0 || !open.every(isAboutRuns));
+  if (growth !== undefined && advice.wasWarned !== true)
+    sentences.push(needsBound ? growthInWords(growth) : describeGrowth(growth));
+  if (covered === undefined) return sentences;
+  const bounds = nameBounds(covered.bounds);
+  if (isEarned) return [...sentences, `What holds within bounds was checked up to ${bounds}, by the checker's choice.`];
+  return needsBound ? [...sentences, `All states up to ${bounds} were explored, too few for a verdict.`] : sentences;
+}
