@@ -9,6 +9,7 @@ import {
   eventuallyAlways,
   leadsTo,
   type Model,
+  send,
   setTimer,
   type World,
 } from "../../../spec/index.ts";
@@ -50,6 +51,17 @@ test.each([
   [true, leadsTo("late, then once", late, once)],
 ])("A long run is found exactly if the claim is false: case %#", (isFalse, claim) => {
   expect(finish(findLongRun(clock, { ...calmScenario, nodes: 1 }, claim, {})) !== null).toBe(isFalse);
+});
+
+test.each([
+  [false, eventuallyAlways("late", late)],
+  [true, eventuallyAlways("early or linked", (world) => !late(world) || !world.partitioned)],
+])("Time goes on while messages are lost on a failed link: case %#", (isFalse, claim) => {
+  const step: Model["protocol"]["step"] = ({ self }, count, { type }) =>
+    type === "receive" ? [count] : [Number(count) + 1, setTimer("next"), send(3 - self, "beat")];
+  const model = { ...clock, protocol: { ...clock.protocol, step } };
+  const scenario = { ...calmScenario, nodes: 2, partitions: 1, failingLinks: true };
+  expect(finish(findLongRun(model, scenario, claim, {})) !== null).toBe(isFalse);
 });
 
 test("A walk ends soon if it meets its claim while time stands still", () => {

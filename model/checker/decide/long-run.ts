@@ -211,7 +211,8 @@ class FairAim implements Aim {
       }
       const isReturn = choice.kind === transitionKinds.restart || choice.kind === transitionKinds.amnesia;
       if (isReturn && this.#returns) repairs.push(choice);
-      if (choice.kind !== transitionKinds.free) continue;
+      // While a link stays down, no tick passes until the messages on it are lost.
+      if (choice.kind !== transitionKinds.free && choice.kind !== transitionKinds.cutOff) continue;
       for (const enabled of choice.enabledActions) {
         const isEarly = first === "any" || (first === "timeouts") === enabled.from < 0;
         (isEarly ? early : late).push({ ...choice, enabledActions: [enabled] });
