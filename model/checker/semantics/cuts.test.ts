@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import type { Link } from "../../../spec/scenario.ts";
-import { listIsolated } from "./cuts.ts";
+import { listIsolated, mayIsolateAll } from "./cuts.ts";
+import { calmScenario } from "./scenario.ts";
 
 /** Reads links such as "1>2 3>1". */
 function parseLinks(text: string): readonly Link[] {
@@ -26,4 +27,14 @@ test.each([
 ])("Who is isolated if %s", (_, statuses, failed, network, isolated) => {
   const processes = statuses.split(" ").map((status, index) => ({ process: index + 1, status }));
   expect(listIsolated(processes, parseLinks(failed), network)).toEqual(isolated);
+});
+
+test.each([
+  [{}, false],
+  [{ nodes: 2 }, true],
+  [{ nodes: 2, failingLinks: false }, false],
+  [star, true],
+  [{ crashes: 1 }, true],
+])("A failing link may isolate all with %j: %s", (changes, expected) => {
+  expect(mayIsolateAll({ ...calmScenario, partitions: 1, failingLinks: true, ...changes }, undefined)).toBe(expected);
 });

@@ -90,7 +90,7 @@ export function explainCells(all: readonly CellResult[], refused: readonly Cell[
       `  ${reason!.command}`,
     ]),
     ...write("", narrow, (text, rows) => `Bounds ${rows}: ${text}.`),
-    ...write("", proved, (name, rows) => `“${name}” is proved for any number of processes ${rows}.`),
+    ...write("", proved, (name, rows) => `“${name}” is proved for any cluster size ${rows}.`),
   ];
   return lines.length === 0 ? [] : ["", ...lines];
 }

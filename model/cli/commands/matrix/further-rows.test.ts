@@ -96,7 +96,7 @@ describe("A small protocol", { tags: "gate" }, () => {
   });
 
   test("may refuse four processes", async () => {
-    const out = expect.stringMatching(/\nfour nodes +not tested: .*only\s+three.*--crisis four-nodes/s);
+    const out = expect.stringMatching(/\nfour nodes +not tested .*only\s+three.*--crisis four-nodes/s);
     expect(await matrix(refusesFour)).toMatchObject({ status: 0, out });
     expect(JSON.parse((await matrix(refusesFour, "--safe --json")).out).refused).toMatchObject([
       { crisis: "four nodes" },
@@ -120,6 +120,16 @@ describe("A small protocol", { tags: "gate" }, () => {
     const client = write(alone, "init: ({ self }) => ({ leads: self === 2, term: 0 }),", "store: 1,");
     expect(readCells(await matrix(client, options))[1]!.answer).toBe("stuck");
     expect(readCells(await matrix(write(alone, "", "store: 1,"), options))[1]!.answer).toBe("recovers");
+  });
+
+  test.each(["matrix", "check --recovers"])("is told by %s that no recovery is demanded then", async (command) => {
+    const isTold = async (source: string): Promise<boolean> => {
+      writeFileSync(file, source);
+      const { out } = await interregnum([...command.split(" "), file, "--crisis", "failing-link"]);
+      return out.replaceAll("\n", " ").includes("while a failed link isolates every process");
+    };
+    expect(await isTold(write(alone, "", "store: 1,"))).toBe(true);
+    expect(await isTold(right)).toBe(false);
   });
 
   test("is told how to leave a deaf process out of its own claim", async () => {
@@ -174,7 +184,9 @@ describe("A small protocol", { tags: "gate" }, () => {
   test.each([needsOneFault, refusesFour])("has the same report from merged parts (%#)", async (source) => {
     const part = join(directory, "part.json");
     writeFileSync(part, (await matrix(source, "--safe --shard 1/1")).out);
-    expect(await interregnum(["merge", part])).toEqual(await matrix(source, "--safe"));
+    // A log gets the rows in the order in which threads finish them.
+    const sortLines = (ended: Ended): Ended => ({ ...ended, out: ended.out.split("\n").sort().join("\n") });
+    expect(sortLines(await interregnum(["merge", part]))).toEqual(sortLines(await matrix(source, "--safe")));
   });
 });
 

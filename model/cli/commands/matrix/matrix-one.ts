@@ -103,7 +103,7 @@ export async function runOne(
     return status === 0 && wasInterrupted() ? 3 : status;
   };
   const sweep = sweepOf({ ...question, ...job, onFound, onBroken, recorded: expectation?.recorded }, report);
-  const status = await swept(sweep, given, command, { ...context, terminal });
+  const status = await swept(sweep, given, command, { ...context, terminal: table.terminal });
   if (given.json || expectation !== undefined || reported === undefined) return status;
   const isCutShort = wasInterrupted() || (context.merged === undefined && reported.length < job.entries.length);
   const isWhole = !isCutShort && (!question.recovery || all.every(hasRecovery));

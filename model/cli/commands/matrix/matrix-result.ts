@@ -1,7 +1,7 @@
 /** The result of one protocol's matrix in words: what is broken, what is open, and which exit status follows. */
 import type { Entry } from "../../../catalogue/entry.ts";
 import type { CellResult } from "../../../matrix/cell-result.ts";
-import { counted } from "../../../output/text/words.ts";
+import { counted, listed } from "../../../output/text/words.ts";
 import type { ExitStatus } from "../../process/stage.ts";
 import type { Paint } from "../../process/terminal.ts";
 import { labelResult } from "../../report/result.ts";
@@ -96,11 +96,16 @@ function describeOpen(table: Table): readonly string[] {
   const thrown = table.refused.filter(({ claim }) => claim === undefined).map(({ entry }) => entry);
   const questions = [
     ["a promise", findRows(table, "claim", openPromise)],
-    ["how many lead", findRows(table, "leaders", openLeaders)],
+    ["the number of leaders", findRows(table, "leaders", openLeaders)],
     ["recovery", findRows(table, "recovery", /undecided|may loop|can recover/)],
     ["all that follows the error", thrown],
   ] as const;
-  const open = questions.flatMap(([what, rows]) => (rows.length === 0 ? [] : `${what} ${locate(rows, table)}`));
+  const places = new Map<string, readonly string[]>();
+  for (const [what, rows] of questions.filter(([, some]) => some.length > 0)) {
+    const place = locate(rows, table);
+    places.set(place, [...(places.get(place) ?? []), what]);
+  }
+  const open = [...places].map(([place, whats]) => `${listed(whats)} ${place}`);
   return open.length === 0 ? [] : [`Still open: ${open.join("; ")}.`];
 }
 

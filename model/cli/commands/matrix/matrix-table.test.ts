@@ -47,6 +47,20 @@ test("a row waits for milder crises, and for no other row", () => {
   expect(listNames(printed)).toEqual(["calm", "lost message", "leader crash"]);
 });
 
+test("a terminal shows a finished row below an open one at once, and prints both in their order", () => {
+  const printed: string[] = [];
+  const shown: (string | null)[] = [];
+  const progress = (text: string | null): void => void shown.push(text);
+  const table = new GrowingTable(subject, entries, true, { ...createTerminal(1, printed), isTerminal: true, progress });
+  table.add(calm);
+  table.add(loss);
+  table.terminal.progress!("7 states");
+  expect(shown.at(-1)).toMatch(/^lost message .*\n7 states$/);
+  table.add(crash);
+  expect(listNames(printed)).toEqual(["calm", "leader crash", "lost message"]);
+  expect(shown.at(-1)).toBeNull();
+});
+
 test("an interruption does not lose a row that waits", () => {
   const printed: string[] = [];
   const table = new GrowingTable(subject, [crash.entry, calm.entry], true, createTerminal(1, printed));

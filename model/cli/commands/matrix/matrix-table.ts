@@ -80,6 +80,8 @@ export class GrowingTable {
   readonly #printed: Entry[] = [];
   readonly #footnotes: string[] = [];
   #layout: Layout | undefined;
+  /** The lines of the finished rows that stand above the progress line. */
+  #held: readonly string[] = [];
   /** The variant whose head stands above the next row. */
   #variant: Entry["row"] | undefined;
 
@@ -92,20 +94,35 @@ export class GrowingTable {
     this.#hasNotes = hasNotes;
   }
 
+  /**
+   * A terminal for the searches. Its progress line also shows the finished rows below an open one, which keeps the
+   * table in order. A log cannot do that, so it gets such rows at once.
+   */
+  get terminal(): Terminal {
+    const { progress } = this.#terminal;
+    if (progress === undefined) return this.#terminal;
+    return { ...this.#terminal, progress: (line) => progress(line && [...this.#held, line].join("\n")) };
+  }
+
   /** Takes the result of one entry. */
   add(gathered: Gathered): void {
+    const { isTerminal, progress } = this.#terminal;
     this.#found.set(gathered.entry, gathered);
     const open = this.#entries.filter((entry) => !this.#found.has(entry));
-    this.#print(
-      this.#entries.filter((entry) => !open.some((other) => this.#waitsFor(entry, other))),
-      open,
-    );
+    const isReady = (entry: Entry): boolean => !open.some((other) => other === entry || this.#waitsFor(entry, other));
+    const gap = isTerminal && progress ? this.#entries.findIndex((entry) => !isReady(entry)) : -1;
+    const end = gap < 0 ? this.#entries.length : gap;
+    this.#print(this.#entries.slice(0, end).filter(isReady));
+    const below = this.#entries.slice(end).filter(isReady);
+    const layout = this.#layout ?? this.#layOut(this.#hasRecovery, []);
+    this.#held = this.#readRows(below).flatMap((row) => layout.draw(row));
+    if (this.#held.length > 0) progress!([...this.#held, ""].join("\n"));
   }
 
   /** Prints the rows that are still missing, for example after an interruption, and the footnotes. */
   end(all: readonly Gathered[]): void {
     for (const gathered of all) this.#found.set(gathered.entry, gathered);
-    this.#print(this.#entries, []);
+    this.#print(this.#entries);
     const footnotes = drawFootnotes(this.#footnotes, this.#terminal.width);
     if (footnotes.length > 0) this.#terminal.out(["", ...footnotes].join("\n"));
   }
@@ -121,21 +138,32 @@ export class GrowingTable {
     return foundIn(all, (entry) => some.includes(entry));
   }
 
-  #print(ready: readonly Entry[], open: readonly Entry[]): void {
-    const { out, progress, paint, width } = this.#terminal;
-    const due = ready.filter((entry) => this.#found.has(entry) && !this.#printed.includes(entry));
-    if (due.length === 0) return;
-    const results = this.#listResults(due);
-    const rows = due.map((entry) => {
+  #readRows(some: readonly Entry[]): readonly Row[] {
+    const { paint } = this.#terminal;
+    const results = this.#listResults(some);
+    return some.map((entry) => {
       const found = results.find((one) => one.entry.id === entry.id);
       return found === undefined ? readRefusedRow(this.#found.get(entry)!, paint) : readRow(found, paint);
     });
-    // The column of leaders begins with the first row that has one.
-    const hasLeaders = this.#layout?.hasLeaders === true || !isLeaderless(results);
+  }
+
+  /** Unless the table has only one row, the widths are chosen without its results. */
+  #layOut(hasLeaders: boolean, first: readonly Row[]): Layout {
+    const widest =
+      this.#entries.length === 1 ? first : this.#entries.map((entry) => guessRow(entry, this.#hasRecovery));
+    const shown = widest.map((row) => (hasLeaders ? row : { ...row, leaders: "" }));
+    return new Layout(shown, this.#terminal.width, this.#hasNotes, this.#footnotes);
+  }
+
+  #print(ready: readonly Entry[]): void {
+    const { out, progress } = this.#terminal;
+    const due = ready.filter((entry) => this.#found.has(entry) && !this.#printed.includes(entry));
+    if (due.length === 0) return;
+    const rows = this.#readRows(due);
+    // Without recovery, the column of leaders begins with the first row that has one.
+    const hasLeaders = this.#hasRecovery || this.#layout?.hasLeaders === true || !isLeaderless(this.#listResults(due));
     if (this.#layout?.hasLeaders !== hasLeaders) {
-      const widest = open.length === 0 ? rows : this.#entries.map((entry) => guessRow(entry, this.#hasRecovery));
-      const shown = widest.map((row) => (hasLeaders || results.length === 0 ? row : { ...row, leaders: "" }));
-      this.#layout = new Layout(shown, width, this.#hasNotes, this.#footnotes);
+      this.#layout = this.#layOut(hasLeaders, rows);
       this.#variant = undefined;
     }
     progress?.(null);

@@ -1,0 +1,69 @@
+// @module-tag long
+// @module-tag gate
+
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { afterAll, expect, test } from "vitest";
+import { recorded } from "../../test/fixtures/recorder.ts";
+import { write } from "../../test/small-models.ts";
+
+const directory = mkdtempSync(join(tmpdir(), "interregnum-result-"));
+afterAll(() => rmSync(directory, { recursive: true }));
+
+let files = 0;
+
+/** The paragraphs of the report, each on one line. The result must name the real exit status. */
+async function report(source: string, options: string): Promise<readonly string[]> {
+  const file = `./protocol-${files++}.mts`;
+  writeFileSync(join(directory, file), source);
+  const { out, status } = await recorded(["matrix", file, ...options.split(" ")], { directory });
+  const paragraphs = out.split("\n\n").map((text) => text.replaceAll(/\s+/g, " "));
+  expect(paragraphs.at(-2)).toContain(`(exit status ${status}):`);
+  return paragraphs;
+}
+
+const alone = "atMostOneLeads(everythingBut())";
+const twoRows = "--crisis calm --crisis leader-crash";
+
+test.each([
+  [
+    /^Passed .* no promise is broken\. Warning: it can fail to recover under leader crash\. That does not count .* --expect/,
+    write(alone),
+    twoRows,
+  ],
+  [/^Passed \(exit status 0\): no promise is broken\.$/, write(alone), `${twoRows} --safe`],
+  [/^No promise tested/, write("atMostOneLeads([])"), `${twoRows} --safe`],
+  [
+    /^Undecided .* unfinished under partition\. .* Still open: a promise and the number of leaders under partition\.$/,
+    write(alone),
+    "--crisis calm --crisis partition --safe --max-states 2",
+  ],
+  [
+    /^Passed with three processes .* 1 promise is broken under four nodes, which does not count\.$/,
+    write(alone, "init: ({ self }) => ({ leads: self % 3 === 1, term: 0 }),"),
+    "--crisis calm --crisis four-nodes --safe",
+  ],
+])("the result is %s", async (expected, source, options) => {
+  expect((await report(source, options)).at(-2)).toMatch(expected);
+});
+
+test("the names of violated claims stand below the table, and the result counts the promises among them", async () => {
+  const claims = Object.entries({ a: "everythingBut()", b: "everythingBut()", c: "[]" }).map(
+    ([name, under]) => `always("claim ${name}", ({ faults }) => faults.crashes === 0, { under: ${under} })`,
+  );
+  const [table, names, , result] = await report(write(claims.join()), `${twoRows} --safe`);
+  expect(table).toMatch(/leader crash \S+ ✗ violated$/);
+  expect(names).toBe(
+    "✗ “claim a” is violated under leader crash. ✗ “claim b” is violated under leader crash. (✗) Violated where not promised: “claim c”.",
+  );
+  expect(result).toBe("Failed (exit status 1): 2 promises are broken under leader crash.");
+});
+
+test("the column of leaders begins with the first row in which somebody leads", async () => {
+  const leadsAfterRestart = "init: (_, disk) => ({ leads: disk === 1, term: 0 }), durable: () => 1,";
+  const source = write('always("true", () => true, { under: everythingBut() })', leadsAfterRestart);
+  const [first, second] = await report(source, "--crisis calm --crisis crash-and-return --safe");
+  expect(first).toMatch(/crisis its claims bounds calm holds$/);
+  expect(second).toMatch(/crisis leaders its claims bounds crash and return one holds$/);
+});
