@@ -130,10 +130,15 @@ const gap = 2;
 /** The least width of the text beside lanes, in columns. With less room, the lanes are left out. */
 const leastBesideLanes = 56;
 
+/** Whether a step changes who leads, or the epoch of a leader. */
+export function changesLeaders({ before, after }: CausalStep): boolean {
+  return leadersInWords(before) !== leadersInWords(after);
+}
+
 /** One step as lines of text. */
 export function stepLines(episode: CausalStep, page: Page, lanes: Lanes = noLanes): readonly string[] {
-  const { before, after, action, step, names } = episode;
-  const changed = leadersInWords(before) !== leadersInWords(after);
+  const { after, action, step, names } = episode;
+  const changed = changesLeaders(episode);
   const leaders = page.isLeaderless === true ? "" : page.paint(changed ? "bold" : "dim", leadersInWords(after, names));
   const rest = behind(lanes.of(after));
   const facts: readonly Fact[] = page.isShort ? [] : [["why", whyInWords(episode)], ...outcomeOf(episode)];

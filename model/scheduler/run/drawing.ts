@@ -1,10 +1,11 @@
 /** Prints and draws the trace of a run with the lanes and arrows of the explorer's traces. Lane 0 is the shared object. */
 import type { Action, ProcessSnapshot, Snapshot, Trace } from "../../checker/semantics/trace-types.ts";
-import { counted, printable } from "../../output/text/words.ts";
+import { counted, listed, printable } from "../../output/text/words.ts";
 import { causalTraceOf, type NarratedStep } from "../../output/trace/causes.ts";
-import { lanesFor, type Page, stepLines } from "../../output/trace/lines.ts";
+import { changesLeaders, lanesFor, type Page, stepLines } from "../../output/trace/lines.ts";
 import { diagramOf } from "../../output/trace/svg/diagram.ts";
 import { shortenText, type TraceEntry } from "./trace.ts";
+import { belongsTo } from "./uninvolved.ts";
 
 /** The entries of one step. */
 interface Episode {
@@ -88,7 +89,14 @@ function narrate([first, ...rest]: Episode["entries"]): NonNullable<NarratedStep
 }
 
 /** The steps that matter, as a trace of the explorer, and a note on the others. */
-function convertTrace(entries: readonly TraceEntry[], processes: number): { trace: Trace; notes: string[] } {
+interface Converted {
+  readonly trace: Trace;
+  /** One for each step of the trace. */
+  readonly episodes: readonly Episode[];
+  readonly notes: readonly string[];
+}
+
+function convertTrace(entries: readonly TraceEntry[], processes: number): Converted {
   const all = groupEntries(entries);
   const episodes = selectEpisodes(all);
   const first = entries.some(({ process, type }) => process === 0 && type !== "violation") ? 0 : 1;
@@ -127,6 +135,7 @@ function convertTrace(entries: readonly TraceEntry[], processes: number): { trac
   const left = all.length - episodes.length;
   return {
     trace: { initial, parameters: null, names: { 0: "shared" }, steps },
+    episodes,
     notes: left === 0 ? [] : [`${counted(left, "uneventful step")} left out; counterexample.trace has all.`],
   };
 }
@@ -136,22 +145,41 @@ function describeEnd(entries: readonly TraceEntry[]): string {
   return printable(`${timeMs} ms: ${text}${place === "" ? "" : `  (${place})`}`);
 }
 
-/** The lines of a trace that ends with a violation. */
-export function printRun(entries: readonly TraceEntry[], processes: number): readonly string[] {
-  const { trace, notes } = convertTrace(entries, processes);
+function describeFolded(steps: number, uninvolved: readonly number[]): readonly string[] {
+  if (steps === 0) return [];
+  const who = `${uninvolved.length === 1 ? "process" : "processes"} ${listed(uninvolved)}`;
+  return [
+    `${counted(steps, "step")} of ${who} folded; the replay below shows all processes.`,
+    `The run fails in the same way without ${who}.`,
+  ];
+}
+
+/**
+ * The lines of a trace that ends with a violation.
+ *
+ * @param uninvolved - the processes whose steps are only counted. The other steps keep their numbers
+ */
+export function printRun(
+  entries: readonly TraceEntry[],
+  processes: number,
+  uninvolved: readonly number[],
+): readonly string[] {
+  const { trace, episodes, notes } = convertTrace(entries, processes);
   const story = causalTraceOf(trace);
   const lanes = lanesFor(story, page);
+  const shown = story.episodes.filter((_, i) => !episodes[i]!.entries.every((entry) => belongsTo(uninvolved, entry)));
+  const folded = describeFolded(episodes.length - shown.length, uninvolved);
   return [
     ...(lanes.names === ""
       ? []
       : [`      ${lanes.names}${story.processes[0] === 0 ? "  (0 is the shared object)" : ""}`]),
-    ...story.episodes.flatMap((episode) => stepLines(episode, page, lanes)),
+    ...shown.flatMap((step) => stepLines(step, { ...page, isLeaderless: !changesLeaders(step) }, lanes)),
     `   ✗  ${describeEnd(entries)}`,
-    ...notes.map((note) => `      ${note}`),
+    ...[...folded, ...notes].map((note) => `      ${note}`),
   ];
 }
 
-/** The same as an SVG file. */
+/** The same as an SVG file, with all processes. */
 export function drawRun(entries: readonly TraceEntry[], processes: number, heading: string, about: string[]): string {
   const { trace, notes } = convertTrace(entries, processes);
   return diagramOf(trace, {

@@ -4,6 +4,7 @@ import { createFailure } from "../../output/text/failure.ts";
 import { builtInClaims, type Election } from "../run/election.ts";
 import { describeDeviation, type Schedule } from "../run/schedule.ts";
 import type { Timeline } from "../run/timeline.ts";
+import { findUninvolved } from "../run/uninvolved.ts";
 import { readRealMs, runUnderControl } from "../runtime/control.ts";
 import { watchOriginals } from "../runtime/escapes.ts";
 import { guardExit } from "../runtime/exit-guard.ts";
@@ -68,6 +69,9 @@ async function searchPatiently<Shared>(election: Election<Shared> & SearchOption
 
 const tooEarly = Symbol("a run was interrupted before it had its share of the processor");
 
+/** A run with a trace, and its counterexample if it has failed. */
+type Traced = readonly [Timeline, Counterexample | null];
+
 const always: Tolerance = () => true;
 
 /** One search, from its calm run to its report. */
@@ -96,13 +100,11 @@ class Check {
     runner.tolerates = table === undefined || replay !== undefined ? this.#tolerate(first) : always;
     await this.#study(first);
     const [run, shown] = await this.#trace(first);
-    const report = (counterexample: Counterexample | null, rows?: readonly Row[]): ElectionReport =>
-      createReport(options, { search, counterexample, rows, immediate: runner.shapes.listImmediate() });
     if (replay !== undefined) {
       refuseOutdated(run);
       search.systematic = 1;
       search.record(run);
-      return report(shown);
+      return this.#report([run, shown]);
     }
     const found = new Table();
     if (table !== undefined) search.onRun = (each) => found.add(each);
@@ -114,16 +116,36 @@ class Check {
           longRunPatience,
         )
       : null;
-    if (late !== null) return report((await this.#trace(late.schedule, late))[1]);
+    if (late !== null) return this.#report(await this.#trace(late.schedule, late));
     if (table !== undefined) {
       const rows = await this.#control(found.finish(options.faults, (each, fails) => search.shrink(each, fails)));
-      return report(await this.#findUnexpected(rows), rows);
+      return this.#report(await this.#findUnexpected(rows), rows);
     }
-    if (failed === null) return report(null);
+    if (failed === null) return this.#report(null);
     const least = await this.#control(search.shrink(failed, ({ failure }) => failure === failed.failure));
     const schedule = least.takenSchedule;
     await this.#study(schedule);
-    return report((await this.#trace(schedule, least))[1]);
+    return this.#report(await this.#trace(schedule, least));
+  }
+
+  async #report(traced: Traced | null, rows?: readonly Row[]): Promise<ElectionReport> {
+    // This comes first, since the runs without a process may call methods that the search has not called.
+    const immediate = this.#runner.shapes.listImmediate();
+    const uninvolved = traced === null ? [] : await this.#findUninvolved(traced);
+    const counterexample = traced?.[1] ?? null;
+    return createReport(this.#options, { search: this.#search, counterexample, uninvolved, rows, immediate });
+  }
+
+  /** The processes whose steps the report folds. A replay shows all processes. */
+  async #findUninvolved([run, counterexample]: Traced): Promise<readonly number[]> {
+    const { replay, patienceMs } = this.#options;
+    if (counterexample === null || replay !== undefined) return [];
+    return findUninvolved(counterexample.claim, counterexample.trace, async (absent) => {
+      const work = callOnce(() => this.#runner.traceWithout(run, absent));
+      // The code may throw or hang if a process is missing. That must not replace the failure that was found.
+      const result = await runUnderControl(work, this.#isDebugged ? Infinity : patienceMs).catch(() => null);
+      return result !== null && "value" in result ? result.value : null;
+    });
   }
 
   /** The claims that `safety` and `table` allow a schedule to violate. */
@@ -147,7 +169,7 @@ class Check {
   }
 
   /** The first failure that the table does not allow. */
-  async #findUnexpected(rows: readonly Row[]): Promise<Counterexample | null> {
+  async #findUnexpected(rows: readonly Row[]): Promise<Traced | null> {
     const { table = {}, faults } = this.#options;
     const names: readonly string[] = [...otherRows, ...faults, ...rows.map(({ fault }) => fault)];
     const unknown = Object.keys(table).find((row) => !names.includes(row));
@@ -168,16 +190,12 @@ class Check {
       );
     if (worse === undefined) return null;
     const [run, shown] = await this.#trace(worse.schedule, undefined, this.#tolerate(worse.schedule));
-    if (shown !== null) return shown;
+    if (shown !== null) return [run, shown];
     const why = `a run violated "${identify(worse.claim, worse.why)}", but its replay does not`;
     throw new InputError("scheduler-replay", `no verdict: ${why}\nThe schedule: ${JSON.stringify(run.schedule)}`);
   }
 
-  async #trace(
-    schedule: Schedule,
-    earlier?: Timeline,
-    tolerates?: Tolerance,
-  ): Promise<readonly [Timeline, Counterexample | null]> {
+  async #trace(schedule: Schedule, earlier?: Timeline, tolerates?: Tolerance): Promise<Traced> {
     const unwatch = this.#isDebugged ? null : watchOriginals();
     try {
       // Node does not survive an interruption while there are breakpoints. This schedule is known to end.

@@ -48,6 +48,8 @@ export interface ElectionReport {
 export interface Findings {
   readonly search: Search;
   readonly counterexample: Counterexample | null;
+  /** The processes that the counterexample does not need. */
+  readonly uninvolved: readonly number[];
   readonly rows: readonly Row[] | undefined;
   /** The methods that were found to run at once. */
   readonly immediate: readonly string[];
@@ -58,7 +60,7 @@ function count(n: number, noun: string): string {
 }
 
 export function createReport(options: Options, findings: Findings): ElectionReport {
-  const { search, counterexample, rows } = findings;
+  const { search, counterexample, uninvolved, rows } = findings;
   const { systematic, afterActions, random, isThinned, isCutShort, violated } = search;
   const safety = findSafety(
     (claim) =>
@@ -70,7 +72,8 @@ export function createReport(options: Options, findings: Findings): ElectionRepo
   const ignored = [...search.ignored];
   const caveats = listCaveats({ isCutShort, ignored }, options.budgetMs);
   const leftOut = [...caveats, ...(options.replay === undefined ? describeLeftOut(options, findings, notTried) : [])];
-  const failure = counterexample === null ? [] : describeCounterexample(counterexample, tried, options, safety);
+  const failure =
+    counterexample === null ? [] : describeCounterexample(counterexample, uninvolved, tried, options, safety);
   const passed = [`No claim is violated in ${scope}. Leaders at a time: ${safety}.`, ...leftOut];
   const lines =
     rows === undefined
@@ -206,6 +209,7 @@ function describeRows(rows: readonly Row[], scope: string): readonly string[] {
 
 function describeCounterexample(
   { claim, schedule, trace }: Counterexample,
+  uninvolved: readonly number[],
   tried: string,
   { processes, quorum, diagram, isAlwaysOrdered }: Options,
   safety: ElectionReport["safety"],
@@ -238,7 +242,7 @@ function describeCounterexample(
     `${heading} (after ${tried})`,
     ...deviations.map((line) => `  ${line}`),
     "",
-    ...printRun(trace, processes),
+    ...printRun(trace, processes, uninvolved),
     "",
     ...hints.filter((hint) => hint !== false),
     ...(diagram === undefined ? [] : [saveDiagram(diagram, drawRun(trace, processes, heading, deviations))]),

@@ -34,6 +34,7 @@ function swapExitCode(code: typeof process.exitCode): typeof process.exitCode {
 export class Run {
   readonly #timeline: Timeline;
   readonly #processes: SimulatedProcess[];
+  readonly #absent: readonly number[];
   readonly #network: Network;
   readonly #leaders: Leaders;
   readonly #stepFaults: readonly string[];
@@ -42,9 +43,11 @@ export class Run {
   #unguard: () => void = () => {};
   #misuse: InputError | null = null;
 
-  constructor(timeline: Timeline) {
+  /** @param absent - the processes that never start */
+  constructor(timeline: Timeline, absent: readonly number[] = []) {
     const { processes, faults } = timeline.setting;
     this.#timeline = timeline;
+    this.#absent = absent;
     this.#processes = Array.from({ length: processes + 1 }, (_, id) => new SimulatedProcess(id, timeline));
     this.#network = new Network(timeline, this.#processes);
     this.#leaders = new Leaders(timeline, this.#processes, (process, code) => this.#ask(process, code));
@@ -212,7 +215,7 @@ export class Run {
           process.pause(startMs, "");
           timeline.disturb(startMs);
         }
-        this.#startLater(process, 0);
+        if (!this.#absent.includes(process.id)) this.#startLater(process, 0);
       }
     };
     timeline.add({ dueMs: 0, process: 0, life: 0, type: "start", point: null, act, text: "" });

@@ -123,6 +123,13 @@ export class Runner {
     throw refuseVerdict("scheduler-replay", message, schedule);
   }
 
+  /** Repeats a run without some processes, for at most as many steps. */
+  traceWithout({ schedule, steps, tolerates }: Timeline, absent: readonly number[]): readonly TraceEntry[] {
+    const timeline = this.#begin(schedule, "trace", tolerates);
+    new Run(timeline, absent).execute(steps + 1);
+    return timeline.readTrace();
+  }
+
   /** The error for a run that did not end. It repeats the run up to its last step, for the trace. */
   explainLoop({ schedule, steps, tolerates }: Timeline, what: string): InputError {
     const timeline = this.#begin(schedule, "trace", tolerates);

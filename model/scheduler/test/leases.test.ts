@@ -55,7 +55,7 @@ test("A failure has a trace with the lines of the code, and can be replayed", as
   await expect(`${error.message}\n`).toMatchFileSnapshot("counts-from-the-reply.txt");
   const replay: Schedule = JSON.parse(/replay: (.*)/.exec(error.message)![1]!);
   const again = await exploreElection({ ...createLease("counts from the reply"), replay });
-  expect(again.text).toBe(error.message.replace(/after \d+ schedules/, "after 1 schedule"));
+  expect(again.counterexample).toEqual((error.cause as typeof again).counterexample);
   expect((await checkElection({ ...createLease(), replay })).text).toContain("violated in 1 schedule (a replay)");
 });
 
@@ -63,7 +63,9 @@ test("The trace is drawn with an arrow for each request and reply, and a band fo
   const folder = mkdtempSync(join(tmpdir(), "interregnum-diagram-"));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   const diagram = join(folder, "new", "trace.svg");
-  const { text } = await exploreElection({ ...createLease("counts from the reply"), diagram });
+  const lease = createLease("counts from the reply");
+  const { counterexample } = await exploreElection({ ...lease, diagram });
+  const { text } = await exploreElection({ ...lease, replay: counterexample!.schedule });
   const svg = readFileSync(diagram, "utf8");
   expect(parseXml(svg).root?.text).toMatch(/late reply \(2405 ms\).*leases\.ts:\d+/s);
   expect(svg.match(/class="lead /g)).toHaveLength(2);
