@@ -2,7 +2,7 @@
 import type { Scenario } from "../../spec/scenario.ts";
 import type { Trace } from "../checker/semantics/trace-types.ts";
 import { counted, printable } from "../output/text/words.ts";
-import { traceLines } from "../output/trace/lines.ts";
+import { foldedLines } from "../output/trace/fold/folded-lines.ts";
 import { diagramOf } from "../output/trace/svg/diagram.ts";
 import { saveDiagram } from "../scheduler/search/save-diagram.ts";
 import { listFaults } from "./runs/scenarios.ts";
@@ -33,7 +33,7 @@ export function printTrace(scenario: Scenario, trace: Trace): string {
     `  ${describeScenario(scenario)}`,
     ...(skipped === 0 ? [] : [`  The trace begins after ${counted(skipped, "step")}.`]),
     "",
-    ...traceLines(end, { width: 100, paint: (_, text) => text }),
+    ...foldedLines(end, { width: 100, paint: (_, text) => text }, "The verdicts in the error's cause have every step."),
   ].join("\n");
 }
 

@@ -31,23 +31,46 @@ export interface Remark {
   readonly words: string;
 }
 
-/** The most steps that are all printed. Of a longer trace, only the first and the last ones are. */
+/** Consecutive steps that are printed together. A loop begins with a passage of its own. */
+export interface Passage {
+  readonly steps: readonly CausalStep[];
+  /** Whether the steps are only counted. */
+  readonly isGap: boolean;
+}
+
+/** The most passages that are all printed. Of a longer trace, only the first and the last ones are. */
 const most = 2_000;
 const fromEachEnd = 200;
 
-/** A trace as lines of text: the beginning, the steps, and the state of every process at the end. */
+/** A trace as lines of text, step by step. */
 export function traceLines(trace: Trace, page: Page, remark: Remark | null = null): readonly string[] {
   const story = causalTraceOf(trace);
   const lanes = lanesFor(story, page);
+  const passages = story.episodes.map((step): Passage => ({ steps: [step], isGap: false }));
+  return layOutTrace(story, page, passages, ({ steps }) => stepLines(steps[0]!, page, lanes), remark);
+}
+
+/** The beginning, the passages, and the state of every process at the end. */
+export function layOutTrace(
+  story: CausalTrace,
+  page: Page,
+  passages: readonly Passage[],
+  print: (passage: Passage) => readonly string[],
+  remark: Remark | null = null,
+): readonly string[] {
+  const { trace, episodes } = story;
   const { repeatsFrom } = trace;
-  const { length } = story.episodes;
-  const isLeftOut = (i: number): boolean => length > most && i >= fromEachEnd && i < length - fromEachEnd;
-  const gap = `${grouped(length - 2 * fromEachEnd)} steps are left out here; --trace json has all of them`;
-  const steps = story.episodes.flatMap((step, i) => [
-    ...(isLeftOut(i) && !isLeftOut(i - 1) ? ["", ...indented(wrapped(`… ${gap}`, page.width - indent))] : []),
-    ...(i === repeatsFrom ? repeatLines(againInWords(trace, page), page) : []),
-    ...(isLeftOut(i) ? [] : [...(page.isShort ? [] : [""]), ...stepLines(step, page, lanes)]),
-    ...remarkLines(remark, step.step, page),
+  const lanes = lanesFor(story, page);
+  const middle = passages.length > most ? passages.slice(fromEachEnd, -fromEachEnd) : [];
+  const leftOut = new Set(middle);
+  const count = middle.reduce((sum, passage) => sum + passage.steps.length, 0);
+  const gap = `${grouped(count)} steps are left out here; --trace json has all of them`;
+  const firstOfLoop = repeatsFrom === undefined ? undefined : episodes[repeatsFrom];
+  const steps = passages.flatMap((passage, i) => [
+    ...(passage === middle[0] ? ["", ...gapLines(gap, page)] : []),
+    ...(passage.steps[0] === firstOfLoop ? repeatLines(againInWords(trace, passages.slice(i), page), page) : []),
+    ...(leftOut.has(passage) ? [] : [...(page.isShort ? [] : [""]), ...print(passage)]),
+    ...passage.steps.flatMap(({ step }) => remarkLines(remark, step, page)),
   ]);
   return [
     ...beginningLines(story, page, lanes),
@@ -64,6 +87,11 @@ export function traceLines(trace: Trace, page: Page, remark: Remark | null = nul
   ];
 }
 
+/** A note in the place of steps that are not printed. */
+export function gapLines(text: string, { width }: Page): readonly string[] {
+  return indented(wrapped(`… ${text}`, width - indent));
+}
+
 /** The remark, if it is about this step. */
 export function remarkLines(remark: Remark | null, step: number, { width, paint }: Page): readonly string[] {
   if (remark?.step !== step) return [];
@@ -71,12 +99,14 @@ export function remarkLines(remark: Remark | null, step: number, { width, paint 
 }
 
 /** The heading of the steps that repeat. */
-function againInWords(trace: Trace, { isSuspected }: Page): string {
-  const { epochsRise = 0 } = trace;
-  if (isSuspected === true) return "these steps repeated as often as they were tried:";
-  if (isDrifting(trace)) return "these steps repeat forever, each time with some epochs higher:";
-  if (epochsRise === 0) return "these steps repeat forever:";
-  return `these steps repeat forever, each time with all epochs higher by ${epochsRise}:`;
+function againInWords(trace: Trace, loop: readonly Passage[], { isSuspected }: Page): string {
+  const { epochsRise = 0, repeatsFrom = 0, steps } = trace;
+  // If some steps are folded, the printed ones are no loop by themselves.
+  const which = loop.some(({ isGap }) => isGap) ? `steps ${repeatsFrom + 1} to ${steps.length}` : "these steps";
+  if (isSuspected === true) return `${which} repeated as often as they were tried:`;
+  if (isDrifting(trace)) return `${which} repeat forever, each time with some epochs higher:`;
+  if (epochsRise === 0) return `${which} repeat forever:`;
+  return `${which} repeat forever, each time with all epochs higher by ${epochsRise}:`;
 }
 
 /** How a trace begins, as lines of text. */

@@ -1,0 +1,82 @@
+/** Prints a trace for a report, and says which steps it has folded. Files and replays use `traceLines` instead. */
+
+import type { Trace } from "../../../checker/index.ts";
+import { hanging } from "../../text/layout.ts";
+import { counted } from "../../text/words.ts";
+import { type CausalStep, type CausalTrace, causalTraceOf } from "../causes.ts";
+import {
+  changesLeaders,
+  gapLines,
+  type Lanes,
+  lanesFor,
+  layOutTrace,
+  type Page,
+  type Passage,
+  stepLines,
+} from "../lines.ts";
+import { findRepetitions, mayRise } from "./repetitions.ts";
+import { continuesSeries, describeSeries } from "./series.ts";
+
+const inTraceFile = "The trace file has every step: run check with --trace json --trace-out FILE.";
+
+/** For a run that has no trace file, such as one that is no counterexample. */
+export const inJson = "For every step, add --json.";
+
+/**
+ * A trace as lines of text, without its repetitions.
+ *
+ * @param whole - a sentence that says where the folded steps are
+ */
+export function foldedLines(
+  trace: Trace,
+  page: Page,
+  whole: string = page.isSuspected === true ? inJson : inTraceFile,
+): readonly string[] {
+  const story = causalTraceOf(trace);
+  const lanes = lanesFor(story, page);
+  const passages = splitIntoPassages(story, page);
+  const afterGaps = new Set(passages.filter((_, i) => passages[i - 1]?.isGap));
+  const lines = layOutTrace(story, page, passages, (passage) => {
+    const { steps, isGap } = passage;
+    if (isGap) return gapLines(describeGap(steps), page);
+    const namesLeaders = page.isShort !== true || changesLeaders(steps[0]!) || afterGaps.has(passage);
+    return seriesLines(steps, namesLeaders ? page : { ...page, isLeaderless: true }, lanes);
+  });
+  if (!passages.some(({ isGap }) => isGap)) return lines;
+  return [...lines, "", ...[explainGaps(trace), whole].flatMap((sentence) => hanging("  ", sentence, page.width))];
+}
+
+function splitIntoPassages(story: CausalTrace, { isShort, isSuspected }: Page): readonly Passage[] {
+  const { repeatsFrom } = story.trace;
+  // A run that ends in its violation has no gaps, since each of its steps leads there.
+  const isEndless = repeatsFrom !== undefined || isSuspected === true;
+  const repeated = new Set(isEndless ? findRepetitions(story).flat() : []);
+  const passages: { readonly steps: CausalStep[]; readonly isGap: boolean }[] = [];
+  for (const [i, step] of story.episodes.entries()) {
+    const isGap = repeated.has(step);
+    const last = i === repeatsFrom ? undefined : passages.at(-1);
+    const joins = last?.isGap === isGap && (isGap || (isShort === true && continuesSeries(last.steps.at(-1)!, step)));
+    if (joins) last.steps.push(step);
+    else passages.push({ steps: [step], isGap });
+  }
+  return passages;
+}
+
+function seriesLines(steps: readonly CausalStep[], page: Page, lanes: Lanes): readonly string[] {
+  const first = steps[0]!;
+  if (steps.length === 1) return stepLines(first, page, lanes);
+  const narration = { action: describeSeries(steps), why: "", facts: [] };
+  // One arrow cannot stand for messages on several links.
+  const isAlike = steps.every((step) => lanes.at(step) === lanes.at(first));
+  return stepLines({ ...first, narration }, page, isAlike ? lanes : { ...lanes, at: ({ after }) => lanes.of(after) });
+}
+
+function describeGap(steps: readonly CausalStep[]): string {
+  const folded = `${counted(steps.length, "step")} are folded (${steps[0]!.step} to ${steps.at(-1)!.step})`;
+  const changes = steps.filter(changesLeaders).length;
+  return changes === 0 ? folded : `${folded}, with ${counted(changes, "change")} of who leads`;
+}
+
+function explainGaps(trace: Trace): string {
+  return `Folded steps repeat earlier actions${mayRise(trace) ? ", apart from numbers such as epochs" : ""}.`;
+}
