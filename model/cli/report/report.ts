@@ -5,7 +5,8 @@ import type { Decision, Exploration, Trace, Verdict } from "../../checker/index.
 import { describeLongRun } from "../../output/text/claims.ts";
 import { hanging, padded, wrapped } from "../../output/text/layout.ts";
 import { counted, grouped, listed, printable } from "../../output/text/words.ts";
-import { type Page, traceLines } from "../../output/trace/lines.ts";
+import { foldedLines } from "../../output/trace/fold/folded-lines.ts";
+import type { Page } from "../../output/trace/lines.ts";
 import { fairnessInWords } from "../options/fairness.ts";
 import { describeScenarioBriefly, scenarioInWords } from "../options/scenario.ts";
 import { depthInWords, lengthInWords, strategyInWords } from "../options/strategy.ts";
@@ -170,7 +171,7 @@ function tracesLines(result: Decision, told: Told, page: Page): readonly string[
     }
     const known = printed.find((other) => isBeginning(trace, other.trace));
     lines.push("");
-    for (const line of known === undefined ? traceLines(trace, page) : [sameAs(trace, known)]) lines.push(line);
+    for (const line of known === undefined ? foldedLines(trace, page) : [sameAs(trace, known)]) lines.push(line);
     if (staysDown(trace, verdict)) lines.push("", ...hanging("  ", returnsHint, page.width));
     if (known === undefined) printed.push({ claim, trace });
   }
@@ -191,7 +192,7 @@ function longRunLines({ verdicts }: Decision, page: Page): readonly string[] {
       ...hanging("", page.paint("bold", `A long run that seems to violate “${nameOf(one)}”`), page.width),
       ...hanging("  ", one === loop ? lacksSaturation : describeLongRun(one.longWalk!), page.width),
       "",
-      ...traceLines(one.longRun ?? one.longWalk!.trace, { ...page, isSuspected: true }),
+      ...foldedLines(one.longRun ?? one.longWalk!.trace, { ...page, isSuspected: true }),
     ]);
 }
 

@@ -26,7 +26,8 @@ import { wrapped } from "../../../output/text/layout.ts";
 import { reasonInWords } from "../../../output/text/not-tested.ts";
 import { bracket } from "../../../output/text/vocabulary.ts";
 import { counted, plainName, printable } from "../../../output/text/words.ts";
-import { type Page, traceLines } from "../../../output/trace/lines.ts";
+import { foldedLines } from "../../../output/trace/fold/folded-lines.ts";
+import type { Page } from "../../../output/trace/lines.ts";
 import { breachInWords } from "../../options/fairness.ts";
 import { marksOf } from "../../report/answers.ts";
 import { quoted } from "../../report/check-command.ts";
@@ -189,12 +190,16 @@ export function nameCell({ crisis, column, claim }: CellRecord): string {
 }
 
 /** The reason of a cell, with its run and its command. */
-export function reasonLines({ reason, answer }: Cell, page: Page): readonly string[] {
+export function reasonLines(
+  { reason, answer }: Cell,
+  page: Page,
+  print: (trace: Trace, page: Page) => readonly string[] = foldedLines,
+): readonly string[] {
   if (reason === undefined) return [];
   const { words, trace, command } = reason;
   return [
     ...wrapped(words, page.width),
-    ...(trace === undefined ? [] : traceLines(trace, { ...page, isSuspected: answer.includes("may loop") })),
+    ...(trace === undefined ? [] : print(trace, { ...page, isSuspected: answer.includes("may loop") })),
     ...(command === undefined ? [] : [command]),
   ];
 }

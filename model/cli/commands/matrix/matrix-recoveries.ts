@@ -7,7 +7,7 @@ import { type RecoveryResult, recoveryOf } from "../../../matrix/cell-result.ts"
 import { markRecovery } from "../../../matrix/words.ts";
 import { hanging, wrapped } from "../../../output/text/layout.ts";
 import { grouped } from "../../../output/text/words.ts";
-import { traceLines } from "../../../output/trace/lines.ts";
+import { foldedLines, inJson } from "../../../output/trace/fold/folded-lines.ts";
 import { breachInWords, fairnessInWords } from "../../options/fairness.ts";
 import type { Terminal } from "../../process/terminal.ts";
 import { amountsLegend } from "../../report/amounts.ts";
@@ -124,7 +124,8 @@ export function breachLines({ entry, exploration }: RecoveryEvidence, { width, p
   return exploration.verdicts.flatMap((verdict) => {
     if (verdict.liveness === undefined || verdict.trace === undefined) return [];
     const head = `${nameOf(entry)}: “${verdict.claim}” is ${breachInWords(verdict)}`;
-    return ["", ...hanging(`${paint("red", "✗")} `, head, width), "", ...traceLines(verdict.trace, { width, paint })];
+    const lines = foldedLines(verdict.trace, { width, paint }, inJson);
+    return ["", ...hanging(`${paint("red", "✗")} `, head, width), "", ...lines];
   });
 }
 
