@@ -1,10 +1,12 @@
 /** The exhaustive check, for tests. */
+
 import { getHeapStatistics } from "node:v8";
 import type { Model } from "../../spec/model.ts";
 import type { Vocabulary } from "../../spec/vocabulary.ts";
 import { type DecideOptions, decide } from "../checker/decide/decide.ts";
 import { type Decision, findSource } from "../checker/decide/decision.ts";
 import { judge } from "../checker/decide/judge.ts";
+import { listDecisiveSteps } from "../checker/explore/decisive-steps.ts";
 import { StepError } from "../checker/explore/exception.ts";
 import type { Exploration, Verdict } from "../checker/explore/result.ts";
 import { checkModel } from "../checker/semantics/check-model.ts";
@@ -68,7 +70,7 @@ export function checkAllStates<V extends Vocabulary>(model: Model<V>, options: C
   const failed = judgement.failed.find(({ trace }) => trace !== undefined) ?? judgement.failed[0];
   if (failed !== undefined) {
     const source = findSource(failed.claim, result.trial) ?? result;
-    throw createFailure(describeViolation(failed, source, options.diagram), result);
+    throw createFailure(describeViolation(complete, failed, source, options.diagram), result);
   }
   if (judgement.outcome === "passed") {
     const listedClaims = options.claims === undefined ? complete.claims.map(({ name }) => name) : [];
@@ -119,7 +121,8 @@ export function measureHeap(): number {
   return used / limit;
 }
 
-function describeViolation({ claim, kind, trace }: Verdict, result: Exploration, diagram?: string): readonly string[] {
+function describeViolation(model: Model, verdict: Verdict, result: Exploration, diagram?: string): readonly string[] {
+  const { claim, kind, trace } = verdict;
   const { scenario, states, algorithm } = result;
   const name = printable(claimInWords(claim, kind));
   const again = [
@@ -136,7 +139,7 @@ function describeViolation({ claim, kind, trace }: Verdict, result: Exploration,
   }
   return [
     `Violated: ${name} (after ${counted(trace.steps.length, "step")})`,
-    printTrace(scenario, trace),
+    printTrace(scenario, trace, () => listDecisiveSteps(model, scenario, verdict)),
     ...again,
     ...drawTrace(diagram, `${printable(algorithm)}: “${name}” is violated`, scenario, trace),
   ];

@@ -2,7 +2,7 @@
 import type { Scenario } from "../../spec/scenario.ts";
 import type { Trace } from "../checker/semantics/trace-types.ts";
 import { counted, printable } from "../output/text/words.ts";
-import { foldedLines } from "../output/trace/fold/folded-lines.ts";
+import { type Folding, foldedLines } from "../output/trace/fold/folded-lines.ts";
 import { diagramOf } from "../output/trace/svg/diagram.ts";
 import { saveDiagram } from "../scheduler/search/save-diagram.ts";
 import { listFaults } from "./runs/scenarios.ts";
@@ -25,7 +25,7 @@ export function describeScenario(scenario: Scenario): string {
 }
 
 /** The scenario and the trace. Of a long trace, it shows the end. */
-export function printTrace(scenario: Scenario, trace: Trace): string {
+export function printTrace(scenario: Scenario, trace: Trace, listDecisive?: Folding["listDecisive"]): string {
   const { steps, repeatsFrom } = trace;
   const skipped = repeatsFrom === undefined ? Math.max(0, steps.length - mostPrinted) : 0;
   const end = skipped === 0 ? trace : { ...trace, initial: steps[skipped - 1]!.after, steps: steps.slice(skipped) };
@@ -33,7 +33,11 @@ export function printTrace(scenario: Scenario, trace: Trace): string {
     `  ${describeScenario(scenario)}`,
     ...(skipped === 0 ? [] : [`  The trace begins after ${counted(skipped, "step")}.`]),
     "",
-    ...foldedLines(end, { width: 100, paint: (_, text) => text }, "The verdicts in the error's cause have every step."),
+    ...foldedLines(
+      end,
+      { width: 100, paint: (_, text) => text },
+      { whole: "The verdicts in the error's cause have every step.", listDecisive },
+    ),
   ].join("\n");
 }
 

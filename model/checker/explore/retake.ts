@@ -94,6 +94,22 @@ export function retake<V extends Vocabulary>(
   };
 }
 
+/** The predicates of a liveness claim in the initial state, and after each step; `null` if a step is not possible. */
+export function retakeWithPredicates(
+  model: Model,
+  scenario: Scenario,
+  schedule: Schedule,
+  claim: string,
+): readonly { readonly isGood: boolean; readonly calls: boolean }[] | null {
+  const claims = withPredicates(model.claims.filter(({ name }) => name === claim));
+  const { space } = openStateSpace("retake", model, scenario, () => claims, schedule.parameters);
+  const retaking = new Retaking(space, claims);
+  if ((retaking.begin(schedule) ?? retaking.follow(schedule.steps)) !== null) return null;
+  const isTrue = (predicate: number, state: Int32Array): boolean =>
+    predicate < claims.length && space.evaluator.decidedByState(1 << predicate, state, state[space.size]!) !== 0;
+  return retaking.path().states.map((state) => ({ isGood: isTrue(0, state), calls: isTrue(1, state) }));
+}
+
 /** Why a run does not violate a liveness claim, or `null` if it does. */
 function doubtOf<V extends Vocabulary>(
   space: StateSpace<V>,

@@ -446,6 +446,7 @@ function wordsOf({ claims }: Model): Readonly<Record<string, string>> {
 function told({ title, model, isBuiltIn }: Subject, seconds: number): Told {
   return {
     title,
+    model,
     seconds,
     isOwn: !isBuiltIn,
     words: wordsOf(model),

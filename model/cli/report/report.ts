@@ -1,11 +1,13 @@
 /** Prints the results of an exploration. */
 
+import type { Model } from "../../../spec/model.ts";
 import { findSource } from "../../checker/decide/decision.ts";
+import { listDecisiveSteps } from "../../checker/explore/decisive-steps.ts";
 import type { Decision, Exploration, Trace, Verdict } from "../../checker/index.ts";
 import { describeLongRun } from "../../output/text/claims.ts";
 import { hanging, padded, wrapped } from "../../output/text/layout.ts";
 import { counted, grouped, listed, printable } from "../../output/text/words.ts";
-import { foldedLines } from "../../output/trace/fold/folded-lines.ts";
+import { type Folding, foldedLines } from "../../output/trace/fold/folded-lines.ts";
 import type { Page } from "../../output/trace/lines.ts";
 import { fairnessInWords } from "../options/fairness.ts";
 import { describeScenarioBriefly, scenarioInWords } from "../options/scenario.ts";
@@ -20,6 +22,8 @@ import { isApart, nameOf, verdictLines } from "./verdicts.ts";
 /** What the report contains in addition to the exploration. */
 export interface Told extends Advice {
   readonly title: string;
+  /** The model whose claims say which steps of a loop must be shown. */
+  readonly model?: Model;
   /** The processor time, in seconds. */
   readonly seconds: number;
   /** The description of each claim, by its name. */
@@ -44,7 +48,7 @@ export function reportOf(result: Decision, told: Told, whole: Page): string {
     ...(told.hasNotes ? noteLines(result, told, page) : []),
     ...(result.profile === undefined ? [] : profileLines(result.profile, result, page)),
     ...tracesLines(result, told, page),
-    ...longRunLines(result, page),
+    ...longRunLines(result, told, page),
   ].join("\n");
 }
 
@@ -152,10 +156,8 @@ function tracesLines(result: Decision, told: Told, page: Page): readonly string[
     const easier = onFifo?.verdicts.find((other) => other.claim === claim && other.trace !== undefined);
     const { steps, trace } = easier ?? verdict;
     if (trace === undefined || isApart(verdict, told)) continue;
-    const length = lengthInWords(
-      easier === undefined ? (findSource(claim, result.trial) ?? result) : onFifo!,
-      easier ?? verdict,
-    );
+    const source = easier === undefined ? (findSource(claim, result.trial) ?? result) : onFifo!;
+    const length = lengthInWords(source, easier ?? verdict);
     const title = `${kind === "sometimes" ? "Example of" : "Counterexample to"} “${nameOf(verdict)}”`;
     lines.push(
       "",
@@ -169,21 +171,27 @@ function tracesLines(result: Decision, told: Told, page: Page): readonly string[
       lines.push("", "      See its trace above.");
       continue;
     }
+    const folding = chooseFolding(told, source, easier ?? verdict);
     const known = printed.find((other) => isBeginning(trace, other.trace));
     lines.push("");
-    for (const line of known === undefined ? foldedLines(trace, page) : [sameAs(trace, known)]) lines.push(line);
+    for (const line of known === undefined ? foldedLines(trace, page, folding) : [sameAs(trace, known)])
+      lines.push(line);
     if (staysDown(trace, verdict)) lines.push("", ...hanging("  ", returnsHint, page.width));
     if (known === undefined) printed.push({ claim, trace });
   }
   return lines;
 }
 
+function chooseFolding({ model }: Told, { scenario }: Exploration, verdict: Verdict): Folding {
+  return { listDecisive: model && (() => listDecisiveSteps(model, scenario, verdict)) };
+}
+
 const lacksSaturation =
   "Its loop was replayed on the protocol many times. It could still end at some gap between epochs that was not tried, so it is no verdict. If saturation: 2 is true of the protocol and you add it to epochs, this is a counterexample.";
 
 /** The first run that only lacks a declaration to be a counterexample, and the long walks of the other claims. */
-function longRunLines({ verdicts }: Decision, page: Page): readonly string[] {
-  const open = verdicts.filter(({ verdict }) => verdict !== "violated");
+function longRunLines(result: Decision, told: Told, page: Page): readonly string[] {
+  const open = result.verdicts.filter(({ verdict }) => verdict !== "violated");
   const loop = open.find(({ longRun }) => longRun !== undefined);
   return open
     .filter((one) => one === loop || (one.longWalk !== undefined && one.longRun === undefined))
@@ -192,7 +200,11 @@ function longRunLines({ verdicts }: Decision, page: Page): readonly string[] {
       ...hanging("", page.paint("bold", `A long run that seems to violate “${nameOf(one)}”`), page.width),
       ...hanging("  ", one === loop ? lacksSaturation : describeLongRun(one.longWalk!), page.width),
       "",
-      ...foldedLines(one.longRun ?? one.longWalk!.trace, { ...page, isSuspected: true }),
+      ...foldedLines(
+        one.longRun ?? one.longWalk!.trace,
+        { ...page, isSuspected: true },
+        chooseFolding(told, result, one),
+      ),
     ]);
 }
 

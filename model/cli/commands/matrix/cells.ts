@@ -1,6 +1,8 @@
 /** The cells of a table one by one, each with what was explored for it and the run that shows its failure. */
+
 import type { Entry } from "../../../catalogue/entry.ts";
 import { findSource, isOpenClaim } from "../../../checker/decide/decision.ts";
+import { listDecisiveSteps } from "../../../checker/explore/decisive-steps.ts";
 import {
   type Decision,
   type Exploration,
@@ -26,7 +28,7 @@ import { wrapped } from "../../../output/text/layout.ts";
 import { reasonInWords } from "../../../output/text/not-tested.ts";
 import { bracket } from "../../../output/text/vocabulary.ts";
 import { counted, plainName, printable } from "../../../output/text/words.ts";
-import { foldedLines } from "../../../output/trace/fold/folded-lines.ts";
+import { type Folding, foldedLines } from "../../../output/trace/fold/folded-lines.ts";
 import type { Page } from "../../../output/trace/lines.ts";
 import { breachInWords } from "../../options/fairness.ts";
 import { marksOf } from "../../report/answers.ts";
@@ -55,7 +57,7 @@ export interface Cell extends CellRecord {
   readonly reason?: Reason | undefined;
 }
 
-interface Reason {
+interface Reason extends Pick<Folding, "listDecisive"> {
   readonly words: string;
   readonly trace?: Trace | undefined;
   /** A command that finds the run again. */
@@ -137,11 +139,12 @@ function readClaim(entry: Entry, own: Decision, verdict: Verdict): Cell {
   if (notTested !== undefined) return { ...cell, reason: { words: `It was not tested: ${reasonInWords(notTested)}.` } };
   if (word === "can recover ≤")
     return { ...cell, faults: listFaults(verdict.wayBack!), bounds: verdict.wayBack!.bounds };
+  const listDecisive = (): readonly number[] => listDecisiveSteps(entry.own!, source.scenario, verdict);
   const run = findLongRunOf(verdict, own.scenario);
-  if (run !== undefined) return { ...cell, reason: { words: describeLongRun(run), trace: run.trace } };
+  if (run !== undefined) return { ...cell, reason: { words: describeLongRun(run), trace: run.trace, listDecisive } };
   if (word !== "violated") return cell;
   const command = `${commandForRun(asExplored(entry, source), verdict)} --claim ${quoted(plainName(claim) || claim)}`;
-  return { ...cell, reason: explain(verdict, command) };
+  return { ...cell, reason: { ...explain(verdict, command), listDecisive } };
 }
 
 /** A violated promise, as plain data. */
@@ -193,7 +196,7 @@ export function nameCell({ crisis, column, claim }: CellRecord): string {
 export function reasonLines(
   { reason, answer }: Cell,
   page: Page,
-  print: (trace: Trace, page: Page) => readonly string[] = foldedLines,
+  print: (trace: Trace, page: Page) => readonly string[] = (trace, where) => foldedLines(trace, where, reason),
 ): readonly string[] {
   if (reason === undefined) return [];
   const { words, trace, command } = reason;

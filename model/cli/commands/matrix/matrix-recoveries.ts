@@ -7,7 +7,7 @@ import { type RecoveryResult, recoveryOf } from "../../../matrix/cell-result.ts"
 import { markRecovery } from "../../../matrix/words.ts";
 import { hanging, wrapped } from "../../../output/text/layout.ts";
 import { grouped } from "../../../output/text/words.ts";
-import { foldedLines, inJson } from "../../../output/trace/fold/folded-lines.ts";
+import { foldedLines } from "../../../output/trace/fold/folded-lines.ts";
 import { breachInWords, fairnessInWords } from "../../options/fairness.ts";
 import type { Terminal } from "../../process/terminal.ts";
 import { amountsLegend } from "../../report/amounts.ts";
@@ -124,7 +124,7 @@ export function breachLines({ entry, exploration }: RecoveryEvidence, { width, p
   return exploration.verdicts.flatMap((verdict) => {
     if (verdict.liveness === undefined || verdict.trace === undefined) return [];
     const head = `${nameOf(entry)}: “${verdict.claim}” is ${breachInWords(verdict)}`;
-    const lines = foldedLines(verdict.trace, { width, paint }, inJson);
+    const lines = foldedLines(verdict.trace, { width, paint }, { whole: "For every step, add --json." });
     return ["", ...hanging(`${paint("red", "✗")} `, head, width), "", ...lines];
   });
 }

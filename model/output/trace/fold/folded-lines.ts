@@ -19,22 +19,23 @@ import { continuesSeries, describeSeries } from "./series.ts";
 
 const inTraceFile = "The trace file has every step: run check with --trace json --trace-out FILE.";
 
-/** For a run that has no trace file, such as one that is no counterexample. */
-export const inJson = "For every step, add --json.";
+/** A run that is no counterexample has no trace file. */
+const inJson = "For every step, run check with --json.";
 
-/**
- * A trace as lines of text, without its repetitions.
- *
- * @param whole - a sentence that says where the folded steps are
- */
-export function foldedLines(
-  trace: Trace,
-  page: Page,
-  whole: string = page.isSuspected === true ? inJson : inTraceFile,
-): readonly string[] {
+/** How to fold a trace. */
+export interface Folding {
+  /** A sentence that says where the folded steps are. */
+  readonly whole?: string;
+  /** The numbers of the steps that show the violation. It is called only if there is something to fold. */
+  readonly listDecisive?: (() => readonly number[]) | undefined;
+}
+
+/** A trace as lines of text, without its repetitions. */
+export function foldedLines(trace: Trace, page: Page, folding: Folding = {}): readonly string[] {
+  const { whole = page.isSuspected === true ? inJson : inTraceFile } = folding;
   const story = causalTraceOf(trace);
   const lanes = lanesFor(story, page);
-  const passages = splitIntoPassages(story, page);
+  const passages = splitIntoPassages(story, page, folding);
   const afterGaps = new Set(passages.filter((_, i) => passages[i - 1]?.isGap));
   const lines = layOutTrace(story, page, passages, (passage) => {
     const { steps, isGap } = passage;
@@ -46,11 +47,16 @@ export function foldedLines(
   return [...lines, "", ...[explainGaps(trace), whole].flatMap((sentence) => hanging("  ", sentence, page.width))];
 }
 
-function splitIntoPassages(story: CausalTrace, { isShort, isSuspected }: Page): readonly Passage[] {
+function splitIntoPassages(
+  story: CausalTrace,
+  { isShort, isSuspected }: Page,
+  { listDecisive }: Folding,
+): readonly Passage[] {
   const { repeatsFrom } = story.trace;
   // A run that ends in its violation has no gaps, since each of its steps leads there.
   const isEndless = repeatsFrom !== undefined || isSuspected === true;
-  const repeated = new Set(isEndless ? findRepetitions(story).flat() : []);
+  const hasGaps = isEndless && findRepetitions(story, new Set()).length > 0;
+  const repeated = new Set(hasGaps ? findRepetitions(story, new Set(listDecisive?.())).flat() : []);
   const passages: { readonly steps: CausalStep[]; readonly isGap: boolean }[] = [];
   for (const [i, step] of story.episodes.entries()) {
     const isGap = repeated.has(step);

@@ -14,11 +14,20 @@ const leastShown = 30;
 /** A shorter stretch is easier to read than a gap. */
 const leastFolded = 20;
 
-/** The stretches to fold. The steps before a loop and the loop are searched apart, so that the loop shows a whole turn. */
-export function findRepetitions({ trace, episodes }: CausalTrace): readonly (readonly CausalStep[])[] {
+/**
+ * The stretches to fold. The steps before a loop and the loop are searched apart, so that the loop shows a whole turn.
+ *
+ * @param kept - the numbers of steps that are shown in any case
+ */
+export function findRepetitions(
+  { trace, episodes }: CausalTrace,
+  kept: ReadonlySet<number>,
+): readonly (readonly CausalStep[])[] {
   const { repeatsFrom = episodes.length } = trace;
   const describe = mayRise(trace) ? describeWithoutNumbers : JSON.stringify;
-  return [episodes.slice(0, repeatsFrom), episodes.slice(repeatsFrom)].flatMap((part) => findWithin(part, describe));
+  return [episodes.slice(0, repeatsFrom), episodes.slice(repeatsFrom)].flatMap((part) =>
+    findWithin(part, describe, kept),
+  );
 }
 
 /** Whether epochs may rise without end. A trace does not say which of its numbers are epochs, so none counts then. */
@@ -34,7 +43,11 @@ function describeWithoutNumbers(value: unknown): string {
   return JSON.stringify([value]).replaceAll(/\d+/g, "0");
 }
 
-function findWithin(steps: readonly CausalStep[], describe: Describe): readonly (readonly CausalStep[])[] {
+function findWithin(
+  steps: readonly CausalStep[],
+  describe: Describe,
+  kept: ReadonlySet<number>,
+): readonly (readonly CausalStep[])[] {
   const stretches: CausalStep[][] = [[]];
   const seen = new Set<string>();
   for (const [i, step] of steps.entries()) {
@@ -42,7 +55,7 @@ function findWithin(steps: readonly CausalStep[], describe: Describe): readonly 
     if (!isRoutine(step.action)) seen.clear();
     const traits = listTraits(step, describe);
     const isNew = traits.some((trait) => !seen.has(trait));
-    if (isNew || i < leastShown) stretches.push([]);
+    if (isNew || i < leastShown || kept.has(step.step)) stretches.push([]);
     else stretches.at(-1)!.push(step);
     for (const trait of traits) seen.add(trait);
   }
