@@ -70,7 +70,7 @@ test("--version prints the version of the package", async () => {
 test("a built-in algorithm is found by its name", async () => {
   const { status, out } = await recorded(["check", "hasty", "--nodes", "2"], { algorithms });
   expect(status).toBe(1);
-  expect(out).toContain("hasty  Hasty\n  2 processes");
+  expect(out).toContain("hasty  Hasty: 2 processes");
 });
 
 test("after a mistyped command the nearest one is named; after an algorithm without a command, the right call", async () => {

@@ -42,7 +42,7 @@ test("bounds rise if no leader can be replaced within them", { tags: "long" }, a
   const line = "raft --nodes 2 --crisis slow-network --claim one-leader-per-epoch";
   const { text, status } = await checking(line, { term: 1 });
   expect(text).toContain("✓ one leader per epoch: holds within bounds");
-  expect(text).toContain("so the verdicts are for --bound term=2:");
+  expect(text).toContain("Every state with term ≤ 2 was explored.");
   expect(status).toBe(0);
 });
 

@@ -36,7 +36,7 @@ describe("a claim is not tested", () => {
     expect(off.out).toContain(" a lease read is never stale: not tested: it needs leaderLease=true");
     expect(off.out).not.toContain("✓");
     expect(off.status).toBe(3);
-    const on = await checking(`${lease} --set leaderLease=true`);
+    const on = await checking(`${lease} --set leaderLease=true --notes`);
     expect(on.out).toContain("✓ a lease read is never stale");
     expect(on.out).toContain("Witnesses reached: “somebody holds a lease”");
     expect(on.status).toBe(0);
@@ -102,7 +102,7 @@ test("a violated claim that is not made says so, and how to make it", { tags: "l
   expect(out).toMatch(/partition +two +\(violated\)\n/);
   expect(out).not.toMatch(/ {2}two .*hold/);
   expect(out.replace(/\s+/g, " ")).toContain("as in atMostOneLeads(everythingBut())");
-  const checked = await checking("./hasty.ts --crisis partition");
+  const checked = await checking("./hasty.ts --crisis partition --notes");
   expect(checked.out).toMatch(/\(✗\) at most one leads: violated.* To claim it under every fault/);
 });
 

@@ -140,9 +140,9 @@ test("--symmetry counts orbits, says so, and gives the same verdicts", { tags: "
   expect([all.symmetry, orbits.symmetry]).toEqual([false, true]);
   expect(orbits.states).toBeLessThan(all.states);
   expect(told(orbits)).toEqual(told(all));
-  const { out } = await recorded([...args, "--symmetry"], { algorithms: registry });
+  const { out } = await recorded([...args, "--symmetry", "--notes"], { algorithms: registry });
   expect(out).toContain(`explored  ${orbits.states} orbits`);
-  expect(out).toContain("apart from names of processes");
+  expect(out.replaceAll("\n", " ")).toContain("apart from names of processes");
 });
 
 test("--reduction stores fewer states, says so, and gives the same verdicts, perhaps with longer traces", async () => {
@@ -154,7 +154,7 @@ test("--reduction stores fewer states, says so, and gives the same verdicts, per
   expect([all.reduction, reduced.reduction]).toEqual([false, true]);
   expect(reduced.states).toBeLessThan(all.states);
   expect(told(reduced)).toEqual(told(all));
-  const { out } = await recorded([...args, "--to-the-end", "--reduction"], { algorithms: registry });
+  const { out } = await recorded([...args, "--to-the-end", "--reduction", "--notes"], { algorithms: registry });
   expect(out).toContain(`explored  ${reduced.states} states`);
   expect(out).toMatch(/states that differ only by steps whose order has no\s+effect/);
   expect(out.replaceAll(/\s+/g, " ")).toContain("(apart from the order of steps without effect)");

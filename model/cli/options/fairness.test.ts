@@ -4,7 +4,7 @@ import { recorded, recordedAsJson } from "../test/fixtures/recorder.ts";
 import { breachInWords, fairnessFrom, fairnessInWords } from "./fairness.ts";
 
 test("a claim over infinite runs is shown with the steps that repeat and the fairness assumptions", async () => {
-  const { status, out } = await recorded(["check", "./patient.ts", "--nodes", "2"]);
+  const { status, out } = await recorded(["check", "./patient.ts", "--nodes", "2", "--notes"]);
   expect(status).toBe(1);
   expect(out).toMatch(/✗ one leads in the end: +violated: a loop of 2 steps after 2 steps/);
   expect(out).toContain("weak for deliveries, timers, starts, time, healing; durations random");
@@ -24,7 +24,15 @@ test("--json says which steps repeat, and under which fairness assumptions", asy
 });
 
 test("with --fairness none, a run may stop at the beginning", { tags: ["long", "gate"] }, async () => {
-  const { status, out } = await recorded(["check", "./patient.ts", "--fairness", "none", "--claim", "somebody-asks"]);
+  const { status, out } = await recorded([
+    "check",
+    "./patient.ts",
+    "--fairness",
+    "none",
+    "--claim",
+    "somebody-asks",
+    "--notes",
+  ]);
   expect(status).toBe(1);
   expect(out).toContain("violated: nothing happens any more");
   expect(out).toContain("none: a run may stop at any moment");

@@ -20,7 +20,7 @@ describe("depth first", () => {
   });
 
   test("does not call a trace the shortest", async () => {
-    const { status, out } = await recorded(["check", "./hasty.ts", "--strategy", "depth"]);
+    const { status, out } = await recorded(["check", "./hasty.ts", "--strategy", "depth", "--notes"]);
     expect(status).toBe(1);
     expect(out).toContain("strategy  depth first");
     expect(out).toContain("(there may be a shorter trace)");
@@ -40,14 +40,14 @@ describe("depth first", () => {
 
 describe("walks", () => {
   test("show a violation with the seed, and end with status 1", { tags: ["long", "gate"] }, async () => {
-    const { status, out } = await recorded(["check", "./hasty.ts", "--strategy", "walk", "--seed", "7"]);
+    const { status, out } = await recorded(["check", "./hasty.ts", "--strategy", "walk", "--seed", "7", "--notes"]);
     expect(status).toBe(1);
     expect(out).toContain("seed 7; not all states");
     expect(out).toContain("Counterexample to “at most one leads”, 3 steps (shortest of these walks)");
   });
 
   test("leave a claim undecided if they find no violation, and end with status 3", async () => {
-    const args = [...endless, "--strategy", "walk", "--walks", "5", "--steps", "40"];
+    const args = [...endless, "--strategy", "walk", "--walks", "5", "--steps", "40", "--notes"];
     const { status, out } = await recorded(args);
     expect(status).toBe(3);
     expect(out).toContain("5 random walks of at most 40 steps, seed 1; not all states");
@@ -70,7 +70,7 @@ describe("walks", () => {
 });
 
 describe("with five processes and no strategy, the report says what decided", { tags: "long" }, () => {
-  const five = ["--nodes", "5", "--claim", "at-most-one-leads"];
+  const five = ["--nodes", "5", "--claim", "at-most-one-leads", "--notes"];
 
   test("diagrams", async () => {
     const { status, out } = await recorded(["check", "bully", ...five], { algorithms: registry });
@@ -90,7 +90,7 @@ describe("with five processes and no strategy, the report says what decided", { 
 
 describe("diagrams", () => {
   test("find the same violation as breadth first, with an equally short trace, and end with status 1", async () => {
-    const { status, out } = await recorded(["check", "./hasty.ts", "--strategy", "diagrams"]);
+    const { status, out } = await recorded(["check", "./hasty.ts", "--strategy", "diagrams", "--notes"]);
     expect(status).toBe(1);
     expect(out).toContain("decision diagrams, all states");
     expect(out).toContain("Counterexample to “at most one leads”, 3 steps (shortest)");

@@ -22,13 +22,13 @@ export interface Call {
 /** What follows the verdicts and traces of a call. */
 export function endingLines(result: Decision, advice: Advice, call: Call, { width, paint }: Page): readonly string[] {
   const [purpose, ...commands] = suggestNext(result, advice, call);
-  const sentences = [describeResult(result, advice, paint), ...listLimits(result, advice)];
+  const sentences = [...describeResult(result, advice, paint), ...listLimits(result, advice)];
   const written = commands.map((words) => `npx interregnum ${printable(words.map(quoted).join(" "))}`);
   return ["", ...sentences.flatMap((sentence) => wrapAdvice(sentence, width)), ...nextLines(purpose, written, width)];
 }
 
 /** The next step, after an empty line. A command is never wrapped, so that it can be copied. */
-export function nextLines(purpose: string, commands: readonly string[], width: number): readonly string[] {
+function nextLines(purpose: string, commands: readonly string[], width: number): readonly string[] {
   const head = `Next, ${purpose}:`;
   const whole = `${head} ${commands[0]}`;
   if (commands.length === 1 && columns(whole) <= width) return ["", whole];

@@ -19,13 +19,3 @@ test("Claims do not read “holds” if one of them is violated or was not teste
   expect(mark({}, { notTested: { witness: "b" } })).toBe("1 not tested");
   expect(mark({ notTested: { witness: "b" } }, { kind: "sometimes" })).toBe("not tested");
 });
-
-test("A failed claim is shown by its name", () => {
-  const mark = (kind: Verdict["kind"]): string => {
-    const verdict = { claim: "two hold the lock", kind, verdict: "violated", claimed: true, steps: 5 } as Verdict;
-    return claimsMark({ verdicts: [verdict] } as unknown as Exploration, plainly);
-  };
-  expect(mark("always")).toBe("✗ two hold the lock");
-  expect(mark("never")).toBe("✗ never: two hold the lock");
-  expect(mark("sometimes")).toBe("✗ sometimes: two hold the lock");
-});

@@ -39,18 +39,18 @@ export function lacksOnlyBounds({ verdicts, stopped, covered }: Decision): boole
   );
 }
 
-/** The result of `check`, as one paragraph. */
-export function describeResult(result: Decision, advice: Advice, paint: Paint): string {
+/** The result of `check`, and how far the searches went. Each text begins a line. */
+export function describeResult(result: Decision, advice: Advice, paint: Paint): readonly string[] {
   const status = statusOf(result, advice.isSmoke, advice.mustBeTested);
-  if (lacksOnlyBounds(result) && status === 3) return describeChosenBounds(result, paint);
+  if (lacksOnlyBounds(result) && status === 3) return [describeChosenBounds(result, paint)];
   const isExcused = status !== statusOf(result, false, advice.mustBeTested);
   const word = isExcused ? "No violation found" : chooseWord(result, status);
   const opening = word === "Undecided" && result.verdicts.length > 0 ? "no violation was found; " : "";
-  return [
+  const sentences = [
     `${labelResult(word, status, paint)} ${opening}${tally(result.verdicts) || "there is no claim to check"}.`,
     ...(isExcused ? ["That is no pass, but --smoke accepts it."] : explainStatus(result, status, advice)),
-    ...describeScope(result, advice),
-  ].join(" ");
+  ];
+  return [sentences.join(" "), ...describeScope(result, advice)];
 }
 
 function chooseWord({ verdicts, stopped }: Decision, status: ExitStatus): string {

@@ -84,10 +84,14 @@ test.for(Object.keys(smallModels).filter((name) => !isEndless(name)))("%s", { ta
 test.for(Object.keys(smallModels).filter(isEndless))("%s", { tags: "long" }, askEveryWay);
 
 describe("what was left out is named:", () => {
-  test("the requests that were tried, beside the verdict", { tags: ["long", "gate"] }, async () => {
+  test("the requests that were tried, beside the verdict with --notes", { tags: ["long", "gate"] }, async () => {
     const file = save("a harmless request");
-    expect((await run(`check ./${file}.mjs`)).out).toMatch(/✓ at most one leads: +holds, also with up to 3 requests/);
-    expect((await run(`check ./${file}.mjs --requests 0`)).out).toMatch(/✓ at most one leads: +holds without requests/);
+    expect((await run(`check ./${file}.mjs --notes`)).out).toMatch(
+      /✓ at most one leads: +holds, also with up to 3 requests/,
+    );
+    expect((await run(`check ./${file}.mjs --requests 0 --notes`)).out).toMatch(
+      /✓ at most one leads: +holds without requests/,
+    );
     expect((await run(`matrix ./${file}.mjs --crisis calm --notes`)).out).toContain("The model declares requests, so");
   });
 
@@ -179,7 +183,7 @@ export default {
   const { status, out } = await run(
     `matrix ./${save("counting", counting)}.mjs --nodes 2 --safe --crisis paused-process`,
   );
-  expect([status, out]).toEqual([1, expect.stringMatching(/paused process +two +✗ at most one leads/)]);
+  expect([status, out]).toEqual([1, expect.stringMatching(/paused process +two +✗ violated\n\n✗ “at most one leads”/)]);
 });
 
 test("the matrix says stuck if only a request leads out, although it takes requests to show two leaders", async () => {

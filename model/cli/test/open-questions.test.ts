@@ -27,7 +27,7 @@ describe("A leader that stands again and again after one request", { tags: "long
   );
 
   test("is undecided with requests in check", async () => {
-    const { text } = await run("check", source, "--recovers --bound term=3");
+    const { text } = await run("check", source, "--recovers --bound term=3 --notes");
     expect(text).toMatch(/one leads for good: holds without requests; undecided with them/);
     expect(text).toContain("undecided with any request");
   });

@@ -90,7 +90,7 @@ test.each([
   const [, verdicts = "", ...rest] = (await show(["check", ...call.split(" ")])).out.split("\n\n");
   const ending = rest.at(-1)!;
   expect(verdicts.startsWith(verdict), verdicts).toBe(true);
-  const args = /^ {2}npx interregnum (.*)$/m.exec(ending)![1]!.split(" ");
+  const args = / npx interregnum (.*)$/m.exec(ending)![1]!.split(" ");
   expect(args[0]).toBe(next);
   writeFileSync(join(directory, "trace.json"), "");
   const followed = await show(next === "walks" ? [...args, "--seeds", "1"] : args);

@@ -35,7 +35,7 @@ const small = ["--nodes", "2", "--requests", "0"];
 const bounded = [...small, "--bound", "state.term=3"];
 
 function check(file: string, options = bounded, terminal: Partial<Terminal> = {}): Promise<Recording> {
-  return recorded(["check", file, "--recovers", ...options], { directory, width: 1_000, ...terminal });
+  return recorded(["check", file, "--recovers", "--notes", ...options], { directory, width: 1_000, ...terminal });
 }
 
 test("The printed declaration decides recovery when it is pasted", { tags: ["long", "gate"] }, async () => {
@@ -76,13 +76,24 @@ function stall(term) {
 });
 
 test("The matrix prints the declaration too, but not into JSON", { tags: ["long", "gate"] }, async () => {
-  const command = ["matrix", writeModel(), "--crisis", "calm", ...bounded];
+  const command = ["matrix", writeModel(), "--crisis", "calm", "--notes", ...bounded];
   const text = await recorded(command, { directory });
   const json = await recorded([...command, "--json"], { directory });
   expect(text.out).toContain("epochs: {");
   expect(JSON.parse(json.out)).toHaveProperty("rows");
   expect(text.status).toBe(json.status);
 });
+
+test.each(["check --recovers", "matrix"])(
+  "Without --notes, %s has one line about it",
+  { tags: ["long", "gate"] },
+  async (command) => {
+    const { out } = await recorded([...command.split(" "), writeModel(), "--crisis", "calm", ...bounded], {
+      directory,
+    });
+    expect(out.match(/.*epochs.*/g)).toEqual([expect.stringContaining("--notes prints one to paste")]);
+  },
+);
 
 test("Ctrl-C after the report ends the tests", async () => {
   const printed: string[] = [];

@@ -29,7 +29,7 @@ describe("the matrix of one protocol", () => {
     const { out, status } = await recorded(["matrix", "./hasty.ts", "--nodes", "2"], surroundings);
     expect(status).toBe(1);
     expect(out).toContain("2 processes");
-    expect(out).toMatch(/^calm +two +stuck +✗ at most one leads/m);
+    expect(out).toMatch(/^calm +two +stuck +✗ violated/m);
   });
 
   test("has one next step and few other lines, and its notes stay in the JSON", {
@@ -40,7 +40,7 @@ describe("the matrix of one protocol", () => {
     expect(out.match(/^npx .*/gm)).toEqual([
       expect.stringContaining("--crisis calm --nodes 2 --claim at-most-one-leads"),
     ]);
-    expect(out.slice(out.indexOf("\n\n")).split("\n").length).toBeLessThanOrEqual(10);
+    expect(out.slice(out.indexOf("\n\n")).split("\n").length).toBeLessThanOrEqual(18);
     const { notes } = JSON.parse((await recorded([...args, "--json"], surroundings)).out);
     expect(notes).toContainEqual(expect.stringContaining("--breaking-points"));
   });
@@ -67,9 +67,9 @@ describe("the matrix of one protocol", () => {
   }, async () => {
     const { out, status } = await recorded(["matrix", "./lock.ts", "--nodes", "2"], surroundings);
     expect(status).toBe(1);
-    expect(out).toMatch(/^crisis +its claims$/m);
+    expect(out).toMatch(/^crisis +its claims +bounds$/m);
     expect(out).toMatch(/^calm +holds$/m);
-    expect(out).toMatch(/^leader crash +✗ the lock is safe$/m);
+    expect(out).toMatch(/^leader crash +✗ violated$.*^✗ “the lock is safe” is violated/ms);
     expect(out).not.toContain("nobody");
     const [command = ""] = out.split("\n").filter((line) => line.startsWith("npx interregnum "));
     const shown = await recorded(command.split(" ").slice(2), surroundings);

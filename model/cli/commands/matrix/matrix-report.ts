@@ -13,7 +13,6 @@ import { counted, listed, plainName, printable } from "../../../output/text/word
 import { plainly, type Terminal } from "../../process/terminal.ts";
 import { amountsLegend } from "../../report/amounts.ts";
 import { legendOf, marksOf } from "../../report/answers.ts";
-import { nextLines } from "../../report/ending.ts";
 import { whileIsolated } from "../../report/left-out.ts";
 import { claimsMark } from "../../report/own-claims.ts";
 import { nameProved } from "./below-table.ts";
@@ -130,29 +129,30 @@ export function adviseNextStep(
   all: readonly CellResult[],
   call: MatrixCall,
   { width }: Terminal,
-  refused: readonly Cell[] = [],
+  refused: readonly Cell[],
 ): readonly string[] {
+  const [purpose, command] = chooseNextStep(all, call, refused);
+  return ["", ...wrapped(`Next, ${purpose}:`, width), command];
+}
+
+function chooseNextStep(
+  all: readonly CellResult[],
+  call: MatrixCall,
+  refused: readonly Cell[],
+): readonly [purpose: string, command: string] {
   const isNamed = call.options.some(([name]) => name === "crisis");
   const cell = sortFailures(all).find((one) => isNamed || isWithinPremises(one));
   const entries = all.map(({ entry }) => entry);
   const thrown = refused.find(({ entry }) => findWeight(entry, entries) !== "nothing");
   if (thrown !== undefined && cell?.answer !== "violated") {
-    return nextLines(
-      `see the run in which the protocol throws under ${thrown.crisis}`,
-      [thrown.reason!.command!],
-      width,
-    );
+    return [`see the run in which the protocol throws under ${thrown.crisis}`, thrown.reason!.command!];
   }
   if (cell === undefined) {
     const isRecorded = all.some(({ entry }) => entry.given === undefined);
     if (isRecorded)
-      return nextLines(
-        "find the smallest faults that break it",
-        [writeCommand({ ...call, options: [] }, "--breaking-points")],
-        width,
-      );
+      return ["find the smallest faults that break it", writeCommand({ ...call, options: [] }, "--breaking-points")];
     const record = writeCommand(call, "--expect", nameExpectedTable(call.subject), "--update");
-    return nextLines("record this table for your CI", [record], width);
+    return ["record this table for your CI", record];
   }
   // The run may be that of a milder row.
   const row = all.find(({ entry }) => entry === cell.entry)!;
@@ -161,7 +161,7 @@ export function adviseNextStep(
   );
   const crises = [...sources.slice(0, 1), row].flatMap(({ entry }) => ["--crisis", plainName(entry.crisis!)]);
   const command = cell.reason?.command ?? writeCommand(call, ...(isNamed ? [] : crises), "--trace");
-  return nextLines(`see ${nameRun(cell)} under ${cell.crisis}`, [command], width);
+  return [`see ${nameRun(cell)} under ${cell.crisis}`, command];
 }
 
 function nameRun({ claim, column, answer }: Cell): string {

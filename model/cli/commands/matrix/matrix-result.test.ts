@@ -60,6 +60,14 @@ test("the names of violated claims stand below the table, and the result counts 
   expect(result).toBe("Failed (exit status 1): 2 promises are broken under leader crash.");
 });
 
+test.each([
+  ['never("bad", () => true', "✗ “never: bad” is violated under calm."],
+  ['sometimes("good", () => false', "✗ “good” never happens under calm."],
+])("%s) is named with its kind", async (claim, expected) => {
+  const source = `import { never } from "interregnum";${write(`${claim}, { under: everythingBut() })`)}`;
+  expect((await report(source, "--crisis calm --safe"))[1]).toBe(expected);
+});
+
 test("the column of leaders begins with the first row in which somebody leads", async () => {
   const leadsAfterRestart = "init: (_, disk) => ({ leads: disk === 1, term: 0 }), durable: () => 1,";
   const source = write('always("true", () => true, { under: everythingBut() })', leadsAfterRestart);

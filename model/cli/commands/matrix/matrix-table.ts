@@ -1,7 +1,8 @@
 /** The table of one protocol under every crisis: one line for each row, as soon as that row is known. */
 
 import { somebodyLeads } from "../../../../spec/claims/election.ts";
-import { findCrisis, isIncludedIn } from "../../../catalogue/crises.ts";
+import { slowNetwork } from "../../../../spec/crisis.ts";
+import { findCrisis, isFurther, isIncludedIn } from "../../../catalogue/crises.ts";
 import type { Entry } from "../../../catalogue/index.ts";
 import { type CellResult, foundIn } from "../../../matrix/cell-result.ts";
 import { wrapped } from "../../../output/text/layout.ts";
@@ -64,6 +65,12 @@ export function isLeaderless(all: readonly CellResult[]): boolean {
   });
 }
 
+/** A slow network includes late messages, so it is finished after them. */
+function compareRows(one: Entry, other: Entry): number {
+  const rank = (entry: Entry): number => (isFurther(entry) ? 2 : Number(entry.crisis === slowNetwork.name));
+  return rank(one) - rank(other);
+}
+
 function nameTable({ title }: Subject, { row, scenario }: Entry): string {
   const size = counted(scenario.nodes, "process", "processes");
   return printable(row === title ? `${row}, ${size}` : `${row}: ${title}, ${size}`);
@@ -88,7 +95,7 @@ export class GrowingTable {
   constructor(subject: Subject, entries: readonly Entry[], hasRecovery: boolean, terminal: Terminal, hasNotes = false) {
     const variants = [...new Set(entries.map(({ row }) => row))];
     this.#subject = subject;
-    this.#entries = variants.flatMap((variant) => entries.filter(({ row }) => row === variant));
+    this.#entries = variants.flatMap((variant) => entries.filter(({ row }) => row === variant).sort(compareRows));
     this.#hasRecovery = hasRecovery;
     this.#terminal = terminal;
     this.#hasNotes = hasNotes;
@@ -121,7 +128,8 @@ export class GrowingTable {
 
   /** Prints the rows that are still missing, for example after an interruption, and the footnotes. */
   end(all: readonly Gathered[]): void {
-    for (const gathered of all) this.#found.set(gathered.entry, gathered);
+    for (const gathered of all) if (!this.#found.has(gathered.entry)) this.add(gathered);
+    this.#terminal.progress?.(null);
     this.#print(this.#entries);
     const footnotes = drawFootnotes(this.#footnotes, this.#terminal.width);
     if (footnotes.length > 0) this.#terminal.out(["", ...footnotes].join("\n"));
