@@ -28,11 +28,16 @@ const twoRows = "--crisis calm --crisis leader-crash";
 
 test.each([
   [
-    /^Passed .* no promise is broken\. Warning: it can fail to recover under leader crash\. That does not count .* --expect/,
+    /^Passed .* no promise is broken\. Warning: it can fail to recover under leader crash\. That alone does not count .* --expect/,
     write(alone),
     twoRows,
   ],
   [/^Passed \(exit status 0\): no promise is broken\.$/, write(alone), `${twoRows} --safe`],
+  [
+    /^Failed .* under calm, leader crash\. Warning: two can lead in every row\./,
+    write("atMostOneLeads()", "init: () => ({ leads: true, term: 0 }),"),
+    `${twoRows} --crisis partition --safe`,
+  ],
   [/^No promise tested/, write("atMostOneLeads([])"), `${twoRows} --safe`],
   [
     /^Undecided .* unfinished under partition\. .* Still open: a promise and the number of leaders under partition\.$/,

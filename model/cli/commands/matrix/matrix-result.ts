@@ -81,14 +81,14 @@ function explainStatus(table: Table): readonly [word: string, cause: string] {
 function describeUncounted(table: Table): readonly string[] {
   const { all, refused, entries } = table;
   const broken = listBroken(all, refused).map(([, entry]) => entry);
-  const split = findRows(table, "leaders", /^two/).filter((entry) => !broken.includes(entry));
+  const split = findRows(table, "leaders", /^two/);
   const lost = findRows(table, "recovery", /^(stuck|loops|refused)/);
   const failures = [
-    ...(split.length === 0 ? [] : [`two can lead ${nameRows(split, entries)}`]),
+    ...(split.every((entry) => broken.includes(entry)) ? [] : [`two can lead ${nameRows(split, entries)}`]),
     ...(lost.length === 0 ? [] : [`it can fail to recover ${nameRows(lost, entries)}`]),
   ];
   if (failures.length === 0) return [];
-  const subject = failures.length === 1 ? "That does not count" : "Neither counts";
+  const subject = failures.length === 1 ? "That alone does not count" : "Neither alone counts";
   return [`Warning: ${failures.join("; ")}. ${subject} for the status; with --expect, any cell that gets worse does.`];
 }
 
