@@ -450,7 +450,7 @@ function told({ title, model, isBuiltIn }: Subject, seconds: number): Told {
     seconds,
     isOwn: !isBuiltIn,
     words: wordsOf(model),
-    hasEpochs: model.epochs !== undefined,
+    hasEpochs: model.epochs !== undefined && model.epochs.period === undefined,
     noClaims: `${model.claims.length === 0 ? "There are no claims" : "No claim is made in this scenario"}. The states were only counted.`,
   };
 }

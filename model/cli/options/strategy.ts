@@ -102,7 +102,9 @@ export function isShortest({ strategy, reduction }: Exploration, verdict?: Verdi
 /** Whether there may be a shorter trace, in words. */
 export function lengthInWords(result: Exploration, verdict?: Verdict): string {
   if (result.strategy === "walk" && verdict?.decidedBy === undefined) return "shortest of these walks";
-  return isShortest(result, verdict) ? "shortest" : "there may be a shorter trace";
+  if (!isShortest(result, verdict)) return "there may be a shorter trace";
+  const { repeatsFrom, steps = [] } = verdict?.trace ?? {};
+  return repeatsFrom !== undefined && repeatsFrom < steps.length ? "shortest way into a loop" : "shortest";
 }
 
 /** How deep an exploration went, in words. */

@@ -5,7 +5,8 @@ import { isSteppingDown } from "../../catalogue/leaders.ts";
 import { recoveryClaims } from "../../catalogue/recoveries.ts";
 import { isAboutRuns } from "../../checker/decide/decision.ts";
 import { tickBudgets } from "../../checker/decide/harder.ts";
-import type { Decision, Scenario, Verdict } from "../../checker/index.ts";
+import type { Decision, Scenario, Trace, Verdict } from "../../checker/index.ts";
+import { listCutLinks, listIsolated } from "../../checker/semantics/cuts.ts";
 import { describeDeadEnd } from "../../output/text/dead-end.ts";
 import { describeDeclarations, quoteAll } from "../../output/text/declarations.ts";
 import { counted, listed, printable } from "../../output/text/words.ts";
@@ -108,6 +109,24 @@ export function describeIsolation(all: readonly Decision[]): readonly string[] {
   return [
     `A link never heals in the run against ${quoteAll(names)}. If you promise nothing for a process that stays deaf or mute, leave out those in world.isolated.`,
   ];
+}
+
+/** A sentence if a run against recovery ends with a leader that is cut off. It would look like a recovery otherwise. */
+export function describeIsolatedLeaders(
+  { steps }: Trace,
+  { links }: Scenario,
+  store: number | undefined,
+): readonly string[] {
+  const end = steps.at(-1)?.after;
+  if (end?.failing === undefined) return [];
+  const isolated = listIsolated(end.processes, listCutLinks(end), { links, store });
+  const partner = store === undefined ? "a majority" : "the store";
+  return end.processes
+    .filter(({ process, leadership }) => leadership.leader === process && isolated.includes(process))
+    .map(
+      ({ process }) =>
+        `Process ${process} believes that it leads, but cannot exchange messages with ${partner}. That is no recovery.`,
+    );
 }
 
 /** What a verdict on recovery leaves out if a failed link can cut off every process. */

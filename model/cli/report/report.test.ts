@@ -75,7 +75,7 @@ const chosen = { "state.term": 11 };
 const withinChosenBounds: Partial<Decision> = {
   exhaustive: false,
   stopped: "states",
-  growth: { field: "term", most: 1100, step: null },
+  growth: { field: "term", most: 1100, step: null, bound: null },
   covered: { bounds: chosen, states: 40091 },
   verdicts: [
     verdict({ verdict: "holds within bounds", bounds: chosen, decidedBy: "bounded" }),

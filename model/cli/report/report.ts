@@ -13,7 +13,7 @@ import { fairnessInWords } from "../options/fairness.ts";
 import { describeScenarioBriefly, scenarioInWords } from "../options/scenario.ts";
 import { depthInWords, lengthInWords, strategyInWords } from "../options/strategy.ts";
 import { describeGrowth } from "./growth.ts";
-import { holdsWithinChosenBounds } from "./left-out.ts";
+import { describeIsolatedLeaders, holdsWithinChosenBounds } from "./left-out.ts";
 import { profileLines } from "./profile.ts";
 import { lacksOnlyBounds } from "./result.ts";
 import { type Advice, describeOtherSearches, findDecidingSearch, findWidestSearch, unitOf } from "./summary.ts";
@@ -176,6 +176,9 @@ function tracesLines(result: Decision, told: Told, page: Page): readonly string[
     lines.push("");
     for (const line of known === undefined ? foldedLines(trace, page, folding) : [sameAs(trace, known)])
       lines.push(line);
+    const isolated =
+      verdict.liveness && !known ? describeIsolatedLeaders(trace, source.scenario, told.model?.store) : [];
+    for (const sentence of isolated) lines.push("", ...hanging("  ", sentence, page.width));
     if (staysDown(trace, verdict)) lines.push("", ...hanging("  ", returnsHint, page.width));
     if (known === undefined) printed.push({ claim, trace });
   }

@@ -100,7 +100,7 @@ export function tally(verdicts: readonly Verdict[]): string {
 /** A sentence if the status is not the one that the verdicts suggest. */
 function explainStatus(result: Decision, status: ExitStatus, { isNamed, mustBeTested }: Advice): readonly string[] {
   if (status === 1 && isNamed !== true && judge(result).failed.length === 0)
-    return ["No promise is broken: these faults are outside the premises. To count only promises, add --claimed."];
+    return ["No promise is broken: this scenario is outside the premises. To count only promises, add --claimed."];
   if (status === 0 && result.verdicts.filter(isExpected).some(isOpenClaim))
     return ["A long run is no counterexample, so it does not change the status."];
   if (status === 3 && mustBeTested !== undefined && statusOf(result) === 0)

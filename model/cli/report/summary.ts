@@ -34,7 +34,7 @@ export interface Advice {
   readonly leftOut?: readonly string[];
   /** The text if no claims were explored. */
   readonly noClaims: string;
-  /** Whether the model declares its epochs, so that no bound on them is necessary. */
+  /** Whether the model declares epochs without a period, so that `--saturation` can replace a bound on them. */
   readonly hasEpochs?: boolean;
   /** What was full after the memory was used up, if known: JavaScript's heap, or the memory of the process. */
   readonly full?: "heap" | "process" | undefined;

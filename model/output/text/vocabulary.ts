@@ -33,7 +33,7 @@ export const glosses: Readonly<Partial<Record<string, string>>> = {
   recovers: "one leads for good after the fault",
   "can recover": "a way to one leader was found from each state",
   "may loop": "a long run never kept one leader, or never met your claim",
-  loops: "elections can go on forever",
+  loops: "a run can lack a lasting leader forever",
   stuck: "no way back to one leader",
   refused: "a leader with an old epoch can stay",
   "≤": "within the bounds",

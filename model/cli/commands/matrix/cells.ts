@@ -29,11 +29,12 @@ import { reasonInWords } from "../../../output/text/not-tested.ts";
 import { bracket } from "../../../output/text/vocabulary.ts";
 import { counted, plainName, printable } from "../../../output/text/words.ts";
 import { type Folding, foldedLines } from "../../../output/trace/fold/folded-lines.ts";
-import type { Page } from "../../../output/trace/lines.ts";
+import { type Page, traceLines } from "../../../output/trace/lines.ts";
 import { breachInWords } from "../../options/fairness.ts";
 import { marksOf } from "../../report/answers.ts";
 import { quoted } from "../../report/check-command.ts";
 import { breachCommandOf, commandForRun, commandOf } from "../../report/found.ts";
+import { describeIsolatedLeaders } from "../../report/left-out.ts";
 import { isUntested, markOpen } from "../../report/own-claims.ts";
 
 /** A cell as plain data. An expected table has a line for each. */
@@ -192,17 +193,23 @@ export function nameCell({ crisis, column, claim }: CellRecord): string {
   return printable(`${crisis}, ${claim === undefined ? column : `“${claim}”`}`);
 }
 
-/** The reason of a cell, with its run and its command. */
-export function reasonLines(
-  { reason, answer }: Cell,
-  page: Page,
-  print: (trace: Trace, page: Page) => readonly string[] = (trace, where) => foldedLines(trace, where, reason),
-): readonly string[] {
+/**
+ * The reason of a cell, with its run and its command.
+ *
+ * @param isForFile - whether the run has every step, and no explanation
+ */
+export function reasonLines({ reason, answer, column, entry }: Cell, page: Page, isForFile = false): readonly string[] {
   if (reason === undefined) return [];
   const { words, trace, command } = reason;
+  const drawRun = (run: Trace): readonly string[] => {
+    const marked = { ...page, isSuspected: answer.includes("may loop") };
+    if (isForFile) return traceLines(run, marked);
+    const isolated = column === "recovery" ? describeIsolatedLeaders(run, entry.scenario, entry.model.store) : [];
+    return [...foldedLines(run, marked, reason), ...isolated.flatMap((sentence) => wrapped(sentence, page.width))];
+  };
   return [
     ...wrapped(words, page.width),
-    ...(trace === undefined ? [] : print(trace, { ...page, isSuspected: answer.includes("may loop") })),
+    ...(trace === undefined ? [] : drawRun(trace)),
     ...(command === undefined ? [] : [command]),
   ];
 }

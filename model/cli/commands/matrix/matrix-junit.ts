@@ -5,7 +5,6 @@ import { dirname, resolve } from "node:path";
 import type { Entry } from "../../../catalogue/entry.ts";
 import { InputError, judge } from "../../../checker/index.ts";
 import type { CellResult } from "../../../matrix/cell-result.ts";
-import { traceLines } from "../../../output/trace/lines.ts";
 import { reason } from "../../input/read-bytes.ts";
 import { readAs } from "../../options/every-crisis.ts";
 import { junitPage, type Test, writeJunit } from "../../report/ci.ts";
@@ -57,7 +56,7 @@ export function writeMatrixJunit(path: string | undefined, directory: string, ou
   const classname = cells[0]?.entry.row ?? "matrix";
   const tests = cells.map((cell): Test => {
     const result = differences === undefined ? rate(cell, entries) : rateExpected(cell, differences);
-    const lines = result.failed === undefined ? [] : reasonLines(cell, junitPage, traceLines);
+    const lines = result.failed === undefined ? [] : reasonLines(cell, junitPage, true);
     return { classname: cell.entry.row!, name: nameCell(cell), lines, ...result };
   });
   for (const gone of differences?.filter(({ now, change }) => now === undefined && change === "worse") ?? [])

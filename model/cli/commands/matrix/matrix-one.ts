@@ -19,11 +19,12 @@ import { writeMatrixJunit } from "./matrix-junit.ts";
 import { listNotes, listWarnings } from "./matrix-notes.ts";
 import { protocolFrom } from "./matrix-of.ts";
 import type { GivenToMatrix } from "./matrix-options.ts";
-import { adviseNextStep, explainTable } from "./matrix-report.ts";
+import { explainTable } from "./matrix-report.ts";
 import { describeTable } from "./matrix-result.ts";
 import { type Gathered, sweepOf } from "./matrix-runs.ts";
 import { statusOfOne } from "./matrix-status.ts";
 import { GrowingTable } from "./matrix-table.ts";
+import { adviseNextStep } from "./next-step.ts";
 
 /** One protocol under every crisis. */
 export async function runOne(
@@ -57,11 +58,11 @@ export async function runOne(
   const table = new GrowingTable(subject, job.entries, question.recovery, terminal, wanted.notes);
   const isGrowing = hasTable && given.shard === undefined;
   const onFound = (found: Gathered): void => (isGrowing ? table.add(found) : undefined);
-  let isAnnounced = false;
+  let announced: BrokenPromise | undefined;
   const onBroken = (broken: BrokenPromise, isEarly = false): void => {
     const entry = job.entries.find(({ crisis }) => crisis === broken.crisis)!;
-    if (isAnnounced || findWeight(entry, job.entries) === "nothing") return;
-    isAnnounced = true;
+    if (announced !== undefined || findWeight(entry, job.entries) === "nothing") return;
+    announced = broken;
     if (!given.json && expectation === undefined && given.shard === undefined) announce(broken, isEarly, terminal);
   };
   let reported: readonly Gathered[] | undefined;
@@ -108,8 +109,9 @@ export async function runOne(
   const isCutShort = wasInterrupted() || (context.merged === undefined && reported.length < job.entries.length);
   const isWhole = !isCutShort && (!question.recovery || all.every(hasRecovery));
   const { hints } = await adviseEpochs(subject, isWhole ? all.flatMap(listShownSearches) : [], terminal, wanted.notes);
-  const result = [...describeTable({ all, refused, status, isCutShort }, terminal.paint), ...hints];
-  const next = given.trace || reported.length === 0 ? [] : adviseNextStep(all, call, terminal, refused);
+  const outcome = { all, refused, status, isCutShort, announced, rows: job.entries.length };
+  const result = [...describeTable(outcome, terminal.paint), ...hints];
+  const next = given.trace ? [] : adviseNextStep(outcome, call, terminal.width);
   terminal.out(["", ...result.flatMap((sentence) => wrapped(sentence, terminal.width)), ...next].join("\n"));
   return status;
 }

@@ -1,7 +1,5 @@
-/** What follows the table of one protocol: a short legend, what was left out, and one next step. */
+/** What follows the table of one protocol: a short legend, and what was left out. */
 
-import { usualPremises } from "../../../../spec/claims/recovery.ts";
-import { isPromisedIn } from "../../../catalogue/promised.ts";
 import { mustReturn } from "../../../catalogue/recoveries.ts";
 import { hasRequests } from "../../../checker/decide/requests.ts";
 import { mayIsolateAll } from "../../../checker/semantics/cuts.ts";
@@ -9,7 +7,7 @@ import type { CellResult } from "../../../matrix/cell-result.ts";
 import { countTicks, tickWords } from "../../../matrix/words.ts";
 import { wrapped } from "../../../output/text/layout.ts";
 import { explainWords, glosses } from "../../../output/text/vocabulary.ts";
-import { counted, listed, plainName, printable } from "../../../output/text/words.ts";
+import { counted, listed } from "../../../output/text/words.ts";
 import { plainly, type Terminal } from "../../process/terminal.ts";
 import { amountsLegend } from "../../report/amounts.ts";
 import { legendOf, marksOf } from "../../report/answers.ts";
@@ -17,10 +15,10 @@ import { whileIsolated } from "../../report/left-out.ts";
 import { claimsMark } from "../../report/own-claims.ts";
 import { nameProved } from "./below-table.ts";
 import { type Cell, isFailure, listCells, nameCell, reasonLines } from "./cells.ts";
-import { findWeight } from "./further-rows.ts";
-import { type MatrixCall, nameExpectedTable, writeCommand } from "./matrix-call.ts";
 import { listNotes, listWarnings } from "./matrix-notes.ts";
 import { isLeaderless } from "./matrix-table.ts";
+import { sortFailures } from "./next-step.ts";
+import { fillLines } from "./table-layout.ts";
 
 /** What is printed besides. */
 interface Wanted {
@@ -47,10 +45,9 @@ export function explainTable(
 
 function explainBriefly(all: readonly CellResult[], { width, paint }: Terminal): readonly string[] {
   const words = explainWords(listMarks(all)).filter(([word]) => word in glosses);
-  const legend = words.map(([word]) => `${paint("bold", word)}: ${glosses[word]}.`).join(" ");
-  return [legend, ...describeLongerFailures(all), `${describeLeftOut(all)} See --notes.`]
-    .filter((text) => text !== "")
-    .flatMap((text) => wrapped(text, width));
+  const legend = words.map(([word]) => `${paint("bold", word)}: ${glosses[word]}`);
+  const sentences = [...describeLongerFailures(all), `${describeLeftOut(all)} See --notes.`];
+  return [...fillLines(legend, width), ...sentences.flatMap((text) => wrapped(text, width))];
 }
 
 function explainFully(all: readonly CellResult[], terminal: Terminal): readonly string[] {
@@ -108,13 +105,13 @@ function describeLeftOut(all: readonly CellResult[]): string {
     .filter(({ entry, recovery }) => recovery && mustReturn(entry))
     .map(({ entry }) => entry.crisis!);
   const parts = [
-    "further faults",
+    "more faults in one run",
     ...(returning.length === 0 ? [] : [`recovery if the crashed process stays down under ${listed(returning, "or")}`]),
     ...(all.some(isUndemanded) ? [whileIsolated] : []),
     ...(ticks.length === 0 ? [] : [`faults over ${least === most ? "" : `${least} to `}${counted(most, "tick")}`]),
     ...(rows.length === 0 ? [] : [`a change of leader under ${listed(rows, "or")}`]),
     ...(takesRequests && good.length > 0
-      ? [requests === 0 ? "most requests" : `more than ${counted(requests, "request")}`]
+      ? [requests === 0 ? "most runs with requests" : `more than ${counted(requests, "request")}`]
       : []),
   ];
   return `Left out: ${parts.join("; ")}.`;
@@ -122,81 +119,4 @@ function describeLeftOut(all: readonly CellResult[]): string {
 
 function isUndemanded({ entry, recovery }: CellResult): boolean {
   return recovery !== undefined && mayIsolateAll(entry.scenario, entry.model.store);
-}
-
-/** The most serious failure within the premises, with a command for its run. Without one, how to keep the table. */
-export function adviseNextStep(
-  all: readonly CellResult[],
-  call: MatrixCall,
-  { width }: Terminal,
-  refused: readonly Cell[],
-): readonly string[] {
-  const [purpose, command] = chooseNextStep(all, call, refused);
-  return ["", ...wrapped(`Next, ${purpose}:`, width), command];
-}
-
-function chooseNextStep(
-  all: readonly CellResult[],
-  call: MatrixCall,
-  refused: readonly Cell[],
-): readonly [purpose: string, command: string] {
-  const isNamed = call.options.some(([name]) => name === "crisis");
-  const cell = sortFailures(all).find((one) => isNamed || isWithinPremises(one));
-  const entries = all.map(({ entry }) => entry);
-  const thrown = refused.find(({ entry }) => findWeight(entry, entries) !== "nothing");
-  if (thrown !== undefined && cell?.answer !== "violated") {
-    return [`see the run in which the protocol throws under ${thrown.crisis}`, thrown.reason!.command!];
-  }
-  if (cell === undefined) {
-    const isRecorded = all.some(({ entry }) => entry.given === undefined);
-    if (isRecorded)
-      return ["find the smallest faults that break it", writeCommand({ ...call, options: [] }, "--breaking-points")];
-    const record = writeCommand(call, "--expect", nameExpectedTable(call.subject), "--update");
-    return ["record this table for your CI", record];
-  }
-  // The run may be that of a milder row.
-  const row = all.find(({ entry }) => entry === cell.entry)!;
-  const sources = (row.milder ?? []).filter((one) =>
-    listCells(one).some(({ column, answer }) => column === cell.column && answer === cell.answer),
-  );
-  const crises = [...sources.slice(0, 1), row].flatMap(({ entry }) => ["--crisis", plainName(entry.crisis!)]);
-  const command = cell.reason?.command ?? writeCommand(call, ...(isNamed ? [] : crises), "--trace");
-  return [`see ${nameRun(cell)} under ${cell.crisis}`, command];
-}
-
-function nameRun({ claim, column, answer }: Cell): string {
-  if (claim === undefined) return column === "leaders" ? "the run with two leaders" : `the run behind “${answer}”`;
-  return `the run that ${answer.includes("violated") ? "violates" : "seems to violate"} “${printable(claim)}”`;
-}
-
-/** The answers that are failures, the most serious first. */
-const bySeriousness: readonly string[] = [
-  "violated",
-  "two",
-  "stuck",
-  "refused",
-  "loops",
-  "may loop",
-  "(violated)",
-  "(may loop)",
-];
-
-/** The failures within the premises come first. Of the same answer, the shortest run does. */
-function sortFailures(all: readonly CellResult[]): readonly Cell[] {
-  const rank = (cell: Cell): number =>
-    bySeriousness.indexOf(cell.answer) + (isWithinPremises(cell) ? 0 : bySeriousness.length);
-  const countSteps = ({ reason }: Cell): number =>
-    (reason?.command === undefined ? undefined : reason.trace?.steps.length) ?? Number.MAX_SAFE_INTEGER;
-  return all
-    .flatMap(listCells)
-    .filter(isFailure)
-    .toSorted((a, b) => rank(a) - rank(b) || countSteps(a) - countSteps(b));
-}
-
-/** Only a claim can promise something for a disk that forgets. Without time, no election is sure to end. */
-function isWithinPremises({ entry, column, answer }: Cell): boolean {
-  if (column === "claim") return answer === "violated" || (answer === "may loop" && entry.scenario.timing === "timely");
-  const { amnesia, lostWrites = 0, timing } = entry.scenario;
-  if (amnesia + lostWrites > 0 || (timing !== "timely" && answer.includes("loop"))) return false;
-  return isPromisedIn(entry) || usualPremises.some(({ name }) => name === entry.crisis);
 }

@@ -34,7 +34,7 @@ test.each([
   ],
   [/^Passed \(exit status 0\): no promise is broken\.$/, write(alone), `${twoRows} --safe`],
   [
-    /^Failed .* under calm, leader crash\. Warning: two can lead in every row\./,
+    /^Failed .* under calm, leader crash\. Warning: .* two leaders in every row\./,
     write("atMostOneLeads()", "init: () => ({ leads: true, term: 0 }),"),
     `${twoRows} --crisis partition --safe`,
   ],
@@ -66,11 +66,50 @@ test("the names of violated claims stand below the table, and the result counts 
 });
 
 test.each([
-  ['never("bad", () => true', "✗ “never: bad” is violated under calm."],
-  ['sometimes("good", () => false', "✗ “good” never happens under calm."],
-])("%s) is named with its kind", async (claim, expected) => {
-  const source = `import { never } from "interregnum";${write(`${claim}, { under: everythingBut() })`)}`;
+  ['never("bad", () => true)', "✗ “never: bad” is violated under calm."],
+  ['sometimes("good", () => false)', "✗ “good” never happens under calm."],
+])("%s is named with its kind", async (claim, expected) => {
+  const source = `import { never } from "interregnum";${write(claim)}`;
   expect((await report(source, "--crisis calm --safe"))[1]).toBe(expected);
+});
+
+test.each([
+  [write(alone), "--crisis partition --safe --max-states 2", /more effort: .* --safe --max-states 100000$/],
+  [write(alone), "--crisis calm", /record this table .* --update$/],
+  [write('sometimes("good", () => false)'), "--crisis calm", /never come .* --profile$/],
+])("the next step fits the result (%#)", async (source, options, expected) => {
+  expect((await report(source, options)).at(-1)).toMatch(expected);
+});
+
+test("an interrupted table keeps the violation that was announced, and counts the missing rows", async () => {
+  writeFileSync(
+    join(directory, "cut.mts"),
+    write('always("whole", (world) => !world.partitioned, { under: everythingBut() })'),
+  );
+  const printed: string[] = [];
+  const signal = { aborted: false };
+  const out = (text: string): void => {
+    printed.push(text);
+    signal.aborted = true;
+  };
+  const { status } = await recorded(["matrix", "./cut.mts"], { directory, out, interruptible: (work) => work(signal) });
+  expect(printed.at(-1)!.replaceAll("\n", " ")).toMatch(
+    /Interrupted \(exit status 3\): so far, a promise is broken .* lacks 18 of 18 rows.* --claim whole$/,
+  );
+  expect(status).toBe(3);
+});
+
+test.each(["check --recovers", "matrix --trace"])("%s says why a deaf leader is no recovery", async (command) => {
+  writeFileSync(join(directory, "deaf.mts"), write(alone));
+  const { out } = await recorded([...command.split(" "), "./deaf.mts", "--crisis", "failing-link"], { directory });
+  expect(out).toContain("Process 1 believes that it leads, but cannot exchange messages");
+});
+
+test("a table that is as expected says how many failures it accepts", async () => {
+  writeFileSync(join(directory, "kept.mts"), write(alone));
+  const args = `matrix ./kept.mts ${twoRows} --expect kept.json`.split(" ");
+  await recorded([...args, "--update"], { directory });
+  expect((await recorded(args, { directory })).out).toBe("✓ As expected: 6 cells of kept.json. It accepts 1 failure.");
 });
 
 test("the column of leaders begins with the first row in which somebody leads", async () => {

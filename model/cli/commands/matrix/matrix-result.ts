@@ -6,7 +6,7 @@ import type { ExitStatus } from "../../process/stage.ts";
 import type { Paint } from "../../process/terminal.ts";
 import { labelResult } from "../../report/result.ts";
 import { groupFindings, listBroken, listEntries, nameRows } from "./below-table.ts";
-import { type Cell, listCells } from "./cells.ts";
+import { type BrokenPromise, type Cell, listCells } from "./cells.ts";
 import { findWeight } from "./further-rows.ts";
 import { listSearchesOfRow } from "./matrix-notes.ts";
 import { isUnfinished } from "./matrix-status.ts";
@@ -19,6 +19,10 @@ export interface Outcome {
   readonly status: ExitStatus;
   /** Whether the user has interrupted the run. */
   readonly isCutShort: boolean;
+  /** The number of rows that were to be explored. */
+  readonly rows: number;
+  /** The first violation that was reported. After an interruption, its row may be missing. */
+  readonly announced: BrokenPromise | undefined;
 }
 
 /** The outcome, with its rows and the cells that the table shows. */
@@ -42,7 +46,7 @@ function explainStatus(table: Table): readonly [word: string, cause: string] {
   const rows = [...new Set(found.map(([, entry]) => entry))];
   const promises = counted(groupFindings(found).size, "promise is", "promises are");
   const broken = found.length === 0 ? "no promise is broken" : `${promises} broken ${locate(rows, table)}`;
-  if (isCutShort) return ["Interrupted", `so far, ${broken}.`];
+  if (isCutShort) return ["Interrupted", describeInterruption(table, found.length > 0 ? broken : undefined)];
   if (status === 1) return ["Failed", `${broken}.`];
   if (status === 2) return ["Failed", "the protocol throws, or refuses the scenario."];
   const counting = found.length === 0 ? broken : `${broken}, which does not count`;
@@ -69,12 +73,19 @@ function explainStatus(table: Table): readonly [word: string, cause: string] {
   if (without.length > 0)
     return [
       "Undecided",
-      `${known}, but the search is unfinished ${where(without)}. Raise --max-states, or accept the table with --expect.`,
+      `${known}, but the search is unfinished ${where(without)}. For more effort, raise --max-states.`,
     ];
   return [
     found.length === 0 ? "No violation within bounds" : "Undecided",
-    `${counting}, but the checker chose the bounds ${where(unfinished)}. To accept them as a pass, record the table with --expect.`,
+    `${counting}, but the checker chose the bounds ${where(unfinished)}. To accept them, record the table with --expect FILE --update.`,
   ];
+}
+
+function describeInterruption({ entries, rows, announced }: Table, broken: string | undefined): string {
+  const early = announced && `a promise is broken under ${announced.crisis}`;
+  const missing =
+    rows === entries.length ? "" : ` The table lacks ${rows - entries.length} of ${counted(rows, "row")}.`;
+  return `so far, ${broken ?? early ?? "no promise is broken"}.${missing}`;
 }
 
 /** The failures that break no promise. */
@@ -84,7 +95,9 @@ function describeUncounted(table: Table): readonly string[] {
   const split = findRows(table, "leaders", /^two/);
   const lost = findRows(table, "recovery", /^(stuck|loops|refused)/);
   const failures = [
-    ...(split.every((entry) => broken.includes(entry)) ? [] : [`two can lead ${nameRows(split, entries)}`]),
+    ...(split.every((entry) => broken.includes(entry))
+      ? []
+      : [`epochs do not protect your data from two leaders ${nameRows(split, entries)}`]),
     ...(lost.length === 0 ? [] : [`it can fail to recover ${nameRows(lost, entries)}`]),
   ];
   if (failures.length === 0) return [];

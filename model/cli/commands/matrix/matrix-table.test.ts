@@ -80,6 +80,16 @@ test("at 80 columns each row has one line, and each cell begins below its title"
   expect(printed.filter((line) => line.length > 80)).toEqual([]);
 });
 
+test("in a narrow window the name of a row has its own line, and the columns stay straight", () => {
+  const printed: string[] = [];
+  new GrowingTable(subject, job.entries, true, { ...createTerminal(1, printed), width: 60 }).add(calm);
+  expect(printed.slice(1)).toEqual([
+    "  leaders        recovery       its claims    bounds",
+    "calm",
+    "  two            stuck          ✗ violated",
+  ]);
+});
+
 test("bounds that have no room in their column become footnotes, one for equal bounds", () => {
   const footnotes: string[] = [];
   const layout = new Layout([{ crisis: "partition", bounds: "term ≤ 2" }], 24, false, footnotes);

@@ -13,6 +13,8 @@ export class Layout {
   readonly #titles: readonly Title[];
   readonly #linesOf: (row: readonly string[]) => readonly string[];
   readonly #roomForBounds: number;
+  /** Set in a window that is too narrow for a row. Its name then has a line of its own. */
+  readonly #isStacked: boolean;
   readonly #footnotes: string[];
 
   /**
@@ -32,12 +34,18 @@ export class Layout {
     for (const one of spare) if (measure(titles) - 2 > width) titles = titles.filter((title) => title !== one);
     this.#titles = titles;
     this.#footnotes = footnotes;
-    this.#roomForBounds = width - measure(titles.filter((title) => title !== "bounds"));
-    this.#linesOf = layOutTable([titles, ...rows.map((row) => titles.map((title) => row[title] ?? ""))], width);
+    const room = width - measure(titles.filter((title) => title !== "bounds"));
+    this.#isStacked = room < (titles.includes("bounds") ? "see [10]".length : -2);
+    this.#roomForBounds = this.#isStacked ? room + measure(["crisis"]) - 2 : room;
+    const cells = [titles, ...rows.map((row) => titles.map((title) => row[title] ?? ""))];
+    this.#linesOf = layOutTable(
+      cells.map((row) => this.#placeName(row)),
+      width,
+    );
   }
 
   get head(): readonly string[] {
-    return this.#linesOf(this.#titles);
+    return this.#linesOf(this.#placeName(this.#titles));
   }
 
   get hasLeaders(): boolean {
@@ -45,9 +53,12 @@ export class Layout {
   }
 
   draw(row: Row): readonly string[] {
-    return this.#linesOf(
-      this.#titles.map((title) => (title === "bounds" ? this.#fit(row.bounds) : (row[title] ?? ""))),
-    );
+    const cells = this.#titles.map((title) => (title === "bounds" ? this.#fit(row.bounds) : (row[title] ?? "")));
+    return [...(this.#isStacked ? [row.crisis!] : []), ...this.#linesOf(this.#placeName(cells))];
+  }
+
+  #placeName(cells: readonly string[]): readonly string[] {
+    return this.#isStacked ? cells.with(0, "") : cells;
   }
 
   #fit(bounds = ""): string {
@@ -57,11 +68,18 @@ export class Layout {
   }
 }
 
-/** Puts as many footnotes into each line as fit, and breaks only one that is wider than a line. */
+/** The bounds that had no room in their column. */
 export function drawFootnotes(footnotes: readonly string[], width: number): readonly string[] {
+  return fillLines(
+    footnotes.map((bounds, i) => `[${i + 1}] ${bounds}`),
+    width,
+  );
+}
+
+/** Puts as many texts into each line as fit, and breaks only one that is wider than a line. */
+export function fillLines(texts: readonly string[], width: number): readonly string[] {
   const lines: string[] = [];
-  for (const [i, bounds] of footnotes.entries()) {
-    const text = `[${i + 1}] ${bounds}`;
+  for (const text of texts) {
     const longer = `${lines.at(-1)}   ${text}`;
     if (lines.length > 0 && columns(longer) <= width) lines[lines.length - 1] = longer;
     else lines.push(...wrapped(text, width));

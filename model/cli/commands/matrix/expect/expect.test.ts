@@ -50,7 +50,7 @@ test("an update writes a line for each cell, and lists what it accepts", () => {
 test("the same protocol passes, also with its options in another order and a file from Windows", async () => {
   write("windows.json", `\ufeff${read("table.json").replaceAll("\n", "\r\n")}`);
   const result = await matrix("none", "--max-states 1_000 --nodes 2 --crisis leader-crash --expect windows.json");
-  expect(result).toEqual({ status: 0, err: "", out: "✓ As expected: 3 cells of windows.json." });
+  expect(result).toEqual({ status: 0, err: "", out: "✓ As expected: 3 cells of windows.json. It accepts 1 failure." });
 });
 
 test.for([
@@ -89,7 +89,10 @@ test("a better cell is mentioned, and passes", { tags: "long" }, async () => {
 test("threads and the usual effort give a table that passes in one thread", { tags: "long" }, async () => {
   const words = "--crisis calm --crisis partition --expect usual.json";
   expect(await matrix("none", `${words} --update`, { processors: 2 })).toMatchObject({ status: 0 });
-  expect(await matrix("none", words)).toMatchObject({ status: 0, out: "✓ As expected: 6 cells of usual.json." });
+  expect(await matrix("none", words)).toMatchObject({
+    status: 0,
+    out: "✓ As expected: 6 cells of usual.json. It accepts 2 failures.",
+  });
 });
 
 test.for([" --update", ""])("an interrupted run%s is no pass, and leaves the file", async (more) => {

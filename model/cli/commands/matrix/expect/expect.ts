@@ -91,7 +91,7 @@ export function openExpectation(file: TableFile, entries: readonly Entry[], isUp
       );
       return {
         status,
-        lines: [...leftOut, ...differenceLines(differences, { cells: cells.length, status }, file, page)],
+        lines: [...leftOut, ...differenceLines(differences, { cells, status }, file, page)],
         differences,
       };
     },

@@ -1,7 +1,7 @@
 /** What `--expect` prints: the cells that differ, or those that `--update` accepts. */
 
 import { hanging, wrapped } from "../../../../output/text/layout.ts";
-import { counted, printable } from "../../../../output/text/words.ts";
+import { counted, listed, printable } from "../../../../output/text/words.ts";
 import type { Page } from "../../../../output/trace/lines.ts";
 import type { ExitStatus } from "../../../process/stage.ts";
 import { describeBounds } from "../../../report/left-out.ts";
@@ -34,14 +34,17 @@ function describeScope({ faults, bounds }: CellRecord): string {
 /** The runs of the worse cells, then a line for each cell that differs, and what to do. */
 export function differenceLines(
   all: readonly Difference<Cell>[],
-  { cells, status }: { readonly cells: number; readonly status: ExitStatus },
+  { cells, status }: { readonly cells: readonly Cell[]; readonly status: ExitStatus },
   file: TableFile,
   page: Page,
 ): readonly string[] {
   const { width, paint } = page;
   const path = printable(file.path);
   if (all.length === 0)
-    return wrapped(`${paint("green", "✓")} As expected: ${counted(cells, "cell")} of ${path}.`, width);
+    return wrapped(
+      `${paint("green", "✓")} As expected: ${counted(cells.length, "cell")} of ${path}.${countAccepted(cells)}`,
+      width,
+    );
   const lists = Object.entries(headings).flatMap(([kind, heading]) => {
     const some = all.filter(({ change }) => change === kind);
     const lines = some.flatMap((one) =>
@@ -61,6 +64,12 @@ export function differenceLines(
     ...wrapped(`If you accept these changes, update ${path}:`, width),
     writeUpdateCommand(file),
   ];
+}
+
+function countAccepted(cells: readonly Cell[]): string {
+  const counts = { failure: cells.filter(isFailure).length, "open cell": cells.filter(isOpen).length };
+  const parts = Object.entries(counts).flatMap(([noun, count]) => (count === 0 ? [] : counted(count, noun)));
+  return parts.length === 0 ? "" : ` It accepts ${listed(parts)}.`;
 }
 
 function describeComparison(status: ExitStatus, path: string, paint: Page["paint"]): string {

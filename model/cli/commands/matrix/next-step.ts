@@ -1,0 +1,99 @@
+/** The one command that ends the report of a matrix. */
+
+import { usualPremises } from "../../../../spec/claims/recovery.ts";
+import { isPromisedIn } from "../../../catalogue/promised.ts";
+import { usualStatesOfACell } from "../../../checker/decide/choice-options.ts";
+import type { CellResult } from "../../../matrix/cell-result.ts";
+import { wrapped } from "../../../output/text/layout.ts";
+import { plainName, printable } from "../../../output/text/words.ts";
+import { type Cell, isFailure, listCells } from "./cells.ts";
+import { findWeight } from "./further-rows.ts";
+import { type MatrixCall, nameExpectedTable, writeCommand } from "./matrix-call.ts";
+import type { Outcome } from "./matrix-result.ts";
+
+/** The run of the most serious failure within the premises. Without one, how to finish the table, or to keep it. */
+export function adviseNextStep(outcome: Outcome, call: MatrixCall, width: number): readonly string[] {
+  const [purpose, command] = chooseNextStep(outcome, call);
+  return ["", ...wrapped(`Next, ${purpose}:`, width), command];
+}
+
+type Step = readonly [purpose: string, command: string];
+
+function chooseNextStep(outcome: Outcome, call: MatrixCall): Step {
+  const { all, refused, announced, isCutShort } = outcome;
+  const isNamed = call.options.some(([name]) => name === "crisis");
+  const cell = sortFailures(all).find((one) => isNamed || isWithinPremises(one));
+  const entries = all.map(({ entry }) => entry);
+  const thrown = refused.find(({ entry }) => findWeight(entry, entries) !== "nothing");
+  if (thrown !== undefined && cell?.answer !== "violated") {
+    return [`see the run in which the protocol throws under ${thrown.crisis}`, thrown.reason!.command!];
+  }
+  if (isCutShort && cell?.answer !== "violated") {
+    if (announced === undefined) return ["let it finish", writeCommand(call)];
+    return [`see the run that violates “${printable(announced.claim)}”`, printable(announced.command)];
+  }
+  if (cell === undefined) return chooseStepWithoutFailure(outcome, call);
+  if (cell.answer === "violated" && cell.reason!.trace === undefined)
+    return [`see which events never come under ${cell.crisis}`, `${cell.reason!.command} --profile`];
+  // The run may be that of a milder row.
+  const row = all.find(({ entry }) => entry === cell.entry)!;
+  const sources = (row.milder ?? []).filter((one) =>
+    listCells(one).some(({ column, answer }) => column === cell.column && answer === cell.answer),
+  );
+  const crises = [...sources.slice(0, 1), row].flatMap(({ entry }) => ["--crisis", plainName(entry.crisis!)]);
+  const command = cell.reason?.command ?? writeCommand(call, ...(isNamed ? [] : crises), "--trace");
+  return [`see ${nameRun(cell)} under ${cell.crisis}`, command];
+}
+
+function chooseStepWithoutFailure({ all, status }: Outcome, call: MatrixCall): Step {
+  if (all.some(({ entry }) => entry.given === undefined))
+    return ["find the smallest faults that break it", writeCommand({ ...call, options: [] }, "--breaking-points")];
+  const limit = Number(call.options.find(([name]) => name === "max-states")?.[1] ?? usualStatesOfACell);
+  const isUndecided = all
+    .flatMap(listCells)
+    .some(({ column, answer }) => column !== "recovery" && answer === "undecided");
+  // A user who has already raised the limit may have to accept the open cells.
+  if (status === 3 && isUndecided && limit <= usualStatesOfACell) {
+    const options = call.options.filter(([name]) => name !== "max-states");
+    const more = Math.max(4 * limit, usualStatesOfACell);
+    return ["give the undecided cells more effort", writeCommand({ ...call, options }, "--max-states", `${more}`)];
+  }
+  return ["record this table for your CI", writeCommand(call, "--expect", nameExpectedTable(call.subject), "--update")];
+}
+
+function nameRun({ claim, column, answer }: Cell): string {
+  if (claim === undefined) return column === "leaders" ? "the run with two leaders" : `the run behind “${answer}”`;
+  return `the run that ${answer.includes("violated") ? "violates" : "seems to violate"} “${printable(claim)}”`;
+}
+
+/** The answers that are failures, the most serious first. */
+const bySeriousness: readonly string[] = [
+  "violated",
+  "two",
+  "stuck",
+  "refused",
+  "loops",
+  "may loop",
+  "(violated)",
+  "(may loop)",
+];
+
+/** The failures within the premises come first. Of the same answer, the shortest run does. */
+export function sortFailures(all: readonly CellResult[]): readonly Cell[] {
+  const rank = (cell: Cell): number =>
+    bySeriousness.indexOf(cell.answer) + (isWithinPremises(cell) ? 0 : bySeriousness.length);
+  const countSteps = ({ reason }: Cell): number =>
+    (reason?.command === undefined ? undefined : reason.trace?.steps.length) ?? Number.MAX_SAFE_INTEGER;
+  return all
+    .flatMap(listCells)
+    .filter(isFailure)
+    .toSorted((a, b) => rank(a) - rank(b) || countSteps(a) - countSteps(b));
+}
+
+/** Only a claim can promise something for a disk that forgets. Without time, no election is sure to end. */
+function isWithinPremises({ entry, column, answer }: Cell): boolean {
+  if (column === "claim") return answer === "violated" || (answer === "may loop" && entry.scenario.timing === "timely");
+  const { amnesia, lostWrites = 0, timing } = entry.scenario;
+  if (amnesia + lostWrites > 0 || (timing !== "timely" && answer.includes("loop"))) return false;
+  return isPromisedIn(entry) || usualPremises.some(({ name }) => name === entry.crisis);
+}
