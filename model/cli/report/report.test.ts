@@ -123,6 +123,15 @@ test.each<[string, Partial<Decision>, Partial<Told>]>([
   expect(conclude(result, more)).toContain(words);
 });
 
+test("an unfinished result also names the bounds of its scenario", () => {
+  const scenario = { ...calmScenario, bounds: { log: 1 } };
+  expect(conclude({ ...withinChosenBounds, scenario })).toMatch(
+    /^No violation up to log 1 and term 11\..* chose term 11,/,
+  );
+  const verdicts = [...unfinished.verdicts, verdict({ verdict: "holds within bounds" })];
+  expect(conclude({ ...unfinished, scenario, verdicts })).toContain("was checked up to log 1.");
+});
+
 test("a claim that may loop is not called a pass, although the status is 0", () => {
   const longWalk = { trace: trace(1), steps: 900, scenario: calmScenario };
   expect(conclude({ verdicts: [verdict({ longWalk })] })).toMatch(/^Open \(exit status 0\): “safe” may loop/);

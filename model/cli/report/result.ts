@@ -108,13 +108,15 @@ function explainStatus(result: Decision, status: ExitStatus, { isNamed, mustBeTe
   return [];
 }
 
-function describeChosenBounds({ covered, growth }: Decision, paint: Paint): string {
+function describeChosenBounds({ covered, growth, scenario }: Decision, paint: Paint): string {
   const { bounds } = covered!;
   const isOne = Object.keys(bounds).length === 1;
+  const areAll = Object.keys(scenario.bounds).every((name) => name in bounds);
+  const which = !areAll ? nameBounds(bounds) : isOne ? "this bound" : "these bounds";
   const cause = growth?.field ? `“${printable(growth.field)}” keeps growing` : "There are too many states";
   return [
-    paint("bold", `No violation up to ${nameBounds(bounds)}.`),
-    `${cause}, so the checker chose ${isOne ? "this bound" : "these bounds"}, and exits with status 3.`,
+    paint("bold", `No violation up to ${nameBounds({ ...scenario.bounds, ...bounds })}.`),
+    `${cause}, so the checker chose ${which}, and exits with status 3.`,
     `To accept ${isOne ? "it" : "them"} as a pass, add ${writeBounds(bounds).join(" ")}.`,
   ].join(" ");
 }
@@ -137,8 +139,13 @@ function describeScope(result: Decision, advice: Advice): readonly string[] {
   const needsBound = !isEarned && (open.length === 0 || !open.every(isAboutRuns));
   if (growth !== undefined && advice.wasWarned !== true)
     sentences.push(needsBound ? growthInWords(growth) : describeGrowth(growth));
-  if (covered === undefined) return sentences;
-  const bounds = nameBounds(covered.bounds);
-  if (isEarned) return [...sentences, `What holds within bounds was checked up to ${bounds}, by the checker's choice.`];
-  return needsBound ? [...sentences, `All states up to ${bounds} were explored, too few for a verdict.`] : sentences;
+  const given = (result.trial?.raised ?? result).scenario.bounds;
+  const holding = verdicts.filter(({ verdict }) => verdict === "holds within bounds");
+  const bounds = nameBounds({ ...given, ...(isEarned && covered?.bounds) });
+  if (holding.length > 0 && bounds !== "") sentences.push(`What holds within bounds was checked up to ${bounds}.`);
+  if (covered !== undefined && needsBound)
+    sentences.push(
+      `All states up to ${nameBounds({ ...given, ...covered.bounds })} were explored, too few for a verdict.`,
+    );
+  return sentences;
 }
