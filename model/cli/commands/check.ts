@@ -400,7 +400,7 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
   if (text !== null && request.out === undefined) terminal.out(text.trimEnd());
   else await report();
   if (!isFinished(result)) tellStopped();
-  const choice = choiceInWords(traces, request);
+  const choice = choiceInWords(traces, request, given.recovers);
   if (choice !== "") terminal.err(choice);
   return status;
 }

@@ -69,6 +69,8 @@ function suggestNext(
       ["check", subject, ...typed((name) => !["notes", "bound"].includes(name))],
     ];
   }
+  if (stopped === "interrupted" && verdicts.length > 0 && verdicts.every(({ verdict }) => verdict !== "undecided"))
+    return ["let it finish", ["check", subject, ...typed((name) => name !== "checkpoint" && name !== "resume")]];
   const hasOutlook = verdicts.some(({ longWalk, wayBack }) => longWalk ?? wayBack);
   if (stopped !== null && stopped !== "decided" && !hasOutlook && !lacksOnlyBounds(result)) {
     // Walks decide nothing about recovery. The matrix can say that the protocol can recover, or may loop.

@@ -132,6 +132,24 @@ test("an unfinished result also names the bounds of its scenario", () => {
   expect(conclude({ ...unfinished, scenario, verdicts })).toContain("was checked up to log 1.");
 });
 
+test("an interruption leaves the verdicts provisional", () => {
+  expect(report({ verdicts: [verdict({})], stopped: "interrupted" })).toMatch(/only provisional.*let it finish/s);
+  expect(conclude({ ...withinChosenBounds, ...unfinished, stopped: "interrupted" })).not.toContain("too few");
+});
+
+test("if only a request violates the claim, the size is that of the search with it", () => {
+  const found = { ...base, states: 7, scenario: { ...calmScenario, requests: 1 }, verdicts: [broken] };
+  const text = report({ verdicts: [broken], trial: { refutations: [found] } });
+  expect(text).toMatch(/explored {2}7 states.*is violated\.\n“bad” is violated with --requests 1\./s);
+});
+
+test("beside a violation, only the notes show the run to a witness", () => {
+  const witness = verdict({ kind: "sometimes", witnessOf: ["bad"], trace: trace(1) });
+  const verdicts = [{ ...broken, trace: trace(2) }, witness];
+  expect(report({ verdicts })).not.toContain("Example of");
+  expect(report({ verdicts }, notes)).toContain("Example of");
+});
+
 test("a claim that may loop is not called a pass, although the status is 0", () => {
   const longWalk = { trace: trace(1), steps: 900, scenario: calmScenario };
   expect(conclude({ verdicts: [verdict({ longWalk })] })).toMatch(/^Open \(exit status 0\): “safe” may loop/);

@@ -149,6 +149,7 @@ function fairnessLines({ verdicts }: Exploration, { width, paint }: Page): reado
 
 function tracesLines(result: Decision, told: Told, page: Page): readonly string[] {
   const { words, onFifo, shown } = told;
+  const hasViolation = result.verdicts.some(({ verdict, trace }) => verdict === "violated" && trace !== undefined);
   const lines: string[] = [];
   const printed: { claim: string; trace: Trace }[] = [];
   for (const verdict of result.verdicts) {
@@ -156,6 +157,8 @@ function tracesLines(result: Decision, told: Told, page: Page): readonly string[
     const easier = onFifo?.verdicts.find((other) => other.claim === claim && other.trace !== undefined);
     const { steps, trace } = easier ?? verdict;
     if (trace === undefined || isApart(verdict, told)) continue;
+    // Beside a violation, the run to a witness would look like its counterexample.
+    if (verdict.witnessOf !== undefined && hasViolation && told.hasNotes !== true) continue;
     const source = easier === undefined ? (findSource(claim, result.trial) ?? result) : onFifo!;
     const length = lengthInWords(source, easier ?? verdict);
     const title = `${kind === "sometimes" ? "Example of" : "Counterexample to"} “${nameOf(verdict)}”`;

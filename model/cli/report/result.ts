@@ -8,7 +8,7 @@ import type { Paint } from "../process/terminal.ts";
 import { describeGrowth, growthInWords } from "./growth.ts";
 import { holdsWithinChosenBounds, writeBounds } from "./left-out.ts";
 import { isUntested } from "./own-claims.ts";
-import { type Advice, describeExtent, isGivenUp } from "./summary.ts";
+import { type Advice, describeExtent, findDecidingSearch, findWidestSearch, isGivenUp } from "./summary.ts";
 import { isExpected, nameOf } from "./verdicts.ts";
 
 /**
@@ -99,6 +99,10 @@ export function tally(verdicts: readonly Verdict[]): string {
 
 /** A sentence if the status is not the one that the verdicts suggest. */
 function explainStatus(result: Decision, status: ExitStatus, { isNamed, mustBeTested }: Advice): readonly string[] {
+  if (result.stopped === "interrupted")
+    return result.verdicts.some(({ verdict }) => verdict.startsWith("holds"))
+      ? ["What holds is only provisional."]
+      : [];
   if (status === 1 && isNamed !== true && judge(result).failed.length === 0)
     return ["No promise is broken: this scenario is outside the premises. To count only promises, add --claimed."];
   if (status === 0 && result.verdicts.filter(isExpected).some(isOpenClaim))
@@ -130,7 +134,10 @@ function describeScope(result: Decision, advice: Advice): readonly string[] {
   const { verdicts, covered, growth, stopped } = result;
   const claims = verdicts.filter(({ kind }) => kind !== "sometimes");
   const isSettled = claims.length > 0 && !claims.some(isRefutable);
-  if (isSettled && stopped === "decided" && advice.hasNotes !== true) return [];
+  const isRefutedElsewhere = isFinished(result) && findWidestSearch(result) !== findDecidingSearch(result);
+  if (isSettled && (isRefutedElsewhere || (stopped === "decided" && advice.hasNotes !== true))) return [];
+  // The search that gave the verdicts had ended before the interruption.
+  if (stopped === "interrupted" && findDecidingSearch(result) !== result) return [];
   if (isFinished(result)) return [describeExtent(result, advice)];
   const open = verdicts.filter((one) => isExpected(one) && one.verdict === "undecided");
   const isEarned = verdicts.some(holdsWithinChosenBounds);
@@ -143,7 +150,7 @@ function describeScope(result: Decision, advice: Advice): readonly string[] {
   const holding = verdicts.filter(({ verdict }) => verdict === "holds within bounds");
   const bounds = nameBounds({ ...given, ...(isEarned && covered?.bounds) });
   if (holding.length > 0 && bounds !== "") sentences.push(`What holds within bounds was checked up to ${bounds}.`);
-  if (covered !== undefined && needsBound)
+  if (covered !== undefined && needsBound && stopped !== "interrupted")
     sentences.push(
       `All states up to ${nameBounds({ ...given, ...covered.bounds })} were explored, too few for a verdict.`,
     );

@@ -54,10 +54,16 @@ export function findDecidingSearch(result: Decision): Exploration {
   return isDecided && profile === undefined ? (trial?.inAllEpochs ?? result) : result;
 }
 
-/** The search whose size and bounds stand for the result: that with raised bounds, if the default ones were too low. */
+/**
+ * The search whose size and bounds stand for the result: that with raised bounds, if the default ones were too low. If
+ * every claim is violated, it is the harder scenario that one of them has needed.
+ */
 export function findWidestSearch(result: Decision): Exploration {
   const search = findDecidingSearch(result);
-  return search === result && isFinished(result) ? (result.trial?.raised ?? result) : search;
+  if (!isFinished(result)) return search;
+  const refuting = result.trial?.refutations.find(({ verdicts }) => verdicts[0]!.kind !== "sometimes");
+  if (refuting !== undefined && !result.verdicts.some(isRefutable)) return refuting;
+  return search === result ? (result.trial?.raised ?? result) : search;
 }
 
 /** How much of the state space was explored, and what could decide undecided claims. */

@@ -209,7 +209,7 @@ export function writeTrace(
 }
 
 /** Says which trace was chosen, and how to get the others; empty if there is nothing to say. */
-export function choiceInWords([first, ...others]: readonly Found[], { out }: TraceRequest): string {
+export function choiceInWords([first, ...others]: readonly Found[], { out }: TraceRequest, isRecovery = false): string {
   if (first === undefined)
     return "There is no trace: no claim is violated, and no state that should be seen was found.";
   const rest = others
@@ -217,7 +217,10 @@ export function choiceInWords([first, ...others]: readonly Found[], { out }: Tra
     .map(({ verdict }) => quoted(verdict.claim));
   if (out === undefined && rest.length === 0) return "";
   const trace = `the trace of ${quoted(first.verdict.claim)}`;
-  const more = rest.length === 0 ? "" : ` For the trace of ${listed(rest, "or")}, use --claim.`;
+  const more =
+    rest.length === 0
+      ? ""
+      : ` For the trace of ${listed(rest, "or")}, use --claim${isRecovery ? " without --recovers" : ""}.`;
   return `${out === undefined ? `This is ${trace}` : `${out.path} contains ${trace}`}.${more}`;
 }
 

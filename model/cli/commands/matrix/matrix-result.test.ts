@@ -34,13 +34,13 @@ test.each([
   ],
   [/^Passed \(exit status 0\): no promise is broken\.$/, write(alone), `${twoRows} --safe`],
   [
-    /^Failed .* under calm, leader crash\. Warning: .* two leaders in every row\./,
+    /^Failed .* under calm, leader crash\. Warning: two leaders .* in every row\./,
     write("atMostOneLeads()", "init: () => ({ leads: true, term: 0 }),"),
     `${twoRows} --crisis partition --safe`,
   ],
   [/^No promise tested/, write("atMostOneLeads([])"), `${twoRows} --safe`],
   [
-    /^Undecided .* unfinished under partition\. .* Still open: a promise and the number of leaders under partition\.$/,
+    /^Undecided .* unfinished\. .* Still open: a promise and the number of leaders under partition\.$/,
     write(alone),
     "--crisis calm --crisis partition --safe --max-states 2",
   ],
@@ -62,7 +62,7 @@ test("the names of violated claims stand below the table, and the result counts 
   expect(names).toBe(
     "✗ “claim a” is violated under leader crash. ✗ “claim b” is violated under leader crash. (✗) Violated where not promised: “claim c”.",
   );
-  expect(result).toBe("Failed (exit status 1): 2 promises are broken under leader crash.");
+  expect(result).toBe("Failed (exit status 1): 2 promises are broken.");
 });
 
 test.each([

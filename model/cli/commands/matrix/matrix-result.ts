@@ -44,12 +44,17 @@ function explainStatus(table: Table): readonly [word: string, cause: string] {
   const { all, refused, entries, status, isCutShort } = table;
   const found = listBroken(all, refused);
   const rows = [...new Set(found.map(([, entry]) => entry))];
-  const promises = counted(groupFindings(found).size, "promise is", "promises are");
-  const broken = found.length === 0 ? "no promise is broken" : `${promises} broken ${locate(rows, table)}`;
+  const promises = groupFindings(found).size;
+  // Several promises may fail in different rows, which the lines below the table name.
+  const some = promises === 1 ? `1 promise is broken ${locate(rows, table)}` : `${promises} promises are broken`;
+  const broken = promises === 0 ? "no promise is broken" : some;
   if (isCutShort) return ["Interrupted", describeInterruption(table, found.length > 0 ? broken : undefined)];
   if (status === 1) return ["Failed", `${broken}.`];
   if (status === 2) return ["Failed", "the protocol throws, or refuses the scenario."];
-  const counting = found.length === 0 ? broken : `${broken}, which does not count`;
+  const counting =
+    found.length === 0
+      ? broken
+      : `${counted(promises, "promise is", "promises are")} broken ${locate(rows, table)}, which does not count`;
   if (status === 0) {
     const isRecorded = entries.some(({ given }) => given === undefined);
     if (found.length > 0) return ["Passed with three processes", `${counting}.`];
@@ -58,26 +63,18 @@ function explainStatus(table: Table): readonly [word: string, cause: string] {
   }
   const unfinished = all.filter((one) => findWeight(one.entry, entries) === "everything" && isUnfinished(one));
   const stops = unfinished.flatMap(listSearchesOfRow).map(({ stopped }) => stopped);
-  const undecided = unfinished.filter(({ entry }) => listUndecided(table).includes(entry));
-  const where = (some: readonly CellResult[]): string =>
-    locate(
-      some.map(({ entry }) => entry),
-      table,
-    );
   const known = found.length === 0 ? "no broken promise was found" : counting;
   if (stops.includes("memory")) return ["Undecided", `${known}, but the memory was used up. Set a --bound.`];
   if (stops.includes("interrupted"))
     return ["Undecided", `${known}, but a search ran out of time. To allow more, raise --max-states.`];
-  const hasBounds = (one: CellResult): boolean => listCells(one).some(({ answer }) => answer.includes("≤"));
-  const without = undecided.length > 0 ? undecided : unfinished.filter((one) => !hasBounds(one));
-  if (without.length > 0)
-    return [
-      "Undecided",
-      `${known}, but the search is unfinished ${where(without)}. For more effort, raise --max-states.`,
-    ];
+  const undecided = listUndecided(table);
+  const lacksOnlyBounds = (one: CellResult): boolean =>
+    !undecided.includes(one.entry) && listCells(one).some(({ answer }) => answer.includes("≤"));
+  if (!unfinished.every(lacksOnlyBounds))
+    return ["Undecided", `${known}, but some searches are unfinished. For more effort, raise --max-states.`];
   return [
-    found.length === 0 ? "No violation within bounds" : "Undecided",
-    `${counting}, but the checker chose the bounds ${where(unfinished)}. To accept them, record the table with --expect FILE --update.`,
+    found.length === 0 ? "Within bounds only" : "Undecided",
+    `${counting}, but the checker chose the bounds. To accept them, record the table with --expect FILE --update.`,
   ];
 }
 
@@ -97,7 +94,7 @@ function describeUncounted(table: Table): readonly string[] {
   const failures = [
     ...(split.every((entry) => broken.includes(entry))
       ? []
-      : [`epochs do not protect your data from two leaders ${nameRows(split, entries)}`]),
+      : [`two leaders can damage your data ${nameRows(split, entries)}`]),
     ...(lost.length === 0 ? [] : [`it can fail to recover ${nameRows(lost, entries)}`]),
   ];
   if (failures.length === 0) return [];
