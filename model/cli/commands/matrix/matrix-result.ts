@@ -58,7 +58,9 @@ function explainStatus(table: Table): readonly [word: string, cause: string] {
   if (status === 0) {
     const isRecorded = entries.some(({ given }) => given === undefined);
     if (found.length > 0) return ["Passed with three processes", `${counting}.`];
-    if (isRecorded || findRows(table, "claim", /^(holds|may loop)/).length > 0) return ["Passed", `${broken}.`];
+    if (findRows(table, "claim", /^may loop/).length > 0)
+      return ["Open", "no broken promise was found, but one may loop."];
+    if (isRecorded || findRows(table, "claim", /^holds/).length > 0) return ["Passed", `${broken}.`];
     return ["No promise tested", "no claim is both promised and tested in these rows."];
   }
   const unfinished = all.filter((one) => findWeight(one.entry, entries) === "everything" && isUnfinished(one));
