@@ -65,8 +65,16 @@ interface Reason extends Pick<Folding, "listDecisive"> {
   readonly command?: string | undefined;
 }
 
+/** Many sentences of a report ask for the cells, and reading them took two thirds of its time. */
+const knownCells = new WeakMap<CellResult, readonly Cell[]>();
+
 /** The cells of a row. Each claim of the protocol has its own, and so has a witness that fails. */
 export function listCells(found: CellResult): readonly Cell[] {
+  if (!knownCells.has(found)) knownCells.set(found, readCells(found));
+  return knownCells.get(found)!;
+}
+
+function readCells(found: CellResult): readonly Cell[] {
   const { entry, own } = found;
   const claims = own?.verdicts.filter((one) => one.witnessOf === undefined || judge(own).failed.includes(one)) ?? [];
   return [
