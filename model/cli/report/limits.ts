@@ -62,6 +62,7 @@ function summariseRequests({ verdicts }: Decision): readonly string[] {
     holding.length === 0 ? 0 : Math.min(...holding.map(({ withRequests }) => withRequests?.[of] ?? 0));
   const same = countLeast("same");
   if (same > 0) return [`Runs with ${countRequests(same)} are included. For more, add --requests ${same + 1}.`];
-  const extent = countLeast("withinBounds") > 0 ? "were checked only within bounds" : "are not decided";
-  return [`Runs with requests ${extent}. For more, add --requests 1.`];
+  return countLeast("withinBounds") > 0
+    ? ["Runs with requests were checked only within bounds. For more, add --requests 1."]
+    : ["Runs with requests are not decided. For more, add --requests 1."];
 }
