@@ -3,7 +3,8 @@ import * as files from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { formatKept, type Kept, type Owner, parseKept } from "../portable/kept.ts";
+import type { Kept } from "../portable/kept.ts";
+import { formatKept, type Owner, parseKept } from "../stored-text.ts";
 import { type FileSystem, Disk as TextFile } from "./disk.ts";
 
 const owner = { cluster: "c", process: 1, protocol: "raft" };

@@ -1,8 +1,9 @@
 /** What one process keeps in its storage: its durable state and its logs. */
 import type { Cluster } from "../../../spec/vocabulary.ts";
 import { type BootEntry, bootEntry, type LogEntry, type Resumption } from "../log.ts";
+import { formatKept, type Owner, parseKept } from "../stored-text.ts";
 import { HostError } from "./error.ts";
-import { formatKept, type Kept, type Owner, parseKept } from "./kept.ts";
+import type { Kept } from "./kept.ts";
 import { mostCallMs, mostLoadMs, mostStartMs, waitAtMost } from "./limits.ts";
 import type { Storage } from "./storage.ts";
 
@@ -200,7 +201,8 @@ export class Files {
       throw new HostError("disk-unreadable", `${this.#place} cannot be read: it returns no string\n${remedy}`);
     }
     // This process knows better if the text is lost, or if `load` repeats one that it has read before.
-    if (text !== null && text !== this.#loaded) this.#kept = this.#latest = parseKept(text, this.#owner, this.#place);
+    if (text !== null && text !== this.#loaded)
+      this.#kept = this.#latest = parseKept<Kept>(text, this.#owner, this.#place);
     this.#loaded = text;
   }
 
