@@ -19,7 +19,7 @@ const code = modulesOf("spec", "impl", "model", "proofs", "docs", ".ci", ".confi
 );
 
 /** Hosts that use clocks and random numbers, and so belong to a runtime. */
-const runtimes = /^impl\/hosts\/(node|portable|browser|store)\/(?!spread\/reducer\/)/;
+const runtimes = /^impl\/hosts\/(node|portable|browser|runner|store)\/(?!spread\/reducer\/)/;
 const pure = modulesOf("spec", "impl", "model/checker").filter((file) => !isTest(file) && !runtimes.test(file));
 
 const bans: readonly Ban[] = [

@@ -51,15 +51,27 @@ export interface Hosted<V extends Vocabulary = Vocabulary> {
 /** An input from the host. */
 export type Input<V extends Vocabulary = Vocabulary> = Occurrence<V> | Written;
 
-/** An event from outside. */
+/**
+ * An event from outside.
+ *
+ * @inline
+ */
 export type Occurrence<V extends Vocabulary = Vocabulary> = Arrival<V> | Meeting | Ring<V> | Ask<V>;
 
-/** The requested write is on the disk. */
+/**
+ * The requested write is on the disk.
+ *
+ * @inline
+ */
 export interface Written {
   readonly type: "written";
 }
 
-/** A message arrives. */
+/**
+ * A message arrives.
+ *
+ * @inline
+ */
 export interface Arrival<V extends Vocabulary = Vocabulary> {
   readonly type: "arrival";
   readonly from: ProcessId;
@@ -74,6 +86,8 @@ export interface Arrival<V extends Vocabulary = Vocabulary> {
  * The host has learned the incarnation of another process. Hosts exchange incarnations when they
  * connect, and a host that refuses a message reports its own to the sender. Otherwise a process
  * that restarts would receive nothing until it sends a message itself.
+ *
+ * @inline
  */
 export interface Meeting {
   readonly type: "meeting";
@@ -81,14 +95,22 @@ export interface Meeting {
   readonly incarnation: number;
 }
 
-/** A timer runs out: the setting with this number. */
+/**
+ * A timer runs out: the setting with this number.
+ *
+ * @inline
+ */
 export interface Ring<V extends Vocabulary = Vocabulary> {
   readonly type: "ring";
   readonly timer: V["Timer"];
   readonly arming: number;
 }
 
-/** A request from outside. */
+/**
+ * A request from outside.
+ *
+ * @inline
+ */
 export interface Ask<V extends Vocabulary = Vocabulary> {
   readonly type: "ask";
   readonly request: V["Request"];

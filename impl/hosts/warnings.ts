@@ -1,7 +1,8 @@
 /** Warnings: nothing has failed yet, so they never go to `onError`, where many programs end. */
 import { type HostError, markPassing } from "./error.ts";
 
-declare const console: { warn(message: string): void };
+/** An embedded engine may have none. */
+declare const console: { warn(message: string): void } | undefined;
 
 /** The option of all hosts. */
 export interface WarningOptions {
@@ -28,7 +29,7 @@ export function warn(onWarning: unknown, warning: HostError): void {
 }
 
 function print(text: string): void {
-  if (printed.has(text)) return;
+  if (typeof console === "undefined" || printed.has(text)) return;
   if (printed.size === mostRemembered) printed.clear();
   printed.add(text);
   console.warn(`interregnum: ${text}`);

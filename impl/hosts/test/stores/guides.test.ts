@@ -41,6 +41,12 @@ test("Import a reducer: the output is exactly that of the page", { tags: "gate" 
   expect(await project.run(commands[0]!)).toBe(outputs.join(""));
 });
 
+test("Import a reducer: the runners elect a leader, and the program ends", async () => {
+  const project = new Project();
+  project.save("runners.mjs", readRecipe("guides/import-a-reducer.md", "Next"));
+  expect(await project.run("node runners.mjs")).toMatch(/^([123] leads in term \d+\n)+$/);
+});
+
 test.each(["TCP", "TLS"])("Elect without a database: a paused or stopped leader is replaced, over %s", async (kind) => {
   const { file, code, commands, outputs } = readGuide("without-a-database");
   const project = new Project();

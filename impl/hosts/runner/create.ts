@@ -1,0 +1,55 @@
+import type { Vocabulary } from "../../../spec/vocabulary.ts";
+import { type RunnerOptions, readSettings } from "./options.ts";
+import { RunningProcess } from "./process.ts";
+
+/** One running process. Its functions need no `this`, so you can pass them on as listeners. */
+export interface Runner<V extends Vocabulary = Vocabulary> {
+  /** Takes a text that `send` got in another process. It ignores texts for other processes, and never throws. */
+  receive(text: string): void;
+  /**
+   * Gives the reducer a request.
+   *
+   * @throws HostError `closed` if the runner has stopped
+   */
+  request(request: V["Request"]): void;
+  /**
+   * Stops at once, like a crash. The promise resolves when the storage is no longer in use: await it before you create
+   * the next runner with that storage.
+   */
+  stop(): Promise<void>;
+}
+
+/**
+ * Runs one process of a protocol, on your network and your storage.
+ *
+ * @remarks
+ * The runner handles one event at a time, writes before it sends, and drops messages from before a restart. It returns
+ * at once, and starts when the storage has loaded. Messages and requests wait until then.
+ *
+ * @throws HostError `option` if an option is wrong, and a RangeError if the algorithm cannot work with the cluster
+ *
+ * @example
+ * ```ts
+ * import { raft } from "interregnum/raft";
+ *
+ * declare const socket: { send(text: string): void; onText(listener: (text: string) => void): void };
+ * declare const disk: { get(key: string): Promise<string | null>; set(key: string, text: string): Promise<void> };
+ *
+ * const runner = createRunner({
+ *   protocol: raft,
+ *   cluster: { self: 1, processes: [1, 2, 3] },
+ *   send: (_to, text) => socket.send(text),
+ *   storage: { load: () => disk.get("votes"), save: (text) => disk.set("votes", text) },
+ *   onLeader: ({ leader, epoch }) => console.log(`leader ${leader} in epoch ${epoch}`),
+ * });
+ * socket.onText(runner.receive);
+ * ```
+ */
+export function createRunner<V extends Vocabulary>(options: RunnerOptions<V>): Runner<V> {
+  const running = new RunningProcess(readSettings(options as RunnerOptions));
+  return {
+    receive: (text) => running.receive(text),
+    request: (request) => running.request(request),
+    stop: () => running.stop(),
+  };
+}

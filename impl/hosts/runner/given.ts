@@ -1,0 +1,43 @@
+/** Turns the protocol and the cluster of a user into what the interpreter takes. */
+import type { PartialCluster, Protocol } from "../../../spec/protocol.ts";
+import type { Cluster, Vocabulary } from "../../../spec/vocabulary.ts";
+import { findClusterMistake } from "../../algorithms/check-cluster.ts";
+import { dropUndefinedIn } from "../as-checked.ts";
+import { HostError } from "../error.ts";
+
+const functions = ["init", "step", "durable", "leadership", "timers"] as const;
+
+/** Each wrapper remembers the states that it has cleaned, so `feed` must not make a new one for each input. */
+const wrappers: WeakMap<object, Protocol> = new WeakMap();
+
+/** The error for a wrong argument: what is wrong, a line break, and the remedy. */
+export function describeMistake(caller: string, mistake: string): HostError {
+  return new HostError("option", `${caller}: ${mistake}`);
+}
+
+/**
+ * The protocol as the model checker runs it.
+ *
+ * @throws HostError `option`
+ */
+export function readProtocol<V extends Vocabulary>(caller: string, protocol: Protocol<V>): Protocol<V> {
+  const missing = functions.find((name) => typeof protocol?.[name] !== "function");
+  if (missing !== undefined) {
+    const remedy = 'Give a protocol, such as raft from "interregnum/raft". If you have a model, give model.protocol.';
+    throw describeMistake(caller, `the protocol has no function ${missing}\n${remedy}`);
+  }
+  const wrapper = wrappers.get(protocol) ?? dropUndefinedIn(protocol);
+  wrappers.set(protocol, wrapper);
+  return wrapper as Protocol<V>;
+}
+
+/**
+ * The cluster as the model checker gives it: it lists each process once, and has `null` for no parameters.
+ *
+ * @throws HostError `option`
+ */
+export function readCluster<V extends Vocabulary>(caller: string, cluster: PartialCluster<V>): Cluster<V> {
+  const mistake = findClusterMistake(cluster, ["places"]);
+  if (mistake !== null) throw describeMistake(caller, mistake);
+  return { ...cluster, processes: [...cluster.processes], parameters: cluster.parameters ?? null };
+}

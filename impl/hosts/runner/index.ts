@@ -1,0 +1,13 @@
+/**
+ * Runs a reducer on your own network, storage and clock, in any JavaScript engine.
+ *
+ * Use {@link createRunner} in a program that stays alive. Use {@link boot} and {@link feed} in a runtime that sleeps, or
+ * that owns the state.
+ *
+ * @module interregnum/hosts/runner
+ */
+export { HostError } from "../error.ts";
+export type { Command, Hosted, Input, Turn } from "../interpreter.ts";
+export { createRunner, type Runner } from "./create.ts";
+export type { RunnerClock, RunnerOptions, RunnerStorage } from "./options.ts";
+export { boot, feed } from "./pure.ts";

@@ -1,0 +1,36 @@
+/** The texts between runners: one line of JSON each. */
+import { fromJson, toJson } from "../../../spec/values.ts";
+import type { ProcessId } from "../../../spec/vocabulary.ts";
+
+const format = 1;
+
+/** A message with its address. Without a message it is a greeting, which only tells the sender's incarnation. */
+export interface Letter {
+  readonly protocol: string;
+  readonly from: ProcessId;
+  readonly incarnation: number;
+  readonly to: ProcessId;
+  /** The latest incarnation of the receiver that the sender knows; `null` if it knows none. */
+  readonly toIncarnation: number | null;
+  readonly message?: unknown;
+}
+
+export function formatLetter(letter: Letter): string {
+  return JSON.stringify(toJson({ runner: format, ...letter }));
+}
+
+/** Returns `null` if no runner has written the text. A `Buffer` counts as its text. */
+export function parseLetter(text: unknown): Letter | null {
+  try {
+    const { runner, ...letter } = fromJson(JSON.parse(String(text))) as Letter & { readonly runner: unknown };
+    const hasNames = [letter.protocol, letter.from, letter.to].every(isName);
+    const hasReceiver = letter.toIncarnation === null || Number.isSafeInteger(letter.toIncarnation);
+    return runner === format && hasNames && hasReceiver && Number.isSafeInteger(letter.incarnation) ? letter : null;
+  } catch {
+    return null;
+  }
+}
+
+function isName(value: unknown): boolean {
+  return typeof value === "string" || typeof value === "number";
+}

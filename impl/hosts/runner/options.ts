@@ -1,0 +1,115 @@
+/** The options of `createRunner`, their checks and their defaults. */
+import type { Leadership, PartialCluster, Protocol } from "../../../spec/protocol.ts";
+import type { Cluster, ProcessId, Vocabulary } from "../../../spec/vocabulary.ts";
+import { mostWaitMs } from "../clock.ts";
+import { HostError } from "../error.ts";
+import { type Kind, readOptions } from "../known-options.ts";
+import { mostTicks } from "../runner.ts";
+import { describeMistake, readCluster, readProtocol } from "./given.ts";
+
+declare const setTimeout: ((then: () => void, ms: number) => unknown) | undefined;
+declare const clearTimeout: ((timeout: unknown) => void) | undefined;
+
+/** Keeps one text for one process. The text has a checksum, and names its process and protocol. */
+export interface RunnerStorage {
+  /** Returns the text that was saved last; `null` or `undefined` if there is none. It is called once. */
+  load(): string | null | undefined | PromiseLike<string | null | undefined>;
+  /** Replaces the text as a whole, and returns or resolves once it survives a crash. Calls do not overlap. */
+  save(text: string): void | Promise<void> | PromiseLike<unknown>;
+}
+
+/** The time of a runner. */
+export interface RunnerClock {
+  /** The time in milliseconds, which goes on across restarts as `Date.now()` does. */
+  now(): number;
+  /** Calls `then` after `ms` milliseconds, which can have a fraction. Returns a function that cancels the call. */
+  wait(ms: number, then: () => void): () => void;
+}
+
+/** The options of {@link createRunner}. */
+export interface RunnerOptions<V extends Vocabulary = Vocabulary> {
+  /** One of our algorithms, such as `raft`, or your own protocol. */
+  readonly protocol: Protocol<V>;
+  /** This process, all processes in the same order everywhere, and the parameters. */
+  readonly cluster: NoInfer<PartialCluster<V>>;
+  /** Sends one line of text to the `receive` of another process. If it throws or rejects, the message is lost. */
+  readonly send: (to: ProcessId, text: string) => unknown;
+  /** Keeps the votes of this process. If it throws or rejects, the runner stops. */
+  readonly storage: RunnerStorage;
+  /** Gets each change of the leader or the epoch. When the runner stops, the leader becomes `null`. */
+  readonly onLeader?: (leadership: Leadership) => void;
+  /** Gets the error that has stopped the runner. By default it is thrown from a timer, as an uncaught exception. */
+  readonly onError?: (error: unknown) => void;
+  /** Gets each warning, such as a failed `send`. The runner goes on. By default each text is printed once. */
+  readonly onWarning?: (warning: HostError) => void;
+  /** The length of a tick in milliseconds; 250 by default. A write and a message should take well under one tick. */
+  readonly tickMs?: number;
+  /** Replaces `Date.now`, `setTimeout` and `clearTimeout`. */
+  readonly clock?: RunnerClock;
+  /** Replaces `Math.random`, which draws the timeouts. */
+  readonly random?: () => number;
+}
+
+/** The options with their defaults. */
+export interface Settings extends Omit<RunnerOptions, "cluster"> {
+  readonly cluster: Cluster;
+  readonly tickMs: number;
+  readonly clock: RunnerClock;
+  readonly random: () => number;
+}
+
+const name = "createRunner";
+
+const kinds: Readonly<Record<keyof RunnerOptions, Kind>> = {
+  protocol: "object",
+  cluster: "object",
+  send: "function",
+  storage: "object",
+  onLeader: "function",
+  onError: "function",
+  onWarning: "function",
+  tickMs: "number",
+  clock: "object",
+  random: "function",
+};
+
+/** @throws HostError `option`, or what the protocol's `init` throws for this cluster */
+export function readSettings(given: RunnerOptions): Settings {
+  const options = readOptions(given, kinds, { name, fail: (message) => new HostError("option", message) });
+  const protocol = readProtocol(name, options.protocol);
+  const cluster = readCluster(name, options.cluster);
+  const { tickMs = 250, clock = findClock(), random = () => Math.random() } = options;
+  demandFunctions("the options", options, ["send"]);
+  demandFunctions("storage", options.storage, ["load", "save"]);
+  demandFunctions("clock", clock, ["now", "wait"]);
+  // Our algorithms check their cluster here. The caller should get that error, and not `onError` later.
+  protocol.init(cluster);
+  checkTick(tickMs, Math.max(1, ...Object.values(protocol.timers(cluster)).map(mostTicks)));
+  return { ...options, protocol, cluster, tickMs, clock, random };
+}
+
+function demandFunctions(place: string, owner: unknown, functions: readonly string[]): void {
+  const missing = functions.find((each) => typeof Object(owner)[each] !== "function");
+  if (missing === undefined) return;
+  throw describeMistake(name, `there is no function ${missing} in ${place}\nGive ${functions.join(" and ")}.`);
+}
+
+/** `setTimeout` fires at once if its time is too long. */
+function checkTick(tickMs: number, longestTicks: number): void {
+  const mostMs = Math.floor(mostWaitMs / longestTicks);
+  if (tickMs >= 1 && tickMs <= mostMs) return;
+  throw describeMistake(name, `tickMs is ${tickMs}\nGive milliseconds from 1 to ${mostMs}.`);
+}
+
+function findClock(): RunnerClock {
+  if (typeof setTimeout !== "function" || typeof clearTimeout !== "function") {
+    throw describeMistake(name, "this engine lacks setTimeout or clearTimeout\nGive clock: { now, wait }.");
+  }
+  return {
+    now: () => Date.now(),
+    wait(ms, then) {
+      const timeout = setTimeout(then, ms);
+      return () => clearTimeout(timeout);
+    },
+  };
+}

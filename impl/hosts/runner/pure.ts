@@ -1,0 +1,93 @@
+/** The interpreter for users. These functions check their arguments, and leave all else to it. */
+import type { PartialCluster, Protocol } from "../../../spec/protocol.ts";
+import type { Vocabulary } from "../../../spec/vocabulary.ts";
+import type { Hosted, Input, Turn } from "../interpreter.ts";
+import * as interpreter from "../interpreter.ts";
+import { describeMistake, readCluster, readProtocol } from "./given.ts";
+
+/**
+ * Starts a process, for the first time or after it has lost its state.
+ *
+ * @remarks
+ * It is pure, and returns the state as plain data, followed by commands. Carry out the commands in order, and give
+ * all that happens afterwards to {@link feed}. The commands always end with a `write`.
+ *
+ * @param incarnation - the number of this start: an integer, greater than at any earlier start of the process
+ * @param durable - the value of the last `write`; leave it out at the first start
+ * @throws HostError `option` if an argument is wrong
+ *
+ * @example
+ * ```ts
+ * import { raft } from "interregnum/raft";
+ *
+ * const [hosted, ...commands] = boot(raft, { self: 1, processes: [1, 2, 3] }, 1);
+ * hosted.state.role; // "follower"
+ * commands.at(-1)?.type; // "write"
+ * ```
+ */
+export function boot<V extends Vocabulary>(
+  protocol: Protocol<V>,
+  cluster: NoInfer<PartialCluster<V>>,
+  incarnation: number,
+  durable?: V["Durable"],
+): Turn<V> {
+  if (!Number.isSafeInteger(incarnation)) {
+    const remedy = "Give 1 at the first start, and a greater integer at each later start.";
+    throw describeMistake("boot", `the incarnation is ${JSON.stringify(incarnation)}\n${remedy}`);
+  }
+  return interpreter.boot(readProtocol("boot", protocol), readCluster("boot", cluster), incarnation, durable);
+}
+
+/**
+ * Gives a process one input: a message, a timer that has run out, a request, or the end of a write.
+ *
+ * @remarks
+ * It is pure, and returns the next state, followed by commands. Inputs that come during a write wait in the state.
+ *
+ * @param hosted - the state that `boot` or `feed` has returned last
+ * @throws HostError `option` if an argument is wrong
+ *
+ * @example
+ * ```ts
+ * import { raft } from "interregnum/raft";
+ *
+ * const cluster = { self: 1, processes: [1, 2, 3] };
+ * const [hosted] = boot(raft, cluster, 1);
+ * const [, command] = feed(raft, cluster, hosted, { type: "written" });
+ * command; // { type: "arm", timer: "election", arming: 1 }
+ * ```
+ */
+export function feed<V extends Vocabulary>(
+  protocol: Protocol<V>,
+  cluster: NoInfer<PartialCluster<V>>,
+  hosted: NoInfer<Hosted<V>>,
+  input: NoInfer<Input<V>>,
+): Turn<V> {
+  const mistake = findStateMistake(hosted) ?? findInputMistake(input);
+  if (mistake !== null) throw describeMistake("feed", mistake);
+  return interpreter.feed(readProtocol("feed", protocol), readCluster("feed", cluster), hosted, input);
+}
+
+function findStateMistake(hosted: Hosted): string | null {
+  if (Array.isArray(hosted?.waiting) && hosted.held !== undefined) return null;
+  return "the state is not what boot or feed has returned\nGive the first element of that result, with all its fields.";
+}
+
+const fieldsOfInputs: Readonly<Record<Input["type"], readonly string[]>> = {
+  written: [],
+  arrival: ["from", "incarnation", "to", "message"],
+  meeting: ["with", "incarnation"],
+  ring: ["timer", "arming"],
+  ask: ["request"],
+};
+
+/** The interpreter would take an input without one of its fields for an outdated one, and ignore it. */
+function findInputMistake(input: Input): string | null {
+  const types = Object.keys(fieldsOfInputs);
+  if (!types.includes(input?.type)) {
+    return `the input has the type ${JSON.stringify(input?.type)}\nGive one of: ${types.join(", ")}.`;
+  }
+  const fields = fieldsOfInputs[input.type];
+  const missing = fields.find((field) => Reflect.get(input, field) === undefined);
+  return missing === undefined ? null : `the input ${input.type} has no ${missing}\nGive ${fields.join(", ")}.`;
+}
