@@ -5,6 +5,7 @@ import { send, setTimer } from "../../../spec/effect.ts";
 import type { Leadership, Protocol } from "../../../spec/protocol.ts";
 import { bully } from "../../algorithms/bully/bully.ts";
 import { raft } from "../../algorithms/raft/raft.ts";
+import { stoller } from "../../algorithms/stoller/stoller.ts";
 import { Agenda } from "../memory/agenda.ts";
 import { formatKept } from "../stored-text.ts";
 import { createRunner, type HostError, type RunnerOptions } from "./index.ts";
@@ -29,7 +30,11 @@ function create(changes: object = {}, nowMs = 100) {
     clock: { now: () => nowMs, wait: (ms, then) => agenda.after(ms, then) },
   };
   const listMessages = (): unknown[] => sent.flatMap(({ message }) => (message === undefined ? [] : [message]));
-  return { ...createRunner({ ...usual, ...changes }), agenda, saved, sent, told, errors, warnings, listMessages };
+  function listErrors(): unknown[] {
+    agenda.advance(0);
+    return errors;
+  }
+  return { ...createRunner({ ...usual, ...changes }), agenda, saved, sent, told, warnings, listErrors, listMessages };
 }
 
 /** A storage whose writes end when the test says so. */
@@ -151,10 +156,10 @@ describe("After a restart,", () => {
   });
 
   test("the earlier program stops when it hears of the later one", async () => {
-    const { receive, errors } = create();
+    const { receive, listErrors } = create();
     receive(write({ toIncarnation: 101 }));
     await settle();
-    expect(errors).toMatchObject([{ code: "duplicate" }]);
+    expect(listErrors()).toMatchObject([{ code: "duplicate" }]);
   });
 });
 
@@ -162,19 +167,19 @@ describe("A failure", () => {
   test.each(failures)("of send loses messages, with one warning for each outage: %s", async (failing) => {
     const transmit = vi.fn<() => unknown>(failing);
     const cluster = { self: 2, processes: [1, 2] };
-    const { agenda, told, warnings, errors } = create({ protocol: bully, cluster, send: transmit });
+    const { agenda, told, warnings, listErrors } = create({ protocol: bully, cluster, send: transmit });
     for (const next of [failing, () => {}, failing]) {
       await settle();
       transmit.mockImplementation(next);
       agenda.advance(1_000);
     }
     await settle();
-    expect([told, errors, warnings]).toMatchObject([[{ leader: 2 }], [], [{ code: "transport" }, {}]]);
+    expect([told, listErrors(), warnings]).toMatchObject([[{ leader: 2 }], [], [{ code: "transport" }, {}]]);
   });
 
   test.each(failures)("of save ends the lead and the runner: %s", async (failing) => {
     const save = vi.fn();
-    const { agenda, request, told, errors } = create({ ...alone, storage: { load() {}, save } });
+    const { agenda, request, told, listErrors } = create({ ...alone, storage: { load() {}, save } });
     await settle();
     agenda.advance(1_000);
     save.mockImplementationOnce(failing);
@@ -182,7 +187,7 @@ describe("A failure", () => {
     await settle();
     agenda.advance(60_000);
     expect(told.map(({ leader }) => leader)).toEqual([null, 2, null]);
-    expect(errors).toMatchObject([{ code: "disk-unwritable", isFatal: true, cause: { message: "broken" } }]);
+    expect(listErrors()).toMatchObject([{ code: "disk-unwritable", isFatal: true, cause: { message: "broken" } }]);
     expect(() => request({})).toThrow("has stopped");
   });
 
@@ -197,23 +202,31 @@ describe("A failure", () => {
     ["disk-foreign", () => formatKept({}, { ...owner, cluster: "default" })],
   ])("of load gives %s, and overwrites nothing: %s", async (code, load) => {
     const save = vi.fn();
-    const { errors, sent } = create({ storage: { load, save } });
+    const { listErrors, sent } = create({ storage: { load, save } });
     await settle();
-    expect([errors, sent, save.mock.calls]).toMatchObject([[{ code }], [], []]);
+    expect([listErrors(), sent, save.mock.calls]).toMatchObject([[{ code }], [], []]);
   });
 
   test.each([
     [{ protocol: define(fail) }, "broken"],
     [{ onLeader: fail }, "broken"],
+    [{ onLeader: async () => fail() }, "broken"],
+    [{ storage: { load() {}, save: () => ({ onsuccess: null }) } }, "a request of IndexedDB"],
+    [{ protocol: { ...define((_, state) => [Object.assign(state!, { vote: 1 })]), init: () => ({}) } }, "in place"],
+    [{ protocol: define(() => ({}) as never) }, "returns no array"],
+    [{ protocol: define(() => [null, [send(1, "hello")] as never]) }, "unknown effect"],
     [{ protocol: define(() => [null, setTimer("other")]) }, "unknown timer other"],
     [{ clock: { now: () => 0, wait: fail } }, "broken"],
-    [{ clock: { now: () => 0, wait: () => 17 } }, "clock.wait returns no function"],
+    [
+      { clock: { now: () => 0, wait: (ms: number, then: () => void) => ms === 0 && then() } },
+      "clock.wait returns no function",
+    ],
     [{ clock: { now() {}, wait: fail } }, "clock.now() is NaN"],
     [{ random: () => 17 }, "random() is 17"],
   ])("of the user's other code stops the runner: %#", async (changes, message) => {
-    const { errors, request } = create(changes);
+    const { listErrors, request } = create(changes);
     await settle();
-    expect(errors).toMatchObject([{ message: expect.stringContaining(message) }]);
+    expect(listErrors()).toMatchObject([{ message: expect.stringContaining(message) }]);
     expect(() => request({})).toThrow("has stopped");
   });
 
@@ -239,10 +252,10 @@ test.each([
 });
 
 test("A runner that is stopped at once never touches its storage", async () => {
-  const { stop, errors } = create({ storage: { load: fail, save: fail } });
+  const { stop, listErrors } = create({ storage: { load: fail, save: fail } });
   await stop();
   await settle();
-  expect(errors).toEqual([]);
+  expect(listErrors()).toEqual([]);
 });
 
 test("Sets and maps survive the network and the storage, and a message to oneself needs no network", async () => {
@@ -276,7 +289,7 @@ test.each([
 });
 
 test("No value, cut text or wrong address stops a runner", async () => {
-  const { receive, errors } = create();
+  const { receive, listErrors } = create();
   await settle();
   const whole = write({ message: plea });
   const field = fc.constantFrom("runner", "protocol", "from", "incarnation", "to");
@@ -284,5 +297,32 @@ test("No value, cut text or wrong address stops a runner", async () => {
   const cut = fc.nat(whole.length).map((length) => whole.slice(0, length));
   const anything = fc.oneof(fc.anything({ withNullPrototype: true }), fc.json(), changed, cut);
   fc.assert(fc.property(anything, (value) => receive(value as string)));
-  expect(errors).toEqual([]);
+  expect(listErrors()).toEqual([]);
+});
+
+test("onError comes from a timer, after the write in progress, so that it may create the next runner", async () => {
+  const storage = createSlowStorage();
+  const onError = vi.fn();
+  const { receive, agenda } = create({ storage, onError, onLeader: async () => fail() });
+  receive(write({ message: plea }));
+  await storage.finish();
+  agenda.advance(0);
+  await storage.finish();
+  expect(onError).not.toHaveBeenCalled();
+  agenda.advance(0);
+  expect(onError).toHaveBeenCalledOnce();
+});
+
+test("Requests that wait for their writes hold up no message", async () => {
+  const storage = createSlowStorage();
+  const { request, receive, listMessages } = create({ storage });
+  await storage.finish();
+  for (const lastLogIndex of [1, 2, 3]) request({ type: "appended", lastLogTerm: 0, lastLogIndex });
+  receive(write({ message: { type: "AppendEntries", term: 0 } }));
+  await storage.finish();
+  expect([listMessages().length, storage.writes.length]).toEqual([1, 1]);
+});
+
+test("An algorithm whose epochs rise only with the help of its host gives a warning", () => {
+  expect([create({ protocol: stoller }).warnings, create().warnings]).toMatchObject([[{ code: "algorithm" }], []]);
 });

@@ -70,6 +70,8 @@ export class Disk {
     } catch (cause) {
       throw describe(cause);
     }
+    if ("onsuccess" in Object(result))
+      throw describe("it returns a request of IndexedDB, and not a promise for its transaction");
     if (typeof Object(result).then !== "function") return result;
     const cancel = this.#settings.clock.wait(slowMs, () => this.#warnOfSlow(name));
     return Promise.resolve(result)

@@ -4,6 +4,7 @@ import type { Cluster, Vocabulary } from "../../../spec/vocabulary.ts";
 import { findClusterMistake } from "../../algorithms/check-cluster.ts";
 import { dropUndefinedIn } from "../as-checked.ts";
 import { HostError } from "../error.ts";
+import { guardSteps } from "./guard.ts";
 
 const functions = ["init", "step", "durable", "leadership", "timers"] as const;
 
@@ -26,7 +27,7 @@ export function readProtocol<V extends Vocabulary>(caller: string, protocol: Pro
     const remedy = 'Give a protocol, such as raft from "interregnum/raft". If you have a model, give model.protocol.';
     throw describeMistake(caller, `the protocol has no function ${missing}\n${remedy}`);
   }
-  const wrapper = wrappers.get(protocol) ?? dropUndefinedIn(protocol);
+  const wrapper = wrappers.get(protocol) ?? guardSteps(dropUndefinedIn(protocol));
   wrappers.set(protocol, wrapper);
   return wrapper as Protocol<V>;
 }

@@ -5,6 +5,7 @@ import { mostWaitMs } from "../clock.ts";
 import { HostError } from "../error.ts";
 import { type Kind, readOptions } from "../known-options.ts";
 import { mostTicks } from "../runner.ts";
+import { warn } from "../warnings.ts";
 import { describeMistake, readCluster, readProtocol } from "./given.ts";
 
 declare const setTimeout: ((then: () => void, ms: number) => unknown) | undefined;
@@ -38,7 +39,7 @@ export interface RunnerOptions<V extends Vocabulary = Vocabulary> {
   readonly storage: RunnerStorage;
   /** Gets each change of the leader or the epoch. When the runner stops, the leader becomes `null`. */
   readonly onLeader?: (leadership: Leadership) => void;
-  /** Gets the error that has stopped the runner. By default it is thrown from a timer, as an uncaught exception. */
+  /** Gets the error that has stopped the runner. It is called from a timer, and by default throws the error. */
   readonly onError?: (error: unknown) => void;
   /** Gets each warning, such as a failed `send`. The runner goes on. By default each text is printed once. */
   readonly onWarning?: (warning: HostError) => void;
@@ -85,6 +86,13 @@ export function readSettings(given: RunnerOptions): Settings {
   // Our algorithms check their cluster here. The caller should get that error, and not `onError` later.
   protocol.init(cluster);
   checkTick(tickMs, Math.max(1, ...Object.values(protocol.timers(cluster)).map(mostTicks)));
+  if (protocol.hostRequirements?.(cluster).needs.includes("highest epoch")) {
+    const what = `in a runner, a new leader of ${protocol.name} can have a lower epoch than the last`;
+    warn(
+      options.onWarning,
+      new HostError("algorithm", `${what}\nIf you need a fencing token, use Raft or hosts/portable.`),
+    );
+  }
   return { ...options, protocol, cluster, tickMs, clock, random };
 }
 

@@ -20,10 +20,13 @@ export class RunningProcess {
   readonly #runner: Runner<Vocabulary>;
   /** What has happened and is not handled yet. The interpreter has such a queue too, but only once it has booted. */
   readonly #actions: (() => void)[] = [];
+  /** Requests come last. If each of many takes a write, the heartbeats behind them would be late. */
+  readonly #requests: (() => void)[] = [];
   /** What the actions wait for: the start, or a call of the storage. It never rejects. */
   #pending: Promise<void> | null = null;
   #isBusy = false;
   #isStopped = false;
+  #hasFailed = false;
   #hasGreeted = false;
   #incarnation = 0;
   #told: Leadership = { leader: null };
@@ -35,8 +38,8 @@ export class RunningProcess {
     this.#runner = new Runner(settings.protocol, settings.cluster, {
       write: (durable, done) => this.#write(durable, done),
       send: (to, incarnation, message) => this.#send(to, incarnation, message),
-      arm: (timer, ticks, ring) => this.#arm(timer, ticks, ring),
-      tell: (_before, after) => this.#tell(after),
+      arm: (_timer, ticks, ring) => this.#arm(ticks, ring),
+      tell: (_before, after) => void this.#tell(after),
       refuse: (from) => this.#greet(from),
       note() {},
     });
@@ -52,11 +55,14 @@ export class RunningProcess {
 
   request(request: unknown): void {
     if (this.#isStopped) throw new HostError("closed", "the runner has stopped\nCreate a new one for this request.");
-    this.#enqueue(() => this.#runner.feed({ type: "ask", request }));
+    this.#requests.push(() => this.#runner.feed({ type: "ask", request }));
+    this.#work();
   }
 
   async stop(): Promise<void> {
-    this.#halt();
+    this.#isStopped = true;
+    this.#runner.stop();
+    if (this.#told.leader !== null) void this.#tell({ ...this.#told, leader: null });
     // If `save` itself has called this, its promise is not known yet.
     await Promise.resolve();
     await this.#pending;
@@ -114,11 +120,8 @@ export class RunningProcess {
     return new HostError("duplicate", `${what}\n${remedy}`);
   }
 
-  #arm(timer: string, ticks: Ticks | undefined, ring: () => void): () => void {
-    const { protocol, clock, random, tickMs } = this.#settings;
-    if (ticks === undefined) {
-      throw new HostError("algorithm", `${protocol.name} sets the unknown timer ${timer}\nAdd it to timers().`);
-    }
+  #arm(ticks: Ticks, ring: () => void): () => void {
+    const { clock, random, tickMs } = this.#settings;
     const chance = random();
     if (!(chance >= 0 && chance <= 1))
       throw describeMistake("createRunner", `random() is ${chance}\nReturn a number from 0 to 1.`);
@@ -127,9 +130,14 @@ export class RunningProcess {
     throw describeMistake("createRunner", "clock.wait returns no function\nReturn a function that cancels the call.");
   }
 
-  #tell(leadership: Leadership): void {
+  /** A leader whose work has failed must not keep the lead. The election does not wait for an async `onLeader`. */
+  async #tell(leadership: Leadership): Promise<void> {
     this.#told = leadership;
-    this.#settings.onLeader?.({ ...leadership });
+    try {
+      await this.#settings.onLeader?.({ ...leadership });
+    } catch (error) {
+      this.#fail(error);
+    }
   }
 
   /** Goes on with a value at once. If the value is a promise, all other actions wait for it. */
@@ -156,36 +164,34 @@ export class RunningProcess {
     if (this.#isBusy) return;
     this.#isBusy = true;
     try {
-      while (!this.#isStopped && this.#pending === null && this.#actions.length > 0) this.#actions.shift()?.();
+      for (let action = this.#takeAction(); action !== undefined; action = this.#takeAction()) action();
     } catch (error) {
       this.#fail(error);
     }
     this.#isBusy = false;
   }
 
+  #takeAction(): (() => void) | undefined {
+    if (this.#isStopped || this.#pending !== null) return undefined;
+    return this.#actions.shift() ?? this.#requests.shift();
+  }
+
+  /** `onError` may create the next runner, so it is called once, and only when the storage is free. */
   #fail(error: unknown): void {
-    this.#halt();
-    this.#report(error);
+    if (this.#hasFailed) return;
+    this.#hasFailed = true;
+    void this.stop().then(() => this.#report(error));
   }
 
-  #halt(): void {
-    this.#isStopped = true;
-    this.#actions.length = 0;
-    this.#runner.stop();
-    try {
-      if (this.#told.leader !== null) this.#tell({ ...this.#told, leader: null });
-    } catch (error) {
-      this.#report(error);
-    }
-  }
-
-  /** An error that nobody handles is thrown from a timer. Some engines would not show a rejected promise. */
+  /** Without the timer, runners that fail at once and are restarted by `onError` would block the program. */
   #report(error: unknown): void {
     const { onError = rethrow, clock } = this.#settings;
+    const report = (): void => onError(markFatal(error));
     try {
-      onError(markFatal(error));
-    } catch (thrown) {
-      clock.wait(0, () => rethrow(thrown));
+      clock.wait(0, report);
+    } catch {
+      // The clock itself is what fails.
+      report();
     }
   }
 }

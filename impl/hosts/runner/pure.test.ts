@@ -38,8 +38,10 @@ test.each([
   [turn, { type: "written" }, "Give the first element"],
   [undefined, { type: "written" }, "is not what boot or feed has returned"],
   [turn[0], { type: "timeout", timer: "election" }, "Give one of: written, arrival, meeting, ring, ask"],
-  [turn[0], { type: "ring", timer: "election" }, "has no arming"],
-  [turn[0], { type: "arrival", from: 2, incarnation: 1, message: {} }, "has no to"],
+  [turn[0], { type: "ring", timer: "election" }, "has arming: undefined"],
+  [turn[0], { type: "arrival", from: 2, incarnation: 1, message: {} }, "has to: undefined"],
+  [turn[0], { type: "arrival", from: "2", incarnation: 1, to: null, message: {} }, "Give one of the processes"],
+  [turn[0], { type: "meeting", with: 2, incarnation: null }, "Give an integer"],
 ])("feed refuses a wrong argument: %#", (hosted, input, message) => {
   expect(() => feed(raft, cluster, hosted as never, input as never)).toThrow(message);
 });

@@ -1,6 +1,8 @@
 /** The interpreter for users. These functions check their arguments, and leave all else to it. */
+
+import { type Field, nullOr, processName } from "../../../spec/messages.ts";
 import type { PartialCluster, Protocol } from "../../../spec/protocol.ts";
-import type { Vocabulary } from "../../../spec/vocabulary.ts";
+import type { Cluster, Vocabulary } from "../../../spec/vocabulary.ts";
 import type { Hosted, Input, Turn } from "../interpreter.ts";
 import * as interpreter from "../interpreter.ts";
 import { describeMistake, readCluster, readProtocol } from "./given.ts";
@@ -63,9 +65,10 @@ export function feed<V extends Vocabulary>(
   hosted: NoInfer<Hosted<V>>,
   input: NoInfer<Input<V>>,
 ): Turn<V> {
-  const mistake = findStateMistake(hosted) ?? findInputMistake(input);
+  const whole = readCluster<V>("feed", cluster);
+  const mistake = findStateMistake(hosted) ?? findInputMistake(input, whole);
   if (mistake !== null) throw describeMistake("feed", mistake);
-  return interpreter.feed(readProtocol("feed", protocol), readCluster("feed", cluster), hosted, input);
+  return interpreter.feed(readProtocol("feed", protocol), whole, hosted, input);
 }
 
 function findStateMistake(hosted: Hosted): string | null {
@@ -73,21 +76,32 @@ function findStateMistake(hosted: Hosted): string | null {
   return "the state is not what boot or feed has returned\nGive the first element of that result, with all its fields.";
 }
 
-const fieldsOfInputs: Readonly<Record<Input["type"], readonly string[]>> = {
-  written: [],
-  arrival: ["from", "incarnation", "to", "message"],
-  meeting: ["with", "incarnation"],
-  ring: ["timer", "arming"],
-  ask: ["request"],
+/** What a field must be, and the test for that. */
+type Rule = readonly [wanted: string, isFine: Field];
+
+const integer: Rule = ["an integer", Number.isSafeInteger];
+const listed: Rule = ["one of the processes", processName];
+const present: Rule = ["a value", (value) => value !== undefined];
+const receiver: Rule = ["the incarnation of the send command, which can be null", nullOr(Number.isSafeInteger)];
+
+const rulesOfInputs: Readonly<Record<Input["type"], Readonly<Record<string, Rule>>>> = {
+  written: {},
+  arrival: { from: listed, incarnation: integer, to: receiver, message: present },
+  meeting: { with: listed, incarnation: integer },
+  ring: { timer: present, arming: integer },
+  ask: { request: present },
 };
 
-/** The interpreter would take an input without one of its fields for an outdated one, and ignore it. */
-function findInputMistake(input: Input): string | null {
-  const types = Object.keys(fieldsOfInputs);
+/** The interpreter would take most wrong inputs for outdated ones, and ignore them. */
+function findInputMistake(input: Input, cluster: Cluster): string | null {
+  const types = Object.keys(rulesOfInputs);
   if (!types.includes(input?.type)) {
     return `the input has the type ${JSON.stringify(input?.type)}\nGive one of: ${types.join(", ")}.`;
   }
-  const fields = fieldsOfInputs[input.type];
-  const missing = fields.find((field) => Reflect.get(input, field) === undefined);
-  return missing === undefined ? null : `the input ${input.type} has no ${missing}\nGive ${fields.join(", ")}.`;
+  for (const [field, [wanted, isFine]] of Object.entries(rulesOfInputs[input.type])) {
+    const value: unknown = Reflect.get(input, field);
+    if (!isFine(value, cluster))
+      return `the input ${input.type} has ${field}: ${JSON.stringify(value)}\nGive ${wanted}.`;
+  }
+  return null;
 }
