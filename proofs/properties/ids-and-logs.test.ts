@@ -50,10 +50,12 @@ test.each(algorithmsWithLogs)(
   { tags: "long" },
   (name) => {
     const runs = name in logPositions ? 5 : 1;
-    const tested = [0, 1, 2].flatMap((round) => {
+    const tested: string[] = [];
+    // ZooKeeper elects in only a third of such rounds, so three do not always test its claims.
+    for (let round = 0; round < (tested.includes(somebodyLeads.name) ? 3 : 30); round++) {
       const model = withLongLogs(registry[name]!.model, seed + round);
-      return checkRuns(model, { nodes: 3, runs, steps: 80, seed: seed + round }).tested;
-    });
+      tested.push(...checkRuns(model, { nodes: 3, runs, steps: 80, seed: seed + round }).tested);
+    }
     expect(tested).toContain(somebodyLeads.name);
   },
 );
