@@ -52,6 +52,11 @@ const bans: readonly Ban[] = [
     // Its declaration has an error only where an optional package is missing.
     within: code.filter((file) => file !== "model/testing/arbitrary.ts"),
   },
+  {
+    what: /\.toSorted\(/,
+    instead: "`[...list].sort()`, since Hermes, the engine of React Native, lacks this method",
+    within: modulesOf("impl").filter((file) => !isTest(file)),
+  },
 ];
 
 describe("Patterns that must not occur", () => {

@@ -1,17 +1,9 @@
 /** Turns changes of leadership into the events of a `Participant`. All hosts use it. */
 import type { Leadership } from "../../spec/protocol.ts";
 import type { ProcessId } from "../../spec/vocabulary.ts";
+import { abortWith, type Controller, makeAbortError } from "./abort.ts";
 import { isPromise } from "./duty.ts";
 import type { ElectionEvents, LossReason, Reign } from "./participant.ts";
-
-/** A signal and the function that aborts it: an AbortController. */
-export interface Controller<Signal> {
-  readonly signal: Signal;
-  abort(reason: unknown): void;
-}
-
-/** Every runtime has it, and `abort()` without a reason makes one, too. */
-declare const DOMException: new (message: string, name: string) => Error;
 
 type Listener<T> = (event: T) => void;
 
@@ -94,7 +86,7 @@ export class Announcer<Signal, Own extends Reign<Signal> = Reign<Signal>> {
     if (reign === null) return;
     this.#reign = null;
     // Listeners of the signal may throw, too.
-    this.#guarded(() => controller?.abort(new DOMException(`this process no longer leads: ${reason}`, "AbortError")));
+    this.#guarded(() => abortWith(controller!, makeAbortError(`this process no longer leads: ${reason}`)));
     this.#emit("lost", reign.epoch === undefined ? { reason } : { epoch: reign.epoch, reason });
   }
 

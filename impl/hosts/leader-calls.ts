@@ -1,10 +1,8 @@
 /** The calls of `withLeader` in one process or observer: each waits for a leader, and gets a signal of its own. */
 import type { Leadership } from "../../spec/protocol.ts";
-import type { Controller } from "./announcer.ts";
+import { abortWith, type Controller, makeAbortError, readReason } from "./abort.ts";
 import { HostError } from "./error.ts";
 import type { Leader, Reign } from "./participant.ts";
-
-declare const DOMException: new (message: string, name: string) => Error;
 
 /** The parts of an AbortSignal that are used. */
 interface Abortable {
@@ -60,7 +58,7 @@ export class LeaderCalls<Signal> {
     if (reign === null) this.#other ??= { ...destination, controller: this.#source.makeController() };
     const ofReign = (reign ?? this.#other!.controller).signal as Abortable;
     const controller = this.#source.makeController();
-    const stops = [ofReign, given].map((signal) => this.#watch(signal, () => controller.abort(signal?.reason)));
+    const stops = [ofReign, given].map((signal) => this.#watch(signal, () => abortWith(controller, signal?.reason)));
     const withEpoch = epoch === undefined ? {} : { epoch };
     const leader = { name, ...withEpoch, isSelf: reign !== null, signal: controller.signal };
     try {
@@ -79,14 +77,14 @@ export class LeaderCalls<Signal> {
     if (other === null || (typeof now === "object" && now.leader === other.leader && now.epoch === other.epoch)) return;
     this.#other = null;
     const why = now === "closed" ? "close() was called" : `${other.name} is no longer known to lead`;
-    other.controller.abort(new DOMException(why, "AbortError"));
+    abortWith(other.controller, makeAbortError(why));
   }
 
   #find(given: Abortable | undefined): Destination<Signal> | "wait" {
     this.#source.catchUp();
     // A listener may call before the change that it hears of has reached this object.
     this.update();
-    if (given?.aborted) throw given.reason;
+    if (given?.aborted) throw readReason(given);
     const destination = this.#source.findDestination();
     if (destination === "stuck") {
       throw new HostError(

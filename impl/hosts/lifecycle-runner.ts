@@ -1,7 +1,8 @@
 /** Runs the reducer of `lifecycle.ts` for one process. It is the `lead`, `resign` and `close` of all hosts. */
 import type { Leadership } from "../../spec/protocol.ts";
 import type { ProcessId } from "../../spec/vocabulary.ts";
-import { Announcer, type Controller } from "./announcer.ts";
+import type { Controller } from "./abort.ts";
+import { Announcer } from "./announcer.ts";
 import { mostWaitMs } from "./clock.ts";
 import { Duty } from "./duty.ts";
 import { HostError, markPassing } from "./error.ts";

@@ -138,5 +138,5 @@ export class Observer<Signal> extends Closable implements Participant<Signal> {
  */
 export function latest<Told extends Leadership>(all: readonly Told[]): Told | undefined {
   const rank = ({ leader, epoch = 0 }: Told): readonly [number, number] => [epoch, leader === null ? 0 : 1];
-  return all.toSorted((a, b) => rank(b)[0] - rank(a)[0] || rank(b)[1] - rank(a)[1])[0];
+  return [...all].sort((a, b) => rank(b)[0] - rank(a)[0] || rank(b)[1] - rank(a)[1])[0];
 }

@@ -106,7 +106,7 @@ export class Transfer {
 function rankHeirs({ self, processes, parameters }: Cluster, hasFailed: boolean): readonly ProcessId[] {
   const priorityOf = (process: ProcessId): number => Number(Object(parameters).priority?.[process]) || 0;
   const byPriority = (list: readonly ProcessId[]): readonly ProcessId[] =>
-    list.toSorted((a, b) => priorityOf(b) - priorityOf(a));
+    [...list].sort((a, b) => priorityOf(b) - priorityOf(a));
   const afterSelf = (list: readonly ProcessId[]): readonly ProcessId[] => {
     const place = list.indexOf(self);
     return [...list.slice(place + 1), ...list.slice(0, place)];

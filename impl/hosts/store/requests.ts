@@ -2,6 +2,7 @@
  * The requests of one process to its store. A store may fail or never answer. For the algorithm
  * this is a lost message, and it asks again.
  */
+import { abortWith } from "../abort.ts";
 import { shareWithCopies } from "../copies.ts";
 import { HostError } from "../portable/error.ts";
 import { hostTime } from "../portable/time.ts";
@@ -129,7 +130,7 @@ export class Requests {
     try {
       const answer = await new Promise<T>((resolve, reject) => {
         end = (reason) => {
-          controller.abort(reason);
+          abortWith(controller, reason);
           reject(reason);
         };
         this.#waiting.add(end);
