@@ -5,8 +5,12 @@ import { OptionDefaults } from "typedoc";
 const here = new URL(".", import.meta.url);
 /** The source files of the entries of the package. */
 const { exports } = JSON.parse(readFileSync(new URL("../package.json", here), "utf8"));
-/** Most readers come for a host, so the hosts stand before the algorithms. */
-const rank = (/** @type {string} */ name) => (name === "." ? 0 : name.startsWith("./hosts/") ? 1 : 2);
+/**
+ * Most readers come for a host, so the hosts stand before the algorithms. A name is described in the first entry that
+ * exports it, so the store stands before the browser.
+ */
+const order = [/^\.$/, /^\.\/hosts\/store$/, /^\.\/hosts\//, /./];
+const rank = (/** @type {string} */ name) => order.findIndex((pattern) => pattern.test(name));
 const entries = Object.entries(exports).sort(([a], [b]) => rank(a) - rank(b));
 const entryPoints = entries.flatMap(([, target]) =>
   typeof target === "string" ? [] : [target.default.replace("./dist/", "../").replace(/\.js$/, ".ts")],
@@ -39,8 +43,8 @@ const config = {
   intentionallyNotDocumented: [
     "browser.TabElector",
     "memory.MemoryProcess",
-    "memory.Observer",
     "node.Elector",
+    "store.Observer",
     "store.Spread",
     "store.StoreElector",
   ].map((name) => `interregnum/hosts/${name}.[asyncDispose]`),

@@ -154,6 +154,15 @@ describe("An entry, bundled for a platform without Node's modules unless it is m
     ]);
   });
 
+  test("A page that only elects among tabs carries nothing of the store's elector", async () => {
+    const hasStore = async (name: string): Promise<boolean> => {
+      const { kept } = await bundled(`export { ${name} } from "./impl/hosts/browser/index.ts";`);
+      return kept.some((input) => /hosts\/store\/|record-lease/.test(input));
+    };
+    expect(await hasStore("createTabElector")).toBe(false);
+    expect(await hasStore("createStoreElector")).toBe(true);
+  });
+
   const others = entries.map(({ name }) => name).filter((name) => !algorithms.includes(name.split("/")[1] ?? ""));
 
   test.each(others)("%s: contains only its own folders, and is small", async (name) => {

@@ -87,7 +87,7 @@ describe("Patterns that must not occur", () => {
 const mayImport: Readonly<Record<string, readonly string[]>> = {
   spec: [],
   impl: ["spec", "ts-pattern"],
-  "impl/hosts/browser": ["spec", "impl"],
+  "impl/hosts/browser": ["spec", "impl", "impl/hosts/store"],
   "impl/hosts/memory": ["spec", "impl"],
   "impl/hosts/voters": ["spec", "impl", "ts-pattern"],
   "impl/hosts/portable": ["spec", "impl", "impl/hosts/voters"],

@@ -18,7 +18,7 @@ describe("the examples in docstrings", () => {
   });
 
   test.each([
-    ["browser", ["createTabElector"]],
+    ["browser", ["createTabElector", "createStoreElector"]],
     ["memory", ["createMemoryCluster"]],
     ["node", ["createElector", "createObserver"]],
     ["portable", ["createElector"]],

@@ -1,7 +1,10 @@
 /**
- * Elects one leading tab among all tabs of an origin.
+ * Elects one leading tab among all tabs of an origin, or one leader among browsers that share a store.
  *
  * @remarks
+ * Use {@link createStoreElector} for browsers on different machines. The rest of this text is about
+ * {@link createTabElector}.
+ *
  * **The algorithm** is `interregnum/lease`: one process grants the lead, and the others only know
  * this one. So tabs can come and go. The grantor is not a tab but a record in IndexedDB. A tab that
  * sends it a message runs its reducer in a transaction. Algorithms with majorities would need to
@@ -45,5 +48,9 @@ export type {
   ReignWithEpoch,
   Work,
 } from "../participant.ts";
+export type { StoreElector } from "../store/elector.ts";
+export type { StoreElectorOptions } from "../store/options.ts";
+export type { ElectionRecord, Store, StoredRecord } from "../store/store.ts";
 export type { WarningOptions } from "../warnings.ts";
 export { createTabElector, type TabElector, type TabElectorOptions } from "./elector.ts";
+export { createStoreElector } from "./store-elector.ts";

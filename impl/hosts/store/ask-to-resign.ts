@@ -2,6 +2,7 @@ import { readOptions } from "../known-options.ts";
 import { describeCaller, HostError } from "../portable/error.ts";
 import { hostTime } from "../portable/time.ts";
 import { labelOf, resignMark, withoutMark } from "./identity.ts";
+import { nodeNaming } from "./node-naming.ts";
 import { checkedOptions, type StoreObserverOptions } from "./options.ts";
 import { Questions } from "./questions.ts";
 
@@ -29,7 +30,7 @@ const mostAttempts = 20;
  */
 export async function askToResign(options: Pick<StoreObserverOptions, "store" | "name">): Promise<string | null> {
   const given = readOptions(options, { store: "object", name: "string" }, describeCaller("askToResign"));
-  const { store, name, tickMs, onWarning } = checkedOptions(given, "askToResign");
+  const { store, name, tickMs, onWarning } = checkedOptions(given, "askToResign", nodeNaming);
   const remedy = "Check that no transaction locks it, and try again.";
   let failure: unknown = new HostError("store", `the record of ${JSON.stringify(name)} refuses each write\n${remedy}`);
   const onError = (error: unknown): void => {

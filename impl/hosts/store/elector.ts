@@ -16,7 +16,7 @@ import { formatMetrics, Meter } from "../metrics.ts";
 import type { CallOptions, ElectionEvents, FullParticipant, Leader, ReignWithEpoch, Work } from "../participant.ts";
 import { hostTime } from "../portable/time.ts";
 import { mostTicks, Runner } from "../runner.ts";
-import { identityOf, labelOf, numberOf, resignMark, storeId } from "./identity.ts";
+import { identityOf, labelOf, type Naming, numberOf, resignMark, storeId } from "./identity.ts";
 import { checkedOptions, type StoreElectorOptions } from "./options.ts";
 import { explainVacancy, measureToBeat, Questions } from "./questions.ts";
 import { isOutdated, isRequestToResign, judgeHolder, noteRead, type Sighting } from "./sighting.ts";
@@ -74,13 +74,13 @@ export class StoreElector extends Closable implements FullParticipant<AbortSigna
   #heard: () => void = () => {};
 
   /** @internal */
-  constructor(options: StoreElectorOptions) {
+  constructor(options: StoreElectorOptions, naming: Naming) {
     super();
-    this.#options = checkedOptions(options, "createStoreElector");
+    this.#options = checkedOptions(options, "createStoreElector", naming);
     const { store, name, label, graceMs, tickMs, onWarning } = this.#options;
     const onError = this.#meter.count(this.#options.onError);
     this.#hasOwnLabel = options.label !== undefined && options.label !== null;
-    this.identity = identityOf(label);
+    this.identity = identityOf(label, naming);
     this.#id = numberOf(this.identity);
     const parameters = { versions: 2 ** 31, disconnects: store.watchDisconnects !== undefined };
     this.#cluster = { self: this.#id, processes: [storeId, this.#id], parameters };
@@ -485,34 +485,7 @@ function rememberLeadership(): Protocol<RecordLease> {
 
 /** Waits for a promise, but at most this number of milliseconds. */
 async function atMost(ms: number, promise: Promise<unknown>): Promise<void> {
-  let timeout: NodeJS.Timeout | undefined;
+  let timeout: ReturnType<typeof setTimeout> | undefined;
   await Promise.race([promise, new Promise((resolve) => (timeout = setTimeout(resolve, ms)))]);
   clearTimeout(timeout);
-}
-
-/**
- * Takes part in an election over a store. It returns when the store has answered or failed for the
- * first time. Errors of the store go to `onError`, and this process keeps trying.
- *
- * @throws HostError `option` if an option is wrong
- * @example
- * ```ts
- * import { setTimeout as sleep } from "node:timers/promises";
- * import { createStoreElector, type PostgresPool, postgres } from "interregnum/hosts/store";
- * declare const pool: PostgresPool; // a Pool of the package pg
- * declare function runJobs(epoch: number): Promise<void>;
- *
- * const elector = await createStoreElector({ store: postgres(pool), name: "cron" });
- * await elector.lead(async ({ epoch, signal }) => {
- *   while (!signal.aborted) {
- *     await runJobs(epoch);
- *     await sleep(100); // The election needs its turn in the event loop.
- *   }
- * });
- * ```
- */
-export async function createStoreElector(options: StoreElectorOptions): Promise<StoreElector> {
-  const elector = new StoreElector(options);
-  await elector.begin();
-  return elector;
 }

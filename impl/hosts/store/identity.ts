@@ -1,14 +1,20 @@
 /** The names of processes in a store. */
-import { randomUUID } from "node:crypto";
 import type { ProcessId } from "../../../spec/vocabulary.ts";
 import { checksum } from "../checksum.ts";
 
 /** The store in the cluster of the algorithm. No process has this number. */
 export const storeId: ProcessId = 1;
 
+/** The parts of a name that depend on the runtime. They are passed in, so that the elector needs no module of Node. */
+export interface Naming {
+  /** The label of a process that was given none. */
+  findLabel(): string;
+  drawUuid(): string;
+}
+
 /** A unique name for a process: its label and a random part. client-go creates names in the same way. */
-export function identityOf(label: string): string {
-  return `${label}_${randomUUID()}`;
+export function identityOf(label: string, naming: Naming): string {
+  return `${label}_${naming.drawUuid()}`;
 }
 
 /** Appended to the holder, it asks that process to resign. For an earlier release, the holder is then another one. */

@@ -3,6 +3,7 @@ import { afterEach, beforeEach, expect, test, vi } from "vitest";
 import { Memory } from "../test/stores/servers/memory.ts";
 import { identityOf } from "./identity.ts";
 import { askToResign, createStoreElector } from "./index.ts";
+import { nodeNaming } from "./node-naming.ts";
 
 const common = { name: "api", tickMs: 100 };
 const pass = (ticks: number): Promise<unknown> => vi.advanceTimersByTimeAsync(ticks * common.tickMs);
@@ -12,7 +13,7 @@ afterEach(() => void vi.useRealTimers());
 
 test("A process does not name its dead predecessor, even after a late write and a request to resign", async () => {
   const store = new Memory();
-  store.record = { epoch: 5, holder: identityOf("here"), leaseMs: 600, version: "first" };
+  store.record = { epoch: 5, holder: identityOf("here", nodeNaming), leaseMs: 600, version: "first" };
   const elector = await createStoreElector({ ...common, store, label: "here" });
   const call = elector.withLeader((leader) => leader);
   store.record = { ...store.record, version: "late" };
@@ -42,7 +43,7 @@ test.each([{ label: "shared" }, {}])("A process names a live leader with its own
 
 test("A new process calls no leader that died before, and is not ready", async () => {
   const store = new Memory();
-  store.record = { epoch: 5, holder: identityOf("dead"), leaseMs: 600, version: "first" };
+  store.record = { epoch: 5, holder: identityOf("dead", nodeNaming), leaseMs: 600, version: "first" };
   const elector = await createStoreElector({ ...common, store, label: "new", mayLead: false, onError() {} });
   const call = elector.withLeader(({ name }) => name);
   expect(elector.isReady).toBe(false);
@@ -56,7 +57,7 @@ test("A new process calls no leader that died before, and is not ready", async (
 
 test("A follower forgets its leader in an outage, and does not call one that has died in it", async () => {
   const store = new Memory();
-  store.record = { epoch: 5, holder: identityOf("old"), leaseMs: 600, version: "first" };
+  store.record = { epoch: 5, holder: identityOf("old", nodeNaming), leaseMs: 600, version: "first" };
   const elector = await createStoreElector({ ...common, store, label: "new", onError() {} });
   store.record = { ...store.record, version: "renewed" };
   await pass(1.5);

@@ -1,6 +1,7 @@
 import { Announcer } from "../announcer.ts";
 import { Observer } from "../observer.ts";
 import { labelOf, numberOf, storeId } from "./identity.ts";
+import { nodeNaming } from "./node-naming.ts";
 import { checkedOptions, type StoreObserverOptions } from "./options.ts";
 import { measureToBeat, Questions } from "./questions.ts";
 import { isOutdated, judgeHolder, noteRead, type Sighting } from "./sighting.ts";
@@ -26,7 +27,7 @@ import { isOutdated, judgeHolder, noteRead, type Sighting } from "./sighting.ts"
  * ```
  */
 export async function createStoreObserver(options: StoreObserverOptions): Promise<Observer<AbortSignal>> {
-  const { store, name, tickMs, onError, onWarning } = checkedOptions(options, "createStoreObserver");
+  const { store, name, tickMs, onError, onWarning } = checkedOptions(options, "createStoreObserver", nodeNaming);
   const questions = new Questions(store, name, tickMs, { onError, onWarning });
   let timeout: NodeJS.Timeout | undefined;
   let isClosed = false;

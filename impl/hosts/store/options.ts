@@ -1,8 +1,8 @@
-import { hostname } from "node:os";
 import { type Kind, readOptions } from "../known-options.ts";
 import { findGraceMistake } from "../lifecycle-runner.ts";
 import { describeCaller, errorsOf, HostError } from "../portable/error.ts";
 import type { WarningOptions } from "../warnings.ts";
+import type { Naming } from "./identity.ts";
 import type { Store } from "./store.ts";
 
 /** The options of a process in an election over a store. */
@@ -35,7 +35,7 @@ export interface StoreElectorOptions extends WarningOptions {
   readonly mayLead?: boolean;
   /**
    * The `leaderName` that others see while this process leads, such as its address. The name of
-   * the machine by default. Two processes may have the same label.
+   * the machine by default, and `peer` in `interregnum/hosts/browser`. Two processes may have the same label.
    */
   readonly label?: string;
   /**
@@ -100,6 +100,7 @@ export type JobFunction = (typeof jobFunctions)[number];
 export function checkedOptions(
   given: StoreElectorOptions,
   of: "createStoreElector" | "createStoreObserver" | JobFunction | "readLastRun" | "askToResign" | "spread",
+  naming: Naming,
   locate: (name: string) => string = String,
 ): Required<Omit<StoreElectorOptions, "firstEpoch" | "leaseMs">> & Pick<StoreElectorOptions, "firstEpoch"> {
   const fail = (what: string): HostError => new HostError("option", `${of}: ${what}`);
@@ -108,7 +109,7 @@ export function checkedOptions(
     of === "createStoreElector" || of === "spread" ? kinds : observerKinds,
     describeCaller(of),
   );
-  const { store, name, label = hostname(), firstEpoch } = options;
+  const { store, name, label = naming.findLabel(), firstEpoch } = options;
   const tickMs =
     readTick(options, fail) ?? store?.defaultTickMs ?? (jobFunctions.some((each) => each === of) ? 1_000 : 350);
   const { report, warn } = errorsOf(options);

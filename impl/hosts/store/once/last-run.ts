@@ -1,6 +1,7 @@
 import { readOptions } from "../../known-options.ts";
 import { describeCaller } from "../../portable/error.ts";
 import { labelOf } from "../identity.ts";
+import { nodeNaming } from "../node-naming.ts";
 import { checkedOptions } from "../options.ts";
 import { Questions } from "../questions.ts";
 import { describeForeignRecord } from "../store.ts";
@@ -55,7 +56,7 @@ export async function readLastRun(options: Pick<RunOnceOptions, "store" | "name"
   // A program may pass the options of its job.
   const given = { store: options?.store, name: options?.name };
   const known = readOptions(given, { store: "object", name: "string" }, describeCaller("readLastRun"));
-  const { store, name, tickMs, onWarning } = checkedOptions(known, "readLastRun", locateJob);
+  const { store, name, tickMs, onWarning } = checkedOptions(known, "readLastRun", nodeNaming, locateJob);
   let failure: unknown;
   const onError = (error: unknown): void => {
     failure = error;

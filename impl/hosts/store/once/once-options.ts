@@ -3,6 +3,7 @@ import { readOptions } from "../../known-options.ts";
 import { findGraceMistake } from "../../lifecycle-runner.ts";
 import { describeCaller, HostError } from "../../portable/error.ts";
 import type { WarningOptions } from "../../warnings.ts";
+import { nodeNaming } from "../node-naming.ts";
 import { checkedOptions, type JobFunction } from "../options.ts";
 import type { Store } from "../store.ts";
 import { formatTime, locateJob, skewMs } from "./job-record.ts";
@@ -135,7 +136,7 @@ export function checkJobOptions(
 ): JobSettings {
   const refuse = (what: string): HostError => new HostError("option", `${of}: ${what}`);
   const { takeOver = false, maxRunMs = Number.POSITIVE_INFINITY, graceMs, signal, ...common } = options;
-  const checked = checkedOptions(common, of, locateJob);
+  const checked = checkedOptions(common, of, nodeNaming, locateJob);
   if (!(maxRunMs > 0)) {
     throw refuse(`maxRunMs is ${maxRunMs}\nGive milliseconds above 0, or Infinity.`);
   }

@@ -3,6 +3,7 @@ import { Clock, mostWaitMs } from "../../clock.ts";
 import { epochAt } from "../../first-epoch.ts";
 import { hostTime } from "../../portable/time.ts";
 import { identityOf } from "../identity.ts";
+import { nodeNaming } from "../node-naming.ts";
 import { Questions } from "../questions.ts";
 import { describeForeignRecord, type StoredRecord } from "../store.ts";
 import { type AnnouncedJob, type Announcement, formatHolder, locateJob, measureLease, parseJob } from "./job-record.ts";
@@ -154,7 +155,8 @@ class OnceRunner<Value> {
     [this.#settings, this.#work, this.#resolve, this.#reject] = [settings, work, resolve, reject];
     const { store, name, label, atMs: slot, toleranceMs: tolerance, takeOver: takesOver, tickMs } = settings;
     const repairsAfter = settings.repair ? Date.now() : Number.POSITIVE_INFINITY;
-    this.#call = { runner: identityOf(label), slot, tolerance, every: settings.slotEveryMs, repairsAfter, takesOver };
+    const runner = identityOf(label, nodeNaming);
+    this.#call = { runner, slot, tolerance, every: settings.slotEveryMs, repairsAfter, takesOver };
     this.#key = locateJob(name);
     this.#reports = new Reports(settings);
     this.#nextSlotMs = hostTime.steadyMs() + slot + settings.everyMs - Date.now();

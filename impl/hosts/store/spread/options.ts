@@ -2,6 +2,7 @@ import { types } from "node:util";
 import { type Kind, readOptions } from "../../known-options.ts";
 import { describeCaller, HostError } from "../../portable/error.ts";
 import type { WarningOptions } from "../../warnings.ts";
+import { nodeNaming } from "../node-naming.ts";
 import { checkedOptions } from "../options.ts";
 import type { Store } from "../store.ts";
 import { locateLongest } from "./records.ts";
@@ -72,7 +73,7 @@ const fail = (what: string): HostError => new HostError("option", `spread: ${wha
 /** @throws HostError `option` */
 export function checkSpreadOptions(given: SpreadOptions<string | number>, work: unknown): Settings {
   const { keys: _keys, ...common } = readOptions(given, kinds, describeCaller("spread"));
-  const settings = checkedOptions(common, "spread", locateLongest);
+  const settings = checkedOptions(common, "spread", nodeNaming, locateLongest);
   // Each move needs a higher epoch.
   if (Number(settings.firstEpoch) > 2 ** 52)
     throw fail(`firstEpoch is ${settings.firstEpoch}\nGive at most ${2 ** 52}.`);

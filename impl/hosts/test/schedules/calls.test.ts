@@ -52,7 +52,7 @@ describe("A planted fault is found", () => {
     ["a call is not woken", callClaims.served, ["leader-calls.ts", "this.#waiting.add(wake);", ""]],
     ["nothing waits for a call", givenBack, ["local-calls.ts", 'this.#feed({ type: "called" });', ""]],
   ] as const)("%s", async (_, claim, plant: Plant) => {
-    const host = await loadPlanted<{ createStoreElector: typeof createStoreElector }>(elector, plant);
+    const host = await loadPlanted<{ createStoreElector: typeof createStoreElector }>("store/create.ts", plant);
     const { counterexample } = await exploreElection({
       ...overStore(host.createStoreElector),
       walks: 0,

@@ -86,7 +86,7 @@ describe("A planted fault is found", { tags: ["long"] }, () => {
     ],
     ["stuck work is not reported", null, claims.stuck, [lifecycle, ', { type: "report", what: "stuck" }]', "]"]],
   ] as const)("%s", async (_, fault, claim, plant: Plant) => {
-    const host = await loadPlanted<{ createStoreElector: typeof createStoreElector }>(elector, plant);
+    const host = await loadPlanted<{ createStoreElector: typeof createStoreElector }>("store/create.ts", plant);
     const election = createStoreElection(host.createStoreElector, fault !== null);
     const { counterexample } = await exploreElection({
       ...election,
