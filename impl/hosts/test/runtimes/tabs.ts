@@ -86,12 +86,12 @@ const program = `
 `;
 
 /** The script of a page, including the built package. */
-export async function bundled(contents: string): Promise<string> {
+export async function bundled(contents: string, format: "iife" | "esm" = "iife"): Promise<string> {
   const { outputFiles } = await build({
     absWorkingDir: root,
     stdin: { contents, resolveDir: root },
     bundle: true,
-    format: "iife",
+    format,
     platform: "browser",
     write: false,
     logLevel: "silent",
