@@ -13,7 +13,22 @@ import type { Stepper } from "./runs/stepper.ts";
 
 /** The type `Arbitrary<Run>` of fast-check. Without that package, the declarations compile because of this line:
  * @ts-ignore: it may be missing. */
-export type RunArbitrary = import("fast-check").Arbitrary<Run>;
+export type RunArbitrary<State = unknown> = import("fast-check").Arbitrary<Run<State>>;
+
+/**
+ * A value as a run shows it. A set, a map or another object with methods is encoded there, so it is `unknown`.
+ */
+export type AsJson<T> = T extends string | number | boolean | null | undefined
+  ? T
+  : T extends readonly unknown[]
+    ? number extends T["length"]
+      ? readonly AsJson<T[number]>[]
+      : { [Key in keyof T]: AsJson<T[Key]> }
+    : T extends object
+      ? [Extract<T[keyof T], CallableFunction>] extends [never]
+        ? { [Key in keyof T]: AsJson<T[Key]> }
+        : unknown
+      : unknown;
 
 type FastCheck = typeof import("fast-check");
 
@@ -44,7 +59,10 @@ function loadFastCheck(): FastCheck {
  * @throws InputError if the model or an option is wrong, or if fast-check is not installed. Generating a run throws
  * one with a trace if the protocol breaks its contract
  */
-export function arbitraryRuns<V extends Vocabulary>(model: Model<V>, options: RunOptions = {}): RunArbitrary {
+export function arbitraryRuns<V extends Vocabulary>(
+  model: Model<V>,
+  options: RunOptions = {},
+): RunArbitrary<AsJson<V["State"]>> {
   const source = new Runs("arbitraryRuns", model, options);
   const { Arbitrary, Stream, Value } = loadFastCheck();
   type Context = readonly [Stepper, Cursor?];
@@ -70,5 +88,5 @@ export function arbitraryRuns<V extends Vocabulary>(model: Model<V>, options: Ru
       return Stream === undefined ? (values as never) : new Stream(values);
     }
   }
-  return new RunsArbitrary();
+  return new RunsArbitrary() as RunArbitrary<AsJson<V["State"]>>;
 }

@@ -6,7 +6,7 @@ import { unmetNeedOf } from "../checker/explore/tested.ts";
 import { InputError } from "../checker/util/errors.ts";
 import { createFailure } from "../output/text/failure.ts";
 import { aText } from "../output/text/option-rules.ts";
-import { counted, printable } from "../output/text/words.ts";
+import { counted, listed, printable } from "../output/text/words.ts";
 import { drawTrace } from "./failure.ts";
 import { aNumberFrom } from "./options.ts";
 import { type RunOptions, Runs } from "./run.ts";
@@ -43,7 +43,8 @@ export interface RunsReport {
 const rules = { runs: aNumberFrom(1), seed: aNumberFrom(0), replay: aText, diagram: aText };
 
 /**
- * Tests the claims of a model in random runs. It does not need fast-check.
+ * Tests the claims of a model in random runs. It does not need fast-check. It prints a warning if the witness of a
+ * claim was never seen, or if a claim that the options name was not tested.
  *
  * @throws Error with a shrunk trace and the way to replay it, if a claim is violated. Its `cause` is the run
  * @throws InputError if the model or an option is wrong, or if the protocol breaks its contract
@@ -67,6 +68,9 @@ export function checkRuns<V extends Vocabulary>(model: Model<V>, options: CheckR
     const heading = printable(`${source.plan.model.protocol.name}: “${first.claim}” is violated`);
     throw createFailure([String(run), ...drawTrace(options.diagram, heading, run.scenario, run.trace)], run);
   }
+  // Few tests read the report. A replay is one short run, which is not meant to test every claim.
+  const warnings = replay === undefined ? tally.listWarnings(options.claims ?? []) : [];
+  for (const warning of warnings) process.emitWarning(printable(warning), "InterregnumWarning");
   return tally.report();
 }
 
@@ -91,6 +95,8 @@ class Tally {
   readonly #sizes = new Set<number>();
   readonly #tested = new Set<string>();
   readonly #reasons = new Map<string, string>();
+  /** The claims that a run would have tested if it had reached their witness. */
+  readonly #unwitnessed = new Set<string>();
   #runs = 0;
   #steps = 0;
 
@@ -111,8 +117,27 @@ class Tally {
       const need = unmetNeedOf(claim, explored);
       if (need !== undefined) this.#reasons.set(name, `it needs ${need}`);
       else if (witness === undefined || seen.some((other) => other.name === witness.name)) this.#tested.add(name);
-      else this.#reasons.set(name, `its witness “${witness.name}” was not seen`);
+      else {
+        this.#reasons.set(name, `its witness “${witness.name}” was not seen`);
+        this.#unwitnessed.add(name);
+      }
     }
+  }
+
+  /** One warning for each witness that was not seen, and one for each other named claim that was not tested. */
+  listWarnings(named: readonly string[]): readonly string[] {
+    const empty = this.#source.claims.filter(({ name }) => this.#unwitnessed.has(name) && !this.#tested.has(name));
+    const witnesses = new Set(empty.map(({ witness }) => witness!.name));
+    const unseen = [...witnesses].map((witness) => {
+      const names = empty.filter((claim) => claim.witness!.name === witness).map(({ name }) => `“${name}”`);
+      const where = this.#tested.has(witness) ? "under the promised faults" : `in ${counted(this.#runs, "run")}`;
+      const remedy = "Check that the protocol can reach it, or give more runs, more steps or other faults.";
+      return `Not tested: ${listed(names)}. The witness “${witness}” was not seen ${where}. ${remedy}`;
+    });
+    const others = Object.entries(this.report().notTested)
+      .filter(([name]) => named.includes(name) && !this.#unwitnessed.has(name))
+      .map(([name, why]) => `Not tested: “${name}” (${why}).`);
+    return [...unseen, ...others];
   }
 
   report(): RunsReport {

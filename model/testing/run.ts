@@ -38,15 +38,15 @@ export interface RunOptions extends ModelOptions {
 }
 
 /** One run of a model. As a string, it is its trace and the way to replay it. */
-export interface Run {
+export interface Run<State = unknown> {
   /** The size of the cluster, and the faults that were allowed. */
   readonly scenario: Scenario;
   /** What happened in each step. */
   readonly actions: readonly Action[];
   /** The state after the last step. */
-  readonly end: Snapshot;
+  readonly end: Snapshot<State>;
   /** All steps, with their effects and the state after each. It is made when it is first read. */
-  readonly trace: Trace;
+  readonly trace: Trace<State>;
   /** The claims that must hold in this scenario and do not, each with the number of steps before the violation. */
   readonly violated: readonly { readonly claim: string; readonly step: number }[];
   /** The names of the `sometimes` claims that became true. */

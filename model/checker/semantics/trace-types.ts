@@ -56,11 +56,11 @@ export type Action =
 export type Failing = "one way" | "both ways";
 
 /** One process within a global state, as a plain JSON value. */
-export interface ProcessSnapshot {
+export interface ProcessSnapshot<State = unknown> {
   readonly process: ProcessId;
   readonly status: "up" | "down" | "waiting";
   /** The local state; of a crashed process the one in which it would boot from its disk, absent if it can never return. */
-  readonly state?: unknown;
+  readonly state?: State;
   readonly leadership: Leadership;
   /** The armed timers, by name: the ticks that remain under timely timing, `null` under asynchronous timing. */
   readonly timers: Readonly<Record<string, number | null>>;
@@ -68,8 +68,8 @@ export interface ProcessSnapshot {
 }
 
 /** A global state, as a plain JSON value. */
-export interface Snapshot {
-  readonly processes: readonly ProcessSnapshot[];
+export interface Snapshot<State = unknown> {
+  readonly processes: readonly ProcessSnapshot<State>[];
   /** The sides of the partition in force, or `null`. */
   readonly cut: readonly [readonly ProcessId[], readonly ProcessId[]] | null;
   /** Set if that is a failing link. */
@@ -79,27 +79,27 @@ export interface Snapshot {
 }
 
 /** One step of a trace. */
-export interface TraceStep {
+export interface TraceStep<State = unknown> {
   /** From 1. */
   readonly step: number;
   readonly action: Action;
   /** The effects of the step: messages sent, timers set and cancelled. */
   readonly effects: readonly unknown[];
-  readonly after: Snapshot;
+  readonly after: Snapshot<State>;
 }
 
 /**
  * A path from an initial state to the state that decides a claim. It is one of the
  * shortest if the search was breadth first and used no reduction.
  */
-export interface Trace {
-  readonly initial: Snapshot;
+export interface Trace<State = unknown> {
+  readonly initial: Snapshot<State>;
   readonly parameters: unknown;
   /** What processes are called, of those that the model names. */
   readonly names?: Readonly<Record<ProcessId, string>>;
   /** Set if the configuration has several initial states: then it matters which one this is. */
   readonly isOneOfSeveral?: true;
-  readonly steps: readonly TraceStep[];
+  readonly steps: readonly TraceStep<State>[];
   /**
    * Set if the trace is a lasso, which represents an infinite run: the number of
    * steps before the loop. The steps after them repeat forever. If it is the

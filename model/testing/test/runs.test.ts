@@ -3,11 +3,15 @@ import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import fc from "fast-check";
-import { expect, onTestFinished, test, vi } from "vitest";
+import { expect, expectTypeOf, onTestFinished, test, vi } from "vitest";
+import { raftModel } from "../../../impl/algorithms/raft/model.ts";
+import type { Raft, RaftState } from "../../../spec/algorithms/raft/vocabulary.ts";
 import { eventually, never, sometimes } from "../../../spec/claim.ts";
+import type { Model } from "../../../spec/model.ts";
+import type { Vocabulary } from "../../../spec/vocabulary.ts";
 import { leads } from "../../../spec/world.ts";
 import { retake, scheduleOf } from "../../checker/index.ts";
-import { arbitraryRuns, checkAllStates, checkRuns, type Run } from "../index.ts";
+import { arbitraryRuns, checkAllStates, checkRuns, type Run, type RunArbitrary } from "../index.ts";
 import { createVotes, pingModel, type Votes } from "./models.ts";
 
 const votes = createVotes();
@@ -35,6 +39,65 @@ test.each([
   expect(text.includes("these runs make none")).toBe(times > 0);
   checkRuns(votes, { runs: 1, faults: {} });
   expect(warn).toHaveBeenCalledTimes(times);
+});
+
+function listWarnings(check: () => unknown): readonly unknown[] {
+  const warn = vi.spyOn(process, "emitWarning").mockImplementation(() => {});
+  onTestFinished(() => warn.mockRestore());
+  warn.mockClear();
+  check();
+  return warn.mock.calls.map(([text]) => text);
+}
+
+test("A Raft that never elects anybody gets a warning for each witness, and the real one gets none", () => {
+  const { protocol } = raftModel;
+  const step: typeof protocol.step = (cluster, state, event) =>
+    event.type === "receive" ? [state] : protocol.step(cluster, state, event);
+  const options = { runs: 3, nodes: 3, steps: 40, faults: { requests: 0 } };
+  expect(listWarnings(() => checkRuns({ ...raftModel, protocol: { ...protocol, step } }, options))).toEqual([
+    expect.stringMatching(
+      /^Not tested: “one leader per epoch”, .* The witness “somebody leads” was not seen in 3 runs/,
+    ),
+    expect.stringContaining("“two agree”"),
+    expect.stringContaining("“a vote is given away”"),
+  ]);
+  expect(listWarnings(() => checkRuns(raftModel, options))).toEqual([]);
+});
+
+test("A claim that the options name gets a warning whenever it is not tested", () => {
+  const model = { ...votes, claims: [eventually<Votes>("ends", () => true)] };
+  expect(listWarnings(() => checkRuns(model, { runs: 1 }))).toEqual([]);
+  expect(listWarnings(() => checkRuns(model, { runs: 1, claims: ["ends"] }))).toEqual([
+    "Not tested: “ends” (it is about infinite runs; use checkAllStates).",
+  ]);
+});
+
+test("A replay does not warn of a witness", () => {
+  const { replay } = fc.sample(arbitraryRuns(votes, { steps: 1, faults: {} }), 1)[0]!;
+  expect(listWarnings(() => checkRuns(votes, { replay }))).toEqual([]);
+});
+
+test("A generated run has the type of the state, and still fits the types without it", () => {
+  const runs = arbitraryRuns<Raft>(raftModel, { steps: 1 });
+  const { end, trace } = fc.sample(runs, 1)[0]!;
+  const { state } = end.processes[0]!;
+  expectTypeOf(state?.term).toEqualTypeOf<number | undefined>();
+  expectTypeOf(trace.steps[0]?.after.processes[0]?.state).toExtend<RaftState | undefined>();
+  expect(trace.initial.processes[0]!.state?.term).toBe(0);
+  runs satisfies RunArbitrary;
+  fc.property(runs, (run: Run) => run.end.processes[0]!.state !== (state as Record<string, unknown>));
+  const wrap = <V extends Vocabulary>(model: Model<V>): fc.Arbitrary<Run> => arbitraryRuns(model);
+  wrap(votes);
+});
+
+test("The type of a state promises nothing of the parts that a run encodes", () => {
+  type Tree = number | readonly Tree[];
+  interface Mixed extends Vocabulary {
+    readonly State: { votes: Set<number>; big: bigint; pair: [number, string]; tree: Tree };
+  }
+  type Shown = ReturnType<typeof arbitraryRuns<Mixed>> extends RunArbitrary<infer State> ? State : never;
+  expectTypeOf<Omit<Shown, "tree">>().toEqualTypeOf<{ votes: unknown; big: unknown; pair: [number, string] }>();
+  expectTypeOf<Shown["tree"]>().toExtend<Tree>();
 });
 
 test("A pass says what was tried, and which claims were not tested", () => {
