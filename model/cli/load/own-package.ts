@@ -4,8 +4,8 @@ import Module, { createRequire, register } from "node:module";
 import { fileURLToPath } from "node:url";
 import { isOfModules } from "./module-kind.ts";
 
-/** An import of this package, or of one of its entries. */
-const own = /^interregnum(?:\/|$)/;
+/** An import of this package, of one of its entries, or of ts-pattern, which a copy of a built-in algorithm uses. */
+const own = /^(?:interregnum(?:\/|$)|ts-pattern$)/;
 
 /** This file. Node reports it as the importer of this package, so code that explains errors must know it. */
 export const offeringFile: string = fileURLToPath(import.meta.url);
@@ -13,7 +13,8 @@ export const offeringFile: string = fileURLToPath(import.meta.url);
 let isOffered = false;
 
 /**
- * After this call, an import of `interregnum` that cannot be resolved leads to this package.
+ * After this call, an import of `interregnum` that cannot be resolved leads to this package, and one of
+ * `ts-pattern` to the version that this package uses.
  *
  * @remarks
  * `npx interregnum check ./my-protocol.ts` keeps the package in a directory of its own, where the

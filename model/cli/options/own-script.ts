@@ -3,6 +3,7 @@ import { realpathSync } from "node:fs";
 import { createRequire } from "node:module";
 import { dirname } from "node:path";
 import type { Plugin } from "esbuild";
+import { isInstalled } from "../load/installed.ts";
 import type { Loaded } from "../load/load.ts";
 import { findPathsConfig } from "../load/tsconfig.ts";
 
@@ -24,6 +25,9 @@ export async function bundled(loaded: Loaded, title: string, take: (result: OwnS
     setup({ onResolve, onEnd }): void {
       // The package may not be installed where the file is.
       onResolve({ filter: /^interregnum(\/|$)/ }, ({ path }) => ({ path: own.resolve(path) }));
+      onResolve({ filter: /^ts-pattern$/ }, ({ path, resolveDir }) =>
+        isInstalled(path, resolveDir) ? undefined : { path: own.resolve(path) },
+      );
       onEnd(async ({ errors, outputFiles }) => {
         const [file] = outputFiles ?? [];
         if (errors.length === 0 && file !== undefined) take({ script: file.text });
