@@ -67,6 +67,7 @@ test("No import between the parts of the repository runs upward", () => {
 /** The folders of the command line, from the highest layer to the lowest. */
 const commandLine: readonly string[] = [
   "commands",
+  "copy",
   "sweep",
   "report",
   "options",

@@ -57,5 +57,5 @@ export const leaseModelWithNotices: Model<Lease> = {
  * were repeated increase the number.
  */
 function greatestNumber(state: LeaseState): number {
-  return Math.max(state.epoch, "question" in state ? state.question : 0);
+  return Math.max(state.epoch, "question" in state ? (state.question ?? 0) : 0);
 }

@@ -1,4 +1,4 @@
-import { mkdtempSync, readFileSync, rmSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, describe, expect, test } from "vitest";
@@ -34,17 +34,39 @@ describe("a new protocol", () => {
     expect(readFileSync(join(directory, "typed.ts"), "utf8")).toContain(": Model<Election>");
   });
 
+  test("from Bully passes without any installed package, and fails after a harmful change", async () => {
+    const { out } = await recorded(["new", "bully.ts", "--from", "bully"], { directory });
+    expect(out).toContain("install interregnum and ts-pattern");
+    expect(await recordedAsJson(["check", "./bully.ts"], { directory })).toMatchObject({
+      algorithm: "my-bully",
+      err: "",
+      status: 0,
+    });
+    const copy = readFileSync(join(directory, "bully.ts"), "utf8");
+    writeFileSync(join(directory, "changed.ts"), copy.replace("above.length === 0", "above.length <= 1"));
+    expect((await recordedAsJson(["check", "./changed.ts"], { directory })).status).toBe(1);
+  });
+
+  test("from Raft comes with the bounds that a file lacks", async () => {
+    const { out } = await recorded(["new", "mine.ts", "--from", "raft"], { directory });
+    expect(out).toContain("npx interregnum check ./mine.ts --bound term=2");
+  });
+
   test("overwrites nothing", async () => {
     await recorded(["new", "kept.ts"], { directory });
     const { err, status } = await recorded(["new", "kept.ts"], { directory });
     expect(status).toBe(2);
     expect(err).toContain("[new-exists]");
+    expect((await recorded(["new", "kept.ts", "--from", "bully"], { directory })).err).toContain("[new-exists]");
   });
 
   test.each([
     [["new"], "argument-missing"],
     [["new", "protocol.txt"], "new-extension"],
     [["new", "nowhere/protocol.ts"], "new-unwritten"],
+    [["new", "--from", "raft"], "argument-missing"],
+    [["new", "copy.js", "--from", "raft"], "new-extension"],
+    [["new", "copy.ts", "--from", "constructor"], "algorithm-unknown"],
   ])("is refused for %j", async (args, code) => {
     const { err, status } = await recorded(args, { directory });
     expect(status).toBe(2);

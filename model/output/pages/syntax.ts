@@ -1,7 +1,7 @@
 /** What the search for predicates asks about the syntax of TypeScript and JavaScript. */
 import { parse } from "@babel/parser";
 
-/** A node of Babel's syntax tree, with the fields that are used here. */
+/** A node of Babel's syntax tree, with the fields that this package uses. */
 export interface Node {
   readonly type: string;
   readonly start: number;
@@ -10,11 +10,17 @@ export interface Node {
   readonly value?: unknown;
   readonly operator?: string;
   readonly computed?: boolean;
+  readonly shorthand?: boolean;
+  readonly left?: Node;
+  readonly init?: Node | null;
+  readonly argument?: Node | null;
   readonly callee?: Node;
   readonly property?: Node;
   readonly key?: Node;
   readonly id?: Node | null;
   readonly local?: Node;
+  readonly imported?: Node;
+  readonly exported?: Node;
   readonly source?: Node | null;
   readonly declaration?: Node | null;
   readonly body?: Node | readonly Node[];
@@ -23,6 +29,8 @@ export interface Node {
   readonly declarations?: readonly Node[];
   readonly specifiers?: readonly Node[];
   readonly params?: readonly Node[];
+  readonly parameters?: readonly Node[];
+  readonly elements?: readonly (Node | null)[];
 }
 
 /** A parsed file. */

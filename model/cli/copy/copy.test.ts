@@ -1,0 +1,92 @@
+import { spawnSync } from "node:child_process";
+import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { afterAll, describe, expect, test } from "vitest";
+import type { Model } from "../../../spec/model.ts";
+import { registry } from "../../catalogue/registry.ts";
+import { calmScenario, explore } from "../../checker/index.ts";
+import { patched } from "../../museum/patch.ts";
+import { packageRoot } from "../../package-root.ts";
+import { loadModel } from "../load/load.ts";
+import { isOfModules } from "../load/module-kind.ts";
+import { recorded, recordedAsJson } from "../test/fixtures/recorder.ts";
+import { copyAlgorithm } from "./copy.ts";
+
+const directory = mkdtempSync(join(tmpdir(), "interregnum-copy-"));
+afterAll(() => rmSync(directory, { recursive: true }));
+
+const algorithms = Object.keys(registry);
+
+test("A copy keeps the comments, has only public imports, and is loaded as an ES module", () => {
+  const copy = copyAlgorithm("raft", 'a "$&" b');
+  expect(copy).toContain("Two majorities overlap");
+  expect(copy).toContain("// Ignored: timers of another role");
+  expect(copy).toContain('name: "a \\"$&\\" b",');
+  expect(copy.match(/(?<= from ").*(?=";)/g)).toEqual(["interregnum", "interregnum/raft/model", "ts-pattern"]);
+  expect(isOfModules("file:///mine.ts", () => copy)).toBe(true);
+});
+
+describe("Outside the checkout", { tags: ["long"] }, () => {
+  test("every copy compiles under strict, and has nothing unused", () => {
+    const project = join(directory, "typed");
+    mkdirSync(join(project, "node_modules"), { recursive: true });
+    symlinkSync(packageRoot(), join(project, "node_modules/interregnum"));
+    symlinkSync(join(packageRoot(), "node_modules/ts-pattern"), join(project, "node_modules/ts-pattern"));
+    for (const algorithm of algorithms)
+      writeFileSync(join(project, `${algorithm}.ts`), copyAlgorithm(algorithm, "mine"));
+    writeFileSync(join(project, "module.mts"), copyAlgorithm("raft", "mine"));
+    const compilerOptions = { strict: true, noUnusedLocals: true, noEmit: true, module: "nodenext", target: "es2023" };
+    writeFileSync(join(project, "tsconfig.json"), JSON.stringify({ compilerOptions }));
+    const compiler = join(packageRoot(), "node_modules/typescript/bin/tsc");
+    const { stdout, status } = spawnSync(process.execPath, [compiler, "-p", project], { encoding: "utf8" });
+    expect([stdout, status]).toEqual(["", 0]);
+  });
+
+  test.each(algorithms)("the copy of %s has the states and verdicts of the original", async (algorithm) => {
+    writeFileSync(join(directory, `${algorithm}.ts`), copyAlgorithm(algorithm, algorithm));
+    const { model: copy, unused } = await loadModel(`${algorithm}.ts`, directory);
+    const { model, bounds } = registry[algorithm]!;
+    const scenarios = [
+      { ...calmScenario, bounds },
+      { ...calmScenario, bounds, nodes: 2, crashes: 1, restarts: 1 },
+    ];
+    const summarize = (one: Model): unknown =>
+      scenarios.map((scenario) => {
+        const { states, stopped, verdicts } = explore(one, scenario);
+        expect([null, "decided"]).toContain(stopped);
+        return [states, verdicts.map(({ claim, verdict }) => [claim, verdict])];
+      });
+    expect(summarize(copy)).toEqual(summarize(model));
+    expect(unused).toEqual([]);
+    expect(copy.epochs).toBeUndefined();
+    expect(copy.protocol.name).toBe(`my-${algorithm}`);
+    expect(Object.keys(copy.protocol).sort()).toEqual(["durable", "init", "leadership", "name", "step", "timers"]);
+  });
+
+  function changeRaft(file: string, from: string, to: string): readonly string[] {
+    writeFileSync(join(directory, file), patched(copyAlgorithm("raft", "mine"), [[from, to]], file));
+    return ["check", `./${file}`, "--requests", "0"];
+  }
+
+  test("a copy that goes wrong in a late term does not hold for all terms", async () => {
+    const check = changeRaft("late.ts", "!isFree ||", "(!isFree && voter.term !== 1234) ||");
+    const { status, byClaim } = await recordedAsJson([...check, "--claim", "one-leader-per-epoch"], { directory });
+    expect([status, byClaim["one leader per epoch"]!.verdict]).toEqual([3, "holds within bounds"]);
+  });
+
+  test("a copy that favours one process does not pass by symmetry", async () => {
+    const check = [...changeRaft("unequal.ts", "!isFree ||", "(!isFree && from !== 3) ||"), "--bound", "term=1"];
+    expect((await recorded(check, { directory })).status).toBe(1);
+    const { status, err } = await recorded([...check, "--symmetry"], { directory });
+    expect([status, err]).toEqual([2, expect.stringMatching(/\[.*symmetr.*\]/)]);
+  });
+
+  test("a changed helper does not change the claim that shares it", async () => {
+    const header = /^function isUpToDate.*/m.exec(copyAlgorithm("raft", "mine"))![0];
+    const check = changeRaft("helper.ts", header, `${header} return true;`);
+    const logs = 'log={"2":{"term":0,"index":1},"3":{"term":0,"index":1}}';
+    const { byClaim } = await recordedAsJson([...check, "--set", logs, "--bound", "term=1"], { directory });
+    expect(byClaim["leaders are up to date"]!.verdict).toBe("violated");
+  });
+});
