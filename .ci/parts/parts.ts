@@ -47,6 +47,7 @@ const suites: readonly Suite[] = [
   { name: "async/others", paths: ["model/scheduler/", "model/testing/"], needs: ["tools"] },
   { name: "catalogue/costs", paths: ["model/catalogue/costs/recorded.test.ts"] },
   { name: "catalogue/pins", paths: ["model/catalogue/catalogue.test.ts", "model/catalogue/pins.test.ts"] },
+  { name: "catalogue/copies", paths: ["docs/test/exercises.test.ts", "model/cli/copy/"] },
   { name: "catalogue/others", paths: ["model/catalogue/"], shards: 2 },
   { name: "matrix/breaking", paths: ["model/matrix/breaking/recorded.test.ts"], slices: 13 },
   { name: "matrix/command", paths: ["docs/test/matrix.test.ts"] },

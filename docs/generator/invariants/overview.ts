@@ -56,7 +56,7 @@ function writeReading(all: readonly Subject[]): string {
 A page begins with the argument as a whole, a picture of which claim rests on which, and a table of all claims under all faults. Then each claim has a section:
 
 - **Why it holds** is an argument in words. After a sentence come the lines of the reducer that make it true, copied from \`impl/algorithms\`. A reducer returns an array: the next state first, and then effects such as \`send\` and \`setTimer\`. A line \`.with([state, event], …)\` says what it does with this event in this state.
-- **If the code were wrong** changes these lines, and tells the run that follows. The run stays within the premises of the claim, so only the change is to blame.
+- **If the code were wrong** changes these lines, and tells the run that follows. The run stays within the premises of the claim, so only the change is to blame. The two commands below it let you make the change in [a copy of the algorithm](../reference/checker/protocols.md#change-a-built-in-algorithm).
 - **Bugs that it catches** are such changes that real systems have shipped, or that the literature warns of.
 - **Premises** are the faults under which the claim is promised. Under other faults it is checked as well, and may hold or fail.
 - **Where it breaks** tells a counterexample outside the premises. It runs the reducer as it is, unless it says otherwise. Open the run to see its diagram ([the signs](../concepts/which-algorithm.md#signs-in-the-diagrams)) and the command that prints it.

@@ -12,6 +12,7 @@ import { listQuotedNames } from "../../../model/output/pages/reason.ts";
 import type { Break, Teaching } from "../../../model/output/pages/subject.ts";
 import type { Claim } from "../../../spec/claim.ts";
 import type { Counterexamples } from "./counterexamples.ts";
+import { findExercise } from "./exercise.ts";
 import type { Change, Edit, Lessons } from "./lessons/lesson.ts";
 import { compile, type Declaration, findExcerpt, readSource, unindent, writeExcerpt } from "./reducer-source.ts";
 
@@ -80,13 +81,15 @@ async function gatherBreak({ name }: Claim, change: Change, material: Material):
   const settings = Object.entries(parameters ?? {})
     .filter(([key, value]) => !isDeepStrictEqual(value, usual[key]))
     .map(([key, value]) => `${key}=${JSON.stringify(value)}`);
+  const trace = counterexamples.find(changed, claim);
   return {
     suppose: change.suppose,
     story: change.story,
     diff: writeDiff(own, text, 0),
     conditions: scenarioInWords(scenario).join("; "),
     settings,
-    trace: counterexamples.find(changed, claim),
+    trace,
+    exercise: findExercise(row.algorithm, { before: own, after: text, entry, claim: name, trace }),
   };
 }
 

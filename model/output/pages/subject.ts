@@ -71,6 +71,15 @@ export interface Break {
   /** The parameters in which the run differs from the page, as `name=value`. */
   readonly settings: readonly string[];
   readonly trace: Trace;
+  readonly exercise?: Exercise | undefined;
+}
+
+/** How a reader makes a change in a copy of the algorithm, and finds the violation. */
+export interface Exercise {
+  /** Lines for a shell. */
+  readonly commands: readonly string[];
+  /** The changed copy, on which a test runs the last command. */
+  readonly solution: string;
 }
 
 /** Some lines of a reducer. */
