@@ -1,8 +1,10 @@
 import { setImmediate as settle } from "node:timers/promises";
 import fc from "fast-check";
 import { describe, expect, test, vi } from "vitest";
+import type { Raft } from "../../../spec/algorithms/raft/vocabulary.ts";
 import { send, setTimer } from "../../../spec/effect.ts";
 import type { Leadership, Protocol } from "../../../spec/protocol.ts";
+import type { Cluster } from "../../../spec/vocabulary.ts";
 import { bully } from "../../algorithms/bully/bully.ts";
 import { raft } from "../../algorithms/raft/raft.ts";
 import { stoller } from "../../algorithms/stoller/stoller.ts";
@@ -242,6 +244,11 @@ test.each([
   [{ cluster: undefined }, "the cluster is undefined"],
   [{ cluster: { self: "2", processes: [1, 2, 3] } }, "Give both the same type"],
   [{ cluster: { self: 2, processes: [2], params: {} } }, "the cluster has params"],
+  [
+    { protocol: { ...raft, init: ({ parameters }: Cluster<Raft>) => parameters.log } },
+    "add parameters: model.parameters",
+  ],
+  [{ protocol: { ...raft, timers: () => ({ election: Number.NaN }) } }, "a timer has no duration"],
   [{ send: undefined }, "no function send"],
   [{ storage: undefined }, "no function load in storage"],
   [{ clock: { wait() {} } }, "no function now in clock"],
@@ -252,10 +259,10 @@ test.each([
 });
 
 test("A runner that is stopped at once never touches its storage", async () => {
-  const { stop, listErrors } = create({ storage: { load: fail, save: fail } });
-  await stop();
+  const use = vi.fn();
+  await create({ storage: { load: use, save: use } }).stop();
   await settle();
-  expect(listErrors()).toEqual([]);
+  expect(use).not.toHaveBeenCalled();
 });
 
 test("Sets and maps survive the network and the storage, and a message to oneself needs no network", async () => {
@@ -311,6 +318,16 @@ test("onError comes from a timer, after the write in progress, so that it may cr
   expect(onError).not.toHaveBeenCalled();
   agenda.advance(0);
   expect(onError).toHaveBeenCalledOnce();
+});
+
+test("After stop, an error is a warning, so that onError restarts nothing", async () => {
+  const onLeader = async ({ leader, epoch }: Leadership): Promise<unknown> => leader === null && epoch === 1 && fail();
+  const { agenda, stop, listErrors, warnings } = create({ ...alone, onLeader });
+  await settle();
+  agenda.advance(1_000);
+  await stop();
+  await settle();
+  expect([listErrors(), warnings]).toMatchObject([[], [{ code: "closed", cause: { message: "broken" } }]]);
 });
 
 test("Requests that wait for their writes hold up no message", async () => {

@@ -14,7 +14,7 @@ export interface Runner<V extends Vocabulary = Vocabulary> {
   request(request: V["Request"]): void;
   /**
    * Stops at once, like a crash. The promise resolves when the storage is no longer in use: await it before you create
-   * the next runner with that storage.
+   * the next runner with that storage. From now on, errors go to `onWarning`.
    */
   stop(): Promise<void>;
 }
@@ -50,6 +50,6 @@ export function createRunner<V extends Vocabulary>(options: RunnerOptions<V>): R
   return {
     receive: (text) => running.receive(text),
     request: (request) => running.request(request),
-    stop: () => running.stop(),
+    stop: () => running.close(),
   };
 }

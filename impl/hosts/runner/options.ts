@@ -105,6 +105,8 @@ function demandFunctions(place: string, owner: unknown, functions: readonly stri
 /** `setTimeout` fires at once if its time is too long. */
 function checkTick(tickMs: number, longestTicks: number): void {
   const mostMs = Math.floor(mostWaitMs / longestTicks);
+  if (Number.isNaN(mostMs))
+    throw describeMistake(name, "a timer has no duration\nLet timers() return numbers of ticks.");
   if (tickMs >= 1 && tickMs <= mostMs) return;
   throw describeMistake(name, `tickMs is ${tickMs}\nGive milliseconds from 1 to ${mostMs}.`);
 }

@@ -3,6 +3,7 @@ import type { Leadership } from "../../../spec/protocol.ts";
 import type { ProcessId, Ticks, Vocabulary } from "../../../spec/vocabulary.ts";
 import { HostError, markFatal } from "../error.ts";
 import { drawnTicks, Runner } from "../runner.ts";
+import { warn } from "../warnings.ts";
 import { Disk, type Stored } from "./disk.ts";
 import { describeMistake } from "./given.ts";
 import type { Letter } from "./letters.ts";
@@ -26,6 +27,7 @@ export class RunningProcess {
   #pending: Promise<void> | null = null;
   #isBusy = false;
   #isStopped = false;
+  #isClosed = false;
   #hasFailed = false;
   #hasGreeted = false;
   #incarnation = 0;
@@ -59,7 +61,13 @@ export class RunningProcess {
     this.#work();
   }
 
-  async stop(): Promise<void> {
+  /** The user stops the process. */
+  close(): Promise<void> {
+    this.#isClosed = true;
+    return this.#stop();
+  }
+
+  async #stop(): Promise<void> {
     this.#isStopped = true;
     this.#runner.stop();
     if (this.#told.leader !== null) void this.#tell({ ...this.#told, leader: null });
@@ -180,19 +188,24 @@ export class RunningProcess {
   #fail(error: unknown): void {
     if (this.#hasFailed) return;
     this.#hasFailed = true;
-    void this.stop().then(() => this.#report(error));
+    void this.#stop().then(() => this.#reportLater(error));
   }
 
   /** Without the timer, runners that fail at once and are restarted by `onError` would block the program. */
-  #report(error: unknown): void {
-    const { onError = rethrow, clock } = this.#settings;
-    const report = (): void => onError(markFatal(error));
+  #reportLater(error: unknown): void {
     try {
-      clock.wait(0, report);
+      this.#settings.clock.wait(0, () => this.#report(error));
     } catch {
       // The clock itself is what fails.
-      report();
+      this.#report(error);
     }
+  }
+
+  /** After `stop()`, an error is only a warning. Otherwise `onError` could restart a process that was shut down. */
+  #report(cause: unknown): void {
+    const { onError = rethrow, onWarning } = this.#settings;
+    if (!this.#isClosed) onError(markFatal(cause));
+    else warn(onWarning, new HostError("closed", `a runner that was stopped has failed: ${String(cause)}`, { cause }));
   }
 }
 
