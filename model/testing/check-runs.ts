@@ -44,7 +44,7 @@ const rules = { runs: aNumberFrom(1), seed: aNumberFrom(0), replay: aText, diagr
 
 /**
  * Tests the claims of a model in random runs. It does not need fast-check. It prints a warning if the witness of a
- * claim was never seen, or if a claim that the options name was not tested.
+ * claim was never seen, if a claim that the options name was not tested, or if no claim was.
  *
  * @throws Error with a shrunk trace and the way to replay it, if a claim is violated. Its `cause` is the run
  * @throws InputError if the model or an option is wrong, or if the protocol breaks its contract
@@ -70,7 +70,8 @@ export function checkRuns<V extends Vocabulary>(model: Model<V>, options: CheckR
   }
   // Few tests read the report. A replay is one short run, which is not meant to test every claim.
   const warnings = replay === undefined ? tally.listWarnings(options.claims ?? []) : [];
-  for (const warning of warnings) process.emitWarning(printable(warning), "InterregnumWarning");
+  for (const warning of warnings)
+    process.emitWarning(printable(`${model.protocol.name}: ${warning}`), "InterregnumWarning");
   return tally.report();
 }
 
@@ -124,7 +125,7 @@ class Tally {
     }
   }
 
-  /** One warning for each witness that was not seen, and one for each other named claim that was not tested. */
+  /** A warning for each unseen witness, for each other named claim that was not tested, or for a test of nothing. */
   listWarnings(named: readonly string[]): readonly string[] {
     const empty = this.#source.claims.filter(({ name }) => this.#unwitnessed.has(name) && !this.#tested.has(name));
     const witnesses = new Set(empty.map(({ witness }) => witness!.name));
@@ -137,7 +138,10 @@ class Tally {
     const others = Object.entries(this.report().notTested)
       .filter(([name]) => named.includes(name) && !this.#unwitnessed.has(name))
       .map(([name, why]) => `Not tested: “${name}” (${why}).`);
-    return [...unseen, ...others];
+    const warnings = [...unseen, ...others];
+    const hasTested = this.#source.claims.some(({ kind, name }) => kind !== "sometimes" && this.#tested.has(name));
+    if (hasTested || warnings.length > 0) return warnings;
+    return ["No run could have violated a claim. Give an invariant that is promised under these faults."];
   }
 
   report(): RunsReport {

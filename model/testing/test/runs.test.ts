@@ -35,7 +35,7 @@ test.each([
 ])("Runs with the options %j warn %i times that they make no requests", (options, times) => {
   const warn = vi.spyOn(process, "emitWarning").mockImplementation(() => {});
   onTestFinished(() => warn.mockRestore());
-  const { text } = checkRuns({ ...pingModel, claims: [] }, { ...options, runs: 1 });
+  const { text } = checkRuns({ ...pingModel, claims: [never("false", () => false)] }, { ...options, runs: 1 });
   expect(text.includes("these runs make none")).toBe(times > 0);
   checkRuns(votes, { runs: 1, faults: {} });
   expect(warn).toHaveBeenCalledTimes(times);
@@ -56,7 +56,7 @@ test("A Raft that never elects anybody gets a warning for each witness, and the 
   const options = { runs: 3, nodes: 3, steps: 40, faults: { requests: 0 } };
   expect(listWarnings(() => checkRuns({ ...raftModel, protocol: { ...protocol, step } }, options))).toEqual([
     expect.stringMatching(
-      /^Not tested: “one leader per epoch”, .* The witness “somebody leads” was not seen in 3 runs/,
+      /^raft: Not tested: “one leader per epoch”, .* The witness “somebody leads” was not seen in 3 runs/,
     ),
     expect.stringContaining("“two agree”"),
     expect.stringContaining("“a vote is given away”"),
@@ -65,11 +65,16 @@ test("A Raft that never elects anybody gets a warning for each witness, and the 
 });
 
 test("A claim that the options name gets a warning whenever it is not tested", () => {
-  const model = { ...votes, claims: [eventually<Votes>("ends", () => true)] };
+  const model = { ...votes, claims: [eventually<Votes>("ends", () => true), never<Votes>("false", () => false)] };
   expect(listWarnings(() => checkRuns(model, { runs: 1 }))).toEqual([]);
   expect(listWarnings(() => checkRuns(model, { runs: 1, claims: ["ends"] }))).toEqual([
-    "Not tested: “ends” (it is about infinite runs; use checkAllStates).",
+    `${votes.protocol.name}: Not tested: “ends” (it is about infinite runs; use checkAllStates).`,
   ]);
+});
+
+test("Runs that could violate no claim get a warning", () => {
+  const model = { ...votes, claims: [sometimes<Votes>("true", () => true)] };
+  expect(listWarnings(() => checkRuns(model, { runs: 1 }))).toEqual([expect.stringContaining("No run could have")]);
 });
 
 test("A replay does not warn of a witness", () => {
