@@ -36,10 +36,13 @@ export function findExercise(algorithm: string, { before, after, entry, claim, t
   const scenario = { ...entry.scenario, bounds };
   const { model } = registry[algorithm]!;
   const flags = flagsOf({ algorithm: file, model, scenario, parameters: trace.parameters, relativeEpochs });
+  // The changed lines alone can occur twice.
+  const lines = copies.get(algorithm)!.split("\n");
+  const line = changed.split("\n").findIndex((text, index) => text !== lines[index]) + 1;
   return {
     commands: [
       `npx interregnum new ${file} --from ${algorithm}`,
-      `# Make the change above in this file${relativeEpochs ? ", and uncomment the epochs of its model" : ""}.`,
+      `# Make the change above, from line ${line} of this file${relativeEpochs ? ", and uncomment the epochs of its model" : ""}.`,
       `${[`npx interregnum check ./${file}`, ...options].join(" ")}${flags} --claim ${plainName(claim)}`,
     ],
     solution: relativeEpochs ? changed.replace(/\/\/ (?=.*\bepochs: \w+Epochs)/, "") : changed,

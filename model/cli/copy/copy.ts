@@ -51,7 +51,7 @@ function writeOpening(algorithm: string, protocol: string): string {
   return `// A copy of the algorithm ${algorithm} from interregnum. Change a line, and let \`interregnum check\` show what breaks.
 //
 // The types and helpers come first, then the reducer (\`export const ${protocol}\`), and then its model.
-// The claims are imported, so they keep their meaning if you change a helper.`;
+// The claims are imported, so they keep their meaning if you change a helper. Do not rename fields: claims read them.`;
 }
 
 /** If two files declare one name, the one nearer to the reducer keeps it. The other adds its file, as in `stepOfRaft`. */
