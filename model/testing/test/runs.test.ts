@@ -12,7 +12,7 @@ import type { Vocabulary } from "../../../spec/vocabulary.ts";
 import { leads } from "../../../spec/world.ts";
 import { retake, scheduleOf } from "../../checker/index.ts";
 import { arbitraryRuns, checkAllStates, checkRuns, type Run, type RunArbitrary } from "../index.ts";
-import { createVotes, pingModel, type Votes } from "./models.ts";
+import { createVotes, type Ping, pingModel, type Votes } from "./models.ts";
 
 const votes = createVotes();
 const claims = ["at most one leads"];
@@ -35,7 +35,7 @@ test.each([
 ])("Runs with the options %j warn %i times that they make no requests", (options, times) => {
   const warn = vi.spyOn(process, "emitWarning").mockImplementation(() => {});
   onTestFinished(() => warn.mockRestore());
-  const { text } = checkRuns({ ...pingModel, claims: [never("false", () => false)] }, { ...options, runs: 1 });
+  const { text } = checkRuns({ ...pingModel, claims: [never<Ping>("false", () => false)] }, { ...options, runs: 1 });
   expect(text.includes("these runs make none")).toBe(times > 0);
   checkRuns(votes, { runs: 1, faults: {} });
   expect(warn).toHaveBeenCalledTimes(times);
