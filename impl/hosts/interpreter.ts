@@ -49,14 +49,14 @@ export interface Hosted<V extends Vocabulary = Vocabulary> {
 }
 
 /** An input from the host. */
-export type Input<V extends Vocabulary = Vocabulary> = Occurrence<V> | Written;
+export type Input<V extends Vocabulary = Vocabulary> = Arrival<V> | Meeting | Ring<V> | Ask<V> | Written;
 
 /**
  * An event from outside.
  *
  * @inline
  */
-export type Occurrence<V extends Vocabulary = Vocabulary> = Arrival<V> | Meeting | Ring<V> | Ask<V>;
+export type Occurrence<V extends Vocabulary = Vocabulary> = Exclude<Input<V>, Written>;
 
 /**
  * The requested write is on the disk.
