@@ -49,29 +49,17 @@ export interface Hosted<V extends Vocabulary = Vocabulary> {
 }
 
 /** An input from the host. */
-export type Input<V extends Vocabulary = Vocabulary> = Arrival<V> | Meeting | Ring<V> | Ask<V> | Written;
+export type Input<V extends Vocabulary = Vocabulary> = Occurrence<V> | Written;
 
-/**
- * An event from outside.
- *
- * @inline
- */
-export type Occurrence<V extends Vocabulary = Vocabulary> = Exclude<Input<V>, Written>;
+/** An event from outside. */
+export type Occurrence<V extends Vocabulary = Vocabulary> = Arrival<V> | Meeting | Ring<V> | Ask<V>;
 
-/**
- * The requested write is on the disk.
- *
- * @inline
- */
+/** The requested write is on the disk. */
 export interface Written {
   readonly type: "written";
 }
 
-/**
- * A message arrives.
- *
- * @inline
- */
+/** A message arrives. */
 export interface Arrival<V extends Vocabulary = Vocabulary> {
   readonly type: "arrival";
   readonly from: ProcessId;
@@ -86,8 +74,6 @@ export interface Arrival<V extends Vocabulary = Vocabulary> {
  * The host has learned the incarnation of another process. Hosts exchange incarnations when they
  * connect, and a host that refuses a message reports its own to the sender. Otherwise a process
  * that restarts would receive nothing until it sends a message itself.
- *
- * @inline
  */
 export interface Meeting {
   readonly type: "meeting";
@@ -95,22 +81,14 @@ export interface Meeting {
   readonly incarnation: number;
 }
 
-/**
- * A timer runs out: the setting with this number.
- *
- * @inline
- */
+/** A timer runs out: the setting with this number. */
 export interface Ring<V extends Vocabulary = Vocabulary> {
   readonly type: "ring";
   readonly timer: V["Timer"];
   readonly arming: number;
 }
 
-/**
- * A request from outside.
- *
- * @inline
- */
+/** A request from outside. */
 export interface Ask<V extends Vocabulary = Vocabulary> {
   readonly type: "ask";
   readonly request: V["Request"];

@@ -7,7 +7,7 @@
  * @module interregnum/hosts/runner
  */
 export { HostError } from "../error.ts";
-export type { Command, Hosted, Input, Turn } from "../interpreter.ts";
+export type { Arrival, Ask, Command, Hosted, Input, Meeting, Occurrence, Ring, Turn, Written } from "../interpreter.ts";
 export { createRunner, type Runner } from "./create.ts";
 export type { RunnerClock, RunnerOptions, RunnerStorage } from "./options.ts";
 export { boot, feed } from "./pure.ts";
