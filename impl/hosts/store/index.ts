@@ -64,6 +64,7 @@ export type { StoreElector } from "./elector.ts";
 export type { Fence, Isolation } from "./fence/fence.ts";
 export type { FencePool } from "./fence/pools.ts";
 export { type FenceOptions, raiseFence } from "./fence/raise-fence.ts";
+export { type MemoryStore, memoryStore } from "./memory-store.ts";
 export { createStoreObserver } from "./observer.ts";
 export { type LastRun, type NewJob, readLastRun } from "./once/last-run.ts";
 export type { RunOnceOptions } from "./once/once-options.ts";

@@ -51,6 +51,9 @@ export class Workers {
   #outcomes: (readonly [Outcome, Call])[] = [];
   #toldMs = 0;
   #cancelTurn: (() => void) | null = null;
+  /** How many calls have not ended. */
+  #unended = 0;
+  #isClosing = false;
   #isClosed = false;
 
   constructor(setup: Setup) {
@@ -85,6 +88,7 @@ export class Workers {
       };
       this.#calls.set(key, call);
       this.#unstarted.add(call);
+      this.#unended += 1;
     }
     this.#askForTurn();
   }
@@ -104,6 +108,8 @@ export class Workers {
   /** The process closes, so the moves that have begun wait for at most `graceMs` more. */
   hurry(): void {
     for (const call of this.#calls.values()) if (call.overdueAtMs !== undefined) this.#limit(call, this.#setup.graceMs);
+    this.#isClosing = true;
+    this.#tellLastOutcomes();
   }
 
   rest(runs: readonly Run[]): void {
@@ -153,7 +159,15 @@ export class Workers {
   #end(call: Call, outcome: Outcome): void {
     call.hasEnded = true;
     call.cancelTimer();
+    this.#unended -= 1;
     this.#note(outcome, call);
+    this.#tellLastOutcomes();
+  }
+
+  /** The last batch is complete, so it needs no turn of the event loop. Under fake timers, it would not get one. */
+  #tellLastOutcomes(): void {
+    if (!this.#isClosing || this.#unended > 0 || this.#outcomes.length === 0) return;
+    void Promise.resolve().then(() => this.#tellOutcomes());
   }
 
   #note(outcome: Outcome, call: Call): void {
