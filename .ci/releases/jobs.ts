@@ -84,3 +84,33 @@ for (const release of listReleasesFrom("fourth")) {
     assert.deepEqual(log, ["starts; aborted: true"]);
   });
 }
+
+for (const release of listReleasesFrom("sixth")) {
+  const before = await importEntry<typeof Host>(release, "hosts/store");
+
+  test(`The ${release} release keeps the count of attempts, and shares a job that has retries`, async ({ mock }) => {
+    mock.timers.enable({ apis: ["Date"], now: Date.UTC(2027, 5, 1, 3) });
+    const job = { ...quiet, store: new Memory(), cron: "0 * * * *" };
+    const attempts: number[] = [];
+    const retry = (): Promise<unknown> =>
+      today.runDue({ ...job, retries: 2, retryDelayMs: 0 }, ({ attempt }) => {
+        attempts.push(attempt);
+        throw new Error("down");
+      });
+    await assert.rejects(before.runDue(job, () => Promise.reject(new Error("down"))));
+    await assert.rejects(retry());
+
+    // Another schedule only announces itself.
+    const { writes } = job.store;
+    await before.runDue({ ...job, cron: "0 5 * * *" }, () => assert.fail());
+    assert.equal(job.store.writes, writes + 1);
+    await assert.rejects(retry());
+    assert.deepEqual(await retry(), { hasRun: false, reason: "failed" });
+    assert.deepEqual(attempts, [2, 3]);
+
+    const last = await before.readLastRun(job);
+    assert.deepEqual([last?.status, Number(last?.at), Number(last?.next)], ["failed", Date.now(), Date.now() + hourMs]);
+    assert.equal((await before.runDue({ ...job, takeOver: true }, () => {})).hasRun, true);
+    assert.deepEqual(await retry(), { hasRun: false, reason: "done" });
+  });
+}

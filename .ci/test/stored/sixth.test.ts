@@ -44,6 +44,13 @@ test.each(["running", "done", "failed"])("The record of a scheduled run that is 
   expect(last).toEqual({ at: slots[0], next: slots[1], status, epoch: jobs[status].epoch, runner: "web-0" });
 });
 
+test("A run that has failed counts as the first attempt", async () => {
+  vi.setSystemTime("2025-03-01T12:00Z");
+  onTestFinished(() => void vi.useRealTimers());
+  const result = await runDue({ ...job, store: createStore("failed"), retries: 1 }, (run) => run);
+  expect(result).toMatchObject({ value: { at: slots[0], attempt: 2 } });
+});
+
 test("A record with two schedules has the next slot of each", async () => {
   const store = createStore("changed");
   expect(await readLastRun({ ...job, store })).toMatchObject({ next: slots[1] });

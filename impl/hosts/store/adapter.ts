@@ -81,6 +81,9 @@ function hideSecrets(text: string, secrets: readonly unknown[]): string {
   return hidden;
 }
 
+/** Marks an adapter whose versions tell records apart. A program's own adapter may count from 1 in each record. */
+export const uniqueVersions: unique symbol = Symbol.for("interregnum.uniqueVersions");
+
 const shared = new WeakMap<object, Map<string, Store>>();
 
 /**
@@ -101,6 +104,7 @@ export function shareStore<Shared extends Store>(
   const { watchReleases, watchDisconnects } = store;
   return {
     ...store,
+    [uniqueVersions]: true,
     ...(watchReleases && { watchReleases: (election, wake) => watchReleases(locate(election), wake) }),
     ...(watchDisconnects && { watchDisconnects: (election, gone) => watchDisconnects(locate(election), gone) }),
     checkName: (election) => void locate(election),

@@ -7,6 +7,9 @@
  * Before those two stands ` next TIME of ID` for each schedule of the job, the last writer's first. Releases up to
  * 0.3.0 take these as a part of the runner's name, too. Until its first run, such a job has a failed run of `nobody`,
  * since they know no status for that.
+ *
+ * If the attempts of a slot are counted, ` attempt 2 at TIME` or ` attempt 2 (1 died) at TIME` follows the runner at
+ * once. Version 0.4.0 takes that as a part of the name, and so keeps it when it records a death or announces a slot.
  */
 
 import { checksum } from "../../checksum.ts";
@@ -39,9 +42,20 @@ export function identifySchedule(cron: string, timeZone: string): string {
   return checksum(`${cron.trim().replace(/\s+/g, " ")} ${timeZone}`.toLowerCase()).slice(0, 12);
 }
 
-export interface AnnouncedJob extends StoredJob {
-  readonly announced: readonly Announcement[];
+/** How many attempts of a slot have begun, and how many of them have recorded no end. */
+export interface Attempts {
+  readonly count: number;
+  readonly deaths: number;
 }
+
+/** What a record has beside its run. */
+export interface ScheduleNotes {
+  readonly announced: readonly Announcement[];
+  /** `atMs` is the time of the last write of the last attempt, by its runner's clock. */
+  readonly attempts: (Attempts & { readonly atMs: number }) | null;
+}
+
+export interface AnnouncedJob extends StoredJob, ScheduleNotes {}
 
 /** The runner of a job that has never run. The name of a real runner has a random part. */
 export const nobody = "nobody";
@@ -54,11 +68,13 @@ export const skewMs = 300_000;
 export function formatHolder(
   { status, slot, due, runner }: JobRecord,
   { ms, atMs }: Reserve,
-  announced: readonly Announcement[],
+  { announced, attempts }: ScheduleNotes,
 ): string {
+  const deaths = attempts?.deaths ? ` (${attempts.deaths} died)` : "";
+  const attempt = attempts === null ? "" : ` attempt ${attempts.count}${deaths} at ${formatTime(attempts.atMs)}`;
   const next = announced.map((each) => ` next ${formatTime(each.next)} of ${each.schedule}`).join("");
   const reserve = status === "running" && ms > 0 ? ` with ${ms} ms more at ${formatTime(atMs)}` : "";
-  return `${status} ${formatTime(slot)} ${runner}${next}${due === slot ? "" : ` for ${formatTime(due)}`}${reserve}`;
+  return `${status} ${formatTime(slot)} ${runner}${attempt}${next}${due === slot ? "" : ` for ${formatTime(due)}`}${reserve}`;
 }
 
 /**
@@ -75,17 +91,26 @@ export function measureLease({ holder, leaseMs }: StoredRecord, nowMs: number): 
 
 const runPattern = /^(running|done|failed) (\S+) (.+?)((?: next \S+Z of \w+)*)(?: for (\S+Z))?$/s;
 
+const attemptPattern = / attempt (\d{1,15})(?: \((\d{1,15}) died\))? at (\S+Z)$/;
+
 /** The job in a record; `undefined` for another record. */
 export function parseJob({ epoch, holder, version }: StoredRecord): AnnouncedJob | undefined {
-  const [, status, time = "", runner, nexts = "", dueTime = time] =
+  const [, status, time = "", runnerAndAttempts = "", nexts = "", dueTime = time] =
     runPattern.exec(holder?.replace(reservePattern, "") ?? "") ?? [];
   const [slot, due] = [Date.parse(time), Date.parse(dueTime)];
   const announced = [...nexts.matchAll(/ next (\S+) of (\w+)/g)].map(([, next, schedule]) => ({
     next: Date.parse(next!),
     schedule: schedule!,
   }));
-  if ([slot, due, ...announced.map(({ next }) => next)].some(Number.isNaN)) return undefined;
-  return { slot, due, status: status as JobStatus, runner: runner!, epoch, version, announced };
+  const runner = runnerAndAttempts.replace(attemptPattern, "");
+  const attempts = parseAttempts(runnerAndAttempts);
+  if ([slot, due, attempts?.atMs, ...announced.map(({ next }) => next)].some(Number.isNaN)) return undefined;
+  return { slot, due, status: status as JobStatus, runner, epoch, version, announced, attempts };
+}
+
+function parseAttempts(text: string): ScheduleNotes["attempts"] {
+  const [, count, deaths = "0", time = ""] = attemptPattern.exec(text) ?? [];
+  return count === undefined ? null : { count: Number(count), deaths: Number(deaths), atMs: Date.parse(time) };
 }
 
 /** Whether a record belongs to a job, not to an election. */

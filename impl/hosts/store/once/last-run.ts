@@ -18,6 +18,8 @@ export interface LastRun {
    */
   readonly status: "running" | "done" | "failed";
   readonly epoch: number;
+  /** Which attempt of its slot it is, from 1. A run with `retries` always has it, and a run of {@link runOnce} never. */
+  readonly attempt?: number;
   /** The name of the machine on which it has run. */
   readonly runner: string;
   /**
@@ -67,12 +69,13 @@ export async function readLastRun(options: Pick<RunOnceOptions, "store" | "name"
   if (stored === null) return null;
   const job = parseJob(stored);
   if (job === undefined) throw describeForeignRecord(locateJob(name));
-  const { slot, status, epoch, runner, announced } = job;
+  const { slot, status, epoch, runner, announced, attempts } = job;
   const { cron, timeZone } = Object(options);
   const id = typeof cron === "string" ? identifySchedule(cron, timeZone ?? "UTC") : null;
   const chosen = announced.find(({ schedule }) => schedule === id) ?? announced[0];
   const next = chosen && new Date(chosen.next);
-  if (runner !== nobody) return { at: new Date(slot), status, epoch, runner: labelOf(runner), ...(next && { next }) };
+  const ofSchedule = { ...(next && { next }), ...(attempts && { attempt: attempts.count }) };
+  if (runner !== nobody) return { at: new Date(slot), status, epoch, runner: labelOf(runner), ...ofSchedule };
   // A program that was written for `runOnce` knows no other status.
   return next && id !== null ? { at: next, status: "new", epoch, runner: "", next } : null;
 }

@@ -26,8 +26,10 @@ export interface Call extends Schedule {
   /** No other call has this name. */
   readonly runner: string;
   readonly takesOver: boolean;
-  /** The epoch if there is no record. */
+  /** The epoch if there is no record, or if that has gone back. */
   readonly firstEpoch: number;
+  /** The highest epoch of this job that its process has seen. */
+  readonly knownEpoch?: number;
 }
 
 export interface Once {
@@ -136,9 +138,14 @@ function consider(call: Call, record: StoredJob | null): OnceStep {
   return [{ ...newOnce, seen: record }, { type: "watch" }];
 }
 
+/** The next epoch. A record that has gone back may have had later epochs than the known one, so the clock gives it. */
+export function chooseEpoch(record: JobRecord | null, knownEpoch: number, firstEpoch: number): number {
+  return record === null || record.epoch < knownEpoch ? Math.max(firstEpoch, knownEpoch + 1) : record.epoch + 1;
+}
+
 /** Writes itself into the record, in the next epoch. */
 function take(call: Call, seen: StoredJob | null, lostEpoch?: number): OnceStep {
-  const epoch = Math.max(seen === null ? call.firstEpoch : seen.epoch + 1, (lostEpoch ?? 0) + 1);
+  const epoch = chooseEpoch(seen, Math.max(lostEpoch ?? 0, call.knownEpoch ?? 0), call.firstEpoch);
   const own = { ...chooseSlot(call, seen), status: "running", runner: call.runner, epoch } as const;
   const known = { ...(seen !== null && { previous: seen }), ...(lostEpoch !== undefined && { lostEpoch }) };
   return write({ ...newOnce, phase: "taking", seen, own, ...known });

@@ -136,7 +136,7 @@ export class Reports {
     this.#warn(
       "job",
       cause,
-      "Check the store. Others may take this run for dead, and repeat it if they have takeOver.",
+      "Check the store. Others may take this run for dead, and repeat it if they have retries or takeOver.",
     );
   }
 

@@ -6,7 +6,16 @@ import { identityOf } from "../identity.ts";
 import { nodeNaming } from "../node-naming.ts";
 import { Questions } from "../questions.ts";
 import { describeForeignRecord, type StoredRecord } from "../store.ts";
-import { type AnnouncedJob, type Announcement, formatHolder, locateJob, measureLease, parseJob } from "./job-record.ts";
+import {
+  type AnnouncedJob,
+  type Announcement,
+  type Attempts,
+  formatHolder,
+  locateJob,
+  measureLease,
+  parseJob,
+} from "./job-record.ts";
+import { getKnownEpoch, noteEpoch } from "./known-epochs.ts";
 import {
   type Call,
   type JobRecord,
@@ -60,7 +69,7 @@ export type FullResult<Value> = RunOnceResult<Value> &
 const tenureTicks = 4;
 export const leaseTicks = 6;
 
-/** What a run adds to both if no other call waits to repeat it: in ticks, and at most in milliseconds. */
+/** What a run adds to both without `takeOver`: in ticks, and at most in milliseconds. */
 const [reserveTicks, mostReserveMs] = [12, 600_000];
 
 /**
@@ -97,6 +106,8 @@ export async function runOnce<Value>(
 export interface Turn {
   readonly over: StoredJob | null;
   readonly announced: readonly Announcement[];
+  /** They include this run; `null` if the record shall not count them. */
+  readonly attempts: Attempts | null;
   /** Whether the call goes on, although the store has failed for 18 ticks. */
   isPatient(): boolean;
 }
@@ -189,7 +200,9 @@ class OnceRunner<Value> {
 
   /** @param tenure - that of the write whose answer this is */
   #feed(event: OnceEvent, tenure: Tenure | null = null): void {
-    const [state, ...effects] = stepOnce({ ...this.#call, firstEpoch: epochAt(Date.now()) + 1 }, this.#state, event);
+    if ("record" in event && event.record !== null) noteEpoch(this.#settings, event.record.epoch);
+    const call = { ...this.#call, firstEpoch: epochAt(Date.now()) + 1, knownEpoch: getKnownEpoch(this.#settings) };
+    const [state, ...effects] = stepOnce(call, this.#state, event);
     if (state.phase !== this.#state.phase || (state.phase === "waiting" && event.type === "record")) {
       this.#idleTicks = 0;
     }
@@ -217,7 +230,8 @@ class OnceRunner<Value> {
         this.#tenure = tenure;
         break;
       case "start":
-        this.#reports.noteStart(effect.previous, this.#state.own!);
+        // With `retries`, the schedule has reported that this attempt would follow.
+        if (this.#turn === null || this.#settings.takeOver) this.#reports.noteStart(effect.previous, this.#state.own!);
         void this.#run(effect.epoch);
         break;
       case "abort":
@@ -267,7 +281,9 @@ class OnceRunner<Value> {
     const tenure: Tenure = { isOver: false, cancel: this.#clock.arm(tenureTicks * tickMs + reserveMs, runOut) };
     // A call by hand must not make a schedule forget its open slots.
     const announced = this.#turn?.announced ?? this.#last?.announced ?? [];
-    const holder = formatHolder(record, { ms: reserveMs, atMs: Date.now() }, announced);
+    const atMs = Date.now();
+    const attempts = this.#turn?.attempts ? { ...this.#turn.attempts, atMs } : null;
+    const holder = formatHolder(record, { ms: reserveMs, atMs }, { announced, attempts });
     const leaseMs = leaseTicks * tickMs + reserveMs;
     const version = await this.#questions.write({ epoch: record.epoch, holder, leaseMs }, over);
     // Overdue timers come first, so that a late answer starts no work.

@@ -1,9 +1,11 @@
 /** The options of `runOnSchedule` and `runDue`. */
-import { readOptions } from "../../known-options.ts";
+import { readOptions, warnOfIgnored } from "../../known-options.ts";
 import { describeCaller, HostError } from "../../portable/error.ts";
 import { checkJobOptions, type JobSettings, jobKinds, type RunOnceOptions } from "../once/once-options.ts";
+import { describeAmbiguity } from "./ambiguity.ts";
 import { type Calendar, createCalendar } from "./calendar.ts";
 import type { CatchUp } from "./plan.ts";
+import { createRetryRule, noRetry, type RetryRule, takeOverRule } from "./retry.ts";
 
 /** A job for {@link runOnSchedule} and {@link runDue}. */
 export interface ScheduledJob
@@ -18,8 +20,21 @@ export interface ScheduledJob
    */
   readonly catchUp?: CatchUp;
   /**
-   * Repeats a slot whose work has thrown or whose process has died. Each process tries once, also one that starts
-   * later. By default a slot runs at most once.
+   * How often a slot runs again if its work has thrown or was aborted, or if its process has died: a whole number
+   * from 0. The store counts the attempts of all processes. By default a slot runs at most once.
+   *
+   * @remarks
+   * The work must be safe to repeat. Once the next slot is due, only `catchUp: "all"` begins further attempts.
+   */
+  readonly retries?: number;
+  /**
+   * The pause before the first retry, in milliseconds from 0 to 30 days: 15,000 by default. Each further pause is twice
+   * as long, up to 64 times the first.
+   */
+  readonly retryDelayMs?: number;
+  /**
+   * The earlier way to repeat a slot that has failed, which excludes `retries`. Each process tries once and without a
+   * pause, also one that starts later. The slot is given up after ten attempts whose process has died.
    */
   readonly takeOver?: boolean;
   /**
@@ -36,7 +51,22 @@ export interface ScheduledJob
   readonly onError?: (error: unknown) => void;
 }
 
-export type ScheduleSettings = JobSettings & { readonly calendar: Calendar; readonly catchUp: CatchUp };
+export type ScheduleSettings = JobSettings & {
+  readonly calendar: Calendar;
+  readonly catchUp: CatchUp;
+  readonly retry: RetryRule;
+};
+
+const kinds = {
+  ...jobKinds,
+  cron: "string",
+  timeZone: "string",
+  catchUp: "unknown",
+  retries: "number",
+  retryDelayMs: "number",
+} as const;
+
+const mostDelayMs = 30 * 86_400_000;
 
 /** @throws HostError `option` */
 export function checkSchedule(job: ScheduledJob, work: unknown, of: "runOnSchedule" | "runDue"): ScheduleSettings {
@@ -45,12 +75,36 @@ export function checkSchedule(job: ScheduledJob, work: unknown, of: "runOnSchedu
   const misspelled = ["timezone", "tz"].find((name) => Object(job)[name] !== undefined);
   if (misspelled !== undefined && job.timeZone === undefined)
     throw fail(`there is no option ${misspelled}\nWrite timeZone.`);
-  const kinds = { ...jobKinds, cron: "string", timeZone: "string", catchUp: "unknown" } as const;
-  const { cron, timeZone = "UTC", catchUp = "latest", ...common } = readOptions(job, kinds, describeCaller(of));
+  const options = readOptions(job, kinds, describeCaller(of));
+  const { cron, timeZone = "UTC", catchUp = "latest", retries, retryDelayMs, ...common } = options;
   const settings = checkJobOptions(common, work, of);
   if (cron === undefined) throw fail('cron is missing\nGive the schedule, such as "0 3 * * *" for 03:00 each day.');
   if (!["latest", "all", "none"].includes(catchUp)) {
     throw fail(`catchUp is ${JSON.stringify(catchUp)}\nGive "latest", "all" or "none".`);
   }
-  return { ...settings, catchUp, calendar: createCalendar(cron, timeZone, fail) };
+  const retry = readRetryRule(options, fail);
+  const calendar = createCalendar(cron, timeZone, fail);
+  if (retries === undefined && retryDelayMs !== undefined) {
+    warnOfIgnored(of, settings, "retryDelayMs, since retries is missing. Give retries: 3, for example.");
+  }
+  const doubt = describeAmbiguity(cron, calendar, Date.now());
+  if (doubt !== null) settings.onWarning(fail(`the job ${JSON.stringify(settings.name)} has ${doubt}`));
+  return { ...settings, catchUp, calendar, retry };
+}
+
+function readRetryRule(job: ScheduledJob, fail: (what: string) => Error): RetryRule {
+  const { retries, retryDelayMs = 15_000, takeOver } = job;
+  if (retries === undefined) return takeOver ? takeOverRule : noRetry;
+  if (takeOver) {
+    throw fail(
+      "both retries and takeOver are set\nLeave out takeOver: retries also repeats a run whose process has died.",
+    );
+  }
+  if (!(Number.isSafeInteger(retries) && retries >= 0)) {
+    throw fail(`retries is ${retries}\nGive a whole number from 0, such as 3.`);
+  }
+  if (!(retryDelayMs >= 0 && retryDelayMs <= mostDelayMs)) {
+    throw fail(`retryDelayMs is ${retryDelayMs}\nGive milliseconds from 0 to 30 days, such as 15000 for 15 seconds.`);
+  }
+  return createRetryRule(retries, Math.ceil(retryDelayMs));
 }

@@ -5,8 +5,9 @@
  * its schedule, or else at its own start. It moves past a slot only if that has begun, or if it reports the slot.
  * It reports before it writes, so that a crash can repeat a report, but cannot lose it.
  */
-import { type AnnouncedJob, type Announcement, nobody, skewMs } from "../once/job-record.ts";
+import { type AnnouncedJob, type Announcement, type Attempts, nobody, skewMs } from "../once/job-record.ts";
 import type { Calendar } from "./calendar.ts";
+import { findRetryTime, firstAttempt, hasAttemptLeft, isRetryPromised, type RetryRule, readAttempts } from "./retry.ts";
 
 /** Which slots still run if they could not begin on time. */
 export type CatchUp = "latest" | "all" | "none";
@@ -36,7 +37,7 @@ const mostSchedules = 4;
 export interface Planner {
   readonly calendar: Calendar;
   readonly catchUp: CatchUp;
-  readonly takeOver: boolean;
+  readonly retry: RetryRule;
   readonly startedAt: number;
   /** The first slot for which this process was started. */
   readonly ownSlot: number;
@@ -44,7 +45,7 @@ export interface Planner {
   readonly isPunctual: boolean;
   /** The first slot that may still be open; `null` until it has carried out a plan. */
   readonly open: number | null;
-  /** The slot that it has run last. */
+  /** The slot that it has run last. With `takeOver`, it leaves that slot to the others. */
   readonly tried: number | null;
 }
 
@@ -53,6 +54,15 @@ export interface Run {
   readonly slot: number;
   /** The time in the record. A repeated run of `runOnce` keeps its own. */
   readonly recordedAs: number;
+  /** They include this run. */
+  readonly attempts: Attempts;
+}
+
+/** A slot has failed, and its next attempt is not due yet. */
+export interface Pause {
+  readonly type: "pause";
+  readonly slot: number;
+  readonly until: number;
 }
 
 export interface Announce {
@@ -63,6 +73,7 @@ export interface Announce {
 export type Action =
   | Run
   | Announce
+  | Pause
   | { readonly type: "sleep"; readonly until: number }
   /** A run is under way, or has died. */
   | { readonly type: "watch" }
@@ -77,13 +88,15 @@ export interface Plan {
   readonly open: number;
   /** The first and the last of the slots that the action passes over. */
   readonly missed?: readonly [number, number];
+  /** The failed run whose remaining retries the action passes over. */
+  readonly abandoned?: AnnouncedJob;
   /** From this time until `open`, another schedule or `runOnce` has had the job, and may have left out slots. */
   readonly unknownSince?: number;
 }
 
 /** @param isExpired - whether the record has stayed the same for its whole lease */
 export function makePlan(planner: Planner, record: AnnouncedJob | null, now: number, isExpired: boolean): Plan {
-  const { calendar } = planner;
+  const { calendar, retry } = planner;
   const last = record?.runner === nobody ? null : record;
   const announced = readAnnouncement(calendar, record, now);
   // The clock of this process may have been set back since.
@@ -95,15 +108,19 @@ export function makePlan(planner: Planner, record: AnnouncedJob | null, now: num
   if (last !== null && last.slot > now + skewMs) return { action: { type: "refuse" }, open };
   if (last?.status === "running") return { action: { type: "watch" }, open };
 
-  const repeat = findRepeat(planner, last, open, now);
-  const isTried = repeat?.slot === planner.tried;
+  const unfinished = last?.status === "failed" && hasAttemptLeft(retry, readAttempts(last)) ? last : null;
+  const repeat = unfinished && findRepeat(planner, unfinished, open, now);
+  const isTried = retry.option === "takeOver" && repeat?.slot === planner.tried;
   if (isTried && open <= now && !isExpired) return { action: { type: "yield" }, open };
   const action = repeat !== null && !isTried ? repeat : chooseAction(planner, record, open, now);
   const reached = action.type === "run" ? action.slot : action.type === "announce" ? action.next : open;
   const unknownSince = record === null ? open : findUnknown(calendar, record, announced, expected);
+  const isPromised = unfinished !== null && isRetryPromised(retry, readAttempts(unfinished));
+  const isAbandoned = isPromised && repeat === null && action.type !== "sleep";
   return {
     action,
     open,
+    ...(isAbandoned && { abandoned: unfinished }),
     ...(reached > open && { missed: [open, calendar.latest(reached - 1)] as const }),
     ...(unknownSince < Math.min(open, now) && { unknownSince }),
   };
@@ -151,14 +168,17 @@ function findBeginning({ ownSlot, isPunctual }: Planner, announced: number | nul
   return isPunctual ? Math.min(announced, ownSlot) : announced;
 }
 
-/** With `takeOver`, each process tries a failed slot of its schedule once, unless `catchUp` prefers a later slot. */
-function findRepeat(planner: Planner, last: AnnouncedJob | null, open: number, now: number): Run | null {
-  const { calendar, takeOver, catchUp } = planner;
-  if (!takeOver || last?.status !== "failed") return null;
+/** The next attempt of a failed slot; `null` if that is no slot of this schedule, or if `catchUp` prefers a later one. */
+function findRepeat(planner: Planner, last: AnnouncedJob, open: number, now: number): Run | Pause | null {
+  const { calendar, retry, catchUp } = planner;
   const slot = findSlot(calendar, last.slot);
   const isOfSchedule = last.slot - slot <= mostOffMs && calendar.next(slot) === open;
-  const isWanted = open > now || catchUp === "all";
-  return isOfSchedule && isWanted ? { type: "run", slot, recordedAs: last.slot } : null;
+  const time = findRetryTime(retry, last, now);
+  const isWanted = time < open || catchUp === "all";
+  if (!isOfSchedule || !isWanted) return null;
+  if (time > now) return { type: "pause", slot, until: time };
+  const { count, deaths } = readAttempts(last);
+  return { type: "run", slot, recordedAs: last.slot, attempts: { count: count + 1, deaths } };
 }
 
 function chooseAction(planner: Planner, record: AnnouncedJob | null, open: number, now: number): Action {
@@ -175,7 +195,7 @@ function chooseAction(planner: Planner, record: AnnouncedJob | null, open: numbe
   if (catchUp === "none" && now >= slot + mostLateMs) return { type: "announce", next };
   // A process that was up at that time may still run the slot.
   if (catchUp === "none" && slot < ownSlot) return { type: "sleep", until: Math.min(next, slot + mostLateMs) };
-  return { type: "run", slot, recordedAs: slot };
+  return { type: "run", slot, recordedAs: slot, attempts: firstAttempt };
 }
 
 /** The oldest open slot among the `most` latest ones. */

@@ -1,10 +1,11 @@
 /** What a job with a schedule tells the program about slots that are missed or have failed. */
 import { HostError } from "../../portable/error.ts";
 import { labelOf } from "../identity.ts";
-import { formatTime } from "../once/job-record.ts";
+import { type Attempts, formatTime } from "../once/job-record.ts";
 import type { JobRecord } from "../once/once.ts";
 import type { ScheduleSettings } from "./options.ts";
-import { mostCaughtUp, type Plan } from "./plan.ts";
+import { mostCaughtUp, type Pause, type Plan } from "./plan.ts";
+import { hasAttemptLeft, isRetryPromised, measurePause } from "./retry.ts";
 
 /**
  * Slots go to `onWarning`. They are reported before the record changes, so a program that ends in `onError` would end
@@ -22,7 +23,13 @@ export class ScheduleReports {
     this.#job = `the job ${JSON.stringify(settings.name)}`;
   }
 
-  notePlan({ missed, unknownSince, open }: Plan): void {
+  notePlan({ missed, abandoned, unknownSince, open }: Plan): void {
+    if (abandoned !== undefined) {
+      this.#warn(
+        `the run of ${this.#job} for ${formatTime(abandoned.slot)} has failed`,
+        'It gets no further attempt, since a later slot is due or the schedule has changed. Find out how much of its work was done. With catchUp: "all", later slots wait for the retries.',
+      );
+    }
     if (unknownSince !== undefined) {
       this.#warn(
         `${this.#job} may have missed slots since ${formatTime(unknownSince)}, and goes on with ${formatTime(open)}`,
@@ -37,12 +44,23 @@ export class ScheduleReports {
     );
   }
 
-  noteFailure(slot: number): void {
-    this.#warn(`the run of ${this.#job} for ${formatTime(slot)} has failed`, this.#describeSequel());
+  noteFailure(slot: number, attempts: Attempts): void {
+    const run = `the run of ${this.#job} for ${formatTime(slot)}`;
+    if (isRetryPromised(this.#settings.retry, attempts)) this.#noteRetry(`${run} did not succeed`, attempts);
+    else this.#warn(`${run} has failed`, this.#describeSequel(attempts));
   }
 
-  noteDeath(record: JobRecord): void {
-    this.#warn(`${this.#describeRun(record)} has recorded no end, and counts as failed`, this.#describeSequel());
+  noteDeath(record: JobRecord, attempts: Attempts): void {
+    const death = `${this.#describeRun(record)} has recorded no end`;
+    if (isRetryPromised(this.#settings.retry, attempts)) this.#noteRetry(death, attempts);
+    else this.#warn(`${death}, and counts as failed`, this.#describeSequel(attempts));
+  }
+
+  noteDuplicate(): void {
+    this.#warn(
+      `this process has started ${this.#job} twice over the same store, and only one of the two gets each common slot`,
+      "Give each job its own name. Before a hot reload, abort the signal of the first call.",
+    );
   }
 
   noteLongWait(record: JobRecord, slot: number): void {
@@ -60,10 +78,29 @@ export class ScheduleReports {
     );
   }
 
-  #describeSequel(): string {
-    return this.#settings.takeOver
-      ? "A process that has not tried this slot repeats it, unless a later slot comes first or the schedule has changed."
-      : "Find out how much of its work was done. With takeOver: true, another process repeats such a run.";
+  describePause({ slot, until }: Pause): HostError {
+    const cause = `the slot ${formatTime(slot)} of ${this.#job} is not done, and its next attempt is due at ${formatTime(until)}`;
+    return new HostError("job", `${cause}\nCall runDue again after that time, or lower retryDelayMs.`);
+  }
+
+  /** It avoids the word "failed", so that an alert can tell it from the report of a slot that is lost. */
+  #noteRetry(what: string, attempts: Attempts): void {
+    const { retry, catchUp } = this.#settings;
+    const condition = catchUp === "all" ? "" : ", unless the next slot comes first";
+    this.#warn(
+      `${what} in attempt ${attempts.count} of ${retry.mostAttempts}`,
+      `The next attempt is due ${measurePause(retry, attempts) / 1_000} s after this one${condition}.`,
+    );
+  }
+
+  #describeSequel(attempts: Attempts): string {
+    const { retry } = this.#settings;
+    if (hasAttemptLeft(retry, attempts)) {
+      return "A process that has not tried this slot repeats it, unless a later slot comes first or the schedule has changed.";
+    }
+    const remedy = "Find out how much of its work was done.";
+    if (retry.option === null) return `${remedy} With retries: 3, such a run is repeated.`;
+    return `Attempt ${attempts.count} was the last one, and the schedule goes on. ${remedy}`;
   }
 
   #describeRun({ slot, runner }: JobRecord): string {

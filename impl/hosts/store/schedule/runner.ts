@@ -3,29 +3,34 @@ import { epochAt } from "../../first-epoch.ts";
 import { hostTime } from "../../portable/time.ts";
 import {
   type AnnouncedJob,
-  type Announcement,
   formatHolder,
   locateJob,
   measureLease,
   nobody,
   noReserve,
   parseJob,
+  type ScheduleNotes,
 } from "../once/job-record.ts";
-import type { JobRecord } from "../once/once.ts";
+import { getKnownEpoch, noteEpoch } from "../once/known-epochs.ts";
+import { chooseEpoch, type JobRecord } from "../once/once.ts";
 import { type OnceSettings, patienceTicks } from "../once/once-options.ts";
 import { describeOutage } from "../once/reports.ts";
 import { type JobRun, leaseTicks, type RunOnceResult, runTurn } from "../once/run-once.ts";
 import { Questions } from "../questions.ts";
 import { describeForeignRecord } from "../store.ts";
+import { DuplicateWatch } from "./duplicates.ts";
 import type { ScheduleSettings } from "./options.ts";
 import { type Announce, findSlot, listAnnouncements, makePlan, type Plan, type Planner, type Run } from "./plan.ts";
 import { ScheduleReports } from "./reports.ts";
+import { isRetryPromised, readAttempts } from "./retry.ts";
 import { listenForAbort } from "./shared-signal.ts";
 
 /** What the work of {@link runOnSchedule} and {@link runDue} gets. */
 export interface ScheduledRun extends JobRun {
   /** The slot: the scheduled time, also if the run is late or repeated. */
   readonly at: Date;
+  /** Which attempt of this slot it is, from 1. The work always gets it; a run that your test makes up may lack it. */
+  readonly attempt?: number;
   /** Aborts when another run may begin soon, or after `maxRunMs`. */
   readonly signal: AbortSignal;
 }
@@ -51,11 +56,12 @@ const mostSleepMs = 3_600_000;
 
 export class ScheduleRunner<Value> {
   readonly #settings: ScheduleSettings;
-  readonly #work: (run: ScheduledRun) => Value | PromiseLike<Value>;
+  readonly #work: (run: Required<ScheduledRun>) => Value | PromiseLike<Value>;
   /** Whether it stays for all slots, and so outlasts every outage. */
   readonly #stays: boolean;
   readonly #questions: Questions;
   readonly #reports: ScheduleReports;
+  readonly #duplicates: DuplicateWatch | null;
   readonly #stopListening: (() => void) | undefined;
   #planner: Planner;
   /** Since when each read has got this version, by the clock that cannot be set. */
@@ -65,8 +71,12 @@ export class ScheduleRunner<Value> {
   #isClosed = false;
   #wake: () => void = () => {};
 
-  constructor(settings: ScheduleSettings, work: (run: ScheduledRun) => Value | PromiseLike<Value>, stays: boolean) {
-    const { store, name, tickMs, calendar, catchUp, takeOver, signal } = settings;
+  constructor(
+    settings: ScheduleSettings,
+    work: (run: Required<ScheduledRun>) => Value | PromiseLike<Value>,
+    stays: boolean,
+  ) {
+    const { store, name, tickMs, calendar, catchUp, retry, signal } = settings;
     const ownSlot = stays ? calendar.next(Date.now() - 1) : findSlot(calendar, Date.now());
     this.#settings = settings;
     this.#work = work;
@@ -74,7 +84,7 @@ export class ScheduleRunner<Value> {
     this.#planner = {
       calendar,
       catchUp,
-      takeOver,
+      retry,
       startedAt: Date.now(),
       ownSlot,
       isPunctual: stays,
@@ -83,6 +93,9 @@ export class ScheduleRunner<Value> {
     };
     this.#reports = new ScheduleReports(settings);
     this.#questions = new Questions(store, locateJob(name), tickMs, settings);
+    // Calls of `runDue` may overlap each other and a schedule.
+    const isLasting = stays && !signal?.aborted;
+    this.#duplicates = isLasting ? new DuplicateWatch(store, name, () => this.#reports.noteDuplicate()) : null;
     this.#stopListening = signal && listenForAbort(signal, this.close);
     if (signal?.aborted) this.close();
   }
@@ -96,6 +109,7 @@ export class ScheduleRunner<Value> {
     if (this.#isClosed) return;
     this.#isClosed = true;
     this.#stopListening?.();
+    this.#duplicates?.close();
     this.#questions.close();
     this.#wake();
   };
@@ -114,6 +128,7 @@ export class ScheduleRunner<Value> {
       }
       const record = stored && parseJob(stored);
       if (record === undefined) throw describeForeignRecord(locateJob(this.#settings.name));
+      if (record !== null) this.#noteRecord(record);
       if (this.#seen === null || this.#seen.version !== record?.version) {
         this.#seen = { version: record?.version, sinceMs: hostTime.steadyMs() };
       }
@@ -137,6 +152,11 @@ export class ScheduleRunner<Value> {
         this.#planner = { ...this.#planner, open };
         await this.#sleepUntil(action.until);
         return null;
+      case "pause":
+        // `runDue` waits only for its own slot. If it returned, its scheduler would take the failed slot for done.
+        if (!this.#stays && action.until > this.ownSlot) throw this.#reports.describePause(action);
+        await this.#sleepUntil(action.until);
+        return null;
       case "watch":
         await (look.isExpired ? this.#recordDeath(record!) : this.#watch(record!, open));
         return null;
@@ -151,8 +171,8 @@ export class ScheduleRunner<Value> {
   }
 
   async #run(chosen: Run, over: AnnouncedJob | null): Promise<Ending<Value> | null> {
-    const { slot, recordedAs } = chosen;
-    const { calendar } = this.#settings;
+    const { slot, recordedAs, attempts } = chosen;
+    const { calendar, retry } = this.#settings;
     const next = calendar.next(slot);
     let hasBegun = false;
     const isStillDue = (): boolean => {
@@ -161,13 +181,16 @@ export class ScheduleRunner<Value> {
     };
     // Only this process can tell that its write without an answer has started no work, or that the work is done.
     const isPatient = (): boolean => this.#stays && !this.#isClosed && (hasBegun || isStillDue());
-    const turn = { over, announced: listAnnouncements(this.#planner, over, chosen, Date.now()), isPatient };
+    const announced = listAnnouncements(this.#planner, over, chosen, Date.now());
+    // Other jobs keep the records of version 0.4.0, which would show the count as a part of the runner's name.
+    const isCounted = retry.option === "retries" || attempts.count > 1;
+    const turn = { over, announced, attempts: isCounted ? attempts : null, isPatient };
     try {
       const result = await runTurn(describeRun(this.#settings, recordedAs, next - slot), turn, (run) => {
         hasBegun = true;
         this.#failingSinceMs = null;
         this.#planner = { ...this.#planner, open: next, tried: slot };
-        return this.#callWork(run, slot);
+        return this.#callWork(run, chosen);
       });
       return result.hasRun ? { slot, result } : null;
     } catch (error) {
@@ -180,16 +203,27 @@ export class ScheduleRunner<Value> {
     }
   }
 
-  /** A failure is reported before it is recorded, since no other process reports it after that. */
-  async #callWork(run: JobRun, slot: number): Promise<Value> {
+  async #callWork(run: JobRun, chosen: Run): Promise<Value> {
     const work = this.#work;
-    run.signal.addEventListener("abort", () => this.#reports.noteFailure(slot));
+    run.signal.addEventListener("abort", () => this.#noteFailure(chosen));
     try {
-      return await work({ ...run, at: new Date(slot) });
+      return await work({ ...run, at: new Date(chosen.slot), attempt: chosen.attempts.count });
     } catch (error) {
-      this.#reports.noteFailure(slot);
+      if (!run.signal.aborted) this.#noteFailure(chosen);
       throw error;
     }
+  }
+
+  /** A failure is reported before it is recorded, since no other process reports it after that. */
+  #noteFailure({ slot, attempts }: Run): void {
+    this.#reports.noteFailure(slot, attempts);
+    // The slot stays open, in case the store loses the record of this attempt.
+    if (isRetryPromised(this.#settings.retry, attempts)) this.#planner = { ...this.#planner, open: slot };
+  }
+
+  #noteRecord(record: Pick<AnnouncedJob, "epoch" | "version">): void {
+    noteEpoch(this.#settings, record.epoch);
+    this.#duplicates?.noteRecord(record);
   }
 
   async #announce(action: Announce, record: AnnouncedJob | null): Promise<void> {
@@ -199,7 +233,7 @@ export class ScheduleRunner<Value> {
     const slot = calendar.latest(calendar.latest(next - 1) - 1);
     const run = record ?? { status: "failed", slot, due: slot, runner: nobody, epoch: epochAt(Date.now()) + 1 };
     const announced = listAnnouncements(this.#planner, record, action, Date.now());
-    const isWritten = await this.#write(run, announced, record?.version ?? null);
+    const isWritten = await this.#write({ attempts: null, ...run, announced }, record?.version ?? null);
     if (!isWritten) return;
     this.#planner = { ...this.#planner, open: next };
     // If it looked again at once, two schedules could take turns at the front of the record without end.
@@ -216,18 +250,27 @@ export class ScheduleRunner<Value> {
   }
 
   async #recordDeath(record: AnnouncedJob): Promise<void> {
-    this.#reports.noteDeath(record);
-    await this.#write({ ...record, status: "failed" }, record.announced, record.version);
+    const { count, deaths } = readAttempts(record);
+    const attempts = { count, deaths: deaths + 1, atMs: record.attempts?.atMs ?? record.slot };
+    const isCounted = this.#settings.retry.option !== null || record.attempts !== null;
+    this.#reports.noteDeath(record, attempts);
+    await this.#write({ ...record, status: "failed", attempts: isCounted ? attempts : null }, record.version);
   }
 
-  async #write(run: JobRecord, announced: readonly Announcement[], over: string | null): Promise<boolean> {
+  async #write(run: JobRecord & ScheduleNotes, over: string | null): Promise<boolean> {
     const askedMs = hostTime.steadyMs();
-    const holder = formatHolder(run, noReserve, announced);
+    const holder = formatHolder(run, noReserve, run);
     const leaseMs = leaseTicks * this.#settings.tickMs;
-    const isWritten = typeof (await this.#questions.write({ epoch: run.epoch, holder, leaseMs }, over)) === "string";
-    if (isWritten) this.#failingSinceMs = null;
-    else await this.#backOff(askedMs);
-    return isWritten;
+    // The epoch stays, unless the record has gone back. The next run may be that of a process that has not seen this.
+    const epoch = chooseEpoch(run, getKnownEpoch(this.#settings), epochAt(Date.now()) + 1) - 1;
+    const version = await this.#questions.write({ epoch, holder, leaseMs }, over);
+    if (typeof version !== "string") {
+      await this.#backOff(askedMs);
+      return false;
+    }
+    this.#failingSinceMs = null;
+    this.#noteRecord({ epoch, version });
+    return true;
   }
 
   /** Waits for a tick after a request that has failed. */

@@ -19,11 +19,11 @@ import { type Ending, type Look, type ScheduledRun, ScheduleRunner } from "./run
  * declare const pool: PostgresPool; // a Pool of the package pg
  * declare function sendInvoices(night: Date, signal: AbortSignal): Promise<void>;
  *
- * const job = { store: postgres(pool), name: "invoices", cron: "0 3 * * *", timeZone: "Europe/Berlin" };
+ * const job = { store: postgres(pool), name: "invoices", cron: "0 3 * * *", timeZone: "Europe/Berlin", retries: 3 };
  * await runOnSchedule(job, ({ at, signal }) => sendInvoices(at, signal));
  * ```
  */
-export async function runOnSchedule(job: ScheduledJob, work: (run: ScheduledRun) => unknown): Promise<void> {
+export async function runOnSchedule(job: ScheduledJob, work: (run: Required<ScheduledRun>) => unknown): Promise<void> {
   const settings = checkSchedule(job, work, "runOnSchedule");
   const runner = new ScheduleRunner(settings, work, true);
   try {
@@ -43,9 +43,13 @@ export async function runOnSchedule(job: ScheduledJob, work: (run: ScheduledRun)
  * of an earlier slot, and for a slot that is at most 30 seconds away. If the store does not know the job yet, its latest
  * slot is due. If it knows another schedule, that slot is due only for an hour.
  *
+ * @remarks
+ * With `retries`, a call does not sleep between attempts. It throws, and a later call makes the next attempt.
+ *
  * @returns the result of its last run, or why the latest slot has not run here
  * @throws what `work` throws first, after all slots that are due; the reason of `signal` if that aborts before;
- * HostError `option`, `record`, `work-stuck`, or `store` if the store has failed for 18 ticks
+ * HostError `option`, `record`, `work-stuck`, `job` if a retry is not due yet, or `store` if the store has failed for
+ * 18 ticks
  * @example
  * ```ts
  * import { type PostgresPool, postgres, runDue } from "interregnum/hosts/store";
@@ -59,7 +63,7 @@ export async function runOnSchedule(job: ScheduledJob, work: (run: ScheduledRun)
  */
 export async function runDue<Value>(
   job: ScheduledJob,
-  work: (run: ScheduledRun) => Value | PromiseLike<Value>,
+  work: (run: Required<ScheduledRun>) => Value | PromiseLike<Value>,
 ): Promise<FullResult<Value>> {
   const settings = checkSchedule(job, work, "runDue");
   const runner = new ScheduleRunner(settings, work, false);
@@ -89,10 +93,10 @@ export async function runDue<Value>(
 }
 
 /** Whether nothing is left to do for this slot and the earlier ones. */
-function isSettled({ calendar, takeOver }: ScheduleSettings, { action, open, record }: Look, slot: number): boolean {
+function isSettled({ calendar, retry }: ScheduleSettings, { action, open, record }: Look, slot: number): boolean {
   if (open <= slot) return false;
-  if (action.type === "watch") return !takeOver || findSlot(calendar, record!.slot) > slot;
-  return action.type === "run" ? action.slot > slot : action.type === "sleep";
+  if (action.type === "watch") return retry.mostAttempts === 1 || findSlot(calendar, record!.slot) > slot;
+  return "slot" in action ? action.slot > slot : action.type === "sleep";
 }
 
 function describeSkip({ calendar }: ScheduleSettings, { record }: Look, slot: number): FullResult<never> {

@@ -343,6 +343,13 @@ test.each([
   [{ timeZone: "" }, 'timeZone is ""'],
   [{ timezone: "Europe/Berlin" }, "Write timeZone"],
   [{ catchUp: true }, "catchUp is true"],
+  [{ retries: 3, takeOver: true }, "both retries and takeOver"],
+  [{ retries: -1 }, "retries is -1"],
+  [{ retries: 1.5 }, "retries is 1.5"],
+  [{ retries: true }, "retries is true"],
+  [{ retries: Number.POSITIVE_INFINITY }, "retries is Infinity"],
+  [{ retries: 3, retryDelayMs: Number.NaN }, "retryDelayMs is NaN"],
+  [{ retries: 3, retryDelayMs: "15s" }, 'retryDelayMs is "15s"'],
   [{ maxRunMs: 0 }, "runOnSchedule: maxRunMs is 0"],
 ])("%j is refused at the call", async (options, words) => {
   const call = runOnSchedule({ ...service.job, ...options } as ScheduledJob, () => {});

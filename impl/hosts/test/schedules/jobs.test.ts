@@ -15,7 +15,8 @@ const gapMs = 1_000;
 
 const claims = {
   settled: "each slot is completed or reported",
-  once: "a slot runs again only with takeOver, after a reported failure",
+  once: "a slot runs again only with retries or takeOver, after a reported failure",
+  counted: "a slot has at most retries + 1 attempts, with rising numbers",
   alone: "a run begins only when the one before has ended or was aborted",
   ordered: "slots run in their order, with rising epochs",
 } as const;
@@ -26,7 +27,7 @@ class Witness {
   readonly completed: Set<number> = new Set();
   /** The first slot after the first write that was answered. */
   first: number = Number.POSITIVE_INFINITY;
-  last: { readonly slot: number; readonly epoch: number } = { slot: 0, epoch: 0 };
+  last: { readonly slot: number; readonly epoch: number; readonly attempt: number } = { slot: 0, epoch: 0, attempt: 0 };
   /** The process that has asked last. It stands for the leader, so the scheduler checks that one goes on asking. */
   reader: Store | null = null;
   /** The signals of the work that is under way. */
@@ -41,11 +42,14 @@ class Witness {
   }
 }
 
-type Options = Pick<ScheduledJob, "catchUp" | "takeOver">;
+type Options = Pick<ScheduledJob, "catchUp" | "takeOver" | "retries" | "retryDelayMs"> & {
+  /** Whether the work of every second slot always throws. So no deviation is needed to reach the last attempt. */
+  readonly hasBadSlots?: boolean;
+};
 type Job = Election<{ shelf: Shelf; witness: Witness }>;
 
 /** @param canHalt - whether processes crash and pause. Their work then neither ends nor sees its signal in time */
-function createJob(start: typeof runOnSchedule, options: Options, canHalt: boolean): Job {
+function createJob(start: typeof runOnSchedule, { hasBadSlots, ...options }: Options, canHalt: boolean): Job {
   return {
     // Faults last for multiples of this, so that they cover several slots.
     leaseMs: 1.5 * gapMs,
@@ -73,23 +77,26 @@ function createJob(start: typeof runOnSchedule, options: Options, canHalt: boole
           return version;
         },
       };
-      const work = async ({ at, epoch, signal }: ScheduledRun): Promise<void> => {
+      const work = async ({ at, attempt, epoch, signal }: Required<ScheduledRun>): Promise<void> => {
         const slot = at.getTime();
-        const mayRepeat = options.takeOver === true && isReported(witness.warnings, slot, "failed");
+        const mayRepeat = isReported(witness.warnings, slot, options.takeOver ? "failed" : "retried");
         self.note(`${at.toISOString()} begins in epoch ${epoch}`);
         self.claim(claims.ordered, slot >= witness.last.slot && epoch > witness.last.epoch);
         self.claim(claims.once, slot !== witness.last.slot || mayRepeat);
+        const isRising = attempt > (slot === witness.last.slot ? witness.last.attempt : 0);
+        if (options.retries !== undefined) self.claim(claims.counted, isRising && attempt <= options.retries + 1);
         if (!canHalt)
           self.claim(
             claims.alone,
             [...witness.working].every(({ aborted }) => aborted),
           );
-        witness.last = { slot, epoch };
+        witness.last = { slot, epoch, attempt };
         const choice = self.choose("work", ["work throws", "work takes long"]);
         if (choice === "work throws") throw new Error("the work has failed");
         witness.working.add(signal);
         await sleep(choice === undefined ? 1.5 * tickMs : 2.5 * gapMs);
         witness.working.delete(signal);
+        if (hasBadSlots && slot % (2 * gapMs) === 0) throw new Error("the slot is bad");
         witness.completed.add(slot);
       };
       const onError = (error: unknown): void => self.note(`onError gets ${error}`);
@@ -119,8 +126,10 @@ function createJob(start: typeof runOnSchedule, options: Options, canHalt: boole
   };
 }
 
+const retrying = { retries: 2, retryDelayMs: tickMs, hasBadSlots: true };
+
 const settings = (["latest", "all", "none"] as const).flatMap((catchUp) =>
-  [false, true].map((takeOver) => ({ catchUp, takeOver })),
+  [{ takeOver: false }, { takeOver: true }, retrying].map((options) => ({ catchUp, ...options })),
 );
 
 describe.each(settings)("With %j", (options) => {
@@ -140,24 +149,40 @@ describe.each(settings)("With %j", (options) => {
   });
 });
 
-test.each([
+type Fault = readonly [
+  name: string,
+  claim: string,
+  processes: number,
+  file: string,
+  from: string,
+  to: string,
+  Options?,
+];
+
+const planted: readonly Fault[] = [
   ["missed slots are not reported", claims.settled, 1, "runner", "this.#reports.notePlan(look);", ""],
-  ["a dead run is not reported", claims.settled, 1, "runner", "this.#reports.noteDeath(record);", ""],
+  ["a dead run is not reported", claims.settled, 1, "runner", "this.#reports.noteDeath(record, attempts);", ""],
   ["a restart ignores the record", claims.settled, 1, "plan", "Math.min(announced, ownSlot)", "ownSlot"],
-  ["a failure is always repeated", claims.once, 2, "plan", "!takeOver || ", ""],
+  ["a failure is always repeated", claims.once, 2, "options", "takeOverRule : noRetry", "noRetry : takeOverRule"],
   ["a live run counts as dead", claims.alone, 2, "runner", "look.isExpired ?", "Date.now() >= open ?"],
+  ["a run keeps the epoch", claims.ordered, 1, "../once/once", "record.epoch + 1", "record.epoch"],
+  ["one attempt too many", claims.counted, 1, "retry", "retries + 1", "retries + 2", { ...retrying, catchUp: "all" }],
   [
-    "a death resets the epoch",
-    claims.ordered,
+    "a dead attempt does not count",
+    claims.counted,
     1,
     "runner",
-    '...record, status: "failed"',
-    '...record, status: "failed", epoch: 1',
+    "{ count, deaths: deaths",
+    "{ count: count - 1, deaths: deaths",
+    { ...retrying, catchUp: "all" },
   ],
-] as const)("A planted fault is found: %s", async (_, claim, processes, file, from, to) => {
+  ["dropped retries are not reported", claims.settled, 1, "plan", "isPromised &&", "false &&", retrying],
+];
+
+test.for(planted)("A planted fault is found: %s", async ([, claim, processes, file, from, to, options = {}]) => {
   const plant = [`store/schedule/${file}.ts`, from, to] as const;
   const host = await loadPlanted<{ runOnSchedule: typeof runOnSchedule }>("store/schedule/schedule.ts", plant);
-  const job = createJob(host.runOnSchedule, {}, claim !== claims.alone);
+  const job = createJob(host.runOnSchedule, options, claim !== claims.alone);
   const { counterexample } = await exploreElection({
     ...job,
     processes,

@@ -47,6 +47,15 @@ test("Import a reducer: the runners elect a leader, and the program ends", async
   expect(await project.run("node runners.mjs")).toMatch(/^([123] leads in term \d+\n)+$/);
 });
 
+test("Unit tests without a database: both tests of the page pass", async () => {
+  const [service, ...tests] = readBlocks("reference/hosts/unit-tests.md", "js");
+  const project = new Project({ NO_COLOR: "1" });
+  project.save("service.mjs", service!);
+  project.save("service.test.mjs", tests.join("\n"));
+  await project.run("ln -s interregnum/node_modules/vitest node_modules/vitest");
+  expect(await project.run("node node_modules/vitest/vitest.mjs run")).toContain("2 passed (2)");
+});
+
 test.each(["TCP", "TLS"])("Elect without a database: a paused or stopped leader is replaced, over %s", async (kind) => {
   const { file, code, commands, outputs } = readGuide("without-a-database");
   const project = new Project();

@@ -66,26 +66,49 @@ async function playIncidents(setup: JobSetup, server: Server): Promise<readonly 
 describe.each(["PostgreSQL with pg", "Redis with ioredis"])("Over %s", (name) => {
   const kind = storeKinds.find((each) => each.name === name)!;
 
-  test.skipIf(isPassedOver(kind)).each([
-    { catchUp: "latest", takeOver: false },
-    { catchUp: "all", takeOver: true },
-  ] as const)("with %j, each slot runs once or is reported, and runs do not overlap", async (options) => {
+  async function prepare(options: Partial<JobSetup>): Promise<{ readonly server: Server; readonly setup: JobSetup }> {
     const server = await kind.serve!();
     const directory = testDirectory();
     onTestFinished(() => server.close().finally(directory.remove));
     const file = join(directory.path, "events");
     writeFileSync(file, "");
-    const halted = await playIncidents({ kind: name, port: server.port, file, ...options }, server);
+    return { server, setup: { kind: name, port: server.port, file, ...options } };
+  }
 
-    const events = readEvents(file);
+  test.skipIf(isPassedOver(kind))("a slot that kills and throws has four attempts, one after another", async () => {
+    const { setup } = await prepare({ catchUp: "all", retries: 3, retryDelayMs: 100 });
+    const listRuns = () => readEvents(setup.file).filter((event) => event.type !== "warning");
+    const first = await start(setup);
+    await until("a slot runs", () => listRuns().length > 0);
+    await stop(first);
+    const badSlot = listRuns().at(-1)!.slot + 1_000;
+    await Promise.all([1, 2, 3].map(() => start({ ...setup, badSlot })));
+    await until("a later slot runs", () => listRuns().some(({ slot }) => slot > badSlot));
+
+    const steps = listRuns().flatMap(({ slot, type }) => (slot === badSlot && type !== "abort" ? type : []));
+    expect(steps).toEqual(Array(4).fill(["begin", "end"]).flat());
+    const warnings = readEvents(setup.file).flatMap((event) => (event.type === "warning" ? event.message : []));
+    expect(isReported(warnings, badSlot, "failed")).toBe(true);
+  });
+
+  test.skipIf(isPassedOver(kind)).each([
+    { catchUp: "latest", takeOver: false },
+    { catchUp: "all", takeOver: true },
+    { catchUp: "all", retries: 3, retryDelayMs: 100 },
+  ] as const)("with %j, each slot runs once or is reported, and runs do not overlap", async (options) => {
+    const { server, setup } = await prepare(options);
+    const repeats = setup.takeOver === true || setup.retries !== undefined;
+    const halted = await playIncidents(setup, server);
+
+    const events = readEvents(setup.file);
     const warnings = events.flatMap((event) => (event.type === "warning" ? event.message : []));
     const runs = events.filter((event) => event.type !== "warning");
     for (let slot = runs[0]!.slot; slot <= runs.at(-1)!.slot; slot += 1_000) {
       const count = (type: string): number => runs.filter((run) => run.slot === slot && run.type === type).length;
-      const hasFailed = isReported(warnings, slot, "failed");
-      const mayBeLost = !options.takeOver && (hasFailed || isReported(warnings, slot, "missed"));
+      const hasFailed = isReported(warnings, slot, "failed") || isReported(warnings, slot, "retried");
+      const mayBeLost = !repeats && (hasFailed || isReported(warnings, slot, "missed"));
       if (!mayBeLost) expect(count("end")).toBeGreaterThan(0);
-      if (!(options.takeOver && hasFailed)) expect(count("begin")).toBeLessThan(2);
+      if (!(repeats && hasFailed)) expect(count("begin")).toBeLessThan(2);
     }
     const working = new Set<number>();
     for (const { type, epoch } of runs.filter((run) => !halted.includes(run.epoch))) {
@@ -93,6 +116,6 @@ describe.each(["PostgreSQL with pg", "Redis with ioredis"])("Over %s", (name) =>
       else working.delete(epoch);
       expect(working.size).toBeLessThan(2);
     }
-    expect(warnings.some((warning) => warning.includes("has missed"))).toBe(!options.takeOver);
+    expect(warnings.some((warning) => warning.includes("has missed"))).toBe(!repeats);
   });
 });
