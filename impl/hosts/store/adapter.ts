@@ -81,8 +81,18 @@ function hideSecrets(text: string, secrets: readonly unknown[]): string {
   return hidden;
 }
 
-/** Marks an adapter whose versions tell records apart. A program's own adapter may count from 1 in each record. */
-export const uniqueVersions: unique symbol = Symbol.for("interregnum.uniqueVersions");
+/** Where an adapter of {@link shareStore} keeps a record. All adapters of one client and settings have one `store`. */
+export interface SharedPlace {
+  readonly store: Store;
+  readonly name: string;
+}
+
+const sharedPlace = Symbol.for("interregnum.sharedPlace");
+
+/** `null` for other adapters, such as a program's own. */
+export function findSharedPlace(store: Store, election: string): SharedPlace | null {
+  return Reflect.get(store, sharedPlace)?.(election) ?? null;
+}
 
 const shared = new WeakMap<object, Map<string, Store>>();
 
@@ -104,7 +114,7 @@ export function shareStore<Shared extends Store>(
   const { watchReleases, watchDisconnects } = store;
   return {
     ...store,
-    [uniqueVersions]: true,
+    [sharedPlace]: (election: string): SharedPlace => ({ store, name: locate(election) }),
     ...(watchReleases && { watchReleases: (election, wake) => watchReleases(locate(election), wake) }),
     ...(watchDisconnects && { watchDisconnects: (election, gone) => watchDisconnects(locate(election), gone) }),
     checkName: (election) => void locate(election),

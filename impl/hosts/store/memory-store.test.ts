@@ -23,6 +23,24 @@ test("An outage keeps the records, and another store has none", async () => {
   expect(await readLastRun({ ...job, store: memoryStore() })).toBeNull();
 });
 
+test("A copy has the same records, and an outage of its own", async () => {
+  vi.useFakeTimers();
+  const store = memoryStore();
+  const copy = { ...store };
+  const first = await createStoreElector({ ...options, store: copy });
+  await vi.advanceTimersByTimeAsync(1_000);
+  const second = await createStoreElector({ ...options, store });
+  const listLeading = (): boolean[] => [first, second].map(({ reign }) => reign !== null);
+  await vi.advanceTimersByTimeAsync(1_000);
+  expect(listLeading()).toEqual([true, false]);
+  copy.isDown = true;
+  await vi.advanceTimersByTimeAsync(15_000);
+  expect(listLeading()).toEqual([false, true]);
+  copy.isDown = false;
+  store.isDown = true;
+  await expect(copy.read("orders")).rejects.toMatchObject({ code: "store" });
+});
+
 test("Under fake timers, a spread closes by itself, and its keys move", async () => {
   vi.useFakeTimers();
   const shared = { ...options, store: memoryStore(), keys: [0, 1, 2, 3] };

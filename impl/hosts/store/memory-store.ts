@@ -3,7 +3,10 @@ import type { ElectionRecord, Store, StoredRecord } from "./store.ts";
 
 /** The store that {@link memoryStore} returns. */
 export interface MemoryStore extends Store {
-  /** Set this to `true` for an outage: each request then fails at once. The records stay. */
+  /**
+   * Set this to `true` for an outage: each request then fails at once. The records stay. On a copy, `{ ...store }`, it
+   * cuts off only the users of that copy.
+   */
   isDown: boolean;
   /** Reads a record; `null` if there is none. */
   read(name: string, signal?: AbortSignal): Promise<StoredRecord | null>;
@@ -14,14 +17,18 @@ export interface MemoryStore extends Store {
 /** A store over this map. Like the other adapters, it is a plain object, so a test can copy it and replace a function. */
 export function keepInMemory(records: Map<string, StoredRecord>): MemoryStore {
   let versions = 0;
+  function checkUp(copy: MemoryStore | undefined): void {
+    if (!store.isDown && !copy?.isDown) return;
+    throw new HostError("store", "the store in memory is down\nSet its isDown to false to end the outage.");
+  }
   const store: MemoryStore = {
     isDown: false,
     async read(name) {
-      if (store.isDown) throw describeOutage();
+      checkUp(this);
       return records.get(name) ?? null;
     },
     async write(name, record, over) {
-      if (store.isDown) throw describeOutage();
+      checkUp(this);
       if ((records.get(name)?.version ?? null) !== over) return null;
       versions += 1;
       const version = `v${versions}`;
@@ -30,10 +37,6 @@ export function keepInMemory(records: Map<string, StoredRecord>): MemoryStore {
     },
   };
   return store;
-}
-
-function describeOutage(): HostError {
-  return new HostError("store", "the store in memory is down\nSet its isDown to false to end the outage.");
 }
 
 /**

@@ -2,7 +2,9 @@
  * The highest epoch that this process has seen of each job. It outlasts a call, so that the next call notices a store
  * that has returned to a snapshot, and does not use an epoch again.
  */
+import { findSharedPlace, type SharedPlace } from "../adapter.ts";
 import type { Store } from "../store.ts";
+import { locateJob } from "./job-record.ts";
 
 interface Job {
   readonly store: Store;
@@ -14,15 +16,22 @@ const known = new WeakMap<Store, Map<string, number>>();
 /** Names come and go. The name that was used longest ago is forgotten first. */
 const mostNames = 10_000;
 
-export function getKnownEpoch({ store, name }: Job): number {
+export function getKnownEpoch(job: Job): number {
+  const { store, name } = findPlace(job);
   return known.get(store)?.get(name) ?? 0;
 }
 
 export function noteEpoch(job: Job, epoch: number): void {
-  const highest = Math.max(epoch, getKnownEpoch(job));
-  const epochs = known.get(job.store) ?? new Map<string, number>();
-  known.set(job.store, epochs);
-  epochs.delete(job.name);
-  epochs.set(job.name, highest);
+  const { store, name } = findPlace(job);
+  const epochs = known.get(store) ?? new Map<string, number>();
+  const highest = Math.max(epoch, epochs.get(name) ?? 0);
+  known.set(store, epochs);
+  epochs.delete(name);
+  epochs.set(name, highest);
   if (epochs.size > mostNames) epochs.delete(epochs.keys().next().value!);
+}
+
+/** A program may write `redis(client)` in each call. */
+function findPlace(job: Job): SharedPlace {
+  return findSharedPlace(job.store, locateJob(job.name)) ?? job;
 }

@@ -1,6 +1,7 @@
 /** Notices if this process runs two schedules over one record, as after a hot reload. */
 import { shareWithCopies } from "../../copies.ts";
-import { uniqueVersions } from "../adapter.ts";
+import { findSharedPlace } from "../adapter.ts";
+import { locateJob } from "../once/job-record.ts";
 import type { Store, StoredRecord } from "../store.ts";
 
 /** The names of the schedules over each adapter. A hot reload may also load this module again. */
@@ -30,7 +31,8 @@ export class DuplicateWatch {
 
   /** A hot reload often creates the client and the adapter again. Only the record then shows that the store is the same. */
   noteRecord({ epoch, version }: Pick<StoredRecord, "epoch" | "version">): void {
-    if (this.#isClosed || !(uniqueVersions in this.#store)) return;
+    // A program's own adapter may count its versions from 1, so that two records look alike.
+    if (this.#isClosed || findSharedPlace(this.#store, locateJob(this.#name)) === null) return;
     this.#forgetRecord();
     this.#seen = JSON.stringify([this.#name, epoch, version]);
     const others = readers.get(this.#seen) ?? 0;

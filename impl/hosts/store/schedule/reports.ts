@@ -24,12 +24,7 @@ export class ScheduleReports {
   }
 
   notePlan({ missed, abandoned, unknownSince, open }: Plan): void {
-    if (abandoned !== undefined) {
-      this.#warn(
-        `the run of ${this.#job} for ${formatTime(abandoned.slot)} has failed`,
-        'It gets no further attempt, since a later slot is due or the schedule has changed. Find out how much of its work was done. With catchUp: "all", later slots wait for the retries.',
-      );
-    }
+    if (abandoned !== undefined) this.#noteAbandoned(abandoned);
     if (unknownSince !== undefined) {
       this.#warn(
         `${this.#job} may have missed slots since ${formatTime(unknownSince)}, and goes on with ${formatTime(open)}`,
@@ -81,6 +76,18 @@ export class ScheduleReports {
   describePause({ slot, until }: Pause): HostError {
     const cause = `the slot ${formatTime(slot)} of ${this.#job} is not done, and its next attempt is due at ${formatTime(until)}`;
     return new HostError("job", `${cause}\nCall runDue again after that time, or lower retryDelayMs.`);
+  }
+
+  #noteAbandoned({ slot }: JobRecord): void {
+    const { calendar, catchUp } = this.#settings;
+    const isOvertaken = catchUp !== "all" && calendar.latest(slot) === slot && calendar.next(slot) <= Date.now();
+    const why = isOvertaken
+      ? 'Its retries end, since a later slot is due. With catchUp: "all", later slots would wait.'
+      : "This process does not retry it, since the schedule has changed. A process with the earlier schedule still may.";
+    this.#warn(
+      `the run of ${this.#job} for ${formatTime(slot)} has failed`,
+      `${why} Find out how much of its work was done.`,
+    );
   }
 
   /** It avoids the word "failed", so that an alert can tell it from the report of a slot that is lost. */

@@ -23,7 +23,7 @@ import { type Ending, type Look, type ScheduledRun, ScheduleRunner } from "./run
  * await runOnSchedule(job, ({ at, signal }) => sendInvoices(at, signal));
  * ```
  */
-export async function runOnSchedule(job: ScheduledJob, work: (run: Required<ScheduledRun>) => unknown): Promise<void> {
+export async function runOnSchedule(job: ScheduledJob, work: (run: ScheduledRun) => unknown): Promise<void> {
   const settings = checkSchedule(job, work, "runOnSchedule");
   const runner = new ScheduleRunner(settings, work, true);
   try {
@@ -63,7 +63,7 @@ export async function runOnSchedule(job: ScheduledJob, work: (run: Required<Sche
  */
 export async function runDue<Value>(
   job: ScheduledJob,
-  work: (run: Required<ScheduledRun>) => Value | PromiseLike<Value>,
+  work: (run: ScheduledRun) => Value | PromiseLike<Value>,
 ): Promise<FullResult<Value>> {
   const settings = checkSchedule(job, work, "runDue");
   const runner = new ScheduleRunner(settings, work, false);

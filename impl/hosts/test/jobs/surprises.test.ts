@@ -15,6 +15,7 @@ beforeEach(() => {
 afterEach(() => void vi.useRealTimers());
 
 const noteEpoch = ({ epoch }: JobRun): number => epochs.push(epoch);
+const adapt = (): Store => shareStore<Store>(service, [], () => service.memory, String);
 const twice = expect.stringContaining('has started the job "fees" twice');
 
 test.each([false, true])("After a snapshot, epochs come from the clock (with a deployment: %s)", async (isDeployed) => {
@@ -43,6 +44,7 @@ test("The epoch of a run during which the store goes back is not used again", as
 
 test.each([
   ["runDue", () => runDue({ ...service.job, onWarning() {} }, noteEpoch)],
+  ["runDue with a new adapter", () => runDue({ ...service.job, store: adapt(), onWarning() {} }, noteEpoch)],
   ["runOnce", () => runOnce({ store: service.memory, name: "fees", at: Date.now() }, noteEpoch)],
 ])("A later call of %s knows the epochs of the earlier calls", async (_, call) => {
   await call();
