@@ -50,6 +50,16 @@ export class EarlyEnd extends HostError {
   }
 }
 
+/** The error for work that has tried to commit its own transaction. */
+export class RefusedCommit extends HostError {
+  constructor() {
+    const cause = "a statement of the work would commit the fenced transaction, so the transaction is rolled back";
+    const remedy =
+      "Do not begin or commit a transaction inside fence.transaction, as Drizzle's tx.transaction does. Use a savepoint, or call fence.protect inside your own transaction.";
+    super("transaction", `${cause}\n${remedy}`);
+  }
+}
+
 /** Warns that `protect` checks the fence, but cannot refuse statements that come after the end of the transaction. */
 export function warnOfUnguarded(): void {
   const cause =

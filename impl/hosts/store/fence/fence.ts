@@ -4,7 +4,7 @@ import { type Kind, readOptions } from "../../known-options.ts";
 import { describeCaller, HostError } from "../../portable/error.ts";
 import { hostTime } from "../../portable/time.ts";
 import { codeOf } from "../adapter.ts";
-import { type Adopted, type Database, EarlyEnd } from "./database.ts";
+import { type Adopted, type Database, EarlyEnd, RefusedCommit } from "./database.ts";
 import { connectionEnded, type FenceRow, patienceMs, type RowLock, type RowPlace, type Run } from "./row.ts";
 import { limitStatements, Silence } from "./time-limit.ts";
 
@@ -18,14 +18,14 @@ export interface Fence<Client> {
    * once. They still work after the signal has aborted, so that work which is stopping can save its results.
    *
    * @remarks
-   * The transaction is committed if `work` returns, and rolled back if it throws. `work` must not end it itself. By
-   * default it has the isolation level of the connection.
+   * The transaction is committed if `work` returns, and rolled back if it throws. `work` must not end it itself, and
+   * a `commit` of its own is refused. By default the transaction has the isolation level of the connection.
    *
    * @returns what `work` returns. A list of statements is awaited, and gives their results
    * @throws HostError `fenced` if the fence has another epoch; `commit-unknown` if the commit has got no answer;
-   * `transaction` if `work` has ended the transaction, or a statement of the fence has had no answer for 30 seconds; or
-   * the error of `work` or of the client. Unless `work` has ended the transaction, only `commit-unknown` can mean that
-   * something was committed
+   * `transaction` if `work` has ended the transaction or tried to commit, or a statement of the fence has had no answer
+   * for 30 seconds; or the error of `work` or of the client. Unless `work` has ended the transaction, only
+   * `commit-unknown` can mean that something was committed
    */
   transaction<Value>(
     work: (client: Client) => Value | PromiseLike<Value>,
@@ -131,7 +131,7 @@ export function createFence<Client>(database: Database, row: FenceRow, place: Ro
           }),
         );
       } catch (error) {
-        if (error instanceof EarlyEnd) throw error;
+        if (error instanceof EarlyEnd || error instanceof RefusedCommit) throw error;
         const held = committing;
         const isRolledBack =
           held === undefined ||

@@ -1,18 +1,19 @@
 /** A transaction of the fence on a connection of `pg` or `mysql2`, and the client that its work gets. */
 import { isPromise } from "../../duty.ts";
 import type { HostError } from "../../portable/error.ts";
-import { type Body, describeLateStatement, EarlyEnd } from "./database.ts";
-import { readText, removeComments } from "./statements.ts";
+import { type Body, describeLateStatement } from "./database.ts";
+import { readText } from "./statements.ts";
+import { WorkGuard } from "./work-guard.ts";
 
 /** A connection that a pool has lent. */
 export interface Connection {
   query(statement: string): Promise<unknown>;
 }
 
-/** The statements that begin a transaction, and the patterns of those with which the work would end it. */
+/** The statements that begin a transaction, and the patterns of those with which the work would commit it. */
 interface Borders {
   readonly beginning: readonly string[];
-  readonly endings: readonly RegExp[];
+  readonly commits: readonly RegExp[];
 }
 
 /** The methods that send a statement, and how to read its text from their first argument. */
@@ -40,7 +41,7 @@ function guard<Client extends object>(client: Client, judge: Judge): Client {
       const read = senders.get(name);
       if (typeof member !== "function" || read === undefined) return member;
       return (...values: unknown[]): unknown => {
-        const refusal = judge(removeComments(read(values[0])));
+        const refusal = judge(read(values[0]));
         if (refusal !== undefined) return refuse(refusal, values.at(-1));
         const send = (given: readonly unknown[]): unknown => Reflect.apply(member, client, given);
         return name === "prepare" ? prepareGuarded(send, values, judge) : send(values);
@@ -79,29 +80,22 @@ function refuse(error: HostError, callback: unknown): void {
 export async function transactOn<Value>(
   connection: Connection,
   run: (statement: string) => Promise<unknown>,
-  { beginning, endings }: Borders,
+  { beginning, commits }: Borders,
   body: Body<Value>,
   discard: () => void,
 ): Promise<Value> {
   let isOver = false;
-  let hasWorkEndedIt = false;
-  let earlyEnd: EarlyEnd | undefined;
-  function judge(text: string): HostError | undefined {
-    if (isOver) return describeLateStatement();
-    if (hasWorkEndedIt) earlyEnd ??= new EarlyEnd();
-    hasWorkEndedIt ||= endings.some((pattern) => pattern.test(text));
-    return earlyEnd;
-  }
+  const workGuard = new WorkGuard(commits);
+  const judge: Judge = (text) => (isOver ? describeLateStatement() : workGuard.judge(text));
   try {
     for (const statement of beginning) await run(statement);
-    const value = await body(guard(connection, judge), run);
+    const value = await workGuard.watch(body(guard(connection, judge), run));
     isOver = true;
     await run("commit");
     return value;
   } catch (error) {
     isOver = true;
     await run("rollback").catch(discard);
-    // A query builder may have wrapped this error, which says that a part may be committed.
-    throw earlyEnd ?? error;
+    throw error;
   }
 }

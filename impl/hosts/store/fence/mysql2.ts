@@ -6,7 +6,7 @@ import type { Database } from "./database.ts";
 import { type Connection, transactOn } from "./lent-client.ts";
 import { type Lend, openMysqlRow } from "./mysql-row.ts";
 import { lendSpare, spareMarker } from "./spare.ts";
-import { beginning, ending } from "./statements.ts";
+import { beginning, committing } from "./statements.ts";
 import { limitStatements } from "./time-limit.ts";
 import { adoptWatched, type Driver } from "./watched-pool.ts";
 
@@ -103,7 +103,7 @@ export function overMysql2(pool: Mysql2Pool, isReadOnly: boolean): Database {
       const level = isolation === undefined ? [] : ["commit", `set transaction isolation level ${isolation}`];
       const start = isReadOnly ? "start transaction read write" : "start transaction";
       // The beginning of a transaction commits the one before.
-      const borders = { beginning: [...level, start], endings: [ending, beginning] };
+      const borders = { beginning: [...level, start], commits: [committing, beginning] };
       // A deadlock rolls the transaction back. If the work catches that error, its next statements must not commit.
       return lend({ autocommit: 0 }, (run, discard, connection) => transactOn(connection, run, borders, body, discard));
     },

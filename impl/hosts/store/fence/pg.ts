@@ -7,7 +7,7 @@ import { type Connection, transactOn } from "./lent-client.ts";
 import { describeUnguarded, isAnswerOfPostgresJs } from "./postgres-js-3.ts";
 import { describeModes, openPostgresRow } from "./postgres-row.ts";
 import { lendSpare, spareMarker } from "./spare.ts";
-import { ending } from "./statements.ts";
+import { committing } from "./statements.ts";
 import { awaitAnswer, limitStatements } from "./time-limit.ts";
 import { adoptWatched, type Driver } from "./watched-pool.ts";
 
@@ -101,7 +101,7 @@ export function overPg(pool: PgPool, isReadOnly: boolean): Database {
       try {
         const begin = `begin ${describeModes(isolation, isReadOnly)}`.trim();
         const run = limitStatements((statement) => client.query(statement));
-        return await transactOn(client, run, { beginning: [begin], endings: [ending] }, body, () => {
+        return await transactOn(client, run, { beginning: [begin], commits: [committing] }, body, () => {
           isBroken = true;
         });
       } finally {

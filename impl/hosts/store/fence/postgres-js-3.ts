@@ -19,7 +19,7 @@ type Build = (...values: unknown[]) => Query;
 type Work = (sql: object) => unknown;
 
 /** The private fields of a statement that are used. */
-interface Query {
+export interface Query {
   strings: readonly string[];
   /** Sends the statement. */
   handler(query: Query): void;

@@ -1,9 +1,12 @@
 /** The transactions of a fence over postgres.js. */
 import { type Database, warnOfUnguarded } from "./database.ts";
 import { guardTransactions, isAnswerOfPostgresJs, requireGuarded } from "./postgres-js-3.ts";
+import { guardScope } from "./postgres-js-scope.ts";
 import { describeModes, openPostgresRow } from "./postgres-row.ts";
 import type { Run } from "./row.ts";
+import { committing } from "./statements.ts";
 import { awaitAnswer, limitStatements, Silence } from "./time-limit.ts";
+import { WorkGuard } from "./work-guard.ts";
 
 /** The parts of a client, or of the `sql` of a transaction, that are used. */
 export interface Sql {
@@ -18,12 +21,11 @@ export function overPostgresJs(pool: Sql, isReadOnly: boolean): Database {
   return {
     openRow: (place) => openPostgresRow((statement) => awaitAnswer(pool.unsafe(statement)), place),
     transact: (isolation, body) =>
-      transactInTime(pool, describeModes(isolation, isReadOnly), (sql) =>
-        body(
-          sql,
-          limitStatements((statement) => sql.unsafe(statement)),
-        ),
-      ),
+      transactInTime(pool, describeModes(isolation, isReadOnly), (sql) => {
+        const guard = new WorkGuard([committing]);
+        const run = limitStatements((statement) => sql.unsafe(statement));
+        return guard.watch(body(guardScope(sql, guard), run));
+      }),
     adopt: (run) => (isReadOnly ? { run } : { run: isVersion3 ? requireGuarded(run) : expectPostgresJs(run) }),
   };
 }

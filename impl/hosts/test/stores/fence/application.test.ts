@@ -99,7 +99,7 @@ describe.skipIf(isPassedOver)("A fence", () => {
     const outcome = fence.transaction(async (client) => {
       const handle = place === "MySQL" ? Object(client).connection : client;
       const send = (text: string): Promise<unknown> => new Promise((resolve) => handle.query(text, resolve));
-      await send("commit");
+      await send("rollback");
       await raiseFence(pool, name, { epoch: 2 });
       refusal = await send(`update ${name} set total = 5`);
       await send("commit");
