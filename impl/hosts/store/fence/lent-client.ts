@@ -10,9 +10,9 @@ export interface Connection {
   query(statement: string): Promise<unknown>;
 }
 
-/** The statements that begin a transaction, and the patterns of those with which the work would commit it. */
+/** How to begin a transaction, and the patterns of the statements with which the work would commit it. */
 interface Borders {
-  readonly beginning: readonly string[];
+  begin(): Promise<void>;
   readonly commits: readonly RegExp[];
 }
 
@@ -80,7 +80,7 @@ function refuse(error: HostError, callback: unknown): void {
 export async function transactOn<Value>(
   connection: Connection,
   run: (statement: string) => Promise<unknown>,
-  { beginning, commits }: Borders,
+  { begin, commits }: Borders,
   body: Body<Value>,
   discard: () => void,
 ): Promise<Value> {
@@ -88,7 +88,7 @@ export async function transactOn<Value>(
   const workGuard = new WorkGuard(commits);
   const judge: Judge = (text) => (isOver ? describeLateStatement() : workGuard.judge(text));
   try {
-    for (const statement of beginning) await run(statement);
+    await begin();
     const value = await workGuard.watch(body(guard(connection, judge), run));
     isOver = true;
     await run("commit");

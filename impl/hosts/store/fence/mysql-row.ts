@@ -32,7 +32,6 @@ const errors = {
   lockWait: 1205,
   deadlock: 1213,
   noSavepoint: 1305,
-  inTransaction: 1568,
   readOnly: 1792,
 };
 
@@ -144,8 +143,8 @@ class MysqlRow implements FenceRow {
     try {
       return await this.#raise(epoch, endsTransactions);
     } catch (error) {
-      // The whole table is locked, or the pool has lent a connection with an open transaction, which is closed now.
-      if ([errors.lockWait, errors.inTransaction].includes(numberOfError(error))) return "blocked";
+      // The whole table is locked.
+      if (numberOfError(error) === errors.lockWait) return "blocked";
       throw error;
     }
   }

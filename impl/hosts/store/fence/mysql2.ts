@@ -49,8 +49,20 @@ function closeIdle(pool: object): void {
   for (const connection of Object(pool)._freeConnections?.toArray?.() ?? []) close(connection);
 }
 
+/** The last words override the server's `completion_type`. */
+const rollback = "rollback and no chain no release";
+
+/** Reads the flag `SERVER_STATUS_IN_TRANS` in the answer to a statement without rows. */
+function isInTransaction(answer: unknown): boolean {
+  const [header] = answer as readonly [{ readonly serverStatus: number }];
+  return (header.serverStatus & 1) !== 0;
+}
+
 export function overMysql2(pool: Mysql2Pool, isReadOnly: boolean): Database {
-  /** Lends a connection with these variables, and restores them afterwards. */
+  /**
+   * Lends a connection with these variables, and restores them afterwards. A transaction that other code has left open
+   * is rolled back, since `start transaction`, `create table` and turning autocommit on would each commit it.
+   */
   async function lend<Value>(
     variables: Readonly<Record<string, number>>,
     use: (run: (statement: string) => Promise<unknown>, discard: () => void, connection: Connection) => Promise<Value>,
@@ -63,12 +75,16 @@ export function overMysql2(pool: Mysql2Pool, isReadOnly: boolean): Database {
       (statement) => connection.query(statement),
       () => closeIdle(pool.pool),
     );
-    let isBroken = false;
+    // The connection goes back to the pool only once it is known to have no such transaction.
+    let isBroken = true;
     const discard = (): void => {
       isBroken = true;
     };
     try {
-      await run(`set ${change.join(", ")}`);
+      if (variables["autocommit"] === 1) await run(rollback);
+      const answer = await run(`set ${change.join(", ")}`);
+      if (isInTransaction(answer)) await run(rollback);
+      isBroken = false;
       return await use(run, discard, connection);
     } finally {
       // Turning autocommit on would commit a transaction whose rollback has failed.
@@ -99,13 +115,16 @@ export function overMysql2(pool: Mysql2Pool, isReadOnly: boolean): Database {
     // A read-only pool needs the guard too: after a deadlock, the server lets one more statement write and commit.
     adopt: (run) => adoptWatched(pool.pool, driver, run),
     transact(isolation, body) {
-      // If a pool has autocommit off, a read may have left a transaction open, in which the level cannot change.
-      const level = isolation === undefined ? [] : ["commit", `set transaction isolation level ${isolation}`];
       const start = isReadOnly ? "start transaction read write" : "start transaction";
-      // The beginning of a transaction commits the one before.
-      const borders = { beginning: [...level, start], commits: [committing, beginning] };
       // A deadlock rolls the transaction back. If the work catches that error, its next statements must not commit.
-      return lend({ autocommit: 0 }, (run, discard, connection) => transactOn(connection, run, borders, body, discard));
+      return lend({ autocommit: 0 }, (run, discard, connection) => {
+        async function begin(): Promise<void> {
+          if (isolation !== undefined) await run(`set transaction isolation level ${isolation}`);
+          await run(start);
+        }
+        // The beginning of a transaction commits the one before.
+        return transactOn(connection, run, { begin, commits: [committing, beginning] }, body, discard);
+      });
     },
   };
 }

@@ -5,6 +5,7 @@ import { findConnector, ownListeners } from "../adapters/postgres/postgres-conne
 import type { Database } from "./database.ts";
 import { type Connection, transactOn } from "./lent-client.ts";
 import { describeUnguarded, isAnswerOfPostgresJs } from "./postgres-js-3.ts";
+import { beginAfresh } from "./postgres-left-open.ts";
 import { describeModes, openPostgresRow } from "./postgres-row.ts";
 import { lendSpare, spareMarker } from "./spare.ts";
 import { committing } from "./statements.ts";
@@ -99,9 +100,9 @@ export function overPg(pool: PgPool, isReadOnly: boolean): Database {
       const client = await pool.connect();
       let isBroken = false;
       try {
-        const begin = `begin ${describeModes(isolation, isReadOnly)}`.trim();
         const run = limitStatements((statement) => client.query(statement));
-        return await transactOn(client, run, { beginning: [begin], commits: [committing] }, body, () => {
+        const begin = (): Promise<void> => beginAfresh(run, describeModes(isolation, isReadOnly));
+        return await transactOn(client, run, { begin, commits: [committing] }, body, () => {
           isBroken = true;
         });
       } finally {

@@ -1,7 +1,8 @@
 /** The transactions of a fence over postgres.js. */
-import { type Database, warnOfUnguarded } from "./database.ts";
+import { type Body, type Database, warnOfUnguarded } from "./database.ts";
 import { guardTransactions, isAnswerOfPostgresJs, requireGuarded } from "./postgres-js-3.ts";
 import { guardScope } from "./postgres-js-scope.ts";
+import { isLeftOpen, setModesIfFresh } from "./postgres-left-open.ts";
 import { describeModes, openPostgresRow } from "./postgres-row.ts";
 import type { Run } from "./row.ts";
 import { committing } from "./statements.ts";
@@ -10,24 +11,49 @@ import { WorkGuard } from "./work-guard.ts";
 
 /** The parts of a client, or of the `sql` of a transaction, that are used. */
 export interface Sql {
+  readonly options?: { readonly max: number };
   unsafe(statement: string): PromiseLike<unknown>;
   begin(options: string, work: (sql: Sql) => Promise<unknown>): Promise<unknown>;
 }
 
 export function overPostgresJs(pool: Sql, isReadOnly: boolean): Database {
-  // Version 4 has `stats`, and ends its transactions properly.
-  const isVersion3 = !("stats" in pool);
-  if (isVersion3) guardTransactions(pool);
+  if (isVersion3(pool)) guardTransactions(pool);
   return {
     openRow: (place) => openPostgresRow((statement) => awaitAnswer(pool.unsafe(statement)), place),
-    transact: (isolation, body) =>
-      transactInTime(pool, describeModes(isolation, isReadOnly), (sql) => {
-        const guard = new WorkGuard([committing]);
-        const run = limitStatements((statement) => sql.unsafe(statement));
-        return guard.watch(body(guardScope(sql, guard), run));
-      }),
-    adopt: (run) => (isReadOnly ? { run } : { run: isVersion3 ? requireGuarded(run) : expectPostgresJs(run) }),
+    transact: (isolation, body) => transactAfresh(pool, describeModes(isolation, isReadOnly), body),
+    adopt: (run) => (isReadOnly ? { run } : { run: isVersion3(pool) ? requireGuarded(run) : expectPostgresJs(run) }),
   };
+}
+
+/** Version 4 has `stats`, and ends its transactions properly. */
+function isVersion3(pool: Sql): boolean {
+  return !("stats" in pool);
+}
+
+/**
+ * Runs `body` in a new transaction. Our first statement precedes the work, and fails in a transaction that other code
+ * has left open. postgres.js then ends that transaction, so each connection needs at most one retry.
+ */
+async function transactAfresh<Value>(pool: Sql, modes: string, body: Body<Value>): Promise<Value> {
+  let isFresh = false;
+  function runBody(sql: Sql): Promise<Value> {
+    const run = limitStatements(async (statement) => {
+      const answer = await sql.unsafe(isFresh ? statement : `${setModesIfFresh(modes)};\n${statement}`);
+      isFresh = true;
+      return answer;
+    });
+    const guard = new WorkGuard([committing]);
+    return guard.watch(body(guardScope(sql, guard), run));
+  }
+  // Version 3 never frees a connection whose `begin` has failed. Version 4 compares these modes with nested ones.
+  const modesOfBegin = isVersion3(pool) ? "" : modes;
+  for (let retriesLeft = pool.options?.max ?? 1; ; retriesLeft--) {
+    try {
+      return await transactInTime(pool, modesOfBegin, runBody);
+    } catch (error) {
+      if (isFresh || !isLeftOpen(error) || retriesLeft === 0) throw error;
+    }
+  }
 }
 
 /** Version 4 refuses late statements itself, but the query builder may use another client. */

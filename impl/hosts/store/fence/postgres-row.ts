@@ -9,8 +9,8 @@ import { createHash } from "node:crypto";
 import { HostError } from "../../portable/error.ts";
 import { codeOf } from "../adapter.ts";
 import { isPostgresAnswer, quoted } from "../adapters/postgres/postgres-sql.ts";
+import { askAfresh, endIfInTransaction } from "./postgres-left-open.ts";
 import {
-  connectionEnded,
   describeMissingTable,
   describeWritable,
   type FenceRow,
@@ -30,16 +30,9 @@ const insufficientPrivilege = "42501";
 /** It must precede the first query of a read-only transaction, and does nothing outside of a transaction. */
 const readWrite = "set transaction read write";
 
-/**
- * A pool can lend a connection on which a transaction was left open, as after a rollback that has timed out. Nothing
- * that we write there would be committed, so this statement ends such a connection. The two times are equal only in the
- * first request of a transaction: see "Current Date/Time" in the manual.
- */
-const endIfInTransaction =
-  "select pg_terminate_backend(pg_backend_pid()) where transaction_timestamp() <> statement_timestamp()";
-
-/** @param ask - sends statements over any connection of the pool. Those in one text are one transaction */
-export async function openPostgresRow(ask: Run, place: RowPlace): Promise<FenceRow> {
+/** @param send - sends statements over any connection of the pool. Those in one text are one transaction */
+export async function openPostgresRow(send: Run, place: RowPlace): Promise<FenceRow> {
+  const ask: Run = (statements) => askAfresh(send, statements);
   if (place.isReadOnly) await checkReadOnly(ask);
   const write: Run = place.isReadOnly ? (statements) => ask(`${readWrite};\n${statements}`) : ask;
   return new PostgresRow(write, await findOrCreateTable(write, place), place.name);
@@ -159,7 +152,7 @@ class PostgresRow implements FenceRow {
   }
 
   /** All statements go in one request, which the server commits without waiting for this process. */
-  async #raise(epoch: number, first: readonly string[], retries = 3): Promise<number | "blocked"> {
+  async #raise(epoch: number, first: readonly string[]): Promise<number | "blocked"> {
     const isLower = `name = ${this.#name} and epoch < ${epoch}`;
     const statements = [
       "set transaction isolation level read committed",
@@ -178,7 +171,6 @@ class PostgresRow implements FenceRow {
       return Number(stored);
     } catch (error) {
       if (codeOf(error) === lockNotAvailable) return "blocked";
-      if (retries > 0 && connectionEnded.includes(codeOf(error))) return this.#raise(epoch, first, retries - 1);
       throw error;
     }
   }
