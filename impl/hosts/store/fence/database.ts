@@ -6,6 +6,9 @@ import type { FenceRow, RowPlace, Run } from "./row.ts";
 /** Gets the client for the user's work, and a function for our own statements in the same transaction. */
 export type Body<Value> = (client: object, run: Run) => Promise<Value>;
 
+/** Whether the server is working on the commit. `ask` uses another connection than the transaction. */
+export type CommitCheck = (ask: Run) => Promise<boolean>;
+
 /** The database behind a pool. */
 export interface Database {
   openRow(place: RowPlace): Promise<FenceRow>;
@@ -15,8 +18,9 @@ export interface Database {
    * Commits if `body` returns, and rolls back if it throws. The client refuses statements once `body` has ended.
    *
    * @param isolation - the words of SQL for a level; by default, the connection's level applies
+   * @param isCommitting - is asked while the commit has no answer
    */
-  transact<Value>(isolation: string | undefined, body: Body<Value>): Promise<Value>;
+  transact<Value>(isolation: string | undefined, body: Body<Value>, isCommitting?: CommitCheck): Promise<Value>;
   /** Takes the function for a transaction of the user's own. */
   adopt(run: Run): Adopted;
 }

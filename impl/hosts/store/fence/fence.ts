@@ -4,7 +4,7 @@ import { type Kind, readOptions } from "../../known-options.ts";
 import { describeCaller, HostError } from "../../portable/error.ts";
 import { hostTime } from "../../portable/time.ts";
 import { codeOf } from "../adapter.ts";
-import { type Adopted, type Database, EarlyEnd, RefusedCommit } from "./database.ts";
+import { type Adopted, type Body, type CommitCheck, type Database, EarlyEnd, RefusedCommit } from "./database.ts";
 import { connectionEnded, type FenceRow, patienceMs, type RowLock, type RowPlace, type Run } from "./row.ts";
 import { limitStatements, Silence } from "./time-limit.ts";
 
@@ -113,23 +113,24 @@ export function createFence<Client>(database: Database, row: FenceRow, place: Ro
   }
 
   return {
-    async transaction(work, options = {}) {
+    async transaction<Value>(work: (client: Client) => Value | PromiseLike<Value>, options = {}) {
       const isolation = readIsolation(options);
       if (typeof work !== "function") {
         throw new HostError("option", "fence.transaction: the work is no function\nGive async (client) => { … }.");
       }
       /** The lock of the transaction, once nothing but its commit is left. */
       let committing: RowLock | undefined;
+      const body: Body<Value> = (client, run) =>
+        withLock(run, async (held) => {
+          checkEpoch(held);
+          const value = await awaitList(await work(client as Client));
+          if (!(await held.isHeld("last"))) throw new EarlyEnd();
+          committing = held;
+          return value;
+        });
+      const isCommitting: CommitCheck = async (ask) => committing?.isActive?.(ask) ?? false;
       try {
-        return await database.transact(isolation, (client, run) =>
-          withLock(run, async (held) => {
-            checkEpoch(held);
-            const value = await awaitList(await work(client as Client));
-            if (!(await held.isHeld("last"))) throw new EarlyEnd();
-            committing = held;
-            return value;
-          }),
-        );
+        return await database.transact(isolation, body, isCommitting);
       } catch (error) {
         if (error instanceof EarlyEnd || error instanceof RefusedCommit) throw error;
         const held = committing;

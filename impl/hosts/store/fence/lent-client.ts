@@ -3,6 +3,7 @@ import { isPromise } from "../../duty.ts";
 import type { HostError } from "../../portable/error.ts";
 import { type Body, describeLateStatement } from "./database.ts";
 import { readText } from "./statements.ts";
+import type { LimitedRun, Probe } from "./time-limit.ts";
 import { WorkGuard } from "./work-guard.ts";
 
 /** A connection that a pool has lent. */
@@ -14,6 +15,8 @@ export interface Connection {
 interface Borders {
   begin(): Promise<void>;
   readonly commits: readonly RegExp[];
+  /** Keeps a slow commit from reaching the time limit. */
+  readonly probe?: Probe | undefined;
 }
 
 /** The methods that send a statement, and how to read its text from their first argument. */
@@ -79,8 +82,8 @@ function refuse(error: HostError, callback: unknown): void {
  */
 export async function transactOn<Value>(
   connection: Connection,
-  run: (statement: string) => Promise<unknown>,
-  { begin, commits }: Borders,
+  run: LimitedRun,
+  { begin, commits, probe }: Borders,
   body: Body<Value>,
   discard: () => void,
 ): Promise<Value> {
@@ -91,7 +94,7 @@ export async function transactOn<Value>(
     await begin();
     const value = await workGuard.watch(body(guard(connection, judge), run));
     isOver = true;
-    await run("commit");
+    await run("commit", probe);
     return value;
   } catch (error) {
     isOver = true;

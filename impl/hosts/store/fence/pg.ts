@@ -2,14 +2,14 @@
 import type { EventEmitter } from "node:events";
 import { hostTime } from "../../portable/time.ts";
 import { findConnector, ownListeners } from "../adapters/postgres/postgres-connection.ts";
-import type { Database } from "./database.ts";
+import type { CommitCheck, Database } from "./database.ts";
 import { type Connection, transactOn } from "./lent-client.ts";
 import { describeUnguarded, isAnswerOfPostgresJs } from "./postgres-js-3.ts";
 import { beginAfresh } from "./postgres-left-open.ts";
 import { describeModes, openPostgresRow } from "./postgres-row.ts";
 import { lendSpare, spareMarker } from "./spare.ts";
 import { committing } from "./statements.ts";
-import { awaitAnswer, limitStatements } from "./time-limit.ts";
+import { awaitAnswer, limitStatements, type Probe } from "./time-limit.ts";
 import { adoptWatched, type Driver } from "./watched-pool.ts";
 
 /** The parts of a pool that are used. */
@@ -74,6 +74,21 @@ async function ask(pool: PgPool, statement: string): Promise<unknown> {
   }
 }
 
+/** Asks beside the pool, which may be full. If the server refuses a further connection, the pool may still have one. */
+function createProbe(pool: PgPool, isCommitting: CommitCheck): Probe {
+  const askPool = (): Promise<boolean> => isCommitting((statement) => ask(pool, statement));
+  return async (signal) => {
+    const connector = findConnector(pool, spareMarker, true);
+    if (connector === null) return askPool();
+    try {
+      return await lendSpare(pool, connector, signal, (client) => isCommitting((text) => client.query({ text })));
+    } catch {
+      signal.throwIfAborted();
+      return askPool();
+    }
+  };
+}
+
 export function overPg(pool: PgPool, isReadOnly: boolean): Database {
   // A successor ends the connection of a paused leader, also in a transaction of Knex or Drizzle.
   ownListeners.add(outliveConnection);
@@ -96,13 +111,14 @@ export function overPg(pool: PgPool, isReadOnly: boolean): Database {
             if (isAnswerOfPostgresJs(answer)) throw describeUnguarded();
             return answer;
           }),
-    async transact(isolation, body) {
+    async transact(isolation, body, isCommitting) {
       const client = await pool.connect();
       let isBroken = false;
       try {
         const run = limitStatements((statement) => client.query(statement));
         const begin = (): Promise<void> => beginAfresh(run, describeModes(isolation, isReadOnly));
-        return await transactOn(client, run, { begin, commits: [committing] }, body, () => {
+        const probe = isCommitting && createProbe(pool, isCommitting);
+        return await transactOn(client, run, { begin, commits: [committing], probe }, body, () => {
           isBroken = true;
         });
       } finally {

@@ -6,7 +6,7 @@ import { isLeftOpen, setModesIfFresh } from "./postgres-left-open.ts";
 import { describeModes, openPostgresRow } from "./postgres-row.ts";
 import type { Run } from "./row.ts";
 import { committing } from "./statements.ts";
-import { awaitAnswer, limitStatements, Silence } from "./time-limit.ts";
+import { awaitAnswer, limitStatements, type Probe, Silence } from "./time-limit.ts";
 import { WorkGuard } from "./work-guard.ts";
 
 /** The parts of a client, or of the `sql` of a transaction, that are used. */
@@ -18,9 +18,13 @@ export interface Sql {
 
 export function overPostgresJs(pool: Sql, isReadOnly: boolean): Database {
   if (isVersion3(pool)) guardTransactions(pool);
+  const ask: Run = (statement) => awaitAnswer(pool.unsafe(statement));
   return {
-    openRow: (place) => openPostgresRow((statement) => awaitAnswer(pool.unsafe(statement)), place),
-    transact: (isolation, body) => transactAfresh(pool, describeModes(isolation, isReadOnly), body),
+    openRow: (place) => openPostgresRow(ask, place),
+    transact(isolation, body, isCommitting) {
+      const probe = isCommitting && (() => isCommitting(ask));
+      return transactAfresh(pool, describeModes(isolation, isReadOnly), body, probe);
+    },
     adopt: (run) => (isReadOnly ? { run } : { run: isVersion3(pool) ? requireGuarded(run) : expectPostgresJs(run) }),
   };
 }
@@ -34,7 +38,7 @@ function isVersion3(pool: Sql): boolean {
  * Runs `body` in a new transaction. Our first statement precedes the work, and fails in a transaction that other code
  * has left open. postgres.js then ends that transaction, so each connection needs at most one retry.
  */
-async function transactAfresh<Value>(pool: Sql, modes: string, body: Body<Value>): Promise<Value> {
+async function transactAfresh<Value>(pool: Sql, modes: string, body: Body<Value>, probe?: Probe): Promise<Value> {
   let isFresh = false;
   function runBody(sql: Sql): Promise<Value> {
     const run = limitStatements(async (statement) => {
@@ -49,7 +53,7 @@ async function transactAfresh<Value>(pool: Sql, modes: string, body: Body<Value>
   const modesOfBegin = isVersion3(pool) ? "" : modes;
   for (let retriesLeft = pool.options?.max ?? 1; ; retriesLeft--) {
     try {
-      return await transactInTime(pool, modesOfBegin, runBody);
+      return await transactInTime(pool, modesOfBegin, runBody, probe);
     } catch (error) {
       if (isFresh || !isLeftOpen(error) || retriesLeft === 0) throw error;
     }
@@ -66,7 +70,12 @@ function expectPostgresJs(run: Run): Run {
 }
 
 /** postgres.js sends `begin` and `commit` itself. So the limit applies to the time before the work, and to that after it. */
-async function transactInTime<Value>(pool: Sql, modes: string, work: (sql: Sql) => Promise<Value>): Promise<Value> {
+async function transactInTime<Value>(
+  pool: Sql,
+  modes: string,
+  work: (sql: Sql) => Promise<Value>,
+  probe?: Probe,
+): Promise<Value> {
   let isGivenUp = false;
   let noteBegun = (): void => {};
   const begun = new Promise<void>((resolve) => {
@@ -88,6 +97,6 @@ async function transactInTime<Value>(pool: Sql, modes: string, work: (sql: Sql) 
     if (error instanceof Silence) throw error;
   });
   await Promise.race([whole, ended]);
-  await awaitAnswer(whole);
+  await awaitAnswer(whole, undefined, probe);
   return working;
 }

@@ -141,12 +141,13 @@ class PostgresRow implements FenceRow {
 
   async lock(run: Run): Promise<RowLock> {
     const stored = `select epoch from ${this.#table} where name = ${this.#name} for share`;
-    const parts = `pg_advisory_xact_lock_shared(${this.#key}), txid_current(), ' ', (${stored})`;
-    const [transaction, epoch] = await selectMarked(run, `select concat('${mark}', ${parts})`);
+    const parts = `pg_advisory_xact_lock_shared(${this.#key}), txid_current(), ' ', pg_backend_pid(), ' ', (${stored})`;
+    const [transaction, backend, epoch] = await selectMarked(run, `select concat('${mark}', ${parts})`);
     return {
       epoch: epoch ? Number(epoch) : null,
       // After a failed statement this throws. A commit would then roll back, and report no error.
       isHeld: async () => (await selectMarked(run, `select concat('${mark}', txid_current())`))[0] === transaction,
+      isActive: (ask) => isActive(ask, Number(backend), BigInt(transaction!)),
       wasRolledBack: async (error) => isPostgresAnswer(error) || (await this.#isAborted(BigInt(transaction!))),
     };
   }
@@ -179,6 +180,24 @@ class PostgresRow implements FenceRow {
     const [status] = await selectMarked(this.#ask, `select concat('${mark}', txid_status(${transaction}))`);
     return status === "aborted";
   }
+}
+
+/**
+ * Whether a backend works on a statement of this transaction, and does not wait for its client. `txid_status` would not
+ * do: a transaction is also in progress if its commit never arrives.
+ */
+async function isActive(ask: Run, backend: number, transaction: bigint): Promise<boolean> {
+  // The view has only the low 32 bits of a transaction's number.
+  const isOurs = `pid = ${backend} and backend_xid::text = '${transaction & 0xffff_ffffn}'`;
+  const isWorking = "state = 'active' and wait_event_type is distinct from 'Client'";
+  const statements = [
+    // Within one transaction, the view never changes.
+    endIfInTransaction,
+    // A login sees the state of its own backends without a privilege, but not after `set role`.
+    "set local role none",
+    `select '${mark}active' from pg_stat_activity where ${isOurs} and ${isWorking}`,
+  ];
+  return findMarked(await askAfresh(ask, statements.join(";\n"))).length > 0;
 }
 
 /** A text as an expression. No setting of the server, and no placeholder of a query builder, applies to its digits. */

@@ -38,6 +38,8 @@ export interface RowLock {
   isHeld(when: "first" | "last"): Promise<boolean>;
   /** Whether it is certain that the transaction was rolled back, after its commit has failed with this error. */
   wasRolledBack(error: unknown): Promise<boolean>;
+  /** Whether the server is working on a statement of this transaction. @param ask - uses another connection */
+  isActive?(ask: Run): Promise<boolean>;
   /** Says that `isHeld` is not called again. */
   forget?(): void;
 }

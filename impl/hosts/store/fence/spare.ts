@@ -1,6 +1,6 @@
 /**
  * One connection beside a pool. Statements that wait for the locks of a paused leader can fill the pool, and only
- * another connection can then end that leader's transaction.
+ * another connection can then end that leader's transaction. It also asks about a slow commit.
  */
 import { type Connector, OwnConnection, untilAborted } from "../own-connection.ts";
 

@@ -2,7 +2,6 @@
 /** What a fence does to the application around it: to its pool, its server, and its work if connections fall silent. */
 import { promisify } from "node:util";
 import { describe, expect, onTestFinished, test, vi } from "vitest";
-import { hostTime } from "../../../portable/time.ts";
 import { raiseFence } from "../../../store/index.ts";
 import { warn } from "../../../warnings.ts";
 import { client as load } from "../servers/kind.ts";
@@ -10,7 +9,7 @@ import { startPausingProxy } from "../servers/pausing-proxy.ts";
 import { startProxy } from "../servers/proxy.ts";
 import { orms, type Run } from "./orms.ts";
 import { type Client, mysql2, pg } from "./pools.ts";
-import { findCode, isPassedOver, servers, setUp, useServers, ways } from "./set-up.ts";
+import { findCode, hurryTimers, isPassedOver, servers, setUp, useServers, ways } from "./set-up.ts";
 
 vi.mock("../../../warnings.ts", () => ({ warn: vi.fn() }));
 
@@ -21,13 +20,6 @@ const lenders = [
 
 function borrow(pool: object): Promise<Client & { release(): void }> {
   return Object(pool).getConnection?.() ?? Object(pool).connect();
-}
-
-/** Lets the fence's limit run out after less than a second. */
-function hurryTimers(): void {
-  const { wait } = hostTime;
-  const hurried = vi.spyOn(hostTime, "wait").mockImplementation((ms, then) => wait(ms / 40, then));
-  onTestFinished(() => hurried.mockRestore());
 }
 
 describe.skipIf(isPassedOver)("A fence", () => {

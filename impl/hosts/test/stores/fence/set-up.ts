@@ -1,5 +1,6 @@
 /** The servers and the totals that the tests of `raiseFence` share. */
-import { afterAll, beforeAll, onTestFinished } from "vitest";
+import { afterAll, beforeAll, onTestFinished, vi } from "vitest";
+import { hostTime } from "../../../portable/time.ts";
 import type { Fence } from "../../../store/index.ts";
 import { findMissing } from "../servers/installed.ts";
 import { missingPostgres } from "../servers/kinds.ts";
@@ -61,6 +62,13 @@ export async function setUp(place: Place, driver: Driver) {
     };
   };
   return { ask, open, pool, name, read, write, add, stall };
+}
+
+/** Lets the fence's limit run out sooner, by default after less than a second. */
+export function hurryTimers(factor = 40): void {
+  const { wait } = hostTime;
+  const hurried = vi.spyOn(hostTime, "wait").mockImplementation((ms, then) => wait(ms / factor, then));
+  onTestFinished(() => hurried.mockRestore());
 }
 
 /** The code of the error, or `done`. */
