@@ -1,4 +1,5 @@
 /** The transactions of a fence over postgres.js. */
+import { codeOf } from "../adapter.ts";
 import { type Body, type Database, warnOfUnguarded } from "./database.ts";
 import { guardTransactions, isAnswerOfPostgresJs, requireGuarded } from "./postgres-js-3.ts";
 import { guardScope } from "./postgres-js-scope.ts";
@@ -8,6 +9,9 @@ import type { Run } from "./row.ts";
 import { committing } from "./statements.ts";
 import { awaitAnswer, limitStatements, type Probe, Silence } from "./time-limit.ts";
 import { WorkGuard } from "./work-guard.ts";
+
+/** The code of PostgreSQL after `pg_terminate_backend`. */
+const adminShutdown = "57P01";
 
 /** The parts of a client, or of the `sql` of a transaction, that are used. */
 export interface Sql {
@@ -55,7 +59,9 @@ async function transactAfresh<Value>(pool: Sql, modes: string, body: Body<Value>
     try {
       return await transactInTime(pool, modesOfBegin, runBody, probe);
     } catch (error) {
-      if (isFresh || !isLeftOpen(error) || retriesLeft === 0) throw error;
+      // If `raiseFence` has ended such a connection, version 3 gives that error to its next user too.
+      const mayRetry = isLeftOpen(error) || codeOf(error) === adminShutdown;
+      if (isFresh || !mayRetry || retriesLeft === 0) throw error;
     }
   }
 }
