@@ -11,6 +11,9 @@ type Names = ReadonlyMap<Target | undefined, string>;
 /** As in the copied source. */
 const lineWidth = 120;
 
+/** `isOfModules` looks for this comment. As CommonJS, a copy would not be strict code, and its errors would have no line. */
+const strictMark = "// interregnum loads this copy as strict code.";
+
 /**
  * The text of a TypeScript file with the reducer of a built-in algorithm. Its default export is the model.
  *
@@ -87,8 +90,9 @@ function writeImports(imports: readonly Import[]): string {
     const names = sorted
       .filter(({ file }) => file === entry)
       .map(({ name, isType }) => (isType ? `type ${name}` : name));
-    const line = `import { ${names.join(", ")} } from "${entry}";`;
-    return line.length <= lineWidth ? line : `import {\n  ${names.join(",\n  ")},\n} from "${entry}";`;
+    const end = entry === "ts-pattern" ? `from "${entry}"; ${strictMark}` : `from "${entry}";`;
+    const line = `import { ${names.join(", ")} } ${end}`;
+    return line.length <= lineWidth ? line : `import {\n  ${names.join(",\n  ")},\n} ${end}`;
   });
   return statements.join("\n");
 }

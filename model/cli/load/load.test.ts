@@ -264,6 +264,15 @@ test("in a CommonJS package, a file with ES module syntax that imports others is
   expect((await loadModel("mine.ts", root)).model.protocol.name).toBe("strict");
 });
 
+test("in a CommonJS package, a file that imports ts-pattern may rely on sloppy mode, as in 0.4.0", async () => {
+  const text = `import { match } from "ts-pattern";
+    const frozen = Object.freeze({ title: "sloppy" });
+    frozen.title = match(0).otherwise(() => "ignored");
+    export default ${protocol.replace('"timid"', "frozen.title")};`;
+  const root = project({ "package.json": commonjs, "mine.ts": text });
+  expect((await loadModel("mine.ts", root)).model.protocol.name).toBe("sloppy");
+});
+
 test("in a CommonJS package, a name can be imported from a neighbouring CommonJS file", async () => {
   const text = `import { title } from "./other.js";\nexport default ${protocol.replace('"timid"', "title")};`;
   const other = 'module.exports = Object.assign({}, { title: "from beside" });';

@@ -3,8 +3,11 @@
  *
  * @remarks
  * The file must have the syntax of ES modules and use nothing of CommonJS, and so must each file that it imports. The
- * result is also false for an import of a package, whose exports may differ for an ES module. Only Node's own modules,
- * this package and named imports of ts-pattern are allowed.
+ * result is also false for an import of a package, whose exports may differ for an ES module. Only Node's own modules
+ * and this package are allowed.
+ *
+ * A copy of a built-in algorithm is marked by a comment, and may import anything. Other files that import ts-pattern
+ * stay CommonJS, since they may rely on sloppy mode or on `NODE_PATH`.
  *
  * The text of this function also runs in another thread, so it must not refer to anything outside of itself.
  *
@@ -22,9 +25,9 @@ export function isOfModules(
   if (source === null || !/^[ \t]*(?:import|export)\b(?![ \t]*[.(])/m.test(source)) return false;
   const text = source.replace(/\/\/.*|\/\*[\s\S]*?\*\//g, "");
   if (/\b(?:require|exports|module|__dirname|__filename)\b/.test(text)) return false;
+  if (source.includes("// interregnum loads this copy as strict code.")) return true;
   const withoutTypes = text.replace(/\b(?:import|export)\s+type\s[^;"']*\bfrom\s*["'][^"']+["']/g, "");
-  const withoutPatterns = withoutTypes.replace(/\bimport\s*\{[^}]*\}\s*from\s*["']ts-pattern["']/g, "");
-  return [...withoutPatterns.matchAll(/\b(?:from|import)\s*["']([^"']+)["']/g)].every(([, name = ""]) => {
+  return [...withoutTypes.matchAll(/\b(?:from|import)\s*["']([^"']+)["']/g)].every(([, name = ""]) => {
     if (/^(?:node:|interregnum(?:\/|$))/.test(name)) return true;
     return /^\.\.?\/.*\.[jt]s$/.test(name) && isOfModules(new URL(name, url).href, read, known);
   });
