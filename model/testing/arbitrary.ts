@@ -17,18 +17,41 @@ export type RunArbitrary<State = unknown> = import("fast-check").Arbitrary<Run<S
 
 /**
  * A value as a run shows it. A set, a map or another object with methods is encoded there, so it is `unknown`.
+ * Arrays are mutable, since the compiler would otherwise refuse a cast such as `state as { votes: number[] }`.
  */
 export type AsJson<T> = T extends string | number | boolean | null | undefined
   ? T
   : T extends readonly unknown[]
     ? number extends T["length"]
-      ? readonly AsJson<T[number]>[]
+      ? AsJson<T[number]>[]
       : { [Key in keyof T]: AsJson<T[Key]> }
     : T extends object
       ? [Extract<T[keyof T], CallableFunction>] extends [never]
         ? { [Key in keyof T]: AsJson<T[Key]> }
         : unknown
       : unknown;
+
+/**
+ * The fields of all members of a union.
+ *
+ * @inline
+ */
+type FieldOf<State> = State extends unknown ? keyof State : never;
+
+/**
+ * No state has this type, and it changes the type of no field. As a member of a union, it lets the compiler accept each
+ * cast that names only fields of the state, even those of different roles. Programs for 0.4.0 have such casts.
+ *
+ * @inline
+ */
+type Castable<State> = [State] extends [Readonly<Record<string, unknown>>] ? { [Key in FieldOf<State>]: never } : never;
+
+/**
+ * The state of a process in a generated run.
+ *
+ * @inline
+ */
+type RunState<V extends Vocabulary> = AsJson<V["State"]> | Castable<AsJson<V["State"]>>;
 
 type FastCheck = typeof import("fast-check");
 
@@ -62,7 +85,7 @@ function loadFastCheck(): FastCheck {
 export function arbitraryRuns<V extends Vocabulary>(
   model: Model<V>,
   options: RunOptions = {},
-): RunArbitrary<AsJson<V["State"]>> {
+): RunArbitrary<RunState<V>> {
   const source = new Runs("arbitraryRuns", model, options);
   const { Arbitrary, Stream, Value } = loadFastCheck();
   type Context = readonly [Stepper, Cursor?];
@@ -88,5 +111,5 @@ export function arbitraryRuns<V extends Vocabulary>(
       return Stream === undefined ? (values as never) : new Stream(values);
     }
   }
-  return new RunsArbitrary() as RunArbitrary<AsJson<V["State"]>>;
+  return new RunsArbitrary() as RunArbitrary<RunState<V>>;
 }
