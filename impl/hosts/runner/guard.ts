@@ -10,7 +10,7 @@ const effectTypes: readonly unknown[] = ["send", "setTimer", "cancelTimer"];
 export function guardSteps(protocol: Protocol): Protocol {
   const formatDurable = (state: unknown): string => JSON.stringify(toJson(protocol.durable(state)));
 
-  /** Users of our algorithms leave the parameters out, but a copy of one has no defaults. */
+  /** Users of our algorithms leave the parameters out, but their own protocol may have no defaults. */
   function call<Result>({ parameters }: Cluster, work: () => Result): Result {
     try {
       return work();

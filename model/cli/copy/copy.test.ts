@@ -2,8 +2,12 @@ import { spawnSync } from "node:child_process";
 import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import { setImmediate as settle } from "node:timers/promises";
 import { afterAll, describe, expect, test } from "vitest";
+import { Agenda } from "../../../impl/hosts/memory/agenda.ts";
+import { createRunner, type Runner } from "../../../impl/hosts/runner/index.ts";
 import type { Model } from "../../../spec/model.ts";
+import type { Protocol } from "../../../spec/protocol.ts";
 import { registry } from "../../catalogue/registry.ts";
 import { calmScenario, explore } from "../../checker/index.ts";
 import { patched } from "../../museum/patch.ts";
@@ -17,6 +21,34 @@ const directory = mkdtempSync(join(tmpdir(), "interregnum-copy-"));
 afterAll(() => rmSync(directory, { recursive: true }));
 
 const algorithms = Object.keys(registry);
+
+/** The messages and leaders of three runners without parameters, in their first 30 ticks. */
+async function recordRunners(protocol: Protocol): Promise<readonly unknown[]> {
+  const agenda = new Agenda();
+  const record: unknown[] = [];
+  const processes = [1, 2, 3];
+  const runners: readonly Runner[] = processes.map((self) =>
+    createRunner({
+      protocol: { ...protocol, name: "same" },
+      cluster: { self, processes },
+      send(to, text) {
+        record.push(text);
+        agenda.after(1, () => runners[to - 1]!.receive(text));
+      },
+      storage: { load: () => null, save() {} },
+      onLeader: (leadership) => record.push([self, leadership]),
+      onWarning() {},
+      tickMs: 10,
+      clock: { now: () => 1, wait: (ms, then) => agenda.after(ms, then) },
+      random: () => self / 4,
+    }),
+  );
+  for (let ms = 0; ms < 300; ms++) {
+    await settle();
+    agenda.advance(1);
+  }
+  return record;
+}
 
 test("A copy keeps the comments, has only public imports, and is loaded as an ES module", () => {
   const copy = copyAlgorithm("raft", 'a "$&" b');
@@ -62,6 +94,16 @@ describe("Outside the checkout", { tags: ["long"] }, () => {
     expect(copy.epochs).toBeUndefined();
     expect(copy.protocol.name).toBe(`my-${algorithm}`);
     expect(Object.keys(copy.protocol).sort()).toEqual(["durable", "init", "leadership", "name", "step", "timers"]);
+  });
+
+  test.each(algorithms)("the copy of %s runs without parameters as the original does", async (algorithm) => {
+    const text = copyAlgorithm(algorithm, "mine");
+    expect(isOfModules("file:///mine.ts", () => text)).toBe(true);
+    writeFileSync(join(directory, `running-${algorithm}.ts`), text);
+    const { model: copy } = await loadModel(`running-${algorithm}.ts`, directory);
+    const expected = await recordRunners(registry[algorithm]!.model.protocol);
+    expect(expected).toContainEqual(expect.stringContaining('"message"'));
+    expect(await recordRunners(copy.protocol)).toEqual(expected);
   });
 
   function changeRaft(file: string, from: string, to: string): readonly string[] {

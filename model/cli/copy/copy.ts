@@ -2,7 +2,7 @@
 import { posix } from "node:path";
 import { registry } from "../../catalogue/registry.ts";
 import { type Gathered, gather, type Import, type Section, type Target } from "./gather.ts";
-import { disableEpochs } from "./plain-protocol.ts";
+import { disableEpochs } from "./guarantees.ts";
 import type { Declaration } from "./source-module.ts";
 
 /** The name that each declaration and import has in the copy. */
@@ -54,6 +54,7 @@ function writeOpening(algorithm: string, protocol: string): string {
   return `// A copy of the algorithm ${algorithm} from interregnum. Change a line, and let \`interregnum check\` show what breaks.
 //
 // The types and helpers come first, then the reducer (\`export const ${protocol}\`), and then its model.
+// The code below the model checks the cluster, and fills in the default parameters.
 // The claims are imported, so they keep their meaning if you change a helper. Do not rename fields: claims read them.`;
 }
 

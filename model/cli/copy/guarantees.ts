@@ -1,0 +1,28 @@
+/** Removes from the source of a built-in algorithm what was established only for the unchanged reducer. */
+
+/** The call that defines a built-in protocol, up to its last line. */
+const definition = /= defineAlgorithm<\w+>\(\{\n[\s\S]*?^\}\);$/m;
+
+/**
+ * Gives a protocol another name, and removes its `hostRequirements`. Hosts recognise our algorithms by these two.
+ * A text without a protocol stays as it is.
+ */
+export function renameProtocol(text: string, name: string): string {
+  return text.replace(definition, (call) => {
+    const withoutRequirements = call.replace(/^ {2}hostRequirements: .*,\n/m, "");
+    return withoutRequirements.replace(/(?<=^ {2}name: )".*"/m, () => JSON.stringify(name));
+  });
+}
+
+/**
+ * Comments out the field `epochs` of a model. The checker tests that declaration only with some shifts, so a copy that
+ * goes wrong in term 1234 would hold “in all epochs”. Symmetry can stay, since it is tested with every renaming.
+ */
+export function disableEpochs(model: string): string {
+  const lines = [
+    "Uncomment the next line to check all epochs without a bound. Do so only if your reducer still just compares,",
+    "copies and increments them. Otherwise the checker can miss a violation.",
+    "$2",
+  ];
+  return model.replace(/^( +)(.*\bepochs: .*,)$/m, lines.map((line) => `$1// ${line}`).join("\n"));
+}
