@@ -72,3 +72,10 @@ export function warnOfUnguarded(): void {
     "Give raiseFence the very pool of your query builder. A read-only pool with the option readOnlyPool needs no guard in PostgreSQL, and in MySQL only after a deadlock.";
   warn(undefined, new HostError("transaction", `${cause}\n${remedy}`));
 }
+
+/** The code that began such a transaction gets no error, and may believe that its writes are safe. */
+export function warnOfLeftOpen(): void {
+  const cause = "the pool has lent the fence a connection with an open transaction, which is now rolled back";
+  const remedy = "Commit or roll back before you release a connection, and do not send begin through the pool.";
+  warn(undefined, new HostError("transaction", `${cause}\n${remedy}`));
+}

@@ -2,7 +2,7 @@
 
 import { HostError } from "../../portable/error.ts";
 import { createConnector, findCorePool, query } from "../adapters/mysql/mysql-connection.ts";
-import type { Database } from "./database.ts";
+import { type Database, warnOfLeftOpen } from "./database.ts";
 import { type Connection, transactOn } from "./lent-client.ts";
 import { type Lend, openMysqlRow } from "./mysql-row.ts";
 import { lendSpare, spareMarker } from "./spare.ts";
@@ -83,7 +83,10 @@ export function overMysql2(pool: Mysql2Pool, isReadOnly: boolean): Database {
     try {
       if (variables["autocommit"] === 1) await run(rollback);
       const answer = await run(`set ${change.join(", ")}`);
-      if (isInTransaction(answer)) await run(rollback);
+      if (isInTransaction(answer)) {
+        warnOfLeftOpen();
+        await run(rollback);
+      }
       isBroken = false;
       return await use(run, discard, connection);
     } finally {

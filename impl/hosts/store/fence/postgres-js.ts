@@ -1,6 +1,6 @@
 /** The transactions of a fence over postgres.js. */
 import { codeOf } from "../adapter.ts";
-import { type Body, type Database, warnOfUnguarded } from "./database.ts";
+import { type Body, type Database, warnOfLeftOpen, warnOfUnguarded } from "./database.ts";
 import { guardTransactions, isAnswerOfPostgresJs, requireGuarded } from "./postgres-js-3.ts";
 import { guardScope } from "./postgres-js-scope.ts";
 import { isLeftOpen, setModesIfFresh } from "./postgres-left-open.ts";
@@ -62,6 +62,7 @@ async function transactAfresh<Value>(pool: Sql, modes: string, body: Body<Value>
       // If `raiseFence` has ended such a connection, version 3 gives that error to its next user too.
       const mayRetry = isLeftOpen(error) || codeOf(error) === adminShutdown;
       if (isFresh || !mayRetry || retriesLeft === 0) throw error;
+      if (isLeftOpen(error)) warnOfLeftOpen();
     }
   }
 }

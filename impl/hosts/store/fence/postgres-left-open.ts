@@ -3,6 +3,7 @@
  * PostgreSQL only warns of a second `begin`, so the fence would join that transaction, and commit it.
  */
 import { codeOf } from "../adapter.ts";
+import { warnOfLeftOpen } from "./database.ts";
 import { connectionEnded, findMarked, mark, type Run } from "./row.ts";
 
 /** From the appendix "PostgreSQL Error Codes" of the manual. */
@@ -31,6 +32,7 @@ export async function beginAfresh(run: Run, modes: string): Promise<void> {
   } catch (error) {
     if (!isLeftOpen(error)) throw error;
   }
+  warnOfLeftOpen();
   await run(`rollback;\nbegin ${modes}`);
 }
 

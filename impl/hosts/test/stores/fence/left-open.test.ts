@@ -1,6 +1,7 @@
 // @module-tag long
 /** A pool lends a connection on which other code has left a transaction open. */
-import { describe, expect, onTestFinished, test } from "vitest";
+import { describe, expect, onTestFinished, test, vi } from "vitest";
+import * as database from "../../../store/fence/database.ts";
 import { raiseFence } from "../../../store/index.ts";
 import { startProxy } from "../servers/proxy.ts";
 import { pg, postgresJs } from "./pools.ts";
@@ -40,8 +41,11 @@ describe.skipIf(isPassedOver)("A transaction that was left open", () => {
       expect(await read()).toBe(0);
       // This client never frees a connection whose `begin` has failed.
       if (driver.name === "postgres-3" && what === "has failed") return;
+      const warning = vi.spyOn(database, "warnOfLeftOpen");
+      onTestFinished(() => warning.mockRestore());
       await leaveOpen();
       await fence.transaction(add);
+      expect(warning).toHaveBeenCalledOnce();
       await leaveOpen();
       await fence.transaction(add, { isolation: "serializable" });
       expect(await read()).toBe(2);
