@@ -124,6 +124,12 @@ describe("Outside the checkout", { tags: ["long"] }, () => {
     expect([status, err]).toEqual([2, expect.stringMatching(/\[.*symmetr.*\]/)]);
   });
 
+  test("an error at a restart is reported as itself", async () => {
+    const check = changeRaft("slip.ts", "...durable }", "...durable, term: durable.logs.term }");
+    const { err } = await recorded([...check, "--crashes", "1", "--restarts", "1", "--bound", "term=1"], { directory });
+    expect(err).toContain("Cannot read properties of undefined");
+  });
+
   test("a changed helper does not change the claim that shares it", async () => {
     const header = /^function isUpToDate.*/m.exec(copyAlgorithm("raft", "mine"))![0];
     const check = changeRaft("helper.ts", header, `${header} return true;`);

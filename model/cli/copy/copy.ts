@@ -54,7 +54,7 @@ function writeOpening(algorithm: string, protocol: string): string {
   return `// A copy of the algorithm ${algorithm} from interregnum. Change a line, and let \`interregnum check\` show what breaks.
 //
 // The types and helpers come first, then the reducer (\`export const ${protocol}\`), and then its model.
-// The code below the model checks the cluster, and fills in the default parameters.
+// The code below the model fills in the default parameters.
 // The claims are imported, so they keep their meaning if you change a helper. Do not rename fields: claims read them.`;
 }
 

@@ -1,5 +1,5 @@
 /** Decides which declarations a copy of an algorithm contains, and which it imports. */
-import { renameProtocol } from "./guarantees.ts";
+import { detachProtocol } from "./guarantees.ts";
 import { type Declaration, type Origin, parseModule, readOwnFile, type SourceModule } from "./source-module.ts";
 
 /** A name that a copy imports. Its `file` is an entry of a package. */
@@ -18,14 +18,14 @@ export interface Section extends Pick<SourceModule, "header" | "declarations"> {
 /** The parts of a copy. */
 export interface Gathered {
   readonly imports: readonly Import[];
-  /** Each file stands after those that it uses, except that the checks of the input come last. */
+  /** Each file stands after those that it uses, except that the code for defaults comes last. */
   readonly sections: readonly Section[];
   /** What a name stands for in a file; `undefined` for a global. */
   resolve(origin: Origin): Target | undefined;
 }
 
-/** These files have only types and functions, so they can stand below their use, out of the reader's way. */
-const inputChecks: readonly string[] = ["impl/algorithms/define.ts", "impl/algorithms/check-cluster.ts"];
+/** This file has only types and functions, so it can stand below its use, out of the reader's way. */
+const lastFile = "impl/algorithms/defaults.ts";
 
 /**
  * Gathers a model with all that it uses, except for its claims and the exports of the main entry.
@@ -44,7 +44,7 @@ export function gather(model: Origin, entry: string, name: string): Gathered {
   function open(file: string): SourceModule {
     if (!modules.has(file)) {
       const text = readOwnFile(file);
-      modules.set(file, parseModule(file, file.startsWith("impl/") ? renameProtocol(text, name) : text));
+      modules.set(file, parseModule(file, file.startsWith("impl/") ? detachProtocol(text, name) : text));
     }
     return modules.get(file)!;
   }
@@ -85,6 +85,6 @@ export function gather(model: Origin, entry: string, name: string): Gathered {
     return [...earlier, { file, header, declarations }];
   }
   const byUse = listSections(model.file);
-  const sections = byUse.toSorted((a, b) => inputChecks.indexOf(a.file) - inputChecks.indexOf(b.file));
+  const sections = byUse.toSorted((a, b) => Number(a.file === lastFile) - Number(b.file === lastFile));
   return { imports: [...imports.values()], sections, resolve };
 }

@@ -5,13 +5,17 @@ const definition = /= defineAlgorithm<\w+>\(\{\n[\s\S]*?^\}\);$/m;
 
 /**
  * Gives a protocol another name, and removes its `hostRequirements`. Hosts recognise our algorithms by these two.
+ * It keeps its defaults, but not the checks of its input: those would refuse a changed `durable`.
  * A text without a protocol stays as it is.
  */
-export function renameProtocol(text: string, name: string): string {
-  return text.replace(definition, (call) => {
-    const withoutRequirements = call.replace(/^ {2}hostRequirements: .*,\n/m, "");
-    return withoutRequirements.replace(/(?<=^ {2}name: )".*"/m, () => JSON.stringify(name));
+export function detachProtocol(text: string, name: string): string {
+  const renamed = text.replace(definition, (call) => {
+    const kept = call.replaceAll(/^ {2}(hostRequirements|usesList): .*,\n/gm, "");
+    return kept.replace(/(?<=^ {2}name: )".*"/m, () => JSON.stringify(name));
   });
+  return renamed
+    .replace('{ defineAlgorithm } from "../define.ts"', '{ withDefaults } from "../defaults.ts"')
+    .replace("= defineAlgorithm<", "= withDefaults<");
 }
 
 /**
