@@ -91,7 +91,7 @@ for (const release of listReleasesFrom("sixth")) {
   test(`The ${release} release keeps the count of attempts, and shares a job that has retries`, async ({ mock }) => {
     mock.timers.enable({ apis: ["Date"], now: Date.UTC(2027, 5, 1, 3) });
     const job = { ...quiet, store: new Memory(), cron: "0 * * * *" };
-    const attempts: number[] = [];
+    const attempts: unknown[] = [];
     const retry = (): Promise<unknown> =>
       today.runDue({ ...job, retries: 2, retryDelayMs: 0 }, ({ attempt }) => {
         attempts.push(attempt);

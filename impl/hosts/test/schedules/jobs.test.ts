@@ -77,7 +77,7 @@ function createJob(start: typeof runOnSchedule, { hasBadSlots, ...options }: Opt
           return version;
         },
       };
-      const work = async ({ at, attempt, epoch, signal }: ScheduledRun): Promise<void> => {
+      const work = async ({ at, attempt = 0, epoch, signal }: ScheduledRun): Promise<void> => {
         const slot = at.getTime();
         const mayRepeat = isReported(witness.warnings, slot, options.takeOver ? "failed" : "retried");
         self.note(`${at.toISOString()} begins in epoch ${epoch}`);
