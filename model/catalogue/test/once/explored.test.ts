@@ -55,7 +55,7 @@ const mistakes: readonly (readonly [name: string, setting: Name, claim: string, 
   ["a late answer starts the work", "two slots", "a run starts", "event.isLate ? see", "false ? see"],
   ["a tenure never ends", "two slots", "a run starts", '{ type: "extend" }, ...start', "...start"],
   ["a later slot does not wait", "two slots", "a run starts", 'record.status !== "running"', "true"],
-  ["the epoch stays", "two slots", "each run has", "seen.epoch + 1", "seen.epoch"],
+  ["the epoch stays", "two slots", "each run has", "record.epoch + 1", "record.epoch"],
   ["an old slot runs", "two slots", "each run has", 'place === "earlier"', "false"],
   ["a later slot is skipped", "two slots", "a call skips", 'place === "same" && (', "("],
   [
