@@ -9,8 +9,11 @@
  * | `failing-link.trace.json` | `check bully --crisis failing-link --claim at-most-one-leads --trace json --trace-out FILE`. `stored.test.ts` replays it. |
  * | `failing-link.checkpoint` | `check` with `--max-states 300`. `stored.test.ts` has the other options, and resumes it. |
  * | `further-rows.matrix.json` | `matrix` with the file in the test below, and `--update` |
+ * | `parts/further-rows-*.json` | `matrix ./slow.mjs --safe`, in two shards |
+ * | `parts/named-links.json` | `walks bully --crisis missing-link --nodes 4 --seeds 1 --walks 2 --json --shard 1/1` |
  */
 
+import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, onTestFinished, test, vi } from "vitest";
@@ -21,6 +24,7 @@ import { Memory } from "../../../impl/hosts/test/stores/servers/memory.ts";
 import { registry } from "../../../model/catalogue/registry.ts";
 import { interregnum } from "../../../model/cli/test/fixtures/program.ts";
 import { recorded } from "../../../model/cli/test/fixtures/recorder.ts";
+import { linksAsTyped } from "../../../model/output/text/links.ts";
 import { open } from "../../../model/web/play/address.ts";
 import { snapshotIn } from "../../../model/web/play/run.ts";
 import type { Leadership } from "../../../spec/protocol.ts";
@@ -112,4 +116,19 @@ test("An expected table with the further rows still passes", { tags: "long" }, a
   const { status, out } = await interregnum(["matrix", file, "--expect", table]);
   expect(status, out).toBe(0);
   expect(out).toContain("As expected: 36 cells");
+});
+
+function merge(...parts: readonly string[]): string {
+  const program = [join(import.meta.dirname, "../../../model/cli/bin.js"), "merge", ...parts];
+  return String(execFileSync(process.execPath, program, { cwd: join(released, "parts"), stdio: "pipe" }));
+}
+
+test("The parts of a user's matrix are merged with the further rows last", { tags: ["long", "gate"] }, () => {
+  const rows = merge("further-rows-1.json", "further-rows-2.json").match(/^\w.*?(?= {2,}not tested$)/gm);
+  expect(rows).toHaveLength(18);
+  expect(rows!.slice(-3)).toEqual(["crash and partition", "failing link", "four nodes"]);
+});
+
+test("A part of walks keeps the links that its command names", { tags: ["long", "gate"] }, () => {
+  expect(linksAsTyped(JSON.parse(merge("named-links.json")).scenario.links)).toBe("1-2,1-3,1-4,2-4,3-4");
 });
