@@ -32,7 +32,8 @@ test.each(["record-lease", "raft-production", "raft", "paxos", "token-ring"])(
 test("The comparison with Spin is the one that the bench recorded", () => {
   const [raft, bully] = readRecord().spin.map(({ spinSeconds, commandSeconds }) => round(spinSeconds / commandSeconds));
   expect(readme).toContain(`is ${raft} and ${bully} times as fast as Spin`);
-  expect(readme).toContain(readRecord().spin[0]!.processor);
+  const { machine, spin } = readRecord();
+  expect(readme).toContain(`of version ${machine.split("interregnum ")[1]} on an ${spin[0]!.processor}`);
 });
 
 test("The invariant, its line, the change and the story are those of Raft's page", () => {
