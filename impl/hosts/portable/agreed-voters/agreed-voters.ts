@@ -41,7 +41,7 @@ export class AgreedVoters implements Membership {
   #booted: Cluster<Voters>;
   /** The processes that this boot has met: each with the voters of its fixed list, or `null` if it sends reports. */
   readonly #met = new Map<ProcessId, readonly ProcessId[] | null>();
-  /** The voters on the disk. */
+  /** The voters on the disk; none before the first roster is saved. */
   #voters: readonly ProcessId[] = [];
   /** The highest `firstEpoch` of the processes that have connected. */
   #leastEpoch = 0;
@@ -218,7 +218,11 @@ export class AgreedVoters implements Membership {
         if (message?.type === "AppendEntries") this.#wishOfLeader = message.report.wish;
         paced.note(entry);
       },
-      noteRefusals: (refusals) => paced.noteRefusals?.({ ...refusals, voters: this.#voters }),
+      noteRefusals: (refusals) => {
+        // A founder has won by its wish before any voters are on its disk.
+        const voters = this.#voters.length > 0 ? this.#voters : wishOf(this.#booted);
+        paced.noteRefusals?.({ ...refusals, voters });
+      },
       withholds: (event) => event.type === "receive" && this.#wouldOverlap(event.from, event.message),
       write: (durable: VotersDurable, done) =>
         paced.write(durable, () => {

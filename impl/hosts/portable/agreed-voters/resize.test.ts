@@ -1,6 +1,6 @@
 /** Rollouts that change the list of a cluster with the default algorithm, on a virtual clock. */
 import { describe, expect, test } from "vitest";
-import { Bus, seedRandom } from "../../test/bus.ts";
+import { Bus, createMemoryStorage, seedRandom } from "../../test/bus.ts";
 import { advance, Fleet, upTo } from "../../test/fleet.ts";
 
 const three = upTo(3);
@@ -112,6 +112,29 @@ test("With allowTwoLeadersOnDisconnect, the closed ports of removed processes do
   await advance(2_000);
   await fleet.roll([2], three, hasty);
   expect([fleet.leaders, fleet.depositions]).toEqual([[1], 0]);
+});
+
+test("With allowTwoLeadersOnDisconnect, a port may close while the first leader saves its voters", async () => {
+  const fleet = new Fleet();
+  let founder: number | null = null;
+  for (const id of three) {
+    fleet.disks.set(id, {
+      ...createMemoryStorage(),
+      async save(text) {
+        const hasRoster = Boolean(JSON.parse(text.split("\n")[0]!).agreed?.durable.roster);
+        if (hasRoster && founder === null) {
+          founder = id;
+          await new Promise((resolve) => setTimeout(resolve, 200));
+        }
+        this.text = text;
+      },
+    });
+  }
+  await fleet.start(three, three, { allowTwoLeadersOnDisconnect: true });
+  while (founder === null) await advance(10);
+  await fleet.stop(founder === 3 ? 2 : 3);
+  await fleet.expectSettled(three);
+  expect(fleet.errors).toEqual([]);
 });
 
 test.each(upTo(30))(
