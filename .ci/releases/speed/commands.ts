@@ -12,10 +12,10 @@ export interface Command {
 const computing = /^(check |matrix\b|docs |walks |prove\b|costs\b|museum\b|connectivity\b|claims\b|--|$)/;
 
 /**
- * A queue needs a server, `dist` needs a clone, and brackets are placeholders. `--resume` needs the checkpoint of an
- * earlier command, which the comparison stops in the release as soon as it has run long enough.
+ * A queue needs a server, a path with a directory needs a clone, and brackets are placeholders. `--resume` needs the
+ * checkpoint of an earlier command, which the comparison stops in the release as soon as it has run long enough.
  */
-const incomplete = /--queue|--resume| \.\/dist\/| [<[(]/;
+const incomplete = /--queue|--resume|\w\/| [<[(]/;
 
 /** The commands of a page that start a line or fill the first cell of a table's row. */
 export function findCommands(page: string, text: string): readonly Command[] {

@@ -76,8 +76,13 @@ describe("The commands of a page", () => {
     ]);
   });
 
-  test.each(["explore", "worker URL", "walks raft --queue URL", "check ./missing.ts", "costs [ALGORITHM]"])(
-    "do not include: %s",
-    (args) => expect(findCommands("page", `npx interregnum ${args}`)).toEqual([]),
-  );
+  test.each([
+    "explore",
+    "worker URL",
+    "walks raft --queue URL",
+    "check ./missing.ts",
+    "check ./dist/election.js",
+    "check model/foreign/examples/etcd/model.ts",
+    "costs [ALGORITHM]",
+  ])("do not include: %s", (args) => expect(findCommands("page", `npx interregnum ${args}`)).toEqual([]));
 });
