@@ -178,6 +178,43 @@ test("check finds the state in which matrix says that PreVote is stuck", async (
   );
 });
 
+describe("If one request has too many states for a short search,", () => {
+  // After the request, each process finishes 20 jobs at its own pace. Nobody replaces a leader that then resigns.
+  function ask(resigns: boolean): string {
+    const protocol = `init: ({ self }) => ({ leads: self === 1, done: 0 }),
+      timers: () => ({ job: [1, 3] }),
+      step({ processes }, state, { type }) {
+        if (type === "start") return [state];
+        if (type === "request") return [state, ...processes.map((each) => send(each, "drain"))];
+        if (state.done < 20) return [{ ...state, done: state.done + 1 }, setTimer("job")];
+        return [${resigns ? "{ ...state, leads: false }" : "state"}];
+      },`;
+    return `${save("draining", write("", protocol, 'requests: () => ["drain"],'))} --crisis calm`;
+  }
+
+  test("check finds the state in which matrix says that the protocol is stuck", async () => {
+    const question = ask(true);
+    expect((await readCells(question))[1]!.answer).toBe("stuck");
+    const { status, out } = await run(`check ${question} --recovers --json`);
+    expect(status).toBe(1);
+    expect(JSON.parse(out).verdicts).toContainEqual(
+      expect.objectContaining({ claim: "one can lead again", verdict: "violated" }),
+    );
+    expect(await run(`check ${question} --recovers --requests 0`)).toMatchObject({ status: 0 });
+  });
+
+  test("both commands decide that the correct protocol recovers", async () => {
+    const question = ask(false);
+    expect((await readCells(question))[1]!.answer).toBe("recovers");
+    expect((await check(`${question} --recovers`)).requests).toMatchObject({ explored: 1 });
+  });
+
+  test("check also decides recovery with that request beyond the default bounds", async () => {
+    const { verdicts } = await check("raft-production --crisis calm --recovers");
+    expect(verdicts).toMatchObject(Array(6).fill({ verdict: "holds", withRequests: { same: 1 } }));
+  });
+});
+
 describe("A process that returns from a partition with a higher term, and is ignored,", () => {
   const claim = `eventuallyAlways("everybody knows a leader", ({ processes }) => processes.every(({ leadership }) => leadership.leader !== null))`;
   const ask = (ignores?: string): string =>
