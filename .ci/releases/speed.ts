@@ -34,6 +34,12 @@ const exceptions: { readonly [release in Release]?: Readonly<Record<string, Limi
   fourth: {
     "docs ./appointment.ts": { factorMax: 10, reason: "the page has a row on recovery, which needs its own searches" },
   },
+  sixth: {
+    "check raft-production --crisis reordered-messages --recovers": {
+      factorMax: 8,
+      reason: "the first request gets a full search, as in the matrix, and has 50 times the states of the main search",
+    },
+  },
 };
 
 /** The manual has this only for four processes. With three its own search is short, so an added search stands out. */
