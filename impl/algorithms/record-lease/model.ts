@@ -8,7 +8,7 @@ import { recordLeaseClaims } from "../../../spec/algorithms/record-lease/claims.
 import type { RecordLease, RecordLeaseState } from "../../../spec/algorithms/record-lease/vocabulary.ts";
 import type { Model } from "../../../spec/model.ts";
 import { recordLeaseEpochs } from "./epochs.ts";
-import { recordLease } from "./record-lease.ts";
+import { recordLease, recordLeaseDefaults } from "./record-lease.ts";
 
 export {
   atMostOneRecordHolderLeads,
@@ -31,7 +31,7 @@ export {
 export const recordLeaseModel: Model<RecordLease> = {
   protocol: recordLease,
   claims: recordLeaseClaims,
-  parameters: { versions: 12 },
+  parameters: { ...recordLeaseDefaults, versions: 12 },
   bounds: { epoch: greatestEpoch },
   epochs: recordLeaseEpochs,
   store: 1,

@@ -48,6 +48,9 @@ import { consider, forget, lead, read, returnFrom, runOut, takeAgain, yieldTo } 
 import { keep, leave, release, renew, renewAgain, resign, rest, stop, yieldLead } from "./leader.ts";
 import { recordOf, show, write } from "./store.ts";
 
+/** The parameters with which it runs and is checked, unless you give others. Its model has fewer versions. */
+export const recordLeaseDefaults: RecordLease["Parameters"] = { versions: 2 ** 31 };
+
 /** Election over a record: the process that is named there leads, as long as it renews the record. */
 export const recordLease: ProtocolWithDefaults<RecordLease> = defineAlgorithm<RecordLease>({
   name: "record-lease",
@@ -63,7 +66,7 @@ export const recordLease: ProtocolWithDefaults<RecordLease> = defineAlgorithm<Re
   timers: () => ({ beat: 1, tenure: 4, extension: 4, lease: 6, memory: 4, rest: 3 }),
   hostRequirements: requirements.recordLease,
   usesList: ["first"],
-  defaults: { versions: 2 ** 31 },
+  defaults: recordLeaseDefaults,
   notFilled: ["disconnects"],
 });
 

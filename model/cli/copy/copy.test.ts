@@ -148,8 +148,7 @@ describe("Outside the checkout", { tags: ["long"] }, () => {
       const { model } = await loadModel(file, directory);
       if (!("added" in Object(model.parameters))) unchanged.push(algorithm);
     }
-    // No search could go through its two billion versions.
-    expect(unchanged).toEqual(["record-lease"]);
+    expect(unchanged).toEqual([]);
   });
 
   // Itai and Rodeh's algorithm has a bound, but elects only once.
