@@ -2,6 +2,7 @@
 import { describe, expect, test } from "vitest";
 import { Bus, createMemoryStorage, seedRandom } from "../../test/bus.ts";
 import { advance, Fleet, upTo } from "../../test/fleet.ts";
+import { type Messages, overMessages } from "../index.ts";
 
 const three = upTo(3);
 const five = upTo(5);
@@ -211,6 +212,29 @@ describe("A process without a file", () => {
     await fleet.start([3], three, { firstEpoch: 100 });
     await fleet.expectSettled(three);
     expect(fleet.epochs).toEqual([1, 101]);
+  });
+
+  test.each([
+    ["ten seconds have passed", false, 6_000],
+    ["that process is back", true, 3_000],
+  ])("waits for a process that has only greeted it, until %s", { tags: "long" }, async (_, restarts, waitMs) => {
+    const fleet = new Fleet();
+    const bus = new Bus();
+    const greeted = new Set<string>();
+    const send: Messages["send"] = (to, text) => {
+      // Every message of the election has a report, and a greeting has none.
+      if (text.includes("report")) greeted.add(to);
+      else bus.messages.send(to, text);
+    };
+    await fleet.start([3], three, { transport: overMessages({ ...bus.messages, send }) });
+    for (const id of [1, 2]) await fleet.start([id], three, { transport: bus.connect() });
+    while (greeted.size < 2) await advance(10);
+    await fleet.stop(3);
+    await advance(6_000);
+    expect(fleet.leaders).toEqual([]);
+    if (restarts) await fleet.start([3], three, { transport: bus.connect() });
+    await advance(waitMs);
+    expect(fleet.leaders).toHaveLength(1);
   });
 
   test("founds no second cluster beside a leader that refuses its parameters", async () => {
