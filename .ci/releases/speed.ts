@@ -37,7 +37,7 @@ const exceptions: { readonly [release in Release]?: Readonly<Record<string, Limi
   sixth: {
     "check raft-production --crisis reordered-messages --recovers": {
       factorMax: 8,
-      reason: "the first request gets a full search, as in the matrix, and has 50 times the states of the main search",
+      reason: "the first request gets the searches of the matrix, and has 50 times the states of the main search",
     },
   },
 };
