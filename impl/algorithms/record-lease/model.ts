@@ -31,7 +31,7 @@ export {
 export const recordLeaseModel: Model<RecordLease> = {
   protocol: recordLease,
   claims: recordLeaseClaims,
-  parameters: { ...recordLeaseDefaults, versions: 12 },
+  parameters: { ...recordLeaseDefaults, versions: Math.min(recordLeaseDefaults.versions, 12) },
   bounds: { epoch: greatestEpoch },
   epochs: recordLeaseEpochs,
   store: 1,

@@ -48,7 +48,7 @@ import { consider, forget, lead, read, returnFrom, runOut, takeAgain, yieldTo } 
 import { keep, leave, release, renew, renewAgain, resign, rest, stop, yieldLead } from "./leader.ts";
 import { recordOf, show, write } from "./store.ts";
 
-/** The parameters with which it runs and is checked, unless you give others. Its model has fewer versions. */
+/** The parameters with which it runs and is checked, unless you give others. Its model has at most 12 versions. */
 export const recordLeaseDefaults: RecordLease["Parameters"] = { versions: 2 ** 31 };
 
 /** Election over a record: the process that is named there leads, as long as it renews the record. */

@@ -151,6 +151,13 @@ describe("Outside the checkout", { tags: ["long"] }, () => {
     expect(unchanged).toEqual([]);
   });
 
+  test("a copy of the record lease whose versions repeat too soon has two leaders", async () => {
+    const edit = ["{ versions: 2 ** 31 }", "{ versions: 2 }"] as const;
+    writeFileSync(join(directory, "two.ts"), patched(copyAlgorithm("record-lease", "mine"), [edit], "two.ts"));
+    const check = ["check", "./two.ts", "--claim", "at-most-one-leads", ...listCheckOptions("record-lease")];
+    expect((await recorded(check, { directory })).status).toBe(1);
+  });
+
   // Itai and Rodeh's algorithm has a bound, but elects only once.
   const replacing = algorithms.filter((algorithm) => algorithm !== "itai-rodeh");
 
