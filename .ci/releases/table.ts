@@ -6,6 +6,7 @@ export const releases = {
   fourth: { version: "0.2.0", commit: "02314f0ae1ee6782d59edd25ac0db7d9cfa32fb3" },
   fifth: { version: "0.3.0", commit: "a677b47d85dfc37e465d2896be4b6f3bb002bc94" },
   sixth: { version: "0.4.0", commit: "d1c208791ff1e5bcb24d8ee628f03cf077f2547d" },
+  seventh: { version: "0.5.0", commit: "21ff007181958073b57e257c233c3f7574b28fae" },
 } as const;
 
 export type Release = keyof typeof releases;
