@@ -1,10 +1,12 @@
 /** Cells of the crisis matrix for the tables of the manual, from the pinned results. */
+
 import { allCrises } from "../../model/catalogue/crises.ts";
 import { catalogue } from "../../model/catalogue/index.ts";
 import { pinned, pinnedRecoveries } from "../../model/catalogue/pins.ts";
 import { describeProved } from "../../model/cli/report/proved.ts";
 import { type MapCell, mapOf } from "../../model/matrix/map.ts";
-import { describeAmounts, rateMark, withoutProof } from "../../model/matrix/words.ts";
+import { formatMark, toneOf } from "../../model/matrix/marks.ts";
+import { describeAmounts } from "../../model/matrix/words.ts";
 import { writeList, writeTable } from "../../model/output/pages/markdown.ts";
 import { vocabulary } from "../../model/output/text/vocabulary.ts";
 import { plainName } from "../../model/output/text/words.ts";
@@ -21,7 +23,7 @@ export function findCell(row: string, crisis: string): MapCell {
 
 /** Both answers of a cell; a bad one is bold. */
 function showCell({ marks }: MapCell): string {
-  return marks.map((mark) => (rateMark(mark) === "bad" ? `**${mark}**` : withoutProof(mark))).join("<br>");
+  return marks.map((mark) => (toneOf(mark) === "bad" ? `**${formatMark(mark)}**` : formatMark(mark))).join("<br>");
 }
 
 /** A table with more faults is too wide for a page. */

@@ -14,7 +14,7 @@ import { entriesOfTheMatrix } from "../../model/cli/commands/matrix/matrix-runs.
 import type { Found } from "../../model/cli/sweep/part.ts";
 import type { Answer } from "../../model/matrix/answer.ts";
 import { foundIn } from "../../model/matrix/cell-result.ts";
-import { withoutProof } from "../../model/matrix/words.ts";
+import { formatMark } from "../../model/matrix/marks.ts";
 import { plainName } from "../../model/output/text/words.ts";
 import { findCell, withMatrix } from "../generator/cells.ts";
 
@@ -76,7 +76,7 @@ test("`interregnum --all` prints the pinned matrix, and commands for its failure
   const cells = readCells(stdout);
   const entries = catalogue.filter(({ row }) => row !== null);
   expect(entries.map(({ id }) => [id, cells.get(plainName(id))])).toEqual(
-    entries.map(({ id, row, crisis }) => [id, findCell(row!, crisis!).marks.map(withoutProof)]),
+    entries.map(({ id, row, crisis }) => [id, findCell(row!, crisis!).marks.map(formatMark)]),
   );
 });
 

@@ -1,5 +1,6 @@
 // @module-tag long
 /** The sections on recovery say what the crisis matrix says, and only their changes are to blame for their loops. */
+
 import { describe, expect, test } from "vitest";
 import { standard } from "../../impl/hosts/portable/standard.ts";
 import { optionsOf } from "../../model/catalogue/explore-entry.ts";
@@ -9,6 +10,7 @@ import { registry } from "../../model/catalogue/registry.ts";
 import { explore } from "../../model/checker/index.ts";
 import { recordedAsJson } from "../../model/cli/test/fixtures/recorder.ts";
 import { decideRecovery } from "../../model/matrix/cell.ts";
+import { formatMark } from "../../model/matrix/marks.ts";
 import { writePage } from "../../model/output/pages/page.ts";
 import { findCell } from "../generator/cells.ts";
 import { recoveryLessons } from "../generator/invariants/lessons/recovery.ts";
@@ -35,7 +37,7 @@ describe.each(Object.entries(recoveryLessons))("The recovery of %s", (id, { chan
     const items = [...own.matchAll(/^- \*\*(.*?)\*\* under (.*?):/gm)];
     for (const { crisis } of catalogue.filter(({ row }) => row === id)) {
       const shown = items.filter(([, , faults]) => faults!.includes(`*${crisis}*`)).map(([, mark]) => mark);
-      expect(shown, crisis!).toEqual([findCell(id, crisis!).marks[1]]);
+      expect(shown, crisis!).toEqual([formatMark(findCell(id, crisis!).marks[1])]);
     }
     const parts = sections.filter((section) => /^One (leads|can lead) /.test(section));
     expect(parts.join()).not.toMatch(/(not|never) promised/i);

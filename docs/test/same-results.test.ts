@@ -1,7 +1,9 @@
 /** The crisis matrix and the pages of invariants give each result with the same brackets, bounds and proof. */
+
 import { expect, test } from "vitest";
 import { catalogue, rows } from "../../model/catalogue/index.ts";
 import type { MapCell } from "../../model/matrix/map.ts";
+import { formatMark } from "../../model/matrix/marks.ts";
 import { markFinding } from "../../model/output/pages/notation.ts";
 import { findCell } from "../generator/cells.ts";
 import { findingsOf } from "../generator/invariants/findings.ts";
@@ -11,7 +13,7 @@ const perEpoch = "one leader per epoch";
 
 /** What a page must show for the claims behind the answer of a cell. */
 function translate({ safety, marks: [mark] }: MapCell): Readonly<Record<string, string>> {
-  const good = mark.endsWith("proved") ? "proved" : mark.replace(safety, "✓").replace(" ", "\u00a0");
+  const good = mark.isProved === true ? "proved" : formatMark(mark).replace(safety, "✓").replace(" ", "\u00a0");
   return {
     one: { [alone]: good },
     fenced: { [alone]: "(✗)", [perEpoch]: good },
@@ -35,6 +37,6 @@ test.each(rows)("Every cell of $id says what its page of invariants says", ({ id
     }
     if (compared.length > 0) continue;
     // The page does not have “at most one leads”, so the claim about epochs decides on the brackets.
-    expect(cell.marks[0].startsWith("("), entry.id).toBe(!shown.find(({ claim }) => claim === perEpoch)!.claimed);
+    expect(!cell.marks[0].isPromised, entry.id).toBe(!shown.find(({ claim }) => claim === perEpoch)!.claimed);
   }
 });

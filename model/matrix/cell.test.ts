@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import type { VerdictName } from "../checker/index.ts";
 import { decideRecovery, decideSafety, type SafetyVerdicts } from "./cell.ts";
-import { markRecovery, markSafety } from "./words.ts";
+import { formatWithProof, markRecovery, markSafety } from "./marks.ts";
 
 const list = (verdicts: Readonly<Record<string, VerdictName>>): SafetyVerdicts["safety"] =>
   Object.entries(verdicts).map(([claim, verdict]) => ({ claim, verdict }));
@@ -24,7 +24,7 @@ describe("how many can lead", () => {
     ["two", makeCell("violated", "violated", { proved })],
     ["fenced", makeCell("violated", "holds", { proved: "at most one leads" })],
   ])("is %s", (mark, cell) => {
-    expect(markSafety(decideSafety(cell))).toBe(mark);
+    expect(formatWithProof(markSafety(decideSafety(cell)))).toBe(mark);
   });
 
   test("has brackets by the premises of its own word, while `isLuck` is about safe writes", () => {
@@ -60,6 +60,6 @@ describe("recovery", () => {
     ["stuck", { [good]: "violated", "one can lead again": "violated", [refused]: "violated" }, {}],
   ])("is %s with %j and %j", (mark, recovery, others) => {
     const cell = { recovery: list(recovery), others: list(others), isUnearned: false, hasEpochs: true };
-    expect(markRecovery(decideRecovery(cell))).toBe(mark);
+    expect(formatWithProof(markRecovery(decideRecovery(cell)))).toBe(mark);
   });
 });

@@ -8,7 +8,7 @@ import type { Verdict, VerdictName } from "../checker/index.ts";
 
 type Found = Pick<Verdict, "claim" | "verdict">;
 
-/** How many can lead at once. `words.ts` says what each word means. */
+/** How many can lead at once. `marks.ts` says what each word means. */
 export interface SafetyAnswer {
   readonly word: "one" | "fenced" | "two" | "one or fenced" | "fenced or two" | "undecided" | "not tested";
   /** Whether a proof says that it is no worse, for any number of processes. */

@@ -31,7 +31,7 @@ function limitOf(entry: Entry): number {
 }
 
 describe("the fault has its chance, and nothing worse is found beyond the bounds:", () => {
-  test.for(favourable.filter((entry) => cellOf(entry).marks[0].includes("≤")))("$id", (entry) => {
+  test.for(favourable.filter((entry) => cellOf(entry).marks[0].isWithinBounds))("$id", (entry) => {
     const { id, model, scenario, parameters, relativeEpochs = false } = entry;
     const options = { parameters, relativeEpochs, symmetry: asymmetryOf(model, scenario) === null };
     expect(finish(findFailover(model, scenario, { ...options, maxStates: 3 * pinned[id]!.states }))).not.toBe(
@@ -59,7 +59,7 @@ describe("where a pause gives one leader, a far longer one does, too:", () => {
 });
 
 describe("where a cell can recover, a leader is replaced within the bounds, and lasts in each long walk:", () => {
-  const entries = catalogue.filter((entry) => entry.row !== null && cellOf(entry).marks[1] === "can recover ≤");
+  const entries = catalogue.filter((entry) => entry.row !== null && cellOf(entry).marks[1].word === "can recover");
   test.for(entries.map(lookedAtForRecovery))("$id", (entry) => {
     const { model, scenario, parameters } = entry;
     const subject = { model, options: { parameters }, choice: { facts: createFacts() } };

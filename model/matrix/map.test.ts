@@ -3,6 +3,7 @@ import { findCrisis, isIncludedIn } from "../catalogue/crises.ts";
 import { pinned, pinnedRecoveries } from "../catalogue/pins.ts";
 import { vocabulary } from "../output/text/vocabulary.ts";
 import { type MapCell, mapOf } from "./map.ts";
+import { formatWithProof } from "./marks.ts";
 
 const map = mapOf(pinned, pinnedRecoveries);
 const rows = Object.entries(map).map(([id, row]) => [id, Object.values(row)] as const);
@@ -20,13 +21,13 @@ test.each([
   ["invitation", "partition", "fenced", "refused"],
   ["lelann", "missing-link", "not tested", "stuck"],
 ])("%s under %s is %s and %s", (row, crisis, ...marks) => {
-  expect(map[row]![crisis]!.marks).toEqual(marks);
+  expect(map[row]![crisis]!.marks.map(formatWithProof)).toEqual(marks);
 });
 
 test("Cells have only the fourteen words and four signs of the vocabulary", () => {
   const known = Object.keys(vocabulary);
   expect([/\w/, /^\W+$/].map((kind) => known.filter((one) => kind.test(one)).length)).toEqual([14, 4]);
-  const text = rows.flatMap(([, cells]) => cells.flatMap(({ marks }) => marks)).join(" ");
+  const text = rows.flatMap(([, cells]) => cells.flatMap(({ marks }) => marks.map(formatWithProof))).join(" ");
   const words = [...known, "(", ")", " or "].toSorted((a, b) => b.length - a.length);
   expect(words.reduce((rest, word) => rest.replaceAll(word, " "), text).trim()).toBe("");
 });

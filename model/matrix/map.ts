@@ -1,4 +1,5 @@
 /** The crisis matrix from the pinned results, for the tables of the manual and the map of the page. */
+
 import { findCrisis, scenarioOf } from "../catalogue/crises.ts";
 import type { Entry } from "../catalogue/entry.ts";
 import { catalogue, rows } from "../catalogue/index.ts";
@@ -9,14 +10,15 @@ import { findProvedClaim } from "../catalogue/proved.ts";
 import { hasWideBounds, isMilderForRecovery, lookedAtForRecovery } from "../catalogue/recoveries.ts";
 import { plainName } from "../output/text/words.ts";
 import { decideRecovery, decideSafety, type RecoveryAnswer, type SafetyAnswer, type SafetyVerdicts } from "./cell.ts";
-import { type Amount, countTicks, markRecovery, markSafety } from "./words.ts";
+import { type Mark, markRecovery, markSafety } from "./marks.ts";
+import { type Amount, countTicks } from "./words.ts";
 
 /** A cell of the map. */
 export interface MapCell extends Amount {
   readonly safety: SafetyAnswer["word"];
   readonly recovery: RecoveryAnswer["word"];
-  /** Both answers as tables show them, such as `(one ≤)` and `recovers`. */
-  readonly marks: readonly [safety: string, recovery: string];
+  /** Both answers, with their signs. */
+  readonly marks: readonly [safety: Mark, recovery: Mark];
   /** The verdicts on the claims about recovery, by their names. */
   readonly recovers: Readonly<Record<string, string>>;
   /** The fields in which its scenario differs from that of the crisis, except for bounds. */

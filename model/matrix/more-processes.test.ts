@@ -5,14 +5,14 @@ import { finish } from "../checker/explore/explore.ts";
 import { plainName } from "../output/text/words.ts";
 import { safetyOf } from "./cell-result.ts";
 import { mapOf } from "./map.ts";
+import { formatWithProof, markSafety } from "./marks.ts";
 import { countingAmongMore, enlargeEntry } from "./more-processes.ts";
-import { markSafety } from "./words.ts";
 
 function decide(id: string, nodes: number, limits = {}): { word: string; mark: string; strategy: string } {
   const entry = enlargeEntry(catalogue.find((one) => one.id === id)!, nodes);
   const { safety, trial } = finish(countingAmongMore(entry, limits));
   const finding = safetyOf({ entry, ...safety, trial });
-  return { word: finding.word, mark: markSafety(finding), strategy: safety.exploration.strategy };
+  return { word: finding.word, mark: formatWithProof(markSafety(finding)), strategy: safety.exploration.strategy };
 }
 
 const map = mapOf(pinned, pinnedRecoveries);

@@ -4,10 +4,11 @@ import { atMostOneLeads } from "../../spec/claims/election.ts";
 import { changed } from "../catalogue/entry.ts";
 import { explore } from "../checker/index.ts";
 import { exploreNaively } from "../checker/test/naive/explore.ts";
+import { formatMark } from "./marks.ts";
 import { findStaggeredEntry, markStaggeredStart, showLateStart } from "./staggered.ts";
 
 test("The token ring has two leaders without any fault, if its processes start one by one", () => {
-  expect(markStaggeredStart("token-ring")).toEqual(["fenced", "recovers"]);
+  expect(markStaggeredStart("token-ring").map(formatMark)).toEqual(["fenced", "recovers"]);
 });
 
 test("Bully has no cell, since two lead if process 3 starts after the timeout of process 2", () => {
@@ -17,7 +18,7 @@ test("Bully has no cell, since two lead if process 3 starts after the timeout of
   const [timedOut] = bully.step(second, waiting, { type: "timeout", timer: "answer" });
   const [late] = bully.step(third, bully.init(third), { type: "start" });
   expect([bully.leadership(second, timedOut).leader, bully.leadership(third, late).leader]).toEqual([2, 3]);
-  expect(showLateStart("bully")).toEqual(["–", "–"]);
+  expect(showLateStart("bully")).toBeNull();
 });
 
 test.each([
@@ -30,12 +31,15 @@ test.each([
   const { model, scenario, relativeEpochs = false } = findStaggeredEntry(row);
   const checked = changed(model, { claims: [atMostOneLeads()] });
   expect(exploreNaively(checked, scenario, { relativeEpochs }).verdicts[0]!.verdict).toBe(verdict);
-  expect(markStaggeredStart(row)[0].includes("one")).toBe(verdict === "holds");
+  expect(markStaggeredStart(row)[0].word.includes("one")).toBe(verdict === "holds");
 });
 
 test("Decision diagrams confirm it up to term 4 for Raft with options, which is larger", { tags: "long" }, () => {
   const { model, scenario, parameters } = findStaggeredEntry("raft-production");
   const checked = changed(model, { claims: [atMostOneLeads()] });
   const { verdicts } = explore(checked, { ...scenario, bounds: { term: 4 } }, { parameters, strategy: "diagrams" });
-  expect([verdicts[0]!.verdict, markStaggeredStart("raft-production")[0]]).toEqual(["holds within bounds", "one"]);
+  expect([verdicts[0]!.verdict, formatMark(markStaggeredStart("raft-production")[0])]).toEqual([
+    "holds within bounds",
+    "one",
+  ]);
 });

@@ -1,4 +1,5 @@
 /** The answers if nothing fails, but the processes start one by one. In all cells of the matrix they start together. */
+
 import { changed, type Entry } from "../catalogue/entry.ts";
 import { optionsOf } from "../catalogue/explore-entry.ts";
 import { catalogue } from "../catalogue/index.ts";
@@ -8,7 +9,7 @@ import { findProvedClaim } from "../catalogue/proved.ts";
 import { modelOf } from "../catalogue/recoveries.ts";
 import { explore } from "../checker/index.ts";
 import { decideRecovery, decideSafety } from "./cell.ts";
-import { markRecovery, markSafety, withoutProof } from "./words.ts";
+import { type Mark, markRecovery, markSafety } from "./marks.ts";
 
 /** The calm entry of a row of the matrix, with a staggered start. */
 export function findStaggeredEntry(row: string): Entry {
@@ -16,8 +17,8 @@ export function findStaggeredEntry(row: string): Entry {
   return { ...calm, scenario: { ...calm.scenario, start: "staggered" } };
 }
 
-/** Explores a staggered start, and returns both answers as tables show them. */
-export function markStaggeredStart(row: string): readonly [safety: string, recovery: string] {
+/** Explores a staggered start, and returns both answers. */
+export function markStaggeredStart(row: string): readonly [safety: Mark, recovery: Mark] {
   const entry = findStaggeredEntry(row);
   const model = changed(entry.model, { claims: [...leadersClaims(), ...modelOf(entry).claims] });
   const { verdicts } = explore(model, entry.scenario, { ...optionsOf(entry), traces: false });
@@ -33,14 +34,14 @@ export function markStaggeredStart(row: string): readonly [safety: string, recov
   });
   const hasEpochs = model.epochs !== undefined;
   const recovery = decideRecovery({ recovery: verdicts, others: verdicts, isUnearned, hasEpochs });
-  return [withoutProof(markSafety(safety)), markRecovery(recovery)];
+  return [markSafety(safety), markRecovery(recovery)];
 }
 
 /** The premise of the line for a late start. Every table with that line shows it. */
 export const lateStartNote =
   "the processes start one by one, but none is so late that it misses a message. Bully has no cell, since it gets two leaders if process 3 starts after process 2 has timed out.";
 
-/** The cell of that line. Bully's favourable answer would hide that a real late start breaks it. */
-export function showLateStart(row: string): readonly [safety: string, recovery: string] {
-  return row === "bully" ? ["–", "–"] : markStaggeredStart(row);
+/** The cell of that line. Bully has none, since its favourable answer would hide that a real late start breaks it. */
+export function showLateStart(row: string): readonly [safety: Mark, recovery: Mark] | null {
+  return row === "bully" ? null : markStaggeredStart(row);
 }

@@ -6,7 +6,7 @@ import type { Model } from "../../spec/model.ts";
 import { anyModel } from "../catalogue/registry.ts";
 import { finish } from "../checker/explore/explore.ts";
 import type { Scenario } from "../checker/index.ts";
-import { marksOf } from "../cli/report/answers.ts";
+import { formatMarksOf } from "../cli/report/answers.ts";
 import { commandOf } from "../cli/report/found.ts";
 import { entriesFor } from "./any-protocol.ts";
 import { type CellResult, foundIn } from "./cell-result.ts";
@@ -49,29 +49,29 @@ function decide(model: Model, crisis: string, bounds: Scenario["bounds"], nodes 
 
 test("bounds rise until a leader is replaced within them", { tags: "long" }, () => {
   const found = decide(shifts(2, 4), "reordered messages", { beats: 2 });
-  expect([marksOf(found)[0], found.entry.scenario.bounds]).toEqual(["one ≤", { beats: 4 }]);
+  expect([formatMarksOf(found)[0], found.entry.scenario.bounds]).toEqual(["one ≤", { beats: 4 }]);
 });
 
 test("the answer is undecided if no leader is replaced within bounds that cut off states", { tags: "long" }, () => {
-  expect(marksOf(decide(shifts(900, 902), "reordered messages", { beats: 2 }))[0]).toBe("undecided");
+  expect(formatMarksOf(decide(shifts(900, 902), "reordered messages", { beats: 2 }))[0]).toBe("undecided");
 });
 
 test("walks find two leaders far beyond the bounds, and the command has bounds that show them", {
   tags: ["long", "gate"],
 }, () => {
   const found = decide(shifts(25, 20), "calm", { beats: 2 });
-  expect(marksOf(found)[0]).toBe("two");
+  expect(formatMarksOf(found)[0]).toBe("two");
   expect(commandOf(found, "epochs tell leaders apart")).toContain("--bound beats=20 ");
 });
 
 test("a pause is made longer if the protocol counts its timeout in its state", () => {
   const found = decide(shifts(1, 8, 8), "paused process", {});
-  expect(marksOf(found)[0]).toMatch(/^two/);
+  expect(formatMarksOf(found)[0]).toMatch(/^two/);
   expect(found.entry.scenario.missedTicks).toBeGreaterThan(3);
 });
 
 test("relative epochs replace a bound where they end; the store has a crash of its own", { tags: "long" }, () => {
   const lease = anyModel({ ...leaseModel, claims: [] });
-  expect(marksOf(decide(lease, "leader crash", { epoch: 1 }, 3))).toEqual(["one", "recovers"]);
-  expect(marksOf(decide(lease, "store crash", {}, 3))).toEqual(["one", "stuck"]);
+  expect(formatMarksOf(decide(lease, "leader crash", { epoch: 1 }, 3))).toEqual(["one", "recovers"]);
+  expect(formatMarksOf(decide(lease, "store crash", {}, 3))).toEqual(["one", "stuck"]);
 });

@@ -1,31 +1,7 @@
-/** The words of the crisis matrix. The terminal, the manual and the page all take them from here. */
+/** How long the faults of the crisis matrix last, in words. The terminal, the manual and the page all take them from here. */
 
 import type { Scenario } from "../checker/index.ts";
-import { bracket } from "../output/text/vocabulary.ts";
 import { listed } from "../output/text/words.ts";
-import type { RecoveryAnswer, SafetyAnswer } from "./cell.ts";
-
-/** How many can lead, such as `fenced proved` or `(one ≤)`. */
-export function markSafety({ word, isProved, isWithinBounds, isInBrackets }: SafetyAnswer): string {
-  return bracket(`${word}${isProved ? " proved" : isWithinBounds ? " ≤" : ""}`, !isInBrackets);
-}
-
-/** An answer in a table that names its proofs apart. In a cell, *fenced proved* would look stronger than *one*. */
-export function withoutProof(mark: string): string {
-  return mark.replace(" proved", "");
-}
-
-/** Whether it recovers, as every table shows it. */
-export function markRecovery({ word, isWithinBounds, outlook }: RecoveryAnswer): string {
-  if (outlook !== undefined) return outlook === "can recover" ? `${outlook} ≤` : outlook;
-  return isWithinBounds ? `${word} ≤` : word;
-}
-
-/** How good an answer is. The terminal, the site and the map each have a colour for it. */
-export function rateMark(mark: string): "good" | "bad" | "open" {
-  if (/^(two|stuck|refused)$/.test(mark)) return "bad";
-  return /^(one|fenced|recovers)( proved| ≤)?$/.test(mark) ? "good" : "open";
-}
 
 /** How long the fault of a cell lasts. */
 export interface Amount {

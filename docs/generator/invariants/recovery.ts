@@ -1,9 +1,11 @@
 /** The section on recovery. No model has this claim: the crisis matrix asks it of every algorithm. */
+
 import { findCrisis } from "../../../model/catalogue/crises.ts";
 import { catalogue, type Entry, type Row } from "../../../model/catalogue/index.ts";
 import { pinned, pinnedRecoveries } from "../../../model/catalogue/pins.ts";
 import { lookedAtForRecovery, recoveryClaims, recoveryClaimsFor } from "../../../model/catalogue/recoveries.ts";
 import { type MapCell, mapOf } from "../../../model/matrix/map.ts";
+import { formatMark } from "../../../model/matrix/marks.ts";
 import { onceWords } from "../../../model/matrix/words.ts";
 import { capitalize, writeList } from "../../../model/output/pages/markdown.ts";
 import type { FindPredicate } from "../../../model/output/pages/predicates.ts";
@@ -89,19 +91,19 @@ function writePremises({ id }: Pick<Row, "id">, { premises, limits, change }: Re
 function writeAnswers(cells: readonly MapCell[]): string {
   const items = [...new Set(cells.map(explainAnswer))].map((meaning) => {
     const same = cells.filter((cell) => explainAnswer(cell) === meaning);
-    return `**${same[0]!.marks[1]}** under ${listed(same.map(({ crisis }) => `*${crisis}*`))}: ${meaning}.`;
+    return `**${formatMark(same[0]!.marks[1])}** under ${listed(same.map(({ crisis }) => `*${crisis}*`))}: ${meaning}.`;
   });
   return writeList(items);
 }
 
 function explainAnswer({ row, crisis, recovery, recoveryTicks, ticks, marks: [, mark] }: MapCell): string {
-  if (recovery !== "recovers") return vocabulary[mark.replace(" ≤", "") as keyof typeof vocabulary];
+  if (recovery !== "recovers") return vocabulary[mark.word as keyof typeof vocabulary];
   const { id } = catalogue.find((entry) => entry.row === row && entry.crisis === crisis)!;
   const needsChance = pinnedRecoveries[id]!.verdicts[forGood] === "holds almost surely";
   const how = needsChance ? "with probability 1" : "in every fair run";
   if (recoveryTicks !== undefined) {
     return `the claim holds ${how}, but it is checked only for a fault of ${counted(recoveryTicks, "tick")}, not ${ticks}`;
   }
-  if (mark === recovery) return `the claim holds ${how}`;
+  if (!mark.isWithinBounds) return `the claim holds ${how}`;
   return `one process leads for good ${how}, but it is checked only within bounds that your data accepts its epoch`;
 }

@@ -77,7 +77,7 @@ export async function exploreForPage(
   const begun = await gathered({ ...question, entries, loadable, mostSeconds }, terminal);
   const decided = begun.flatMap((one) => (one.answer.page === undefined ? [] : { ...one, ...one.answer.page }));
   const refused = listRefusedCells(begun);
-  const refusals = refused.map(({ crisis, answer, reason }) => `Under ${crisis}, ${answer}: ${reason!.words}`);
+  const refusals = refused.map(({ crisis, word, reason }) => `Under ${crisis}, ${word}: ${reason!.words}`);
   if (decided.length === 0) return null;
   const faults = decided.map(({ entry, decision }) => {
     const milder = decided.filter((other) => isIncludedIn(findCrisis(other.entry.crisis!), findCrisis(entry.crisis!)));

@@ -1,6 +1,8 @@
 /** The section of a page on whether an election recovers from each fault. */
+
 import { foundIn, hasRecovery, recoveryOf } from "../../matrix/cell-result.ts";
-import { countTicks, markRecovery, tickWords } from "../../matrix/words.ts";
+import { formatMark, isOpen, markOf, markRecovery } from "../../matrix/marks.ts";
+import { countTicks, tickWords } from "../../matrix/words.ts";
 import { escapeText, writeBlock, writeList, writeTable } from "../../output/pages/markdown.ts";
 import { explainWords } from "../../output/text/vocabulary.ts";
 import { breachCommandOf } from "../report/found.ts";
@@ -23,11 +25,12 @@ export function writeRecovery(faults: readonly Gathered[], question: PageQuestio
     return hasOwn ? { entry, answer: { ...answer, own: answer.page!.decision } } : { entry: asked, answer };
   });
   const cells = foundIn(asInMatrix).filter(hasRecovery);
-  const rows = faults.map(({ entry: { crisis } }): readonly [string, string] => {
+  const marks = faults.map(({ entry: { crisis } }) => {
     const cell = cells.find(({ entry }) => entry.crisis === crisis);
-    return [crisis!, cell === undefined ? "undecided" : markRecovery(recoveryOf(cell))];
+    return cell === undefined ? markOf("undecided") : markRecovery(recoveryOf(cell));
   });
-  const meanings = explainWords(rows.map(([, mark]) => mark));
+  const rows = faults.map(({ entry }, i) => [entry.crisis!, formatMark(marks[i]!)]);
+  const meanings = explainWords(marks.map(formatMark));
   const otherAmounts = cells.flatMap(({ recovery: { entry } }) => {
     const crisis = entry.crisis!;
     const ticks = countTicks(entry.scenario);
@@ -37,10 +40,11 @@ export function writeRecovery(faults: readonly Gathered[], question: PageQuestio
   const problems = faults.flatMap(({ entry, answer: { page } }) =>
     page?.problem === undefined ? [] : `Under ${entry.crisis}, the search ended with an error: ${page.problem}`,
   );
-  const outlooks = cells.flatMap(listCells).flatMap(({ crisis, answer, bounds, faults }) => {
-    if (answer === "may loop") return `Under ${crisis}, interregnum matrix with --trace shows the long run.`;
+  const outlooks = cells.flatMap(listCells).flatMap(({ crisis, word, isPromised, bounds, faults }) => {
+    if (!isPromised) return [];
+    if (word === "may loop") return `Under ${crisis}, interregnum matrix with --trace shows the long run.`;
     const limits = { ...bounds, ...(faults["requests"] && { requests: faults["requests"] }) };
-    const isBounded = answer === "can recover ≤" && Object.keys(limits).length > 0;
+    const isBounded = word === "can recover" && Object.keys(limits).length > 0;
     return isBounded ? `Under ${crisis}, it can recover within ${describeBounds(limits)}.` : [];
   });
   const commands = cells.flatMap((cell) => breachCommandOf(cell) ?? []);
@@ -50,7 +54,7 @@ export function writeRecovery(faults: readonly Gathered[], question: PageQuestio
     writeTable(["fault", "recovery"], rows, ["---", "---"]),
     writeList(meanings.map(([word, meaning]) => `**${word}**: ${meaning}.`)),
     ...(leftOut.length === 0 ? [] : [`Left out: ${leftOut.join("; ")}.`]),
-    ...(rows.some(([, mark]) => /undecided|can recover|may loop/.test(mark)) ? [moreEffort] : []),
+    ...(marks.some(isOpen) ? [moreEffort] : []),
     ...[...describeRecoveryWithRequests(cells), ...describeLoops(cells), ...outlooks, ...otherAmounts, ...problems].map(
       escapeText,
     ),

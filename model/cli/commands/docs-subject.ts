@@ -14,6 +14,7 @@ import type { Exploration } from "../../checker/index.ts";
 import { asExplored, withBoundsOf } from "../../matrix/answer.ts";
 import { isCutWithRequests } from "../../matrix/any-entry.ts";
 import { findLongRunOf } from "../../matrix/cell-result.ts";
+import { formatMark } from "../../matrix/marks.ts";
 import { escapeText, writeCode } from "../../output/pages/markdown.ts";
 import { sequenceDiagram } from "../../output/pages/pictures/sequence.ts";
 import { type FindPredicate, indexPredicates, type Predicate } from "../../output/pages/predicates.ts";
@@ -131,7 +132,8 @@ function describeFault({ entry, decision }: Found["faults"][number], claims: Fou
     narrow: describeNarrowBounds(decision),
     findings: verdicts.map(({ claim, kind, verdict, notTested, claimed, steps = null }, index) => ({
       ...{ claim, claimed, steps, isLuck: isLuckIn(entry, claim) },
-      ...(isOpenClaim(verdicts[index]!) && notTested === undefined && { outlook: markOpen(verdicts[index]!) }),
+      ...(isOpenClaim(verdicts[index]!) &&
+        notTested === undefined && { outlook: formatMark(markOpen(verdicts[index]!)) }),
       ...(notTested === undefined || kind === "sometimes" ? { verdict } : { verdict: "not tested", reason: notTested }),
     })),
     writeCommand: (claim) => {

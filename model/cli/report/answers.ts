@@ -2,21 +2,27 @@
 
 import { type RecoveryEvidence, soonIn } from "../../catalogue/recoveries.ts";
 import { type CellResult, hasRecovery, recoveryOf, safetyOf } from "../../matrix/cell-result.ts";
-import { markRecovery, markSafety, rateMark, withoutProof } from "../../matrix/words.ts";
+import { formatMark, type Mark, markRecovery, markSafety, toneOf } from "../../matrix/marks.ts";
 import { hanging } from "../../output/text/layout.ts";
 import { explainWords } from "../../output/text/vocabulary.ts";
 import type { Paint, Terminal } from "../process/terminal.ts";
 
 const colours = { good: "green", bad: "red", open: "yellow" } as const;
 
-/** The text of a cell: how many can lead, and whether it recovers, if that was explored. */
-export function marksOf(found: CellResult): readonly [string, string] {
-  return [withoutProof(markSafety(safetyOf(found))), hasRecovery(found) ? markRecovery(recoveryOf(found)) : ""];
+/** How many can lead, and whether it recovers, if that was explored. */
+export function marksOf(found: CellResult): readonly [leaders: Mark, recovery?: Mark] {
+  const leaders = markSafety(safetyOf(found));
+  return hasRecovery(found) ? [leaders, markRecovery(recoveryOf(found))] : [leaders];
 }
 
-/** An answer in its colour. */
-export function paintMark(mark: string, paint: Paint): string {
-  return mark === "" ? "" : paint(colours[rateMark(mark)], mark);
+/** The texts of those answers. */
+export function formatMarksOf(found: CellResult): readonly string[] {
+  return marksOf(found).flatMap((mark) => (mark === undefined ? [] : formatMark(mark)));
+}
+
+/** An answer in its colour; empty if there is none. */
+export function paintMark(mark: Mark | undefined, paint: Paint): string {
+  return mark === undefined ? "" : paint(colours[toneOf(mark)], formatMark(mark));
 }
 
 /** The ticks from the last fault until one leads for good; empty if they are not known. */

@@ -1,12 +1,12 @@
 import { expect, test } from "vitest";
 import type { Exploration, Verdict } from "../../checker/index.ts";
 import { plainly } from "../process/terminal.ts";
-import { claimsMark } from "./own-claims.ts";
+import { markClaims, paintClaims } from "./own-claims.ts";
 
 test("Claims do not read “holds” if one of them is violated or was not tested", () => {
   const mark = (...others: readonly Partial<Verdict>[]): string => {
     const verdicts = others.map((other) => ({ claim: "a", kind: "always", verdict: "holds", claimed: true, ...other }));
-    return claimsMark({ verdicts } as unknown as Exploration, plainly);
+    return paintClaims(markClaims({ verdicts } as unknown as Exploration), plainly);
   };
   expect(mark({}, { claimed: false })).toBe("holds");
   expect(mark({ claimed: false })).toBe("(holds)");

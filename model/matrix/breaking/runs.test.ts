@@ -1,4 +1,5 @@
 /** Replays every known and every recorded counterexample, and compares the tables with them. */
+
 import { writeFileSync } from "node:fs";
 import { afterAll, describe, expect, test } from "vitest";
 import { changed } from "../../catalogue/entry.ts";
@@ -14,6 +15,7 @@ import { writeCommand } from "../../cli/report/breaking-points.ts";
 import { recorded } from "../../cli/test/fixtures/recorder.ts";
 import { plainName } from "../../output/text/words.ts";
 import { mapOf } from "../map.ts";
+import { formatMark } from "../marks.ts";
 import { addFaults } from "./faults.ts";
 import type { Run } from "./probe.ts";
 import { listRuns, readPoints } from "./recorded.ts";
@@ -118,7 +120,7 @@ test.for(rows)(
           : safety !== "two" && !(claim === alone && safety.startsWith("fenced"));
       expect(findRuns(entries.find(({ crisis }) => crisis === fault.name)!.scenario, isMissed), fault.name).toEqual([]);
       // If more of a fault gives two, a better cell is luck.
-      if (fenced?.broken && safety !== "two") expect(marks[0], fault.name).toMatch(/^\(|undecided|or two/);
+      if (fenced?.broken && safety !== "two") expect(formatMark(marks[0]), fault.name).toMatch(/^\(|undecided|or two/);
     }
   },
 );

@@ -1,6 +1,8 @@
 /** Explores the states that can follow the current one. It runs in a worker of the page, and reports its progress. */
+
 import { isFinished } from "../../checker/decide/judge.ts";
 import type { Scenario, VerdictName } from "../../checker/index.ts";
+import type { Mark } from "../../matrix/marks.ts";
 import { placesOf } from "./address.ts";
 import { type Way, wayAlong } from "./along.ts";
 import { boundsFrom, gameOf, type Setting } from "./game.ts";
@@ -46,8 +48,8 @@ export interface EndlessFinding {
 export interface OwnCell {
   /** The name of its crisis, as it is typed. */
   readonly fault: string;
-  readonly mark: string;
-  readonly recovery: string;
+  readonly mark: Mark;
+  readonly recovery: Mark;
   /** The run that shows the worse line; the beginning if both are good. */
   readonly address: string;
   readonly explored: string;

@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import { pinned, pinnedRecoveries } from "../../catalogue/pins.ts";
 import { mapOf } from "../../matrix/map.ts";
+import { formatWithProof } from "../../matrix/marks.ts";
 import { open } from "./address.ts";
 import { decideRow } from "./own-row.ts";
 
@@ -16,7 +17,7 @@ test.each([
 ])("A cell that the browser computes says what the matrix says: %s, %s", (algorithm, fault, mark, recovery) => {
   const setting = { algorithm, faults: [fault], nodes: 3 };
   const [cell] = [...decideRow({ id: 1, setting, codes: ["0"], maxStates: 50_000, about: "row" })].at(-1)!.cells!;
-  expect(cell).toMatchObject({ mark, recovery });
-  expect(map[algorithm]![fault]!.marks).toEqual([mark, recovery]);
+  expect([cell!.mark, cell!.recovery].map(formatWithProof)).toEqual([mark, recovery]);
+  expect(map[algorithm]![fault]!.marks.map(formatWithProof)).toEqual([mark, recovery]);
   expect(open(cell!.address).problem).toBeNull();
 });

@@ -4,7 +4,7 @@ import { type Answer, asExplored } from "../../matrix/answer.ts";
 import { decideAnyEntry } from "../../matrix/any-entry.ts";
 import { entriesFor } from "../../matrix/any-protocol.ts";
 import { type CellResult, foundIn, recoveryOf, safetyOf, shownOf } from "../../matrix/cell-result.ts";
-import { markRecovery, markSafety } from "../../matrix/words.ts";
+import { markRecovery, markSafety } from "../../matrix/marks.ts";
 import { grouped, plainName } from "../../output/text/words.ts";
 import { addressOf, placesOf } from "./address.ts";
 import { wayAlong } from "./along.ts";

@@ -1,7 +1,9 @@
 /** The crisis matrix as a map. Each cell opens a run that shows its result. */
+
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
 import type { MapCell } from "../../matrix/map.ts";
+import { formatWithProof, type Mark } from "../../matrix/marks.ts";
 import { describeAmounts } from "../../matrix/words.ts";
 import { explainWords } from "../../output/text/vocabulary.ts";
 import { algorithms, faults } from "../play/game.ts";
@@ -10,7 +12,7 @@ import { shortTitleOf } from "../play/words.ts";
 import { OwnRow } from "./own-row.tsx";
 import { families } from "./setting.tsx";
 import { type About, crisisMap } from "./views.ts";
-import { Word } from "./word.tsx";
+import { Answer, Word } from "./word.tsx";
 
 /** The fault that was chosen last, so that the browser's Back finds it again. */
 let lastFault = "partition";
@@ -71,7 +73,7 @@ export function CrisisMap(): JSX.Element {
                       <td key={fault} class={fault === chosen ? "chosen" : ""} data-fault={cell && name}>
                         {cell !== undefined && (
                           <a class="tile" href={`#map/${algorithm}/${fault}`} title={describeCell(cell)}>
-                            <Word text={cell.marks[0]} /> <Word text={cell.marks[1]} />
+                            <Answer mark={cell.marks[0]} /> <Answer mark={cell.marks[1]} />
                           </a>
                         )}
                       </td>
@@ -89,10 +91,10 @@ export function CrisisMap(): JSX.Element {
 }
 
 /** What the words and signs of some cells mean. */
-function Legend({ marks }: { readonly marks: readonly string[] }): JSX.Element {
+function Legend({ marks }: { readonly marks: readonly Mark[] }): JSX.Element {
   return (
     <ul aria-label="Legend">
-      {explainWords(marks).map(([word, meaning]) => (
+      {explainWords(marks.map(formatWithProof)).map(([word, meaning]) => (
         <li key={word}>
           <Word text={word} /> {meaning}
         </li>
@@ -102,7 +104,7 @@ function Legend({ marks }: { readonly marks: readonly string[] }): JSX.Element {
 }
 
 function describeCell({ marks }: MapCell): string {
-  return explainWords(marks)
+  return explainWords(marks.map(formatWithProof))
     .map(([word, meaning]) => `${word}: ${meaning}`)
     .join("\n");
 }
@@ -122,7 +124,7 @@ const offers: Readonly<Record<Showing, string>> = {
 export function CellCard({ cell, path, showing }: Extract<About, { view: "map" }>): JSX.Element {
   return (
     <section class="card legend" aria-labelledby="cell">
-      <h2 id="cell">The map says: {cell.marks.join(", ")}</h2>
+      <h2 id="cell">The map says: {cell.marks.map(formatWithProof).join(", ")}</h2>
       <Legend marks={cell.marks} />
       {listShowings(cell)
         .filter((other) => other !== showing)

@@ -4,7 +4,7 @@ import { useMemo } from "preact/hooks";
 import { algorithms, faults } from "../play/game.ts";
 import { beginAtStart } from "../play/run.ts";
 import { useLookahead } from "./use-lookahead.ts";
-import { Word } from "./word.tsx";
+import { Answer, Word } from "./word.tsx";
 
 /** The most states of each search. */
 const mostStates = 50_000;
@@ -24,7 +24,7 @@ export function OwnRow({ chosen }: { readonly chosen: string }): JSX.Element {
           <td key={fault} class={fault === chosen ? "chosen" : ""} data-fault={position < 0 ? undefined : name}>
             {cell !== undefined && (
               <a class="tile" href={`#${cell.address}`} title={cell.explored}>
-                <Word text={cell.mark} /> <Word text={cell.recovery} />
+                <Answer mark={cell.mark} /> <Answer mark={cell.recovery} />
               </a>
             )}
             {position >= 0 && (problem !== undefined || position === cells.length) && (

@@ -23,36 +23,50 @@ import {
   safetyOf,
   shownOf,
 } from "../../../matrix/cell-result.ts";
+import {
+  type Column,
+  formatMark,
+  type Mark,
+  markOf,
+  markRecovery,
+  markSafety,
+  parseMark,
+} from "../../../matrix/marks.ts";
 import { claimInWords, describeLongRun } from "../../../output/text/claims.ts";
 import { wrapped } from "../../../output/text/layout.ts";
 import { reasonInWords } from "../../../output/text/not-tested.ts";
-import { bracket } from "../../../output/text/vocabulary.ts";
 import { counted, plainName, printable } from "../../../output/text/words.ts";
 import { type Folding, foldedLines } from "../../../output/trace/fold/folded-lines.ts";
 import { type Page, traceLines } from "../../../output/trace/lines.ts";
 import { breachInWords } from "../../options/fairness.ts";
-import { marksOf } from "../../report/answers.ts";
 import { quoted } from "../../report/check-command.ts";
 import { breachCommandOf, commandForRun, commandOf } from "../../report/found.ts";
 import { describeIsolatedLeaders } from "../../report/left-out.ts";
 import { isUntested, markOpen } from "../../report/own-claims.ts";
 
-/** A cell as plain data. An expected table has a line for each. */
-export interface CellRecord {
+/** Where a cell stands, and what was explored for it. */
+export interface CellScope {
   readonly crisis: string;
-  readonly column: "leaders" | "recovery" | "claim";
+  readonly column: Column;
   /** The name of the protocol's claim, in that column. */
   readonly claim?: string;
-  /** As tables show it, such as `(one ≤)`. */
-  readonly answer: string;
   /** The amount of each fault, and of requests, for which the answer stands. */
   readonly faults: Readonly<Record<string, number>>;
   /** Empty unless the answer has the sign ≤. */
   readonly bounds: Scenario["bounds"];
 }
 
+/** A cell of this run or of an expected table. */
+export interface PlainCell extends CellScope, Mark {}
+
+/** A cell as JSON has it. An expected table has a line for each. */
+export interface CellRecord extends CellScope {
+  /** As tables show it, such as `(one ≤)`. */
+  readonly answer: string;
+}
+
 /** A cell of this run. */
-export interface Cell extends CellRecord {
+export interface Cell extends PlainCell {
   readonly entry: Entry;
   /** Why the answer is not better, if that is known. */
   readonly reason?: Reason | undefined;
@@ -85,7 +99,8 @@ function readCells(found: CellResult): readonly Cell[] {
 }
 
 function readLeaders(found: CellResult): Cell {
-  const { word, because, isWithinBounds } = safetyOf(found);
+  const answer = safetyOf(found);
+  const { word, because, isWithinBounds } = answer;
   const { entry, exploration } = found;
   const shown = because === null ? undefined : shownOf(found, because);
   const chosen = exploration.verdicts.find(({ verdict }) => verdict === "holds within bounds")?.bounds;
@@ -94,7 +109,7 @@ function readLeaders(found: CellResult): Cell {
     entry,
     crisis: entry.crisis!,
     column: "leaders",
-    answer: marksOf(found)[0],
+    ...markSafety(answer),
     faults: listFaults(
       exploration.scenario,
       holding.length === 0 ? 0 : Math.min(...holding.map((one) => one.withinBounds)),
@@ -106,13 +121,14 @@ function readLeaders(found: CellResult): Cell {
 
 function readRecovery(found: CellResult & RecoveryResult): Cell {
   const { entry, recovery } = found;
-  const { because, outlook, isWithinBounds } = recoveryOf(found);
+  const answer = recoveryOf(found);
+  const { because, outlook, isWithinBounds } = answer;
   const { scenario, acceptedWithin }: Decision = recovery.exploration;
   const cell: Cell = {
     entry,
     crisis: entry.crisis!,
     column: "recovery",
-    answer: marksOf(found)[1],
+    ...markRecovery(answer),
     faults: listFaults(scenario, recovery.withRequests),
     bounds: isWithinBounds ? (acceptedWithin ?? found.exploration.scenario.bounds) : {},
   };
@@ -128,26 +144,32 @@ function readRecovery(found: CellResult & RecoveryResult): Cell {
   return { ...cell, reason: { words, trace } };
 }
 
+function markClaim(verdict: Verdict): Mark {
+  // What should happen sometimes need not do so outside its premises.
+  const isExcused = verdict.kind === "sometimes" && verdict.verdict === "violated" && !verdict.claimed;
+  if (isUntested(verdict) || isExcused) return markOf("not tested");
+  if (isOpenClaim(verdict)) return markOpen(verdict);
+  if (verdict.verdict === "holds within bounds") return { ...markOf("holds"), isWithinBounds: true };
+  return markOf(verdict.verdict);
+}
+
 function readClaim(entry: Entry, own: Decision, verdict: Verdict): Cell {
   const { claim, claimed, notTested, withRequests } = verdict;
   const source: Exploration = findSource(claim, own.trial) ?? own;
-  const isBounded = verdict.verdict === "holds within bounds";
-  // What should happen sometimes need not do so outside its premises.
-  const isExcused = verdict.kind === "sometimes" && verdict.verdict === "violated" && !claimed;
-  const found = isOpenClaim(verdict) ? markOpen(verdict) : isBounded ? "holds ≤" : verdict.verdict;
-  const word = isUntested(verdict) || isExcused ? "not tested" : found;
+  const { word, isWithinBounds } = markClaim(verdict);
   const cell: Cell = {
     entry,
     crisis: entry.crisis!,
     column: "claim",
     claim,
-    answer: bracket(word, claimed),
+    word,
+    isPromised: claimed,
+    isWithinBounds,
     faults: listFaults(source.scenario, withRequests?.withinBounds),
-    bounds: word === "holds ≤" ? { ...own.scenario.bounds, ...source.scenario.bounds, ...verdict.bounds } : {},
+    bounds: isWithinBounds ? { ...own.scenario.bounds, ...source.scenario.bounds, ...verdict.bounds } : {},
   };
   if (notTested !== undefined) return { ...cell, reason: { words: `It was not tested: ${reasonInWords(notTested)}.` } };
-  if (word === "can recover ≤")
-    return { ...cell, faults: listFaults(verdict.wayBack!), bounds: verdict.wayBack!.bounds };
+  if (word === "can recover") return { ...cell, faults: listFaults(verdict.wayBack!), bounds: verdict.wayBack!.bounds };
   const listDecisive = (): readonly number[] => listDecisiveSteps(entry.own!, source.scenario, verdict);
   const run = findLongRunOf(verdict, own.scenario);
   if (run !== undefined) return { ...cell, reason: { words: describeLongRun(run), trace: run.trace, listDecisive } };
@@ -175,7 +197,7 @@ export function listBrokenPromises(entry: Entry, own: Decision): readonly Broken
 }
 
 /** The amounts of the faults in a scenario, with at least this many requests. */
-export function listFaults(scenario: Scenario, requests = 0): CellRecord["faults"] {
+export function listFaults(scenario: Scenario, requests = 0): CellScope["faults"] {
   const all = { ...scenario, requests: Math.max(requests, scenario.requests) };
   return Object.fromEntries(
     budgetNames.flatMap((name) => (budgetIn(all, name) === 0 ? [] : [[name, budgetIn(all, name)]])),
@@ -191,13 +213,20 @@ function explain(verdict: Verdict, command: string | undefined): Reason {
   return { words: `${name} is ${how}.`, trace, command };
 }
 
-/** Only the plain data of a cell. */
-export function toRecord({ crisis, column, claim, answer, faults, bounds }: CellRecord): CellRecord {
-  return { crisis, column, ...(claim !== undefined && { claim }), answer, faults, bounds };
+/** A cell for JSON. */
+export function toRecord(cell: PlainCell): CellRecord {
+  const { crisis, column, claim, faults, bounds } = cell;
+  return { crisis, column, ...(claim !== undefined && { claim }), answer: formatMark(cell), faults, bounds };
+}
+
+/** The cell of a line in an expected table; `undefined` if its column cannot have that answer. */
+export function fromRecord({ answer, ...scope }: CellRecord): PlainCell | undefined {
+  const mark = parseMark(answer, scope.column);
+  return mark && { ...scope, ...mark };
 }
 
 /** Where a cell stands, such as `partition, recovery`. */
-export function nameCell({ crisis, column, claim }: CellRecord): string {
+export function nameCell({ crisis, column, claim }: CellScope): string {
   return printable(`${crisis}, ${claim === undefined ? column : `“${claim}”`}`);
 }
 
@@ -206,11 +235,11 @@ export function nameCell({ crisis, column, claim }: CellRecord): string {
  *
  * @param isForFile - whether the run has every step, and no explanation
  */
-export function reasonLines({ reason, answer, column, entry }: Cell, page: Page, isForFile = false): readonly string[] {
+export function reasonLines({ reason, word, column, entry }: Cell, page: Page, isForFile = false): readonly string[] {
   if (reason === undefined) return [];
   const { words, trace, command } = reason;
   const drawRun = (run: Trace): readonly string[] => {
-    const marked = { ...page, isSuspected: answer.includes("may loop") };
+    const marked = { ...page, isSuspected: word === "may loop" };
     if (isForFile) return traceLines(run, marked);
     const isolated = column === "recovery" ? describeIsolatedLeaders(run, entry.scenario, entry.model.store) : [];
     return [...foldedLines(run, marked, reason), ...isolated.flatMap((sentence) => wrapped(sentence, page.width))];
@@ -220,14 +249,4 @@ export function reasonLines({ reason, answer, column, entry }: Cell, page: Page,
     ...(trace === undefined ? [] : drawRun(trace)),
     ...(command === undefined ? [] : [command]),
   ];
-}
-
-/** Whether the answer is a failure, or a run that looks like one. */
-export function isFailure({ answer }: CellRecord): boolean {
-  return /^\(?(two|violated|may loop|loops|refused|stuck)/.test(answer);
-}
-
-/** Whether too little was explored for an answer. */
-export function isOpen({ answer }: CellRecord): boolean {
-  return /undecided|not tested| or /.test(answer);
 }

@@ -4,6 +4,7 @@ import { expect, test } from "vitest";
 import { pinned, pinnedRecoveries } from "../../../catalogue/pins.ts";
 import { registry } from "../../../catalogue/registry.ts";
 import { mapOf } from "../../../matrix/map.ts";
+import { formatMark } from "../../../matrix/marks.ts";
 import { columns } from "../../../output/text/layout.ts";
 import { interregnum } from "../../test/fixtures/program.ts";
 import { recorded } from "../../test/fixtures/recorder.ts";
@@ -22,8 +23,8 @@ test("It fits a screen, has the pinned answers, and explains their words", { tag
   const expected = faults.map((fault) =>
     [0, 1]
       .flatMap((side) => ["raft", "paxos", "token-ring", "bully"].map((row) => map[row]![fault]!.marks[side]!))
-      .map((mark) => mark.replace(/^\w+/, (word) => words[word] ?? word))
-      .map((mark) => mark.replace(" proved", "").replace(" ≤", "*")),
+      .map((mark) => formatMark(mark).replace(/^\w+/, (word) => words[word] ?? word))
+      .map((text) => text.replace(" ≤", "*")),
   );
   const table = lines.slice(5, 12).map((line) => line.slice(17).replaceAll(/ +/g, " "));
   expect(table).toEqual([...expected.map((cells) => cells.join(" ")), "no* no* YES YES (YES: needs no quorum)"]);

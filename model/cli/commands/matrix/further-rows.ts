@@ -1,6 +1,8 @@
 /** How the further rows of a user's matrix differ from the others: a protocol may not be written for them. */
+
 import { findCrisis, isFurther } from "../../../catalogue/crises.ts";
 import type { Entry } from "../../../catalogue/entry.ts";
+import { markOf } from "../../../matrix/marks.ts";
 import { printable } from "../../../output/text/words.ts";
 import { checkCommand } from "../../report/check-command.ts";
 import { type Cell, listFaults } from "./cells.ts";
@@ -22,11 +24,11 @@ export function listRefusedCells(all: readonly Gathered[]): readonly Cell[] {
     if (refusal === undefined) return [];
     const row = { entry, crisis: entry.crisis!, faults: listFaults(entry.scenario), bounds: {} };
     const reason = { words: printable(refusal), command: `${checkCommand(entry)} --to-the-end` };
-    const refused: Cell = { ...row, column: "leaders", answer: "not tested", reason };
+    const refused: Cell = { ...row, column: "leaders", ...markOf("not tested"), reason };
     const isLost = early !== undefined && !broken.some(({ claim }) => claim === early.claim);
     const violated = [...broken, ...(isLost ? [early] : [])].map(({ claim, words, command }): Cell => {
       const run = { words: printable(words), command: printable(command) };
-      return { ...row, column: "claim", claim, answer: "violated", reason: run };
+      return { ...row, column: "claim", claim, ...markOf("violated"), reason: run };
     });
     return [refused, ...violated];
   });

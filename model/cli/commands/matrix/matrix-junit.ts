@@ -5,12 +5,13 @@ import { dirname, resolve } from "node:path";
 import type { Entry } from "../../../catalogue/entry.ts";
 import { InputError, judge } from "../../../checker/index.ts";
 import type { CellResult } from "../../../matrix/cell-result.ts";
+import { formatMark, isBlank, isBrokenPromise, isFailure, isOpen } from "../../../matrix/marks.ts";
 import { reason } from "../../input/read-bytes.ts";
 import { readAs } from "../../options/every-crisis.ts";
 import { junitPage, type Test, writeJunit } from "../../report/ci.ts";
 import { describeBounds } from "../../report/left-out.ts";
 import { writeTrace } from "../../report/trace-output.ts";
-import { type Cell, isFailure, isOpen, listCells, nameCell, reasonLines } from "./cells.ts";
+import { type Cell, listCells, nameCell, reasonLines } from "./cells.ts";
 import { type Difference, keyOf } from "./expect/compare.ts";
 import { describeDifference } from "./expect/report.ts";
 import { findWeight } from "./further-rows.ts";
@@ -74,10 +75,11 @@ export function writeMatrixJunit(path: string | undefined, directory: string, ou
 type Result = Pick<Test, "failed" | "skipped">;
 
 function rate(cell: Cell, entries: readonly Entry[]): Result {
-  const { answer, bounds, entry } = cell;
-  if (answer === "violated" && findWeight(entry, entries) !== "nothing") return { failed: cell.reason!.words };
+  const { bounds, entry } = cell;
+  const answer = formatMark(cell);
+  if (isBrokenPromise(cell) && findWeight(entry, entries) !== "nothing") return { failed: cell.reason!.words };
   if (isFailure(cell)) return { skipped: `${answer}, which counts only with --expect` };
-  if (isOpen(cell) || answer.includes("can recover")) return { skipped: answer };
+  if (isOpen(cell) || isBlank(cell)) return { skipped: answer };
   const areChosen = Object.keys(bounds).some((name) => !(name in entry.scenario.bounds));
   return areChosen ? { skipped: `undecided beyond ${describeBounds(bounds)}` } : {};
 }
@@ -86,5 +88,5 @@ function rateExpected(cell: Cell, differences: readonly Difference<Cell>[]): Res
   const difference = differences.find(({ now }) => now !== undefined && keyOf(now) === keyOf(cell));
   if (difference?.change === "worse" || difference?.change === "undecided")
     return { failed: describeDifference(difference) };
-  return isFailure(cell) || isOpen(cell) ? { skipped: `${cell.answer}, which is accepted` } : {};
+  return isFailure(cell) || isBlank(cell) ? { skipped: `${formatMark(cell)}, which is accepted` } : {};
 }

@@ -8,6 +8,7 @@ import { isFinished } from "../../../checker/decide/judge.ts";
 import { hasRequests } from "../../../checker/decide/requests.ts";
 import type { Decision, Exploration } from "../../../checker/index.ts";
 import { type CellResult, hasRecovery, recoveryOf, safetyOf } from "../../../matrix/cell-result.ts";
+import { isBlank } from "../../../matrix/marks.ts";
 import { describeDeadEnd } from "../../../output/text/dead-end.ts";
 import { describeDeclarations, quoteAll } from "../../../output/text/declarations.ts";
 import { counted, grouped, listed } from "../../../output/text/words.ts";
@@ -21,7 +22,7 @@ import {
 } from "../../report/left-out.ts";
 import { howToClaim, unclaimedViolationsIn } from "../../report/own-claims.ts";
 import { staysDown } from "../../report/report.ts";
-import { isOpen, listCells } from "./cells.ts";
+import { listCells } from "./cells.ts";
 import { findWeight } from "./further-rows.ts";
 import { isViolated } from "./matrix-status.ts";
 import { isLeaderless } from "./matrix-table.ts";
@@ -43,7 +44,7 @@ export function listNotes(all: readonly CellResult[]): readonly string[] {
 export function listWarnings(all: readonly CellResult[]): readonly string[] {
   const isInterrupted = all.flatMap(listSearchesOfRow).some(({ stopped }) => stopped === "interrupted");
   const cells = all.flatMap(listCells);
-  const isMostlyOpen = !isInterrupted && 2 * cells.filter(isOpen).length > cells.length;
+  const isMostlyOpen = !isInterrupted && 2 * cells.filter(isBlank).length > cells.length;
   const nobody = all.every(({ exploration }) => isFinished(exploration)) ? "ever leads" : "was seen to lead";
   const entries = all.map(({ entry }) => entry);
   const uncounted = all.filter((found) => findWeight(found.entry, entries) === "nothing" && isViolated(found));

@@ -119,7 +119,7 @@ export async function runOne(
 function listDifferences({ differences }: Comparison): readonly unknown[] {
   return differences.map(({ change, before, now }) => ({
     change,
-    before,
+    before: before && toRecord(before),
     now: now && toRecord(now),
     reason: now?.reason,
   }));

@@ -4,7 +4,7 @@ import { type Entry, rows } from "../../../catalogue/index.ts";
 import type { RecoveryEvidence } from "../../../catalogue/recoveries.ts";
 import { type Answer, recoveryEvidenceIn } from "../../../matrix/answer.ts";
 import { type RecoveryResult, recoveryOf } from "../../../matrix/cell-result.ts";
-import { markRecovery } from "../../../matrix/words.ts";
+import { formatMark, markOf, markRecovery } from "../../../matrix/marks.ts";
 import { hanging, wrapped } from "../../../output/text/layout.ts";
 import { grouped } from "../../../output/text/words.ts";
 import { foldedLines } from "../../../output/trace/fold/folded-lines.ts";
@@ -68,15 +68,15 @@ function asText(
   const states = all.reduce((sum, { exploration }) => sum + exploration.states, 0);
   const cell = (row: string, crisis: string): readonly [string, string] => {
     const i = all.findIndex(({ entry }) => entry.row === row && entry.crisis === crisis);
-    const mark = marks[i] ?? "undecided";
-    return [paintMark(mark, paint), mark.startsWith("recovers") ? describeTicks(all[i]!) : ""];
+    const mark = marks[i] ?? markOf("undecided");
+    return [paintMark(mark, paint), mark.word === "recovers" ? describeTicks(all[i]!) : ""];
   };
   return [
     ...wrapped("3 processes under every fault. Does it recover? Below: in how many ticks after the last fault?", width),
     "",
     ...grid(cell, terminal),
     "",
-    ...legendOf(marks, terminal),
+    ...legendOf(marks.map(formatMark), terminal),
     ...amountsLegend(
       [],
       all.map(({ entry }) => entry),

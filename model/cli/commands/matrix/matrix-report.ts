@@ -4,17 +4,18 @@ import { mustReturn } from "../../../catalogue/recoveries.ts";
 import { hasRequests } from "../../../checker/decide/requests.ts";
 import { mayIsolateAll } from "../../../checker/semantics/cuts.ts";
 import type { CellResult } from "../../../matrix/cell-result.ts";
+import { formatMark, isFailure } from "../../../matrix/marks.ts";
 import { countTicks, tickWords } from "../../../matrix/words.ts";
 import { wrapped } from "../../../output/text/layout.ts";
 import { explainWords, glosses } from "../../../output/text/vocabulary.ts";
 import { counted, listed } from "../../../output/text/words.ts";
-import { plainly, type Terminal } from "../../process/terminal.ts";
+import type { Terminal } from "../../process/terminal.ts";
 import { amountsLegend } from "../../report/amounts.ts";
-import { legendOf, marksOf } from "../../report/answers.ts";
+import { formatMarksOf, legendOf } from "../../report/answers.ts";
 import { lacksUsualLink, whileIsolated } from "../../report/left-out.ts";
-import { claimsMark } from "../../report/own-claims.ts";
+import { markClaims } from "../../report/own-claims.ts";
 import { nameProved } from "./below-table.ts";
-import { type Cell, isFailure, listCells, nameCell, reasonLines } from "./cells.ts";
+import { type Cell, listCells, nameCell, reasonLines } from "./cells.ts";
 import { listNotes, listWarnings } from "./matrix-notes.ts";
 import { isLeaderless } from "./matrix-table.ts";
 import { sortFailures } from "./next-step.ts";
@@ -36,7 +37,7 @@ export function explainTable(
   const failures = all.flatMap(listCells).filter(isFailure);
   const runs = (trace ? failures : []).flatMap((cell) => [
     "",
-    ...wrapped(paint("bold", `${nameCell(cell)}: ${cell.answer}`), width),
+    ...wrapped(paint("bold", `${nameCell(cell)}: ${formatMark(cell)}`), width),
     ...reasonLines(cell, terminal),
   ]);
   const warnings = listWarnings(all).flatMap((sentence) => wrapped(sentence, width));
@@ -54,7 +55,7 @@ function explainFully(all: readonly CellResult[], terminal: Terminal): readonly 
   const recoveries = all.flatMap(({ recovery }) => recovery?.entry ?? []);
   const failures = sortFailures(all);
   const isFirst = (cell: Cell): boolean =>
-    failures.find(({ claim, answer }) => (cell.claim ?? cell.answer) === (claim ?? answer)) === cell;
+    failures.find(({ claim, word }) => (cell.claim ?? cell.word) === (claim ?? word)) === cell;
   const commands = failures.filter(isFirst).flatMap(({ reason }) => reason?.command ?? []);
   return [
     ...legendOf([...listMarks(all), ...(all.some(nameProved) ? ["proved"] : [])], terminal),
@@ -69,12 +70,18 @@ function explainFully(all: readonly CellResult[], terminal: Terminal): readonly 
   ];
 }
 
+/** The texts that the legend explains. */
 function listMarks(all: readonly CellResult[]): readonly string[] {
-  return all.flatMap((found) => [
-    ...(isLeaderless(all) ? [] : marksOf(found)),
-    // These words explain themselves.
-    found.own === undefined ? "" : claimsMark(found.own, plainly).replace(/^(✗|holds).*?( ≤)?$/, "$2"),
-  ]);
+  return all.flatMap((found) => [...(isLeaderless(all) ? [] : formatMarksOf(found)), ...listMarksOfClaims(found)]);
+}
+
+/** Of a promise, *holds* and *violated* explain themselves. */
+function listMarksOfClaims({ own }: CellResult): readonly string[] {
+  const mark = own && markClaims(own);
+  if (mark === undefined) return [];
+  const isPlain = mark.isPromised && (mark.word === "holds" || mark.word === "violated");
+  if (!isPlain) return [formatMark(mark)];
+  return mark.isWithinBounds ? ["≤"] : [];
 }
 
 /** Names the rows with a failure that lies beyond the ticks of their other cells. */

@@ -1,6 +1,8 @@
 /** The result of one protocol's matrix in words: what is broken, what is open, and which exit status follows. */
+
 import type { Entry } from "../../../catalogue/entry.ts";
 import type { CellResult } from "../../../matrix/cell-result.ts";
+import { type Column, isFailure, isOpen, type Mark, type Word } from "../../../matrix/marks.ts";
 import { counted, listed } from "../../../output/text/words.ts";
 import type { ExitStatus } from "../../process/stage.ts";
 import type { Paint } from "../../process/terminal.ts";
@@ -58,9 +60,9 @@ function explainStatus(table: Table): readonly [word: string, cause: string] {
   if (status === 0) {
     const isRecorded = entries.some(({ given }) => given === undefined);
     if (found.length > 0) return ["Passed with three processes", `${counting}.`];
-    if (findRows(table, "claim", /^may loop/).length > 0)
+    if (findRows(table, "claim", isPromisedAnd("may loop")).length > 0)
       return ["Open", "no broken promise was found, but one may loop."];
-    if (isRecorded || findRows(table, "claim", /^holds/).length > 0) return ["Passed", `${broken}.`];
+    if (isRecorded || findRows(table, "claim", isPromisedAnd("holds")).length > 0) return ["Passed", `${broken}.`];
     return ["No promise tested", "no claim is both promised and tested in these rows."];
   }
   const unfinished = all.filter((one) => findWeight(one.entry, entries) === "everything" && isUnfinished(one));
@@ -71,7 +73,7 @@ function explainStatus(table: Table): readonly [word: string, cause: string] {
     return ["Undecided", `${known}, but a search ran out of time. To allow more, raise --max-states.`];
   const undecided = listUndecided(table);
   const lacksOnlyBounds = (one: CellResult): boolean =>
-    !undecided.includes(one.entry) && listCells(one).some(({ answer }) => answer.includes("≤"));
+    !undecided.includes(one.entry) && listCells(one).some(({ isWithinBounds }) => isWithinBounds);
   if (!unfinished.every(lacksOnlyBounds))
     return ["Undecided", `${known}, but some searches are unfinished. For more effort, raise --max-states.`];
   return [
@@ -91,8 +93,8 @@ function describeInterruption({ entries, rows, announced }: Table, broken: strin
 function describeUncounted(table: Table): readonly string[] {
   const { all, refused, entries } = table;
   const broken = listBroken(all, refused).map(([, entry]) => entry);
-  const split = findRows(table, "leaders", /^two/);
-  const lost = findRows(table, "recovery", /^(stuck|loops|refused)/);
+  const split = findRows(table, "leaders", isFailure);
+  const lost = findRows(table, "recovery", (cell) => isFailure(cell) && !isOpen(cell));
   const failures = [
     ...(split.every((entry) => broken.includes(entry))
       ? []
@@ -107,9 +109,9 @@ function describeUncounted(table: Table): readonly string[] {
 function describeOpen(table: Table): readonly string[] {
   const thrown = table.refused.filter(({ claim }) => claim === undefined).map(({ entry }) => entry);
   const questions = [
-    ["a promise", findRows(table, "claim", openPromise)],
-    ["the number of leaders", findRows(table, "leaders", openLeaders)],
-    ["recovery", findRows(table, "recovery", /undecided|may loop|can recover/)],
+    ["a promise", findRows(table, "claim", isOpenPromise)],
+    ["the number of leaders", findRows(table, "leaders", isOpen)],
+    ["recovery", findRows(table, "recovery", isOpen)],
     ["all that follows the error", thrown],
   ] as const;
   const places = new Map<string, readonly string[]>();
@@ -121,15 +123,20 @@ function describeOpen(table: Table): readonly string[] {
   return open.length === 0 ? [] : [`Still open: ${open.join("; ")}.`];
 }
 
-const openPromise = /^(undecided|may loop|can recover)/;
-const openLeaders = /undecided| or /;
-
-function listUndecided(table: Table): readonly Entry[] {
-  return [...findRows(table, "claim", openPromise), ...findRows(table, "leaders", openLeaders)];
+function isOpenPromise(mark: Mark): boolean {
+  return mark.isPromised && isOpen(mark);
 }
 
-function findRows({ cells }: Table, column: Cell["column"], answer: RegExp): readonly Entry[] {
-  const some = cells.filter((cell) => cell.column === column && answer.test(cell.answer));
+function isPromisedAnd(word: Word): (mark: Mark) => boolean {
+  return (mark) => mark.isPromised && mark.word === word;
+}
+
+function listUndecided(table: Table): readonly Entry[] {
+  return [...findRows(table, "claim", isOpenPromise), ...findRows(table, "leaders", isOpen)];
+}
+
+function findRows({ cells }: Table, column: Column, isWanted: (mark: Mark) => boolean): readonly Entry[] {
+  const some = cells.filter((cell) => cell.column === column && isWanted(cell));
   return [...new Set(some.map(({ entry }) => entry))];
 }
 

@@ -2,6 +2,7 @@ import { expect, test } from "vitest";
 import { pinned, pinnedRecoveries } from "../../../catalogue/pins.ts";
 import { registry } from "../../../catalogue/registry.ts";
 import { mapOf } from "../../../matrix/map.ts";
+import { formatMark } from "../../../matrix/marks.ts";
 import { columns } from "../../../output/text/layout.ts";
 import { recorded } from "../../test/fixtures/recorder.ts";
 
@@ -16,8 +17,8 @@ test("`matrix` prints the pinned answers for every fault, and explains their wor
   for (const line of table) {
     const [fault] = Object.entries(map["raft"]!).find(([, { crisis }]) => line.startsWith(crisis))!;
     const cells = ["token-ring", "bully", "raft", "paxos"].map((row) => map[row]![fault]!.marks);
-    const marks = [0, 1].flatMap((side) => cells.map((cell) => cell[side])).join(" ");
-    expect(line.slice(21).replaceAll(/ +/g, " ")).toBe(marks.replaceAll(" proved", "").replaceAll("recovers", "✓"));
+    const marks = [0, 1].flatMap((side) => cells.map((cell) => formatMark(cell[side]!))).join(" ");
+    expect(line.slice(21).replaceAll(/ +/g, " ")).toBe(marks.replaceAll("recovers", "✓"));
   }
   expect(lines[0]).toContain("start together");
   expect(lines[3 + faults]).toMatch(/^no fault, late start fenced +–( +\(one\)){2} +✓ +– +✓ +✓$/);

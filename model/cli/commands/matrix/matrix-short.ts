@@ -3,9 +3,9 @@
 import { crises, slowNetwork } from "../../../../spec/crisis.ts";
 import { rows } from "../../../catalogue/index.ts";
 import type { CellResult } from "../../../matrix/cell-result.ts";
+import type { Mark } from "../../../matrix/marks.ts";
 import { electsInMinority } from "../../../matrix/minority.ts";
 import { lateStartNote, showLateStart } from "../../../matrix/staggered.ts";
-import { rateMark } from "../../../matrix/words.ts";
 import { padded, wrapped } from "../../../output/text/layout.ts";
 import { listed } from "../../../output/text/words.ts";
 import type { Paint, Terminal } from "../../process/terminal.ts";
@@ -78,7 +78,7 @@ export async function shortMatrix(terminal: Terminal, nodes?: number): Promise<E
   const notes = [
     ...safetyLegend,
     ...(isWide ? [] : [recoveryLegend]),
-    ...(all.flatMap(marksOf).includes("undecided") ? ["undecided: not known."] : []),
+    ...(all.flatMap(marksOf).some((mark) => mark?.word === "undecided") ? ["undecided: not known."] : []),
     ...(isWide ? [] : [slowNetworkNote, `late start: ${lateStartNote}`]),
     ...describeProved(all),
   ];
@@ -120,11 +120,12 @@ function describeProved(all: readonly CellResult[]): readonly string[] {
 }
 
 /** A line of the matrix. The legend says what is proved, and a sign stands for *recovers*: there is no room for more. */
-function lineOf(label: string, marks: readonly (readonly [string, string])[], paint: Paint): string {
-  const left = marks.map(([mark]) => paintMark(mark, paint));
-  const right = marks.map(([, mark]) =>
-    rateMark(mark) === "good" ? paint("green", mark.replace("recovers", "✓")) : paintMark(mark, paint),
-  );
+function lineOf(label: string, cells: readonly (readonly [Mark, Mark?] | null)[], paint: Paint): string {
+  const absent = paint("yellow", "–");
+  const paintRecovery = (mark: Mark | undefined): string =>
+    mark?.word === "recovers" ? paint("green", mark.isWithinBounds ? "✓ ≤" : "✓") : paintMark(mark, paint);
+  const left = cells.map((marks) => (marks === null ? absent : paintMark(marks[0], paint)));
+  const right = cells.map((marks) => (marks === null ? absent : paintRecovery(marks[1])));
   return joinCells(label, right.every((mark) => mark === "") ? [left] : [left, right]);
 }
 

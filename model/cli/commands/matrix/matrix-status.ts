@@ -2,6 +2,7 @@ import type { Entry } from "../../../catalogue/entry.ts";
 import { isFinished } from "../../../checker/decide/judge.ts";
 import { judge } from "../../../checker/index.ts";
 import type { CellResult } from "../../../matrix/cell-result.ts";
+import { isBrokenPromise } from "../../../matrix/marks.ts";
 import type { ExitStatus } from "../../process/stage.ts";
 import type { Cell } from "./cells.ts";
 import { findWeight } from "./further-rows.ts";
@@ -29,7 +30,7 @@ export function statusOfOne(
   refused: readonly Cell[],
 ): ExitStatus {
   const isRequired = (entry: Entry): boolean => findWeight(entry, entries) === "everything";
-  const violated = [...all.filter(isViolated), ...refused.filter(({ answer }) => answer === "violated")];
+  const violated = [...all.filter(isViolated), ...refused.filter(isBrokenPromise)];
   if (violated.some(({ entry }) => findWeight(entry, entries) !== "nothing")) return 1;
   if (refused.some(({ entry }) => isRequired(entry))) return 2;
   return statusOf(

@@ -5,12 +5,13 @@ import { slowNetwork } from "../../../../spec/crisis.ts";
 import { findCrisis, isFurther, isIncludedIn } from "../../../catalogue/crises.ts";
 import type { Entry } from "../../../catalogue/index.ts";
 import { type CellResult, foundIn } from "../../../matrix/cell-result.ts";
+import { isBrokenPromise, markOf } from "../../../matrix/marks.ts";
 import { wrapped } from "../../../output/text/layout.ts";
 import { counted, printable } from "../../../output/text/words.ts";
 import type { Subject } from "../../load/subject.ts";
 import type { Paint, Terminal } from "../../process/terminal.ts";
 import { describeTicks, marksOf, paintMark } from "../../report/answers.ts";
-import { claimsMark } from "../../report/own-claims.ts";
+import { markClaims, paintClaims } from "../../report/own-claims.ts";
 import { listCells } from "./cells.ts";
 import { listRefusedCells } from "./further-rows.ts";
 import type { Gathered } from "./matrix-runs.ts";
@@ -22,8 +23,8 @@ function readRow(found: CellResult, paint: Paint): Row {
     crisis: found.entry.crisis!,
     leaders: paintMark(leaders, paint),
     recovery: paintMark(recovery, paint),
-    "in ticks": recovery.startsWith("recovers") ? describeTicks(found.recovery!) : "",
-    "its claims": found.own === undefined ? "" : claimsMark(found.own, paint),
+    "in ticks": recovery?.word === "recovers" ? describeTicks(found.recovery!) : "",
+    "its claims": paintClaims(found.own && markClaims(found.own), paint),
     bounds: describeRowBounds(found),
   };
 }
@@ -31,10 +32,13 @@ function readRow(found: CellResult, paint: Paint): Row {
 /** A row in which the protocol has thrown. The error stands below the table. */
 function readRefusedRow(gathered: Gathered, paint: Paint): Row {
   const { crisis, own } = gathered.entry;
-  const untested = paint("yellow", "not tested");
-  const isViolated = listRefusedCells([gathered]).some(({ answer }) => answer === "violated");
-  const claims = isViolated ? paint("red", "✗ violated") : untested;
-  return { crisis: crisis!, leaders: untested, ...(own && { "its claims": claims }) };
+  const untested = markOf("not tested");
+  const claims = listRefusedCells([gathered]).find(isBrokenPromise) ?? untested;
+  return {
+    crisis: crisis!,
+    leaders: paintMark(untested, paint),
+    ...(own && { "its claims": paintClaims(claims, paint) }),
+  };
 }
 
 /** The widest texts that a row may come to have. */

@@ -3,6 +3,7 @@
 import { InputError } from "../../../checker/index.ts";
 import { isOnePass } from "../../../matrix/brief.ts";
 import { type CellResult, foundIn, hasRecovery, safetyOf, shownOf } from "../../../matrix/cell-result.ts";
+import { isOpen, markOf } from "../../../matrix/marks.ts";
 import { mostProcesses } from "../../../matrix/more-processes.ts";
 import { hanging, wrapped } from "../../../output/text/layout.ts";
 import { counted, grouped } from "../../../output/text/words.ts";
@@ -13,7 +14,7 @@ import { readProcessorTime } from "../../process/pace.ts";
 import type { ExitStatus } from "../../process/stage.ts";
 import type { Terminal } from "../../process/terminal.ts";
 import { amountsLegend } from "../../report/amounts.ts";
-import { legendOf, marksOf, paintMark } from "../../report/answers.ts";
+import { formatMarksOf, legendOf, marksOf, paintMark } from "../../report/answers.ts";
 import { commandOf } from "../../report/found.ts";
 import { grid, gridWidth } from "../../report/grid.ts";
 import { listProved } from "../../report/proved.ts";
@@ -112,9 +113,10 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
       isCutShort: all.length < count,
     });
     if (!hasMore) return statusOf(all, count);
-    const isOpen = (found: CellResult): boolean =>
-      ["undecided", "one or fenced"].includes(safetyOf(found).word) || found.exploration.stopped === "interrupted";
-    return all.length < count || all.some(isOpen) ? 3 : 0;
+    // With more processes, it is enough to know whether a second leader is possible.
+    const isUnknown = (found: CellResult): boolean =>
+      (isOpen(safetyOf(found)) && safetyOf(found).because === null) || found.exploration.stopped === "interrupted";
+    return all.length < count || all.some(isUnknown) ? 3 : 0;
   }
   const isBrief = !(given.json || given.trace);
   const question = { safety: true, recovery: !given.safe, isBrief, isTimed: given.json };
@@ -151,11 +153,11 @@ function asText(
     ...wrapped(`3 processes under every fault. How many can lead at once? ${how}`.trimEnd(), width),
     "",
     ...grid((row, crisis) => {
-      const [upper, lower] = marks.get(`${row}, ${crisis}`) ?? ["undecided", ""];
+      const [upper, lower] = marks.get(`${row}, ${crisis}`) ?? [markOf("undecided")];
       return [paintMark(upper, terminal.paint), paintMark(lower, terminal.paint)];
     }, terminal),
     "",
-    ...legendOf([...marks.values(), "proved"].flat(), asWide),
+    ...legendOf([...all.flatMap(formatMarksOf), "proved"], asWide),
     "",
     ...amountsLegend(
       all.map(({ entry }) => entry),

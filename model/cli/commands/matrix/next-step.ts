@@ -5,9 +5,10 @@ import { storeCrash } from "../../../../spec/crisis.ts";
 import { isPromisedIn } from "../../../catalogue/promised.ts";
 import { usualStatesOfACell } from "../../../checker/decide/choice-options.ts";
 import type { CellResult } from "../../../matrix/cell-result.ts";
+import { isBrokenPromise, isFailure, meanings } from "../../../matrix/marks.ts";
 import { wrapped } from "../../../output/text/layout.ts";
 import { plainName, printable } from "../../../output/text/words.ts";
-import { type Cell, isFailure, listCells } from "./cells.ts";
+import { type Cell, listCells } from "./cells.ts";
 import { findWeight } from "./further-rows.ts";
 import { type MatrixCall, nameExpectedTable, writeCommand } from "./matrix-call.ts";
 import type { Outcome } from "./matrix-result.ts";
@@ -24,22 +25,25 @@ function chooseNextStep(outcome: Outcome, call: MatrixCall): Step {
   const { all, refused, announced, isCutShort } = outcome;
   const isNamed = call.options.some(([name]) => name === "crisis");
   const cell = sortFailures(all).find((one) => isNamed || isWithinPremises(one));
+  const isBroken = cell !== undefined && isBrokenPromise(cell);
   const entries = all.map(({ entry }) => entry);
   const thrown = refused.find(({ entry }) => findWeight(entry, entries) !== "nothing");
-  if (thrown !== undefined && cell?.answer !== "violated") {
+  if (thrown !== undefined && !isBroken) {
     return [`see the run in which the protocol throws under ${thrown.crisis}`, thrown.reason!.command!];
   }
-  if (isCutShort && cell?.answer !== "violated") {
+  if (isCutShort && !isBroken) {
     if (announced === undefined) return ["let it finish", writeCommand(call)];
     return [`see the run that violates “${printable(announced.claim)}”`, printable(announced.command)];
   }
   if (cell === undefined) return chooseStepWithoutFailure(outcome, call);
-  if (cell.answer === "violated" && cell.reason!.trace === undefined)
+  if (isBroken && cell.reason!.trace === undefined)
     return [`see which events never come under ${cell.crisis}`, `${cell.reason!.command} --profile`];
   // The run may be that of a milder row.
   const row = all.find(({ entry }) => entry === cell.entry)!;
   const sources = (row.milder ?? []).filter((one) =>
-    listCells(one).some(({ column, answer }) => column === cell.column && answer === cell.answer),
+    listCells(one).some(
+      ({ column, word, isPromised }) => column === cell.column && word === cell.word && isPromised === cell.isPromised,
+    ),
   );
   const crises = [...sources.slice(0, 1), row].flatMap(({ entry }) => ["--crisis", plainName(entry.crisis!)]);
   const command = cell.reason?.command ?? writeCommand(call, ...(isNamed ? [] : crises), "--trace");
@@ -52,7 +56,7 @@ function chooseStepWithoutFailure({ all, status }: Outcome, call: MatrixCall): S
   const limit = Number(call.options.find(([name]) => name === "max-states")?.[1] ?? usualStatesOfACell);
   const isUndecided = all
     .flatMap(listCells)
-    .some(({ column, answer }) => column !== "recovery" && answer === "undecided");
+    .some(({ column, word, isPromised }) => column !== "recovery" && word === "undecided" && isPromised);
   // A user who has already raised the limit may have to accept the open cells.
   if (status === 3 && isUndecided && limit <= usualStatesOfACell) {
     const options = call.options.filter(([name]) => name !== "max-states");
@@ -62,40 +66,32 @@ function chooseStepWithoutFailure({ all, status }: Outcome, call: MatrixCall): S
   return ["record this table for your CI", writeCommand(call, "--expect", nameExpectedTable(call.subject), "--update")];
 }
 
-function nameRun({ claim, column, answer }: Cell): string {
-  if (claim === undefined) return column === "leaders" ? "the run with two leaders" : `the run behind “${answer}”`;
-  return `the run that ${answer.includes("violated") ? "violates" : "seems to violate"} “${printable(claim)}”`;
+function nameRun({ claim, column, word }: Cell): string {
+  if (claim === undefined) return column === "leaders" ? "the run with two leaders" : `the run behind “${word}”`;
+  return `the run that ${word === "violated" ? "violates" : "seems to violate"} “${printable(claim)}”`;
 }
 
-/** The answers that are failures, the most serious first. */
-const bySeriousness: readonly string[] = [
-  "violated",
-  "two",
-  "stuck",
-  "refused",
-  "loops",
-  "may loop",
-  "(violated)",
-  "(may loop)",
-];
-
-/** The failures within the premises come first. Of the same answer, the shortest run does. */
+/** The failures within the premises come first, and then the most serious. Of the same answer, the shortest run does. */
 export function sortFailures(all: readonly CellResult[]): readonly Cell[] {
-  const rank = (cell: Cell): number =>
-    bySeriousness.indexOf(cell.answer) + (isWithinPremises(cell) ? 0 : bySeriousness.length);
   const countSteps = ({ reason }: Cell): number =>
     (reason?.command === undefined ? undefined : reason.trace?.steps.length) ?? Number.MAX_SAFE_INTEGER;
   return all
     .flatMap(listCells)
     .filter(isFailure)
-    .toSorted((a, b) => rank(a) - rank(b) || countSteps(a) - countSteps(b));
+    .toSorted(
+      (a, b) =>
+        Number(isWithinPremises(b)) - Number(isWithinPremises(a)) ||
+        Number(b.isPromised) - Number(a.isPromised) ||
+        meanings[a.word].seriousness! - meanings[b.word].seriousness! ||
+        countSteps(a) - countSteps(b),
+    );
 }
 
 /** Only a claim can promise something for a disk that forgets. Without time or its store, no election is sure to end. */
-function isWithinPremises({ entry, column, answer }: Cell): boolean {
-  if (column === "claim") return answer === "violated" || (answer === "may loop" && entry.scenario.timing === "timely");
+function isWithinPremises({ entry, column, word, isPromised }: Cell): boolean {
+  if (column === "claim") return isPromised && (word === "violated" || entry.scenario.timing === "timely");
   if (column === "recovery" && entry.crisis === storeCrash.name) return false;
   const { amnesia, lostWrites = 0, timing } = entry.scenario;
-  if (amnesia + lostWrites > 0 || (timing !== "timely" && answer.includes("loop"))) return false;
+  if (amnesia + lostWrites > 0 || (timing !== "timely" && (word === "loops" || word === "may loop"))) return false;
   return isPromisedIn(entry) || usualPremises.some(({ name }) => name === entry.crisis);
 }

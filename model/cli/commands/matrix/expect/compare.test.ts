@@ -1,10 +1,18 @@
 import { expect, test } from "vitest";
-import type { CellRecord } from "../cells.ts";
+import { type CellRecord, fromRecord, type PlainCell } from "../cells.ts";
 import { compareTables } from "./compare.ts";
 
-function cell(column: CellRecord["column"], answer: string, more: Partial<CellRecord> = {}): CellRecord {
+function cell(column: CellRecord["column"], answer: string, more: Partial<CellRecord> = {}): PlainCell {
   const bounds = answer.includes("≤") ? { term: 2 } : {};
-  return { crisis: "calm", column, ...(column === "claim" && { claim: "safe" }), answer, faults: {}, bounds, ...more };
+  return fromRecord({
+    crisis: "calm",
+    column,
+    ...(column === "claim" && { claim: "safe" }),
+    answer,
+    faults: {},
+    bounds,
+    ...more,
+  })!;
 }
 
 const rate = (...given: Parameters<typeof compareTables>): string => compareTables(...given)[0]?.change ?? "the same";

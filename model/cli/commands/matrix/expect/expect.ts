@@ -12,9 +12,9 @@ import { printable } from "../../../../output/text/words.ts";
 import type { Page } from "../../../../output/trace/lines.ts";
 import type { ExitStatus } from "../../../process/stage.ts";
 import { describePause } from "../../../report/left-out.ts";
-import { type Cell, type CellRecord, listCells } from "../cells.ts";
+import { type Cell, listCells, type PlainCell } from "../cells.ts";
 import { describeHarmlessFaults, listSearchesOfRow } from "../matrix-notes.ts";
-import { compareTables, type Difference, wordOf } from "./compare.ts";
+import { compareTables, type Difference } from "./compare.ts";
 import { checkReplaceable, findOtherOptions, readTable, selectRows, type TableFile, writeTable } from "./file.ts";
 import { acceptanceLines, differenceLines } from "./report.ts";
 
@@ -51,7 +51,7 @@ export function openExpectation(file: TableFile, entries: readonly Entry[], isUp
   const compared = table === undefined ? entries : selectRows(file, table.cells, entries);
   const lacking = entries.filter((entry) => !compared.includes(entry)).map(({ crisis }) => crisis!);
   // `--nodes 3` is the same option as none, but leaves out a row.
-  const isAsked = (cell: CellRecord): boolean =>
+  const isAsked = (cell: PlainCell): boolean =>
     !isFurther(cell) || entries.some(({ crisis }) => crisis === cell.crisis);
   const expected = table?.cells.filter(isAsked) ?? [];
   const isEarlier = table !== undefined && table.searches === undefined;
@@ -99,19 +99,19 @@ export function openExpectation(file: TableFile, entries: readonly Entry[], isUp
 }
 
 /** The bounds that the checker has chosen for a row. Those that the user has given are among the options. */
-function readBounds({ crisis, scenario }: Entry, expected: readonly CellRecord[]): RecordedBounds {
-  const row = expected.filter((cell) => cell.crisis === crisis && cell.answer.includes("≤"));
-  const chosenIn = ({ bounds }: CellRecord): Scenario["bounds"] =>
+function readBounds({ crisis, scenario }: Entry, expected: readonly PlainCell[]): RecordedBounds {
+  const row = expected.filter((cell) => cell.crisis === crisis && cell.isWithinBounds);
+  const chosenIn = ({ bounds }: PlainCell): Scenario["bounds"] =>
     Object.fromEntries(Object.entries(bounds).filter(([name]) => !Object.hasOwn(scenario.bounds, name)));
-  const findHeld = (column: CellRecord["column"]): HeldWithin | undefined => {
+  const findHeld = (column: PlainCell["column"]): HeldWithin | undefined => {
     const cells = row.filter(
-      (cell) => cell.column === column && wordOf(cell) !== "can recover" && Object.keys(chosenIn(cell)).length > 0,
+      (cell) => cell.column === column && cell.word !== "can recover" && Object.keys(chosenIn(cell)).length > 0,
     );
     return cells[0] && { claims: cells.flatMap(listHoldingClaims), bounds: chosenIn(cells[0]) };
   };
-  const recovery = row.find((cell) => cell.column === "recovery" && wordOf(cell) === "can recover");
+  const recovery = row.find((cell) => cell.column === "recovery" && cell.word === "can recover");
   const faults = expected.find((cell) => cell.crisis === crisis && cell.column === "leaders")?.faults;
-  const recovers = expected.some((cell) => cell.crisis === crisis && wordOf(cell) === "recovers");
+  const recovers = expected.some((cell) => cell.crisis === crisis && cell.word === "recovers");
   return {
     faults,
     recovers,
@@ -121,7 +121,7 @@ function readBounds({ crisis, scenario }: Entry, expected: readonly CellRecord[]
   };
 }
 
-function listHoldingClaims(cell: CellRecord): readonly string[] {
+function listHoldingClaims(cell: PlainCell): readonly string[] {
   if (cell.claim !== undefined) return [cell.claim];
-  return [epochsTellLeadersApart().name, ...(wordOf(cell) === "one" ? [atMostOneLeads().name] : [])];
+  return [epochsTellLeadersApart().name, ...(cell.word === "one" ? [atMostOneLeads().name] : [])];
 }

@@ -1,4 +1,5 @@
 /** The file of an expected table. `docs/reference/checker/ci.md` describes its format. */
+
 import { accessSync, constants, realpathSync, statSync } from "node:fs";
 import { dirname } from "node:path";
 import * as v from "valibot";
@@ -6,15 +7,16 @@ import { isFurther, namedCrises } from "../../../../catalogue/crises.ts";
 import { changed, type Entry } from "../../../../catalogue/entry.ts";
 import { calmScenario, checkScenario, explore, InputError, type Scenario } from "../../../../checker/index.ts";
 import { findField } from "../../../../checker/semantics/measures.ts";
+import { isBrokenPromise } from "../../../../matrix/marks.ts";
 import { count, findMismatch, name, parseJson, recordOf, type Schema } from "../../../../output/input/json.ts";
 import { mostBytes } from "../../../../output/input/limits.ts";
 import { printable } from "../../../../output/text/words.ts";
 import { reason } from "../../../input/read-bytes.ts";
 import { readText } from "../../../input/read-text.ts";
 import { type CheckpointPath, exists, writeWhole } from "../../../options/checkpoint-file.ts";
-import { type CellRecord, nameCell, toRecord } from "../cells.ts";
+import { type CellRecord, fromRecord, nameCell, type PlainCell, toRecord } from "../cells.ts";
 import { type MatrixCall, writeCommand, writeOptions } from "../matrix-call.ts";
-import { isAnswer, keyOf } from "./compare.ts";
+import { keyOf } from "./compare.ts";
 
 const format = 1;
 
@@ -26,14 +28,15 @@ export interface TableFile extends CheckpointPath {
   readonly call: MatrixCall;
 }
 
-export interface Table {
+/** An expected table. The file has records as its cells. */
+export interface Table<C = PlainCell> {
   readonly format: typeof format;
   readonly searches?: number;
   readonly options: string;
-  readonly cells: readonly CellRecord[];
+  readonly cells: readonly C[];
 }
 
-const tableSchema: Schema<Table> = v.object({
+const tableSchema: Schema<Table<CellRecord>> = v.object({
   format: v.literal(format),
   searches: v.exactOptional(count),
   options: v.string(),
@@ -81,22 +84,28 @@ export function readTable(file: TableFile, entries: readonly Entry[]): Table {
     );
   const mismatch = findMismatch(tableSchema, content);
   if (mismatch !== undefined) throw refuseDamaged(mismatch);
-  const { options, cells } = content as Table;
+  const table = content as Table<CellRecord>;
+  const { options } = table;
   if (options !== writeOptions(file.call)) {
     const problem = `was written with ${printable(options) || "no options"}, and this run has ${writeOptions(file.call) || "none"}`;
     throw refuse("expect-options", problem, "Give the same options, or write the file again:");
   }
+  const cells = table.cells.map((record) => {
+    const cell = fromRecord(record);
+    if (cell === undefined) throw refuseDamaged(`${nameCell(record)} cannot have the answer “${record.answer}”`);
+    return cell;
+  });
   const problem = findWrongCell(cells);
   if (problem !== undefined) throw refuseDamaged(problem);
   const misfit = findMisfit(cells, selectRows(file, cells, entries));
   if (misfit !== undefined) throw refuse("expect-model", `does not fit the model: ${misfit}`, "Write the file again:");
-  return content as Table;
+  return { ...table, cells };
 }
 
 /** The rows that are compared. A table may lack a further row, unless the user names it. */
 export function selectRows(
   { call }: TableFile,
-  cells: readonly CellRecord[],
+  cells: readonly PlainCell[],
   entries: readonly Entry[],
 ): readonly Entry[] {
   const areNamed = call.options.some(([option]) => option === "crisis");
@@ -126,28 +135,26 @@ function readJson(text: string, file: TableFile): unknown {
 }
 
 /** Every row has the same columns, so a line that a merge has lost or doubled shows. */
-function findWrongCell(cells: readonly CellRecord[]): string | undefined {
+function findWrongCell(cells: readonly PlainCell[]): string | undefined {
   const keys = new Set<string>();
   for (const cell of cells) {
     if ((cell.column === "claim") !== (cell.claim !== undefined))
       return `${nameCell(cell)}: exactly the cells of claims must have “claim”`;
-    if (!isAnswer(cell)) return `${nameCell(cell)} cannot have the answer “${cell.answer}”`;
     if (keys.has(keyOf(cell))) return `${nameCell(cell)} is there twice`;
     keys.add(keyOf(cell));
   }
   for (const crisis of new Set(cells.map((cell) => cell.crisis))) {
     const [first, ...others] = cells.filter((cell) => cell.crisis === crisis);
-    const isRefused =
-      isFurther({ crisis }) && first!.answer === "not tested" && others.every(({ answer }) => answer === "violated");
+    const isRefused = isFurther({ crisis }) && first!.word === "not tested" && others.every(isBrokenPromise);
     if (isRefused) continue;
     // A witness has a cell only where it is violated.
-    const lost = cells.find((cell) => cell.answer !== "violated" && !keys.has(keyOf({ ...cell, crisis })));
+    const lost = cells.find((cell) => !isBrokenPromise(cell) && !keys.has(keyOf({ ...cell, crisis })));
     if (lost !== undefined) return `${nameCell({ ...lost, crisis })} is missing`;
   }
   return undefined;
 }
 
-function findMisfit(cells: readonly CellRecord[], entries: readonly Entry[]): string | undefined {
+function findMisfit(cells: readonly PlainCell[], entries: readonly Entry[]): string | undefined {
   for (const { crisis, model, scenario } of entries) {
     const row = cells.filter((cell) => cell.crisis === crisis);
     if (!row.some(({ column }) => column === "leaders")) return `it has no row for ${crisis}`;
@@ -215,7 +222,7 @@ export function findOtherOptions(file: TableFile): string | undefined {
  *
  * @throws InputError if it cannot; the old file is unchanged then
  */
-export function writeTable(file: TableFile, cells: readonly CellRecord[]): void {
+export function writeTable(file: TableFile, cells: readonly PlainCell[]): void {
   const lines = cells.map((cell) => `    ${JSON.stringify(toRecord(cell), null, 1).replaceAll(/\n */g, " ")}`);
   const text = `{\n  "format": ${format},\n  "searches": ${searches},\n  "options": ${JSON.stringify(writeOptions(file.call))},\n  "cells": [\n${lines.join(",\n")}\n  ]\n}\n`;
   try {

@@ -1,12 +1,13 @@
 /** What `--expect` prints: the cells that differ, or those that `--update` accepts. */
 
+import { formatMark, isBlank, isFailure } from "../../../../matrix/marks.ts";
 import { hanging, wrapped } from "../../../../output/text/layout.ts";
 import { counted, listed, printable } from "../../../../output/text/words.ts";
 import type { Page } from "../../../../output/trace/lines.ts";
 import type { ExitStatus } from "../../../process/stage.ts";
 import { describeBounds } from "../../../report/left-out.ts";
 import { labelResult } from "../../../report/result.ts";
-import { type Cell, type CellRecord, isFailure, isOpen, nameCell, reasonLines } from "../cells.ts";
+import { type Cell, type CellScope, nameCell, reasonLines } from "../cells.ts";
 import { type Change, type Difference, isFaultSmaller } from "./compare.ts";
 import { type TableFile, writeUpdateCommand } from "./file.ts";
 
@@ -20,14 +21,17 @@ const headings: Readonly<Record<Change, string>> = {
 
 /** How a cell has changed, such as `was recovers, is now stuck`. */
 export function describeDifference({ before, now, change }: Difference): string {
-  if (before === undefined) return `is new: ${now!.answer}`;
-  if (now === undefined) return `was ${before.answer}, ${change === "better" ? "and now happens" : "and has gone"}`;
-  if (change === "worse" && now.answer === `(${before.answer})`) return "is no longer promised";
-  if (before.answer !== now.answer && !isFaultSmaller(before, now)) return `was ${before.answer}, is now ${now.answer}`;
-  return `was ${before.answer} with ${describeScope(before)}, is now ${now.answer} with ${describeScope(now)}`;
+  if (before === undefined) return `is new: ${formatMark(now!)}`;
+  const was = formatMark(before);
+  if (now === undefined) return `was ${was}, ${change === "better" ? "and now happens" : "and has gone"}`;
+  const is = formatMark(now);
+  const isSame = before.word === now.word && before.isWithinBounds === now.isWithinBounds;
+  if (change === "worse" && isSame && before.isPromised && !now.isPromised) return "is no longer promised";
+  if (was !== is && !isFaultSmaller(before, now)) return `was ${was}, is now ${is}`;
+  return `was ${was} with ${describeScope(before)}, is now ${is} with ${describeScope(now)}`;
 }
 
-function describeScope({ faults, bounds }: CellRecord): string {
+function describeScope({ faults, bounds }: CellScope): string {
   return describeBounds({ ...faults, ...bounds }) || "no faults";
 }
 
@@ -67,7 +71,7 @@ export function differenceLines(
 }
 
 function countAccepted(cells: readonly Cell[]): string {
-  const counts = { failure: cells.filter(isFailure).length, "open cell": cells.filter(isOpen).length };
+  const counts = { failure: cells.filter(isFailure).length, "open cell": cells.filter(isBlank).length };
   const parts = Object.entries(counts).flatMap(([noun, count]) => (count === 0 ? [] : counted(count, noun)));
   return parts.length === 0 ? "" : ` It accepts ${listed(parts)}.`;
 }
@@ -97,8 +101,9 @@ function runLines(all: readonly Difference<Cell>[], page: Page): readonly string
 export function acceptanceLines(cells: readonly Cell[], file: TableFile, { width }: Page): readonly string[] {
   const list = (heading: string, some: readonly Cell[]): readonly string[] => {
     const rows = new Map<string, readonly string[]>();
-    for (const { crisis, column, claim, answer } of some) {
-      const what = `${claim === undefined ? column : `“${printable(claim)}”`}: ${answer}`;
+    for (const cell of some) {
+      const { crisis, column, claim } = cell;
+      const what = `${claim === undefined ? column : `“${printable(claim)}”`}: ${formatMark(cell)}`;
       rows.set(what, [...(rows.get(what) ?? []), crisis]);
     }
     const lines = [...rows].flatMap(([what, crises]) => hanging("- ", `${what} under ${crises.join(", ")}`, width));
@@ -107,6 +112,6 @@ export function acceptanceLines(cells: readonly Cell[], file: TableFile, { width
   return [
     ...wrapped(`Wrote ${counted(cells.length, "cell")} to ${printable(file.path)}.`, width),
     ...list("It accepts these failures:", cells.filter(isFailure)),
-    ...list("It accepts these open cells:", cells.filter(isOpen)),
+    ...list("It accepts these open cells:", cells.filter(isBlank)),
   ];
 }
