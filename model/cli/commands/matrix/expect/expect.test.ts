@@ -7,7 +7,8 @@ import { InputError } from "../../../../checker/index.ts";
 import type { Terminal } from "../../../process/terminal.ts";
 import type { Flaw } from "../../../test/fixtures/flawed-usurpers.ts";
 import { type Recording, recorded } from "../../../test/fixtures/recorder.ts";
-import { readTable } from "./file.ts";
+import { toRecord } from "../cells.ts";
+import { readTable, type Table } from "./file.ts";
 
 const directory = mkdtempSync(join(tmpdir(), "interregnum-expect-"));
 afterAll(() => rmSync(directory, { recursive: true }));
@@ -141,11 +142,12 @@ test("the table in the manual opens, and any damage to it is read or refused", {
   const page = readFileSync(new URL("../../../../../docs/reference/checker/ci.md", import.meta.url), "utf8");
   const sample = /```json\n(.*?)```/s.exec(page)![1]!;
   const call = { subject: "./mine.ts", options: [["crisis", "leader-crash"]] } as const;
-  const open = (text: string): unknown => {
+  const open = (text: string): Table => {
     write("sample.json", text);
     return readTable({ path: "sample.json", absolute: join(directory, "sample.json"), call }, []);
   };
-  expect(open(sample)).toEqual(JSON.parse(sample));
+  const table = open(sample);
+  expect({ ...table, cells: table.cells.map(toRecord) }).toEqual(JSON.parse(sample));
   const values = [...sample.matchAll(/"[^"]*"|\d+|\{[^{}]*\}/g)];
   fc.assert(
     fc.property(fc.constantFrom(...values), fc.json({ maxDepth: 2 }), ({ 0: old, index }, other) => {
