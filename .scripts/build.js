@@ -1,12 +1,13 @@
 // `npm run build` builds dist. Only one build runs at a time, and others wait for it. With `--if-changed`, a build
 // that finds its work done after that wait does nothing.
 import { once } from "node:events";
-import { cpSync, mkdirSync, readdirSync, renameSync, rmSync, statSync, writeFileSync } from "node:fs";
+import { cpSync, mkdirSync, readdirSync, renameSync, rmSync, statSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { Worker } from "node:worker_threads";
 import { lock } from "proper-lockfile";
-import { findCurrentBuild, hashSources, locateCommand, root, stamp } from "./sources.js";
+import { findCurrentBuild, stampBuild } from "./outputs.js";
+import { hashSources, locateCommand, root, stamp } from "./sources.js";
 
 const dist = join(root, "dist");
 const waitMinutesMax = 5;
@@ -70,7 +71,7 @@ try {
   if (!process.argv.includes("--if-changed") || findCurrentBuild() === undefined) {
     const hash = await compile();
     copyCommand(locateCommand(hash));
-    writeFileSync(stamp, hash);
+    stampBuild(hash);
   }
 } catch (error) {
   // esbuild has printed its errors. If the compiled code throws while the page imports it, only the stack has the place.

@@ -1,7 +1,7 @@
-// Builds after an install in a clone, before tests, and before the package is packed. It does nothing if no source has
-// changed since the last build: an install from git prepares the package twice.
+// Builds after an install in a clone, before tests, and before the package is packed. It does nothing if no source and
+// no output has changed since the last build: an install from git prepares the package twice.
+import { findCurrentBuild } from "./outputs.js";
 import { hasBuildTools, runBuild } from "./rebuild.js";
-import { findCurrentBuild } from "./sources.js";
 
 /** Returns false if a build has failed. */
 function prepare() {

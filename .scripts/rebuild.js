@@ -2,7 +2,8 @@
 import { spawnSync } from "node:child_process";
 import { createRequire } from "node:module";
 import { join } from "node:path";
-import { findCurrentBuild, root } from "./sources.js";
+import { findCurrentBuild } from "./outputs.js";
+import { root } from "./sources.js";
 
 /** `npm ci --omit=dev` leaves the tools of the build out. */
 export function hasBuildTools() {
@@ -20,9 +21,9 @@ export function runBuild(...options) {
   return spawnSync(process.execPath, args, { stdio: ["ignore", 2, 2] }).status === 0;
 }
 
-/** The program of the command line, after a build if a source has changed. Throws if it cannot be built. */
+/** The program of the command line, after a build if a source or an output has changed. Throws if it cannot be built. */
 export function prepareCommand() {
-  const current = findCurrentBuild();
+  const current = findCurrentBuild(["command"]);
   if (current !== undefined) return current;
   if (!hasBuildTools())
     throw new Error(`this clone needs a build, but the tools for it are missing.\n  Run npm ci in ${root}`);

@@ -1,6 +1,6 @@
-// Which files the build reads, and whether dist was built from them as they are now.
+// Which files the build reads, and their hash.
 import { createHash } from "node:crypto";
-import { existsSync, readdirSync, readFileSync } from "node:fs";
+import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 
@@ -38,21 +38,4 @@ export function hashSources() {
  */
 export function locateCommand(hash) {
   return join(root, "dist/commands", hash);
-}
-
-/** The program of the command line, if dist is a complete build of the sources as they are now. */
-export function findCurrentBuild() {
-  const hash = hashSources();
-  const main = join(locateCommand(hash), "main.js");
-  const outputs = [main, ...[...rooms, "cjs", "cli", "page"].map((folder) => join(root, "dist", folder))];
-  return readStamp() === hash && outputs.every(existsSync) ? main : undefined;
-}
-
-function readStamp() {
-  try {
-    return readFileSync(stamp, "utf8");
-  } catch (error) {
-    if (error.code === "ENOENT") return undefined;
-    throw error;
-  }
 }

@@ -23,6 +23,7 @@ import type { Ended } from "../../model/cli/test/fixtures/program.ts";
 
 const root = join(import.meta.dirname, "../..");
 const bully = "impl/algorithms/bully/bully.ts";
+const compiledBully = "dist/impl/algorithms/bully/bully.js";
 let clone: string;
 
 beforeEach(() => {
@@ -127,6 +128,30 @@ test("A command that is still running finds its own code after a rebuild", async
   breakBully();
   expect(await check()).toMatchObject({ status: 1 });
   expect(await run("check bully", program)).toMatchObject({ status: 0, err: "" });
+});
+
+test.each([
+  ["a changed file that keeps its size and time", () => edit(compiledBully, "length === 0", "length === 1")],
+  ["a missing file", () => rmSync(join(clone, "dist/cjs/package.json"))],
+  ["a further file", () => writeFileSync(join(clone, "dist/impl/gone.js"), "")],
+])("Packing and testing build again after %s in dist", async (_, change) => {
+  const readOutputs = (): unknown => [
+    readFileSync(join(clone, compiledBully), "utf8"),
+    ["dist/cjs/package.json", "dist/impl/gone.js"].map((file) => existsSync(join(clone, file))),
+  ];
+  // The copy has other times than the build, and is still current.
+  expect(await check()).toMatchObject({ status: 0, err: "" });
+  const built = readOutputs();
+  change();
+  expect(await run("", ".scripts/prepare.js")).toMatchObject({ status: 0 });
+  expect(readOutputs()).toEqual(built);
+  expect(await check()).toMatchObject({ status: 0, err: "" });
+});
+
+test("A command builds again if another build has written the library, which a user's file imports", async () => {
+  edit(compiledBully, "length === 0", "length === 1");
+  expect(await check()).toMatchObject({ status: 0, err: expect.stringContaining("Rebuilding") });
+  expect(readFileSync(join(clone, compiledBully), "utf8")).toContain("above.length === 0");
 });
 
 test("Without the tools of the build, it says how to get them", async () => {
