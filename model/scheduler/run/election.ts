@@ -5,9 +5,9 @@ import type { Deviation, Fault } from "./schedule.ts";
 export interface Contender {
   /** Whether the process considers itself the leader now. A number says that it does, in this epoch. */
   leads(): boolean | number | null | undefined;
-  /** Leaves the election. The scheduler may call it before any step. If it returns a promise, that must be settled. After that, the process must not lead, and its timers must neither call nor stay. */
+  /** Leaves the election. The scheduler may call it before any step, and after the process has begun to lead. If it returns a promise, that must be settled. After that, the process must not lead, and its timers must neither call nor stay. */
   stop?(): unknown;
-  /** Other things that the program may do before any step, such as `resign`. */
+  /** Other things that the program may do at the same moments, such as `resign`. */
   readonly actions?: Readonly<Record<string, () => unknown>>;
   /** Whether something is under way that claims wait for. The run then goes on, at most for `recoveryMs`. */
   isBusy?(): boolean;

@@ -112,12 +112,30 @@ export class Ending {
 
   /** A lock around a short job is free most of the time. So it is enough that somebody has just taken it. */
   #hasLedLately(hasTime: boolean): boolean {
-    const { nowMs, calmMs, setting, reigns } = this.#timeline;
+    return (this.#timeline.reigns.at(-1)?.timeMs ?? -1) >= this.#findLatelyMs(hasTime);
+  }
+
+  /** From when on a job counts. One that begins within `windowMs` may be the last, so it shows no recovery. */
+  #findLatelyMs(hasTime: boolean): number {
+    const { nowMs, calmMs, setting } = this.#timeline;
     const windowEndMs = calmMs + setting.windowMs;
     // The last try looks further back, since something else may have kept the run from ending earlier.
     const sinceMs = hasTime ? this.#lastTryMs : nowMs - setting.recoveryMs / 2;
     const earliestMs = hasTime ? windowEndMs : Math.min(windowEndMs, nowMs - setting.leaseMs);
-    return (reigns.at(-1)?.timeMs ?? -1) >= Math.max(sinceMs, earliestMs);
+    return Math.max(sinceMs, earliestMs);
+  }
+
+  /** Says what was missing. If somebody has led since the last deviation, that is a job which begins late enough. */
+  #describeVacancy(when: string): string {
+    const { calmMs, setting, reigns, schedule } = this.#timeline;
+    const lastMs = reigns.at(-1)?.timeMs ?? -1;
+    if (lastMs <= calmMs) return `nobody leads ${when}`;
+    const windowEndMs = calmMs + setting.windowMs;
+    const latelyMs = this.#findLatelyMs(false);
+    // The earlier tries have looked back to the end of the window.
+    const sinceMs = lastMs < windowEndMs ? Math.min(windowEndMs, latelyMs) : latelyMs;
+    const fromMs = Math.ceil(sinceMs - calmMs) + (schedule.lastsMs ?? 0);
+    return `the last reign has ended, and none begins from ${fromMs} to ${when} (see windowMs and recoveryMs)`;
   }
 
   #isBusy(up: readonly SimulatedProcess[]): boolean {
@@ -157,7 +175,7 @@ export class Ending {
     const exitHint = exited === undefined ? "" : `; process ${exited.id} has called process.exit`;
     const hint = starting === undefined ? exitHint : `; process() has not returned in process ${starting.id}`;
     timeline.claim(stopping?.id ?? 0, builtInClaims.stops, stopping === undefined, `it still waits ${when}`);
-    if (isExpected) timeline.claim(0, builtInClaims.returns, leaders > 0, `nobody leads ${when}${hint}`);
+    if (isExpected) timeline.claim(0, builtInClaims.returns, leaders > 0, this.#describeVacancy(when) + hint);
     timeline.claim(0, builtInClaims.remains, leaders < 2, `${leaders} processes lead ${when}`);
     for (const process of up.filter(({ memory }) => memory.hasStopped)) {
       const timer = findTimer(process);

@@ -2,7 +2,7 @@
 import { builtInClaims } from "./election.ts";
 import type { SimulatedProcess } from "./process.ts";
 import type { Timeline } from "./timeline.ts";
-import { showValue } from "./trace.ts";
+import { reignEnds, showValue } from "./trace.ts";
 
 /** While two lead, they are asked so many times in a lease, since a deadline passes without a step. */
 const questionsPerLease = 30;
@@ -34,10 +34,10 @@ export class Leaders {
    * timers. So the others are asked only if they seem to lead, too.
    */
   observe(process: SimulatedProcess): void {
-    if (!this.#ask(process)) return;
+    if (!this.ask(process)) return;
     const others = this.#processes.filter((other) => other !== process && other.memory.leads !== false);
     // A paused process cannot act. It counts if it still leads after its next step.
-    const leaders = [process, ...others.filter((other) => other.held === null && this.#ask(other))];
+    const leaders = [process, ...others.filter((other) => other.held === null && this.ask(other))];
     const why =
       leaders.length > 1
         ? `processes ${leaders
@@ -50,6 +50,16 @@ export class Leaders {
     this.#timeline.claim(0, builtInClaims.fenced, leaders.length === 1 || haveEpochs, why);
     if (leaders.length === 1) this.#checkEpoch(process);
     else if (this.#timeline.setting.limitOverlap !== null) this.#overlapCountedMs ??= this.#timeline.nowMs;
+  }
+
+  /**
+   * Asks the silent followers, since they have no step after which they would be asked. Such a process can begin to lead
+   * in a step of another process or of the shared object, or because time has passed.
+   */
+  observeSilent(): void {
+    for (const process of this.#processes) {
+      if (process.memory.leads === false && process.isSilent()) this.observe(process);
+    }
   }
 
   /** Counts the time for which two have led. Returns when to call `askAgain`, unless a step comes first. */
@@ -69,7 +79,7 @@ export class Leaders {
 
   askAgain(): void {
     this.#askedMs = this.#timeline.nowMs;
-    for (const process of this.#listActive()) this.#ask(process);
+    for (const process of this.#listActive()) this.ask(process);
   }
 
   /** Whether the only leader has a lower epoch than another has had, and it is too early to say why. */
@@ -106,11 +116,12 @@ export class Leaders {
   /** The number of processes that lead now, and have not stopped. */
   count(): number {
     return this.#processes.filter(
-      (process) => process.memory.leads !== false && this.#ask(process) && !process.memory.hasStopped,
+      (process) => process.memory.leads !== false && this.ask(process) && !process.memory.hasStopped,
     ).length;
   }
 
-  #ask(process: SimulatedProcess): boolean {
+  /** Whether a process leads now. */
+  ask(process: SimulatedProcess): boolean {
     const { id, memory } = process;
     const { contender, leads: before } = memory;
     if (contender === null) return false;
@@ -121,6 +132,7 @@ export class Leaders {
     });
     const { leads } = memory;
     if (leads !== before) this.#noteChange(process, leads);
+    if (before === false && leads !== false) memory.isNewLeader = true;
     if (memory.hasStopped)
       this.#timeline.claim(id, builtInClaims.quiet, leads === false, "it leads after stop has settled");
     return leads !== false;
@@ -128,7 +140,7 @@ export class Leaders {
 
   #noteChange(process: SimulatedProcess, leads: boolean | number): void {
     const { id } = process;
-    const text = leads === false ? "no longer leads" : leads === true ? "leads" : `leads in epoch ${leads}`;
+    const text = leads === false ? reignEnds : leads === true ? "leads" : `leads in epoch ${leads}`;
     this.#timeline.log(id, "leadership", () => text);
     if (leads !== false) this.#timeline.reigns.push({ process: id, timeMs: this.#timeline.nowMs });
     process.memory.outranked = null;

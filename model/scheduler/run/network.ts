@@ -11,6 +11,7 @@ import {
   faultsAt,
   generalize,
   isDelay,
+  latencyMs,
   outageOfAll,
   overtaken,
   racingStop,
@@ -18,9 +19,6 @@ import {
 import type { Timeline } from "./timeline.ts";
 import { showValue } from "./trace.ts";
 import { copyData } from "./values.ts";
-
-/** How long a request, a reply or a message takes in the calm run. */
-export const latencyMs = 1;
 
 /** How long a request is on its way in a racing stop. A few calls of `stop` fit into this time. */
 const raceMs = 10;

@@ -8,6 +8,7 @@ import { captureStack } from "../runtime/places.ts";
 import { createRandom } from "../runtime/random.ts";
 import { Connection } from "./caller.ts";
 import { builtInClaims, type Contender } from "./election.ts";
+import { latencyMs } from "./schedule.ts";
 import type { Task, Timeline } from "./timeline.ts";
 import { showValue } from "./trace.ts";
 
@@ -27,6 +28,11 @@ interface Memory {
   leads: boolean | number;
   /** If somebody has led in a higher epoch than this reign has: which, since when it may have led alone, and whether it came first. */
   outranked: { readonly epoch: number; sinceMs: number; readonly wasEarlier: boolean } | null;
+  /** Whether it has begun to lead, and has not yet passed the choice point for that. */
+  isNewLeader: boolean;
+  /** When it took its last step, and whether it has passed the choice point of a silent leader since then. */
+  lastStepMs: number;
+  hasPassedSilence: boolean;
   hasLeft: boolean;
   isStopping: boolean;
   /** Whether `stop` has settled. */
@@ -45,6 +51,9 @@ function createMemory(): Memory {
     listener: null,
     leads: false,
     outranked: null,
+    isNewLeader: false,
+    lastStepMs: 0,
+    hasPassedSilence: false,
     hasLeft: false,
     isStopping: false,
     hasStopped: false,
@@ -163,6 +172,21 @@ export class SimulatedProcess implements Machine {
       ({ process, life, type, act }) =>
         process === this.id && life === this.life && act !== null && (type === "timer" || type === "immediate"),
     );
+  }
+
+  /** Records that it takes a step now. */
+  noteStep(): void {
+    this.memory.lastStepMs = this.#timeline.nowMs;
+    this.memory.hasPassedSilence = false;
+  }
+
+  /** Whether it runs, has had the time for a reply since its last step, and has no step due within a lease. */
+  isSilent(): boolean {
+    const { nowMs, tasks, setting } = this.#timeline;
+    const { contender, lastStepMs } = this.memory;
+    if (contender === null || this.held !== null || nowMs - lastStepMs <= 2 * latencyMs) return false;
+    const horizonMs = nowMs + setting.leaseMs;
+    return !tasks.some(({ process, act, dueMs }) => process === this.id && act !== null && dueMs <= horizonMs);
   }
 
   note(text: () => string): void {

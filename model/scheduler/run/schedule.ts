@@ -1,5 +1,8 @@
 /** A schedule says where a run differs from the calm one, in which every call and message takes 1 ms each way. */
 
+/** How long a request, a reply or a message takes in the calm run. */
+export const latencyMs = 1;
+
 /** The faults that can strike at each kind of choice point. */
 export const faultsAt = {
   call: ["late request", "late reply", "lost request", "lost reply", "refusal", "error after effect", "outage"],
@@ -93,6 +96,12 @@ export function isDelay(fault: string): boolean {
 
 /** The choice point at which the shared object sends a message to a process. */
 export const callbackPoint = "sending of a callback";
+
+/** The choice point just after a process was seen to begin to lead. */
+export const newLeaderPoint = "taking the lead";
+
+/** The choice point of a leader that takes no more steps, just before the run would end. */
+export const silentLeaderPoint = "silence as the leader";
 
 /** Whether a process sends something at this choice point. */
 export function isSending({ at }: PointName): boolean {

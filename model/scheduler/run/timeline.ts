@@ -3,7 +3,7 @@
 import { captureStack, findPlace } from "../runtime/places.ts";
 import { mixHash } from "../runtime/random.ts";
 import type { Setting } from "./election.ts";
-import type { Deviation, Point, Schedule } from "./schedule.ts";
+import { type Deviation, newLeaderPoint, type Point, type Schedule } from "./schedule.ts";
 import type { Shapes } from "./shapes.ts";
 import type { TraceEntry } from "./trace.ts";
 
@@ -69,6 +69,11 @@ export class Timeline {
   historyAtDeviation = 0;
   /** The choice points after the last deviation. */
   points: Point[] = [];
+  /**
+   * Those at which a process has just begun to lead. They are not among `points`, since walks and durations are selected
+   * by the position in that list: a stored walk would lose its meaning, and the times in a table would shift.
+   */
+  newLeaderPoints: Point[] = [];
   /** All timers that were set, cancelled ones included. */
   readonly timers: { readonly setMs: number; readonly dueMs: number }[] = [];
   /** Each time at which a process has begun to lead. */
@@ -124,6 +129,16 @@ export class Timeline {
     return { ...this.schedule, deviations: this.taken };
   }
 
+  /** The choice points after the last deviation, with those of new leaders at the end. */
+  get allPoints(): readonly Point[] {
+    return [...this.points, ...this.newLeaderPoints];
+  }
+
+  /** Whether a process has begun to lead after another one. */
+  get hasReplacedLeader(): boolean {
+    return this.reigns.some(({ process }) => process !== this.reigns[0]!.process);
+  }
+
   /** Adds a task after all that are due at the same time. */
   add(task: Task): Task {
     const { tasks } = this;
@@ -147,12 +162,14 @@ export class Timeline {
       this.taken.push(deviation);
       this.historyAtDeviation = history;
       this.points = [];
+      this.newLeaderPoints = [];
       this.disturb(deviation.ms ?? 0);
       this.log(process, "deviation", () => deviation.kind + (deviation.ms ? ` (${deviation.ms} ms)` : ""));
       return deviation;
     }
     if (this.keepsPoints && kinds.length > 0) {
-      this.points.push({ process, at, count, kinds, history, timeMs: this.nowMs });
+      const list = at === newLeaderPoint ? this.newLeaderPoints : this.points;
+      list.push({ process, at, count, kinds, history, timeMs: this.nowMs });
     }
     return undefined;
   }

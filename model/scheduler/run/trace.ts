@@ -19,6 +19,9 @@ export interface TraceEntry {
   readonly sent?: { readonly process: number; readonly step: number };
 }
 
+/** The text of the entry in which a process is seen to lead no longer. */
+export const reignEnds = "no longer leads";
+
 /** A value in one line. */
 export function showValue(value: unknown): string {
   if (value instanceof Error || types.isNativeError(value)) return `${value.name}: ${value.message}`;

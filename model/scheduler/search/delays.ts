@@ -1,6 +1,5 @@
 /** How long a fault lasts. Fixed durations miss bugs that need a delay between two timers of the code. */
-import { latencyMs } from "../run/network.ts";
-import type { Point } from "../run/schedule.ts";
+import { latencyMs, type Point } from "../run/schedule.ts";
 import type { Timeline } from "../run/timeline.ts";
 
 /** "Just" before and after a timer: enough for a request that the timer causes, and for its reply. */

@@ -27,7 +27,7 @@ export class InStep {
     yield depth === 0 ? run : null;
     if (depth === 0) return;
     const { mostDelays } = this.#options;
-    for (const [turn, point] of run.points.entries()) {
+    for (const [turn, point] of run.allPoints.entries()) {
       const delays = point.kinds.some((kind) => timedFaults.has(kind)) ? listDelays(run, point.timeMs) : [];
       this.isThinned ||= delays.length > mostDelays;
       for (const deviation of listDeviations(point, thin(delays, mostDelays, turn))) {
@@ -42,7 +42,7 @@ export class InStep {
    * reaches that code, so one deviation cannot disturb it, and walks seldom do.
    */
   *tryActions(calm: Timeline): Runs {
-    for (const [turn, point] of calm.points.entries()) {
+    for (const [turn, point] of calm.allPoints.entries()) {
       for (const [run, [next]] of act(this.#runner, calm, point)) {
         yield run.failure === null ? null : run;
         if (next === undefined) continue;

@@ -104,11 +104,11 @@ export class OutOfStep {
   }
 
   /** The points of the processes that lead at some time in a run, and the starts of all. */
-  #listLeadersPoints({ points, reigns }: Timeline): readonly Point[] {
+  #listLeadersPoints({ allPoints, reigns }: Timeline): readonly Point[] {
     const leaders = new Set(reigns.map(({ process }) => process));
     const share = this.#options.mostDelays / delaysForAllPoints;
     // A loop passes its points in a fixed order, so a thinned list of all could miss one name in every round.
-    const own = points.filter(({ process, at }) => leaders.has(process) || at === "start");
+    const own = allPoints.filter(({ process, at }) => leaders.has(process) || at === "start");
     const names = [...new Set(own.map(({ at }) => at))];
     return names.flatMap((name, turn) => {
       const named = own.filter(({ at }) => at === name);

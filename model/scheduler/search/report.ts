@@ -3,7 +3,7 @@ import { printable } from "../../output/text/words.ts";
 import { drawRun, printRun } from "../run/drawing.ts";
 import { builtInClaims } from "../run/election.ts";
 import { describeDeviation, knownFaults, overtaken, racingStop, type Schedule } from "../run/schedule.ts";
-import { shortenText, type TraceEntry } from "../run/trace.ts";
+import { reignEnds, shortenText, type TraceEntry } from "../run/trace.ts";
 import { withFault } from "./expected.ts";
 import type { Options } from "./options.ts";
 import { saveDiagram } from "./save-diagram.ts";
@@ -140,6 +140,8 @@ function describeLeftOut(
     ]),
     ...list("These calls ran at once and without faults, since their results are used without waiting", immediate),
     ...[
+      !search.hasReplacedLeader &&
+        "No leader was ever replaced by another process, so no run has tested a failover or compared the epochs of two leaders.",
       search.apart === 0 && processes > 1 && "In every run, all processes started in the same millisecond.",
       search.hasKeptOrder &&
         "Calls and messages stayed in order behind a late one. If they can overtake, as in a pool of connections, also try ordered: false.",
@@ -207,13 +209,26 @@ function describeRows(rows: readonly Row[], scope: string): readonly string[] {
   ];
 }
 
+/** What a job demands of `recoveryMs`; `false` unless a reign has begun and ended with no deviation in between. */
+function adviseOnJob(trace: readonly TraceEntry[], { windowMs, recoveryMs }: Options): string | false {
+  const events = trace.filter(({ type }) => type === "leadership" || type === "deviation");
+  const isBegin = ({ type, text }: TraceEntry): boolean => type === "leadership" && text !== reignEnds;
+  const hasJob = events.some((entry, i) => isBegin(entry) && events[i + 1]?.text === reignEnds);
+  if (!hasJob) return false;
+  return (
+    `If the lock guards a job, the job must begin again later than windowMs (${windowMs} ms) after the start and after each deviation. ` +
+    `So recoveryMs (${recoveryMs} ms) must be more than windowMs plus the longest time between two runs of the job.`
+  );
+}
+
 function describeCounterexample(
   { claim, schedule, trace }: Counterexample,
   uninvolved: readonly number[],
   tried: string,
-  { processes, quorum, diagram, isAlwaysOrdered }: Options,
+  options: Options,
   safety: ElectionReport["safety"],
 ): readonly string[] {
+  const { processes, quorum, diagram, isAlwaysOrdered } = options;
   const heading = `Violated: ${printable(claim)}`;
   const listed = schedule.deviations.map((deviation) => printable(describeDeviation(deviation)));
   const starts = schedule.startsMs === undefined ? [] : [`the processes start at ${schedule.startsMs.join(", ")} ms`];
@@ -227,7 +242,8 @@ function describeCounterexample(
       "If a leader needs a majority, give that as quorum.",
     claim === builtInClaims.returns &&
       listed.length === 0 &&
-      "If the lock guards a job, the job must wait for a timer or a call while leads() is true. If it runs seldom, raise recoveryMs.",
+      "If the lock guards a job, the job must wait for a timer or a call while leads() is true.",
+    claim === builtInClaims.returns && adviseOnJob(trace, options),
     claim === builtInClaims.returns &&
       listed.length === 0 &&
       "If a library has its own task queue, an earlier run may have left it stuck. For Bluebird, call Bluebird.setScheduler((task) => queueMicrotask(task)) before the check.",

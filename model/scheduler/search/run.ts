@@ -10,7 +10,7 @@ import { Leaders } from "../run/leaders.ts";
 import { createLink } from "../run/link.ts";
 import { Network } from "../run/network.ts";
 import { SimulatedProcess } from "../run/process.ts";
-import { type Deviation, faultsAt, racingStop } from "../run/schedule.ts";
+import { type Deviation, faultsAt, newLeaderPoint, racingStop, silentLeaderPoint } from "../run/schedule.ts";
 import type { Task, Timeline } from "../run/timeline.ts";
 import { showValue } from "../run/trace.ts";
 import { drainMicrotasks } from "../runtime/control.ts";
@@ -80,6 +80,7 @@ export class Run {
     let stepsBefore = 0;
     while (timeline.failure === null && timeline.refusal === null && timeline.shapes.lesson === "none") {
       if (this.#misuse !== null) throw this.#misuse;
+      if (this.#disturbNewLeader()) continue;
       const askMs = this.#leaders.measureOverlap();
       const endMs = ending.dueMs;
       const task = tasks.at(-1);
@@ -88,7 +89,7 @@ export class Run {
         timeline.turns += 1;
         stepsBefore = timeline.steps;
         if (askMs < endMs) this.#leaders.askAgain();
-        else if (ending.tryToEnd()) break;
+        else if (this.#tryToEnd(ending)) break;
         continue;
       }
       if (task.dueMs > timeline.nowMs) [timeline.nowMs, stepsBefore] = [task.dueMs, timeline.steps];
@@ -101,13 +102,57 @@ export class Run {
         return false;
       }
       ending.noteStep(task);
+      process.noteStep();
       this.#network.isTimersStep = task.type === "timer";
       this.#enter(process, task.act!);
       this.#network.isTimersStep = false;
       if (task.type !== "waking") this.#leaders.observe(process);
+      this.#leaders.observeSilent();
     }
     this.#leaders.measureOverlap();
     return true;
+  }
+
+  /** Ends the run if it is over. A leader that is found only now, or that has fallen silent, first gets its choice point. */
+  #tryToEnd(ending: Ending): boolean {
+    this.#leaders.observeSilent();
+    if (this.#timeline.failure !== null) return true;
+    return !this.#disturbNewLeader() && !this.#disturbSilentLeader() && ending.tryToEnd();
+  }
+
+  /** Passes the choice point of each process that has begun to lead. Returns whether a deviation has struck. */
+  #disturbNewLeader(): boolean {
+    for (const process of this.#processes) {
+      if (!process.memory.isNewLeader) continue;
+      process.memory.isNewLeader = false;
+      if (this.#disturbLeader(process, newLeaderPoint)) return true;
+    }
+    return false;
+  }
+
+  /** The same for a leader after its last step, when the others have had the time to wait behind it. */
+  #disturbSilentLeader(): boolean {
+    for (const process of this.#processes) {
+      const { memory } = process;
+      if (memory.leads === false || memory.hasPassedSilence || !process.isSilent()) continue;
+      memory.hasPassedSilence = true;
+      // A lease may have run out without a step.
+      if (this.#leaders.ask(process) && this.#disturbLeader(process, silentLeaderPoint)) return true;
+    }
+    return false;
+  }
+
+  /**
+   * Passes a choice point that belongs to no step. The holder of a Web Lock or an advisory lock needs no timer, so the
+   * points before steps would never end its reign. The other faults of a step outlast the step with which it has won.
+   */
+  #disturbLeader(process: SimulatedProcess, at: string): boolean {
+    const endsReign = (kind: string): boolean =>
+      kind === "crash" || kind === "restart" || !this.#stepFaults.includes(kind);
+    this.#timeline.turns += 1;
+    const deviation = this.#timeline.choose(process.id, at, process.memory.kinds!.filter(endsReign));
+    if (deviation !== undefined) this.#deviate(process, deviation);
+    return deviation !== undefined;
   }
 
   /** Passes the choice point before a step. Returns whether the step happens now. */

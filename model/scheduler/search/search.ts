@@ -27,6 +27,8 @@ export class Search {
   hasDiedOut = false;
   /** Whether a process was still up at the end of a run, after its listener had got an uncaught error. */
   hasOutlivedError = false;
+  /** Whether a process has begun to lead after another one, in some run. */
+  hasReplacedLeader = false;
   /** Whether `budgetMs` has ended the search. */
   isCutShort = false;
   /** The kinds of deviation that have struck. */
@@ -97,6 +99,7 @@ export class Search {
     const run = this.#runner.run({ seed, deviations: [], lastsMs: Math.ceil(calmPatience * recoveryMs) }, "nothing");
     for (const claim of run.checked) this.checked.add(claim);
     this.hasDiedOut ||= run.hasDiedOut;
+    this.hasReplacedLeader ||= run.hasReplacedLeader;
     // The times in a table are those of runs of the usual length.
     const known = [...this.#violatedInCalm, builtInClaims.brief];
     const hasNews = [...run.violated.keys()].some((claim) => !known.includes(claim));
@@ -125,6 +128,7 @@ export class Search {
     this.hasLeftTimer ||= run.hasLeftTimer;
     this.hasLeftProcessTimer ||= run.hasLeftProcessTimer;
     this.hasDiedOut ||= run.hasDiedOut;
+    this.hasReplacedLeader ||= run.hasReplacedLeader;
     this.hasOutlivedError ||= run.hasOutlivedError;
     this.onRun(run);
     return run.failure !== null;

@@ -145,6 +145,24 @@ test.each([
   expect(report.leaderReturns).toBe(leaderReturns);
 });
 
+test("A job that runs too seldom for recoveryMs is told what it needs, and passes with that", async () => {
+  const job: Election<unknown> & SearchOptions = {
+    ...{ ...calm, processes: 1 },
+    process() {
+      let leads = false;
+      setInterval(async () => {
+        leads = true;
+        leads = await sleep(500, false);
+      }, 5500);
+      return { leads: () => leads };
+    },
+  };
+  const { text } = await exploreElection({ ...job, recoveryMs: 10_000 });
+  expect(text).toContain("the last reign has ended, and none begins from 6000 to 10000 ms after the start");
+  expect(text).toMatch(/windowMs \(6000 ms\).*recoveryMs \(10000 ms\) must be more than windowMs plus/);
+  await checkElection({ ...job, faults: ["pause"], mostDelays: 4, recoveryMs: 6000 + 5500 + 1 });
+});
+
 test.each([
   [200_000, /^Violated: at most one leads/],
   [400_000, /^No claim.*ended while the shared object had a long timer/s],
