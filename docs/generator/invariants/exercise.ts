@@ -1,4 +1,5 @@
 /** The commands with which a reader repeats the change of a lesson in a copy of the algorithm. */
+
 import type { Entry } from "../../../model/catalogue/index.ts";
 import { registry } from "../../../model/catalogue/registry.ts";
 import type { Trace } from "../../../model/checker/index.ts";
@@ -7,6 +8,7 @@ import { withRecoveryClaims } from "../../../model/cli/options/claims.ts";
 import { flagsOf } from "../../../model/cli/report/check-command.ts";
 import { type DiffLine, difference } from "../../../model/museum/patch.ts";
 import type { Exercise } from "../../../model/output/pages/subject.ts";
+import { writeClaimOption } from "../../../model/output/text/claim-names.ts";
 import { scenarioAsTyped } from "../../../model/output/text/options.ts";
 import { plainName } from "../../../model/output/text/words.ts";
 
@@ -43,7 +45,7 @@ export function findExercise(algorithm: string, { before, after, entry, claim, t
     commands: [
       `npx interregnum new ${file} --from ${algorithm}`,
       `# Make the change above, from line ${line} of this file${relativeEpochs ? ", and uncomment the epochs of its model" : ""}.`,
-      `${[`npx interregnum check ./${file}`, ...options].join(" ")}${flags} --claim ${plainName(claim)}`,
+      `${[`npx interregnum check ./${file}`, ...options].join(" ")}${flags} ${writeClaimOption(claim, model.claims)}`,
     ],
     solution: relativeEpochs ? changed.replace(/\/\/ (?=.*\bepochs: \w+Epochs)/, "") : changed,
   };

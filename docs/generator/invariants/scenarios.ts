@@ -1,12 +1,13 @@
 /** The entries of the catalogue, with their pinned results, as the pages of invariants need them. */
+
 import { catalogue, type Entry, type Row, rows } from "../../../model/catalogue/index.ts";
 import { pinned } from "../../../model/catalogue/pins.ts";
 import { registry } from "../../../model/catalogue/registry.ts";
 import { canonical } from "../../../model/checker/index.ts";
 import { checkCommand, flagsOf } from "../../../model/cli/report/check-command.ts";
 import type { Explored } from "../../../model/output/pages/subject.ts";
+import { writeClaimOption } from "../../../model/output/text/claim-names.ts";
 import { scenarioAsTyped } from "../../../model/output/text/options.ts";
-import { plainName } from "../../../model/output/text/words.ts";
 import { addressOfClaim } from "../../../model/web/play/address.ts";
 import { settingFor } from "../../../model/web/play/given.ts";
 import { type Claim, isLiveness } from "../../../spec/claim.ts";
@@ -83,8 +84,11 @@ export function readPins(entry: Entry): Pinned {
     writeCommand: (claim) => {
       // A counterexample without a length was found beyond the bounds of the entry.
       const isFound = findings.some((finding) => finding.claim === claim && finding.steps !== null);
-      const isKnown = registry[algorithm]!.model.claims.some(({ name }) => name === claim);
-      return isFound && isKnown && isRepeatable(entry) ? `${writeCheck(entry)} --claim ${plainName(claim)}` : null;
+      const { claims } = registry[algorithm]!.model;
+      const isKnown = claims.some(({ name }) => name === claim);
+      return isFound && isKnown && isRepeatable(entry)
+        ? `${writeCheck(entry)} ${writeClaimOption(claim, claims)}`
+        : null;
     },
   };
 }

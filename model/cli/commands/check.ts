@@ -29,8 +29,8 @@ import {
 } from "../../checker/index.ts";
 import { mayIsolateAll } from "../../checker/semantics/cuts.ts";
 import { decideWithAcceptance } from "../../matrix/accepted-leader.ts";
+import { writeClaimOption } from "../../output/text/claim-names.ts";
 import { wrapped } from "../../output/text/layout.ts";
-import { plainName } from "../../output/text/words.ts";
 import { isPath } from "../load/load.ts";
 import { type Subject, subjectOf } from "../load/subject.ts";
 import { checkpointOptions, keepingFrom } from "../options/checkpoint.ts";
@@ -94,7 +94,7 @@ const claimOptions = {
   claim: {
     takes: "words",
     value: "NAME",
-    words: "Decide only this claim, with hyphens or spaces in its name. Repeatable",
+    words: "Decide only this claim, by its full name, or with hyphens if that fits no other claim. Repeatable",
   },
   claimed: {
     takes: "flag",
@@ -214,8 +214,8 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
   const addsCommon = commonClaimAsked(given, asked);
   const withCommon = addsCommon === undefined ? asked : withRecoveryClaims(asked);
   const subject = await withFurtherClaims(withCommon, given.claim);
-  const addsClaim = subject === withCommon ? addsCommon : `--claim ${plainName(subject.model.claims.at(-1)!.name)}`;
   const { model } = subject;
+  const addsClaim = subject === withCommon ? addsCommon : writeClaimOption(model.claims.at(-1)!.name, model.claims);
   // The default bounds of a built-in model are on epochs.
   const relativeEpochs = given["relative-epochs"] || given.saturation !== undefined;
   const usual = scenarioFrom(given, relativeEpochs ? { ...subject, bounds: {} } : subject, given.recovers);
@@ -373,7 +373,7 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
     skipsOwn: given.recovers && given.claim.length === 0 && asked.model.claims.length > 0,
     wasWarned: endless.isGiven,
     shown: early.shown,
-    ...(given.claimed && { leftOut: listLeftOut(given, subject, scenario, claims) }),
+    ...(given.claimed && { leftOut: listLeftOut(given, subject, scenario, claims, asked.model) }),
     ...(onFifo && { onFifo }),
   };
   const report = async (): Promise<void> => {
@@ -447,6 +447,7 @@ function told({ title, model, isBuiltIn }: Subject, seconds: number): Told {
   return {
     title,
     model,
+    claims: model.claims,
     seconds,
     isOwn: !isBuiltIn,
     words: wordsOf(model),

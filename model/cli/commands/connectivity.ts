@@ -11,9 +11,10 @@ import {
 import { connectedGraphs, type Graph } from "../../catalogue/graphs.ts";
 import { type Row, rowsOnGraphs as rows } from "../../catalogue/index.ts";
 import { bothWays, InputError } from "../../checker/index.ts";
+import { writeClaimOption } from "../../output/text/claim-names.ts";
 import { hanging, layOutTable, wrapped } from "../../output/text/layout.ts";
 import { linksAsTyped, linksInWords } from "../../output/text/links.ts";
-import { counted, insteadOf, listed, plainName } from "../../output/text/words.ts";
+import { counted, insteadOf, listed } from "../../output/text/words.ts";
 import { type Command, type Context, helpOption } from "../options/command.ts";
 import { parsed } from "../options/options.ts";
 import { watched } from "../process/progress.ts";
@@ -226,7 +227,7 @@ function firstOf(
 function brokenLines({ row, placed }: ReturnType<typeof firstOf>[number], width: number): readonly string[] {
   return [
     ...hanging("✗ ", `${row.id} with ${counted(placed.edges.length, "link")}: “${row.promise}” is violated`, width),
-    `    ${commandOn(placed, row)} --claim ${plainName(row.promise)}`,
+    `    ${commandOn(placed, row)} ${writeClaimOption(row.promise, row.model.claims)}`,
   ];
 }
 

@@ -26,12 +26,12 @@ import {
   listFailures,
   type Subject,
 } from "../../output/pages/subject.ts";
-import { plainName } from "../../output/text/words.ts";
+import { writeClaimOption } from "../../output/text/claim-names.ts";
 import { packageRoot } from "../../package-root.ts";
 import { importedFiles } from "../load/imported-files.ts";
 import type { Subject as Protocol } from "../load/subject.ts";
 import { isShortest } from "../options/strategy.ts";
-import { checkCommand, listChanges, quoted } from "../report/check-command.ts";
+import { checkCommand, listChanges } from "../report/check-command.ts";
 import { describeBounds, describeNarrowBounds } from "../report/left-out.ts";
 import { markOpen } from "../report/own-claims.ts";
 import type { Found } from "./docs-explore.ts";
@@ -137,11 +137,9 @@ function describeFault({ entry, decision }: Found["faults"][number], claims: Fou
       ...(notTested === undefined || kind === "sometimes" ? { verdict } : { verdict: "not tested", reason: notTested }),
     })),
     writeCommand: (claim) => {
-      const short = plainName(claim);
-      const isClear = short !== "" && claims.filter(({ name }) => plainName(name) === short).length === 1;
       const explored = asExplored(entry, findSource(claim, trial) ?? { ...decision, relativeEpochs: false });
       const verdict = verdicts.find((one) => one.claim === claim) ?? {};
-      return `${checkCommand(withBoundsOf(explored, verdict))} ${isClear ? `--claim ${short}` : quoted(`--claim=${claim}`)}`;
+      return `${checkCommand(withBoundsOf(explored, verdict))} ${writeClaimOption(claim, claims)}`;
     },
   };
 }

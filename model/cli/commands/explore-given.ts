@@ -9,6 +9,7 @@ import { noStepThrows } from "../../checker/explore/exception.ts";
 import { calmScenario, checkScenario, InputError } from "../../checker/index.ts";
 import { findForeign } from "../../checker/semantics/foreign.ts";
 import { checkHeap, formatSize, mostBytes } from "../../output/input/limits.ts";
+import { quoted } from "../../output/text/shell.ts";
 import { asRun } from "../cluster/as-run.ts";
 import { markEarlierLogs } from "../cluster/earlier-logs.ts";
 import { listOf, pickOnePerList } from "../cluster/logs.ts";
@@ -23,7 +24,6 @@ import { parametersFrom } from "../options/parameters.ts";
 import { crisisOf, scenarioFrom, type settingOptions } from "../options/scenario.ts";
 import type { ServedFile, Service } from "../process/serve.ts";
 import type { Terminal } from "../process/terminal.ts";
-import { quoted } from "../report/check-command.ts";
 import { openedTrace } from "./replay.ts";
 import { filesIn } from "./validate.ts";
 

@@ -6,6 +6,7 @@ import { join, resolve } from "node:path";
 import { InputError } from "../../checker/index.ts";
 import { said } from "../../checker/util/errors.ts";
 import { mostBytes } from "../../output/input/limits.ts";
+import { quoted } from "../../output/text/shell.ts";
 import { Cluster } from "../cluster/cluster.ts";
 import { healed, perform, validatedFleet } from "../cluster/fault-injection.ts";
 import { Watch } from "../cluster/leader-watch.ts";
@@ -17,7 +18,6 @@ import { parsed } from "../options/options.ts";
 import { findRunning, type Running } from "../options/running.ts";
 import type { ExitStatus } from "../process/stage.ts";
 import type { Terminal } from "../process/terminal.ts";
-import { quoted } from "../report/check-command.ts";
 import { describeFailure, electionInWords, liveElection } from "./run-live.ts";
 import { validationLines } from "./validate.ts";
 

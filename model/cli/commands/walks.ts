@@ -1,4 +1,5 @@
 /** `interregnum walks`: random walks with many seeds. */
+
 import { findCrisis, scenarioOf } from "../../catalogue/crises.ts";
 import { hasRequests } from "../../checker/decide/requests.ts";
 import {
@@ -11,9 +12,11 @@ import {
   type Scenario,
   type Verdict,
 } from "../../checker/index.ts";
+import { type NamedClaim, writeClaimOption } from "../../output/text/claim-names.ts";
 import { claimInWords } from "../../output/text/claims.ts";
 import { hanging, wrapped } from "../../output/text/layout.ts";
-import { counted, grouped, plainName, printable } from "../../output/text/words.ts";
+import { quoted } from "../../output/text/shell.ts";
+import { counted, grouped, printable } from "../../output/text/words.ts";
 import type { Page } from "../../output/trace/lines.ts";
 import { type Subject, subjectOf } from "../load/subject.ts";
 import { claimsFrom } from "../options/claims.ts";
@@ -31,7 +34,7 @@ import {
 import { memoryTaken } from "../process/memory.ts";
 import { watched } from "../process/progress.ts";
 import { type ExitStatus, enter } from "../process/stage.ts";
-import { listChanges, quoted } from "../report/check-command.ts";
+import { listChanges } from "../report/check-command.ts";
 import type { Found } from "../sweep/part.ts";
 import { type Sweep, sweepOptions, swept } from "../sweep/sweep.ts";
 
@@ -162,9 +165,11 @@ async function run(typed: readonly string[], context: Context): Promise<ExitStat
       terminal.out(
         given.json
           ? JSON.stringify({ algorithm: subject.name, scenario, parameters, seeds: all }, null, 2)
-          : [page.paint("bold", printable(subject.title)), ...about, ...linesOf(all, commandFor(args), page)].join(
-              "\n",
-            ),
+          : [
+              page.paint("bold", printable(subject.title)),
+              ...about,
+              ...linesOf(all, commandFor(args, subject.model.claims), page),
+            ].join("\n"),
       );
       if (all.length < seeds) return 3;
       const verdicts = all.flatMap((one) => one.verdicts);
@@ -201,7 +206,7 @@ function briefly({ walks: taken, transitions, verdicts }: Exploration): Omit<OfS
 }
 
 /** Makes the command that shows how a seed violates a claim. */
-function commandFor(args: readonly string[]): (seed: number, claim: string) => string {
+function commandFor(args: readonly string[], claims: readonly NamedClaim[]): (seed: number, claim: string) => string {
   const own = ["--seeds", "--seed", "--claim", "--shard", "--queue"];
   const rest = args.filter((word, i) => {
     const isValue = own.includes(args[i - 1] ?? "");
@@ -209,7 +214,7 @@ function commandFor(args: readonly string[]): (seed: number, claim: string) => s
   });
   const walks = rest.some((word) => /^--walks(=|$)/.test(word)) ? "" : " --walks 100";
   return (seed, claim) =>
-    `npx interregnum check ${rest.map(quoted).join(" ")} --strategy walk${walks} --seed ${seed} --claim ${plainName(claim)}`;
+    `npx interregnum check ${rest.map(quoted).join(" ")} --strategy walk${walks} --seed ${seed} ${writeClaimOption(claim, claims)}`;
 }
 
 function linesOf(

@@ -8,29 +8,34 @@ import { recoveryClaims } from "../../catalogue/recoveries.ts";
 import { circumstances, InputError, type Scenario, withWitnesses } from "../../checker/index.ts";
 import { mostNodes } from "../../checker/semantics/check-scenario.ts";
 import { isSameClaim } from "../../checker/semantics/same-claim.ts";
-import { claimInWords } from "../../output/text/claims.ts";
-import { insteadOf, plainName } from "../../output/text/words.ts";
+import { findClaims, writeClaimOption } from "../../output/text/claim-names.ts";
+import { insteadOf, listed } from "../../output/text/words.ts";
 import type { Subject } from "../load/subject.ts";
 
 /**
  * The names of the claims that were selected.
  *
- * @throws InputError if there is no such claim
+ * @param own - those among `all` that the model itself has
+ * @throws InputError if there is no such claim, or a name fits several
  */
 export function claimsFrom(
   given: { readonly claim: readonly string[]; readonly claimed: boolean },
   algorithm: string,
   all: readonly Claim[],
   scenario: Scenario,
+  own: readonly Claim[] = all,
 ): readonly string[] {
   const known = withWitnesses(all);
   const named = given.claim.map((typed) => {
-    const claim =
-      known.find(({ name }) => name === typed) ??
-      known.find(({ name }) => plainName(name) === plainName(typed)) ??
-      // The name as the report shows it.
-      known.find(({ name, kind }) => plainName(claimInWords(name, kind)) === plainName(typed));
-    if (claim !== undefined) return claim;
+    const found = findAmong(typed, own, all);
+    if (found.length === 1) return found[0]!;
+    if (found.length > 1) {
+      const options = found.map(({ name }) => writeClaimOption(name, known));
+      throw new InputError(
+        "claim-ambiguous",
+        `check: “${typed}” fits ${found.length} claims of ${algorithm}\nGive the full name: ${listed(options, "or")}`,
+      );
+    }
     const names = known.map(({ name }) => name);
     throw new InputError(
       "claim-unknown",
@@ -41,6 +46,13 @@ export function claimsFrom(
   return wanted.filter((claim) => !given.claimed || isClaimed(claim, circumstances(scenario))).map(({ name }) => name);
 }
 
+/** The claims and witnesses that a typed name fits, after built-in claims were added to the model's own. */
+function findAmong(typed: string, own: readonly Claim[], all: readonly Claim[]): readonly Claim[] {
+  const ofModel = withWitnesses(own);
+  const added = withWitnesses(all).filter(({ name }) => !ofModel.some((claim) => claim.name === name));
+  return findClaims(typed, ofModel, added);
+}
+
 /** The option `--recovers`. */
 export const recoveryOptions = {
   recovers: {
@@ -49,9 +61,6 @@ export const recoveryOptions = {
       "Decide whether one process leads again after the last fault, in an epoch that your data accepts, and of the other claims only those that --claim names",
   },
 } as const;
-
-/** The claims that can be decided for every protocol. The crisis matrix uses them. */
-const commonClaims: readonly Claim[] = [...recoveryClaims(), ...leadersClaims(), ...steppingDownClaims(mostNodes)];
 
 /**
  * The claims of `--recovers`. One that the model has is taken from there, with its premises and its fairness. If the
@@ -79,16 +88,14 @@ export function withRecoveryClaims(subject: Subject): Subject {
  */
 export async function withFurtherClaims(subject: Subject, names: readonly string[]): Promise<Subject> {
   const { model } = subject;
-  const isNamed = ({ name, kind }: Claim, typed: string): boolean =>
-    [name, claimInWords(name, kind)].some((words) => plainName(words) === plainName(typed));
   if (!subject.isBuiltIn) return subject;
   const known = withWitnesses(model.claims);
-  const missing = names.filter((typed) => !known.some((claim) => isNamed(claim, typed)));
+  const missing = names.filter((typed) => findClaims(typed, known).length === 0);
   if (missing.length === 0) return subject;
   // Most calls do not need the catalogue, and need not wait for it.
   const { catalogue } = await import("../../catalogue/index.ts");
   const all = catalogue.flatMap((entry) => (entry.algorithm === subject.name ? withWitnesses(entry.model.claims) : []));
-  const further = new Set(missing.flatMap((typed) => all.find((claim) => isNamed(claim, typed)) ?? []));
+  const further = new Set(missing.flatMap((typed) => findClaims(typed, all)[0] ?? []));
   return further.size === 0
     ? subject
     : { ...subject, model: changed(model, { claims: [...model.claims, ...further] }) };
@@ -97,13 +104,16 @@ export async function withFurtherClaims(subject: Subject, names: readonly string
 /** The first option that selects one of these added claims, if the model itself does not have it. */
 export function commonClaimAsked(
   { claim, recovers }: { readonly claim: readonly string[]; readonly recovers: boolean },
-  { model }: Subject,
+  subject: Subject,
 ): string | undefined {
   if (recovers) return "--recovers";
-  const own = new Set(withWitnesses(model.claims).map(({ name }) => plainName(name)));
-  const common = new Set(commonClaims.map(({ name }) => plainName(name)));
-  const asked = claim.map(plainName).find((name) => !own.has(name) && common.has(name));
-  return asked === undefined ? undefined : `--claim ${asked}`;
+  if (claim.length === 0) return undefined;
+  const own = withWitnesses(subject.model.claims);
+  const all = withRecoveryClaims(subject).model.claims;
+  const asked = claim
+    .flatMap((typed) => findAmong(typed, own, all))
+    .find((found) => all.includes(found) && !own.some(({ name }) => name === found.name));
+  return asked && writeClaimOption(asked.name, all);
 }
 
 /**
@@ -118,7 +128,8 @@ export function claimsAndRecoveries(
   scenario: Scenario,
   asked: Model,
 ): readonly string[] {
-  const own = given.recovers && given.claim.length === 0 ? [] : claimsFrom(given, name, model.claims, scenario);
+  const skipsOwn = given.recovers && given.claim.length === 0;
+  const own = skipsOwn ? [] : claimsFrom(given, name, model.claims, scenario, asked.claims);
   const added = given.recovers ? listRecoveryClaims(asked, scenario.nodes) : [];
   return [...new Set([...own, ...added.map((claim) => claim.name)])];
 }
@@ -129,8 +140,9 @@ export function listLeftOut(
   { name, model, isBuiltIn }: Subject,
   scenario: Scenario,
   selected: readonly string[],
+  asked: Model,
 ): readonly string[] {
   if (isBuiltIn || (given.recovers && given.claim.length === 0)) return [];
-  const wanted = claimsFrom({ ...given, claimed: false }, name, model.claims, scenario);
+  const wanted = claimsFrom({ ...given, claimed: false }, name, model.claims, scenario, asked.claims);
   return wanted.filter((claim) => !selected.includes(claim));
 }

@@ -19,9 +19,10 @@ import {
 } from "../../matrix/breaking/search.ts";
 import type { Threshold } from "../../matrix/breaking/threshold.ts";
 import { linksAsTyped } from "../../output/text/links.ts";
+import { quoted } from "../../output/text/shell.ts";
 import { bracket } from "../../output/text/vocabulary.ts";
-import { counted, grouped, plainName } from "../../output/text/words.ts";
-import { flagsOf, quoted } from "./check-command.ts";
+import { counted, grouped } from "../../output/text/words.ts";
+import { flagsOf, selectClaim } from "./check-command.ts";
 
 /** The words for the answers to one question. */
 export interface Answers {
@@ -227,7 +228,7 @@ export function describeLimits(maxStates: number): string {
 }
 
 /** The command that finds a violation again, and shows its run. */
-export function writeCommand(entry: Pick<Entry, "algorithm" | "model" | "parameters">, run: Run): string {
+export function writeCommand(entry: Pick<Entry, "algorithm" | "model" | "own" | "parameters">, run: Run): string {
   const scenario = { ...calmScenario, ...run.scenario };
   const { nodes, network, links, crashing } = scenario;
   const { walks } = run;
@@ -249,5 +250,5 @@ export function writeCommand(entry: Pick<Entry, "algorithm" | "model" | "paramet
   ];
   const model =
     flagsOf({ ...entry, scenario, relativeEpochs: run.relativeEpochs }) + (run.symmetry ? " --symmetry" : "");
-  return `${["npx interregnum check", quoted(entry.algorithm), ...flags].join(" ")}${model} --claim ${quoted(plainName(run.claim))}`;
+  return `${["npx interregnum check", quoted(entry.algorithm), ...flags].join(" ")}${model} ${selectClaim(entry, run.claim)}`;
 }

@@ -4,8 +4,10 @@ import { mustReturn } from "../../catalogue/recoveries.ts";
 import { registry } from "../../catalogue/registry.ts";
 import { tickBudgets } from "../../checker/decide/harder.ts";
 import { calmScenario, canonical, type Scenario } from "../../checker/index.ts";
+import { writeClaimOption } from "../../output/text/claim-names.ts";
 import { linksAsTyped } from "../../output/text/links.ts";
-import { plainName, printable } from "../../output/text/words.ts";
+import { quoted } from "../../output/text/shell.ts";
+import { plainName } from "../../output/text/words.ts";
 import { budgetOptions, fieldOf, scenarioOptions } from "../options/scenario.ts";
 
 /** The command that explores an entry of the matrix, on one line so that it can be copied. */
@@ -70,7 +72,7 @@ export function flagsOf({
   return [...set, ...bound, relative].join("");
 }
 
-/** Quotes a word for a shell if necessary. */
-export function quoted(word: string): string {
-  return /^[\w=.,/-]+$/.test(word) ? word : `'${printable(word).replaceAll("'", "'\\''")}'`;
+/** The option that selects a claim in a command for this entry. That command also loads the user's own claims. */
+export function selectClaim({ model, own }: Pick<Entry, "model" | "own">, claim: string): string {
+  return writeClaimOption(claim, [...model.claims, ...(own?.claims ?? [])]);
 }

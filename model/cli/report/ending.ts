@@ -1,11 +1,12 @@
 /** The last lines of a report: the result, what limits it, and the command to run next. */
 
 import type { Decision } from "../../checker/index.ts";
+import { listClaimArguments } from "../../output/text/claim-names.ts";
 import { columns, wrapAdvice, wrapped } from "../../output/text/layout.ts";
-import { plainName, printable } from "../../output/text/words.ts";
+import { quoted } from "../../output/text/shell.ts";
+import { printable } from "../../output/text/words.ts";
 import type { Page } from "../../output/trace/lines.ts";
 import { budgetOptions, settingOptions } from "../options/scenario.ts";
-import { quoted } from "./check-command.ts";
 import { listLimits } from "./limits.ts";
 import { describeResult, lacksOnlyBounds } from "./result.ts";
 import type { Advice } from "./summary.ts";
@@ -56,7 +57,7 @@ function suggestNext(
     const player = foreign ? "replay" : "explore";
     const { trace, "trace-out": file } = Object.fromEntries(options as Iterable<readonly [string, string]>);
     if (trace === "json" && file !== undefined) return [purpose, [player, file]];
-    const alone = [...again, "--claim", plainName(first.claim) || first.claim];
+    const alone = [...again, ...listClaimArguments(first.claim, advice.claims ?? [])];
     if (isApart(first, advice)) return ["see a counterexample", [...alone, "--trace", "short"]];
     return [purpose, [...alone, "--trace", "json", "--trace-out", "trace.json"], [player, "trace.json"]];
   }

@@ -1,15 +1,15 @@
 /** The commands that show the counterexamples of a cell of the crisis matrix. */
+
 import type { Entry } from "../../catalogue/entry.ts";
 import type { Verdict } from "../../checker/index.ts";
 import { asExplored, withBoundsOf } from "../../matrix/answer.ts";
 import { type CellResult, type RecoveryResult, recoveryOf, shownOf } from "../../matrix/cell-result.ts";
-import { plainName } from "../../output/text/words.ts";
-import { checkCommand, recoveryCommand } from "./check-command.ts";
+import { checkCommand, recoveryCommand, selectClaim } from "./check-command.ts";
 
 /** The command that shows a counterexample. If its trace is from a FIFO network, `check` also shows that one. */
 export function commandOf(found: CellResult, claim: string): string {
   const { entry, verdict } = shownOf(found, claim);
-  return `${checkCommand(withBoundsOf(entry, verdict))} --claim ${plainName(claim)}`;
+  return `${checkCommand(withBoundsOf(entry, verdict))} ${selectClaim(found.entry, claim)}`;
 }
 
 /** The command that shows why a cell does not recover; `undefined` if there is none. */
@@ -28,7 +28,7 @@ export function breachCommandOf(found: RecoveryResult): string | undefined {
     verdicts.some(({ claim, verdict }) => claim === because && verdict === "violated"),
   );
   const verdict = search!.verdicts.find(({ claim }) => claim === because)!;
-  return `${commandForRun(asExplored(entry, search!), verdict)} --claim ${plainName(because)}`;
+  return `${commandForRun(asExplored(entry, search!), verdict)} ${selectClaim(entry, because)}`;
 }
 
 /**

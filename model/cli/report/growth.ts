@@ -3,8 +3,8 @@
 import type { Growth, Progress } from "../../checker/index.ts";
 import { nameBound } from "../../checker/semantics/measures.ts";
 import { actionInWords } from "../../output/text/actions.ts";
+import { quoted } from "../../output/text/shell.ts";
 import { grouped, printable } from "../../output/text/words.ts";
-import { quoted } from "./check-command.ts";
 
 /** The milliseconds before the warning. An exploration that ends earlier says the same in its report. */
 const patience = 2_000;

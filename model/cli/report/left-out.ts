@@ -9,9 +9,9 @@ import type { Decision, Scenario, Trace, Verdict } from "../../checker/index.ts"
 import { listCutLinks, listIsolated } from "../../checker/semantics/cuts.ts";
 import { describeDeadEnd } from "../../output/text/dead-end.ts";
 import { describeDeclarations, quoteAll } from "../../output/text/declarations.ts";
+import { quoted } from "../../output/text/shell.ts";
 import { counted, listed, printable } from "../../output/text/words.ts";
 import { tickOptions } from "../options/scenario.ts";
-import { quoted } from "./check-command.ts";
 
 /** What `--notes` puts beside a verdict that holds without the declared requests. */
 export function qualifyRequests({ withRequests }: Verdict, { requests }: Pick<Decision, "requests">): string {

@@ -5,6 +5,7 @@ import { countManyStates } from "../../checker/decide/choice-options.ts";
 import { isRefutable } from "../../checker/decide/decision.ts";
 import { isFinished } from "../../checker/decide/judge.ts";
 import type { Decision, Exploration } from "../../checker/index.ts";
+import type { NamedClaim } from "../../output/text/claim-names.ts";
 import { counted, grouped } from "../../output/text/words.ts";
 import { depthInWords } from "../options/strategy.ts";
 import { raisedInWords, trialInWords } from "./bounds-trial.ts";
@@ -16,6 +17,8 @@ export interface Advice {
   readonly hasNotes?: boolean;
   /** Whether `--smoke` was given. */
   readonly isSmoke?: boolean;
+  /** All claims of the model, so that a suggested command names one of them clearly. */
+  readonly claims?: readonly NamedClaim[];
   /** The claims that `--claim` has named. */
   readonly mustBeTested?: readonly string[];
   /** Whether the user was told during the search that its states seem to have no end. */

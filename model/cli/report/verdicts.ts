@@ -4,11 +4,12 @@ import { type Crisis, hasHazard } from "../../../spec/crisis.ts";
 import { isOpenClaim } from "../../checker/decide/decision.ts";
 import { isCounted } from "../../checker/decide/judge.ts";
 import { circumstances, type Decision, type Scenario, type Verdict } from "../../checker/index.ts";
+import { writeClaimOption } from "../../output/text/claim-names.ts";
 import { claimInWords } from "../../output/text/claims.ts";
 import { columns, hanging, padded, wrapped } from "../../output/text/layout.ts";
 import { reasonInWords } from "../../output/text/not-tested.ts";
 import { bracket } from "../../output/text/vocabulary.ts";
-import { counted, listed, plainName, printable } from "../../output/text/words.ts";
+import { counted, listed, printable } from "../../output/text/words.ts";
 import type { Page } from "../../output/trace/lines.ts";
 import { breachInWords, remarkOn, soonInWords } from "../options/fairness.ts";
 import type { Format } from "../process/terminal.ts";
@@ -98,7 +99,9 @@ function explainBrackets(shown: readonly Verdict[], advice: Advice): readonly st
   if (outside.length === 0) return [];
   return [
     "( ): outside the claim's premises. --claimed leaves such claims out.",
-    ...(violated.length === 0 ? [] : [`To see a counterexample: --claim ${plainName(violated[0]!.claim)}`]),
+    ...(violated.length === 0
+      ? []
+      : [`To see a counterexample: ${writeClaimOption(violated[0]!.claim, advice.claims ?? [])}`]),
     ...(violated.length > 0 && advice.isOwn === true ? [howToClaim(violated)] : []),
   ];
 }

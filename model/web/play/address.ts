@@ -3,6 +3,7 @@
 import { listEarlier, nameEarlier } from "../../catalogue/earlier/index.ts";
 import { canonical } from "../../checker/index.ts";
 import type { Place } from "../../checker/simulate/simulation.ts";
+import { findClaims } from "../../output/text/claim-names.ts";
 import { plainName } from "../../output/text/words.ts";
 import { algorithms, type Game, gameOf, playedFaults, type Setting } from "./game.ts";
 import { choicesAt } from "./moves.ts";
@@ -129,6 +130,8 @@ function follow(setting: Setting, codes: readonly string[]): Pick<Run, "game" | 
 
 function openedAtClaim(setting: Setting, wanted: string): Opened {
   const run = beginAtStart(setting);
-  const claim = run.game.simulation.claims.find(({ name }) => plainName(name) === wanted)?.name ?? null;
-  return { run, claim, problem: claim === null ? `There is no claim “${wanted}” here.` : null };
+  const found = findClaims(wanted, run.game.simulation.claims);
+  if (found.length === 1) return { run, claim: found[0]!.name, problem: null };
+  const problem = found.length === 0 ? `There is no claim “${wanted}” here.` : `“${wanted}” fits several claims.`;
+  return { run, claim: null, problem };
 }

@@ -1,12 +1,14 @@
 /** The view in which elections are played. */
+
 import type { JSX } from "preact";
 import { useEffect, useMemo, useRef, useState } from "preact/hooks";
 import { isLiveness } from "../../../spec/claim.ts";
 import type { Place } from "../../checker/simulate/simulation.ts";
 import { choosingBy } from "../../checker/util/random.ts";
+import { writeClaimOption } from "../../output/text/claim-names.ts";
 import { claimInWords } from "../../output/text/claims.ts";
 import { namesIn } from "../../output/text/names.ts";
-import { grouped, plainName } from "../../output/text/words.ts";
+import { grouped } from "../../output/text/words.ts";
 import { codesOf, type Opened, placesOf } from "../play/address.ts";
 import type { Way } from "../play/along.ts";
 import { type Setting, withAlgorithm } from "../play/game.ts";
@@ -160,7 +162,7 @@ export function Play({ run, claim, tour, about, onRun, onOpen, onProblem }: Play
     if (found !== undefined || report.end !== null) setWanted(null);
     // For the corrected version of an exhibit, the missing counterexample is the expected answer.
     if (found === undefined && report.end !== null && exhibitOf(game.setting.algorithm) === null) {
-      const command = commandFor(game, `--claim ${plainName(wanted)}`);
+      const command = commandFor(game, writeClaimOption(wanted, game.simulation.claims));
       onProblem(`There is no counterexample in the ${grouped(report.states)} states that were explored. ${command}`);
     }
   }, [report, wanted]);

@@ -1,8 +1,8 @@
 import { usualStatesOfACell } from "../../../checker/decide/choice-options.ts";
 import { calmScenario } from "../../../checker/index.ts";
+import { quoted } from "../../../output/text/shell.ts";
 import { everyCrisisOptions } from "../../options/every-crisis.ts";
 import type { Given } from "../../options/options.ts";
-import { quoted } from "../../report/check-command.ts";
 
 /** The protocol as it was typed, and the options that can change an answer. */
 export interface MatrixCall {
