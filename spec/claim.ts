@@ -1,5 +1,5 @@
 import { isAtLeast, type Measure, readMeasure, readPart } from "./answers.ts";
-import { type Circumstances, type Crisis, calm, covers, everythingBut, include } from "./crisis.ts";
+import { type Circumstances, type Crisis, calm, covers, everythingBut, include, losesStoreBeyond } from "./crisis.ts";
 import { type Fairness, fair } from "./fairness.ts";
 import type { History } from "./history.ts";
 import type { Configuration, Vocabulary } from "./vocabulary.ts";
@@ -297,11 +297,15 @@ function aboutRuns<V extends Vocabulary, H>(
  * A `sometimes` is the opposite: a state that can be reached in a crisis can also be reached if
  * more can go wrong. So it is made if the circumstances include one of its crises. The exception is
  * a missing link: it makes states unreachable.
+ *
+ * If the model has a store, a leader crash and a crash of the store are different premises. Nothing is
+ * elected without the store, so a claim about infinite runs needs a premise that lets it stop for good.
  */
-export function isClaimed<V extends Vocabulary>({ kind, under }: Claim<V>, circumstances: Circumstances): boolean {
-  return kind === "sometimes"
-    ? under.some((crisis) => include(circumstances, crisis))
-    : under.some((crisis) => covers(crisis, circumstances));
+export function isClaimed<V extends Vocabulary>(claim: Claim<V>, circumstances: Circumstances): boolean {
+  const { kind, under } = claim;
+  if (kind === "sometimes") return under.some((crisis) => include(circumstances, crisis));
+  const covering = under.filter((crisis) => covers(crisis, circumstances));
+  return covering.some((crisis) => !(isLiveness(claim) && losesStoreBeyond(crisis, circumstances)));
 }
 
 type OfStates<V extends Vocabulary> = StateClaim<V>["holds"];

@@ -31,6 +31,8 @@ export interface Circumstances {
   readonly times: number;
   /** The processes that may crash, if not all of them may. */
   readonly crashing?: readonly number[];
+  /** The process that is the store of the model, if it has one. */
+  readonly store?: number;
 }
 
 /** Nothing goes wrong. */
@@ -214,7 +216,9 @@ export function hasHazard(hazards: readonly Hazard[], hazard: Hazard): boolean {
  * Whether a crisis is at least as bad as the circumstances: everything that can go wrong in them
  * can go wrong in it.
  */
-export function covers(crisis: Crisis, { hazards, times }: Circumstances): boolean {
+export function covers(crisis: Crisis, circumstances: Circumstances): boolean {
+  const { hazards, times } = circumstances;
+  if (hazards.includes("crash") && isOtherCrash(crisis, circumstances)) return false;
   return hazards.every((hazard) => hasHazard(crisis.hazards, hazard)) && (crisis.times !== "once" || times <= 1);
 }
 
@@ -226,8 +230,28 @@ export function covers(crisis: Crisis, { hazards, times }: Circumstances): boole
  * Additional faults make no state unreachable, since they can also not happen. A missing link does:
  * it is missing all the time.
  */
-export function include({ hazards, times }: Circumstances, crisis: Crisis): boolean {
+export function include(circumstances: Circumstances, crisis: Crisis): boolean {
+  const { hazards, times } = circumstances;
+  if (isOtherCrash(crisis, circumstances)) return false;
   if (hazards.includes("missing link") && !crisis.hazards.includes("missing link")) return false;
   const isCounted = crisis.hazards.length > 0 && crisis.times === "once";
   return crisis.hazards.every((hazard) => hasHazard(hazards, hazard)) && (!isCounted || times >= 1);
+}
+
+/** Whether a crisis is the crash of a leader where only the store may crash, or the other way round. */
+function isOtherCrash({ name }: Crisis, { crashing, store }: Circumstances): boolean {
+  if (store === undefined || crashing === undefined) return false;
+  if (name === leaderCrash.name) return crashing.every((process) => process === store);
+  return name === storeCrash.name && !crashing.includes(store);
+}
+
+/**
+ * Whether the store may stop for good in the circumstances, but not in a crisis. A leader crash spares the store, and
+ * in a crisis such as *crash and return* it comes back.
+ */
+export function losesStoreBeyond(crisis: Crisis, { hazards, crashing, store }: Circumstances): boolean {
+  const hasReturn = (some: readonly Hazard[]): boolean => some.includes("restart") || some.includes("amnesia");
+  const mayCrash = store !== undefined && hazards.includes("crash") && (crashing?.includes(store) ?? true);
+  if (!mayCrash || hasReturn(hazards)) return false;
+  return crisis.name === leaderCrash.name || (crisis.times === "once" && hasReturn(crisis.hazards));
 }

@@ -72,6 +72,7 @@ export {
   pausedProcess,
   reorderedMessages,
   slowNetwork,
+  storeCrash,
   tornStep,
 } from "./crisis.ts";
 export {

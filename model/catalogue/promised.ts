@@ -24,7 +24,7 @@ export function isPromisedIn({ row, crisis, scenario, model, own = model }: Entr
   );
   const fencing = claims.filter(({ name }) => aboutEpochs.includes(name));
   const alone = claims.filter(({ name }) => name === aboutOne);
-  const faults = circumstances(scenario);
+  const faults = circumstances(scenario, model);
   if (alone.some((claim) => isClaimed(claim, { ...faults, times: Number.POSITIVE_INFINITY }))) return true;
   if (rows.find(({ id }) => id === row)?.luckUnder?.includes(crisis!) === true) return false;
   const deciding = [fencing, alone, claims].find((some) => some.length > 0);
@@ -39,7 +39,7 @@ export function isOnePromisedIn(entry: Entry): boolean {
   // The matrix adds the claim, without premises, to a model that lacks it.
   const claims = entry.own?.claims ?? entry.model.claims.filter(({ under }) => under.length > 0);
   const alone = claims.find(({ name }) => name === aboutOne);
-  return isPromisedIn(entry) && (alone === undefined || isClaimed(alone, circumstances(entry.scenario)));
+  return isPromisedIn(entry) && (alone === undefined || isClaimed(alone, circumstances(entry.scenario, entry.model)));
 }
 
 /** Whether the matrix has a good result for this claim in brackets. A page of invariants then has them, too. */
@@ -51,6 +51,6 @@ export function isLuckIn(entry: Entry, claim: string): boolean {
 export function listPromises({ own, scenario }: Entry): readonly Claim[] {
   const claims = own === undefined ? [] : checkModel(own, "matrix").claims;
   return claims
-    .filter((claim) => claim.kind !== "sometimes" && isClaimed(claim, circumstances(scenario)))
+    .filter((claim) => claim.kind !== "sometimes" && isClaimed(claim, circumstances(scenario, own)))
     .map(({ witness: _, ...claim }) => claim);
 }

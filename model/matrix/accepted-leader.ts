@@ -69,7 +69,7 @@ export function* decideWithAcceptance(question: RecoveryQuestion, search: Search
   const configurations = configurationsOf(model, scenario.nodes, first.parameters);
   const weaken = ({ claim, kind, liveness, withRequests }: Verdict): Verdict => {
     const asked = refused[names.indexOf(claim)]!;
-    const about = { claim, kind, under: asked.under, claimed: isClaimedIn(asked, { scenario, configurations }) };
+    const about = { claim, kind, under: asked.under, claimed: isClaimedIn(asked, { scenario, configurations }, model) };
     if (known === null) return { ...about, verdict: "undecided" };
     // The claim follows from two others, so both must hold with the requests.
     const most = Math.min(withRequests?.withinBounds ?? 0, known.requests);

@@ -11,7 +11,7 @@ import { StepError } from "../checker/explore/exception.ts";
 import type { Exploration, Verdict } from "../checker/explore/result.ts";
 import { checkModel } from "../checker/semantics/check-model.ts";
 import { checkScenario } from "../checker/semantics/check-scenario.ts";
-import type { Scenario } from "../checker/semantics/scenario.ts";
+import { circumstances, type Scenario } from "../checker/semantics/scenario.ts";
 import { selectedClaims } from "../checker/state-space/claims.ts";
 import { InputError } from "../checker/util/errors.ts";
 import { claimInWords } from "../output/text/claims.ts";
@@ -54,7 +54,7 @@ export function checkAllStates<V extends Vocabulary>(model: Model<V>, options: C
   const scenario = createScenario(nodes, faults, bounds);
   checkScenario(complete, scenario);
   const claims = (options.claims === undefined ? complete.claims : selectedClaims(complete, options.claims))
-    .filter((claim) => isDemanded(claim, scenario, options.claims))
+    .filter((claim) => isDemanded(claim, circumstances(scenario, model), options.claims))
     .map(({ name }) => name);
   const where = describeScenario(scenario);
   if (claims.length === 0) {

@@ -1,8 +1,10 @@
 /** The options of the tests of reducers. */
+
 import type { Claim } from "../../spec/claim.ts";
 import { isClaimed } from "../../spec/claim.ts";
+import type { Circumstances } from "../../spec/crisis.ts";
 import type { Scenario } from "../../spec/scenario.ts";
-import { budgetNames, calmScenario, circumstances } from "../checker/semantics/scenario.ts";
+import { budgetNames, calmScenario } from "../checker/semantics/scenario.ts";
 import { InputError, shown } from "../checker/util/errors.ts";
 import { checkRules, type Rule, type Rules } from "../output/text/option-rules.ts";
 import { insteadOf } from "../output/text/words.ts";
@@ -63,7 +65,7 @@ export function createScenario(nodes: number, faults: Faults, bounds: Scenario["
   return { ...calmScenario, ...Object.fromEntries(defined), nodes, bounds };
 }
 
-/** Whether a claim must hold in a scenario. */
-export function isDemanded(claim: Claim, scenario: Scenario, names: readonly string[] | undefined): boolean {
-  return names === undefined ? isClaimed(claim, circumstances(scenario)) : names.includes(claim.name);
+/** Whether a claim must hold under some faults. */
+export function isDemanded(claim: Claim, faults: Circumstances, names: readonly string[] | undefined): boolean {
+  return names === undefined ? isClaimed(claim, faults) : names.includes(claim.name);
 }

@@ -7,6 +7,7 @@ import type { Scenario } from "../../spec/scenario.ts";
 import type { Vocabulary } from "../../spec/vocabulary.ts";
 import { checkModel } from "../checker/semantics/check-model.ts";
 import { listUnused, readParameters } from "../checker/semantics/known-keys.ts";
+import { circumstances } from "../checker/semantics/scenario.ts";
 import type { Action, Snapshot, Trace } from "../checker/semantics/trace-types.ts";
 import { selectedClaims } from "../checker/state-space/claims.ts";
 import { snapshotOf } from "../checker/state-space/snapshots.ts";
@@ -140,7 +141,7 @@ export class Runs {
   }
 
   isDemanded(claim: Claim, scenario: Scenario): boolean {
-    return claim.kind !== "sometimes" && isDemanded(claim, scenario, this.#names);
+    return claim.kind !== "sometimes" && isDemanded(claim, circumstances(scenario, this.plan.model), this.#names);
   }
 
   present(stepper: Stepper): Run {

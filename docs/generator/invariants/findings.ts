@@ -67,7 +67,7 @@ export function readFindings(entry: Entry): readonly Finding[] {
     return {
       claim: name,
       ...(reason === undefined ? { verdict: verdictOf(name) } : { verdict: "not tested", reason }),
-      claimed: isClaimedIn(claim, explored),
+      claimed: isClaimedIn(claim, explored, model),
       isLuck: isLuckIn(entry, name),
       steps: steps === undefined ? null : Number(steps),
       ...(reason === undefined && verdictOf(name) !== "violated" && isProvedIn(name, entry) ? { isProved: true } : {}),

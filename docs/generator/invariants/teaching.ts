@@ -63,7 +63,7 @@ async function gatherBreak({ name }: Claim, change: Change, material: Material):
   const { model, scenario, parameters = model.parameters } = entry;
   const claim = model.claims.find((one) => one.name === name);
   const configurations = configurationsOf(model, scenario.nodes, parameters ?? null);
-  if (claim === undefined || !isClaimedIn(claim, { scenario, configurations })) {
+  if (claim === undefined || !isClaimedIn(claim, { scenario, configurations }, model)) {
     throw new Error(`the claim is not promised in “${entry.id}”, so a violation says nothing about the change`);
   }
   const own = readSource(file);

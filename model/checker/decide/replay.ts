@@ -50,10 +50,14 @@ export function replayRuns(
   };
   const found = new Map<string, Verdict>();
   const add = (claim: Claim, trace: Trace, more: Partial<Verdict> = {}): void => {
-    const claimed = isClaimedIn(claim, {
-      scenario,
-      configurations: configurationsOf(model, scenario.nodes, parameters),
-    });
+    const claimed = isClaimedIn(
+      claim,
+      {
+        scenario,
+        configurations: configurationsOf(model, scenario.nodes, parameters),
+      },
+      model,
+    );
     const { name, kind, under } = claim;
     const steps = trace.steps.length;
     const failed = failedParts(model, scenario, claim, trace);

@@ -1,5 +1,7 @@
 /** Whether an exploration has tested a claim. A claim that holds because nothing happens says nothing. */
+
 import { type Claim, isClaimed } from "../../../spec/claim.ts";
+import type { Model } from "../../../spec/model.ts";
 import type { Configuration, Vocabulary } from "../../../spec/vocabulary.ts";
 import { circumstances, type Scenario } from "../semantics/scenario.ts";
 import { answered, type VerdictName } from "../state-space/claims.ts";
@@ -14,9 +16,13 @@ export interface Explored<V extends Vocabulary> {
 }
 
 /** Whether a claim is made in an exploration. A `sometimes` need not be seen without what it needs. */
-export function isClaimedIn<V extends Vocabulary>(claim: Claim<V>, explored: Explored<V>): boolean {
+export function isClaimedIn<V extends Vocabulary>(
+  claim: Claim<V>,
+  explored: Explored<V>,
+  model: Pick<Model, "store">,
+): boolean {
   const isPossible = claim.kind !== "sometimes" || unmetNeedOf(claim, explored) === undefined;
-  return isPossible && isClaimed(claim, circumstances(explored.scenario));
+  return isPossible && isClaimed(claim, circumstances(explored.scenario, model));
 }
 
 /**

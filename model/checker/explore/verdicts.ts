@@ -95,7 +95,7 @@ export function resultOf<V extends Vocabulary>(
       verdict: isLiveness(claim)
         ? (found?.verdict ?? "undecided")
         : verdictName(claim, decider !== undefined, { stopped: stopped !== null, cut: cut > 0 }),
-      claimed: isClaimedIn(claim, explored),
+      claimed: isClaimedIn(claim, explored, model),
       under: claim.under,
       ...(witnessOf.length > 0 ? { witnessOf } : {}),
       ...(decider === undefined ? {} : { steps: decider.steps }),

@@ -38,7 +38,7 @@ export class Violations<V extends Vocabulary> {
       if (decider === undefined) return [];
       this.#deciders.set(index, decider);
       if (isDoubtful(this.#job, claim, () => decider.trace())) return [];
-      const claimed = isClaimed(claim as Claim<V>, circumstances(space.scenario));
+      const claimed = isClaimed(claim as Claim<V>, circumstances(space.scenario, model));
       const trace = (): Trace | undefined => decider.trace();
       const failed = (found: Trace): readonly string[] =>
         failedParts(model, space.scenario, claim as Claim<V>, found).failed ?? [];

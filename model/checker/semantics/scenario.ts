@@ -87,8 +87,12 @@ export function hazards(scenario: Scenario): readonly Hazard[] {
   return may.filter(([, isThere]) => isThere).map(([hazard]) => hazard);
 }
 
-/** The hazards of a scenario, and how often a fault may occur at most. */
-export function circumstances(scenario: Scenario): Circumstances {
+/**
+ * The hazards of a scenario, and how often a fault may occur at most.
+ *
+ * @param model - without it, the crash of a store counts like any other
+ */
+export function circumstances(scenario: Scenario, model: { readonly store?: number | undefined } = {}): Circumstances {
   const {
     crashes,
     restarts,
@@ -103,7 +107,9 @@ export function circumstances(scenario: Scenario): Circumstances {
   const times = Math.max(
     ...[crashes, restarts, amnesia, losses, duplicates, partitions, missedTicks, extraTicks, lateTicks],
   );
-  return { hazards: hazards(scenario), times, ...(scenario.crashing && { crashing: scenario.crashing }) };
+  const { crashing } = scenario;
+  const { store } = model;
+  return { hazards: hazards(scenario), times, ...(crashing && { crashing }), ...(store !== undefined && { store }) };
 }
 
 /** The budgets, in the order in which an environment holds them. */

@@ -191,7 +191,7 @@ function askedFrom(
   return {
     scenario,
     parameters: parametersFrom(given.set, model, isBuiltIn ? processes : undefined),
-    claims: claimsFrom(given, name, model.claims, scenario),
+    claims: claimsFrom(given, name, model, scenario),
   };
 }
 

@@ -21,13 +21,13 @@ import type { Subject } from "../load/subject.ts";
 export function claimsFrom(
   given: { readonly claim: readonly string[]; readonly claimed: boolean },
   algorithm: string,
-  all: readonly Claim[],
+  model: Pick<Model, "claims" | "store">,
   scenario: Scenario,
-  own: readonly Claim[] = all,
+  own: readonly Claim[] = model.claims,
 ): readonly string[] {
-  const known = withWitnesses(all);
+  const known = withWitnesses(model.claims);
   const named = given.claim.map((typed) => {
-    const found = findAmong(typed, own, all);
+    const found = findAmong(typed, own, model.claims);
     if (found.length === 1) return found[0]!;
     if (found.length > 1) {
       const options = found.map(({ name }) => writeClaimOption(name, known));
@@ -42,8 +42,10 @@ export function claimsFrom(
       `check: ${algorithm} has no claim “${typed}”\n${insteadOf(typed, names, `claims of ${algorithm}`)}`,
     );
   });
-  const wanted = named.length > 0 ? named : all;
-  return wanted.filter((claim) => !given.claimed || isClaimed(claim, circumstances(scenario))).map(({ name }) => name);
+  const wanted = named.length > 0 ? named : model.claims;
+  return wanted
+    .filter((claim) => !given.claimed || isClaimed(claim, circumstances(scenario, model)))
+    .map(({ name }) => name);
 }
 
 /** The claims and witnesses that a typed name fits, after built-in claims were added to the model's own. */
@@ -129,7 +131,7 @@ export function claimsAndRecoveries(
   asked: Model,
 ): readonly string[] {
   const skipsOwn = given.recovers && given.claim.length === 0;
-  const own = skipsOwn ? [] : claimsFrom(given, name, model.claims, scenario, asked.claims);
+  const own = skipsOwn ? [] : claimsFrom(given, name, model, scenario, asked.claims);
   const added = given.recovers ? listRecoveryClaims(asked, scenario.nodes) : [];
   return [...new Set([...own, ...added.map((claim) => claim.name)])];
 }
@@ -143,6 +145,6 @@ export function listLeftOut(
   asked: Model,
 ): readonly string[] {
   if (isBuiltIn || (given.recovers && given.claim.length === 0)) return [];
-  const wanted = claimsFrom({ ...given, claimed: false }, name, model.claims, scenario, asked.claims);
+  const wanted = claimsFrom({ ...given, claimed: false }, name, model, scenario, asked.claims);
   return wanted.filter((claim) => !selected.includes(claim));
 }

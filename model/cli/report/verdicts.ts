@@ -1,6 +1,6 @@
 /** The verdicts of a report: one line for each claim. */
 
-import { type Crisis, hasHazard } from "../../../spec/crisis.ts";
+import { type Crisis, covers, hasHazard, storeCrash } from "../../../spec/crisis.ts";
 import { isOpenClaim } from "../../checker/decide/decision.ts";
 import { isCounted } from "../../checker/decide/judge.ts";
 import { circumstances, type Decision, type Scenario, type Verdict } from "../../checker/index.ts";
@@ -166,6 +166,11 @@ function describeGap(under: readonly Crisis[], scenario: Scenario): string {
   const never = hazards.filter((hazard) => !under.some((crisis) => hasHazard(crisis.hazards, hazard)));
   if (never.length > 0) return `not promised under ${listed(never.map(name), "or")}`;
   const isCovered = under.some((crisis) => hazards.every((hazard) => hasHazard(crisis.hazards, hazard)));
+  // Then only the process that may crash is outside the premises.
+  if (under.some((crisis) => covers(crisis, { hazards, times })))
+    return under.some(({ name }) => name === storeCrash.name)
+      ? "promised only for a crash of the store"
+      : "not promised if the store stops for good";
   return isCovered
     ? `promised for one fault, not for ${times}`
     : `not promised under ${listed(hazards.map(name))} together`;

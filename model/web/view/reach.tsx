@@ -142,7 +142,7 @@ function ClaimLine({
   onShow,
 }: ReachProps & { readonly claim: Claim; readonly isNow: boolean }): JSX.Element {
   const found = report?.found.find((one) => one.claim === claim.name);
-  const isOurs = isClaimed(claim, circumstances(game.scenario));
+  const isOurs = isClaimed(claim, circumstances(game.scenario, game.algorithm.model));
   const isSafe = report?.end === "all";
   const needs = isNow || found !== undefined ? undefined : game.simulation.findUnmetNeed(claim);
   const state = isNow

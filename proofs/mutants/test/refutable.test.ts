@@ -39,7 +39,7 @@ describe.each(algorithms)("the claims of %s", (algorithm) => {
       if (claim === undefined || !verdictOf(name).startsWith("holds")) return false;
       const configurations = configurationsOf(model, scenario.nodes, parameters ?? model.parameters ?? null);
       const explored = { scenario, configurations };
-      return isClaimedIn(claim, explored) && whyNotTested(claim, explored, verdictOf) === undefined;
+      return isClaimedIn(claim, explored, model) && whyNotTested(claim, explored, verdictOf) === undefined;
     };
     const untested = claimsOf(algorithm).filter(({ name }) => !entriesOf(algorithm).some((one) => isTested(name, one)));
     expect(untested.map(({ name }) => name)).toEqual([]);

@@ -1,4 +1,27 @@
-/** The one loop that tries the harder scenarios, for every kind of claim. */
+/**
+ * The one loop that tries the harder scenarios, for every kind of claim.
+ *
+ * @remarks
+ * The earlier stages have decided the given scenario. But a bug may need a request or a longer fault that the user has
+ * not asked for. `listHarder` lists such scenarios, each with one of four ways to try it:
+ *
+ * - A *search* asks the planner again, with a limit on states.
+ * - *Walks* are random runs. They can refute only claims about states and steps.
+ * - A *glance* is one short search, state by state. It finds what needs many steps of one kind in a row.
+ * - A *pursuit* first looks for a long run that misses a claim about infinite runs. Only if it finds one does it pay for
+ *   a far search, with as many ticks of the fault as that run has used.
+ *
+ * The state of the loop is the decision so far, and `tried`: the scenarios that are done, with their searches.
+ * `selectClaims` reads both, and so skips a scenario if a smaller one was already too large.
+ *
+ * The loop only adds evidence: counterexamples, long runs, and examples of a `sometimes`. A counterexample keeps the
+ * scenario in which it was found, so a printed command finds it again. What holds in a harder scenario never decides a
+ * claim that is open in the given one.
+ *
+ * For example, "at most one leads" holds in all states without requests. The search with one request then finds that a
+ * transfer of the lead gives two leaders. The verdict becomes *violated*, and its scenario has `requests: 1`. The
+ * later scenarios no longer select that claim.
+ */
 
 import { isClaimed, isLiveness } from "../../../../spec/claim.ts";
 import { oneLeadsForGood } from "../../../../spec/claims/recovery.ts";
@@ -231,7 +254,7 @@ function* walk(
     const verdict = found.verdicts[0]!;
     const requests = Math.max(countNeeded(inquiry, verdict.trace!, "requests"), Number(change === "requests"));
     const needed = { ...found.scenario, [budget]: countNeeded(inquiry, verdict.trace!, budget), requests };
-    const claimed = isClaimed(model.claims.find(({ name }) => name === verdict.claim)!, circumstances(needed));
+    const claimed = isClaimed(model.claims.find(({ name }) => name === verdict.claim)!, circumstances(needed, model));
     return { ...found, scenario: needed, verdicts: [{ ...verdict, claimed }] };
   });
 }

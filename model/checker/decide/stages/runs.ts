@@ -65,7 +65,7 @@ export const lowestBounds: Stage = {
   *run(inquiry) {
     const { model, scenario, patience } = inquiry;
     const lowered = Object.keys(scenario.bounds).filter((name) => scenario.bounds[name]! > 1);
-    const claims = listRefutable(inquiry).filter((claim) => !isClaimed(claim, circumstances(scenario)));
+    const claims = listRefutable(inquiry).filter((claim) => !isClaimed(claim, circumstances(scenario, model)));
     if (lowered.length === 0 || claims.length === 0) return;
     const bounds = Object.fromEntries(lowered.map((name) => [name, 1]));
     const attempt = inquiry.begin(claims, { ...chooseDiagrams(model, scenario), findsGrowth: false }, bounds);
