@@ -9,13 +9,14 @@
 
 import type { Claim } from "../../spec/claim.ts";
 import { ledEpochsAreKnown } from "../../spec/claims/fencing.ts";
+import { oneLeadsForGood } from "../../spec/claims/recovery.ts";
 import type { Model } from "../../spec/model.ts";
 import { changed } from "../catalogue/entry.ts";
 import { steppingDownClaims } from "../catalogue/leaders.ts";
 import { isRefusal } from "../checker/decide/attempt.ts";
 import { addRefutations, findSource, listRefutations } from "../checker/decide/decision.ts";
 import { mayDrift } from "../checker/decide/in-sets.ts";
-import { isClaimedIn } from "../checker/explore/tested.ts";
+import { isClaimedIn, lacksNeed } from "../checker/explore/tested.ts";
 import {
   configurationsOf,
   type DecideOptions,
@@ -64,6 +65,7 @@ export function* decideWithAcceptance(question: RecoveryQuestion, search: Search
   const isMerged = ({ claim, verdict }: Verdict): boolean =>
     verdict === "holds" && (findSource(claim, first.trial) ?? first).saturation !== undefined;
   const standIns = first.verdicts.filter(({ claim }) => names.includes(claim));
+  if (standIns.every((one) => one.verdict === "holds" && lacksNeed(one))) return dropNeedless(first, names);
   const triesRequests = (first.requests?.tried ?? 0) > 0;
   const known = standIns.every(isMerged) ? yield* decideKnown(question, triesRequests) : null;
   const configurations = configurationsOf(model, scenario.nodes, first.parameters);
@@ -129,9 +131,15 @@ function* decideKnown(question: RecoveryQuestion, triesRequests: boolean): Gener
   }
 }
 
-/** A store cannot refuse the leaders of a protocol without epochs. */
+/**
+ * A store cannot refuse the leaders of a protocol without epochs. If a leader is known to stay beyond the bounds, it is
+ * not enough that no leader has an epoch within them.
+ */
 function dropNeedless(decision: Decision, names: readonly string[]): Decision {
-  const isNeedless = ({ claim, notTested }: Verdict): boolean =>
-    names.includes(claim) && notTested !== undefined && "needs" in notTested;
+  const staysInAll = decision.verdicts.some(
+    ({ claim, verdict }) => claim === oneLeadsForGood().name && verdict === "holds",
+  );
+  const isNeedless = (one: Verdict): boolean =>
+    names.includes(one.claim) && lacksNeed(one) && (one.verdict === "holds" || !staysInAll);
   return { ...decision, verdicts: decision.verdicts.filter((verdict) => !isNeedless(verdict)) };
 }

@@ -85,7 +85,8 @@ export function recoveryOf({ recovery, exploration, trial }: RecoveryResult): Re
     recovery: recovery.exploration.verdicts,
     others: [...(trial?.runs ?? []), ...(exploration ? [exploration] : [])].flatMap(({ verdicts }) => verdicts),
     isUnearned: trial?.isUnearned === true,
-    hasEpochs: recovery.entry.model.epochs !== undefined,
+    // A user may declare epochs that no leader has. `decideWithAcceptance` then leaves out the claims about them.
+    hasEpochs: recovery.entry.given === undefined && recovery.entry.model.epochs !== undefined,
     isMilder: recovery.entry.isMilder === true,
     hasWideBounds: hasWideBounds(recovery.entry),
   });

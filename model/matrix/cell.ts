@@ -102,7 +102,7 @@ export interface RecoveryVerdicts extends Pick<CellVerdicts, "isUnearned"> {
   readonly recovery: readonly Found[];
   /** Those of the other searches of the cell. */
   readonly others: readonly Found[];
-  /** Whether the model declares epochs. If it does not, a search need not look for a refused leader. */
+  /** Whether leaders may have epochs even if no search has looked for a refused one. */
   readonly hasEpochs: boolean;
   /** Whether the fault lasts fewer ticks than for safety; `false` by default. */
   readonly isMilder?: boolean;
