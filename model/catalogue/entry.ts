@@ -5,6 +5,7 @@ import type { Facts } from "../checker/decide/facts.ts";
 import type { OpenFault } from "../checker/decide/harder.ts";
 import type { Exploration, Scenario } from "../checker/index.ts";
 import type { Graph } from "./graphs.ts";
+import type { MissingFault } from "./missing-fault.ts";
 
 /** An entry of the catalogue: a model in a scenario, with everything that is claimed about it. */
 export interface Entry {
@@ -37,6 +38,8 @@ export interface Entry {
   readonly given?: readonly string[];
   /** The fault of such an entry whose ticks the user has not set. */
   readonly fault?: OpenFault | undefined;
+  /** Set if the options have removed the fault of such an entry. It is then not explored, and has no answer. */
+  readonly missingFault?: MissingFault | undefined;
   /** While such an entry is decided: what the searches of its protocol have learned. */
   readonly facts?: Facts;
   /** Gets the verdicts on the protocol's own claims as soon as they are known. */
@@ -47,6 +50,11 @@ export interface Entry {
   readonly promise?: string;
   /** Why it is in the catalogue. Absent for cells of the matrix. */
   readonly why?: string;
+}
+
+/** Whether the options have left an entry its fault. */
+export function hasItsFault({ missingFault }: Entry): boolean {
+  return missingFault === undefined;
 }
 
 /** The bounds that the checker has chosen for a row of an expected table. */

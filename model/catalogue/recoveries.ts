@@ -1,6 +1,6 @@
 /** The recovery half of the crisis matrix: whether exactly one process leads again after the faults of a crisis. */
 
-import type { Claim, LivenessClaim } from "../../spec/claim.ts";
+import { type Claim, isLiveness, type LivenessClaim } from "../../spec/claim.ts";
 import { oneCanLeadAgain, oneLeadsAgainAndAgain, oneLeadsForGood } from "../../spec/claims/recovery.ts";
 import type { Model } from "../../spec/model.ts";
 import type { LongRun } from "../checker/decide/long-run.ts";
@@ -137,8 +137,7 @@ export function isMilderForRecovery(entry: Entry): boolean {
 export function lookedAtForRecovery({ symmetry: _, ...entry }: Entry): Entry {
   const { lookForRecovery: look, scenario } = entry;
   const { network } = scenarioOf(findCrisis(entry.crisis!), { isForRecovery: true });
-  // Fairness can only require a restart. So a store that must return may also keep its disk.
-  const restarts = mustReturn(entry) ? Math.max(1, scenario.restarts) : scenario.restarts;
+  const restarts = Math.max(scenario.restarts, countAssumedRestarts(entry));
   if (look === undefined) return { ...entry, scenario: { ...scenario, network, restarts } };
   const { bounds = {}, relativeEpochs = false, lateTicks = scenario.lateTicks ?? 0 } = look;
   const { missedTicks = scenario.missedTicks } = look;
@@ -155,6 +154,17 @@ export function mustReturn({ model, scenario }: Pick<Entry, "model" | "scenario"
   return model.store !== undefined && scenario.restarts + scenario.amnesia > 0;
 }
 
+/** How many restarts a fair run takes. Fairness can require no other return, so under amnesia a disk may also be kept. */
+export function countAssumedRestarts(entry: Pick<Entry, "model" | "scenario">): number {
+  return mustReturn(entry) ? Math.max(1, entry.scenario.restarts) : 0;
+}
+
+/** A claim with the fairness of an entry. Recovery and a protocol's own claims assume the same restart. */
+export function assumeRestart<C extends Claim>(claim: C, entry: Pick<Entry, "model" | "scenario">): C {
+  if (!isLiveness(claim) || !mustReturn(entry) || claim.fairness?.returns === "strong") return claim;
+  return { ...claim, fairness: { ...claim.fairness, returns: "weak" } };
+}
+
 /** The model of an entry with the claims about recovery, and about old leaders that step down. */
 export function modelOf(entry: Pick<Entry, "model" | "scenario" | "lookForRecovery">): Model {
   const { saturation, model = entry.model } = entry.lookForRecovery ?? {};
@@ -164,8 +174,7 @@ export function modelOf(entry: Pick<Entry, "model" | "scenario" | "lookForRecove
 
 /** The claims about recovery, with the fairness of an entry. */
 export function recoveryClaimsFor(entry: Pick<Entry, "model" | "scenario">): readonly LivenessClaim[] {
-  if (!mustReturn(entry)) return recoveryClaims();
-  return recoveryClaims().map((claim) => ({ ...claim, fairness: { ...claim.fairness, returns: "weak" } }));
+  return recoveryClaims().map((claim) => assumeRestart(claim, entry));
 }
 
 /** The claims about recovery, which are the same for all algorithms. */

@@ -14,7 +14,7 @@ export interface Answer {
   readonly own?: Decision;
   /** Set if late messages or a fast clock were not seen to replace a leader, even with more ticks. */
   readonly isFaultHarmless?: true;
-  /** Of a further row, instead of all results: the error with which its searches have ended. */
+  /** Instead of all results: why a row lacks its fault, or the error that has ended the searches of a further row. */
   readonly refusal?: string;
 }
 

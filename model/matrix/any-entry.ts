@@ -1,4 +1,24 @@
-/** Decides a cell that is not recorded: one of a user's protocol, or one with other options. */
+/**
+ * Decides a row that is not recorded: one of a user's protocol, or one with other options.
+ *
+ * @remarks
+ * `decideAnyEntry` asks the planner three questions, in this order:
+ *
+ * 1. How many can lead? The protocol's own claims share this search if they need no other states.
+ * 2. Do the protocol's own claims hold?
+ * 3. Does it recover? If that stays undecided, the cell gets an *outlook*: a long run without a lasting leader (*may
+ *    loop*), or a way to one leader from every state within bounds (*can recover*).
+ *
+ * On the way, the entry takes three forms. `row` has the fault of its crisis. `asked` has that fault long enough to
+ * replace a leader. `widened` also has the requests or further ticks that two leaders have needed, if any.
+ *
+ * Every search keeps the scenario in which it ran, and every answer names its search. So the command that a report
+ * prints for a counterexample finds the same run. A wider scenario must not hide a failure of the given one.
+ *
+ * For example, two processes lead only after a request, so `widened` has `requests: 1`. Whether epochs tell them apart,
+ * and whether the protocol recovers, are then asked with that request. But the request may also be the only way out of
+ * a state without a leader. So recovery is decided in `asked`, too, and the cell is *stuck* if either scenario is.
+ */
 
 import { atMostOneLeads, somebodyLeads } from "../../spec/claims/election.ts";
 import type { Model } from "../../spec/model.ts";
@@ -23,6 +43,7 @@ import {
 } from "../checker/index.ts";
 import { type Answer, asExplored, asWhole, without } from "./answer.ts";
 import { addRecoveryOutlook, decideRecoveryOf } from "./any-recovery.ts";
+import { decideWithRestart } from "./assumed-restart.ts";
 import { chooseOptions, limitTime } from "./effort.ts";
 import { joinClaims, takePart } from "./joint-claims.ts";
 import { widenScenario } from "./shared-runs.ts";
@@ -44,9 +65,11 @@ export function* decideClaims(
   { testsBounds = true, isTooLarge = false, hasOutlook = true, recorded }: Manner = {},
 ): Generator<Progress, Decision> {
   const options = chooseOptions(entry, limit(), { keepsLimit: isTooLarge && recorded === undefined });
-  const first = yield* deciding(model, entry.scenario, { ...options, testsBounds, recorded });
   const look = entry.recorded?.isEarlier === true ? { isSearched: false } : {};
-  const decision = hasOutlook ? yield* addOutlook(model, first, { ...options, ...limit() }, look) : first;
+  const decision = yield* decideWithRestart(model, entry.scenario, function* (asked, scenario) {
+    const first = yield* deciding(asked, scenario, { ...options, testsBounds, recorded });
+    return hasOutlook ? yield* addOutlook(asked, first, { ...options, ...limit() }, look) : first;
+  });
   // A cell has one mark for the runs with and without requests, so a bound that cuts off either counts.
   const verdicts = decision.verdicts.map(
     (one): Verdict => (isCutWithRequests(one) ? { ...one, verdict: "holds within bounds" } : one),

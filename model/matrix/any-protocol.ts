@@ -7,7 +7,8 @@ import type { Model } from "../../spec/model.ts";
 import { type FurtherCrisis, findOpenFault, furtherCrises, listCrises, scenarioOf } from "../catalogue/crises.ts";
 import { changed, type Entry } from "../catalogue/entry.ts";
 import { leadersClaims } from "../catalogue/leaders.ts";
-import { recoveryClaims } from "../catalogue/recoveries.ts";
+import { findMissingFault } from "../catalogue/missing-fault.ts";
+import { assumeRestart, countAssumedRestarts, mustReturn, recoveryClaims } from "../catalogue/recoveries.ts";
 import { calmScenario, checkScenario, explore, InputError, type Scenario } from "../checker/index.ts";
 import { withinSeconds } from "./effort.ts";
 
@@ -70,9 +71,10 @@ export function entriesFor(protocol: AnyProtocol, addsFurther = false): readonly
         scenario,
         given: Object.keys(changes),
         fault: findOpenFault(scenario, setting),
+        missingFault: findMissingFault(crisis, scenario, model, countAssumedRestarts({ model, scenario })),
         parameters,
         model: asked,
-        ...(model.claims.length === 0 ? {} : { own: model }),
+        ...(model.claims.length === 0 ? {} : { own: withFairnessOf(model, scenario) }),
         promise: "at most one leads",
       };
     });
@@ -80,6 +82,12 @@ export function entriesFor(protocol: AnyProtocol, addsFurther = false): readonly
   const first = problems.find((problem) => problem !== null);
   if (first !== undefined && (crises.length > 0 || !problems.includes(null))) throw first;
   return entries.filter((_, i) => problems[i] === null);
+}
+
+/** A model whose claims assume what recovery assumes in a scenario. */
+function withFairnessOf(model: Model, scenario: Scenario): Model {
+  if (!mustReturn({ model, scenario })) return model;
+  return changed(model, { claims: model.claims.map((claim) => assumeRestart(claim, { model, scenario })) });
 }
 
 /** Why a scenario is invalid; `null` if it is valid. */

@@ -1,7 +1,7 @@
 /** A counterexample of any search counts for every claim that it violates, and for every crisis that includes its own. */
 
 import type { Model } from "../../spec/model.ts";
-import type { Evidence } from "../catalogue/entry.ts";
+import { changed, type Evidence } from "../catalogue/entry.ts";
 import { modelOf, mustReturn, type RecoveryEvidence, recoveryIn, stayingIn } from "../catalogue/recoveries.ts";
 import { countRuns } from "../checker/decide/count-runs.ts";
 import { isPartOf } from "../checker/decide/facts.ts";
@@ -9,6 +9,7 @@ import { tickBudgets } from "../checker/decide/harder.ts";
 import type { Decision, Exploration, Scenario } from "../checker/index.ts";
 import { checkModel } from "../checker/semantics/check-model.ts";
 import type { Answer } from "./answer.ts";
+import { listLackingRestart } from "./assumed-restart.ts";
 
 type Cell = Evidence & Pick<Answer, "own" | "trial"> & { readonly recovery?: RecoveryEvidence };
 
@@ -56,8 +57,14 @@ export function countAllRuns(
   searches: readonly Exploration[],
   mayWiden = true,
 ): Decision {
-  const complete = checkModel(model, "matrix");
   const { scenario } = decision;
+  // Here, a run in which the crashed process stays down would be taken for a fair one.
+  const unfit = listLackingRestart(model, scenario).map(({ name }) => name);
+  const checked = checkModel(model, "matrix");
+  const complete =
+    unfit.length === 0
+      ? checked
+      : changed(checked, { claims: checked.claims.filter(({ name }) => !unfit.includes(name)) });
   return searches.reduce((known: Decision, search) => {
     const where = mayWiden ? { ...decision, scenario: widenScenario(scenario, search.scenario) } : decision;
     return countRuns(complete, known, [search], where);

@@ -7,6 +7,7 @@ import { changed, type Entry } from "../../catalogue/entry.ts";
 import { exploringOnFifo } from "../../catalogue/explore-entry.ts";
 import { countKnownRuns } from "../../catalogue/known-runs.ts";
 import { needsLongWalks } from "../../catalogue/leaders.ts";
+import { findMissingFault, type MissingFault } from "../../catalogue/missing-fault.ts";
 import { usualStatesUntilFailover } from "../../checker/decide/choice-options.ts";
 import { decidingAloud, tryWhatIsLeftOut } from "../../checker/decide/decide.ts";
 import { findSource, isRefutable } from "../../checker/decide/decision.ts";
@@ -220,6 +221,7 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
   const relativeEpochs = given["relative-epochs"] || given.saturation !== undefined;
   const usual = scenarioFrom(given, relativeEpochs ? { ...subject, bounds: {} } : subject, given.recovers);
   checkedScenario(model, usual);
+  const missingFault = findMissingFault(crisisOf(given.crisis ?? "calm"), usual, model);
   const processes = Array.from({ length: usual.nodes }, (_, i) => i + 1);
   const parameters = parametersFrom(given.set, model, subject.isBuiltIn ? processes : undefined);
   const mostCallSeconds = given["max-call"] ?? 10;
@@ -341,7 +343,7 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
         const exploration = resumeOrRestart(search, scenario, together, fallbacks);
         const found = await watched(exploration, terminal, { ...watching, ...telling }).finally(() => crew?.dismiss());
         const known = subject.isBuiltIn && hasDefaultBounds ? countKnownRuns(model, found) : found;
-        const result = markUnmet(asked, known, { signal });
+        const result = withholdPass(markUnmet(asked, known, { signal }), missingFault);
         const own = result.verdicts.filter(({ claim }) => findSource(claim, result.trial) === undefined);
         const options = { ...limits, parameters, symmetry: given.symmetry, signal };
         const easier = isEasier ? exploringOnFifo(model, { ...result, verdicts: own }, options) : null;
@@ -369,7 +371,8 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
     hasNotes: given.notes,
     isSmoke: given.smoke,
     isNamed: given.claim.length > 0 || given.recovers,
-    mustBeTested: given.claim.length === 0 ? [] : claims.filter(hasVerdict),
+    mustBeTested: given.claim.length === 0 && missingFault === undefined ? [] : claims.filter(hasVerdict),
+    missingFault,
     skipsOwn: given.recovers && given.claim.length === 0 && asked.model.claims.length > 0,
     wasWarned: endless.isGiven,
     shown: early.shown,
@@ -417,6 +420,16 @@ async function lengthenAsked(
     const lengthened = await watched(lengthenFault(subject, scenario, fault), terminal, { isAsked: false });
     return signal.aborted ? { lengthened: scenario, wasInterrupted: true } : { lengthened };
   }, mostCallSeconds);
+}
+
+/** What holds without the fault of the named crisis was not tested. A counterexample is real all the same. */
+function withholdPass(decision: Decision, missing: MissingFault | undefined): Decision {
+  if (missing === undefined) return decision;
+  const notTested = { needs: missing.fault };
+  const verdicts = decision.verdicts.map((one) =>
+    isRefutable(one) && one.verdict !== "undecided" ? { ...one, notTested } : one,
+  );
+  return { ...decision, verdicts };
 }
 
 function checkedScenario(model: Model, scenario: Scenario): void {

@@ -3,7 +3,8 @@
 import type { Claim } from "../../../spec/claim.ts";
 import type { Model } from "../../../spec/model.ts";
 import { findCrisis, isFurther, isIncludedIn } from "../../catalogue/crises.ts";
-import type { Entry } from "../../catalogue/entry.ts";
+import { type Entry, hasItsFault } from "../../catalogue/entry.ts";
+import { describeMissingFault } from "../../catalogue/missing-fault.ts";
 import { type Decision, InputError, withWitnesses } from "../../checker/index.ts";
 import { checkModel } from "../../checker/semantics/check-model.ts";
 import { entriesFor, isElection } from "../../matrix/any-protocol.ts";
@@ -57,6 +58,11 @@ export async function exploreForPage(
   const claims = listClaims(subject.model);
   const asked = readAs("docs", () => readProtocol(name, subject, given));
   const entries = readAs("docs", () => entriesFor(asked, true));
+  if (!entries.some(hasItsFault))
+    throw new InputError(
+      "option-conflict",
+      `docs: no fault is left to check, since ${describeMissingFault(entries[0]!.missingFault!)}\nLeave out that option, or name another crisis.`,
+    );
   const { model } = asked;
   // Bounds that the user gives keep their meaning, as in `check`.
   const testsBounds = Object.values(given.bound).every((most) => most === "none");
@@ -69,7 +75,7 @@ export async function exploreForPage(
   const page = {
     testsBounds,
     isRecorded: subject.isBuiltIn && findGiven(given) === undefined,
-    needsAll: entries.every(isFurther),
+    needsAll: entries.filter(hasItsFault).every(isFurther),
   };
   const question = { safety: true, recovery: elects, isBrief: true, mostStates: given["max-states"], page };
   const source = { argument: name, directory: terminal.directory, given };
@@ -84,7 +90,7 @@ export async function exploreForPage(
     return {
       entry,
       decision: countAllRuns(
-        model,
+        entry.own ?? model,
         decision,
         milder.flatMap((other) => splitDecision(other.decision)),
       ),

@@ -31,7 +31,7 @@ import { packageRoot } from "../../package-root.ts";
 import { importedFiles } from "../load/imported-files.ts";
 import type { Subject as Protocol } from "../load/subject.ts";
 import { isShortest } from "../options/strategy.ts";
-import { checkCommand, listChanges } from "../report/check-command.ts";
+import { checkCommand, listChanges, writeFairness } from "../report/check-command.ts";
 import { describeBounds, describeNarrowBounds } from "../report/left-out.ts";
 import { markOpen } from "../report/own-claims.ts";
 import type { Found } from "./docs-explore.ts";
@@ -139,7 +139,7 @@ function describeFault({ entry, decision }: Found["faults"][number], claims: Fou
     writeCommand: (claim) => {
       const explored = asExplored(entry, findSource(claim, trial) ?? { ...decision, relativeEpochs: false });
       const verdict = verdicts.find((one) => one.claim === claim) ?? {};
-      return `${checkCommand(withBoundsOf(explored, verdict))} ${writeClaimOption(claim, claims)}`;
+      return `${checkCommand(withBoundsOf(explored, verdict))}${writeFairness(explored, verdict)} ${writeClaimOption(claim, claims)}`;
     },
   };
 }

@@ -3,7 +3,7 @@ import type { Entry } from "../../catalogue/index.ts";
 import { mustReturn } from "../../catalogue/recoveries.ts";
 import { registry } from "../../catalogue/registry.ts";
 import { tickBudgets } from "../../checker/decide/harder.ts";
-import { calmScenario, canonical, type Scenario } from "../../checker/index.ts";
+import { calmScenario, canonical, type Scenario, type Verdict } from "../../checker/index.ts";
 import { writeClaimOption } from "../../output/text/claim-names.ts";
 import { linksAsTyped } from "../../output/text/links.ts";
 import { quoted } from "../../output/text/shell.ts";
@@ -31,7 +31,15 @@ export function checkCommand(entry: Entry, isForRecovery = false): string {
 
 /** The command that decides whether an entry of the matrix recovers. */
 export function recoveryCommand(entry: Entry): string {
-  return `${checkCommand(entry, true)} --recovers${mustReturn(entry) ? " --fairness returns=weak" : ""}`;
+  return `${checkCommand(entry, true)} --recovers${mustReturn(entry) ? restartOption : ""}`;
+}
+
+const restartOption = " --fairness returns=weak";
+
+/** What `check` needs to assume the restart that an entry has assumed for a verdict. */
+export function writeFairness(entry: Entry, { kind, liveness }: Partial<Verdict>): string {
+  const isAssumed = mustReturn(entry) && kind !== "recoverable" && liveness?.fairness?.returns === "weak";
+  return isAssumed ? restartOption : "";
 }
 
 /**

@@ -61,6 +61,9 @@ function suggestNext(
     if (isApart(first, advice)) return ["see a counterexample", [...alone, "--trace", "short"]];
     return [purpose, [...alone, "--trace", "json", "--trace-out", "trace.json"], [player, "trace.json"]];
   }
+  const removing = advice.missingFault?.option;
+  if (removing !== undefined)
+    return ["try it with the fault", ["check", subject, ...typed((name) => `--${name}` !== removing)]];
   if (violated.length > 0) return ["see which events never come", [...again, "--profile"]];
   if (advice.hasDeclaration === true) {
     if (advice.hasNotes !== true)

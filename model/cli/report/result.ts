@@ -1,4 +1,5 @@
 /** The paragraph of a report that says whether the check has passed, and why it ends with its status. */
+import { describeMissingFault } from "../../catalogue/missing-fault.ts";
 import { isAboutRuns, isOpenClaim, isRefutable } from "../../checker/decide/decision.ts";
 import { isFinished } from "../../checker/decide/judge.ts";
 import { type Decision, type Exploration, judge, type Scenario, type Verdict } from "../../checker/index.ts";
@@ -98,7 +99,11 @@ export function tally(verdicts: readonly Verdict[]): string {
 }
 
 /** A sentence if the status is not the one that the verdicts suggest. */
-function explainStatus(result: Decision, status: ExitStatus, { isNamed, mustBeTested }: Advice): readonly string[] {
+function explainStatus(
+  result: Decision,
+  status: ExitStatus,
+  { isNamed, mustBeTested, missingFault }: Advice,
+): readonly string[] {
   if (result.stopped === "interrupted")
     return result.verdicts.some(({ verdict }) => verdict.startsWith("holds"))
       ? ["What holds is only provisional."]
@@ -107,6 +112,8 @@ function explainStatus(result: Decision, status: ExitStatus, { isNamed, mustBeTe
     return ["No promise is broken: this scenario is outside the premises. To count only promises, add --claimed."];
   if (status === 0 && result.verdicts.filter(isExpected).some(isOpenClaim))
     return ["A long run is no counterexample, so it does not change the status."];
+  if (status === 3 && missingFault !== undefined)
+    return [`The crisis was not tried, since ${describeMissingFault(missingFault)}.`];
   if (status === 3 && mustBeTested !== undefined && statusOf(result) === 0)
     return ["A claim that --claim names must be tested."];
   return [];

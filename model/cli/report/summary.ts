@@ -1,6 +1,7 @@
 /** What a report says about its searches: how much was explored, and what `--notes` adds. */
 
 import { isSteppingDown } from "../../catalogue/leaders.ts";
+import type { MissingFault } from "../../catalogue/missing-fault.ts";
 import { countManyStates } from "../../checker/decide/choice-options.ts";
 import { isRefutable } from "../../checker/decide/decision.ts";
 import { isFinished } from "../../checker/decide/judge.ts";
@@ -39,6 +40,8 @@ export interface Advice {
   readonly noClaims: string;
   /** Whether the model declares epochs without a period, so that `--saturation` can replace a bound on them. */
   readonly hasEpochs?: boolean;
+  /** Set if the options have removed the fault of the crisis that was named. */
+  readonly missingFault?: MissingFault | undefined;
   /** What was full after the memory was used up, if known: JavaScript's heap, or the memory of the process. */
   readonly full?: "heap" | "process" | undefined;
   /** Whether the user has set a limit on states, or chosen the search; `true` by default. */

@@ -87,7 +87,7 @@ export function explainCells(all: readonly CellResult[], refused: readonly Cell[
       : hanging(`${paint("yellow", "(✗)")} `, `Violated where not promised: ${listed(unpromised)}.`, width)),
     ...refused.flatMap(({ crisis, column, reason }) => [
       ...wrapped(`${column === "claim" ? "Before that error" : `Not tested under ${crisis}`}: ${reason!.words}`, width),
-      `  ${reason!.command}`,
+      ...(reason!.command === undefined ? [] : [`  ${reason!.command}`]),
     ]),
     ...write("", narrow, (text, rows) => `Bounds ${rows}: ${text}.`),
     ...write("", proved, (name, rows) => `“${name}” is proved for any cluster size ${rows}.`),

@@ -39,7 +39,7 @@ import { counted, printable } from "../../../output/text/words.ts";
 import { type Folding, foldedLines } from "../../../output/trace/fold/folded-lines.ts";
 import { type Page, traceLines } from "../../../output/trace/lines.ts";
 import { breachInWords } from "../../options/fairness.ts";
-import { selectClaim } from "../../report/check-command.ts";
+import { selectClaim, writeFairness } from "../../report/check-command.ts";
 import { breachCommandOf, commandForRun, commandOf } from "../../report/found.ts";
 import { describeIsolatedLeaders } from "../../report/left-out.ts";
 import { isUntested, markOpen } from "../../report/own-claims.ts";
@@ -174,7 +174,7 @@ function readClaim(entry: Entry, own: Decision, verdict: Verdict): Cell {
   const run = findLongRunOf(verdict, own.scenario);
   if (run !== undefined) return { ...cell, reason: { words: describeLongRun(run), trace: run.trace, listDecisive } };
   if (word !== "violated") return cell;
-  const command = `${commandForRun(asExplored(entry, source), verdict)} ${selectClaim(entry, claim)}`;
+  const command = `${commandForRun(asExplored(entry, source), verdict)}${writeFairness(entry, verdict)} ${selectClaim(entry, claim)}`;
   return { ...cell, reason: { ...explain(verdict, command), listDecisive } };
 }
 

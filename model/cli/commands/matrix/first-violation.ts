@@ -27,7 +27,7 @@ export async function findEarlyViolation(
   signal: NonNullable<Limits["signal"]>,
 ): Promise<EarlyViolation | undefined> {
   const entry = entries.find(({ crisis }) => crisis === crashAndPartition.name);
-  if (entry === undefined) return undefined;
+  if (entry === undefined || entry.missingFault !== undefined) return undefined;
   const search = searchEarly(entry, { signal, memory: memoryTaken, ...(mostStates && { maxStates: mostStates }) });
   const found = await watched(search, terminal, { what: `${entry.id}: `, patience: 0 });
   const broken = found && listBrokenPromises(entry, found)[0];

@@ -1,7 +1,7 @@
 /** How the further rows of a user's matrix differ from the others: a protocol may not be written for them. */
 
 import { findCrisis, isFurther } from "../../../catalogue/crises.ts";
-import type { Entry } from "../../../catalogue/entry.ts";
+import { type Entry, hasItsFault } from "../../../catalogue/entry.ts";
 import { markOf } from "../../../matrix/marks.ts";
 import { printable } from "../../../output/text/words.ts";
 import { checkCommand } from "../../report/check-command.ts";
@@ -14,16 +14,21 @@ import type { Gathered } from "./matrix-runs.ts";
  * @param entries - all rows. If the user has asked only for further ones, these must give the status
  */
 export function findWeight(entry: Entry, entries: readonly Entry[]): "everything" | "violations" | "nothing" {
-  if (!isFurther(entry) || entries.every(isFurther)) return "everything";
+  if (!hasItsFault(entry)) return "nothing";
+  if (!isFurther(entry) || entries.filter(hasItsFault).every(isFurther)) return "everything";
   return findCrisis(entry.crisis!).fields?.nodes === undefined ? "violations" : "nothing";
 }
 
-/** The cells of the rows in which the protocol has thrown or refused the scenario: that error, and violations before it. */
+/**
+ * The cells of the rows without results. Such a row lacks its fault, or the protocol has thrown or refused the scenario.
+ * Then the cells have that error, and the violations before it.
+ */
 export function listRefusedCells(all: readonly Gathered[]): readonly Cell[] {
   return all.flatMap(({ entry, answer: { refusal, early, broken = [] } }) => {
     if (refusal === undefined) return [];
     const row = { entry, crisis: entry.crisis!, faults: listFaults(entry.scenario), bounds: {} };
-    const reason = { words: printable(refusal), command: `${checkCommand(entry)} --to-the-end` };
+    const command = hasItsFault(entry) ? `${checkCommand(entry)} --to-the-end` : undefined;
+    const reason = { words: printable(refusal), command };
     const refused: Cell = { ...row, column: "leaders", ...markOf("not tested"), reason };
     const isLost = early !== undefined && !broken.some(({ claim }) => claim === early.claim);
     const violated = [...broken, ...(isLost ? [early] : [])].map(({ claim, words, command }): Cell => {

@@ -88,7 +88,9 @@ export async function showBreakingPoints(
   compileFaster();
   const isFinished = await terminal.interruptible(async (signal) => {
     for (const row of new Set(entries.map((entry) => entry.row))) {
-      const ofRow = entries.filter((entry) => entry.row === row && !isFurther(entry));
+      const ofRow = entries.filter(
+        (entry) => entry.row === row && !isFurther(entry) && entry.missingFault === undefined,
+      );
       const plan = planSearch(ofRow, { maxStates, signal, memory: memoryTaken }, bounds);
       const model = subject.isBuiltIn ? sharingChecks(plan.setting.model) : plan.setting.model;
       const questions = await watched(

@@ -2,7 +2,7 @@
 
 import { accessSync, constants, existsSync } from "node:fs";
 import { dirname, resolve } from "node:path";
-import type { Entry } from "../../../catalogue/entry.ts";
+import { type Entry, hasItsFault } from "../../../catalogue/entry.ts";
 import { InputError, judge } from "../../../checker/index.ts";
 import type { CellResult } from "../../../matrix/cell-result.ts";
 import { formatMark, isBlank, isBrokenPromise, isFailure, isOpen } from "../../../matrix/marks.ts";
@@ -56,7 +56,8 @@ export function writeMatrixJunit(path: string | undefined, directory: string, ou
   const entries = cells.map(({ entry }) => entry);
   const classname = cells[0]?.entry.row ?? "matrix";
   const tests = cells.map((cell): Test => {
-    const result = differences === undefined ? rate(cell, entries) : rateExpected(cell, differences);
+    const result =
+      rateMissing(cell) ?? (differences === undefined ? rate(cell, entries) : rateExpected(cell, differences));
     const lines = result.failed === undefined ? [] : reasonLines(cell, junitPage, true);
     return { classname: cell.entry.row!, name: nameCell(cell), lines, ...result };
   });
@@ -73,6 +74,10 @@ export function writeMatrixJunit(path: string | undefined, directory: string, ou
 }
 
 type Result = Pick<Test, "failed" | "skipped">;
+
+function rateMissing({ entry, word, reason }: Cell): Result | undefined {
+  return hasItsFault(entry) ? undefined : { skipped: `${word}: ${reason!.words}` };
+}
 
 function rate(cell: Cell, entries: readonly Entry[]): Result {
   const { bounds, entry } = cell;

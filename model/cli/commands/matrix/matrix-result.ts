@@ -1,6 +1,6 @@
 /** The result of one protocol's matrix in words: what is broken, what is open, and which exit status follows. */
 
-import type { Entry } from "../../../catalogue/entry.ts";
+import { type Entry, hasItsFault } from "../../../catalogue/entry.ts";
 import type { CellResult } from "../../../matrix/cell-result.ts";
 import { type Column, isFailure, isOpen, type Mark, type Word } from "../../../matrix/marks.ts";
 import { counted, listed } from "../../../output/text/words.ts";
@@ -13,6 +13,7 @@ import { findWeight } from "./further-rows.ts";
 import { listSearchesOfRow } from "./matrix-notes.ts";
 import { isUnfinished } from "./matrix-status.ts";
 import { isLeaderless } from "./matrix-table.ts";
+import { writeBoundedCheck } from "./no-failover.ts";
 
 /** The end of a run without `--expect`. */
 export interface Outcome {
@@ -33,13 +34,18 @@ interface Table extends Outcome {
   readonly cells: readonly Cell[];
 }
 
-/** Up to three sentences: the status with its cause, the failures that do not count for it, and what is open. */
+/** The status with its cause, the failures that do not count for it, what is open, and the rows without their faults. */
 export function describeTable(outcome: Outcome, paint: Paint): readonly string[] {
   const { all, refused } = outcome;
   const cells = all.flatMap(listCells).filter(({ column }) => column !== "leaders" || !isLeaderless(all));
   const table = { ...outcome, cells, entries: listEntries(all, refused) };
   const [word, cause] = explainStatus(table);
-  return [`${labelResult(word, outcome.status, paint)} ${cause}`, ...describeUncounted(table), ...describeOpen(table)];
+  return [
+    `${labelResult(word, outcome.status, paint)} ${cause}`,
+    ...describeUncounted(table),
+    ...describeOpen(table),
+    ...describeMissingFaults(table),
+  ];
 }
 
 function explainStatus(table: Table): readonly [word: string, cause: string] {
@@ -51,6 +57,7 @@ function explainStatus(table: Table): readonly [word: string, cause: string] {
   const some = promises === 1 ? `1 promise is broken ${locate(rows, table)}` : `${promises} promises are broken`;
   const broken = promises === 0 ? "no promise is broken" : some;
   if (isCutShort) return ["Interrupted", describeInterruption(table, found.length > 0 ? broken : undefined)];
+  if (!entries.some(hasItsFault)) return ["Undecided", "the options remove the fault of every row."];
   if (status === 1) return ["Failed", `${broken}.`];
   if (status === 2) return ["Failed", "the protocol throws, or refuses the scenario."];
   const counting =
@@ -74,7 +81,18 @@ function explainStatus(table: Table): readonly [word: string, cause: string] {
   const undecided = listUndecided(table);
   const lacksOnlyBounds = (one: CellResult): boolean =>
     !undecided.includes(one.entry) && listCells(one).some(({ isWithinBounds }) => isWithinBounds);
-  if (!unfinished.every(lacksOnlyBounds))
+  const undecidedRows = unfinished.filter((one) => !lacksOnlyBounds(one));
+  if (undecidedRows.length > 0 && undecidedRows.every((one) => writeBoundedCheck(one) !== undefined)) {
+    const place = locate(
+      undecidedRows.map(({ entry }) => entry),
+      table,
+    );
+    return [
+      "Undecided",
+      `${known}, but no leader was seen to be replaced ${place}, so the bounds do not count here. The command check accepts bounds that you give.`,
+    ];
+  }
+  if (undecidedRows.length > 0)
     return ["Undecided", `${known}, but some searches are unfinished. For more effort, raise --max-states.`];
   return [
     found.length === 0 ? "Within bounds only" : "Undecided",
@@ -107,7 +125,9 @@ function describeUncounted(table: Table): readonly string[] {
 }
 
 function describeOpen(table: Table): readonly string[] {
-  const thrown = table.refused.filter(({ claim }) => claim === undefined).map(({ entry }) => entry);
+  const thrown = table.refused
+    .filter(({ claim, entry }) => claim === undefined && hasItsFault(entry))
+    .map(({ entry }) => entry);
   const questions = [
     ["a promise", findRows(table, "claim", isOpenPromise)],
     ["the number of leaders", findRows(table, "leaders", isOpen)],
@@ -121,6 +141,13 @@ function describeOpen(table: Table): readonly string[] {
   }
   const open = [...places].map(([place, whats]) => `${listed(whats)} ${place}`);
   return open.length === 0 ? [] : [`Still open: ${open.join("; ")}.`];
+}
+
+function describeMissingFaults({ entries }: Table): readonly string[] {
+  const names = entries.filter((entry) => !hasItsFault(entry)).map(({ crisis }) => crisis);
+  return names.length === 0 || names.length === entries.length
+    ? []
+    : [`Not tested with these options: ${names.join(", ")}.`];
 }
 
 function isOpenPromise(mark: Mark): boolean {

@@ -21,7 +21,14 @@ import type { PageQuestion } from "../docs-fault.ts";
 import type { BrokenPromise } from "./cells.ts";
 import { addEarlyViolation, type EarlyViolation, findEarlyViolation } from "./first-violation.ts";
 import type { EntrySource } from "./matrix-source.ts";
-import { type Answered, answerQuestion, type Message, type RowAnswer, type Task } from "./matrix-task.ts";
+import {
+  type Answered,
+  answerQuestion,
+  leaveUnanswered,
+  type Message,
+  type RowAnswer,
+  type Task,
+} from "./matrix-task.ts";
 
 /** An entry of the matrix, with its results. */
 export interface Gathered {
@@ -122,6 +129,7 @@ export function sweepOf(job: Job, report: (all: readonly Gathered[], seconds: nu
       return some.map(({ entry, answer }) => [entries.indexOf(entry), answer]);
     },
     findMisfit: ([number, { safety, recovery, own, refusal }]) => {
+      if (entries[number]!.missingFault !== undefined) return undefined;
       if (refusal !== undefined) return isFurther(entries[number]!) ? undefined : "has an error instead of results";
       const { id, model, promise, own: ownModel } = entries[number]!;
       const isWhole = job.safety === !!safety && job.recovery === !!recovery && !!ownModel === !!own;
@@ -134,7 +142,11 @@ export function sweepOf(job: Job, report: (all: readonly Gathered[], seconds: nu
     },
     report: (found, seconds) =>
       report(
-        found.map(([number, answer]) => ({ entry: entries[number]!, answer })),
+        found.map(([number, answer]) => {
+          const entry = entries[number]!;
+          // A part of an earlier version has results even for a row that lacks its fault.
+          return { entry, answer: entry.missingFault === undefined ? answer : leaveUnanswered(entry.missingFault) };
+        }),
         seconds,
       ),
   };

@@ -1,9 +1,11 @@
-import type { Entry } from "../../../catalogue/entry.ts";
+import { type Entry, hasItsFault } from "../../../catalogue/entry.ts";
+import { isPromisedIn } from "../../../catalogue/promised.ts";
 import { isFinished } from "../../../checker/decide/judge.ts";
-import { judge } from "../../../checker/index.ts";
+import { type Exploration, judge } from "../../../checker/index.ts";
 import type { CellResult } from "../../../matrix/cell-result.ts";
 import { isBrokenPromise } from "../../../matrix/marks.ts";
 import type { ExitStatus } from "../../process/stage.ts";
+import { holdsWithinChosenBounds } from "../../report/left-out.ts";
 import type { Cell } from "./cells.ts";
 import { findWeight } from "./further-rows.ts";
 
@@ -29,6 +31,7 @@ export function statusOfOne(
   entries: readonly Entry[],
   refused: readonly Cell[],
 ): ExitStatus {
+  if (!entries.some(hasItsFault)) return 3;
   const isRequired = (entry: Entry): boolean => findWeight(entry, entries) === "everything";
   const violated = [...all.filter(isViolated), ...refused.filter(isBrokenPromise)];
   if (violated.some(({ entry }) => findWeight(entry, entries) !== "nothing")) return 1;
@@ -39,9 +42,20 @@ export function statusOfOne(
   );
 }
 
-/** Whether a required exploration is unfinished. A recovery with bounds may stop at its limit of states. */
-export function isUnfinished({ exploration, recovery, own }: CellResult): boolean {
-  const stopped = recovery?.exploration.stopped;
-  if (own !== undefined && judge(own).outcome === "open") return true;
-  return !isFinished(exploration) || stopped === "interrupted" || stopped === "memory";
+/**
+ * Whether a promise lacks a verdict, or a search was cut short. An open question outside the premises counts as little
+ * as a violation there. A recovery with bounds may stop at its limit of states.
+ */
+export function isUnfinished({ entry, exploration, recovery, own }: CellResult): boolean {
+  const stops = [exploration, recovery?.exploration, own].map((search) => search?.stopped);
+  if (stops.includes("interrupted") || stops.includes("memory")) return true;
+  if (own !== undefined && hasOpenPromise(own)) return true;
+  const areLeadersPromised = entry.given === undefined || isPromisedIn(entry);
+  return areLeadersPromised && !isFinished(exploration);
+}
+
+function hasOpenPromise(own: Exploration): boolean {
+  const { outcome, open } = judge(own);
+  if (outcome !== "open") return false;
+  return open.length > 0 || own.verdicts.some((one) => one.claimed && holdsWithinChosenBounds(one));
 }

@@ -3,6 +3,7 @@
 import { calm } from "../../../../spec/crisis.ts";
 import { isFurther } from "../../../catalogue/crises.ts";
 import { changed, type Entry } from "../../../catalogue/entry.ts";
+import { describeMissingFault, type MissingFault } from "../../../catalogue/missing-fault.ts";
 import { listPromises } from "../../../catalogue/promised.ts";
 import { usualStatesOfACell } from "../../../checker/decide/choice-options.ts";
 import { createFacts, type Facts } from "../../../checker/decide/facts.ts";
@@ -39,6 +40,11 @@ export type Message =
   | { readonly broken: BrokenPromise }
   | Answered;
 
+/** What a row says if it lacks its fault. */
+export function leaveUnanswered(missing: MissingFault): RowAnswer {
+  return { refusal: `${describeMissingFault(missing)}.` };
+}
+
 /** Answers the question for one entry. Yields progress. */
 export function* answerQuestion(
   entry: Entry,
@@ -46,6 +52,7 @@ export function* answerQuestion(
   signal: NonNullable<Limits["signal"]>,
   onBroken: (broken: BrokenPromise) => void,
 ): Generator<Progress, Answered> {
+  if (entry.missingFault !== undefined) return { answer: leaveUnanswered(entry.missingFault) };
   const decide = question.page === undefined ? decideEntry : decideForPage;
   const facts = createFacts(known);
   const recorded = question.recorded?.get(entry.crisis!);

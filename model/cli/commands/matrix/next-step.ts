@@ -12,6 +12,8 @@ import { type Cell, listCells } from "./cells.ts";
 import { findWeight } from "./further-rows.ts";
 import { type MatrixCall, nameExpectedTable, writeCommand } from "./matrix-call.ts";
 import type { Outcome } from "./matrix-result.ts";
+import { isUnfinished } from "./matrix-status.ts";
+import { writeBoundedCheck } from "./no-failover.ts";
 
 /** The run of the most serious failure within the premises. Without one, how to finish the table, or to keep it. */
 export function adviseNextStep(outcome: Outcome, call: MatrixCall, width: number): readonly string[] {
@@ -50,11 +52,19 @@ function chooseNextStep(outcome: Outcome, call: MatrixCall): Step {
   return [`see ${nameRun(cell)} under ${cell.crisis}`, command];
 }
 
-function chooseStepWithoutFailure({ all, status }: Outcome, call: MatrixCall): Step {
+function chooseStepWithoutFailure({ all, refused, status }: Outcome, call: MatrixCall): Step {
+  const removing = refused.flatMap(({ entry }) => entry.missingFault?.option ?? []);
+  if (all.length === 0 && removing.length > 0) {
+    const options = call.options.filter(([name]) => !removing.includes(`--${name}`));
+    return ["try it with the fault", writeCommand({ ...call, options })];
+  }
   if (all.some(({ entry }) => entry.given === undefined))
     return ["find the smallest faults that break it", writeCommand({ ...call, options: [] }, "--breaking-points")];
   const limit = Number(call.options.find(([name]) => name === "max-states")?.[1] ?? usualStatesOfACell);
-  const isUndecided = all
+  const entries = all.map(({ entry }) => entry);
+  const unfinished = all.filter((found) => findWeight(found.entry, entries) === "everything" && isUnfinished(found));
+  const isUndecided = unfinished
+    .filter((found) => writeBoundedCheck(found) === undefined)
     .flatMap(listCells)
     .some(({ column, word, isPromised }) => column !== "recovery" && word === "undecided" && isPromised);
   // A user who has already raised the limit may have to accept the open cells.
@@ -63,6 +73,9 @@ function chooseStepWithoutFailure({ all, status }: Outcome, call: MatrixCall): S
     const more = Math.max(4 * limit, usualStatesOfACell);
     return ["give the undecided cells more effort", writeCommand({ ...call, options }, "--max-states", `${more}`)];
   }
+  const idle = unfinished.find((found) => writeBoundedCheck(found) !== undefined);
+  if (status === 3 && idle !== undefined)
+    return [`decide ${idle.entry.crisis} within bounds`, writeBoundedCheck(idle)!];
   return ["record this table for your CI", writeCommand(call, "--expect", nameExpectedTable(call.subject), "--update")];
 }
 

@@ -7,6 +7,12 @@ import type { CellScope, PlainCell } from "../cells.ts";
 /** `worse` gives status 1, and `undecided` status 3. The other two are only mentioned. */
 export type Change = "worse" | "undecided" | "better" | "changed";
 
+/** A cell of an expected table. */
+export interface ExpectedCell extends PlainCell {
+  /** Set if its promise may have gone although the premises of its claim are the same. */
+  readonly mayLapse?: true;
+}
+
 /** A cell that differs. One of the two is missing if the cell is new or has gone. */
 export interface Difference<C extends PlainCell = PlainCell> {
   readonly change: Change;
@@ -26,7 +32,7 @@ export function keyOf({ crisis, column, claim }: CellScope): string {
  * @param isEarlier - whether version 0.4.0 has written the table, which took no long walks for the protocol's claims
  */
 export function compareTables<C extends PlainCell>(
-  expected: readonly PlainCell[],
+  expected: readonly ExpectedCell[],
   cells: readonly C[],
   witnesses: readonly string[] = [],
   isEarlier = false,
@@ -49,11 +55,11 @@ function rateNew(now: PlainCell): Change {
   return isFailure(now) && !isOpen(now) && isPromise(now) ? "worse" : "changed";
 }
 
-function compareCells(before: PlainCell, now: PlainCell, isEarlier: boolean): Change | null {
+function compareCells(before: ExpectedCell, now: PlainCell, isEarlier: boolean): Change | null {
   const [bestBefore, worstBefore] = meanings[before.word].grades;
   const [best, worst] = meanings[now.word].grades;
   // A claim has also gone from a row if its premises no longer cover that, or if it says nothing any more.
-  if (isPromise(before) && !isPromise(now)) return "worse";
+  if (isPromise(before) && !isPromise(now) && before.mayLapse !== true) return "worse";
   if (now.word === "not tested" && worstBefore < failingGrade) return "worse";
   // Knowing more is not getting worse.
   const isConfirmed = before.word === "may loop" && (now.word === "loops" || now.word === "violated");

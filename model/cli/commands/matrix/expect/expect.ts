@@ -1,11 +1,14 @@
 /** `matrix --expect`: compares the table of one protocol with a file, as a snapshot test does, or writes that file. */
 
+import { isClaimed } from "../../../../../spec/claim.ts";
 import { atMostOneLeads } from "../../../../../spec/claims/election.ts";
 import { epochsTellLeadersApart } from "../../../../../spec/claims/fencing.ts";
 import { isFurther } from "../../../../catalogue/crises.ts";
-import type { Entry, RecordedBounds } from "../../../../catalogue/entry.ts";
+import { type Entry, hasItsFault, type RecordedBounds } from "../../../../catalogue/entry.ts";
+import { describeMissingFault } from "../../../../catalogue/missing-fault.ts";
 import type { HeldWithin } from "../../../../checker/decide/choice-options.ts";
-import type { Scenario } from "../../../../checker/index.ts";
+import { circumstances, type Scenario, withWitnesses } from "../../../../checker/index.ts";
+import { checkModel } from "../../../../checker/semantics/check-model.ts";
 import type { CellResult } from "../../../../matrix/cell-result.ts";
 import { wrapped } from "../../../../output/text/layout.ts";
 import { printable } from "../../../../output/text/words.ts";
@@ -14,7 +17,7 @@ import type { ExitStatus } from "../../../process/stage.ts";
 import { describePause } from "../../../report/left-out.ts";
 import { type Cell, listCells, type PlainCell } from "../cells.ts";
 import { describeHarmlessFaults, listSearchesOfRow } from "../matrix-notes.ts";
-import { compareTables, type Difference } from "./compare.ts";
+import { compareTables, type Difference, type ExpectedCell } from "./compare.ts";
 import { checkReplaceable, findOtherOptions, readTable, selectRows, type TableFile, writeTable } from "./file.ts";
 import { acceptanceLines, differenceLines } from "./report.ts";
 
@@ -47,17 +50,26 @@ const earlierNote =
  */
 export function openExpectation(file: TableFile, entries: readonly Entry[], isUpdate: boolean): Expectation {
   if (isUpdate) checkReplaceable(file);
-  const table = isUpdate ? undefined : readTable(file, entries);
+  const table = isUpdate ? undefined : readTable(file, entries.filter(hasItsFault));
   const compared = table === undefined ? entries : selectRows(file, table.cells, entries);
   const lacking = entries.filter((entry) => !compared.includes(entry)).map(({ crisis }) => crisis!);
   // `--nodes 3` is the same option as none, but leaves out a row.
   const isAsked = (cell: PlainCell): boolean =>
     !isFurther(cell) || entries.some(({ crisis }) => crisis === cell.crisis);
-  const expected = table?.cells.filter(isAsked) ?? [];
+  const unanswered = entries.filter((entry) => !hasItsFault(entry));
+  const isAnswered = (cell: PlainCell): boolean => !unanswered.some(({ crisis }) => crisis === cell.crisis);
+  const expected = (table?.cells ?? [])
+    .filter(isAsked)
+    .filter(isAnswered)
+    .map((cell) => markLapsed(cell, entries));
   const isEarlier = table !== undefined && table.searches === undefined;
   const witnesses = (entries[0]!.own?.claims ?? []).flatMap(({ witness }) => witness?.name ?? []);
   const notes = [
     ...(isEarlier ? [earlierNote] : []),
+    ...unanswered.map(
+      ({ crisis, missingFault }) =>
+        `The row ${crisis} has no answer, and is not compared: ${describeMissingFault(missingFault!)}.`,
+    ),
     ...(lacking.length === 0
       ? []
       : [`The table lacks these rows, so they were not explored: ${lacking.join(", ")}. --update adds them.`]),
@@ -72,7 +84,7 @@ export function openExpectation(file: TableFile, entries: readonly Entry[], isUp
         const text = `${cause}, so ${printable(file.path)} was not ${isUpdate ? "written" : "compared"}.`;
         return { status: 3, lines: wrapped(text, page.width), differences: [] };
       }
-      const cells = [...all.flatMap(listCells), ...refused];
+      const cells = [...all.flatMap(listCells), ...refused.filter(isAnswered)];
       if (isUpdate) {
         const other = findOtherOptions(file);
         writeTable(file, cells);
@@ -96,6 +108,14 @@ export function openExpectation(file: TableFile, entries: readonly Entry[], isUp
       };
     },
   };
+}
+
+/** Up to version 0.5.0, premises did not tell the crash of the store from that of another process. */
+function markLapsed(cell: PlainCell, entries: readonly Entry[]): ExpectedCell {
+  const { own, scenario } = entries.find(({ crisis }) => crisis === cell.crisis) ?? {};
+  if (own?.store === undefined) return cell;
+  const claim = withWitnesses(checkModel(own, "matrix").claims).find(({ name }) => name === cell.claim);
+  return claim !== undefined && isClaimed(claim, circumstances(scenario!)) ? { ...cell, mayLapse: true } : cell;
 }
 
 /** The bounds that the checker has chosen for a row. Those that the user has given are among the options. */

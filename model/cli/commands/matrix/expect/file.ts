@@ -4,7 +4,7 @@ import { accessSync, constants, realpathSync, statSync } from "node:fs";
 import { dirname } from "node:path";
 import * as v from "valibot";
 import { isFurther, namedCrises } from "../../../../catalogue/crises.ts";
-import { changed, type Entry } from "../../../../catalogue/entry.ts";
+import { changed, type Entry, hasItsFault } from "../../../../catalogue/entry.ts";
 import { calmScenario, checkScenario, explore, InputError, type Scenario } from "../../../../checker/index.ts";
 import { findField } from "../../../../checker/semantics/measures.ts";
 import { isBrokenPromise } from "../../../../matrix/marks.ts";
@@ -110,7 +110,8 @@ export function selectRows(
 ): readonly Entry[] {
   const areNamed = call.options.some(([option]) => option === "crisis");
   return entries.filter(
-    (entry) => areNamed || !isFurther(entry) || cells.some(({ crisis }) => crisis === entry.crisis),
+    (entry) =>
+      areNamed || !isFurther(entry) || !hasItsFault(entry) || cells.some(({ crisis }) => crisis === entry.crisis),
   );
 }
 

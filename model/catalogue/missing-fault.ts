@@ -1,0 +1,96 @@
+/**
+ * Whether a scenario still has the fault of its crisis.
+ *
+ * @remarks
+ * A user's options replace fields of the crisis, and so can remove its fault: `--crisis store-crash --crashing 2,3`
+ * crashes a client. A good result would then be a false pass. Every command asks {@link findMissingFault}.
+ */
+
+import { crashAndReturn, type Hazard, leaderCrash, missingLink, slowNetwork, storeCrash } from "../../spec/crisis.ts";
+import type { Model } from "../../spec/model.ts";
+import type { Scenario } from "../checker/index.ts";
+import { hazards, isPartial } from "../checker/semantics/scenario.ts";
+import type { FurtherCrisis } from "./crises.ts";
+
+/** The fault that a scenario lacks. */
+export interface MissingFault {
+  /** Such as `a crash of the store`. */
+  readonly fault: string;
+  /** The option that removes it, such as `--crashing`. */
+  readonly option: string;
+}
+
+const byHazard: Readonly<Record<Hazard, MissingFault>> = {
+  crash: { fault: "a crash", option: "--crashes" },
+  restart: { fault: "a restart", option: "--restarts" },
+  amnesia: { fault: "a restart with an empty disk", option: "--amnesia" },
+  loss: { fault: "a lost message", option: "--losses" },
+  duplication: { fault: "a duplicated message", option: "--duplicates" },
+  reordering: { fault: "the reordering of messages", option: "--network" },
+  asynchrony: { fault: "a slow network", option: "--timing" },
+  partition: { fault: "a partition", option: "--partitions" },
+  pause: { fault: "a pause", option: "--missed-ticks" },
+  "fast clock": { fault: "a fast clock", option: "--extra-ticks" },
+  "torn step": { fault: "a torn step", option: "--torn-steps" },
+  "lost write": { fault: "a lost write", option: "--lost-writes" },
+  "missing link": { fault: "a missing link", option: "--links" },
+  delay: { fault: "a late message", option: "--late-ticks" },
+};
+
+/** With asynchronous timing, these happen without a budget of ticks. */
+const hazardsOfTime: readonly Hazard[] = ["asynchrony", "pause", "fast clock", "delay"];
+
+/**
+ * The fault of a crisis that cannot happen in a scenario; `undefined` if all can.
+ *
+ * @param assumedRestarts - how many crashed processes are assumed to restart
+ */
+export function findMissingFault(
+  crisis: FurtherCrisis,
+  scenario: Scenario,
+  { store }: Pick<Model, "store">,
+  assumedRestarts = 0,
+): MissingFault | undefined {
+  if (crisis === missingLink && !lacksLink(scenario))
+    return { ...byHazard["missing link"], ...(scenario.nodes < 3 && { option: "--nodes" }) };
+  const absent = listDefiningHazards(crisis).find((hazard) => !canHappen(hazard, scenario));
+  if (absent !== undefined) return byHazard[absent];
+  if (crisis !== leaderCrash && crisis !== storeCrash) return undefined;
+
+  const { crashing = listProcesses(scenario), crashes, restarts } = scenario;
+  const option = scenario.crashing === undefined ? "--nodes" : "--crashing";
+  if (crisis === storeCrash && !crashing.includes(store!)) return { fault: "a crash of the store", option };
+  if (crisis === leaderCrash && crashing.every((process) => process === store))
+    return { fault: "a crash of any process but the store", option };
+  const isTemporary = crashes <= assumedRestarts;
+  return isTemporary ? { fault: "a crash for good", option: restarts > 0 ? "--restarts" : "--amnesia" } : undefined;
+}
+
+/** Such as `--crashing rules out a crash of the store`. */
+export function describeMissingFault({ fault, option }: MissingFault): string {
+  return `${option} rules out ${fault}`;
+}
+
+/** The hazards that make a crisis what it is. A slow network may keep its messages, and a torn step needs no restart. */
+function listDefiningHazards(crisis: FurtherCrisis): readonly Hazard[] {
+  if (crisis === slowNetwork) return ["asynchrony"];
+  return crisis.hazards.filter((hazard) => hazard !== "restart" || crisis === crashAndReturn);
+}
+
+function canHappen(hazard: Hazard, scenario: Scenario): boolean {
+  if (scenario.timing === "asynchronous" && hazardsOfTime.includes(hazard)) return true;
+  // For premises, a staggered start also counts as asynchrony. But it slows no message down.
+  return hazard !== "asynchrony" && hazards(scenario).includes(hazard);
+}
+
+/** Whether two processes have no link in either direction. If there are no others, one direction is enough. */
+function lacksLink(scenario: Scenario): boolean {
+  const { links, nodes } = scenario;
+  if (links === null || nodes < 3) return isPartial(links, nodes);
+  const linkedPairs = new Set(links.map((link) => link.toSorted((a, b) => a - b).join()));
+  return linkedPairs.size < (nodes * (nodes - 1)) / 2;
+}
+
+function listProcesses({ nodes }: Scenario): readonly number[] {
+  return Array.from({ length: nodes }, (_, i) => i + 1);
+}

@@ -1,0 +1,202 @@
+// @module-tag long
+
+/** A row answers only for its own fault, and fails a protocol only for what it has promised. */
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { afterAll, describe, expect, test } from "vitest";
+import { recorded } from "../../test/fixtures/recorder.ts";
+import { write } from "../../test/small-models.ts";
+import type { CellRecord } from "./cells.ts";
+
+const directory = mkdtempSync(join(tmpdir(), "interregnum-rows-"));
+afterAll(() => rmSync(directory, { recursive: true }));
+
+let files = 0;
+
+function save(source: string): string {
+  const file = `./protocol-${files++}.mjs`;
+  writeFileSync(join(directory, file), source);
+  return file;
+}
+
+const run = (line: string): ReturnType<typeof recorded> => recorded(line.split(" "), { directory });
+const read = (file: string): string => readFileSync(join(directory, file), "utf8");
+
+/** The status, and the answers of each row. */
+async function tabulate(line: string): Promise<readonly [number, ...string[]]> {
+  const { status, out } = await run(`matrix ${line} --json`);
+  const rows: readonly { table: readonly CellRecord[] }[] = JSON.parse(out).rows[0]?.cells ?? [];
+  return [status, ...rows.map(({ table }) => table.map(({ answer }) => answer).join(", "))];
+}
+
+interface Lock {
+  readonly claims?: string;
+  /** Whether the store counts its grants, and the model declares that number as an epoch. */
+  readonly hasVersion?: boolean;
+}
+
+/** Process 1 grants a lock that expires. The others apply for it at every tick. */
+function saveLock({ claims = "", hasVersion = false }: Lock): string {
+  return save(`import * as kit from "interregnum";
+const { amnesia, calm, crashAndReturn, leaderCrash, oneLeadsForGood, send, setTimer, storeCrash } = kit;
+const later = (value, shift) => (value.version === undefined ? value : { ...value, version: shift(value.version) });
+function serve(state, { type, from }) {
+  if (type === "start") return [state, setTimer("free")];
+  if (type === "timeout") return [{ ...state, owner: 0 }];
+  if (state.owner !== 0 && state.owner !== from) return [state];
+  const next = { owner: from, ${hasVersion ? "version: state.version + 1" : ""} };
+  return [next, send(from, next), setTimer("free")];
+}
+function apply(state, { type, timer, message }) {
+  if (type === "receive") return [{ ...message, holds: true }, setTimer("stop")];
+  return timer === "stop" ? [{}] : [state, send(1, {}), setTimer("apply")];
+}
+export default {
+  store: 1,
+  claims: [${claims}],
+  ${hasVersion ? "epochs: { state: later, message: later }," : ""}
+  protocol: {
+    name: "lock",
+    init: ({ self }, disk) => (self === 1 ? { owner: disk ?? 0, ${hasVersion ? "version: 0" : ""} } : {}),
+    durable: (state) => (state.holds ? null : (state.owner ?? null)),
+    leadership: ({ self }, state) => (state.holds ? { leader: self } : { leader: null }),
+    timers: () => ({ apply: 1, stop: 2, free: 3 }),
+    step: ({ self }, state, event) => (self === 1 ? serve : apply)(state, event),
+  },
+};`);
+}
+
+describe("If the options remove the fault of a row", () => {
+  const lock = saveLock({ claims: "oneLeadsForGood()" });
+  const spared = `${lock} --crashing 2,3 --crisis store-crash`;
+  const both = `${spared} --crisis leader-crash`;
+  const reason = "--crashing rules out a crash of the store.";
+
+  test("the row says so in the text, the JSON and JUnit, and the other rows give the status", {
+    tags: "gate",
+  }, async () => {
+    const { status, out } = await run(`matrix ${both} --junit rows.xml`);
+    expect([status, out]).toEqual([0, expect.stringContaining(`Not tested under store crash: ${reason}`)]);
+    expect(read("rows.xml")).toContain(`name="store crash, leaders"><skipped message="not tested: ${reason}"`);
+    const { rows, refused } = JSON.parse((await run(`matrix ${both} --json`)).out);
+    expect(rows[0].cells).toMatchObject([{ crisis: "leader crash" }]);
+    expect(refused).toMatchObject([{ crisis: "store crash", answer: "not tested", words: reason }]);
+  });
+
+  test("nothing passes without another row", async () => {
+    expect(await tabulate(spared)).toEqual([3]);
+    expect(await tabulate(`${lock} --crisis missing-link --nodes 2`)).toEqual([3]);
+    expect(await tabulate(`${lock} --crisis store-crash --restarts 1`)).toEqual([3]);
+    expect((await run(`docs ${spared} --out none`)).err).toContain("no fault is left");
+  });
+
+  test("check gives no pass, but still fails for a violation", async () => {
+    const { status, out } = await run(`check ${spared} --recovers --json`);
+    expect([status, JSON.parse(out).verdicts[0].notTested]).toEqual([3, { needs: "a crash of the store" }]);
+    const split = save(write("atMostOneLeads()", "init: () => ({ leads: true, term: 0 }),"));
+    expect((await run(`check ${split} --crisis lost-message --losses 0`)).status).toBe(1);
+  });
+
+  test("the page leaves the row out, and says why", async () => {
+    await run(`docs ${both} --out page`);
+    const page = read("page/lock.md");
+    expect(page).toMatch(/Under store crash, not tested: .*rules out a crash of the store/);
+    expect(page).not.toContain("| store crash |");
+  });
+
+  test("an expected table that has the row still opens, and the row is only mentioned", async () => {
+    await run(`matrix ${both} --expect spared.json --update`);
+    const table = JSON.parse(read("spared.json"));
+    expect(table.cells.map(({ crisis }: CellRecord) => crisis)).not.toContain("store crash");
+    expect((await run(`matrix ${both} --expect spared.json`)).status).toBe(0);
+    // Version 0.5.0 has written the answers of a client's crash.
+    const copies = table.cells.map((cell: CellRecord) => ({ ...cell, crisis: "store crash" }));
+    writeFileSync(join(directory, "spared.json"), JSON.stringify({ ...table, cells: [...table.cells, ...copies] }));
+    const { status, out } = await run(`matrix ${both} --expect spared.json`);
+    expect([status, out]).toEqual([0, expect.stringContaining("The row store crash has no answer")]);
+  });
+});
+
+describe("With a store", () => {
+  test("a promise counts for its crash only if the claim names that, in every command", async () => {
+    for (const [premise, status, answer] of [
+      ["leaderCrash", 0, "(violated)"],
+      ["storeCrash", 1, "violated"],
+    ] as const) {
+      const asked = `${saveLock({ claims: `oneLeadsForGood([calm, ${premise}])` })} --crisis store-crash`;
+      expect(await tabulate(asked)).toEqual([status, `one, stuck, ${answer}`]);
+      expect((await run(`check ${asked} --claimed`)).status).toBe(status);
+      expect((await run(`docs ${asked} --out ${premise}`)).out.includes("Violated within")).toBe(status === 1);
+    }
+  });
+
+  test("an expected table in which a leader crash stood for both still passes", async () => {
+    const line = `matrix ${saveLock({ claims: "oneLeadsForGood()" })} --crisis store-crash --expect lapsed.json`;
+    await run(`${line} --update`);
+    writeFileSync(join(directory, "lapsed.json"), read("lapsed.json").replace("(violated)", "violated"));
+    const { status, out } = await run(`${line} --json`);
+    expect([status, JSON.parse(out).differences]).toMatchObject([0, [{ change: "changed" }]]);
+  });
+
+  test("recovery and the protocol's own claim assume the same restart, also under amnesia", {
+    tags: "gate",
+  }, async () => {
+    const lock = saveLock({ claims: "oneLeadsForGood([crashAndReturn, amnesia])" });
+    const table = await tabulate(`${lock} --crisis leader-crash --crisis crash-and-return --crisis amnesia`);
+    expect(table).toEqual([0, "one, recovers, holds", "one, recovers, holds", "two, recovers, holds"]);
+  });
+
+  test.each(["crash-and-return", "amnesia"])("the command for a violation under %s assumes it, too", async (crisis) => {
+    const claims = `kit.eventuallyAlways("calm again", ({ faults }) => faults.crashes === 0, { under: [crashAndReturn, amnesia] })`;
+    const { status, out } = await run(`matrix ${saveLock({ claims })} --crisis ${crisis}`);
+    const command = out.trimEnd().split("\n").at(-1)!.replace("npx interregnum ", "");
+    expect([status, command]).toEqual([1, expect.stringContaining("--fairness returns=weak")]);
+    expect((await run(command)).status).toBe(1);
+  });
+});
+
+describe("If a model declares epochs", () => {
+  const rows = "--crisis calm --crisis leader-crash";
+
+  test("it recovers although no leader has one", async () => {
+    expect(await tabulate(`${saveLock({ hasVersion: true })} ${rows}`)).toEqual([0, "one, recovers", "one, recovers"]);
+  });
+
+  test("it does not recover if the leader that stays has a refused one", async () => {
+    // Process 2 leads in epoch 1 and steps down. Then process 1 leads for good, in epoch 0.
+    const step = `step: ({ self }, state, { type }) => {
+      if (type === "start") return [state, ...(self === 2 ? [setTimer("beat")] : [])];
+      return type === "timeout" ? [{ ...state, leads: false }, send(1, {})] : [{ ...state, leads: true }];
+    }, init: ({ self }) => ({ leads: self === 2, term: self === 2 ? 1 : 0 }),`;
+    const file = save(write("", step, "epochs: { state: later, message: (message) => message },"));
+    expect(await tabulate(`${file} --crisis calm`)).toEqual([0, "one, refused"]);
+  });
+});
+
+test("An open claim changes the status only within its premises", async () => {
+  const counting = `step: (_, state) => [{ ...state, term: state.term + 1 }, setTimer("beat")],`;
+  const statusUnder = async (premises: string): Promise<number> => {
+    const file = save(write(`atMostOneLeads(${premises})`, counting).replace("{ always,", "{ calm, always,"));
+    const [status, row] = await tabulate(`${file} --crisis partition --safe --max-states 2`);
+    expect(row).toMatch(/undecided\)?$/);
+    return status;
+  };
+  expect([await statusUnder("[calm]"), await statusUnder("everythingBut()")]).toEqual([0, 3]);
+});
+
+test.each([" --bound term=2", ""])(
+  "If no leader is ever replaced, the next command decides the row (%#)",
+  async (bound) => {
+    // Process 1 always leads. Once it has crashed, the other one stands for election in vain.
+    const step = `timers: () => ({ beat: 1, election: 2 }), step: ({ self }, state, { type }) => {
+    if (self === 1) return [state, send(2, {}), setTimer("beat")];
+    return [{ ...state, term: state.term + Number(type === "timeout") }, setTimer("election")];
+  },`;
+    const file = save(write("oneLeaderPerEpoch()", step, "bounds: { term: (state) => state.term },"));
+    const { status, out } = await run(`matrix ${file} --nodes 2 --safe --crisis leader-crash${bound}`);
+    expect([status, out]).toEqual([3, expect.not.stringContaining("--max-states")]);
+    const command = out.trimEnd().split("\n").at(-1)!.replace("npx interregnum ", "");
+    expect([command.split(" ")[0], (await run(command)).status]).toEqual(["check", 0]);
+  },
+);
