@@ -4,6 +4,7 @@ import type { Vocabulary } from "../../../spec/vocabulary.ts";
 import { saturatingGaps } from "../reduction/epochs/index.ts";
 import { checkAll } from "../reduction/index.ts";
 import { withPredicates } from "../state-space/claims.ts";
+import type { Growth } from "../state-space/growth.ts";
 import type { SearchCounts, Stopped } from "../state-space/limits.ts";
 import { countLearning, limitReached, type Progress, untilRefused } from "../state-space/limits.ts";
 import { actionOf } from "../state-space/snapshots.ts";
@@ -16,6 +17,7 @@ import { pathToDecision } from "../trace/violating-step.ts";
 import { InputError } from "../util/errors.ts";
 import { representativesOf } from "./breadth-first.ts";
 import { isDecided, type Job } from "./options.ts";
+import { PileWatch } from "./pile-up.ts";
 import type { Exploration } from "./result.ts";
 import { RunsInSets } from "./runs-in-sets.ts";
 import { type Decider, resultOf } from "./verdicts.ts";
@@ -33,7 +35,7 @@ const mostYieldsAfterLimit = 4;
  * Explores with sets of states as decision diagrams: what many states have in common is stored once, and its
  * successors are computed once. Counts and verdicts of invariants are those of the strategy `breadth`. Without `rounds`,
  * so are the depth and the lengths of their traces. A claim about infinite runs can remain undecided, and its
- * counterexample need not be a shortest one.
+ * counterexample need not be a shortest one. If messages pile up without end, the search stops by itself.
  *
  * @throws InputError with the code `diagrams-count` if there are too many states to count exactly
  */
@@ -56,16 +58,19 @@ export function* diagrams<V extends Vocabulary>(job: Job<V>): Generator<Progress
   const { decisions, fields } = sets;
   let stopped: Stopped = null;
   let isRefused = false;
+  let pile: Growth | null = null;
+  const piles = new PileWatch(job, sets);
   const violations = new Violations(job);
   const deciderOf = (claim: number): Decider | undefined =>
     violations.deciderOf(claim) ?? findDecider(job, search, claim);
   // A round adds its states at its end. Each node that it makes until then stands for as many different states.
   const countFound = (): number =>
     rounds ? Math.max(counts.states, sets.diagrams.greatestSize, sets.mostCores) : counts.states;
+  const countWork = (): number => countLearning(space) + sets.diagrams.cache.work / operationsPerMillisecond;
   const describe = (isComplete: boolean): Progress => {
     if (isComplete) checkAll(symmetry, normalisation);
     const found = violations.note(isComplete ? decisions : [], deciderOf);
-    const work = countLearning(space) + sets.diagrams.cache.work / operationsPerMillisecond;
+    const work = countWork();
     return { states: countFound(), transitions: 0, depth: counts.depth, frontier: counts.frontier, work, ...found };
   };
   for (const isComplete of untilRefused(search.run())) {
@@ -76,6 +81,8 @@ export function* diagrams<V extends Vocabulary>(job: Job<V>): Generator<Progress
     if (stopped === null && fields.values >= maxCells) stopped = "cells";
     if (stopped === null && isComplete === true && runs === null && isDecided(job, decisions)) stopped = "decided";
     if (stopped === null && violations.isEnough) stopped = "violated";
+    if (stopped === null) pile = piles.findPile(countWork());
+    if (pile !== null) stopped = "states";
     if (stopped !== null) break;
   }
   const states = stopped === null || isRefused ? counts.states : countFound();
@@ -104,7 +111,8 @@ export function* diagrams<V extends Vocabulary>(job: Job<V>): Generator<Progress
   const merged = { symmetry: symmetry !== undefined, relativeEpochs: normalisation !== undefined };
   const outcome = { stopped, strategy: "diagrams", ...merged, ...(runs && { findings: runs.findings }) } as const;
   const result = resultOf(job, { ...counts, states, depth }, deciderOf, outcome);
-  return { ...result, cells: fields.values, ...(rounds && { rounds }), ...(saturation && { saturation }) };
+  const givenUp = pile && ({ growth: pile, piledUp: true } as const);
+  return { ...result, cells: fields.values, ...(rounds && { rounds }), ...(saturation && { saturation }), ...givenUp };
 }
 
 /** The path that decided a claim. One that was found in rounds loses the steps that it does not need. */

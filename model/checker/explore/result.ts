@@ -154,6 +154,8 @@ export interface Exploration {
   readonly walks?: { readonly taken: number; readonly steps: number; readonly seed: number };
   /** What seems to grow without end: only if a limit or an interruption ended the exploration, and something does. */
   readonly growth?: Growth;
+  /** Set if diagrams were given up because messages pile up without end. `stopped` is then `states`, and no limit helps. */
+  readonly piledUp?: true;
   /** Set if there are traces, and no process seems ever to take anybody for the leader: they need not speak of leaders. */
   readonly leaderless?: true;
   readonly verdicts: readonly Verdict[];

@@ -151,15 +151,14 @@ export class Closure<V extends Vocabulary> {
     const known = diagrams.cache.get(node, key);
     if (known >= 0) return known;
     const begun = diagrams.cache.work;
-    const { channels, network, senderOf } = this.#sets.fields;
-    const channel = channels[field];
+    const { fields } = this.#sets;
+    const channel = fields.channels[field];
     let envelopes: number = none;
     for (let i = diagrams.starts[node]!; i < diagrams.starts[node + 1]!; i += 2) {
       envelopes = diagrams.union(envelopes, this.#arriving(diagrams.edges[i + 1]!, field + 1, position));
       if (channel?.to !== position) continue;
       const from = diagrams.open;
-      const inbox = channel.contents.value(diagrams.edges[i]!);
-      for (const envelope of network.deliverable(inbox, senderOf)) diagrams.edge(envelope, end);
+      for (const envelope of fields.deliverable(field, diagrams.edges[i]!)) diagrams.edge(envelope, end);
       envelopes = diagrams.union(envelopes, diagrams.closeUnordered(from));
     }
     diagrams.cache.set(node, key, envelopes, begun);

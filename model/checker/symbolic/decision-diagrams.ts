@@ -37,6 +37,8 @@ export class Diagrams {
   starts: Int32Array = new Int32Array(0);
   /** The number of nodes, including {@link none} and {@link end}, which are not stored. */
   count = 2;
+  /** The edges of all nodes that were finished, also of those that existed already. */
+  edgesMade = 0;
   /** The results of earlier operations: see {@link OperationCache}. */
   readonly cache: OperationCache = new OperationCache();
 
@@ -105,6 +107,7 @@ export class Diagrams {
     const length = past - from;
     this.#pendingEnd = from;
     if (length === 0) return none;
+    this.edgesMade += length >> 1;
     // An inbox that grows within a round makes ever wider nodes. As one unit of work each, they would delay a pause.
     if (length > lengthOfWideNode) this.cache.work += length >> 4;
     // The same hash as in {@link hashOf}.

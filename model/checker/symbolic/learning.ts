@@ -131,9 +131,8 @@ export class RelationLearning<V extends Vocabulary> {
   }
 
   #learnPair(kinds: readonly TransitionKind[], channel: number, core: number, contents: number): void {
-    const { network, senderOf, channels } = this.#fields;
-    const about = channels[channel]!;
-    for (const envelope of network.deliverable(about.contents.value(contents), senderOf)) {
+    const about = this.#fields.channels[channel]!;
+    for (const envelope of this.#fields.deliverable(channel, contents)) {
       for (const kind of kinds) this.#groups.learnArrival(kind, about.to, core, envelope);
     }
   }

@@ -45,10 +45,14 @@ export class VectorLayout<V extends Vocabulary> {
   readonly channels: readonly (Channel | null)[];
   readonly network: Network;
   readonly senderOf: SenderOf;
+  /** The most messages that one channel has held. */
+  longestQueue = 0;
 
   readonly #space: StateSpace<V>;
   /** By receiver and sender. */
   readonly #channelOf: readonly (readonly number[])[];
+  /** By field and value: the envelopes that may arrive next. Finding them reads the whole queue. */
+  readonly #deliverable: (readonly number[])[][];
 
   /**
    * @param areCoresFirst - whether each core comes before all channels of its process, as `Closure` needs it. The
@@ -89,6 +93,7 @@ export class VectorLayout<V extends Vocabulary> {
     this.positionOf = positionOf;
     this.channels = channels;
     this.#channelOf = channelOf;
+    this.#deliverable = channels.map(() => []);
   }
 
   /** The number of fields. */
@@ -114,7 +119,14 @@ export class VectorLayout<V extends Vocabulary> {
 
   /** The number of the contents of a channel. */
   contents(field: number, inbox: Inbox): number {
+    this.longestQueue = Math.max(this.longestQueue, inbox.length);
     return this.channels[field]!.contents.number(inbox.join(), () => inbox);
+  }
+
+  /** The envelopes that may arrive next if a channel has this value. */
+  deliverable(field: number, value: number): readonly number[] {
+    const known = this.#deliverable[field]!;
+    return (known[value] ??= this.network.deliverable(this.channels[field]!.contents.value(value), this.senderOf));
   }
 
   /** The number of messages in flight if a field has this value. */

@@ -81,8 +81,8 @@ export function describeExtent(result: Decision, advice: Advice): string {
 }
 
 /** Whether the checker has ended a search by itself, because its states seem to have no end. */
-export function isGivenUp({ stopped, growth }: Exploration, { hasLimit = true }: Advice): boolean {
-  return stopped === "states" && growth !== undefined && !hasLimit;
+export function isGivenUp({ stopped, growth, piledUp }: Exploration, { hasLimit = true }: Advice): boolean {
+  return stopped === "states" && growth !== undefined && !hasLimit && piledUp !== true;
 }
 
 /** What `--notes` says about searches that were given up, or that have changed no verdict. */
@@ -152,6 +152,7 @@ function extent(result: Exploration, { full, hasDisk = false, hasNotes = false }
   };
   const done = alike.length > 0 && !hasNotes ? "is covered" : `was explored${names}`;
   if (exhaustive) return `Every reachable state ${done}.`;
+  if (result.piledUp === true) return `Not finished: diagrams were given up after ${seen}, since messages pile up.`;
   switch (stopped) {
     case null:
       return `Every state with ${describeBounds(result.scenario.bounds)} ${done}${hasNotes ? `; the bounds cut ${counted(cut, "successor")}` : ""}.`;

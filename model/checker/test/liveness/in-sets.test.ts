@@ -14,7 +14,6 @@ import {
   type Exploration,
   type ExploreOptions,
   explore,
-  exploring,
   InputError,
   type Scenario,
 } from "../../index.ts";
@@ -178,16 +177,7 @@ describe("with merged gaps between epochs", () => {
     fc.assert(
       fc.property(arbitraryRestless, arbitrarySome, arbitraryTimely, (table, claims, scenario) => {
         const model = { ...epochModelOf(table), claims };
-        const search = exploring(model, scenario, {
-          ...merged,
-          maxStates: 20_000,
-          maxCells: 1_500,
-          findsGrowth: false,
-        });
-        let next = search.next();
-        // If messages pile up on a cut link, each round is slower than the last, and the limits come far too late.
-        for (; next.done !== true; next = search.next()) fc.pre(next.value.depth < 200);
-        const found = next.value;
+        const found = explore(model, scenario, { ...merged, maxStates: 20_000, maxCells: 1_500, findsGrowth: false });
         fc.pre(found.verdicts.some(({ verdict }) => verdict === "holds"));
         const near = { relativeEpochs: true, maxStates: 3_000, traces: false };
         const { verdicts } = explore(model, { ...scenario, bounds: { spread: 5 } }, near);
