@@ -67,6 +67,8 @@ export interface RecordedBounds {
   readonly leaders?: HeldWithin | undefined;
   readonly own?: HeldWithin | undefined;
   readonly recovery?: Scenario["bounds"] | undefined;
+  /** Whether one of the protocol's own claims has the answer *can recover*. */
+  readonly hasOwnWayBack?: boolean;
 }
 
 /**

@@ -65,7 +65,8 @@ export function* decideClaims(
   { testsBounds = true, isTooLarge = false, hasOutlook = true, recorded }: Manner = {},
 ): Generator<Progress, Decision> {
   const options = chooseOptions(entry, limit(), { keepsLimit: isTooLarge && recorded === undefined });
-  const look = entry.recorded?.isEarlier === true ? { isSearched: false } : {};
+  const isAccepted = entry.recorded?.hasOwnWayBack === true;
+  const look = entry.recorded?.isEarlier === true ? { isSearched: false } : { isAccepted };
   const decision = yield* decideWithRestart(model, entry.scenario, function* (asked, scenario) {
     const first = yield* deciding(asked, scenario, { ...options, testsBounds, recorded });
     return hasOutlook ? yield* addOutlook(asked, first, { ...options, ...limit() }, look) : first;

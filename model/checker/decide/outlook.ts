@@ -1,6 +1,20 @@
 /**
  * What is known about a claim on infinite runs that the plan has left undecided: a long run that does not meet it, a
  * violation within bounds, or a way back from every state within them. Every command asks here, for every such claim.
+ *
+ * That is the claim's *outlook*. It is found in two steps:
+ *
+ * 1. Fair walks take a longer fault and requests. A walk that misses the claim for a long time is kept as `longWalk`.
+ *    It is no counterexample, so the claim stays undecided.
+ * 2. A search within bounds follows, with the bounds of the safety claims, or with low ones of its own. If it is too
+ *    large, a second one also bounds the messages in flight.
+ *
+ * A violation counts within any bounds. A way back, `wayBack`, counts only if a leader can be replaced within the
+ * bounds, and if a chosen bound on messages has room for the faults. A claim holds only if the bounds have cut nothing.
+ *
+ * For example, the terms of an election rise without end under late messages, so no graph has all states. No walk stays
+ * without a leader. The search with `term ≤ 2` is too large, and the one that adds `inflight ≤ 4` finds a way back from
+ * every state. But five late ticks hold back ten heartbeats, so that way back is dropped, and nothing is noted.
  */
 import { isLiveness } from "../../../spec/claim.ts";
 import type { Model } from "../../../spec/model.ts";
@@ -22,6 +36,7 @@ import { findLongRun } from "./long-run.ts";
 import { choosing } from "./plan.ts";
 import { isReplacedWithin } from "./replacement.ts";
 import { hasRequests } from "./requests.ts";
+import { findMissingRoom } from "./room.ts";
 import { chooseBounds, widen } from "./stages/bounds.ts";
 import { namedSearch } from "./stages/breadth.ts";
 import { share } from "./test-bounds.ts";
@@ -40,6 +55,8 @@ interface Look {
   /** Whether a search within bounds follows the walks; by default, unless the plan has seen all states within its own. */
   readonly isSearched?: boolean;
   readonly isWalked?: (claim: string) => boolean;
+  /** Whether an expected table has accepted a way back. Its bound on messages then needs no room for the faults. */
+  readonly isAccepted?: boolean;
 }
 
 /** Takes long walks, and searches within bounds with far more work. Yields progress. */
@@ -47,7 +64,7 @@ export function* addOutlook(
   model: Model,
   given: Decision,
   asked: DecideOptions,
-  { scenario = given.scenario, bounds, isSearched, isWalked = () => true }: Look = {},
+  { scenario = given.scenario, bounds, isSearched, isWalked = () => true, isAccepted = false }: Look = {},
 ): Generator<Progress, Decision> {
   const inquiry = new Inquiry(checkModel(model, "decide"), scenario, asked, choosing);
   const open = listOpen(given, asked);
@@ -83,7 +100,9 @@ export function* addOutlook(
     const ways = holding.filter(({ kind }) => kind === "recoverable");
     // The added request may be the only way back. Recovery has further claims, which would show that.
     if (ways.length > 0 && requests > scenario.requests && asked.isRecovery !== true) continue;
-    for (const { claim } of ways) decision = note(decision, claim, { wayBack: found.scenario });
+    const isKept = isAccepted || asked.recorded !== undefined || "inflight" in scenario.bounds;
+    const hasRoom = isKept || found.exhaustive || findMissingRoom(model, found.scenario, asked.parameters) === null;
+    for (const { claim } of hasRoom ? ways : []) decision = note(decision, claim, { wayBack: found.scenario });
     const isWhole =
       found.exhaustive && holding.length === left.length && !decision.verdicts.some(({ longWalk }) => longWalk);
     return isWhole ? acceptWhole(decision, { ...found, verdicts: holding }, addsRequests) : decision;

@@ -66,7 +66,7 @@ const plan: readonly Step[] = [
   ["rising bounds", risingBounds, "bounds"],
   // If such a verdict is wanted, and the rising bounds were too narrow.
   ["bounds for a failover", failoverBounds, "bounds"],
-  // If that search was too large.
+  // If that search was too large, or had no room for the faults. It first tries the lowest epochs with all messages.
   ["bounded messages", boundedMessages, "bounds"],
   // If an expected table has bounds. If it has them for all open claims, the three stages above are skipped.
   ["recorded bounds", recordedBounds, "bounds"],

@@ -1,11 +1,12 @@
 /** Whether bounds are wide enough, and a fault long enough: a leader must be replaced within them. */
 
 import type { Model } from "../../../spec/model.ts";
+import { copyWith } from "../../../spec/plain-state.ts";
 import { exploring } from "../explore/explore.ts";
 import type { ExploreOptions } from "../explore/options.ts";
 import type { Exploration } from "../explore/result.ts";
 import { calmScenario, hazards, type Scenario } from "../semantics/scenario.ts";
-import type { Progress } from "../state-space/limits.ts";
+import type { Limits, Progress } from "../state-space/limits.ts";
 import { InputError, ProtocolError } from "../util/errors.ts";
 import { withOnly } from "./attempt.ts";
 import { areAlike, type Facts } from "./facts.ts";
@@ -18,6 +19,8 @@ interface Subject {
   readonly model: Model;
   readonly options: Pick<ExploreOptions, "parameters" | "signal" | "memory">;
   readonly choice: { readonly facts: Facts };
+  /** How often the walks without bounds may call the reducer in each scenario; no limit by default. */
+  readonly mostCalls?: number;
 }
 
 /** The usual limit of the search that follows if walks see no leader replaced. */
@@ -36,18 +39,19 @@ const walks = 30;
  * Some faults never cost a leader its place, such as one duplicated message. The bounds must still have room for a
  * second leader. So a crash is tried next, and then a slow network.
  *
- * @returns the walks that have found the run, with their scenario; `null` if none has
+ * Walks that are cut short by `mostCalls` do not show that the given faults replace no leader. So no other scenario
+ * takes the place of these faults then.
+ *
+ * @returns the walks that have found the run, or were cut short, with their scenario; `null` if none has
  */
 export function* findReplacement(subject: Subject, given: Scenario): Generator<Progress, Exploration | null> {
   const { nodes, start, requests } = given;
   const calm = { ...calmScenario, nodes, start, requests };
-  const harsher: readonly Scenario[] = [
-    { ...calm, crashes: 1 },
-    { ...calm, timing: "asynchronous" },
-  ];
+  const crash: Scenario = { ...calm, crashes: 1 };
+  const harsher: readonly Scenario[] = [crash, { ...calm, timing: "asynchronous" }];
   for (const scenario of hazards(given).length === 0 ? harsher : [{ ...given, bounds: {} }, ...harsher]) {
-    const found = yield* search(subject, scenario, walkIn(scenario));
-    if (found !== null) return found;
+    const found = yield* search(subject, scenario, walkIn(scenario), subject.mostCalls);
+    if (found !== null && (hasRun(found) || scenario !== crash)) return found;
   }
   return null;
 }
@@ -61,7 +65,7 @@ export function* isReplacedWithin(
   const { bounds } = given;
   const known = yield* findReplacement(subject, given);
   if (known === null) return false;
-  if (hasRoomFor(subject.model, known, bounds)) return true;
+  if (hasRun(known) && hasRoomFor(subject.model, known, bounds)) return true;
   const scenario = { ...known.scenario, requests: given.requests, bounds };
   if ((yield* search(subject, scenario, { ...walkIn(scenario), traces: false })) !== null) return true;
   // Without time, heartbeats pile up in a queue, and each state would be slower than the one before.
@@ -127,11 +131,36 @@ function walkIn(scenario: Scenario): ExploreOptions {
   return { strategy: "walk", aimed: true, walks, steps: Math.max(200, countWalkSteps(scenario)) };
 }
 
-/** The search that has seen a leader replaced, or `null`. A run with fewer requests counts, too. */
+function hasRun({ verdicts }: Exploration): boolean {
+  return verdicts[0]!.verdict === "violated";
+}
+
+/** The model, and a signal that is also set after so many calls of its reducer. */
+function limitCalls(model: Model, most: number, outer: Limits["signal"]): { model: Model } & Pick<Limits, "signal"> {
+  const { protocol } = model;
+  let calls = 0;
+  const step: typeof protocol.step = (...given) => {
+    calls++;
+    return protocol.step(...given);
+  };
+  const signal = {
+    get aborted(): boolean {
+      // Each call is made twice, to test that it is pure.
+      return calls > 2 * most || outer?.aborted === true;
+    },
+  };
+  return { model: copyWith(model, { protocol: copyWith(protocol, { step }) }), signal };
+}
+
+/**
+ * The search that has seen a leader replaced or was cut short by `mostCalls`, or `null`. A run with fewer requests
+ * counts, too.
+ */
 function* search(
   { model, options, choice }: Subject,
   scenario: Scenario,
   how: ExploreOptions,
+  mostCalls?: number,
 ): Generator<Progress, Exploration | null> {
   const { failovers } = choice.facts;
   const way = JSON.stringify(how);
@@ -142,12 +171,17 @@ function* search(
   if (known !== undefined) return known.found;
   const { parameters, signal, memory } = options;
   const limits = { parameters, ...(signal && { signal }), ...(memory && { memory }) };
-  const asked = withOnly(model, [leaderStaysAfterFaults(scenario)]);
+  const whole = withOnly(model, [leaderStaysAfterFaults(scenario)]);
+  const { model: asked, ...ofCalls } =
+    mostCalls === undefined ? { model: whole } : limitCalls(whole, mostCalls, signal);
   let found: Exploration | null = null;
   let hasThrown = false;
   try {
-    const result = yield* exploring(asked, scenario, { ...limits, ...how, endAtViolation: true, findsGrowth: false });
-    if (result.verdicts[0]!.verdict === "violated") found = result;
+    const all = { ...limits, ...ofCalls, ...how, endAtViolation: true, findsGrowth: false };
+    const result = yield* exploring(asked, scenario, all);
+    // Such walks are no fact: longer ones may find a run.
+    if (mostCalls !== undefined && result.stopped === "interrupted" && signal?.aborted !== true) return result;
+    if (hasRun(result)) found = result;
   } catch (error) {
     // Nobody has asked about these faults, so a step may throw under them.
     if (!(error instanceof InputError)) throw error;

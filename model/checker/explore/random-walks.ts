@@ -2,6 +2,7 @@
 import type { Vocabulary } from "../../../spec/vocabulary.ts";
 import { AimAtLeader } from "../explicit/aim.ts";
 import { CheckedWalk, RandomWalker } from "../explicit/random-walk.ts";
+import { findForeign } from "../semantics/foreign.ts";
 import { limitReached, type Progress, type Stopped } from "../state-space/limits.ts";
 import { type ActionPath, minimised } from "../trace/minimise.ts";
 import { traceOfActions } from "../trace/trace.ts";
@@ -18,6 +19,9 @@ const marks = { seen: 0, terminal: 1 } as const;
 
 /** The number of steps between two checks of the limits: a step on a large cluster takes as long as many states of a search. */
 const stepsBetweenChecks = 1 << 9;
+
+/** The same for a program in another language, which may repeat its whole run for each new step. */
+const stepsBetweenChecksOfAProgram = 1 << 4;
 
 /**
  * Takes many random walks.
@@ -42,6 +46,7 @@ export function* randomWalks<V extends Vocabulary>(job: Job<V>): Generator<Progr
   const best = new Map<number, ActionPath>();
   const counts = { transitions: 0, terminal: 0, depth: 0 };
   const violations = new Violations(job);
+  const pace = findForeign(job.model.protocol) === undefined ? stepsBetweenChecks : stepsBetweenChecksOfAProgram;
   let taken = 0;
   // The limits are checked after the first step: from then on, Ctrl-C works.
   let left = 1;
@@ -78,7 +83,7 @@ export function* randomWalks<V extends Vocabulary>(job: Job<V>): Generator<Progr
       totals?.walkStep(before, step);
       if (seen.get(step.state) < 0) seen.set(step.state, marks.seen);
       if (--left > 0) continue;
-      left = stepsBetweenChecks;
+      left = pace;
       const depth = Math.max(counts.depth, walk.actions.length);
       const walked = { done: taken, all: walks };
       yield {

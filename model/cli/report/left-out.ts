@@ -24,12 +24,19 @@ export function qualifyRequests({ withRequests }: Verdict, { requests }: Pick<De
   return withRequests.withinBounds > 0 ? " without requests" : " without requests; undecided with them";
 }
 
-/** What to say if the given bounds leave no room for a second leader. */
-export function describeNarrowBounds({ boundsWithoutFailover, scenario, trial }: Decision): string | undefined {
-  if (boundsWithoutFailover === undefined) return undefined;
+/** What to say if the given bounds leave no room for a second leader, or for the messages that the faults hold back. */
+export function describeNarrowBounds(decision: Decision): string | undefined {
+  const { boundsWithoutFailover, scenario, trial } = decision;
+  if (boundsWithoutFailover === undefined) return describeMissingRoom(decision);
   const given = describeBounds(boundsWithoutFailover);
   const explored = describeBounds((trial?.raised?.scenario ?? scenario).bounds);
   return `no leader was seen to be replaced within ${given}${explored === given ? "" : `, so this is for ${explored}`}`;
+}
+
+export function describeMissingRoom({ boundWithoutRoom }: Decision): string | undefined {
+  if (boundWithoutRoom === undefined) return undefined;
+  const { inflight, needed } = boundWithoutRoom;
+  return `${describeBounds({ inflight })} cuts the faults short, since they need room for ${needed} messages`;
 }
 
 export function countRequests(most: number): string {

@@ -9,6 +9,7 @@ import {
   describeAcceptance,
   describeBounds,
   describeIsolation,
+  describeMissingRoom,
   describeNarrowBounds,
   describeRequests,
   mayDependOnRequests,
@@ -33,14 +34,18 @@ export function listLimits(result: Decision, advice: Advice): readonly string[] 
   ];
 }
 
-/** A sentence if the bounds leave no room for a second leader. */
+/** A sentence if the bounds leave no room for a second leader, or for the faults. */
 function warnOfBounds(result: Decision): readonly string[] {
   const { trial, verdicts } = result;
   if (!verdicts.some(({ verdict }) => verdict === "holds within bounds" || verdict === "undecided")) return [];
   if (trial?.chance === "missing") return describeMissingChance(result);
   // The result names raised bounds.
-  const narrow = trial?.raised === undefined ? describeNarrowBounds(result) : undefined;
-  return narrow === undefined ? [] : [`Warning: ${narrow}. A failover may need higher bounds.`];
+  const lacksFailover = trial?.raised === undefined && result.boundsWithoutFailover !== undefined;
+  const room = describeMissingRoom(result);
+  return [
+    ...(lacksFailover ? [`Warning: ${describeNarrowBounds(result)}. A failover may need higher bounds.`] : []),
+    ...(room === undefined ? [] : [`Warning: ${room}. Raise that bound, or leave it out.`]),
+  ];
 }
 
 function nameAssumptions({ verdicts, acceptedWithin }: Decision): readonly string[] {

@@ -319,8 +319,19 @@ test.each<[Partial<Exploration>, string]>([
     { exhaustive: false, stopped: "states" },
     "Not finished: --max-states was reached after 2,255,243 states, depth 24.",
   ],
+  [
+    { exhaustive: false, stopped: "states", piledUp: true },
+    "Not finished: diagrams were given up after 2,255,243 states, since messages pile up.",
+  ],
 ])("the report says how much was explored: %j", (result, words) => {
   expect(conclude(result)).toContain(words);
+});
+
+test("the report warns of a bound that has no room for the faults", () => {
+  const verdicts = [verdict({ verdict: "holds within bounds" })];
+  expect(conclude({ verdicts, boundWithoutRoom: { inflight: 4, needed: 13 } })).toContain(
+    "Warning: inflight ≤ 4 cuts the faults short, since they need room for 13 messages.",
+  );
 });
 
 test("the report names the option that allows more memory", () => {

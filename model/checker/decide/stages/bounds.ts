@@ -1,7 +1,11 @@
-/** The stages that search within bounds on what grows. These give a verdict only if a leader can be replaced within them. */
+/**
+ * The stages that search within bounds on what grows. These give a verdict only if a leader can be replaced within them,
+ * and if a bound on messages has room for the faults. A violation counts within any bounds.
+ */
 
 import type { Claim } from "../../../../spec/claim.ts";
 import { mostStatesInSets } from "../../explore/diagrams.ts";
+import type { ExploreOptions } from "../../explore/options.ts";
 import type { Exploration } from "../../explore/result.ts";
 import { nameBound } from "../../semantics/measures.ts";
 import { calmScenario, type Scenario } from "../../semantics/scenario.ts";
@@ -16,6 +20,7 @@ import { hasLongQueues, suitsRounds } from "../in-sets.ts";
 import type { Inquiry, Stage } from "../inquiry.ts";
 import { isFinished } from "../judge.ts";
 import { findReplacement, hasRoomFor, isReplacedWithin } from "../replacement.ts";
+import { findMissingRoom } from "../room.ts";
 
 type Bounds = Scenario["bounds"];
 
@@ -89,33 +94,35 @@ export const failoverBounds: Stage = {
       return;
     }
     const covered = inquiry.coverage?.bounds;
-    inquiry.isCoverageEnough = covered !== undefined && (yield* isWideEnough(inquiry, covered));
+    inquiry.isCoverageEnough = covered !== undefined && (yield* isEnoughForVerdicts(inquiry, covered));
     if (inquiry.isCoverageEnough || !maySearchFar(inquiry)) return;
     if (!(yield* widen(inquiry))) return;
     yield* searchFar(inquiry, inquiry.choice.statesUntilFailover!);
     if (inquiry.isCoverageEnough || inquiry.isOver || covered === undefined) return;
-    inquiry.isCoverageEnough = yield* isWideEnough(inquiry, covered, mostStates);
+    inquiry.isCoverageEnough = yield* isEnoughForVerdicts(inquiry, covered, mostStates);
   },
 };
 
-/** The last resort: a bound on the messages in flight is added. It must let a leader be replaced, too. */
+/**
+ * The last resort: a bound on the messages in flight. It rises from the lowest one that lets a leader be replaced, for
+ * as long as the searches end. Those that have no room for the faults can only find violations.
+ */
 export const boundedMessages: Stage = {
   applies(inquiry) {
-    const { bounds } = inquiry.narrow(inquiry.nextBounds);
-    return needsVerdict(inquiry) && maySearchFar(inquiry) && hasBounds(inquiry) && !("inflight" in bounds);
+    const { scenario, nextBounds, coverage } = inquiry;
+    // If messages pile up without end, they have a bound already. It rises only if the search within it has ended.
+    const mayBound = "inflight" in nextBounds ? coverage?.bounds === nextBounds : !("inflight" in scenario.bounds);
+    return needsVerdict(inquiry) && maySearchFar(inquiry) && hasBounds(inquiry) && mayBound;
   },
   *run(inquiry) {
-    const { nodes, network, timing } = inquiry.scenario;
-    const known = yield* findReplacement(inquiry, inquiry.scenario);
-    // A run on another network says nothing about the number of messages that this one needs.
-    if (known?.scenario.network !== network || known.scenario.timing !== timing) return;
-    if (!(yield* isWideEnough(inquiry, inquiry.nextBounds))) return;
-    inquiry.nextBounds = { ...inquiry.nextBounds, inflight: nodes };
-    if (!(yield* widen(inquiry, ["inflight"]))) return;
+    const isEndless = "inflight" in inquiry.nextBounds;
+    if (isEndless) inquiry.nextBounds = raise(inquiry.nextBounds, ["inflight"]);
+    else if (!(yield* addBoundOnMessages(inquiry))) return;
     for (let states = inquiry.choice.statesUntilFailover!; !inquiry.isOver; ) {
       const cost = yield* searchFar(inquiry, states);
       states -= cost;
-      if (cost * growthPerMessage > states) return;
+      // A pile without end would let the bound rise to thousands of messages, which say nothing new.
+      if (cost * growthPerMessage > states || (isEndless && inquiry.isCoverageEnough)) return;
       inquiry.nextBounds = raise(inquiry.nextBounds, ["inflight"]);
     }
   },
@@ -140,6 +147,43 @@ export const recordedBounds: Stage = {
     inquiry.isCoverageEnough = inquiry.coverage !== null && (yield* isWideEnough(inquiry, bounds, mostStates));
   },
 };
+
+/** Tries the lowest epochs with all messages, and then adds the bound. Returns whether a leader is replaced within it. */
+function* addBoundOnMessages(inquiry: Inquiry): Generator<Progress, boolean> {
+  const { nodes, network, timing } = inquiry.scenario;
+  const work = inquiry.choice.statesUntilFailover! / statesPerMillisecond;
+  const isTimely = timing === "timely";
+  const way = { ...inRounds, rounds: isTimely, maxStates: mostStatesInSets };
+  // Without ticks, diagrams go by levels. They then end soon, or fill the memory.
+  if (inquiry.coverage === null && mayUseDiagrams(inquiry))
+    yield* searchLowest(inquiry, inquiry.finite, way, isTimely ? work : work / 4);
+  if (inquiry.isOver || !needsVerdict(inquiry)) return false;
+  const known = yield* findReplacement(inquiry, inquiry.scenario);
+  // A run on another network says nothing about the number of messages that this one needs.
+  if (known?.scenario.network !== network || known.scenario.timing !== timing) return false;
+  if (!(yield* isWideEnough(inquiry, inquiry.nextBounds))) return false;
+  inquiry.nextBounds = { ...inquiry.nextBounds, inflight: nodes };
+  return yield* widen(inquiry, ["inflight"]);
+}
+
+/**
+ * Searches on diagrams with the chosen bounds, or else those of the scenario, lowered to 1. Many bugs show in the first election, and that has a
+ * small part of the states of two. Yields progress.
+ */
+export function* searchLowest(
+  inquiry: Inquiry,
+  claims: readonly Claim[],
+  way: ExploreOptions,
+  work: number,
+): Generator<Progress, void> {
+  const high = hasBounds(inquiry) ? inquiry.nextBounds : inquiry.scenario.bounds;
+  const lowered = Object.keys(high).filter((name) => high[name]! > 1);
+  if (lowered.length === 0 || claims.length === 0) return;
+  const bounds = { ...inquiry.nextBounds, ...Object.fromEntries(lowered.map((name) => [name, 1])) };
+  const attempt = inquiry.begin(claims, { ...way, findsGrowth: false }, bounds);
+  const result = yield* unlessRefused(attempt.spending(work));
+  if (result !== null) inquiry.keep(result, bounds);
+}
 
 /** Whether bounds must be chosen, since an open claim has no recorded ones. */
 function choosesBounds(inquiry: Inquiry): boolean {
@@ -173,6 +217,11 @@ function hasBounds({ nextBounds }: Inquiry): boolean {
 function suitsDiagrams(inquiry: Inquiry): boolean {
   const scenario = inquiry.narrow(inquiry.nextBounds);
   return suitsRounds(scenario) && !("spread" in scenario.bounds);
+}
+
+/** Diagrams have no limit on states, so they are used only if the caller allows more than its own limit. */
+function mayUseDiagrams(inquiry: Inquiry): boolean {
+  return inquiry.choice.statesUntilFailover! > (inquiry.options.maxStates ?? 0) && suitsDiagrams(inquiry);
 }
 
 function raise(bounds: Bounds, names?: readonly string[]): Bounds {
@@ -249,6 +298,17 @@ function isWideEnough(inquiry: Inquiry, bounds: Bounds, maxStates?: number): Gen
   return isReplacedWithin(inquiry, inquiry.narrow(bounds), maxStates);
 }
 
+/** Whether chosen bounds have room for the faults. A bound that is given or recorded is kept, and only gets a note. */
+function hasRoom(inquiry: Inquiry, bounds: Bounds): boolean {
+  const { model, options, asked } = inquiry;
+  if (!("inflight" in bounds) || bounds === asked.recorded?.bounds) return true;
+  return findMissingRoom(model, inquiry.narrow(bounds), options.parameters) === null;
+}
+
+function* isEnoughForVerdicts(inquiry: Inquiry, bounds: Bounds, maxStates?: number): Generator<Progress, boolean> {
+  return hasRoom(inquiry, bounds) && (yield* isWideEnough(inquiry, bounds, maxStates));
+}
+
 /** Raises the next bounds, or the named ones, until a leader is replaced within them. Returns whether one is. */
 export function* widen(inquiry: Inquiry, names?: readonly string[]): Generator<Progress, boolean> {
   const known = yield* findReplacement(inquiry, inquiry.scenario);
@@ -270,20 +330,18 @@ export function* widen(inquiry: Inquiry, names?: readonly string[]): Generator<P
  * @returns the work that it took, in states; all of it if the search did not end
  */
 function* searchFar(inquiry: Inquiry, states: number, isLast = !hasBounds(inquiry)): Generator<Progress, number> {
-  const { scenario, options, choice, nextBounds: bounds } = inquiry;
+  const { scenario, options, nextBounds: bounds } = inquiry;
   const keep = (result: Exploration, cost: number): number => {
     inquiry.keep(result, bounds);
-    inquiry.isCoverageEnough ||= inquiry.coverage?.bounds === bounds;
+    inquiry.isCoverageEnough ||= inquiry.coverage?.bounds === bounds && hasRoom(inquiry, bounds);
     return result.stopped === null ? Math.max(leastCost, cost) : states;
   };
   // A new state of a single process takes about as long as fifty global states.
   const { maxCells = Math.max(leastCost, states) / 50 } = options;
   const limits = { maxStates: Math.min(Math.ceil(states), usualMostStates), maxCells, findsGrowth: false };
-  // Diagrams have no limit on states, so they are used only if the caller allows more than its own limit.
-  const isAllowed = choice.statesUntilFailover! > (options.maxStates ?? 0);
   // It must not matter who has chosen the bounds, or a user who accepts ours would lose the verdict.
   const isBounded = Object.keys(inquiry.narrow(bounds).bounds).length > 0;
-  if (isAllowed && isBounded && suitsDiagrams(inquiry)) {
+  if (isBounded && mayUseDiagrams(inquiry)) {
     // Without ticks all states are in one round, so diagrams go by levels. They then end soon, or fill the memory.
     const rounds = scenario.timing === "timely";
     const way = { ...limits, ...inRounds, rounds, maxStates: mostStatesInSets };

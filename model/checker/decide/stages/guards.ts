@@ -3,7 +3,7 @@ import type { Model } from "../../../../spec/model.ts";
 import type { Verdict } from "../../explore/result.ts";
 import { findLack } from "../../explore/tested.ts";
 import { configurationsOf } from "../../semantics/check-model.ts";
-import { confirmForeign } from "../../semantics/foreign.ts";
+import { confirmForeign, findForeign } from "../../semantics/foreign.ts";
 import { hazards } from "../../semantics/scenario.ts";
 import type { Progress } from "../../state-space/limits.ts";
 import { statesOfFirstLevels } from "../choice-options.ts";
@@ -14,7 +14,11 @@ import type { Inquiry, Stage } from "../inquiry.ts";
 import { isReplacedWithin, isSoonReplaced, statesForAFailover } from "../replacement.ts";
 import { listCounterexamples } from "../replay.ts";
 import { hasRequests } from "../requests.ts";
+import { findMissingRoom } from "../room.ts";
 import { dependsOnBounds, testBounds } from "../test-bounds.ts";
+
+/** For a note, walks without bounds may call a program this many times as often as the search has. */
+const callsForANote = 2;
 
 /** Tries what holds within the bounds of the scenario without them. */
 export const beyondBounds: Stage = {
@@ -41,6 +45,16 @@ export const givenBounds: Stage = {
   },
 };
 
+/** The bound on messages is not the checker's choice here, so it is kept although it cuts the faults short. */
+function noteMissingRoom(inquiry: Inquiry, decision: Decision): Pick<Decision, "boundWithoutRoom"> {
+  const holding = decision.verdicts.find(({ verdict }) => verdict === "holds within bounds");
+  if (holding === undefined || !wantsNotes(inquiry)) return {};
+  const { scenario } = decision.trial?.raised ?? decision;
+  const bounds = { ...scenario.bounds, ...holding.bounds };
+  const needed = findMissingRoom(inquiry.model, { ...scenario, bounds }, decision.parameters);
+  return needed === null ? {} : { boundWithoutRoom: { inflight: bounds["inflight"]!, needed } };
+}
+
 /** Counts each counterexample for every claim that it violates, and adds the notes that change no verdict. */
 export const notes: Stage = {
   applies: () => true,
@@ -58,6 +72,7 @@ export const notes: Stage = {
     }
     inquiry.decision = {
       ...decision,
+      ...noteMissingRoom(inquiry, decision),
       ...(deadEnd && { deadEnd }),
       ...(confirmForeign(model.protocol) && { foreign: true }),
     };
@@ -73,7 +88,12 @@ function* hasFailover(inquiry: Inquiry): Generator<Progress, boolean> {
   if (chance === "had" && hazards(scenario).length > 0) return true;
   // A note must not take far longer than the verdict.
   const maxStates = Math.min(statesForAFailover, Math.max(statesOfFirstLevels, 10 * inquiry.decision!.states));
-  return (yield* isSoonReplaced(inquiry, scenario)) || (yield* isReplacedWithin(inquiry, scenario, maxStates));
+  if (yield* isSoonReplaced(inquiry, scenario)) return true;
+  const { model, options, choice, decision } = inquiry;
+  // Beyond the bounds nearly every step is new, and a program repeats its whole run many times to test a new step.
+  const isProgram = findForeign(model.protocol) !== undefined;
+  const limit = isProgram && { mostCalls: callsForANote * decision!.reducerCalls };
+  return yield* isReplacedWithin({ model, options, choice, ...limit }, scenario, maxStates);
 }
 
 /** Whether a timeout could replace a leader: there is a leader, another process and a timer. */

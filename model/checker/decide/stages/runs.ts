@@ -14,7 +14,7 @@ import { countWalkSteps } from "../failover.ts";
 import { chooseDiagrams, suitsRounds } from "../in-sets.ts";
 import type { Inquiry, Stage } from "../inquiry.ts";
 import { replayRuns } from "../replay.ts";
-import { needsBounds } from "./bounds.ts";
+import { needsBounds, searchLowest } from "./bounds.ts";
 
 /** The most states of all searches with few messages together. */
 const mostStatesWithFewMessages = 200_000;
@@ -64,13 +64,8 @@ export const lowestBounds: Stage = {
   },
   *run(inquiry) {
     const { model, scenario, patience } = inquiry;
-    const lowered = Object.keys(scenario.bounds).filter((name) => scenario.bounds[name]! > 1);
     const claims = listRefutable(inquiry).filter((claim) => !isClaimed(claim, circumstances(scenario, model)));
-    if (lowered.length === 0 || claims.length === 0) return;
-    const bounds = Object.fromEntries(lowered.map((name) => [name, 1]));
-    const attempt = inquiry.begin(claims, { ...chooseDiagrams(model, scenario), findsGrowth: false }, bounds);
-    const result = yield* unlessRefused(attempt.spending(patience / 4));
-    if (result !== null) inquiry.keep(result, bounds);
+    yield* searchLowest(inquiry, claims, chooseDiagrams(model, scenario), patience / 4);
   },
 };
 

@@ -138,6 +138,7 @@ function readBounds({ crisis, scenario }: Entry, expected: readonly PlainCell[])
     leaders: findHeld("leaders"),
     own: findHeld("claim"),
     recovery: recovery && chosenIn(recovery),
+    hasOwnWayBack: row.some((cell) => cell.column === "claim" && cell.word === "can recover"),
   };
 }
 

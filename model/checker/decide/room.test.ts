@@ -1,0 +1,180 @@
+import { describe, expect, test } from "vitest";
+import {
+  always,
+  broadcast,
+  isQuorum,
+  type Model,
+  oneLeaderPerEpoch,
+  type ProcessId,
+  recoverable,
+  send,
+  setTimer,
+  type Vocabulary,
+} from "../../../spec/index.ts";
+import { finish } from "../explore/explore.ts";
+import { calmScenario, type DecideOptions, decide, type Scenario } from "../index.ts";
+import { heartbeats } from "../test/support/heartbeats.ts";
+import { chooseEffort } from "./choice-options.ts";
+import { Inquiry } from "./inquiry.ts";
+import { addOutlook } from "./outlook.ts";
+import { choosing } from "./plan.ts";
+import { findMissingRoom } from "./room.ts";
+import { boundedMessages, failoverBounds } from "./stages/bounds.ts";
+
+test.each<[Partial<Scenario>, number | null]>([
+  [{ lateTicks: 5 }, 10 + 3],
+  [{ missedTicks: 5 }, 5 + 3],
+  [{ partitions: 1, cutMessages: "wait" }, 10 + 3],
+  [{ duplicates: 2 }, 2 + 3],
+  [{ lateTicks: 5, bounds: { inflight: 13 } }, null],
+  [{ lateTicks: 5, bounds: {} }, null],
+  [{ partitions: 1 }, null],
+  [{ crashes: 1, restarts: 1, losses: 1, extraTicks: 5 }, null],
+  [{ timing: "asynchronous" }, null],
+])("Under %j, two heartbeats in each tick need the bound %s", (faults, needed) => {
+  const scenario = { ...calmScenario, bounds: { inflight: 2 }, ...faults };
+  expect(findMissingRoom(heartbeats as unknown as Model, scenario, null)).toBe(needed);
+});
+
+interface Turns extends Vocabulary {
+  readonly State: { readonly term: number };
+  readonly Message: number;
+}
+
+describe("If the checker must bound the messages in flight,", { tags: "long" }, () => {
+  /** Terms keep rising, and process 2 leads from term 2 on. A request sends 14 notes, which arrive in any order. */
+  const chatty = {
+    protocol: {
+      name: "chatty",
+      init: () => ({ term: 0 }),
+      durable: () => null,
+      leadership: (_cluster, { term }) => ({ leader: term < 2 ? 1 : 2 }),
+      timers: () => ({ next: 4, beat: 1 }),
+      step({ self }, state, event) {
+        const other = 3 - self;
+        if (event.type === "receive") return [state];
+        if (event.type === "request") return [state, ...Array.from({ length: 14 }, (_, note) => send(other, note))];
+        if (event.type === "start") return [state, setTimer("next"), setTimer("beat")];
+        if (event.timer === "beat") return self === 1 ? [state, send(other, 0), setTimer("beat")] : [state];
+        return [{ term: state.term + 1 }, setTimer("next")];
+      },
+    },
+    requests: () => ["chat"],
+    claims: [always("good", () => true)],
+  } satisfies Model<Turns> as unknown as Model;
+  const base: Scenario = { ...calmScenario, nodes: 2, requests: 1, network: "unordered" };
+  const late = { ...base, lateTicks: 4 };
+  const choice = { goesOnAtLimit: true, hasWalks: false, statesUntilFailover: 5_000 };
+  const options: DecideOptions = { maxStates: 5_000, choice };
+  const narrow = { "state.term": 2, inflight: 2 };
+
+  test.each<[Partial<Scenario>, string]>([
+    [{ crashes: 1 }, "holds within bounds"],
+    [{ lateTicks: 4 }, "undecided"],
+    [{ missedTicks: 4 }, "undecided"],
+    [{ duplicates: 1 }, "undecided"],
+    [{ partitions: 1, cutMessages: "wait" }, "undecided"],
+  ])("a claim under %j is %s", (faults, verdict) => {
+    const decision = decide(chatty, { ...base, ...faults }, options);
+    expect(decision.verdicts).toMatchObject([{ verdict }]);
+    if (faults.partitions === undefined) expect(decision.covered?.bounds).toHaveProperty("inflight");
+  });
+
+  test("a bound that rises until it has room gives a verdict", () => {
+    const waiting = { ...calmScenario, nodes: 2, partitions: 1, cutMessages: "wait" } as const;
+    // Terms end at 2 here, so only the messages grow.
+    const step: Model["protocol"]["step"] = (cluster, state, event) => {
+      const [next, ...effects] = chatty.protocol.step(cluster, state, event);
+      return [{ term: Math.min(2, (next as Turns["State"]).term) }, ...effects];
+    };
+    const model = { ...chatty, protocol: { ...chatty.protocol, step } };
+    const inquiry = new Inquiry(model, waiting, { choice: chooseEffort({}) }, choosing);
+    inquiry.mayConclude = "bounds";
+    inquiry.nextBounds = { inflight: 2 };
+    const after = [failoverBounds, boundedMessages].map((stage) => {
+      if (stage.applies(inquiry)) Array.from(stage.run(inquiry));
+      return [inquiry.coverage?.bounds, inquiry.isCoverageEnough];
+    });
+    // The cut holds back five heartbeats, and the bound rises by thirds.
+    expect(after).toEqual([
+      [{ inflight: 2 }, false],
+      [{ inflight: 8 }, true],
+    ]);
+  });
+
+  test.each([
+    ["given", { ...late, bounds: narrow }, options],
+    ["recorded", late, { ...options, recorded: { claims: ["good"], bounds: narrow } }],
+  ])("a bound that is %s keeps its verdict, and gets a note", (_, scenario, asked) => {
+    const { verdicts, boundWithoutRoom } = decide(chatty, scenario, asked);
+    expect([verdicts[0]!.verdict, boundWithoutRoom?.inflight]).toEqual(["holds within bounds", 2]);
+  });
+
+  test.each([false, true])("a way back without room counts only if a table has accepted it: %s", (isAccepted) => {
+    const model = { ...chatty, claims: [recoverable("any", () => true)] };
+    const asked = { ...options, triesRequests: false };
+    const look = { bounds: narrow, isAccepted };
+    const { verdicts } = finish(addOutlook(model, decide(model, late, asked), asked, look));
+    expect(verdicts[0]!.wayBack !== undefined).toBe(isAccepted);
+  });
+});
+
+interface Voter {
+  readonly role: "follower" | "polling" | "candidate" | "leader";
+  readonly term: number;
+  readonly vote: ProcessId | null;
+  readonly leader: ProcessId | null;
+  readonly backers: readonly ProcessId[];
+}
+
+interface Voting extends Vocabulary {
+  readonly State: Voter;
+  readonly Message: { readonly type: "poll" | "willing" | "ask" | "vote" | "beat"; readonly term: number };
+}
+
+const fresh: Voter = { role: "follower", term: 0, vote: null, leader: null, backers: [] };
+
+/** An election with a pre-vote. A process that polls and then hears a heartbeat forgets its vote. */
+const forgetful: Model<Voting> = {
+  protocol: {
+    name: "forgetful",
+    init: () => fresh,
+    durable: () => null,
+    leadership: (_cluster, { leader, term }) => ({ leader, epoch: term }),
+    timers: () => ({ election: [3, 4], beat: 1 }),
+    step({ self, processes }, before, event) {
+      const others = processes.filter((process) => process !== self);
+      const wait = setTimer("election");
+      const beat = (state: Voter) =>
+        [state, ...broadcast(others, { type: "beat", term: state.term } as const), setTimer("beat")] as const;
+      if (event.type === "timeout" && event.timer === "beat") return before.role === "leader" ? beat(before) : [before];
+      if (event.type === "timeout" && before.role !== "leader") {
+        const polls = broadcast(others, { type: "poll", term: before.term } as const);
+        return [{ ...before, role: "polling", leader: null, backers: [self] }, ...polls, wait];
+      }
+      if (event.type !== "receive") return event.type === "start" ? [before, wait] : [before];
+      const { from, message } = event;
+      const { type, term } = message;
+      if (term < before.term) return [before];
+      const state = term > before.term ? { ...fresh, term } : before;
+      if (type === "beat") return [state.role === "follower" ? { ...state, leader: from } : { ...fresh, term }, wait];
+      if (state.leader !== null) return [state];
+      if (type === "poll") return [state, send(from, { type: "willing", term }), ...(state === before ? [] : [wait])];
+      if (type === "ask")
+        return state.vote === null ? [{ ...state, vote: from }, send(from, { type: "vote", term }), wait] : [state];
+      if (state.role !== (type === "willing" ? "polling" : "candidate")) return [state];
+      const backers = processes.filter((process) => process === from || state.backers.includes(process));
+      if (!isQuorum(processes, backers)) return [{ ...state, backers }];
+      if (type === "vote") return beat({ ...state, role: "leader", leader: self, backers: [] });
+      const asks = broadcast(others, { type: "ask", term: term + 1 } as const);
+      return [{ ...fresh, role: "candidate", term: term + 1, vote: self, backers: [self] }, ...asks, wait];
+    },
+  },
+  claims: [oneLeaderPerEpoch()],
+};
+
+test("The lowest epochs show a double vote that a bound on messages would hide", { tags: "long" }, () => {
+  const options = { maxStates: 100_000, choice: { ...chooseEffort({}), hasWalks: false } };
+  const { verdicts } = decide(forgetful, { ...calmScenario, lateTicks: 5 }, options);
+  expect([verdicts[0]!.verdict, verdicts[0]!.bounds]).toEqual(["violated", { "state.term": 1 }]);
+});
