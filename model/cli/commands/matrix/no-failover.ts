@@ -12,8 +12,8 @@ import { isFinished } from "../../../checker/decide/judge.ts";
 import type { Decision, Scenario } from "../../../checker/index.ts";
 import type { CellResult } from "../../../matrix/cell-result.ts";
 import { isOpen } from "../../../matrix/marks.ts";
-import { plainName } from "../../../output/text/words.ts";
-import { checkCommand, quoted } from "../../report/check-command.ts";
+import { quoted } from "../../../output/text/shell.ts";
+import { checkCommand, selectClaim } from "../../report/check-command.ts";
 import { listCells } from "./cells.ts";
 
 /** A change of leader needs one or two further epochs. If this many have none, a few more will hardly bring one. */
@@ -28,7 +28,7 @@ export function writeBoundedCheck(found: CellResult): string | undefined {
   const command = checkCommand({ ...entry, scenario: { ...entry.scenario, bounds } });
   // The default bounds of an algorithm must be named, too, or `check` would test them.
   const named = Object.entries(bounds).map(([name, most]) => `--bound ${quoted(`${name}=${most}`)}`);
-  const claims = listPromises(entry).length > 0 ? "--claimed" : `--claim ${plainName(atMostOneLeads().name)}`;
+  const claims = listPromises(entry).length > 0 ? "--claimed" : selectClaim(entry, atMostOneLeads().name);
   return [command, ...named.filter((option) => !command.includes(option)), claims].join(" ");
 }
 
