@@ -100,6 +100,8 @@ export interface Raising {
 
 /** A test of the protocol: which other epochs it is called with, and the error if it answers differently. */
 export interface Trial {
+  /** Equal for trials that make the same tests. */
+  readonly name: string;
   /** @param epochs - returns the epochs in the arguments, in ascending order without duplicates */
   raisingsOf(epochs: () => readonly number[]): readonly Raising[];
   /** Whether all epochs are raised by the same number. Then the first epochs of a process need no test. */
@@ -149,6 +151,7 @@ export function widenGaps(openings: readonly number[], by: number): Raising {
 export function alikeInAllEpochs(period: number): Trial {
   const allHigher = raises.map((periods) => raiseAll(periods * period));
   return {
+    name: "shifts",
     raisingsOf: () => allHigher,
     isOfShifts: true,
     code: "epochs-protocol",
@@ -170,10 +173,11 @@ export function alikeInAllEpochs(period: number): Trial {
  *
  * So a protocol may compare epochs by their order, copy them and raise them by less than `widest`.
  * One that subtracts them, tests for a difference of `widest` + 1, or raises an epoch by `widest`
- * at once is refused. This is a test, not a proof.
+ * in one transition is refused. This is a test, not a proof.
  */
 export function alikeAcrossGaps(widest: number): Trial {
   return {
+    name: `gaps of ${widest}`,
     raisingsOf: (epochs) => {
       const openings = possibleOpenings(epochs(), widest);
       const single = openings.map((opening) => [opening]);

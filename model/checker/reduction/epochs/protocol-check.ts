@@ -2,9 +2,10 @@
  * Tests that the protocol treats all epochs alike.
  */
 
+import type { Effect } from "../../../../spec/effect.ts";
 import type { Event } from "../../../../spec/event.ts";
 import type { Model } from "../../../../spec/model.ts";
-import type { Protocol } from "../../../../spec/protocol.ts";
+import type { Leadership, Protocol } from "../../../../spec/protocol.ts";
 import type { Cluster, Vocabulary } from "../../../../spec/vocabulary.ts";
 import { findMeasure } from "../../semantics/measures.ts";
 import type { CallLog, StepResult } from "../../semantics/protocol-cache.ts";
@@ -24,6 +25,10 @@ import type { RelativeEpochs } from "./relative.ts";
  * By default all epochs are higher by 1, by 1,000 and by 10^12 periods; saturation uses wider gaps. This is a
  * test, not a proof: it does not detect a protocol that treats epoch 57 specially. It detects one
  * that compares an epoch with a number, or takes it modulo a number.
+ *
+ * One transition can have several calls: a restart calls `init` and then `step`. Gaps are merged only between
+ * transitions. So if `init` raises a term by 1, the stored gap above that term is narrower than the start step may
+ * assume. A call that makes a new epoch is therefore tested together with the calls that follow it.
  */
 export class EpochsCheck<V extends Vocabulary> {
   readonly #space: StateSpace<V>;
@@ -37,6 +42,10 @@ export class EpochsCheck<V extends Vocabulary> {
    * messages occur in many calls.
    */
   readonly #found = new Map<unknown, Map<string, unknown>>();
+  /** Whether a step can be followed by `durable` in its transition: in a torn step, or to keep a write that may be lost. */
+  readonly #writes: boolean;
+  /** Whether history variables or claims about steps see a process before its gaps are merged. */
+  readonly #isWatched: boolean;
   readonly #done = { steps: 0, boots: 0, durables: 0, leaderships: 0, measured: 0 };
 
   constructor(
@@ -49,6 +58,8 @@ export class EpochsCheck<V extends Vocabulary> {
     this.#trial = trial;
     this.#model = model;
     this.#relative = relative;
+    this.#writes = space.scenario.tornSteps + space.scenario.lostWrites > 0;
+    this.#isWatched = space.evaluator.readsChanges;
     this.#bounds = Object.keys(space.scenario.bounds).flatMap((name) => {
       const measure = findMeasure(model, name);
       return measure === undefined ? [] : [[name, measure] as const];
@@ -87,15 +98,27 @@ export class EpochsCheck<V extends Vocabulary> {
     const cluster = protocol.cluster(configuration, position);
     const before = protocol.locals.value(local);
     const event = protocol.eventOf(configuration, numbered) as Event<V>;
-    protocol.checkOnce(this.#trial.problem, [configuration, position, local, numbered], () =>
-      this.#raiseStep(cluster, before, event, result),
+    const { shifting } = this.#relative;
+    const message = numbered.type === "receive" ? protocol.envelopes.value(numbered.envelope).message : null;
+    const received = message === null ? [] : shifting.epochsOf("message", message);
+    const epochs = ascending([...shifting.epochsOf("state", local), ...received]);
+    protocol.checkOnce(this.#trial.name, [configuration, position, local, numbered], () =>
+      this.#raiseStep(cluster, before, event, epochs, result),
     );
+    if (!this.#writes && !this.#isWatched) return;
+    const after = protocol.locals.value(result.local);
+    for (const by of this.#raisingsAfter(epochs, "state", result.local)) this.#followStep(cluster, after, by);
   }
 
-  #raiseStep(cluster: Cluster<V>, before: V["State"], event: Event<V>, result: StepResult): void {
+  /** @param epochs - those in the state and the event */
+  #raiseStep(
+    cluster: Cluster<V>,
+    before: V["State"],
+    event: Event<V>,
+    epochs: readonly number[],
+    result: StepResult,
+  ): void {
     const { protocol } = this.#space;
-    const message = event.type === "receive" ? this.#epochsIn("message", event.message) : [];
-    const epochs = ascending([...this.#epochsIn("state", before), ...message]);
     // Equal messages become the same object, so that each is raised once.
     const sent = result.sends.map(([, envelope]) =>
       protocol.messages.value(protocol.envelopes.value(envelope).message),
@@ -115,9 +138,7 @@ export class EpochsCheck<V extends Vocabulary> {
       answers.set(key, answered);
       const expected = [
         this.#raised("state", protocol.locals.value(result.local), by),
-        ...effects.map((effect) =>
-          effect.type === "send" ? { ...effect, message: this.#raised("message", effect.message, by) } : effect,
-        ),
+        ...effects.map((effect) => this.#raisedEffect(effect, by)),
       ];
       if (isEqual(answered, expected) || canonical(answered) === canonical(expected)) continue;
       throw this.#error("step", by, [
@@ -148,32 +169,76 @@ export class EpochsCheck<V extends Vocabulary> {
     const cluster = protocol.cluster(configuration, position);
     const disk = protocol.durables.value(durable);
     const state = protocol.locals.value(local);
-    for (const by of this.#raisings(["durable", disk])) {
-      const booted = this.#call("init", by, cluster, this.#raised("durable", disk, by));
-      this.#compare("init", by, disk, state, booted, this.#raised("state", state, by));
-    }
+    for (const by of this.#raisings(["durable", disk])) this.#compareInit(cluster, disk, state, by);
+    for (const by of this.#raisingsAfter(this.#epochsIn("durable", disk), "state", local))
+      this.#followBoot(cluster, state, by);
   }
 
-  #durable([, , local, durable]: CallLog["durables"][number]): void {
+  #durable([configuration, position, local, durable]: CallLog["durables"][number]): void {
     const { protocol } = this.#space;
     const state = protocol.locals.value(local);
     const disk = protocol.durables.value(durable);
-    for (const by of this.#raisings(["state", state])) {
-      const kept = this.#call("durable", by, this.#raised("state", state, by));
-      this.#compare("durable", by, state, disk, kept, this.#raised("durable", disk, by));
-    }
+    for (const by of this.#raisings(["state", state])) this.#compareDurable(state, disk, by);
+    for (const by of this.#raisingsAfter(this.#epochsIn("state", state), "durable", durable))
+      this.#followCrash(protocol.cluster(configuration, position), disk, by);
   }
 
   #leadership([configuration, position, local, leadership]: CallLog["leaderships"][number]): void {
     const { protocol } = this.#space;
     const cluster = protocol.cluster(configuration, position);
     const state = protocol.locals.value(local);
-    protocol.checkOnce(this.#trial.problem, [configuration, position, local, null], () => {
-      for (const by of this.#raisings(["state", state])) {
-        const other = this.#call("leadership", by, cluster, this.#raised("state", state, by));
-        this.#compare("leadership", by, state, leadership, other, raiseLeadership(leadership, by.shift));
-      }
+    protocol.checkOnce(this.#trial.name, [configuration, position, local, null], () => {
+      for (const by of this.#raisings(["state", state])) this.#compareLeadership(cluster, state, leadership, by);
     });
+  }
+
+  /**
+   * The other epochs for the calls that follow a call in its transition: those of that first call. There are none if it
+   * has made no new epoch, since the tests of each later call then include them.
+   */
+  #raisingsAfter(given: readonly number[], part: Part, result: number): readonly Raising[] {
+    if (this.#trial.isOfShifts) return [];
+    const isNew = this.#relative.shifting.epochsOf(part, result).some((epoch) => !given.includes(epoch));
+    return isNew ? this.#trial.raisingsOf(() => ascending(given)) : [];
+  }
+
+  /** Tests the start step of a restart, and what follows it. */
+  #followBoot(cluster: Cluster<V>, state: V["State"], by: Raising): void {
+    const start = { type: "start" } as const;
+    const [after, ...effects] = this.#call("step", by, cluster, state, start);
+    const answered = this.#call("step", by, cluster, this.#raised("state", state, by), start);
+    const expected = [this.#raised("state", after, by), ...effects.map((effect) => this.#raisedEffect(effect, by))];
+    this.#compare("init with the start step after it", by, state, [after, ...effects], [...answered], expected);
+    this.#followStep(cluster, after, by);
+  }
+
+  /** Tests the calls that get the state after a step. */
+  #followStep(cluster: Cluster<V>, state: V["State"], by: Raising): void {
+    if (this.#isWatched) this.#compareLeadership(cluster, state, this.#call("leadership", by, cluster, state), by);
+    if (!this.#writes) return;
+    const disk = this.#call("durable", by, state);
+    this.#compareDurable(state, disk, by);
+    this.#followCrash(cluster, disk, by);
+  }
+
+  /** A process that is down is seen in the state in which it would restart. */
+  #followCrash(cluster: Cluster<V>, disk: V["Durable"], by: Raising): void {
+    if (this.#isWatched) this.#compareInit(cluster, disk, this.#call("init", by, cluster, disk), by);
+  }
+
+  #compareInit(cluster: Cluster<V>, disk: V["Durable"], state: V["State"], by: Raising): void {
+    const booted = this.#call("init", by, cluster, this.#raised("durable", disk, by));
+    this.#compare("init", by, disk, state, booted, this.#raised("state", state, by));
+  }
+
+  #compareDurable(state: V["State"], disk: V["Durable"], by: Raising): void {
+    const kept = this.#call("durable", by, this.#raised("state", state, by));
+    this.#compare("durable", by, state, disk, kept, this.#raised("durable", disk, by));
+  }
+
+  #compareLeadership(cluster: Cluster<V>, state: V["State"], leadership: Leadership, by: Raising): void {
+    const other = this.#call("leadership", by, cluster, this.#raised("state", state, by));
+    this.#compare("leadership", by, state, leadership, other, raiseLeadership(leadership, by.shift));
   }
 
   /**
@@ -209,6 +274,10 @@ export class EpochsCheck<V extends Vocabulary> {
   #raisedEvent(event: Event<V>, by: Raising): Event<V> {
     if (event.type !== "receive") return event;
     return { ...event, message: this.#raised("message", event.message, by) };
+  }
+
+  #raisedEffect(effect: Effect, by: Raising): Effect {
+    return effect.type === "send" ? { ...effect, message: this.#raised("message", effect.message, by) } : effect;
   }
 
   /** The other epochs to test for a call with these values as arguments. */

@@ -8,9 +8,12 @@ import { describe, expect, test } from "vitest";
 import { raftModel } from "../../../../impl/algorithms/raft/model.ts";
 import { always, alwaysEventually, type Claim, sometimes } from "../../../../spec/claim.ts";
 import { oneCanLeadAgain, oneLeadsAgainAndAgain } from "../../../../spec/claims/recovery.ts";
+import { setTimer } from "../../../../spec/effect.ts";
+import type { Shift } from "../../../../spec/epochs.ts";
 import type { Event } from "../../../../spec/event.ts";
 import type { Model } from "../../../../spec/model.ts";
 import type { Step } from "../../../../spec/protocol.ts";
+import type { Vocabulary } from "../../../../spec/vocabulary.ts";
 import type { World } from "../../../../spec/world.ts";
 import { calmScenario, type ExploreOptions, explore, type Scenario } from "../../index.ts";
 import { arbitraryEpochTable, type EpochVocabulary, epochModelOf } from "../generators/epoch-protocol.ts";
@@ -298,5 +301,52 @@ describe("options that cannot be combined with saturation are refused", () => {
   ])("%s", (code, model, options, scenario) => {
     const run = () => explore(model, { ...pair, ...scenario }, { ...saturatedAt(2), ...options });
     expect(run).toThrow(expect.objectContaining({ code }) as Error);
+  });
+});
+
+describe("the width must exceed the sum of the raises in one transition", () => {
+  interface Counted extends Vocabulary {
+    readonly State: { readonly term: number; readonly isBack: boolean };
+    readonly Durable: { readonly term: number };
+  }
+  const shiftTerm = <T extends { readonly term: number }>(value: T, shift: Shift): T => ({
+    ...value,
+    term: shift(value.term),
+  });
+
+  /** Each of the named functions raises the term by 1. */
+  function raisingIn(...names: readonly ("init" | "start" | "timeout" | "durable")[]): Model<Counted> {
+    const by = (name: string): number => Number(names.some((one) => one === name));
+    return {
+      protocol: {
+        name: "raising",
+        init: (_cluster, disk) => ({ term: disk ? disk.term + by("init") : 0, isBack: disk !== undefined }),
+        step: (_cluster, state, { type }) => [
+          { ...state, term: state.term + (type === "start" && !state.isBack ? 0 : by(type)) },
+          setTimer("round"),
+        ],
+        durable: ({ term }) => ({ term: term + by("durable") }),
+        leadership: () => ({ leader: null }),
+        timers: () => ({ round: 1 }),
+      },
+      claims: [always("nothing", () => true)],
+      epochs: { state: shiftTerm, message: (message) => message, durable: shiftTerm },
+    };
+  }
+  const restart: Scenario = { ...pair, crashes: 1, restarts: 1 };
+  const lostWrite: Scenario = { ...restart, lostWrites: 1 };
+
+  test.each([
+    ["a restart", raisingIn("init", "start"), restart],
+    ["a step and its write", raisingIn("timeout", "durable"), lostWrite],
+  ])("%s", (_what, model, scenario) => {
+    const refusal = expect.objectContaining({ code: "saturation-protocol" }) as Error;
+    expect(() => explore(model, scenario, saturatedAt(2))).toThrow(refusal);
+    expect(explore(model, scenario, saturatedAt(3)).verdicts[0]!.verdict).toBe("holds");
+  });
+
+  test("raises in different transitions are not added", () => {
+    const model = raisingIn("init", "timeout", "durable");
+    expect(explore(model, restart, saturatedAt(2)).verdicts[0]!.verdict).toBe("holds");
   });
 });
