@@ -6,6 +6,7 @@ import { contents, files, filesImportedBy } from "./sources.ts";
 const layers: readonly (readonly string[])[] = [
   ["index.ts", "threads"],
   ["decide", "simulate"],
+  ["all-epochs"],
   ["explore", "costs"],
   ["explicit", "symbolic", "liveness"],
   ["reduction", "trace"],

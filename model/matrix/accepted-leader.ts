@@ -61,13 +61,15 @@ export function* decideWithAcceptance(question: RecoveryQuestion, search: Search
   if (!mayMerge && options.saturation === undefined) return dropNeedless(yield* search(model), names);
 
   const claims = model.claims.map((claim) => outdated.find(({ name }) => name === claim.name) ?? claim);
+  options.graphs?.expect(changed(model, { claims: refused }));
   const first = yield* search(changed(model, { claims }));
   const isMerged = ({ claim, verdict }: Verdict): boolean =>
     verdict === "holds" && (findSource(claim, first.trial) ?? first).saturation !== undefined;
   const standIns = first.verdicts.filter(({ claim }) => names.includes(claim));
   if (standIns.every((one) => one.verdict === "holds" && lacksNeed(one))) return dropNeedless(first, names);
   const triesRequests = (first.requests?.tried ?? 0) > 0;
-  const known = standIns.every(isMerged) ? yield* decideKnown(question, triesRequests) : null;
+  const inGraph = readGraphs(question, standIns);
+  const known = inGraph ?? (standIns.every(isMerged) ? yield* decideKnown(question, triesRequests) : null);
   const configurations = configurationsOf(model, scenario.nodes, first.parameters);
   const weaken = ({ claim, kind, liveness, withRequests }: Verdict): Verdict => {
     const asked = refused[names.indexOf(claim)]!;
@@ -76,7 +78,8 @@ export function* decideWithAcceptance(question: RecoveryQuestion, search: Search
     // The claim follows from two others, so both must hold with the requests.
     const most = Math.min(withRequests?.withinBounds ?? 0, known.requests);
     const counts = withRequests && { withRequests: { same: Math.min(withRequests.same, most), withinBounds: most } };
-    return { ...about, ...counts, verdict: "holds within bounds", liveness: { ...liveness!, vacuous: null } };
+    const verdict = known === inGraph ? "holds" : "holds within bounds";
+    return { ...about, ...counts, verdict, liveness: { ...liveness!, vacuous: null } };
   };
   const refutations = first.trial?.refutations.filter(({ verdicts }) => !names.includes(verdicts[0]!.claim));
   const weakened = {
@@ -84,6 +87,7 @@ export function* decideWithAcceptance(question: RecoveryQuestion, search: Search
     verdicts: first.verdicts.map((verdict) => (names.includes(verdict.claim) ? weaken(verdict) : verdict)),
     ...(refutations && { trial: { ...first.trial, refutations } }),
   };
+  if (inGraph !== null) return weakened;
   if (known !== null) return { ...weakened, acceptedWithin: known.bounds };
   if (options.signal?.aborted === true) return { ...weakened, stopped: "interrupted" };
 
@@ -99,6 +103,22 @@ export function* decideWithAcceptance(question: RecoveryQuestion, search: Search
 interface Known {
   readonly bounds: Scenario["bounds"];
   readonly requests: number;
+}
+
+/**
+ * What the graphs in all epochs say about the real claims; `null` unless they have said yes to all of them, and with as many
+ * requests as the stand-ins.
+ */
+function readGraphs(
+  { model, scenario, options, refused }: RecoveryQuestion,
+  standIns: readonly Verdict[],
+): Known | null {
+  if (!standIns.every(({ verdict }) => verdict === "holds")) return null;
+  const requests = Math.min(...standIns.map(({ withRequests }) => withRequests?.withinBounds ?? 0));
+  const asked = { ...scenario, requests: Math.max(scenario.requests, requests) };
+  const verdicts = options.graphs?.read({ model, scenario: asked, claims: refused, options })?.search.verdicts ?? [];
+  const holding = verdicts.filter(({ notTested }) => notTested === undefined);
+  return holding.length === refused.length ? { bounds: {}, requests } : null;
 }
 
 /** Decides whether every epoch that had a leader stays known; `null` if that is false or undecided. */

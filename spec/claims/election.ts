@@ -55,7 +55,7 @@ function inOrder([a, p]: LeadersOfEpochs[number], [b, q]: LeadersOfEpochs[number
 
 /** Claims that no epoch ever has two leaders, neither at the same time nor one after the other. */
 export function oneLeaderPerEpoch(under: readonly Crisis[] = everythingBut("amnesia", "lost write")): Claim {
-  return always<Vocabulary, LeadersOfEpochs>(
+  const claim = always<Vocabulary, LeadersOfEpochs>(
     "one leader per epoch",
     (world) => new Set(world.history.map(([epoch]) => epoch)).size === world.history.length,
     {
@@ -69,6 +69,8 @@ export function oneLeaderPerEpoch(under: readonly Crisis[] = everythingBut("amne
       mayForget: true,
     },
   );
+  markAsCopy(claim.holds, claim.name);
+  return claim;
 }
 
 /** Claims that two processes never know different leaders of the same epoch. */
@@ -89,6 +91,7 @@ export function followersAgree(under: readonly Crisis[] = everythingBut("amnesia
         { words: "A process follows another.", formula: "EF ∃p: leader(p) ∉ {p, ⊥}" },
       ),
       relativeEpochs: true,
+      saturation: 2,
     },
   );
 }

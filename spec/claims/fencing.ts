@@ -21,7 +21,7 @@ import { usualPremises } from "./recovery.ts";
  * at the same time.
  */
 export function epochsTellLeadersApart(under: readonly Crisis[] = everythingBut("amnesia", "lost write")): Claim {
-  return always<Vocabulary, LeadersOfEpochs>(
+  const claim = always<Vocabulary, LeadersOfEpochs>(
     "epochs tell leaders apart",
     ({ processes, history }) => {
       const leaders = processes.filter(leads);
@@ -37,6 +37,8 @@ export function epochsTellLeadersApart(under: readonly Crisis[] = everythingBut(
       mayForget: true,
     },
   );
+  markAsCopy(claim.holds, claim.name);
+  return claim;
 }
 
 /**
@@ -84,6 +86,7 @@ export function noRefusedLeaderStays(
       needs: needEpochsAt(position),
       relativeEpochs: true,
       mayForget: true,
+      saturation: 2,
     },
   );
   markAsCopy(claim.holds, claim.name);
@@ -106,7 +109,7 @@ export function noOutdatedLeaderStays(
   under: readonly Crisis[] | number = usualPremises,
 ): LivenessClaim {
   checkPosition(position);
-  return alwaysEventually(
+  const claim = alwaysEventually(
     `process ${position + 1} does not stay an outdated leader`,
     (world) => !leadsBelow(world, position, greatestKnown(world)),
     {
@@ -118,6 +121,8 @@ export function noOutdatedLeaderStays(
       saturation: 2,
     },
   );
+  markAsCopy(claim.holds, claim.name);
+  return claim;
 }
 
 /**

@@ -5,6 +5,7 @@ import type { ExploreOptions } from "../explore/options.ts";
 import { hazards, type Scenario } from "../semantics/scenario.ts";
 import type { Limits } from "../state-space/limits.ts";
 import type { Decision } from "./decision.ts";
+import type { EpochGraphs } from "./epoch-graphs.ts";
 import type { Facts } from "./facts.ts";
 import type { Harder, OpenFault } from "./harder.ts";
 
@@ -52,6 +53,12 @@ export interface DecideOptions extends ExploreOptions {
    * @internal
    */
   readonly worst?: string | undefined;
+  /**
+   * The graphs in all epochs that this decision shares with others about the same protocol. By default it has its own.
+   *
+   * @internal
+   */
+  readonly graphs?: EpochGraphs | undefined;
   /** When other searches are tried. */
   readonly choice?: ChoiceOptions;
 }

@@ -12,6 +12,7 @@ import type { Scenario } from "../semantics/scenario.ts";
 import type { Progress } from "../state-space/limits.ts";
 import type { ChoiceOptions, DecideOptions } from "./choice-options.ts";
 import type { Decision } from "./decision.ts";
+import { EpochGraphs } from "./epoch-graphs.ts";
 import { Inquiry } from "./inquiry.ts";
 import { choosing, followPlan } from "./plan.ts";
 
@@ -61,9 +62,9 @@ export function* decidingAloud<V extends Vocabulary>(
 ): Generator<Progress, Decision> {
   const complete = checkModel<Vocabulary>(model, "decide");
   const ofInput = readInput(complete, scenario, options, "decide", decideKeys);
-  const { choice = {} } = options;
+  const { choice = {}, graphs = new EpochGraphs() } = options;
   const unknown = [...ofInput, ...readKeys(choice, choiceKeys, "the option choice")];
-  const inquiry = new Inquiry(complete, dropOptions(scenario), options, choosing);
+  const inquiry = new Inquiry(complete, dropOptions(scenario), { ...options, graphs }, choosing);
   for (const progress of followPlan(inquiry)) {
     tell?.(inquiry.verdictsSoFar);
     yield progress;
@@ -83,6 +84,7 @@ const decideKeys: readonly (keyof DecideOptions)[] = [
   "isRecovery",
   "mayTry",
   "worst",
+  "graphs",
   "choice",
 ];
 const choiceKeys: readonly (keyof ChoiceOptions)[] = [
@@ -103,7 +105,8 @@ export function* tryWhatIsLeftOut(
   first: Decision,
   options: DecideOptions,
 ): Generator<Progress, Decision> {
-  const inquiry = new Inquiry(model, first.scenario, options, choosing);
+  const { graphs = new EpochGraphs() } = options;
+  const inquiry = new Inquiry(model, first.scenario, { ...options, graphs }, choosing);
   inquiry.decision = first;
   const decision = yield* followPlan(inquiry);
   return { ...decision, verdicts: markUncalled(decision.verdicts) };

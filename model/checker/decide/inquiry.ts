@@ -66,6 +66,8 @@ export class Inquiry {
   /** The results of the other searches. */
   readonly found: Exploration[] = [];
   readonly refusals: Refusals = new Refusals();
+  /** The names of the claims that the graph in all epochs has decided. */
+  readonly decidedInAllEpochs: Set<string> = new Set();
   /** Set once the searches are over. Guards then change it. */
   decision: Decision | null = null;
   mayConclude: Conclusion = "anything";

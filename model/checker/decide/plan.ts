@@ -13,6 +13,7 @@ import type { Progress } from "../state-space/limits.ts";
 import type { ChoiceOptions, DecideOptions } from "./choice-options.ts";
 import type { Decision } from "./decision.ts";
 import { type Conclusion, Inquiry, type Stage } from "./inquiry.ts";
+import { graphInAllEpochs } from "./stages/all-epochs.ts";
 import { boundedMessages, failoverBounds, recordedBounds, risingBounds } from "./stages/bounds.ts";
 import { firstLevels, manyStates, namedSearch, restOfBreadth } from "./stages/breadth.ts";
 import { combination } from "./stages/combine.ts";
@@ -25,8 +26,12 @@ import { allEpochs, glance, levels, rounds, symmetry } from "./stages/shortcuts.
 /** A stage, and what `Inquiry.keep` lets it conclude. One that `revises` works on the verdicts of all searches. */
 type Step = readonly [name: string, stage: Stage, concludes: Conclusion | "revises"];
 
+/** If the model declares its epochs with a saturation, and seems to have no end. It only says yes. */
+const allEpochsInOneGraph = ["one graph for all epochs", graphInAllEpochs, "anything"] as const;
+
 /** These compete with the first search. One that gives way to it has another turn if that search does not end. */
 const shortcuts: readonly Step[] = [
+  allEpochsInOneGraph,
   // If there is a liveness claim, and the first search will not end.
   ["small graphs", smallGraphs, "anything"],
   // If a liveness claim is open, and diagrams may end.
@@ -54,6 +59,7 @@ const plan: readonly Step[] = [
   ["named search", namedSearch, "anything"],
   // Always. Small models go from here to the combination.
   ["first levels", firstLevels, "anything"],
+  allEpochsInOneGraph,
   // If the levels widen fast under asynchronous timing, or many processes have no epochs.
   ["glance at diagrams", glance, "anything"],
   // Always: the first search goes on, and the stage looks for what grows without end.
@@ -74,7 +80,9 @@ const plan: readonly Step[] = [
   ["few messages", fewMessages, "runs"],
   // Always: merges the verdicts.
   ["combination", combination, "revises"],
-  // If a verdict rests on default bounds, or on those of a matrix.
+  // If a claim is open, or its verdict rests on default bounds.
+  ["one graph for all epochs", graphInAllEpochs, "revises"],
+  // If a verdict still rests on default bounds, or on those of a matrix.
   ["beyond the bounds", beyondBounds, "revises"],
   // If the user has not set the ticks of a fault, or the number of requests.
   ["harder scenarios", harderScenarios, "revises"],

@@ -24,7 +24,7 @@ export interface Tried extends Harder {
 }
 
 /** The greatest limit of a search with requests. */
-const mostStatesWithRequests = 200_000;
+export const mostStatesWithRequests = 200_000;
 
 /** The counted milliseconds for one with relative epochs. Its states may be few, and the tests of its claims many. */
 const mostWorkWithRequests = 1_000;

@@ -6,6 +6,7 @@ import { completeFairness } from "../semantics/check-fairness.ts";
 import { checkModel, configurationsOf } from "../semantics/check-model.ts";
 import { checkScenario } from "../semantics/check-scenario.ts";
 import type { Scenario } from "../semantics/scenario.ts";
+import { addToTally } from "../semantics/tally.ts";
 import { selectedClaims, withPredicates } from "../state-space/claims.ts";
 import type { Progress } from "../state-space/limits.ts";
 import { checkLimits } from "../state-space/limits.ts";
@@ -71,6 +72,7 @@ export function* exploring<V extends Vocabulary>(
   const ofInput = readInput(complete, scenario, options, "explore");
   try {
     const result = yield* search(complete, scenario, options);
+    addToTally(complete, result.states);
     return ofInput.length === 0 ? result : { ...result, unused: [...ofInput, ...(result.unused ?? [])] };
   } catch (error) {
     if (isHang(error)) throw (yield* findHang(error, complete as unknown as Model, scenario, options, search)) ?? error;

@@ -40,7 +40,7 @@ export function* saturated<V extends Vocabulary>(job: Job<V>, widest: number): G
   const { model, space, claims, options } = job;
   const questions = questionsOf(claims);
   const watched = withPredicates(claims);
-  const check = saturatingGaps(space, model, watched, widest, options.needsMark);
+  const check = saturatingGaps(space, model, watched, { widest, needsMark: options.needsMark });
   const graph = new Graph(space);
   const build = function* (one: Graph<V>): Generator<Progress, void> {
     for (const progress of one.build(2 ** watched.length - 1, options)) {

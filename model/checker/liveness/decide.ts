@@ -213,7 +213,7 @@ function violation<V extends Vocabulary>(
 }
 
 /** Describes the runs that violate a claim. */
-function brokenBy<V extends Vocabulary>(
+export function brokenBy<V extends Vocabulary>(
   graph: Graph<V>,
   { claim, calls }: LivenessQuestion<V>,
   isGood: Uint8Array,
@@ -233,7 +233,7 @@ function brokenBy<V extends Vocabulary>(
 }
 
 /** Why the claim is trivial in this graph, or null. */
-function vacuity<V extends Vocabulary>(
+export function vacuity<V extends Vocabulary>(
   graph: Graph<V>,
   { claim, calls }: LivenessQuestion<V>,
   isGood: Uint8Array,

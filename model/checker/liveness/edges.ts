@@ -23,6 +23,15 @@ export type LabelOf = (state: Int32Array, transition: TransitionId) => number;
  */
 export type TakeEdge = (after: Int32Array | null, code: number, label: number, isRenamed: boolean) => void;
 
+/** Receives the number of a change, and the states before and after it. Both are overwritten later. */
+export type OnChange = (change: number, before: Int32Array, after: Int32Array) => void;
+
+/** What else a graph wants: see `Scope`. */
+interface Wishes {
+  readonly keepsGaps?: boolean;
+  readonly onChange?: OnChange;
+}
+
 /** An outcome of a step that may be stored in other ways. */
 interface Outcome {
   readonly after: Int32Array;
@@ -50,7 +59,9 @@ export class EdgeFinder<V extends Vocabulary> implements SuccessorVisitor {
   readonly #label: LabelOf | null;
   readonly #take: TakeEdge;
   readonly #isBounded: boolean;
+  /** Whether a step that is stored in several ways counts as beyond a bound. */
   readonly #keepsGaps: boolean;
+  readonly #onChange: OnChange | undefined;
   /** The state whose edges are wanted. */
   #from: Int32Array;
   /** With saturation: the set of its epochs. */
@@ -61,9 +72,9 @@ export class EdgeFinder<V extends Vocabulary> implements SuccessorVisitor {
   #ways = 1;
   #outcomes: Outcome[] = [];
 
-  /** @param keepsGaps - whether a step that is stored in several ways counts as beyond a bound */
-  constructor(space: StateSpace<V>, events: Events<V>, label: LabelOf | null, keepsGaps: boolean, take: TakeEdge) {
-    this.#keepsGaps = keepsGaps;
+  constructor(space: StateSpace<V>, events: Events<V>, label: LabelOf | null, wishes: Wishes, take: TakeEdge) {
+    this.#keepsGaps = wishes.keepsGaps === true;
+    this.#onChange = wishes.onChange;
     this.#space = space;
     this.#events = events;
     this.#label = label;
@@ -118,7 +129,10 @@ export class EdgeFinder<V extends Vocabulary> implements SuccessorVisitor {
       }
       next[size] = environment;
       const isBeyond = this.#isBounded && this.#space.isBeyond(next);
-      if (!isBeyond && change !== 0) next[size] = evaluator.afterChange(environment, change);
+      if (!isBeyond && change !== 0) {
+        next[size] = evaluator.afterChange(environment, change);
+        this.#onChange?.(change, this.#from, next);
+      }
       this.#give(isBeyond ? null : next, event, label);
     }
     return any;

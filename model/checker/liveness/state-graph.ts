@@ -2,15 +2,15 @@
 import type { Vocabulary } from "../../../spec/vocabulary.ts";
 import type { TransitionId } from "../semantics/transition-kinds.ts";
 import type { Progress } from "../state-space/limits.ts";
-import { countLearning, type Limits, limitReached, pace } from "../state-space/limits.ts";
+import { countLearning, type Limits, limitReached, pace as usualPace } from "../state-space/limits.ts";
 import type { OnSilentStep } from "../state-space/representatives.ts";
 import type { StateSpace } from "../state-space/state-space.ts";
 import { SuccessorEnumerator } from "../state-space/successors.ts";
 import type { Path } from "../trace/path.ts";
 import { Integers } from "../util/int-arrays.ts";
 import { NumberedStates } from "../util/numbered-states.ts";
-import { EdgeFinder, type LabelOf } from "./edges.ts";
-import { Events } from "./obligations.ts";
+import { EdgeFinder, type LabelOf, type OnChange } from "./edges.ts";
+import { type Event, Events } from "./obligations.ts";
 
 /** Why a graph is incomplete: see `Exploration`. */
 export type Unfinished = "states" | "cells" | "memory" | "interrupted";
@@ -31,7 +31,13 @@ export interface Scope {
   /** Whether the successors of a state are left out; `answer` holds the claims that are true in it. */
   isEnd(answer: number): boolean;
   /** Whether a successor counts as beyond a bound, although it is not. By default none does. */
-  isOutside?(state: Int32Array): boolean;
+  isOutside?(state: Int32Array, event: Event): boolean;
+  /** The answers for a new state, in place of those of the claims that {@link Graph.build} is given. */
+  answer?(state: Int32Array): number;
+  /** Gets each step that a claim or a history variable can see, before its successor is replaced by a representative. */
+  readonly onChange?: OnChange;
+  /** After how many states the graph reports progress and checks its limits; as in other searches by default. */
+  readonly pace?: number;
   /** With saturation: whether a step that may close a wide gap counts as beyond a bound; `false` by default. */
   readonly keepsGaps?: boolean;
   /** With other beginnings than the initial states: a path of representatives from an initial state to one of them. */
@@ -150,6 +156,7 @@ export class Graph<V extends Vocabulary> {
   *build(claims: number, limits: Limits): Generator<Progress, void> {
     const { space, scope, events } = this;
     const { normalisation, saturation, symmetry, size } = space;
+    const { pace = usualPace } = scope;
     const states = this.#states;
     const [offsets, targets, codes, answers] = [new Integers(), new Integers(), new Integers(), new Integers()];
     const labels = new Integers();
@@ -161,7 +168,8 @@ export class Graph<V extends Vocabulary> {
       symmetry?.canonicalise(found);
       silentLabel = scope.canonicalise(found);
       const number = states.numberOf(found);
-      if (number === answers.length) answers.push(space.evaluator.checkedByState(claims, found, found[size]!));
+      if (number === answers.length)
+        answers.push(scope.answer?.(found) ?? space.evaluator.checkedByState(claims, found, found[size]!));
       return number;
     };
     const progress = (depth: number): Progress => {
@@ -185,8 +193,9 @@ export class Graph<V extends Vocabulary> {
       this.initialLabels[number] = Math.max(this.initialLabels[number] ?? 0, silentLabel);
     };
     const beginStored = (vector: Int32Array, environment: number): void => {
-      for (const way of saturation?.ways(null, vector) ?? [null]) {
-        const found = Int32Array.of(...vector, environment);
+      const state = Int32Array.of(...vector, environment);
+      for (const way of saturation?.ways(null, state) ?? [null]) {
+        const found = state.slice();
         if (way !== null) saturation?.store(way, found);
         begin(found);
       }
@@ -197,9 +206,9 @@ export class Graph<V extends Vocabulary> {
       if (isStopped()) break;
     }
     this.initial = states.size;
-    const { keepsGaps = false } = scope;
-    const edges = new EdgeFinder(space, events, this.#label, keepsGaps, (after, own, label, hasOtherNames) => {
-      const target = after === null || scope.isOutside?.(after) === true ? beyond : numberOf(after);
+    const edges = new EdgeFinder(space, events, this.#label, scope, (after, own, label, hasOtherNames) => {
+      const isOutside = after === null || scope.isOutside?.(after, events.all[own >> 1]!) === true;
+      const target = isOutside ? beyond : numberOf(after);
       if (target === beyond) this.cut++;
       const isRenamed = hasOtherNames || lowered > 0;
       const code = isRenamed && target !== beyond ? events.lowering(own) : own;

@@ -9,8 +9,10 @@ export interface Timing {
   readonly name: TimingName;
   /** The remainders that a timer of this duration may get when it is set: there is a successor for each. */
   arm(duration: Ticks): readonly number[];
-  /** Whether a timer with this remainder may run out now. */
+  /** Whether a timer with this remainder must run out before the next tick. */
   due(remainder: number): boolean;
+  /** Whether a timer of this duration may run out now, although it is not due. By default it may not. */
+  mayBeEarly?(remainder: number, duration: Ticks): boolean;
   /** Whether time passes by ticks. */
   readonly ticks: boolean;
 }
@@ -42,6 +44,27 @@ export const timely: Timing = {
   },
   due: (remainder) => remainder === 0,
 };
+
+/**
+ * Timely timing in which no duration is drawn. A timer counts down from its longest duration. It may run out once its
+ * shortest duration has passed, and must at zero. No scenario has this timing: see `all-epochs/infinite-runs.ts`.
+ */
+export const lazy: Timing = {
+  ...timely,
+  arm: (duration) => [typeof duration === "number" ? duration : duration[1]],
+  mayBeEarly: (remainder, duration) => remainder <= measureRange(duration),
+};
+
+/** The remainders that a timer may have under timely timing, if it has this one under {@link lazy} timing. */
+export function listDrawnRemainders(remainder: number, duration: Ticks): readonly number[] {
+  const most = Math.min(remainder, measureRange(duration));
+  return Array.from({ length: most + 1 }, (_, shorter) => remainder - shorter);
+}
+
+/** The longest duration less the shortest. */
+function measureRange(duration: Ticks): number {
+  return typeof duration === "number" ? 0 : duration[1] - duration[0];
+}
 
 /** Every timing by its name. */
 export const timings: Readonly<Record<TimingName, Timing>> = { asynchronous, timely };

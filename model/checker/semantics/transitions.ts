@@ -82,10 +82,10 @@ export class Transitions<V extends Vocabulary> {
   readonly #crashing: readonly (readonly boolean[])[] | null;
   readonly #take: Take = (...step) => this.#steps(...step);
 
-  constructor(scenario: Scenario, protocol: ProtocolCache<V>) {
+  constructor(scenario: Scenario, protocol: ProtocolCache<V>, timing: Timing = timings[scenario.timing]) {
     this.#protocol = protocol;
     this.#network = networks[scenario.network];
-    this.#timing = timings[scenario.timing];
+    this.#timing = timing;
     this.#reach = new Reach(scenario.links, protocol.configurations);
     this.#losesWrites = scenario.lostWrites > 0;
     this.#crashing = mayCrash(scenario, protocol.configurations);
@@ -213,16 +213,17 @@ export class Transitions<V extends Vocabulary> {
   }
 
   #timeouts(cell: Cell, position: number, take: Take): readonly EnabledAction[] {
-    return cell.timers
-      .filter(([, remainder]) => this.#timing.due(remainder))
-      .map(([timer]) =>
-        alone(() => {
-          const process = this.#protocol.process(cell.configuration, position);
-          const disarmed = { ...cell, timers: cell.timers.filter(([other]) => other !== timer) };
-          const action: StepAction = { type: "timeout", process, timer: this.#protocol.timerNames.value(timer) };
-          return take(disarmed, position, { type: "timeout", timer }, action, labels.timeout(timer));
-        }),
-      );
+    const { due, mayBeEarly } = this.#timing;
+    const mayRunOut = ([timer, remainder]: ArmedTimer): boolean =>
+      due(remainder) || mayBeEarly?.(remainder, this.#protocol.duration(cell.configuration, position, timer)) === true;
+    return cell.timers.filter(mayRunOut).map(([timer]) =>
+      alone(() => {
+        const process = this.#protocol.process(cell.configuration, position);
+        const disarmed = { ...cell, timers: cell.timers.filter(([other]) => other !== timer) };
+        const action: StepAction = { type: "timeout", process, timer: this.#protocol.timerNames.value(timer) };
+        return take(disarmed, position, { type: "timeout", timer }, action, labels.timeout(timer));
+      }),
+    );
   }
 
   #drops(cell: Cell, position: number, cause: "lost" | "down" | "cut"): readonly EnabledAction[] {

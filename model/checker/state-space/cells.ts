@@ -10,7 +10,6 @@ import { networks } from "../semantics/networks.ts";
 import type { ProtocolCache } from "../semantics/protocol-cache.ts";
 import type { Scenario } from "../semantics/scenario.ts";
 import type { Timing } from "../semantics/timings.ts";
-import { timings } from "../semantics/timings.ts";
 import { kindCount, type TransitionKind, transitionKinds } from "../semantics/transition-kinds.ts";
 import { type EnabledAction, labels, sentBeforeCrash, type Transition, Transitions } from "../semantics/transitions.ts";
 import { InputError, said, shown } from "../util/errors.ts";
@@ -103,13 +102,14 @@ export class Cells<V extends Vocabulary> {
     protocol: ProtocolCache<V>,
     observations: Observations<V>,
     changeOf: ChangeOf,
+    timing: Timing,
   ) {
     this.#protocol = protocol;
     this.#observations = observations;
-    this.#timing = timings[scenario.timing];
+    this.#timing = timing;
     this.#keepsMessages = networks[scenario.network].keeps;
     this.#changeOf = changeOf;
-    this.#transitionsOf = new Transitions(scenario, protocol);
+    this.#transitionsOf = new Transitions(scenario, protocol, timing);
     this.#bounds = Object.entries(scenario.bounds).flatMap(([name, most]) => {
       const measure = findMeasure(model, name);
       return measure === undefined ? [] : [[name, measure, most] as const];

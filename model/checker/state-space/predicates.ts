@@ -61,6 +61,8 @@ export class Predicates<V extends Vocabulary> {
   readonly lastRead: ReadSet;
   /** The tests of the reductions that are on. */
   readonly tests: ClaimTest[] = [];
+  /** The claims that are known to pass these tests, and whose history variables are. */
+  untested = 0;
   /** How often a predicate was called, also in tests. */
   calls = 0;
 
@@ -119,7 +121,7 @@ export class Predicates<V extends Vocabulary> {
   /** What a claim says of a state or a step, after the tests of the reductions. */
   ask(claim: number, situation: Situation): boolean {
     const answer = this.askUntested(claim, situation);
-    this.#test(claim, answer, situation, this.tests.length);
+    if ((this.untested & (1 << claim)) === 0) this.#test(claim, answer, situation, this.tests.length);
     const { state, world, inbox } = this.lastRead;
     if (state && (world || situation.step === undefined)) this.reads.states = true;
     if (inbox) this.reads.inboxOf = claim;

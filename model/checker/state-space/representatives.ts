@@ -49,6 +49,8 @@ export interface ForgettingWatch {
 /** Relative epochs as a state space has them. */
 export interface RelativeStates extends EpochNormalisation {
   readonly forgetting: ForgettingWatch | null;
+  /** Tells {@link forgetting} whether a predicate answers differently for a state and for the same one lowered. */
+  watch(state: Int32Array, lowered: Int32Array): void;
   /** An environment with the epochs of its history variables shifted. */
   shiftEnvironment(environment: number, by: number): number;
 }
@@ -72,6 +74,8 @@ export interface GapAbstraction {
   ways(before: number | null, after: ArrayLike<number>): readonly number[] | null;
   /** Overwrites a successor with its representative. Returns whether epochs have other names there. */
   store(way: number, after: Int32Array): boolean;
+  /** The epochs of a state below which a gap may be wider than it is stored. */
+  listOpenings(state: ArrayLike<number>): readonly number[];
   /** Overwrites a state of a real run with its representative. */
   merge(state: Int32Array): void;
   /** Whether a step would end a wide gap if that were as narrow as it can be. Then the width matters to what follows. */

@@ -6,6 +6,7 @@ import { type GlobalAction, globalActionsOf } from "../semantics/global-actions.
 import { ProtocolCache } from "../semantics/protocol-cache.ts";
 import type { Scenario } from "../semantics/scenario.ts";
 import { budgetOf } from "../semantics/scenario.ts";
+import { type Timing, timings } from "../semantics/timings.ts";
 import {
   type GlobalTransition,
   returning,
@@ -14,7 +15,7 @@ import {
   transitionKinds,
 } from "../semantics/transition-kinds.ts";
 import type { Register } from "../util/interner.ts";
-import { Cells, sendersFrom, timerArmed, timerDue, transitionHeader } from "./cells.ts";
+import { Cells, type ChangeOf, sendersFrom, timerArmed, timerDue, transitionHeader } from "./cells.ts";
 import { ClaimEvaluator } from "./claim-evaluator.ts";
 import { Environments } from "./environments.ts";
 import { Shifting } from "./epochs.ts";
@@ -115,13 +116,17 @@ export class StateSpace<V extends Vocabulary> {
   /** By fault state: those of the first environment that has it. */
   readonly #firstSpendings: (readonly LocalKind[])[] = [];
 
-  /** @param cuts - the partitions that can occur; all by default */
+  /**
+   * @param cuts - the partitions that can occur; all by default
+   * @param timing - that of the scenario by default
+   */
   constructor(
     model: Model<V>,
     configurations: readonly Configuration<V>[],
     scenario: Scenario,
     claims: readonly Claim<V>[],
     cuts?: readonly Cut[],
+    timing: Timing = timings[scenario.timing],
   ) {
     const readSet: ReadSet = {
       state: false,
@@ -146,9 +151,9 @@ export class StateSpace<V extends Vocabulary> {
       this.observations,
       readSet,
     );
-    this.cells = new Cells(model, scenario, this.protocol, this.observations, (position, before, after, call, sent) =>
-      this.evaluator.changeOf(position, before, after, call, sent),
-    );
+    const changeOf: ChangeOf = (position, before, after, call, sent) =>
+      this.evaluator.changeOf(position, before, after, call, sent);
+    this.cells = new Cells(model, scenario, this.protocol, this.observations, changeOf, timing);
     this.evaluator.attach(this.cells);
     this.#cutMessagesWait = scenario.cutMessages === "wait";
     this.#globalActions = globalActionsOf(scenario, this.environments.cuts.length);

@@ -11,6 +11,7 @@ import { findMissingFault, type MissingFault } from "../../catalogue/missing-fau
 import { usualStatesUntilFailover } from "../../checker/decide/choice-options.ts";
 import { decidingAloud, tryWhatIsLeftOut } from "../../checker/decide/decide.ts";
 import { findSource, isRefutable } from "../../checker/decide/decision.ts";
+import { EpochGraphs } from "../../checker/decide/epoch-graphs.ts";
 import { createFacts } from "../../checker/decide/facts.ts";
 import { isFinished } from "../../checker/decide/judge.ts";
 import { addOutlook } from "../../checker/decide/outlook.ts";
@@ -28,7 +29,9 @@ import {
   StepError,
   withWitnesses,
 } from "../../checker/index.ts";
+import { sharingChecks } from "../../checker/semantics/checked-calls.ts";
 import { mayIsolateAll } from "../../checker/semantics/cuts.ts";
+import { withTally } from "../../checker/semantics/tally.ts";
 import { decideWithAcceptance } from "../../matrix/accepted-leader.ts";
 import { writeClaimOption } from "../../output/text/claim-names.ts";
 import { wrapped } from "../../output/text/layout.ts";
@@ -305,9 +308,22 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
     triesRequests: given.requests === undefined,
     choice: { lastResort: readProcessorTime, statesUntilFailover: given["max-states"] ?? usualStatesUntilFailover },
   };
+  const graphs = new EpochGraphs();
+  const tally = { states: 0, hasAllEpochs: false };
+  // The tests of this repository guard the marks of a built-in algorithm, unless it has other parameters.
+  const searched = withTally(
+    subject.isBuiltIn && Object.keys(given.set).length === 0 ? sharingChecks(model) : model,
+    tally,
+  );
   const search: Search = function* (where, { strategy: name, ...all }) {
     // A checkpoint of an earlier release keeps the ticks that it has.
-    const options = { ...all, ...tries, ...(where === scenario && { fault }), ...(isChosen && { strategy: name! }) };
+    const options = {
+      ...all,
+      ...tries,
+      graphs,
+      ...(where === scenario && { fault }),
+      ...(isChosen && { strategy: name! }),
+    };
     const decideModel = function* (decided: Model): Generator<Progress, Decision> {
       if (vectors === undefined)
         return yield* decidingAloud(decided, where, options, (verdicts) => provisional.note(verdicts));
@@ -316,10 +332,10 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
       return yield* tryWhatIsLeftOut(decided, yield* exploring(noting, where, { ...all, strategy: name! }), options);
     };
     const refused = listRecoveryClaims(asked.model, where.nodes).slice(-where.nodes);
-    const question = { model, scenario: where, options, refused, bounds: subject.bounds };
-    const decision = yield* given.recovers ? decideWithAcceptance(question, decideModel) : decideModel(model);
+    const question = { model: searched, scenario: where, options, refused, bounds: subject.bounds };
+    const decision = yield* given.recovers ? decideWithAcceptance(question, decideModel) : decideModel(searched);
     provisional.note(decision.verdicts);
-    const found = yield* addOutlook(model, decision, options, given.recovers ? { isWalked: needsLongWalks } : {});
+    const found = yield* addOutlook(searched, decision, options, given.recovers ? { isWalked: needsLongWalks } : {});
     const isOpen = found.verdicts.some(({ verdict }) => verdict === "undecided");
     return isOpen && all.signal?.aborted === true ? { ...found, stopped: "interrupted" } : found;
   };
@@ -378,6 +394,7 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
     shown: early.shown,
     ...(given.claimed && { leftOut: listLeftOut(given, subject, scenario, claims, asked.model) }),
     ...(onFifo && { onFifo }),
+    ...(tally.hasAllEpochs && { statesInAll: tally.states }),
   };
   const report = async (): Promise<void> => {
     if (given.json)

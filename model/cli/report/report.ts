@@ -21,6 +21,8 @@ import { isApart, nameOf, verdictLines } from "./verdicts.ts";
 
 /** What the report contains in addition to the exploration. */
 export interface Told extends Advice {
+  /** The states of all searches together. Set if a graph in all epochs has said yes, since no one search then has all verdicts. */
+  readonly statesInAll?: number;
   readonly title: string;
   /** The model whose claims say which steps of a loop must be shown. */
   readonly model?: Model;
@@ -60,10 +62,11 @@ function headerLines({ algorithm, scenario }: Exploration, told: Told, { width, 
 }
 
 /** The size of the search that the result rests on, and the time of all searches. */
-function sizeLines(result: Decision, { seconds }: Told, { width, paint }: Page): readonly string[] {
+function sizeLines(result: Decision, { seconds, statesInAll }: Told, { width, paint }: Page): readonly string[] {
   const search = findWidestSearch(result);
   const covered = result.verdicts.some(holdsWithinChosenBounds) ? result.covered : undefined;
-  const size = counted((covered ?? search).states, unitOf(search));
+  const size =
+    statesInAll === undefined ? counted((covered ?? search).states, unitOf(search)) : counted(statesInAll, "state");
   const threads = search.workers === 1 ? "" : ` of processor time, ${counted(search.workers, "worker")}`;
   return hanging(
     `  ${paint("dim", "explored")}  `,

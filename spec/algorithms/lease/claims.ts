@@ -36,6 +36,7 @@ export const leadersWereGranted: StateClaim<Lease> = always<Lease>(
     under: everythingBut("amnesia", "lost write"),
     witness: somebodyLeads,
     relativeEpochs: true,
+    saturation: 2,
   },
 );
 
@@ -50,6 +51,7 @@ export const grantsAreNumberedUpwards: StepClaim<Lease> = monotone<Lease>(
     witness: somebodyLeads,
     source: "Chubby (Burrows, 2006), section 2.4: sequencers, so that whoever is written to can refuse a former holder",
     relativeEpochs: true,
+    saturation: 2,
   },
 );
 

@@ -54,6 +54,7 @@ export const electedByVoters: StepClaim<RaftProduction> = everyStep<RaftProducti
     source: "Ongaro 2014, sections 3.4, 3.6.1 and 4.2.1",
     relativeEpochs: true,
     mayForget: true,
+    saturation: 2,
   },
 );
 
@@ -91,6 +92,7 @@ export const preVotesChangeNoTerm: StateClaim<RaftProduction> = always<RaftProdu
     source: "Ongaro 2014, section 9.6",
     relativeEpochs: true,
     mayForget: true,
+    saturation: 2,
   },
 );
 
@@ -113,6 +115,7 @@ export const noTermWithoutPreVotes: StepClaim<RaftProduction> = everyStep<RaftPr
     witness: somebodyLeads,
     source: "Ongaro 2014, section 9.6",
     relativeEpochs: true,
+    saturation: 2,
   },
 );
 
@@ -145,6 +148,7 @@ export const whoHeardStays: StepClaim<RaftProduction> = everyStep<RaftProduction
     ),
     source: "Ongaro 2014, section 4.2.3",
     relativeEpochs: true,
+    saturation: 2,
   },
 );
 
@@ -169,6 +173,7 @@ export const learnersNeverLead: StateClaim<RaftProduction> = never<RaftProductio
     witness: somebodyLeads,
     source: "Ongaro 2014, section 4.2.1",
     relativeEpochs: true,
+    saturation: 2,
   },
 );
 
@@ -204,6 +209,7 @@ export const leaseReadsAreFresh: StateClaim<RaftProduction> = always<RaftProduct
     source: "Ongaro 2014, section 6.4.1",
     relativeEpochs: true,
     mayForget: true,
+    saturation: 2,
   },
 );
 
@@ -238,6 +244,7 @@ export const heardLeadersStay: StepClaim<RaftProduction> = everyStep<RaftProduct
     witness: somebodyLeads,
     source: "Ongaro 2014, section 9.6",
     relativeEpochs: true,
+    saturation: 2,
   },
 );
 
@@ -245,7 +252,7 @@ export const heardLeadersStay: StepClaim<RaftProduction> = everyStep<RaftProduct
 export const raftProductionClaims: readonly Claim<RaftProduction>[] = [
   oneLeaderPerEpoch(),
   followersAgree(),
-  { ...epochsNeverGoBack<RaftProduction>((state) => state.term), relativeEpochs: true },
+  { ...epochsNeverGoBack<RaftProduction>((state) => state.term), relativeEpochs: true, saturation: 2 },
   oneVotePerTerm,
   electedByVoters,
   preVotesChangeNoTerm,

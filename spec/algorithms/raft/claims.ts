@@ -28,6 +28,7 @@ export const raftFollowersAgree: Claim<Raft> = followersAgree();
 export const termsNeverGoBack: Claim<Raft> = {
   ...epochsNeverGoBack<Raft>((state) => state.term),
   relativeEpochs: true,
+  saturation: 2,
 };
 
 /** Claims that a majority voted for each leader in its term, according to the voters and not to the leader's count. */
@@ -45,6 +46,7 @@ export const leadersWereElected: StateClaim<Raft> = always<Raft, readonly Vote[]
     source: "Ongaro and Ousterhout 2014, section 5.2",
     relativeEpochs: true,
     mayForget: true,
+    saturation: 2,
   },
 );
 
@@ -80,6 +82,7 @@ export const leadersAreUpToDate: StepClaim<Raft> = everyStep<Raft, readonly Vote
     source: "Ongaro and Ousterhout 2014, section 5.4.1",
     relativeEpochs: true,
     mayForget: true,
+    saturation: 2,
   },
 );
 
@@ -107,6 +110,7 @@ export const atMostOneRaftLeads: StateClaim<Raft> = always<Raft>(
     needs: { words: "logs that are equally up to date", isMet: logsEndAlike },
     witness: somebodyLeads,
     relativeEpochs: true,
+    saturation: 2,
   },
 );
 

@@ -56,10 +56,12 @@ export const oneVotePerTerm: StateClaim<Raft> = always<Raft, readonly Vote[]>(
         history: votes,
         relativeEpochs: true,
         mayForget: true,
+        saturation: 2,
       },
     ),
     source: "Ongaro and Ousterhout 2014, section 5.2",
     relativeEpochs: true,
     mayForget: true,
+    saturation: 2,
   },
 );

@@ -28,6 +28,7 @@ export const leadersWereWritten: StateClaim<RecordLease> = always<RecordLease>(
     under: everythingBut("amnesia", "lost write"),
     witness: somebodyLeads,
     relativeEpochs: true,
+    saturation: 2,
   },
 );
 
@@ -41,6 +42,7 @@ export const recordedEpochsGrow: StepClaim<RecordLease> = monotone<RecordLease>(
     under: everythingBut("amnesia", "lost write"),
     witness: somebodyLeads,
     relativeEpochs: true,
+    saturation: 2,
   },
 );
 

@@ -47,11 +47,13 @@ import {
   hasRequests,
   isUnseen,
   limitWithRequests,
+  mostStatesWithRequests,
   noteRequests,
   searchWithRequests,
   type Tried,
 } from "../requests.ts";
 import { share } from "../test-bounds.ts";
+import { askWithRequests } from "./all-epochs.ts";
 import { mayGoOn, mayTimeOut } from "./guards.ts";
 
 /** A pursuit may have this many times the states of a cell. */
@@ -146,12 +148,37 @@ function selectClaims(
   }
 }
 
+/** With requests, the graph in all epochs comes first. The other searches get the claims to which it does not say yes. */
 function* search(
   inquiry: Inquiry,
-  { change, scenario }: Harder,
+  harder: Harder,
+  claims: readonly string[],
+  tried: readonly Tried[],
+): Generator<Progress, readonly Exploration[]> {
+  const { change, scenario } = harder;
+  const most = isDecisive(inquiry, harder) ? undefined : mostStatesWithRequests;
+  const graph = change === "requests" ? yield* askWithRequests(inquiry, scenario, claims, most) : null;
+  if (graph === null) return yield* searchOtherwise(inquiry, harder, claims, tried);
+  const left = claims.filter((name) => !graph.verdicts.some(({ claim }) => claim === name));
+  if (left.length === 0) return [graph];
+  const [first, ...others] = yield* searchOtherwise(inquiry, harder, left, tried);
+  const own = first!.verdicts.filter(({ claim }) => !graph.verdicts.some((one) => one.claim === claim));
+  return [{ ...first!, verdicts: [...own, ...graph.verdicts] }, ...others];
+}
+
+/** The first request decides whether a protocol recovers, so it gets every search. */
+function isDecisive({ asked, decision }: Inquiry, { change, scenario }: Harder): boolean {
+  const holds = decision!.verdicts.every(({ verdict }) => verdict.startsWith("holds"));
+  return asked.isRecovery === true && change === "requests" && scenario.requests === 1 && holds;
+}
+
+function* searchOtherwise(
+  inquiry: Inquiry,
+  harder: Harder,
   claims: readonly string[],
   tried: readonly Tried[],
 ): Generator<Progress, readonly Decision[]> {
+  const { change, scenario } = harder;
   const { model, asked, choice, ask } = inquiry;
   const verdicts = inquiry.decision!.verdicts.filter(({ claim }) => claims.includes(claim));
   if (change === "shorter fault") {
@@ -170,12 +197,9 @@ function* search(
   };
   const limits = change === "longer fault" ? shorten(usual) : usual;
   const maxStates = Math.max(limits.maxStates, change === "requests" ? limitWithRequests(inquiry) : 0);
-  // The first request decides whether a protocol recovers, so it gets every search.
-  const holds = inquiry.decision!.verdicts.every(({ verdict }) => verdict.startsWith("holds"));
-  const isDecisive = change === "requests" && scenario.requests === 1 && holds;
   const effort = {
     ...choice,
-    ...chooseEffort(limits, !isDecisive),
+    ...chooseEffort(limits, !isDecisive(inquiry, harder)),
     ...(change === "requests without bounds" && { from: 0 }),
   };
   const testsBounds = isThorough && asked.testsBounds === true;

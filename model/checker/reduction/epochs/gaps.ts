@@ -144,6 +144,19 @@ export function widenGaps(openings: readonly number[], by: number): Raising {
 }
 
 /**
+ * Other epochs for what may only compare and copy some epochs: every gap is wider, even a gap of 1. The far raise widens
+ * each gap in turn, and also the one just above each epoch.
+ *
+ * @remarks
+ * Claims about steps and history variables get this strict test. They see a step before its gaps are merged, so the
+ * step may have used up the room that a wide gap has for raises. And their results are reused in states with other gaps.
+ */
+export function widenEveryGap(epochs: readonly number[], by: number): readonly Raising[] {
+  if (by !== farRaise) return [widenGaps(ascending(epochs).toReversed(), by)];
+  return ascending(epochs.flatMap((epoch) => [epoch, epoch + 1])).map((opening) => widenGaps([opening], by));
+}
+
+/**
  * Tests that only the differences between epochs matter: all epochs are higher by 1, by 1,000 and by 10^12 periods.
  *
  * @param period - epochs are raised by multiples of it
@@ -174,12 +187,18 @@ export function alikeInAllEpochs(period: number): Trial {
  * So a protocol may compare epochs by their order, copy them and raise them by less than `widest`.
  * One that subtracts them, tests for a difference of `widest` + 1, or raises an epoch by `widest`
  * in one transition is refused. This is a test, not a proof.
+ *
+ * @param pinned - the highest epoch that keeps its number, so that no gap below it is wider; none by default
  */
-export function alikeAcrossGaps(widest: number): Trial {
+export function alikeAcrossGaps(widest: number, pinned = -1): Trial {
+  const listOpenings = (epochs: readonly number[]): readonly number[] =>
+    pinned < 0
+      ? possibleOpenings(epochs, widest)
+      : possibleOpenings([pinned, ...epochs.filter((epoch) => epoch > pinned)], widest).slice(1);
   return {
-    name: `gaps of ${widest}`,
+    name: `gaps of ${widest} above ${pinned}`,
     raisingsOf: (epochs) => {
-      const openings = possibleOpenings(epochs(), widest);
+      const openings = listOpenings(epochs());
       const single = openings.map((opening) => [opening]);
       return [...single, ...(openings.length > 1 ? [openings.toReversed()] : [])].flatMap((some) =>
         raises.map((by) => widenGaps(some, by)),

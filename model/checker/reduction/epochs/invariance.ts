@@ -51,11 +51,17 @@ export function invariantUnderShifts<V extends Vocabulary>(
  * Claims about states must give the same answer if wide gaps between epochs are wider.
  *
  * @remarks
- * Claims about steps are refused with saturation.
+ * A step has no images here. The lenses of `ClaimShifts` test the claims about steps.
  */
-export function invariantUnderWidening<V extends Vocabulary>(saturation: Saturation<V>): Invariance {
+export function invariantUnderWidening<V extends Vocabulary>(
+  { size }: StateSpace<V>,
+  saturation: Saturation<V>,
+): Invariance {
   return {
-    imagesOf: ({ vector, environment }) => saturation.widened(vector).map((wider) => ({ vector: wider, environment })),
+    imagesOf: ({ vector, environment, step }) => {
+      const wider = step === undefined ? saturation.widened(joinState(size, vector, environment)) : [];
+      return wider.map((state) => ({ vector: state, environment: state[size]! }));
+    },
     code: "saturation-claim",
     problem: `distinguishes gaps between epochs of ${saturation.widest} and more: its answer changes if such gaps are wider`,
     remedy: "Compare epochs by their order only, leave the claim out, or explore without saturation.",

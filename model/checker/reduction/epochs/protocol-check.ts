@@ -77,11 +77,17 @@ export class EpochsCheck<V extends Vocabulary> {
     }
   }
 
-  /** Tests every call since the last run. */
-  run(): void {
+  /**
+   * Tests every call since the last run.
+   *
+   * @param most - it leaves the steps after this many to the next run
+   * @returns whether it has left none
+   */
+  run(most: number = Number.POSITIVE_INFINITY): boolean {
     const { callLog } = this.#space.protocol;
     const done = this.#done;
-    for (; done.steps < callLog.steps.length; done.steps++) this.#step(callLog.steps[done.steps]!);
+    const end = Math.min(callLog.steps.length, done.steps + most);
+    for (; done.steps < end; done.steps++) this.#step(callLog.steps[done.steps]!);
     for (; done.boots < callLog.boots.length; done.boots++) this.#boot(callLog.boots[done.boots]!);
     for (; done.durables < callLog.durables.length; done.durables++) this.#durable(callLog.durables[done.durables]!);
     for (; done.leaderships < callLog.leaderships.length; done.leaderships++)
@@ -90,6 +96,7 @@ export class EpochsCheck<V extends Vocabulary> {
     if (this.#bounds.length > 0)
       for (; done.measured < locals.size; done.measured++) this.#measure(locals.value(done.measured));
     this.#found.clear();
+    return done.steps === callLog.steps.length;
   }
 
   #step([configuration, position, local, numbered, result]: CallLog["steps"][number]): void {

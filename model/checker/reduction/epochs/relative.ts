@@ -56,12 +56,13 @@ export class RelativeEpochs<V extends Vocabulary> implements RelativeStates {
     const { forgetting } = this;
     if (forgetting !== null) for (let i = 0; i < this.#before.length; i++) this.#before[i] = state[i]!;
     this.shift(state, -by);
-    if (forgetting !== null) this.#compare(forgetting, state);
+    if (forgetting !== null) this.watch(this.#before, state);
     return by;
   }
 
-  #compare({ predicates, noteChange }: ForgettingWatch, lowered: Int32Array): void {
-    const changed = this.#ask(predicates, this.#before) ^ this.#ask(predicates, lowered);
+  watch(state: Int32Array, lowered: Int32Array): void {
+    const { predicates, noteChange } = this.forgetting!;
+    const changed = this.#ask(predicates, state) ^ this.#ask(predicates, lowered);
     if (changed !== 0) noteChange(changed);
   }
 

@@ -10,6 +10,7 @@ import { IntTable } from "../../util/int-arrays.ts";
 import { PairMap } from "../../util/int-maps.ts";
 import { Interner } from "../../util/interner.ts";
 import { ascending, mayCloseGap, openingsIn, storedWays, widening } from "./gaps.ts";
+import { HistoryEpochs } from "./history-epochs.ts";
 
 /** The way in which no epoch changes. */
 const asItIs = -1;
@@ -33,6 +34,12 @@ const asItIs = -1;
  * (`gaps.ts`), and one of its successors represents the state after the transition. The rest is by
  * induction. ∎ This is an existential abstraction: Clarke, Grumberg and Long, "Model Checking and
  * Abstraction", 1994.
+ *
+ * **History variables** are part of the state, so their epochs count for the gaps, too. They forget the epochs below
+ * all those of the cells, as with relative epochs. One that keeps every epoch makes the states infinite again.
+ *
+ * **Pinned epochs.** A process without a disk begins with its first epoch again. So the epochs from 0 up to that one can
+ * be made a part of every state. They have no wide gap between them, and so keep their numbers.
  *
  * **Fairness is preserved.** At each moment the same things can happen in both runs. Timers,
  * processes, time and healing have the same names in both, so the same obligations exist and are
@@ -82,8 +89,20 @@ export class Saturation<V extends Vocabulary> implements GapAbstraction {
   readonly #images: CellImages<V>;
   /** By a value and new epochs: the value with these epochs. */
   readonly #values = new Map<string, number>();
+  /** The set of the pinned epochs, or -1. */
+  readonly #pinned: number;
+  /** `null` if there are no history variables. */
+  readonly #histories: HistoryEpochs<V> | null;
+  /** By the set of epochs in the cells, and the values of the history variables: the set of the whole state. */
+  readonly #withHistories = new PairMap();
+  /** A state before its epochs are renamed. */
+  readonly #before: Int32Array;
 
-  constructor(space: StateSpace<V>, epochs: Shifting<V>, widest: number) {
+  /** @param pinned - the highest epoch that keeps its number; none by default */
+  constructor(space: StateSpace<V>, epochs: Shifting<V>, widest: number, pinned = -1) {
+    this.#pinned = pinned < 0 ? -1 : this.#numberOf(Array.from({ length: pinned + 1 }, (_, epoch) => epoch));
+    this.#histories = space.evaluator.historyValues.histories.length === 0 ? null : new HistoryEpochs(space);
+    this.#before = new Int32Array(space.size + 1);
     this.#space = space;
     this.#shifting = epochs;
     this.widest = widest;
@@ -99,8 +118,19 @@ export class Saturation<V extends Vocabulary> implements GapAbstraction {
 
   store(renaming: number, after: Int32Array): boolean {
     if (renaming === asItIs) return false;
-    for (let i = 0; i < this.#space.size; i++) after[i] = this.#cellAfter(renaming, i, after[i]!);
+    const { normalisation, size } = this.#space;
+    const isWatched = normalisation?.forgetting != null;
+    if (isWatched) this.#before.set(after);
+    this.#rename(renaming, after);
+    if (isWatched && after[size] !== this.#before[size]) normalisation.watch(this.#before, after);
     return true;
+  }
+
+  #rename(renaming: number, state: Int32Array): void {
+    const { size } = this.#space;
+    for (let i = 0; i < size; i++) state[i] = this.#cellAfter(renaming, i, state[i]!);
+    if (this.#histories === null) return;
+    state[size] = this.#histories.rename(state[size]!, renaming, this.#renamings.value(renaming));
   }
 
   merge(state: Int32Array): void {
@@ -128,16 +158,23 @@ export class Saturation<V extends Vocabulary> implements GapAbstraction {
   }
 
   /** The same state with wider gaps: by 1 in each gap of the full width, and by 1,000 in all of them. */
-  widened(vector: ArrayLike<number>): readonly (readonly number[])[] {
-    const set = this.setIn(vector);
-    return (this.#widenings[set] ??= this.#wideningsOf(this.#sets.value(set))).map((renaming) =>
-      Array.from({ length: this.#space.size }, (_, i) => this.#cellAfter(renaming, i, vector[i]!)),
-    );
+  widened(state: Int32Array): readonly Int32Array[] {
+    const set = this.setIn(state);
+    return (this.#widenings[set] ??= this.#wideningsOf(this.#sets.value(set))).map((renaming) => {
+      const wider = state.slice();
+      this.#rename(renaming, wider);
+      return wider;
+    });
+  }
+
+  /** The epochs of a state, in ascending order. */
+  listEpochs(state: ArrayLike<number>): readonly number[] {
+    return this.#sets.value(this.setIn(state));
   }
 
   /** The epochs of a state below which a gap may be wider than it is stored. */
-  listOpenings(vector: ArrayLike<number>): readonly number[] {
-    return openingsIn(this.#sets.value(this.setIn(vector)), this.widest);
+  listOpenings(state: ArrayLike<number>): readonly number[] {
+    return openingsIn(this.listEpochs(state), this.widest);
   }
 
   /** The renamings that widen the gaps of a set of epochs. */
@@ -160,8 +197,20 @@ export class Saturation<V extends Vocabulary> implements GapAbstraction {
     );
   }
 
-  setIn(vector: ArrayLike<number>): number {
-    let all = -1;
+  setIn(state: ArrayLike<number>): number {
+    const ofCells = this.setInCells(state);
+    if (this.#histories === null) return ofCells;
+    const values = this.#space.environments.historyValues[state[this.#space.size]!]!;
+    const known = this.#withHistories.get(ofCells, values);
+    if (known >= 0) return known;
+    const epochs = this.#sets.value(ofCells);
+    const remembered = this.#histories.list(values).filter((epoch) => epoch >= (epochs[0] ?? 0));
+    return this.#withHistories.add(ofCells, values, this.#numberOf([...epochs, ...remembered]));
+  }
+
+  /** The number of the set of epochs in a state, without those of its history variables. */
+  setInCells(vector: ArrayLike<number>): number {
+    let all = this.#pinned;
     for (let i = 0; i < this.#setOf.length; i++) {
       const known = this.#setOf[i]!.get(vector[i]!);
       const set = known >= 0 ? known : this.#addSetOf(i, vector[i]!);
@@ -181,6 +230,8 @@ export class Saturation<V extends Vocabulary> implements GapAbstraction {
   }
 
   #setOfValues(values: readonly NumberedValue[]): number {
+    // With symmetry, this tests that the epochs of a value do not depend on its names.
+    for (const [part, value] of values) this.#shifting.ofValue(part, value);
     return this.#numberOf(values.flatMap(([part, value]) => this.#shifting.epochsOf(part, value)));
   }
 
@@ -205,7 +256,11 @@ export class Saturation<V extends Vocabulary> implements GapAbstraction {
     const names = this.#renamings.value(renaming);
     const moved = (epoch: number): number => names.get(epoch)!;
     const key = `${part}/${value}/${this.#shifting.epochsOf(part, value).map(moved)}`;
-    if (!this.#values.has(key)) this.#values.set(key, this.#shifting.replaced(part, value, moved));
-    return this.#values.get(key)!;
+    const known = this.#values.get(key);
+    if (known !== undefined) return known;
+    const after = this.#shifting.replaced(part, value, moved);
+    this.#values.set(key, after);
+    this.#shifting.listener?.shift(part, value, after, (other) => this.#valueAfter(renaming, part, other));
+    return after;
   }
 }

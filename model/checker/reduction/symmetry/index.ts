@@ -10,7 +10,7 @@ import { snapshotOf } from "../../state-space/snapshots.ts";
 import type { StateSpace } from "../../state-space/state-space.ts";
 import { ClaimRefusal, InputError, shown } from "../../util/errors.ts";
 import { VectorMap } from "../../util/int-maps.ts";
-import { ClaimCheck } from "../claim-check.ts";
+import { ClaimCheck, type Invariance } from "../claim-check.ts";
 import { asymmetryOf } from "./asymmetry.ts";
 import { EpochRenamingCheck } from "./epoch-check.ts";
 import { invariantUnderRenaming } from "./invariance.ts";
@@ -31,6 +31,8 @@ export interface CheckedSymmetry extends Symmetry {
   readonly isDue: boolean;
   /** The orbits of cells and environments, in the order in which they were found. */
   readonly orbits: Pick<Orbits<Vocabulary>, "found" | "find">;
+  /** Gives a state or a step under all other names. */
+  readonly images: Invariance;
 }
 
 /**
@@ -58,6 +60,18 @@ export interface CheckedSymmetry extends Symmetry {
  * @throws InputError if the model declares no symmetry, or its initial states are not symmetric
  */
 export function symmetryOf<V extends Vocabulary>(
+  space: StateSpace<V>,
+  model: Model<V>,
+  claims: readonly Claim<V>[],
+  isFirst = true,
+): CheckedSymmetry {
+  const symmetry = mergeOrbits(space, model, claims, isFirst);
+  space.evaluator.predicates.tests.push(new ClaimCheck(space, claims, symmetry.images));
+  return symmetry;
+}
+
+/** The same, but the predicates of claims may distinguish processes. The caller must ask them about every image. */
+export function mergeOrbits<V extends Vocabulary>(
   space: StateSpace<V>,
   model: Model<V>,
   claims: readonly Claim<V>[],
@@ -93,7 +107,6 @@ export function symmetryOf<V extends Vocabulary>(
     check.checkConfigurations();
     checkInitial(space, orbits, check, permutations.count);
   }
-  space.evaluator.predicates.tests.push(new ClaimCheck(space, claims, invariantUnderRenaming(space, orbits, renaming)));
   space.symmetry = orbits;
   return {
     canonicalise: (state) => orbits.canonicalise(state),
@@ -103,6 +116,7 @@ export function symmetryOf<V extends Vocabulary>(
       return check.isDue;
     },
     orbits,
+    images: invariantUnderRenaming(space, orbits, renaming),
   };
 }
 

@@ -1,0 +1,116 @@
+/**
+ * The search in all epochs: one finite graph that has every run of a protocol whose epochs grow without end.
+ *
+ * It only ever says yes. The graph also has runs that the protocol lacks, so a bad state in it proves nothing. A claim
+ * that gets no yes here is left to the other searches.
+ *
+ * | file | job |
+ * |---|---|
+ * | `search.ts` | one search, for a fixed list of claims |
+ * | `reduced-space.ts` | merged gaps, pinned epochs and symmetry, with their tests |
+ * | `answers.ts` | claims about states and steps, under all names of processes |
+ * | `infinite-runs.ts`, `durations.ts` | lazy timers, fairness, and the second graph |
+ * | `latest-leaders.ts` | stand-ins for the claims that remember every leader |
+ *
+ * This file chooses the claims that fit. If one fails a test, the search begins again without it. If the declared
+ * symmetry fails its test, the search begins again without symmetry. If the declaration of epochs fails, or the protocol
+ * throws, there is no answer: the state in which it throws may not be a real one.
+ *
+ * **Example.** Under a restart, Raft is asked for "one leader per epoch" and "one vote per term". The first gets its
+ * stand-in. The history variable of the second soon has four terms, so the search begins again without it, and says yes
+ * to the first.
+ */
+import { type Claim, isLiveness } from "../../../spec/claim.ts";
+import { identify } from "../../../spec/copies.ts";
+import type { Model } from "../../../spec/model.ts";
+import { copyWith } from "../../../spec/plain-state.ts";
+import { asymmetryOf } from "../reduction/symmetry/asymmetry.ts";
+import { configurationsOf } from "../semantics/check-model.ts";
+import { findForeign } from "../semantics/foreign.ts";
+import type { Scenario } from "../semantics/scenario.ts";
+import { addToTally } from "../semantics/tally.ts";
+import { maxClaims, withPredicates } from "../state-space/claims.ts";
+import type { Progress } from "../state-space/limits.ts";
+import { ClaimRefusal, InputError } from "../util/errors.ts";
+import { suitsFairness } from "./infinite-runs.ts";
+import { findStandIn } from "./latest-leaders.ts";
+import { type Findings, type Outcome, type SearchOptions, searchOnce } from "./search.ts";
+
+export type { Findings };
+
+/** Whether a model declares what the search needs, and the scenario can have a finite graph. */
+export function suitsAllEpochs({ epochs, protocol }: Model, { nodes, network }: Scenario): boolean {
+  if (epochs?.saturation === undefined || findForeign(protocol) !== undefined) return false;
+  // A narrower gap would change the place of an epoch within its period. And this network keeps every message.
+  return (epochs.period?.(nodes) ?? 1) === 1 && network !== "duplicating";
+}
+
+/**
+ * Searches for the claims that fit. Yields progress.
+ *
+ * @param model - one that was checked, and for which {@link suitsAllEpochs} is true
+ * @param scenario - its bounds are left out
+ * @param claims - each with the fairness that applies in the scenario. Their witnesses are not searched for
+ */
+export function* searchAllEpochs(
+  model: Model,
+  scenario: Scenario,
+  claims: readonly Claim[],
+  options: SearchOptions,
+): Generator<Progress, Outcome> {
+  const configurations = configurationsOf(model, scenario.nodes, options.parameters);
+  const subject = { model, scenario: { ...scenario, bounds: {} }, configurations };
+  let isSymmetric = asymmetryOf(model, scenario) === null;
+  const originals = prepare(claims.filter((claim) => fits(claim, isSymmetric)));
+  while (originals.size > 0) {
+    try {
+      const found = yield* searchOnce({ ...subject, isSymmetric }, [...originals.keys()], options);
+      if (typeof found === "string") return found;
+      addToTally(model, 0, found.kept.size > 0);
+      return { ...found, kept: new Map([...found.kept].map(([claim, about]) => [originals.get(claim)!, about])) };
+    } catch (error) {
+      if (!(error instanceof InputError)) throw error;
+      const refused = listRefused(error, [...originals.keys()]);
+      for (const claim of refused) originals.delete(claim);
+      if (refused.length > 0) continue;
+      if (!isSymmetric || !error.code.startsWith("symmetry")) break;
+      isSymmetric = false;
+    }
+  }
+  return "no yes";
+}
+
+function fits(claim: Claim, isSymmetric: boolean): boolean {
+  if (isLiveness(claim) && !suitsFairness(claim.fairness)) return false;
+  const { history } = claim;
+  return history === undefined || (history.shift !== undefined && (history.rename !== undefined || !isSymmetric));
+}
+
+/**
+ * The claims of the graph, each with the one that it stands for. They may come from several models, so each claim and
+ * each history variable gets a name of its own.
+ */
+function prepare(claims: readonly Claim[]): Map<Claim, Claim> {
+  const originals = new Map<Claim, Claim>();
+  const histories = new Map<object, NonNullable<Claim["history"]>>();
+  for (const [i, original] of claims.entries()) {
+    const claim = findStandIn(original);
+    if (withPredicates([...originals.keys(), claim]).length > maxClaims) break;
+    const given = claim.history;
+    if (given !== undefined && !histories.has(identify(given))) {
+      const isTaken = [...histories.values()].some(({ name }) => name === given.name);
+      histories.set(identify(given), isTaken ? copyWith(given, { name: `${given.name} ${i}` }) : given);
+    }
+    const history = given && histories.get(identify(given));
+    originals.set(copyWith(claim, { name: `${claim.name} ${i}`, history, witness: undefined }), original);
+  }
+  return originals;
+}
+
+/** The claims that an error is about. If a history variable has failed, these are all that have it. */
+function listRefused(error: InputError, claims: readonly Claim[]): readonly Claim[] {
+  if (!(error instanceof ClaimRefusal)) return [];
+  const named = claims.find((claim) => withPredicates([claim]).some(({ name }) => name === error.claim));
+  const isAboutHistory = error.code.endsWith("-history");
+  return claims.filter((claim) => claim === named || (isAboutHistory && claim.history === named?.history));
+}

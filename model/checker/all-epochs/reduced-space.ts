@@ -1,0 +1,151 @@
+/**
+ * The state space of the search in all epochs: wide gaps between epochs are merged, and so are states that differ only
+ * by the names of processes.
+ *
+ * A stored state stands for every real state that has wider gaps where its gap is wide, and for all renamings of these.
+ * `reduction/epochs/saturation.ts` shows that every real run is a run of the stored states. That rests on the model's
+ * declarations `epochs` and `symmetry`. Every call of the protocol is tested against them, and {@link ReducedSpace.test}
+ * must have ended before any answer counts.
+ *
+ * **Pinned epochs.** Usually the least epoch of a state is stored as 0. That is wrong if a process can go back to a fixed
+ * epoch: after amnesia, or after a restart with a disk that has no epoch. Then all epochs up to the highest such one keep
+ * their numbers.
+ *
+ * **Example.** `init` gives the term 5, and the real terms are 5, 9 and 40. Without amnesia they are stored as 0, 2 and 4.
+ * With amnesia the terms 0 to 5 are pinned, so they are stored as 5, 7 and 9. A process that loses its disk then has the
+ * same term as the first process, as it really would.
+ */
+import type { Claim } from "../../../spec/claim.ts";
+import type { Model } from "../../../spec/model.ts";
+import type { Configuration, Vocabulary } from "../../../spec/vocabulary.ts";
+import type { Graph } from "../liveness/state-graph.ts";
+import { isMarked } from "../reduction/epochs/allowed.ts";
+import { listHistoryEpochs } from "../reduction/epochs/history-epochs.ts";
+import { saturatingGaps } from "../reduction/epochs/index.ts";
+import { type CheckedSymmetry, mergeOrbits } from "../reduction/symmetry/index.ts";
+import { isOurs } from "../semantics/checked-calls.ts";
+import type { Scenario } from "../semantics/scenario.ts";
+import type { Timing } from "../semantics/timings.ts";
+import { withPredicates } from "../state-space/claims.ts";
+import type { Situation } from "../state-space/predicates.ts";
+import { StateSpace } from "../state-space/state-space.ts";
+import { ClaimRefusal, InputError, shown } from "../util/errors.ts";
+import { bitsOf } from "../util/int-arrays.ts";
+import { NumberedStates } from "../util/numbered-states.ts";
+import { isCommon } from "./common-claims.ts";
+import { mostRememberedEpochs } from "./latest-leaders.ts";
+
+/** What is explored. */
+export interface Subject {
+  readonly model: Model;
+  readonly scenario: Scenario;
+  readonly configurations: readonly Configuration<Vocabulary>[];
+  /** Whether states that differ only by the names of processes are merged. */
+  readonly isSymmetric: boolean;
+}
+
+/** Every state has all pinned epochs, so they must be few. */
+const mostPinned = 100;
+
+/** After this many calls of the reducer were tested, the search reports progress. */
+const testsBetweenReports = 500;
+
+/** A state space with its reductions, and their tests. */
+export class ReducedSpace {
+  readonly model: Model;
+  readonly space: StateSpace<Vocabulary>;
+  /** The claims, and the second predicates of those that have two. */
+  readonly predicates: readonly Claim[];
+  readonly #symmetry: CheckedSymmetry | null;
+  readonly #testGaps: (most: number) => boolean;
+  /** The number of values of history variables that are known to have few epochs. */
+  #countedValues = 0;
+
+  /** @throws InputError if the model or a claim does not allow the reductions */
+  constructor({ model, scenario, configurations, isSymmetric }: Subject, claims: readonly Claim[], timing: Timing) {
+    this.model = model;
+    this.predicates = withPredicates(claims);
+    this.space = new StateSpace(model, configurations, scenario, this.predicates, undefined, timing);
+    this.#symmetry = isSymmetric ? mergeOrbits(this.space, model, this.predicates) : null;
+    const merging = { widest: model.epochs!.saturation!, needsMark: true, pinned: findPinned(this.space) };
+    const needsNoTest = (claim: Claim): boolean =>
+      isCommon(claim, scenario.nodes) || (isOurs(model) && isMarked(claim, [], merging.widest));
+    this.space.evaluator.predicates.untested = bitsOf(this.predicates, needsNoTest);
+    this.#testGaps = saturatingGaps(this.space, model, this.predicates, merging);
+  }
+
+  /** A state or a step, and the same under all other names of processes if these are merged. */
+  listImages(situation: Situation): readonly Situation[] {
+    return [situation, ...(this.#symmetry?.images.imagesOf({ ...situation }) ?? [])];
+  }
+
+  /** @throws ClaimRefusal if a history variable has got so many epochs that it is likely to keep all */
+  limitHistories(): void {
+    const { histories, values } = this.space.evaluator.historyValues;
+    for (; this.#countedValues < values.size; this.#countedValues++) {
+      const { history, value } = values.value(this.#countedValues);
+      const variable = histories[history]!;
+      if (listHistoryEpochs(variable, value).length <= mostRememberedEpochs) continue;
+      throw this.#refuse(variable, "has many epochs");
+    }
+  }
+
+  /**
+   * Looks for the reason why a graph has become too large.
+   *
+   * @param states - how many it has
+   * @throws ClaimRefusal if most of them differ only in history variables, and one of these is the model's own
+   */
+  blameHistories(graph: Graph<Vocabulary>, states: number): void {
+    const { size, environments, evaluator, scenario } = this.space;
+    const own = this.predicates.findLast((claim) => claim.history !== undefined && !isCommon(claim, scenario.nodes));
+    if (own === undefined || evaluator.historyValues.size === 1) return;
+    const without = new NumberedStates(size + 1);
+    for (let number = 0; number < states; number++) {
+      const state = graph.stateOf(number).slice();
+      state[size] = environments.faultStateOf[state[size]!]!;
+      without.numberOf(state);
+    }
+    if (without.size < states / 2) throw this.#refuse(own.history!, "has many values");
+  }
+
+  #refuse(history: NonNullable<Claim["history"]>, problem: string): ClaimRefusal {
+    const { name } = this.predicates.find((claim) => claim.history?.name === history.name)!;
+    return new ClaimRefusal("saturation-history", name, `the history variable ${shown(history.name)} ${problem}`);
+  }
+
+  /**
+   * Tests the declarations on all calls so far. Yields now and then.
+   *
+   * @throws InputError if one is false
+   */
+  *test(): Generator<void, void> {
+    // Each of the two tests can make calls that the other must see.
+    do {
+      this.#symmetry?.check();
+      while (!this.#testGaps(testsBetweenReports)) yield;
+    } while (this.#symmetry?.isDue === true);
+  }
+}
+
+/**
+ * The highest epoch to which a process can go back; -1 if it can go back to none.
+ *
+ * @remarks
+ * Of the disks without epochs, only the first is looked at. If another one gives a higher epoch, the test of that call fails.
+ */
+function findPinned({ protocol, epochs, scenario, size, name }: StateSpace<Vocabulary>): number {
+  const fixed = protocol.configurations.flatMap((_, configuration) =>
+    Array.from({ length: size }, (_, position) => {
+      const first = protocol.boot(configuration, position, -1);
+      const afterAmnesia = scenario.amnesia > 0 ? [0, ...epochs!.epochsOf("state", first)] : [];
+      if (scenario.restarts === 0) return afterAmnesia;
+      const disk = protocol.durableOf(configuration, position, first);
+      if (epochs!.epochsOf("durable", disk).length > 0) return afterAmnesia;
+      return [...afterAmnesia, ...epochs!.epochsOf("state", protocol.boot(configuration, position, disk))];
+    }).flat(),
+  );
+  const pinned = Math.max(-1, ...fixed);
+  if (pinned <= mostPinned) return pinned;
+  throw new InputError("epochs-amnesia", `${name}: a process can go back to the epoch ${pinned}, which is too high`);
+}
