@@ -8,7 +8,7 @@
  * questions that contain it.
  */
 import { ownMatrices, runCommand } from "../../model/bench/checker/commands.ts";
-import { chooseEffort, usualStatesOfACell } from "../../model/checker/decide/choice-options.ts";
+import { chooseEffort, usualStatesOfACell } from "../../model/checker/decide/index.ts";
 import type * as Checker from "../../model/checker/index.ts";
 import { type Exhibit, exhibits, modelFrom, sourcesOf } from "../../model/museum/index.ts";
 import { bundleRelease } from "./build.ts";

@@ -34,6 +34,18 @@ test("No import in the explorer runs upward or sideways", () => {
   expect(wrong).toEqual([]);
 });
 
+test.each(["decide", "all-epochs"])("Other folders import %s only through its index", (folder) => {
+  const wrong = ["model", "proofs", "docs"]
+    .flatMap(modulesOf)
+    .filter((file) => !file.startsWith(`model/checker/${folder}/`) && file !== "model/checker/index.ts")
+    .flatMap((file) =>
+      filesImportedBy(file)
+        .filter((target) => target.startsWith(`model/checker/${folder}/`) && !target.endsWith("/index.ts"))
+        .map((target) => `${file} imports ${target}`),
+    );
+  expect(wrong).toEqual([]);
+});
+
 /** The parts of the repository, from the highest to the lowest. */
 const parts: readonly string[] = [
   "docs/",

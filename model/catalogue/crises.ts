@@ -1,6 +1,6 @@
 import { type Crisis, crises, type Hazard, leaderCrash, storeCrash } from "../../spec/crisis.ts";
 import type { Model } from "../../spec/model.ts";
-import { type OpenFault, openFault, tickBudgets } from "../checker/decide/harder.ts";
+import { type OpenFault, openFault, tickBudgets } from "../checker/decide/index.ts";
 import { bothWays, calmScenario, type Link, type Scenario } from "../checker/index.ts";
 import { mostNodes } from "../checker/semantics/check-scenario.ts";
 import { findLongestTimer } from "../checker/semantics/longest-timer.ts";

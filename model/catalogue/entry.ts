@@ -1,8 +1,5 @@
 import type { Model } from "../../spec/model.ts";
-import type { HeldWithin } from "../checker/decide/choice-options.ts";
-import type { Decision } from "../checker/decide/decision.ts";
-import type { Facts } from "../checker/decide/facts.ts";
-import type { OpenFault } from "../checker/decide/harder.ts";
+import type { Decision, EpochGraphs, Facts, HeldWithin, OpenFault } from "../checker/decide/index.ts";
 import type { Exploration, Scenario } from "../checker/index.ts";
 import type { Graph } from "./graphs.ts";
 import type { MissingFault } from "./missing-fault.ts";
@@ -42,6 +39,8 @@ export interface Entry {
   readonly missingFault?: MissingFault | undefined;
   /** While such an entry is decided: what the searches of its protocol have learned. */
   readonly facts?: Facts;
+  /** While such an entry is decided: the graphs in all epochs that its questions share. */
+  readonly graphs?: EpochGraphs;
   /** Gets the verdicts on the protocol's own claims as soon as they are known. */
   readonly onClaims?: (own: Decision) => void;
   /** Set if such an entry is decided for an expected table. It is empty while that table is written. */

@@ -1,7 +1,7 @@
 /** Counterexamples to built-in algorithms that the usual searches miss. No result may be better than one of them. */
 import { readFileSync } from "node:fs";
 import type { Model } from "../../spec/model.ts";
-import { countRuns } from "../checker/decide/count-runs.ts";
+import { countRuns } from "../checker/decide/index.ts";
 import { calmScenario, canonical, type Decision, retake, type Scenario, type Schedule } from "../checker/index.ts";
 import { checkModel } from "../checker/semantics/check-model.ts";
 import { changed } from "./entry.ts";

@@ -3,7 +3,7 @@
 import { type Claim, isLiveness, type LivenessClaim } from "../../spec/claim.ts";
 import { oneCanLeadAgain, oneLeadsAgainAndAgain, oneLeadsForGood } from "../../spec/claims/recovery.ts";
 import type { Model } from "../../spec/model.ts";
-import type { LongRun } from "../checker/decide/long-run.ts";
+import type { LongRun } from "../checker/decide/index.ts";
 import {
   type Exploration,
   type ExploreOptions,

@@ -13,9 +13,7 @@ import { oneLeadsForGood } from "../../spec/claims/recovery.ts";
 import type { Model } from "../../spec/model.ts";
 import { changed } from "../catalogue/entry.ts";
 import { steppingDownClaims } from "../catalogue/leaders.ts";
-import { isRefusal } from "../checker/decide/attempt.ts";
-import { addRefutations, findSource, listRefutations } from "../checker/decide/decision.ts";
-import { mayDrift } from "../checker/decide/in-sets.ts";
+import { addRefutations, findSource, isRefusal, listRefutations, mayDrift } from "../checker/decide/index.ts";
 import { isClaimedIn, lacksNeed } from "../checker/explore/tested.ts";
 import {
   configurationsOf,
@@ -50,11 +48,7 @@ const withoutBounds = { bounds: { spread: 2 }, maxStates: 2_000_000 } as const;
 export function* decideWithAcceptance(question: RecoveryQuestion, search: Search): Generator<Progress, Decision> {
   const { model, scenario, options, refused } = question;
   const names = refused.map(({ name }) => name);
-  const outdated = steppingDownClaims(scenario.nodes, false).map((claim, i) => ({
-    ...claim,
-    ...("fairness" in refused[i]! && { fairness: refused[i].fairness }),
-    name: names[i]!,
-  }));
+  const outdated = listStandIns(refused);
   const isCutOff = mayDrift(scenario) || scenario.crashes > 0 || scenario.links !== null;
   const isChosen = options.relativeEpochs === true || options.strategy !== undefined;
   const mayMerge = !isChosen && isCutOff && allowShortcut("merged gaps", model, scenario, outdated) !== null;
@@ -97,6 +91,15 @@ export function* decideWithAcceptance(question: RecoveryQuestion, search: Search
   const violated = listRefutations(exact, names);
   const stopped = exact.stopped === "interrupted" ? exact.stopped : weakened.stopped;
   return dropNeedless(addRefutations({ ...weakened, verdicts, stopped }, violated), names);
+}
+
+/** For each claim that a process does not stay a refused leader, one of the same name without a history variable. */
+export function listStandIns(refused: readonly Claim[]): readonly Claim[] {
+  return steppingDownClaims(refused.length, false).map((claim, i) => ({
+    ...claim,
+    ...("fairness" in refused[i]! && { fairness: refused[i].fairness }),
+    name: refused[i]!.name,
+  }));
 }
 
 /** Within which bounds, and with how many further requests, every epoch that had a leader stays known. */

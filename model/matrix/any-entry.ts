@@ -9,7 +9,10 @@
  * 3. Does it recover? If that stays undecided, the cell gets an *outlook*: a long run without a lasting leader (*may
  *    loop*), or a way to one leader from every state within bounds (*can recover*).
  *
- * On the way, the entry takes three forms. `row` has the fault of its crisis. `asked` has that fault long enough to
+ * All three read one graph in all epochs, if the model declares its epochs: `expectQuestions` names their claims, and the
+ * first question builds it. The planner makes further searches only for the claims to which that graph does not say yes.
+ *
+ * On the way, the entry takes three forms. `given` has the fault of its crisis. `asked` has that fault long enough to
  * replace a leader. `widened` also has the requests or further ticks that two leaders have needed, if any.
  *
  * Every search keeps the scenario in which it ran, and every answer names its search. So the command that a report
@@ -25,12 +28,17 @@ import type { Model } from "../../spec/model.ts";
 import { changed, type Entry } from "../catalogue/entry.ts";
 import { exploringOnFifo } from "../catalogue/explore-entry.ts";
 import { needsRuns, steppingDownClaims } from "../catalogue/leaders.ts";
-import { shorten } from "../checker/decide/choice-options.ts";
-import { addRefutations, findSource, isAboutRuns, isRefutable, listRefutations } from "../checker/decide/decision.ts";
-import { createFacts, isPartOf } from "../checker/decide/facts.ts";
-import { raiseBounds } from "../checker/decide/failover.ts";
-import { addOutlook } from "../checker/decide/outlook.ts";
-import { lengthenFault } from "../checker/decide/replacement.ts";
+import {
+  addOutlook,
+  createFacts,
+  EpochGraphs,
+  findWiderScenario,
+  isRefutable,
+  lengthenFault,
+  raiseBounds,
+  refuteInLongerPause,
+  shorten,
+} from "../checker/decide/index.ts";
 import {
   type DecideOptions,
   type Decision,
@@ -42,11 +50,10 @@ import {
   type Verdict,
 } from "../checker/index.ts";
 import { type Answer, asExplored, asWhole, without } from "./answer.ts";
-import { addRecoveryOutlook, decideRecoveryOf } from "./any-recovery.ts";
+import { addRecoveryOutlook, decideRecoveryOf, expectRecovery } from "./any-recovery.ts";
 import { decideWithRestart } from "./assumed-restart.ts";
 import { chooseOptions, limitTime } from "./effort.ts";
 import { joinClaims, takePart } from "./joint-claims.ts";
-import { widenScenario } from "./shared-runs.ts";
 import { addRuns, type Trial } from "./trial.ts";
 
 interface Manner extends Pick<DecideOptions, "testsBounds" | "recorded"> {
@@ -104,13 +111,67 @@ function fix(entry: Entry, scenario: Scenario): Entry {
   return { ...entry, scenario, given: ["requests"], fault: entry.fault && { ...entry.fault, longer: [] } };
 }
 
+/** A row while it is decided. */
+interface Row {
+  readonly asked: Entry;
+  /** The limits of the whole row. */
+  readonly limits: Limits;
+  /** Those of one question. */
+  readonly limit: () => Limits;
+}
+
+/** The answer to the first question. */
+interface Leaders {
+  readonly widened: Entry;
+  readonly decision: Decision;
+  /** The counterexamples from the scenario of `asked` that the decision lacks. */
+  readonly earlier: readonly Exploration[];
+  /** Set if the protocol's own claims have shared the search. */
+  readonly own?: Decision;
+}
+
+/** What the first question has found, as the others need it. */
+interface Safety {
+  readonly widened: Entry;
+  readonly exploration: Exploration;
+  readonly trial: Trial;
+}
+
 /** Decides how many can lead, the protocol's own claims and, if asked, whether it recovers. Yields progress. */
-export function* decideAnyEntry(row: Entry, isRecoveryAsked: boolean, limits: Limits): Generator<Progress, Answer> {
-  const asked = yield* lengthenEntry(row, limits);
+export function* decideAnyEntry(given: Entry, isRecoveryAsked: boolean, limits: Limits): Generator<Progress, Answer> {
+  const lengthened = yield* lengthenEntry(given, limits);
+  const asked = { ...lengthened, graphs: expectQuestions(lengthened, isRecoveryAsked) };
   // A table that is compared with a file must not depend on how busy the machine is.
-  const limit = (): Limits => (asked.recorded === undefined ? limitTime(limits) : limits);
-  const { model, parameters } = asked;
-  let widened = asked;
+  const row = { asked, limits, limit: (): Limits => (asked.recorded === undefined ? limitTime(limits) : limits) };
+  const leaders = yield* decideLeaders(row);
+  const own = yield* decideOwnClaims(row, leaders);
+  if (own !== undefined) asked.onClaims?.(own);
+
+  const safety = summarise(leaders);
+  const { exploration } = safety;
+  const easier = exploringOnFifo(asked.model, exploration, { ...row.limit(), parameters: asked.parameters });
+  const answer = {
+    safety: { exploration, onFifo: easier === null ? null : yield* easier },
+    trial: safety.trial,
+    ...(own && { own }),
+    ...(asked.isFaultHarmless && { isFaultHarmless: asked.isFaultHarmless }),
+  };
+  if (limits.signal?.aborted === true) return answer;
+  const tried = { ...safety, trial: yield* lookBeyondBounds(row, safety) };
+  return { ...answer, ...(yield* (isRecoveryAsked ? decideRecovery : decideSteppingDown)(row, tried)) };
+}
+
+/** Graphs in all epochs that have the claims of all questions, whichever is asked first. */
+function expectQuestions(entry: Entry, isRecoveryAsked: boolean): EpochGraphs {
+  const graphs = new EpochGraphs().expect(entry.model);
+  if (entry.own !== undefined) graphs.expect(entry.own);
+  if (isRecoveryAsked) expectRecovery(graphs, entry);
+  return graphs;
+}
+
+/** The first question. If two lead only with requests or in a longer fault, all else is asked about that scenario. */
+function* decideLeaders({ asked, limit }: Row): Generator<Progress, Leaders> {
+  const { model } = asked;
   const joint = asked.own === undefined ? null : joinClaims(model, asked.own);
   const { leaders: ofLeaders, own: ofOwn } = asked.recorded ?? {};
   const ofBoth =
@@ -118,72 +179,85 @@ export function* decideAnyEntry(row: Entry, isRecoveryAsked: boolean, limits: Li
       ? ofLeaders
       : { ...ofOwn, claims: [...ofOwn.claims, ...(ofLeaders?.claims ?? [])] };
   const both = yield* decideClaims(joint ?? model, asked, limit, { recorded: ofBoth });
-  let decision = joint === null ? both : takePart(both, model);
-  // If two lead only with requests or in a longer fault, all else is asked about that scenario.
-  const wider = widenScenario(asked.scenario, (findSource(atMostOneLeads().name, decision.trial) ?? asked).scenario);
-  const earlier = decision.trial?.refutations ?? [];
-  if (!isPartOf(wider, asked.scenario)) {
-    widened = { ...asked, scenario: wider };
-    const again = yield* decideClaims(model, fix(asked, wider), limit, { recorded: ofLeaders });
-    decision = { ...again, ...(both.longPauses && { longPauses: both.longPauses }) };
-  }
+  const first = joint === null ? both : takePart(both, model);
+  const own = joint === null ? {} : { own: takePart(both, asked.own!) };
+  const wider = findWiderScenario(asked.scenario, first, atMostOneLeads().name);
+  if (wider === null) return { widened: asked, decision: first, earlier: [], ...own };
+
+  const again = yield* decideClaims(model, fix(asked, wider), limit, { recorded: ofLeaders });
+  const isMissing = ({ verdicts: [one] }: Exploration): boolean =>
+    again.verdicts.some(({ claim, verdict }) => claim === one!.claim && verdict !== "violated");
+  return {
+    widened: { ...asked, scenario: wider },
+    decision: { ...again, ...(both.longPauses && { longPauses: both.longPauses }) },
+    earlier: (first.trial?.refutations ?? []).filter(isMissing),
+    ...own,
+  };
+}
+
+function summarise({ widened, decision, earlier }: Leaders): Safety {
+  // If nobody leads within the bounds, they say nothing about the number of leaders.
+  const isUnearned = decision.verdicts.some(
+    ({ claim, verdict }) => claim === somebodyLeads.name && verdict === "undecided",
+  );
+  const refutations = [...(decision.trial?.refutations ?? []), ...earlier];
+  return { widened, exploration: asWhole(decision), trial: { isUnearned, refutations, runs: [] } };
+}
+
+/** The second question; `undefined` if the protocol has no claims. */
+function* decideOwnClaims({ asked, limit }: Row, leaders: Leaders): Generator<Progress, Decision | undefined> {
+  if (asked.own === undefined) return undefined;
+  const { widened, decision } = leaders;
   const isTooLarge =
     widened === asked && decision.verdicts.some((one) => isRefutable(one) && one.verdict === "undecided");
-  let own =
-    asked.own &&
-    (joint === null
-      ? yield* decideClaims(asked.own, asked, limit, { isTooLarge, recorded: ofOwn })
-      : takePart(both, asked.own));
-  const infinite = own?.verdicts.filter((one) => isRefutable(one) && isAboutRuns(one)).map(({ claim }) => claim) ?? [];
-  if (wider.missedTicks > asked.scenario.missedTicks && infinite.length > 0) {
-    const options = { ...chooseOptions(fix(asked, wider), limit(), { keepsLimit: true }), claims: infinite };
-    own = addRefutations(own!, listRefutations(yield* deciding(asked.own!, wider, options), infinite));
-  }
-  if (own !== undefined) asked.onClaims?.(own);
-  const { trial: tried, verdicts } = decision;
-  const exploration = asWhole(decision);
-  const entry = asExplored(widened, exploration);
-  const easier = exploringOnFifo(model, exploration, { ...limit(), parameters });
-  const safety = { exploration, onFifo: easier === null ? null : yield* easier };
-  const isMissing = ({ verdicts: [one] }: Exploration): boolean =>
-    verdicts.some(({ claim, verdict }) => claim === one!.claim && verdict !== "violated");
-  const refutations = [...(tried?.refutations ?? []), ...(widened === asked ? [] : earlier.filter(isMissing))];
-  // If nobody leads within the bounds, they say nothing about the number of leaders.
-  const isUnearned = verdicts.some(({ claim, verdict }) => claim === somebodyLeads.name && verdict === "undecided");
-  let trial: Trial = { isUnearned, refutations, runs: [] };
-  const answer = (): Answer => ({
-    safety,
-    trial,
-    ...(own && { own }),
-    ...(asked.isFaultHarmless && { isFaultHarmless: true }),
-  });
-  if (limits.signal?.aborted === true) return answer();
+  const own =
+    leaders.own ?? (yield* decideClaims(asked.own, asked, limit, { isTooLarge, recorded: asked.recorded?.own }));
+  const options = chooseOptions(fix(asked, widened.scenario), limit(), { keepsLimit: true });
+  return yield* refuteInLongerPause(asked.own, own, { given: asked.scenario, wider: widened.scenario }, options);
+}
 
+/** If epochs tell two leaders apart within bounds, looks for an old leader that stays just beyond them. */
+function* lookBeyondBounds({ limit }: Row, { widened, exploration, trial }: Safety): Generator<Progress, Trial> {
+  const entry = asExplored(widened, exploration);
+  const { model, scenario } = entry;
+  const isCut = exploration.stopped === null && exploration.cut > 0;
   // Infinite runs say nothing on a duplicating network: see `scenarioOf`.
-  const { scenario } = entry;
-  const isFenced = needsRuns(verdicts);
-  if (isFenced && exploration.stopped === null && exploration.cut > 0 && scenario.network !== "duplicating") {
-    const stepping = changed(model, { claims: steppingDownClaims(scenario.nodes) });
-    const manner = { testsBounds: false, isTooLarge: true, hasOutlook: false };
-    const beyond = yield* decideClaims(stepping, fix(entry, raiseBounds(scenario)), limit, manner);
-    if (beyond.verdicts.some(({ verdict }) => verdict === "violated")) trial = addRuns(trial, asWhole(beyond));
-  }
-  if (isRecoveryAsked) {
-    // The recorded bounds take the place of searches that cannot end. A bug often stops the growth, and then they can.
-    const isBrief = asked.recorded?.recovery !== undefined && exploration.growth !== undefined;
-    const most = isBrief && !model.epochs ? shorten(limits) : limit();
-    // Version 0.4.0 has said that a pause is survived only if that was decided for one which replaces a leader.
-    const needsFailover = asked.recorded?.isEarlier === true && asked.recorded.recovers === true;
-    const long = needsFailover ? (yield* lengthenEntry({ ...entry, recorded: {} }, limits)).scenario : scenario;
-    const recovery = yield* decideRecoveryOf({ ...entry, scenario: long }, most, isBrief);
-    const found = yield* addRecoveryOutlook(widened, { recovery, exploration, trial }, limit());
-    if (widened === asked || found.recovery === "never again") return { ...answer(), recovery: without(found) };
-    // A request or a longer pause may be the only way out of a state in which the given scenario is stuck.
-    const given = yield* decideRecoveryOf(fix(entry, { ...asked.scenario, bounds: scenario.bounds }), limit(), true);
-    if (given.recovery !== "never again") return { ...answer(), recovery: without(found) };
-    trial = addRuns(trial, found.exploration);
-    return { ...answer(), recovery: without(given) };
-  }
-  if (isFenced) trial = addRuns(trial, (yield* decideRecoveryOf(fix(entry, scenario), limit(), true)).exploration);
-  return answer();
+  if (!needsRuns(exploration.verdicts) || !isCut || scenario.network === "duplicating") return trial;
+  const stepping = changed(model, { claims: steppingDownClaims(scenario.nodes) });
+  const manner = { testsBounds: false, isTooLarge: true, hasOutlook: false };
+  const beyond = yield* decideClaims(stepping, fix(entry, raiseBounds(scenario)), limit, manner);
+  return beyond.verdicts.some(({ verdict }) => verdict === "violated") ? addRuns(trial, asWhole(beyond)) : trial;
+}
+
+/** The third question. */
+function* decideRecovery(
+  { asked, limits, limit }: Row,
+  { widened, exploration, trial }: Safety,
+): Generator<Progress, Pick<Answer, "recovery" | "trial">> {
+  const entry = asExplored(widened, exploration);
+  const { model, scenario } = entry;
+  // The recorded bounds take the place of searches that cannot end. A bug often stops the growth, and then they can.
+  const isBrief = asked.recorded?.recovery !== undefined && exploration.growth !== undefined;
+  const most = isBrief && !model.epochs ? shorten(limits) : limit();
+  // Version 0.4.0 has said that a pause is survived only if that was decided for one which replaces a leader.
+  const needsFailover = asked.recorded?.isEarlier === true && asked.recorded.recovers === true;
+  const long = needsFailover ? (yield* lengthenEntry({ ...entry, recorded: {} }, limits)).scenario : scenario;
+  const recovery = yield* decideRecoveryOf({ ...entry, scenario: long }, most, isBrief);
+  const found = yield* addRecoveryOutlook(widened, { recovery, exploration, trial }, limit());
+  if (widened === asked || found.recovery === "never again") return { trial, recovery: without(found) };
+  // A request or a longer pause may be the only way out of a state in which the given scenario is stuck.
+  const given = yield* decideRecoveryOf(fix(entry, { ...asked.scenario, bounds: scenario.bounds }), limit(), true);
+  if (given.recovery !== "never again") return { trial, recovery: without(found) };
+  return { trial: addRuns(trial, found.exploration), recovery: without(given) };
+}
+
+/** Without the third question, the field `leaders` of `--json` still depends on whether old leaders step down. */
+function* decideSteppingDown(
+  { limit }: Row,
+  { widened, exploration, trial }: Safety,
+): Generator<Progress, Pick<Answer, "trial">> {
+  if (!needsRuns(exploration.verdicts)) return { trial };
+  const entry = asExplored(widened, exploration);
+  const recovery = yield* decideRecoveryOf(fix(entry, entry.scenario), limit(), true);
+  return { trial: addRuns(trial, recovery.exploration) };
 }

@@ -1,12 +1,10 @@
 /** Whether a cell that is not recorded recovers. `check --recovers` takes the same steps. */
 import { isLiveness } from "../../spec/claim.ts";
 import { oneCanLeadAgain, oneLeadsForGood } from "../../spec/claims/recovery.ts";
-import type { Entry } from "../catalogue/entry.ts";
+import { changed, type Entry } from "../catalogue/entry.ts";
 import { isSteppingDown, needsLongWalks, steppingDownClaims } from "../catalogue/leaders.ts";
 import { lookedAtForRecovery, modelOf, type RecoveryEvidence, recoveryIn, stayingIn } from "../catalogue/recoveries.ts";
-import { statesOfFirstLevels } from "../checker/decide/choice-options.ts";
-import { findSource } from "../checker/decide/decision.ts";
-import { addOutlook } from "../checker/decide/outlook.ts";
+import { addOutlook, type EpochGraphs, findSource, isPartOf, statesOfFirstLevels } from "../checker/decide/index.ts";
 import {
   type Decision,
   deciding,
@@ -15,7 +13,7 @@ import {
   type Progress,
   type Verdict,
 } from "../checker/index.ts";
-import { decideWithAcceptance } from "./accepted-leader.ts";
+import { decideWithAcceptance, listStandIns } from "./accepted-leader.ts";
 import { asExplored } from "./answer.ts";
 import { decideRecovery } from "./cell.ts";
 import { type RecoveryResult, recoveryOf } from "./cell-result.ts";
@@ -40,6 +38,14 @@ export function* decideRecoveryOf(
   const options = { ...usual, staysAfter: true, testsBounds: true, worst, choice };
   const question = { model, scenario, options, refused: steppingDownClaims(scenario.nodes), bounds: {} };
   return readEvidence(entry, yield* decideWithAcceptance(question, (asked) => deciding(asked, scenario, options)));
+}
+
+/** Tells the graphs of an entry which claims recovery will ask for, if it does so in the same scenario. */
+export function expectRecovery(graphs: EpochGraphs, { lookForRecovery: _, ...given }: Entry): void {
+  const entry = lookedAtForRecovery(given);
+  if (!isPartOf(entry.scenario, given.scenario) || !isPartOf(given.scenario, entry.scenario)) return;
+  const model = modelOf(entry);
+  graphs.expect(model).expect(changed(model, { claims: listStandIns(steppingDownClaims(entry.scenario.nodes)) }));
 }
 
 /** If recovery is undecided, adds its outlook, within the bounds of the search for safety. Yields progress. */

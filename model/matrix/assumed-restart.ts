@@ -11,7 +11,7 @@ import { type Claim, isLiveness } from "../../spec/claim.ts";
 import type { Model } from "../../spec/model.ts";
 import { changed } from "../catalogue/entry.ts";
 import { countAssumedRestarts } from "../catalogue/recoveries.ts";
-import { addRefutations, listRefutations } from "../checker/decide/decision.ts";
+import { addRefutations, listRefutations } from "../checker/decide/index.ts";
 import type { Decision, Exploration, Progress, Scenario, Verdict } from "../checker/index.ts";
 
 /** The claims that assume a restart for which a scenario has no budget. */

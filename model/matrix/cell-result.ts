@@ -5,9 +5,7 @@ import type { Entry, Evidence } from "../catalogue/entry.ts";
 import { isOnePromisedIn, isPromisedIn } from "../catalogue/promised.ts";
 import { findProvedClaim } from "../catalogue/proved.ts";
 import { hasWideBounds, type RecoveryEvidence } from "../catalogue/recoveries.ts";
-import { isOpenClaim } from "../checker/decide/decision.ts";
-import { type TickBudget, tickBudgets } from "../checker/decide/harder.ts";
-import type { LongRun } from "../checker/decide/long-run.ts";
+import { isOpenClaim, type LongRun, type TickBudget, tickBudgets } from "../checker/decide/index.ts";
 import type { Exploration, Scenario, Trace, Verdict } from "../checker/index.ts";
 import { type Answer, asExplored, evidenceIn, recoveryEvidenceIn } from "./answer.ts";
 import {

@@ -3,8 +3,7 @@
 import { isLiveness } from "../../spec/claim.ts";
 import { changed, type Entry } from "../catalogue/entry.ts";
 import { listPromises } from "../catalogue/promised.ts";
-import { Attempt } from "../checker/decide/attempt.ts";
-import { measureEffort } from "../checker/decide/choice-options.ts";
+import { Attempt, measureEffort } from "../checker/decide/index.ts";
 import { type Exploration, InputError, type Limits, type Progress } from "../checker/index.ts";
 import { findForeign } from "../checker/semantics/foreign.ts";
 

@@ -1,12 +1,11 @@
 /** The options and the limits of the searches for a cell that is not recorded. */
 import type { Entry } from "../catalogue/entry.ts";
-import { chooseEffort, measureEffort } from "../checker/decide/choice-options.ts";
-import type { Harder } from "../checker/decide/harder.ts";
+import { chooseEffort, type Harder, measureEffort } from "../checker/decide/index.ts";
 import type { DecideOptions, Decision, Limits } from "../checker/index.ts";
 
 /** What the user has not set is also tried in greater amounts. With `keepsLimit`, no search goes beyond the limit. */
 export function chooseOptions(
-  { scenario, parameters, given = [], facts, fault, recorded }: Entry,
+  { scenario, parameters, given = [], facts, graphs, fault, recorded }: Entry,
   limits: Limits,
   { keepsLimit = false, isRecovery = false }: { readonly keepsLimit?: boolean; readonly isRecovery?: boolean } = {},
 ): DecideOptions {
@@ -28,6 +27,7 @@ export function chooseOptions(
     fault,
     isRecovery,
     triesRequests,
+    graphs,
     choice,
     ...(recorded?.isEarlier && { mayTry: wasTried }),
   };

@@ -4,7 +4,7 @@ import { identify } from "../../spec/copies.ts";
 import type { Model } from "../../spec/model.ts";
 import { changed } from "../catalogue/entry.ts";
 import { withClaims } from "../catalogue/leaders.ts";
-import { isFinished } from "../checker/decide/judge.ts";
+import { isFinished } from "../checker/decide/index.ts";
 import { type Decision, type Exploration, type Verdict, withWitnesses } from "../checker/index.ts";
 import { checkModel } from "../checker/semantics/check-model.ts";
 import { isSameClaim } from "../checker/semantics/same-claim.ts";

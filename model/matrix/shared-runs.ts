@@ -3,10 +3,8 @@
 import type { Model } from "../../spec/model.ts";
 import { changed, type Evidence } from "../catalogue/entry.ts";
 import { modelOf, mustReturn, type RecoveryEvidence, recoveryIn, stayingIn } from "../catalogue/recoveries.ts";
-import { countRuns } from "../checker/decide/count-runs.ts";
-import { isPartOf } from "../checker/decide/facts.ts";
-import { tickBudgets } from "../checker/decide/harder.ts";
-import type { Decision, Exploration, Scenario } from "../checker/index.ts";
+import { countRuns, isPartOf, widenScenario } from "../checker/decide/index.ts";
+import type { Decision, Exploration } from "../checker/index.ts";
 import { checkModel } from "../checker/semantics/check-model.ts";
 import type { Answer } from "./answer.ts";
 import { listLackingRestart } from "./assumed-restart.ts";
@@ -69,15 +67,6 @@ export function countAllRuns(
     const where = mayWiden ? { ...decision, scenario: widenScenario(scenario, search.scenario) } : decision;
     return countRuns(complete, known, [search], where);
   }, decision);
-}
-
-/** A scenario with the requests and the ticks of another, where those are more. It gets no new kind of fault. */
-export function widenScenario(scenario: Scenario, other: Scenario): Scenario {
-  const names = ["requests" as const, ...tickBudgets.filter((name) => scenario[name])];
-  return {
-    ...scenario,
-    ...Object.fromEntries(names.map((name) => [name, Math.max(scenario[name]!, other[name] ?? 0)])),
-  };
 }
 
 /** The searches of a decision, each with only the verdicts whose traces belong to its scenario. */

@@ -5,8 +5,7 @@ import { epochsTellLeadersApart } from "../../spec/claims/fencing.ts";
 import { changed, type Entry, type Evidence } from "../catalogue/entry.ts";
 import { isSteppingDown, leadersClaims, needsRuns, steppingDownClaims } from "../catalogue/leaders.ts";
 import { isMilderForRecovery } from "../catalogue/recoveries.ts";
-import { countWalkSteps, findFailover, mostStatesForAProbe } from "../checker/decide/failover.ts";
-import { refuteBeyondBounds } from "../checker/decide/refute.ts";
+import { countWalkSteps, findFailover, mostStatesForAProbe, refuteBeyondBounds } from "../checker/decide/index.ts";
 import { type Exploration, type ExploreOptions, exploring, type Progress, type Verdict } from "../checker/index.ts";
 import { type CellVerdicts, safetyIn } from "./cell.ts";
 

@@ -3,9 +3,7 @@
 import { getHeapStatistics } from "node:v8";
 import type { Model } from "../../spec/model.ts";
 import type { Vocabulary } from "../../spec/vocabulary.ts";
-import { type DecideOptions, decide } from "../checker/decide/decide.ts";
-import { type Decision, findSource } from "../checker/decide/decision.ts";
-import { judge } from "../checker/decide/judge.ts";
+import { type DecideOptions, type Decision, decide, findSource, judge } from "../checker/decide/index.ts";
 import { listDecisiveSteps } from "../checker/explore/decisive-steps.ts";
 import { StepError } from "../checker/explore/exception.ts";
 import type { Exploration, Verdict } from "../checker/explore/result.ts";

@@ -18,6 +18,7 @@
  * processes, and can hold.
  */
 import { type Claim, isLiveness } from "../../../spec/claim.ts";
+import type { Vocabulary } from "../../../spec/vocabulary.ts";
 import { isAboutSteps, questionsOf } from "../state-space/claims.ts";
 import { LookMap } from "../state-space/looks.ts";
 import { bitsOf } from "../util/int-arrays.ts";
@@ -34,7 +35,7 @@ export class Answers {
   readonly #goods: number;
   /** The conditions of `leadsTo` claims. */
   readonly #conditions: number;
-  readonly #byLook: LookMap<never>;
+  readonly #byLook: LookMap<Vocabulary>;
   /** By the values of the history variables and a change: set if no claim needs to see that step again. */
   readonly #closedSteps = new PairMap();
 

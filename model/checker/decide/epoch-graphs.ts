@@ -116,7 +116,8 @@ export class EpochGraphs {
     const verdicts = found.map(({ claim, liveness }): Verdict => {
       const { name, kind, under } = claim;
       const notTested = whyNotTested(claim, explored, verdictOf);
-      const about = { claim: name, kind, verdict: verdictOn(claim), claimed: isClaimedIn(claim, explored), under };
+      const claimed = isClaimedIn(claim, explored, question.model);
+      const about = { claim: name, kind, verdict: verdictOn(claim), claimed, under };
       return { ...about, decidedBy: "representatives", ...(liveness && { liveness }), ...(notTested && { notTested }) };
     });
     return { search: { ...search, scenario, verdicts }, rises, drifts };

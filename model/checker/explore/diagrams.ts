@@ -50,7 +50,9 @@ export function* diagrams<V extends Vocabulary>(job: Job<V>): Generator<Progress
       ? representativesOf(job, space)
       : {
           symmetry: undefined,
-          normalisation: { check: saturatingGaps(space, job.model, watched, saturation, options.needsMark) },
+          normalisation: {
+            check: saturatingGaps(space, job.model, watched, { widest: saturation, needsMark: options.needsMark }),
+          },
         };
   const search: SetSearch<V> = new (rounds ? RoundSearch : DiagramSearch)(space, claims);
   const runs = claims.some(isLiveness) ? new RunsInSets(job, search) : null;

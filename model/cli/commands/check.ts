@@ -8,15 +8,19 @@ import { exploringOnFifo } from "../../catalogue/explore-entry.ts";
 import { countKnownRuns } from "../../catalogue/known-runs.ts";
 import { needsLongWalks } from "../../catalogue/leaders.ts";
 import { findMissingFault, type MissingFault } from "../../catalogue/missing-fault.ts";
-import { usualStatesUntilFailover } from "../../checker/decide/choice-options.ts";
-import { decidingAloud, tryWhatIsLeftOut } from "../../checker/decide/decide.ts";
-import { findSource, isRefutable } from "../../checker/decide/decision.ts";
-import { EpochGraphs } from "../../checker/decide/epoch-graphs.ts";
-import { createFacts } from "../../checker/decide/facts.ts";
-import { isFinished } from "../../checker/decide/judge.ts";
-import { addOutlook } from "../../checker/decide/outlook.ts";
-import { lengthenFault } from "../../checker/decide/replacement.ts";
-import { mayTimeOut } from "../../checker/decide/stages/guards.ts";
+import {
+  addOutlook,
+  createFacts,
+  decidingAloud,
+  EpochGraphs,
+  findSource,
+  isFinished,
+  isRefutable,
+  lengthenFault,
+  mayTimeOut,
+  tryWhatIsLeftOut,
+  usualStatesUntilFailover,
+} from "../../checker/decide/index.ts";
 import {
   checkScenario,
   type Decision,

@@ -2,9 +2,7 @@
 
 import { changed, type Entry } from "../../catalogue/entry.ts";
 import { catalogue } from "../../catalogue/index.ts";
-import { usualStatesOfACell } from "../../checker/decide/choice-options.ts";
-import { mostRequests } from "../../checker/decide/harder.ts";
-import { hasRequests } from "../../checker/decide/requests.ts";
+import { hasRequests, mostRequests, usualStatesOfACell } from "../../checker/decide/index.ts";
 import { type Decision, exploring, InputError, type Limits, type Progress } from "../../checker/index.ts";
 import type { Answer } from "../../matrix/answer.ts";
 import { decideClaims, lengthenEntry } from "../../matrix/any-entry.ts";

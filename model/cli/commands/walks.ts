@@ -1,7 +1,7 @@
 /** `interregnum walks`: random walks with many seeds. */
 
 import { findCrisis, scenarioOf } from "../../catalogue/crises.ts";
-import { hasRequests } from "../../checker/decide/requests.ts";
+import { hasRequests } from "../../checker/decide/index.ts";
 import {
   calmScenario,
   checkScenario,

@@ -2,7 +2,7 @@ import { findCrisis, scenarioOf } from "../../catalogue/crises.ts";
 import type { Entry } from "../../catalogue/index.ts";
 import { mustReturn } from "../../catalogue/recoveries.ts";
 import { registry } from "../../catalogue/registry.ts";
-import { tickBudgets } from "../../checker/decide/harder.ts";
+import { tickBudgets } from "../../checker/decide/index.ts";
 import { calmScenario, canonical, type Scenario, type Verdict } from "../../checker/index.ts";
 import { writeClaimOption } from "../../output/text/claim-names.ts";
 import { linksAsTyped } from "../../output/text/links.ts";

@@ -3,8 +3,7 @@
 import { livenessKinds } from "../../../spec/claim.ts";
 import { isSteppingDown } from "../../catalogue/leaders.ts";
 import { recoveryClaims } from "../../catalogue/recoveries.ts";
-import { isAboutRuns } from "../../checker/decide/decision.ts";
-import { tickBudgets } from "../../checker/decide/harder.ts";
+import { isAboutRuns, tickBudgets } from "../../checker/decide/index.ts";
 import type { Decision, Scenario, Trace, Verdict } from "../../checker/index.ts";
 import { listCutLinks, listIsolated } from "../../checker/semantics/cuts.ts";
 import { describeDeadEnd } from "../../output/text/dead-end.ts";

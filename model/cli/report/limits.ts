@@ -1,5 +1,5 @@
 /** What limits the result of `check`. Each limit is said once, and `--notes` has its details. */
-import { isRefutable } from "../../checker/decide/decision.ts";
+import { isRefutable } from "../../checker/decide/index.ts";
 import type { Decision } from "../../checker/index.ts";
 import { describeDeadEnd } from "../../output/text/dead-end.ts";
 import { describeDeclarations, quoteAll } from "../../output/text/declarations.ts";

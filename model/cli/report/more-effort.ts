@@ -1,6 +1,6 @@
 /** The options that may decide a claim that `docs` has left undecided. */
 import type { Model } from "../../../spec/model.ts";
-import { usualStatesOfACell } from "../../checker/decide/choice-options.ts";
+import { usualStatesOfACell } from "../../checker/decide/index.ts";
 import type { Scenario } from "../../checker/index.ts";
 
 /** A sentence with a higher limit on states, and with a bound that the model declares and that is not set yet. */

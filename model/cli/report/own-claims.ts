@@ -1,7 +1,7 @@
 /** The results for the claims of a user's own protocol, in a cell of its matrix. */
 
 import { atMostOneLeads } from "../../../spec/claims/election.ts";
-import { isOpenClaim } from "../../checker/decide/decision.ts";
+import { isOpenClaim } from "../../checker/decide/index.ts";
 import { type Exploration, judge, type Verdict } from "../../checker/index.ts";
 import { isBrokenPromise, type Mark, markOf, meanings } from "../../matrix/marks.ts";
 import type { Paint } from "../process/terminal.ts";

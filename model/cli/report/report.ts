@@ -1,7 +1,7 @@
 /** Prints the results of an exploration. */
 
 import type { Model } from "../../../spec/model.ts";
-import { findSource } from "../../checker/decide/decision.ts";
+import { findSource } from "../../checker/decide/index.ts";
 import { listDecisiveSteps } from "../../checker/explore/decisive-steps.ts";
 import type { Decision, Exploration, Trace, Verdict } from "../../checker/index.ts";
 import { describeLongRun } from "../../output/text/claims.ts";

@@ -1,7 +1,6 @@
 /** The paragraph of a report that says whether the check has passed, and why it ends with its status. */
 import { describeMissingFault } from "../../catalogue/missing-fault.ts";
-import { isAboutRuns, isOpenClaim, isRefutable } from "../../checker/decide/decision.ts";
-import { isFinished } from "../../checker/decide/judge.ts";
+import { isAboutRuns, isFinished, isOpenClaim, isRefutable } from "../../checker/decide/index.ts";
 import { type Decision, type Exploration, judge, type Scenario, type Verdict } from "../../checker/index.ts";
 import { counted, listed, printable } from "../../output/text/words.ts";
 import type { ExitStatus } from "../process/stage.ts";

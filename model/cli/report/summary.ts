@@ -2,9 +2,7 @@
 
 import { isSteppingDown } from "../../catalogue/leaders.ts";
 import type { MissingFault } from "../../catalogue/missing-fault.ts";
-import { countManyStates } from "../../checker/decide/choice-options.ts";
-import { isRefutable } from "../../checker/decide/decision.ts";
-import { isFinished } from "../../checker/decide/judge.ts";
+import { countManyStates, isFinished, isRefutable } from "../../checker/decide/index.ts";
 import type { Decision, Exploration } from "../../checker/index.ts";
 import type { NamedClaim } from "../../output/text/claim-names.ts";
 import { counted, grouped } from "../../output/text/words.ts";

@@ -3,7 +3,7 @@
 import { writeFileSync } from "node:fs";
 import { dirname, relative, resolve } from "node:path";
 import type { Model } from "../../../spec/model.ts";
-import { findSource } from "../../checker/decide/decision.ts";
+import { findSource } from "../../checker/decide/index.ts";
 import {
   type Decision,
   type Exploration,

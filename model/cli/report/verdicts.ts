@@ -1,8 +1,7 @@
 /** The verdicts of a report: one line for each claim. */
 
 import { type Crisis, covers, hasHazard, storeCrash } from "../../../spec/crisis.ts";
-import { isOpenClaim } from "../../checker/decide/decision.ts";
-import { isCounted } from "../../checker/decide/judge.ts";
+import { isCounted, isOpenClaim } from "../../checker/decide/index.ts";
 import { circumstances, type Decision, type Scenario, type Verdict } from "../../checker/index.ts";
 import { writeClaimOption } from "../../output/text/claim-names.ts";
 import { claimInWords } from "../../output/text/claims.ts";

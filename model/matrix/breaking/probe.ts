@@ -7,8 +7,7 @@ import type { Model } from "../../../spec/model.ts";
 import { changed } from "../../catalogue/entry.ts";
 import { countKnownRuns } from "../../catalogue/known-runs.ts";
 import { steppingDownClaims } from "../../catalogue/leaders.ts";
-import { statesOfFirstLevels } from "../../checker/decide/choice-options.ts";
-import { findSource } from "../../checker/decide/decision.ts";
+import { findSource, statesOfFirstLevels } from "../../checker/decide/index.ts";
 import {
   calmScenario,
   canonical,

@@ -3,8 +3,7 @@
 import { type Claim, isLiveness, type LivenessClaim } from "../../../spec/claim.ts";
 import { withClaims } from "../../catalogue/leaders.ts";
 import { recoveryClaims } from "../../catalogue/recoveries.ts";
-import { chooseEffort } from "../../checker/decide/choice-options.ts";
-import { isFinished } from "../../checker/decide/judge.ts";
+import { chooseEffort, isFinished } from "../../checker/decide/index.ts";
 import { deciding, type Verdict } from "../../checker/index.ts";
 import { asWhole } from "../../matrix/answer.ts";
 import { placesOf } from "./address.ts";

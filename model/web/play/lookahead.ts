@@ -1,6 +1,6 @@
 /** Explores the states that can follow the current one. It runs in a worker of the page, and reports its progress. */
 
-import { isFinished } from "../../checker/decide/judge.ts";
+import { isFinished } from "../../checker/decide/index.ts";
 import type { Scenario, VerdictName } from "../../checker/index.ts";
 import type { Mark } from "../../matrix/marks.ts";
 import { placesOf } from "./address.ts";

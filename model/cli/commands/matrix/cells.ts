@@ -1,7 +1,7 @@
 /** The cells of a table one by one, each with what was explored for it and the run that shows its failure. */
 
 import type { Entry } from "../../../catalogue/entry.ts";
-import { findSource, isOpenClaim } from "../../../checker/decide/decision.ts";
+import { findSource, isOpenClaim } from "../../../checker/decide/index.ts";
 import { listDecisiveSteps } from "../../../checker/explore/decisive-steps.ts";
 import {
   type Decision,

@@ -1,4 +1,4 @@
-import { usualStatesOfACell } from "../../../checker/decide/choice-options.ts";
+import { usualStatesOfACell } from "../../../checker/decide/index.ts";
 import { calmScenario } from "../../../checker/index.ts";
 import { quoted } from "../../../output/text/shell.ts";
 import { everyCrisisOptions } from "../../options/every-crisis.ts";

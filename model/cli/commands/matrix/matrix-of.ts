@@ -1,7 +1,7 @@
 /** `interregnum matrix ./my-protocol.ts`: one protocol under every crisis. */
 
 import type { Entry } from "../../../catalogue/index.ts";
-import { usualStatesOfACell } from "../../../checker/decide/choice-options.ts";
+import { usualStatesOfACell } from "../../../checker/decide/index.ts";
 import { entriesFor, isElection } from "../../../matrix/any-protocol.ts";
 import type { Question } from "../../../matrix/findings.ts";
 import { type Subject, subjectOf } from "../../load/subject.ts";

@@ -1,7 +1,7 @@
 /** What follows the table of one protocol: a short legend, and what was left out. */
 
 import { mustReturn } from "../../../catalogue/recoveries.ts";
-import { hasRequests } from "../../../checker/decide/requests.ts";
+import { hasRequests } from "../../../checker/decide/index.ts";
 import { mayIsolateAll } from "../../../checker/semantics/cuts.ts";
 import type { CellResult } from "../../../matrix/cell-result.ts";
 import { formatMark, isFailure } from "../../../matrix/marks.ts";

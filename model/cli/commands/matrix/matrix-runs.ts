@@ -6,7 +6,7 @@ import { disconnectsRow } from "../../../catalogue/algorithms/lease.ts";
 import { raftPrioritiesRow } from "../../../catalogue/algorithms/raft-production.ts";
 import { isFurther } from "../../../catalogue/crises.ts";
 import { catalogue, type Entry } from "../../../catalogue/index.ts";
-import { type Facts, isPartOf } from "../../../checker/decide/facts.ts";
+import { type Facts, isPartOf } from "../../../checker/decide/index.ts";
 import type { Progress } from "../../../checker/index.ts";
 import { beginThread } from "../../../checker/threads/begin.ts";
 import type { Answer } from "../../../matrix/answer.ts";

@@ -1,6 +1,6 @@
 import { type Entry, hasItsFault } from "../../../catalogue/entry.ts";
 import { isPromisedIn } from "../../../catalogue/promised.ts";
-import { isFinished } from "../../../checker/decide/judge.ts";
+import { isFinished } from "../../../checker/decide/index.ts";
 import { type Exploration, judge } from "../../../checker/index.ts";
 import type { CellResult } from "../../../matrix/cell-result.ts";
 import { isBrokenPromise } from "../../../matrix/marks.ts";

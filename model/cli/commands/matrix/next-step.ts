@@ -3,7 +3,7 @@
 import { usualPremises } from "../../../../spec/claims/recovery.ts";
 import { storeCrash } from "../../../../spec/crisis.ts";
 import { isPromisedIn } from "../../../catalogue/promised.ts";
-import { usualStatesOfACell } from "../../../checker/decide/choice-options.ts";
+import { usualStatesOfACell } from "../../../checker/decide/index.ts";
 import type { CellResult } from "../../../matrix/cell-result.ts";
 import { isBrokenPromise, isFailure, meanings } from "../../../matrix/marks.ts";
 import { wrapped } from "../../../output/text/layout.ts";

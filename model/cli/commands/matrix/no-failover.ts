@@ -8,7 +8,7 @@
 
 import { atMostOneLeads } from "../../../../spec/claims/election.ts";
 import { listPromises } from "../../../catalogue/promised.ts";
-import { isFinished } from "../../../checker/decide/judge.ts";
+import { isFinished } from "../../../checker/decide/index.ts";
 import type { Decision, Scenario } from "../../../checker/index.ts";
 import type { CellResult } from "../../../matrix/cell-result.ts";
 import { isOpen } from "../../../matrix/marks.ts";

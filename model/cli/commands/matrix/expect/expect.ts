@@ -6,7 +6,7 @@ import { epochsTellLeadersApart } from "../../../../../spec/claims/fencing.ts";
 import { isFurther } from "../../../../catalogue/crises.ts";
 import { type Entry, hasItsFault, type RecordedBounds } from "../../../../catalogue/entry.ts";
 import { describeMissingFault } from "../../../../catalogue/missing-fault.ts";
-import type { HeldWithin } from "../../../../checker/decide/choice-options.ts";
+import type { HeldWithin } from "../../../../checker/decide/index.ts";
 import { circumstances, type Scenario, withWitnesses } from "../../../../checker/index.ts";
 import { checkModel } from "../../../../checker/semantics/check-model.ts";
 import type { CellResult } from "../../../../matrix/cell-result.ts";
