@@ -19,6 +19,7 @@ import type { Claim } from "../../../spec/claim.ts";
 import type { Model } from "../../../spec/model.ts";
 import type { Configuration, Vocabulary } from "../../../spec/vocabulary.ts";
 import type { Graph } from "../liveness/state-graph.ts";
+import { joinState } from "../reduction/claim-check.ts";
 import { isMarked } from "../reduction/epochs/allowed.ts";
 import { listHistoryEpochs } from "../reduction/epochs/history-epochs.ts";
 import { saturatingGaps } from "../reduction/epochs/index.ts";
@@ -72,6 +73,18 @@ export class ReducedSpace {
       isCommon(claim, scenario.nodes) || (isOurs(model) && isMarked(claim, [], merging.widest));
     this.space.evaluator.predicates.untested = bitsOf(this.predicates, needsNoTest);
     this.#testGaps = saturatingGaps(this.space, model, this.predicates, merging);
+    this.#watchImages();
+  }
+
+  /** A step may break a claim by an entry that is forgotten at once. If the claim names a process, only an image shows it. */
+  #watchImages(): void {
+    const { normalisation, evaluator, size } = this.space;
+    const forgetting = normalisation?.forgetting ?? null;
+    if (forgetting === null || (forgetting.predicates & ~evaluator.predicates.untested) === 0) return;
+    forgetting.listImages = (state) =>
+      this.listImages({ vector: state, environment: state[size]! }).map(({ vector, environment }) =>
+        joinState(size, vector, environment),
+      );
   }
 
   /** A state or a step, and the same under all other names of processes if these are merged. */

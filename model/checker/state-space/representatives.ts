@@ -38,6 +38,8 @@ export interface EpochNormalisation {
 
 /** Collects the claims with the mark `mayForget` whose answer changes when a state is lowered. */
 export interface ForgettingWatch {
+  /** A state under all names of processes, always in the same order. It is set if predicates may distinguish them. */
+  listImages?: (state: Int32Array) => readonly Int32Array[];
   /** Their predicates, with a bit for each. A search asks them before and after it lowers a state. */
   readonly predicates: number;
   /** The names of the claims whose answer has changed. */

@@ -61,6 +61,16 @@ export class RelativeEpochs<V extends Vocabulary> implements RelativeStates {
   }
 
   watch(state: Int32Array, lowered: Int32Array): void {
+    const { listImages } = this.forgetting!;
+    if (listImages === undefined) {
+      this.#compare(state, lowered);
+      return;
+    }
+    const others = listImages(lowered);
+    for (const [i, image] of listImages(state).entries()) this.#compare(image, others[i]!);
+  }
+
+  #compare(state: Int32Array, lowered: Int32Array): void {
     const { predicates, noteChange } = this.forgetting!;
     const changed = this.#ask(predicates, state) ^ this.#ask(predicates, lowered);
     if (changed !== 0) noteChange(changed);
