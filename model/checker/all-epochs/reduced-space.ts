@@ -22,7 +22,7 @@ import type { Graph } from "../liveness/state-graph.ts";
 import { joinState } from "../reduction/claim-check.ts";
 import { isMarked } from "../reduction/epochs/allowed.ts";
 import { listHistoryEpochs } from "../reduction/epochs/history-epochs.ts";
-import { saturatingGaps } from "../reduction/epochs/index.ts";
+import { type Merging, saturatingGaps, testLowEpochs } from "../reduction/epochs/index.ts";
 import { type CheckedSymmetry, mergeOrbits } from "../reduction/symmetry/index.ts";
 import { isOurs } from "../semantics/checked-calls.ts";
 import type { Scenario } from "../semantics/scenario.ts";
@@ -58,6 +58,7 @@ export class ReducedSpace {
   /** The claims, and the second predicates of those that have two. */
   readonly predicates: readonly Claim[];
   readonly #symmetry: CheckedSymmetry | null;
+  readonly #merging: Merging;
   readonly #testGaps: (most: number) => boolean;
   /** The number of values of history variables that are known to have few epochs. */
   #countedValues = 0;
@@ -73,6 +74,7 @@ export class ReducedSpace {
       isCommon(claim, scenario.nodes) || (isOurs(model) && isMarked(claim, [], merging.widest));
     this.space.evaluator.predicates.untested = bitsOf(this.predicates, needsNoTest);
     this.#testGaps = saturatingGaps(this.space, model, this.predicates, merging);
+    this.#merging = merging;
     this.#watchImages();
   }
 
@@ -138,6 +140,8 @@ export class ReducedSpace {
       this.#symmetry?.check();
       while (!this.#testGaps(testsBetweenReports)) yield;
     } while (this.#symmetry?.isDue === true);
+    // The tests of this repository try the low epochs of its own models.
+    if (!isOurs(this.model)) testLowEpochs(this.space, this.model, this.#merging);
   }
 }
 

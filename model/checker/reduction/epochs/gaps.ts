@@ -191,14 +191,10 @@ export function alikeInAllEpochs(period: number): Trial {
  * @param pinned - the highest epoch that keeps its number, so that no gap below it is wider; none by default
  */
 export function alikeAcrossGaps(widest: number, pinned = -1): Trial {
-  const listOpenings = (epochs: readonly number[]): readonly number[] =>
-    pinned < 0
-      ? possibleOpenings(epochs, widest)
-      : possibleOpenings([pinned, ...epochs.filter((epoch) => epoch > pinned)], widest).slice(1);
   return {
     name: `gaps of ${widest} above ${pinned}`,
     raisingsOf: (epochs) => {
-      const openings = listOpenings(epochs());
+      const openings = listOpeningsAbove(pinned, epochs(), widest);
       const single = openings.map((opening) => [opening]);
       return [...single, ...(openings.length > 1 ? [openings.toReversed()] : [])].flatMap((some) =>
         raises.map((by) => widenGaps(some, by)),
@@ -210,4 +206,37 @@ export function alikeAcrossGaps(widest: number, pinned = -1): Trial {
     remedy:
       "Compare epochs by their order only and raise them by less than the saturation, give a higher saturation, or explore without.",
   };
+}
+
+/** The highest raise that {@link alikeInLowEpochs} tries. */
+const highestLowRaise = 100;
+
+/**
+ * Tests that none of the first epochs is special. The other tests raise epochs by 1, 1,000 and 10^12, so they miss a
+ * protocol that behaves differently only in the term 20, or sorts its terms as texts.
+ *
+ * @remarks
+ * The calls take turns: each gets the next few of the raises from 2 to 100. A small protocol has few calls, so each gets
+ * all raises. A large one has many calls for each line of its code, and these get all raises together.
+ *
+ * @param raisesPerCall - an integer of at least 1
+ */
+export function alikeInLowEpochs(widest: number, pinned: number, raisesPerCall: number): Trial {
+  const count = highestLowRaise - 1;
+  let turn = 0;
+  return {
+    ...alikeInAllEpochs(1),
+    name: `low epochs above ${pinned}`,
+    raisingsOf: (epochs) => {
+      const lowest = listOpeningsAbove(pinned, epochs(), widest).slice(0, 1);
+      if (lowest.length === 0) return [];
+      return Array.from({ length: Math.min(raisesPerCall, count) }, () => widenGaps(lowest, 2 + (turn++ % count)));
+    },
+  };
+}
+
+/** The {@link possibleOpenings} above the pinned epochs; all of them if `pinned` is negative. */
+function listOpeningsAbove(pinned: number, epochs: readonly number[], widest: number): readonly number[] {
+  if (pinned < 0) return possibleOpenings(epochs, widest);
+  return possibleOpenings([pinned, ...epochs.filter((epoch) => epoch > pinned)], widest).slice(1);
 }
