@@ -16,6 +16,9 @@
  * symmetry fails its test, the search begins again without symmetry. If the declaration of epochs fails, or the protocol
  * throws, there is no answer: the state in which it throws may not be a real one.
  *
+ * A model's own history variables can multiply the states. So if the graph for all claims is large, the other claims get
+ * a graph without these variables first.
+ *
  * **Example.** Under a restart, Raft is asked for "one leader per epoch" and "one vote per term". The first gets its
  * stand-in. The history variable of the second soon has four terms, so the search begins again without it, and says yes
  * to the first.
@@ -24,6 +27,7 @@ import { type Claim, isLiveness } from "../../../spec/claim.ts";
 import { identify } from "../../../spec/copies.ts";
 import type { Model } from "../../../spec/model.ts";
 import { copyWith } from "../../../spec/plain-state.ts";
+import { mostGraphStates } from "../liveness/state-graph.ts";
 import { asymmetryOf } from "../reduction/symmetry/asymmetry.ts";
 import { configurationsOf } from "../semantics/check-model.ts";
 import { findForeign } from "../semantics/foreign.ts";
@@ -32,8 +36,10 @@ import { addToTally } from "../semantics/tally.ts";
 import { maxClaims, withPredicates } from "../state-space/claims.ts";
 import type { Progress } from "../state-space/limits.ts";
 import { ClaimRefusal, InputError } from "../util/errors.ts";
+import { isCommon } from "./common-claims.ts";
 import { suitsFairness } from "./infinite-runs.ts";
 import { findStandIn } from "./latest-leaders.ts";
+import type { Subject } from "./reduced-space.ts";
 import { type Findings, type Outcome, type SearchOptions, searchOnce } from "./search.ts";
 
 export type { Findings };
@@ -60,13 +66,44 @@ export function* searchAllEpochs(
 ): Generator<Progress, Outcome> {
   const configurations = configurationsOf(model, scenario.nodes, options.parameters);
   const subject = { model, scenario: { ...scenario, bounds: {} }, configurations };
-  let isSymmetric = asymmetryOf(model, scenario) === null;
-  const originals = prepare(claims.filter((claim) => fits(claim, isSymmetric)));
+  const isSymmetric = asymmetryOf(model, scenario) === null;
+  const search = (some: readonly Claim[], limits: SearchOptions): Generator<Progress, Outcome> =>
+    searchAgainAndAgain({ ...subject, isSymmetric }, some, limits);
+  const fitting = claims.filter((claim) => fits(claim, isSymmetric));
+  const remembering = fitting.filter((claim) => hasOwnHistory(claim, scenario.nodes));
+  const plain = fitting.filter((claim) => !remembering.includes(claim));
+  if (remembering.length === 0 || plain.length === 0) return yield* search(fitting, options);
+
+  const { maxStates = mostGraphStates } = options;
+  const together = yield* search(fitting, { ...options, maxStates: Math.ceil(maxStates * shareTogether) });
+  if (together !== "too large") return together;
+  const first = yield* search(plain, options);
+  if (first === "too large") return first;
+  const second = yield* search(remembering, options);
+  if (typeof second === "string") return first;
+  return first === "no yes" ? second : { ...first, kept: new Map([...first.kept, ...second.kept]) };
+}
+
+/** The part of the limit on states within which the model's own history variables share a graph with all other claims. */
+const shareTogether = 1 / 10;
+
+function hasOwnHistory(claim: Claim, nodes: number): boolean {
+  return claim.history !== undefined && !isCommon(findStandIn(claim), nodes);
+}
+
+/** Searches until no claim and no symmetry is left that fails its test. Yields progress. */
+function* searchAgainAndAgain(
+  subject: Subject,
+  claims: readonly Claim[],
+  options: SearchOptions,
+): Generator<Progress, Outcome> {
+  let { isSymmetric } = subject;
+  const originals = prepare(claims);
   while (originals.size > 0) {
     try {
       const found = yield* searchOnce({ ...subject, isSymmetric }, [...originals.keys()], options);
       if (typeof found === "string") return found;
-      addToTally(model, 0, found.kept.size > 0);
+      addToTally(subject.model, 0, found.kept.size > 0);
       return { ...found, kept: new Map([...found.kept].map(([claim, about]) => [originals.get(claim)!, about])) };
     } catch (error) {
       if (!(error instanceof InputError)) throw error;

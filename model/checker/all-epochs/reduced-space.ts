@@ -18,7 +18,6 @@
 import type { Claim } from "../../../spec/claim.ts";
 import type { Model } from "../../../spec/model.ts";
 import type { Configuration, Vocabulary } from "../../../spec/vocabulary.ts";
-import type { Graph } from "../liveness/state-graph.ts";
 import { joinState } from "../reduction/claim-check.ts";
 import { isMarked } from "../reduction/epochs/allowed.ts";
 import { listHistoryEpochs } from "../reduction/epochs/history-epochs.ts";
@@ -32,7 +31,6 @@ import type { Situation } from "../state-space/predicates.ts";
 import { StateSpace } from "../state-space/state-space.ts";
 import { ClaimRefusal, InputError, shown } from "../util/errors.ts";
 import { bitsOf } from "../util/int-arrays.ts";
-import { NumberedStates } from "../util/numbered-states.ts";
 import { isCommon } from "./common-claims.ts";
 import { mostRememberedEpochs } from "./latest-leaders.ts";
 
@@ -101,32 +99,13 @@ export class ReducedSpace {
       const { history, value } = values.value(this.#countedValues);
       const variable = histories[history]!;
       if (listHistoryEpochs(variable, value).length <= mostRememberedEpochs) continue;
-      throw this.#refuse(variable, "has many epochs");
+      const { name } = this.predicates.find((claim) => claim.history?.name === variable.name)!;
+      throw new ClaimRefusal(
+        "saturation-history",
+        name,
+        `the history variable ${shown(variable.name)} has many epochs`,
+      );
     }
-  }
-
-  /**
-   * Looks for the reason why a graph has become too large.
-   *
-   * @param states - how many it has
-   * @throws ClaimRefusal if most of them differ only in history variables, and one of these is the model's own
-   */
-  blameHistories(graph: Graph<Vocabulary>, states: number): void {
-    const { size, environments, evaluator, scenario } = this.space;
-    const own = this.predicates.findLast((claim) => claim.history !== undefined && !isCommon(claim, scenario.nodes));
-    if (own === undefined || evaluator.historyValues.size === 1) return;
-    const without = new NumberedStates(size + 1);
-    for (let number = 0; number < states; number++) {
-      const state = graph.stateOf(number).slice();
-      state[size] = environments.faultStateOf[state[size]!]!;
-      without.numberOf(state);
-    }
-    if (without.size < states / 2) throw this.#refuse(own.history!, "has many values");
-  }
-
-  #refuse(history: NonNullable<Claim["history"]>, problem: string): ClaimRefusal {
-    const { name } = this.predicates.find((claim) => claim.history?.name === history.name)!;
-    return new ClaimRefusal("saturation-history", name, `the history variable ${shown(history.name)} ${problem}`);
   }
 
   /**

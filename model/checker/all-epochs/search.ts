@@ -77,10 +77,7 @@ export function* searchOnce(
   const isAllDoubted = (): boolean => answers.doubted === 2 ** claims.length - 1;
   const built = yield* build(graph, first, options, isAllDoubted);
   if (isAllDoubted()) return "no yes";
-  if (!built.isWhole) {
-    first.blameHistories(graph, built.progress.states);
-    return "too large";
-  }
+  if (!built.isWhole) return "too large";
 
   const spaces = [first];
   let isTooLarge = false;
@@ -149,7 +146,7 @@ function count(graph: Graph<Vocabulary>, job: Job<Vocabulary>): Exploration {
   // With pinned epochs, no state stands for a shift of all epochs.
   const way = { symmetry: symmetry !== null, relativeEpochs: normalisation !== null };
   const counts = resultOf(job, countsOf(graph), () => undefined, { stopped: null, strategy: "breadth", ...way });
-  return { ...counts, saturation: saturation!.widest };
+  return { ...counts, saturation: saturation!.widest, isOneGraph: true };
 }
 
 /** The scope of the first graph: all states. Claims about steps also see the start steps before the initial states. */

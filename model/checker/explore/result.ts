@@ -101,6 +101,11 @@ export interface Exploration {
    */
   readonly saturation?: number;
   /**
+   * Set if this is the graph for all epochs, which `decide` builds by itself. Its timers draw no durations, so it has
+   * fewer states than a search with `saturation`. It has a verdict only on the claims that no run breaks.
+   */
+  readonly isOneGraph?: true;
+  /**
    * Whether partial-order reduction was used. Then `states`, `transitions`, `cut`,
    * `depth` and `levels` count the representatives only; `terminal` is the same as
    * without reduction; traces are real, but not shortest. `localStates`, `messages` and

@@ -28,12 +28,13 @@ export function trialInWords(first: Exploration, { inAllEpochs, chance, raised, 
   const isRefuted = refutations.some(({ verdicts: [verdict] }) => verdict!.kind !== "sometimes");
   const survived = `Searches beyond the bounds found no ${isRefuted ? "other " : ""}violation.`;
   const states = counted(inAllEpochs?.states ?? 0, "state");
-  const how = inAllEpochs?.relativeEpochs === true ? ", by --relative-epochs" : "";
+  const byFlag = inAllEpochs?.relativeEpochs === true ? ", by --relative-epochs" : "";
+  const how = inAllEpochs?.isOneGraph === true ? ", in one graph for all epochs" : byFlag;
   return [
     ...(inAllEpochs === undefined
       ? []
       : [`What depended on the default bounds was then decided without them${how}: ${states}.`]),
-    ...(raised === undefined ? [] : [raisedInWords(raised, first.scenario)]),
+    ...(raised === undefined ? [] : [raisedInWords(raised, first)]),
     ...(isLeft && chance !== undefined && first.stopped === null ? [survived] : []),
   ].join(" ");
 }
@@ -41,9 +42,11 @@ export function trialInWords(first: Exploration, { inAllEpochs, chance, raised, 
 const noChance = "No new leader was seen after the faults within the default bounds";
 
 /** Why the default bounds were raised, and to what. */
-export function raisedInWords({ scenario, states, stopped }: Exploration, usual: Scenario): string {
+export function raisedInWords({ scenario, states, stopped }: Exploration, first: Exploration): string {
   const end = stopped === null || stopped === "decided" ? "" : ", not finished. Give these bounds to explore them all";
-  return `${noChance}, so the verdicts are for ${flagsFor(scenario, usual)}: ${counted(states, "state")}${end}.`;
+  const hasNeededNone = first.verdicts.some(({ kind, verdict }) => kind !== "sometimes" && verdict === "holds");
+  const which = hasNeededNone ? "the verdicts other than “holds”" : "the verdicts";
+  return `${noChance}, so ${which} are for ${flagsFor(scenario, first.scenario)}: ${counted(states, "state")}${end}.`;
 }
 
 /** The options that turn the usual scenario into this one. */

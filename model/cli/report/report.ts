@@ -125,6 +125,9 @@ function countLines(result: Exploration, { seconds }: Told, { width, paint }: Pa
             `once: states that differ only in gaps of ${result.saturation} or more between epochs; a claim that does not hold may stay undecided`,
           ] as const,
         ]),
+    ...(result.isOneGraph === true && result.scenario.timing === "timely"
+      ? [["counted", "once: states that differ only by the durations that timers have drawn"] as const]
+      : []),
     ...(result.reduction
       ? [["counted", "once: states that differ only by steps whose order has no effect on the claims"] as const]
       : []),

@@ -74,7 +74,7 @@ export function findWidestSearch(result: Decision): Exploration {
 export function describeExtent(result: Decision, advice: Advice): string {
   if (result.stopped === "interrupted") return extent(result, advice);
   const search = findWidestSearch(result);
-  if (search === result.trial?.raised && !isFinished(search)) return raisedInWords(search, result.scenario);
+  if (search === result.trial?.raised && !isFinished(search)) return raisedInWords(search, result);
   return `${extent(search, advice)}${remedy(result, advice)}`;
 }
 
@@ -135,6 +135,7 @@ function extent(result: Exploration, { full, hasDisk = false, hasNotes = false }
     ...(symmetry ? ["names of processes"] : []),
     ...(relativeEpochs ? ["shifts of all epochs"] : []),
     ...(saturation === undefined ? [] : [`epoch gaps of ${saturation} or more`]),
+    ...(result.isOneGraph === true && result.scenario.timing === "timely" ? ["drawn durations"] : []),
     ...(reduction ? ["the order of steps without effect"] : []),
   ];
   const names = alike.length === 0 ? "" : ` (apart from ${alike.join(" and ")})`;

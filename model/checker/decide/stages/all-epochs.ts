@@ -163,8 +163,9 @@ function revise({ model, claims }: Inquiry, decision: Decision, search: Explorat
   });
   const verdicts = markAgain(model, claims, decision, replaced);
   if (verdicts.some((one) => isOpen(one) && !lacksNeed(one))) return { ...decision, verdicts };
-  if (isFinished(decision))
-    return { ...decision, verdicts, trial: { refutations: [], ...decision.trial, inAllEpochs: search } };
+  const trial = { refutations: [], ...decision.trial, inAllEpochs: search };
+  if (isFinished(decision)) return { ...decision, verdicts, trial };
   const { growth: _, covered: __, ...rest } = decision;
-  return { ...rest, ...search, scenario: decision.scenario, verdicts };
+  const hasBounds = Object.keys(decision.scenario.bounds).length > 0;
+  return { ...rest, ...search, scenario: decision.scenario, verdicts, ...(hasBounds && { trial }) };
 }
