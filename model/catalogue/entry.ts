@@ -82,8 +82,8 @@ export interface RecoveryLook {
   readonly missedTicks?: number;
   /** Whether only the differences between epochs are stored. */
   readonly relativeEpochs?: boolean;
-  /** Gaps between epochs of at least this width are merged, so that epochs may drift apart without end. */
-  readonly saturation?: number;
+  /** Whether the graph in all epochs decides it. Only for a cell that recovers, since that graph only says yes. */
+  readonly isOneGraph?: boolean;
   /** The same protocol with another declaration of its epochs. */
   readonly model?: Model;
   /**

@@ -53,7 +53,7 @@ function makeCell(row: Row, crisis: Crisis): Entry {
     ...(row.wholeInSetsUnder?.includes(crisis.name) && { isWholeInSets: true }),
     ...(look === undefined ? {} : { lookForRecovery: look }),
     ...(parameters === undefined ? {} : { parameters }),
-    model: { ...model, claims: withClaims(model, leadersClaims(look?.saturation !== undefined)) },
+    model: { ...model, claims: withClaims(model, leadersClaims()) },
     promise,
   };
 }

@@ -6,28 +6,16 @@
 
 import type { Claim, LivenessClaim } from "../../spec/claim.ts";
 import { atMostOneLeads } from "../../spec/claims/election.ts";
-import {
-  epochsTellLeadersApart,
-  ledEpochsAreKnown,
-  noOutdatedLeaderStays,
-  noRefusedLeaderStays,
-} from "../../spec/claims/fencing.ts";
+import { epochsTellLeadersApart, noOutdatedLeaderStays, noRefusedLeaderStays } from "../../spec/claims/fencing.ts";
 import { oneLeadsAgainAndAgain } from "../../spec/claims/recovery.ts";
 import { identify } from "../../spec/copies.ts";
 import type { Model } from "../../spec/model.ts";
 import type { Verdict } from "../checker/index.ts";
 import { mostNodes } from "../checker/semantics/check-scenario.ts";
 
-/**
- * The claims about states that answer it.
- *
- * @param isSaturated - whether the claims about infinite runs are decided with saturation, and so without
- * history variables
- */
-export function leadersClaims(isSaturated = false): readonly Claim[] {
-  // The claim only serves to show that no leader is refused, and a forgotten epoch is below that of every leader.
-  const known = { ...ledEpochsAreKnown([]), mayForget: true };
-  return [atMostOneLeads([]), epochsTellLeadersApart([]), ...(isSaturated ? [known] : [])];
+/** The claims about states that answer it. */
+export function leadersClaims(): readonly Claim[] {
+  return [atMostOneLeads([]), epochsTellLeadersApart([])];
 }
 
 /**

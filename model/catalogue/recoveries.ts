@@ -3,7 +3,7 @@
 import { type Claim, isLiveness, type LivenessClaim } from "../../spec/claim.ts";
 import { oneCanLeadAgain, oneLeadsAgainAndAgain, oneLeadsForGood } from "../../spec/claims/recovery.ts";
 import type { Model } from "../../spec/model.ts";
-import type { LongRun } from "../checker/decide/index.ts";
+import { exploringInOneGraph, type LongRun } from "../checker/decide/index.ts";
 import {
   type Exploration,
   type ExploreOptions,
@@ -84,20 +84,21 @@ export function* recovering(
   const { maxStates, ...others } = limits;
   const entry = lookedAtForRecovery(given);
   const { scenario, relativeEpochs = false, parameters } = entry;
-  const { saturation, isLong = false, inSets } = given.lookForRecovery ?? {};
+  const { isOneGraph = false, isLong = false, inSets } = given.lookForRecovery ?? {};
   const isInSets = inSets === "always" || (inSets === "if brief" && !isShown && !isTimed);
   const most = isToTheEnd(given) ? (isLong ? maxStates : undefined) : (maxStates ?? mostStatesWithinBounds);
-  const model = modelOf(entry);
-  const exploration = yield* exploring(claims === undefined ? model : changed(model, { claims }), scenario, {
-    ...others,
-    relativeEpochs,
-    staysAfter: isTimed,
-    traces: isShown,
-    ...(isInSets && { strategy: "diagrams" }),
-    ...(saturation === undefined ? {} : { saturation }),
-    ...(parameters === undefined ? {} : { parameters }),
-    ...(most === undefined ? {} : { maxStates: most }),
-  });
+  const model = claims === undefined ? modelOf(entry) : changed(modelOf(entry), { claims });
+  const shared = { ...others, ...(parameters === undefined ? {} : { parameters }) };
+  const exploration = yield* isOneGraph
+    ? exploringInOneGraph(model, scenario, shared)
+    : exploring(model, scenario, {
+        ...shared,
+        relativeEpochs,
+        staysAfter: isTimed,
+        traces: isShown,
+        ...(isInSets && { strategy: "diagrams" }),
+        ...(most === undefined ? {} : { maxStates: most }),
+      });
   return { entry, recovery: recoveryIn(exploration), stays: stayingIn(exploration), exploration };
 }
 
@@ -114,12 +115,12 @@ function isToTheEnd(given: Entry): boolean {
 export function areEnoughForSafety(given: Entry): boolean {
   const { scenario, relativeEpochs = false } = given;
   const { scenario: other, relativeEpochs: areOthersRelative = false } = lookedAtForRecovery(given);
-  const { saturation, isLong = false } = given.lookForRecovery ?? {};
+  const { isOneGraph = false, isLong = false } = given.lookForRecovery ?? {};
   const isAlike =
     scenario.network === other.network && scenario.restarts === other.restarts && !isMilderForRecovery(given);
   const isBounded = Object.keys(other.bounds).length > 0;
   const isCovered = relativeEpochs === areOthersRelative && !isBounded;
-  return isAlike && isCovered && isToTheEnd(given) && saturation === undefined && !isLong;
+  return isAlike && isCovered && isToTheEnd(given) && !isOneGraph && !isLong;
 }
 
 /** Whether a recorded entry has room to replace a leader when its recovery is decided. `earned.test.ts` checks that. */
@@ -167,8 +168,8 @@ export function assumeRestart<C extends Claim>(claim: C, entry: Pick<Entry, "mod
 
 /** The model of an entry with the claims about recovery, and about old leaders that step down. */
 export function modelOf(entry: Pick<Entry, "model" | "scenario" | "lookForRecovery">): Model {
-  const { saturation, model = entry.model } = entry.lookForRecovery ?? {};
-  const claims = [...recoveryClaimsFor(entry), ...steppingDownClaims(entry.scenario.nodes, saturation === undefined)];
+  const { model = entry.model } = entry.lookForRecovery ?? {};
+  const claims = [...recoveryClaimsFor(entry), ...steppingDownClaims(entry.scenario.nodes)];
   return changed(model, { claims });
 }
 

@@ -6,8 +6,8 @@ import { paxosWithAllBallots } from "./algorithms/paxos-ballots.ts";
 import type { RecoveryLook } from "./entry.ts";
 import { anyModel } from "./registry.ts";
 
-/** All terms, although they may drift apart without end: gaps of two or more between terms are merged. */
-const driftingApart: RecoveryLook = { relativeEpochs: true, saturation: 2 };
+/** All terms, although they may drift apart without end. There are up to four million states. */
+const inOneGraph: RecoveryLook = { isOneGraph: true };
 
 /**
  * After a vote was forgotten, two processes can lead the same term and not depose each other. Term 1 is
@@ -80,11 +80,11 @@ export const recoveryLooks: Readonly<Record<string, Readonly<Record<string, Reco
   stoller: { "slow network": slow.stoller, "late messages": { inSets: "if brief" } },
   invitation: { "slow network": slow.invitation, "paused process": toTheEnd, "late messages": toTheEnd },
   raft: {
-    "crash and return": driftingApart,
+    "crash and return": inOneGraph,
     amnesia: inTheFirstTerm,
     "slow network": slow.raft,
-    partition: driftingApart,
-    "torn step": driftingApart,
+    partition: inOneGraph,
+    "torn step": inOneGraph,
     "lost write": inTheFirstTerm,
     "paused process": inSets,
     "late messages": inSets,
@@ -92,16 +92,15 @@ export const recoveryLooks: Readonly<Record<string, Readonly<Record<string, Reco
   "raft-production": {
     calm: quickerInSets,
     "leader crash": quickerInSets,
-    "crash and return": { ...inSets, ...driftingApart },
-    // A wiped disk forgets its term, so terms must be bounded. No run is stuck up to there, which decides nothing.
-    amnesia: { bounds: { term: 3 }, inSets: "always" },
+    "crash and return": inOneGraph,
+    amnesia: inOneGraph,
     "lost message": quickerInSets,
     "duplicated message": inSets,
     "reordered messages": inSets,
     "slow network": { relativeEpochs: true, bounds: { inflight: 3, spread: 1 } },
-    partition: { ...inSets, ...driftingApart },
-    "torn step": { ...inSets, ...driftingApart },
-    "lost write": { ...inSets, ...driftingApart },
+    partition: inOneGraph,
+    "torn step": inOneGraph,
+    "lost write": inOneGraph,
     "paused process": inSets,
     "fast clock": inSets,
     // Two late ticks give 52 million states. With three, one round takes more than three minutes and 3 GB.
@@ -117,15 +116,18 @@ export const recoveryLooks: Readonly<Record<string, Readonly<Record<string, Reco
     "late messages": inSets,
   },
   "raft-log": {
-    "leader crash": driftingApart,
-    "crash and return": driftingApart,
+    "leader crash": inOneGraph,
+    "crash and return": inOneGraph,
     "slow network": slow["raft-log"],
+    partition: inOneGraph,
+    "torn step": inOneGraph,
+    "paused process": inOneGraph,
     "late messages": quickerInSets,
   },
   synod: { "slow network": slow.synod, "late messages": inAllTerms },
   paxos: {
     "slow network": slow.paxos,
-    partition: { ...driftingApart, model: anyModel(paxosWithAllBallots) },
+    partition: { ...inOneGraph, model: anyModel(paxosWithAllBallots) },
     "paused process": toTheEnd,
     // With all five late ticks, a graph has no room for the states, and diagrams take too long.
     "late messages": { ...quickerInSets, lateTicks: 2 },

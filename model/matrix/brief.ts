@@ -62,6 +62,6 @@ export function* countingLeaders(entry: Entry, limits: Limits): Generator<Progre
 
 /** The claims of an entry that say how many can lead. */
 function claimsOf({ model }: Entry): readonly Claim[] {
-  const names = new Set(leadersClaims(true).map(({ name }) => name));
+  const names = new Set(leadersClaims().map(({ name }) => name));
   return model.claims.filter(({ name }) => names.has(name));
 }

@@ -125,7 +125,7 @@ export function decideRecovery(cell: RecoveryVerdicts): RecoveryAnswer {
   if (word !== undefined) return { word, isWithinBounds: false, because: failed!.claim };
 
   const stepping = recovery.filter(({ claim }) => isSteppingDown(claim));
-  // Without a history, a leader is compared with the epochs that are known. They must include all that had a leader.
+  // Shards of 0.5.0 compare a leader with the epochs that are known. These must include all that had a leader.
   const hasHistory = stepping.some(({ claim }) => claim === noRefusedLeaderStays(0).name);
   const known = hasHistory || stepping.length === 0 ? "holds" : readVerdict(cell, others, ledEpochsAreKnown().name);
   const isAccepted = stepping.length === 0 ? !hasEpochs : stepping.every(({ verdict }) => verdict.startsWith("holds"));

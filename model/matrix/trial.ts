@@ -5,7 +5,13 @@ import { epochsTellLeadersApart } from "../../spec/claims/fencing.ts";
 import { changed, type Entry, type Evidence } from "../catalogue/entry.ts";
 import { isSteppingDown, leadersClaims, needsRuns, steppingDownClaims } from "../catalogue/leaders.ts";
 import { isMilderForRecovery } from "../catalogue/recoveries.ts";
-import { countWalkSteps, findFailover, mostStatesForAProbe, refuteBeyondBounds } from "../checker/decide/index.ts";
+import {
+  countWalkSteps,
+  exploringInOneGraph,
+  findFailover,
+  mostStatesForAProbe,
+  refuteBeyondBounds,
+} from "../checker/decide/index.ts";
 import { type Exploration, type ExploreOptions, exploring, type Progress, type Verdict } from "../checker/index.ts";
 import { type CellVerdicts, safetyIn } from "./cell.ts";
 
@@ -26,7 +32,7 @@ const nothing: Trial = { isUnearned: false, refutations: [], runs: [] };
 /**
  * Tests the answer *one* within bounds by walks, and looks for an old leader that stays. Yields progress.
  *
- * @param merged - a search with merged gaps that has the claim {@link aloneWithoutWitness}, if there is one already
+ * @param merged - a search in one graph for all epochs that has the claim {@link aloneWithoutWitness}, if there is one already
  * @returns `undefined` if there is nothing to try
  */
 export function* testAnswer(
@@ -59,35 +65,34 @@ export function* testAnswer(
   return !isUnearned && found.length + runs.length === 0 ? undefined : { isUnearned, refutations: found, runs };
 }
 
-/** Whether a cell's own model has a graph with merged gaps between epochs. */
-export function canMergeGaps({ lookForRecovery: look }: Entry): boolean {
-  return look?.saturation !== undefined && look.model === undefined && look.inSets === undefined;
+/** Whether the graph in all epochs decides the recovery of a cell with the cell's own model. */
+export function hasOneGraph({ lookForRecovery: look }: Entry): boolean {
+  return look?.isOneGraph === true && look.model === undefined;
 }
 
-/** The search within the bounds has seen the witness. With merged gaps it would need a search of its own. */
+/** The search within the bounds has seen the witness. The graph in all epochs has no real runs, so it cannot. */
 export function aloneWithoutWitness(): Claim {
   const { witness: _, ...alone } = atMostOneLeads([]);
   return alone;
 }
 
-/** The search that decides a bounded cell for all epochs, if one can: on diagrams, or with merged gaps. */
+/** The search that decides a bounded cell for all epochs, if one can: on diagrams, or in one graph. */
 function* decideWithoutBounds(
   entry: Entry,
   { verdicts }: Exploration,
   limits: Limits,
   merged: Exploration | undefined,
 ): Generator<Progress, readonly Exploration[]> {
-  const { model, scenario, parameters, isWholeInSets, lookForRecovery } = entry;
+  const { model, scenario, parameters, isWholeInSets } = entry;
   const alone = aloneWithoutWitness();
   const isAlone = verdicts.some(({ claim, verdict }) => claim === alone.name && verdict === "holds within bounds");
-  const isMerged = isAlone && canMergeGaps(entry);
+  const isMerged = isAlone && hasOneGraph(entry);
   if (isWholeInSets !== true && !isMerged) return [];
-  const way = isMerged
-    ? { saturation: lookForRecovery!.saturation! }
-    : ({ strategy: "diagrams", rounds: true } as const);
   const claims = isMerged ? [alone] : leadersClaims();
-  const options = { ...limits, ...way, parameters, relativeEpochs: true, traces: false };
-  const found = merged ?? (yield* exploring(changed(model, { claims }), { ...scenario, bounds: {} }, options));
+  const [asked, whole, options] = [changed(model, { claims }), { ...scenario, bounds: {} }, { ...limits, parameters }];
+  const inSets = { ...options, strategy: "diagrams", rounds: true, relativeEpochs: true, traces: false } as const;
+  const found =
+    merged ?? (yield* isMerged ? exploringInOneGraph(asked, whole, options) : exploring(asked, whole, inSets));
   const holding = found.verdicts.filter(
     ({ claim, verdict }) => verdict === "holds" && claims.some(({ name }) => name === claim),
   );

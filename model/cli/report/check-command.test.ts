@@ -25,8 +25,8 @@ describe("the command that explores a cell of the matrix", () => {
 
   const looks = catalogue
     .filter(({ crisis, lookForRecovery }) => crisis === "slow network" || lookForRecovery !== undefined)
-    // If epoch gaps are merged, no claim is violated, and no command is shown.
-    .filter(({ lookForRecovery }) => lookForRecovery?.saturation === undefined)
+    // The graph in all epochs only says yes, so no command is shown.
+    .filter(({ lookForRecovery }) => lookForRecovery?.isOneGraph !== true)
     .map(lookedAtForRecovery);
   test.each(looks.map((entry) => [entry.id, entry] as const))(
     "with --recovers explores the scenario in which the recovery was explored: %s",

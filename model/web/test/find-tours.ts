@@ -75,8 +75,8 @@ function* findTraces(entry: Entry, showing: Showing): Generator<readonly [Scenar
       showing === "refused" ? isSteppingDown(claim.name) : claim.name === name;
     const claims = modelOf(entry).claims.filter(isWanted);
     const { scenario: looked, relativeEpochs: areRelative = false } = lookedAtForRecovery(entry);
-    const { saturation, inSets } = entry.lookForRecovery ?? {};
-    const look = { parameters, relativeEpochs: areRelative, ...(saturation === undefined ? {} : { saturation }) };
+    const { inSets } = entry.lookForRecovery ?? {};
+    const look = { parameters, relativeEpochs: areRelative };
     if (inSets === "always")
       yield* listTraces(explore(changed(model, { claims }), looked, { ...look, strategy: "diagrams" }));
     // A part of the states often has the run already.
