@@ -25,6 +25,12 @@ test("a log gets verdicts that have stood for a while, once, and again if they c
   ]);
 });
 
+test("a claim whose witness has not been reached so far is left out", () => {
+  const provisional = new ProvisionalVerdicts({ width: 80 });
+  provisional.note([{ ...holding, notTested: { witness: "somebody leads" } }]);
+  expect(provisional.listLines()).toEqual([]);
+});
+
 test("a terminal shows them above the progress line, without a tick, and removes them in the end", async () => {
   const shown: (string | null)[] = [];
   const provisional = new ProvisionalVerdicts({ width: 80 });

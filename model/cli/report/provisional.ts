@@ -21,7 +21,9 @@ export class ProvisionalVerdicts {
 
   /** Takes the verdicts so far; a claim may have none yet. */
   note(verdicts: readonly Verdict[]): void {
-    this.#verdicts = verdicts.filter(({ kind, verdict }) => kind !== "sometimes" && verdict !== "undecided");
+    const decided = verdicts.filter(({ kind, verdict }) => kind !== "sometimes" && verdict !== "undecided");
+    // A later search may still reach the witness.
+    this.#verdicts = decided.filter(({ notTested }) => notTested === undefined || !("witness" in notTested));
   }
 
   /** The lines above the progress line. */

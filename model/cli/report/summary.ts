@@ -150,7 +150,8 @@ function extent(result: Exploration, { full, hasDisk = false, hasNotes = false }
     return `Raise --memory,${disk}${inSets}${rest}.`;
   };
   const done = alike.length > 0 && !hasNotes ? "is covered" : `was explored${names}`;
-  if (exhaustive) return `Every reachable state ${done}.`;
+  const epochs = result.isOneGraph === true && !hasNotes ? ", in all epochs" : "";
+  if (exhaustive) return `Every reachable state ${done}${epochs}.`;
   if (result.piledUp === true) return `Not finished: diagrams were given up after ${seen}, since messages pile up.`;
   switch (stopped) {
     case null:

@@ -127,8 +127,7 @@ const raftProduction: RecoveryLesson = {
     randomTimeouts,
     "The options are those that `createElector` uses by default: `preVote`, `checkQuorum` and `transfer` are on, and all others are off. In the checked runs, no transfer is requested, and the voters do not change.",
   ],
-  limits:
-    "On a slow network, each candidate can time out before its answers arrive. After a restart with an empty disk, the checker has found no counterexample, but it has searched only within bounds.",
+  limits: "On a slow network, each candidate can time out before its answers arrive.",
 };
 
 const recordLease: RecoveryLesson = {
