@@ -12,6 +12,8 @@ interface Definition<V extends Vocabulary> extends Defaulted<V> {
 /** The protocol that is exported and explored. Its `init` throws a RangeError that says what to change. */
 export function defineAlgorithm<V extends Vocabulary>(definition: Definition<V>): ProtocolWithDefaults<V> {
   const { usesList, ...bare } = definition;
+  // The build does not check types, so it would fail below without naming the field.
+  if (usesList === undefined) throw new TypeError(`${bare.name} needs the field usesList: see check-cluster.ts`);
   const protocol: Protocol<V> = withDefaults(bare);
 
   function init(cluster: Cluster<V>, durable?: V["Durable"]): V["State"] {
