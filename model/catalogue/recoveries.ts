@@ -2,8 +2,9 @@
 
 import { type Claim, isLiveness, type LivenessClaim } from "../../spec/claim.ts";
 import { oneCanLeadAgain, oneLeadsAgainAndAgain, oneLeadsForGood } from "../../spec/claims/recovery.ts";
+import { leaderCrash } from "../../spec/crisis.ts";
 import type { Model } from "../../spec/model.ts";
-import { exploringInOneGraph, type LongRun } from "../checker/decide/index.ts";
+import { exploringInOneGraph, type LongRun, spareStore } from "../checker/decide/index.ts";
 import {
   type Exploration,
   type ExploreOptions,
@@ -136,7 +137,9 @@ export function isMilderForRecovery(entry: Entry): boolean {
 
 /** An entry of the matrix with the settings that decide whether it recovers. */
 export function lookedAtForRecovery({ symmetry: _, ...entry }: Entry): Entry {
-  const { lookForRecovery: look, scenario } = entry;
+  const { lookForRecovery: look } = entry;
+  // Nothing is elected without the store. Its crash has a row of its own, even if `--crashing` names it here.
+  const scenario = (entry.crisis === leaderCrash.name && spareStore(entry.scenario, entry.model)) || entry.scenario;
   const { network } = scenarioOf(findCrisis(entry.crisis!), { isForRecovery: true });
   const restarts = Math.max(scenario.restarts, countAssumedRestarts(entry));
   if (look === undefined) return { ...entry, scenario: { ...scenario, network, restarts } };

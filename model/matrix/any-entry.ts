@@ -51,7 +51,7 @@ import {
 } from "../checker/index.ts";
 import { type Answer, asExplored, asWhole, without } from "./answer.ts";
 import { addRecoveryOutlook, decideRecoveryOf, expectRecovery } from "./any-recovery.ts";
-import { decideWithRestart } from "./assumed-restart.ts";
+import { decideWithStore } from "./assumed-restart.ts";
 import { chooseOptions, limitTime } from "./effort.ts";
 import { joinClaims, takePart } from "./joint-claims.ts";
 import { addRuns, type Trial } from "./trial.ts";
@@ -74,7 +74,7 @@ export function* decideClaims(
   const options = chooseOptions(entry, limit(), { keepsLimit: isTooLarge && recorded === undefined });
   const isAccepted = entry.recorded?.hasOwnWayBack === true;
   const look = entry.recorded?.isEarlier === true ? { isSearched: false } : { isAccepted };
-  const decision = yield* decideWithRestart(model, entry.scenario, function* (asked, scenario) {
+  const decision = yield* decideWithStore(model, entry, function* (asked, scenario) {
     const first = yield* deciding(asked, scenario, { ...options, testsBounds, recorded });
     return hasOutlook ? yield* addOutlook(asked, first, { ...options, ...limit() }, look) : first;
   });

@@ -3,7 +3,7 @@
 import type { Model } from "../../spec/model.ts";
 import { changed, type Evidence } from "../catalogue/entry.ts";
 import { modelOf, mustReturn, type RecoveryEvidence, recoveryIn, stayingIn } from "../catalogue/recoveries.ts";
-import { countRuns, isPartOf, widenScenario } from "../checker/decide/index.ts";
+import { countRuns, isPartlyPromised, isPartOf, widenScenario } from "../checker/decide/index.ts";
 import type { Decision, Exploration } from "../checker/index.ts";
 import { checkModel } from "../checker/semantics/check-model.ts";
 import type { Answer } from "./answer.ts";
@@ -57,8 +57,11 @@ export function countAllRuns(
 ): Decision {
   const { scenario } = decision;
   // Here, a run in which the crashed process stays down would be taken for a fair one.
-  const unfit = listLackingRestart(model, scenario).map(({ name }) => name);
+  const lacking = listLackingRestart(model, scenario);
   const checked = checkModel(model, "matrix");
+  // And a run in which the store stops would replace the verdict on the promised runs.
+  const partly = checked.claims.filter((claim) => isPartlyPromised(claim, scenario, checked));
+  const unfit = [...lacking, ...partly].map(({ name }) => name);
   const complete =
     unfit.length === 0
       ? checked

@@ -3,10 +3,20 @@
 import { getHeapStatistics } from "node:v8";
 import type { Model } from "../../spec/model.ts";
 import type { Vocabulary } from "../../spec/vocabulary.ts";
-import { type DecideOptions, type Decision, decide, findSource, judge } from "../checker/decide/index.ts";
+import {
+  type DecideOptions,
+  type Decision,
+  decide,
+  decidePromises,
+  findSource,
+  isPartlyPromised,
+  judge,
+} from "../checker/decide/index.ts";
 import { listDecisiveSteps } from "../checker/explore/decisive-steps.ts";
 import { StepError } from "../checker/explore/exception.ts";
+import { finish } from "../checker/explore/explore.ts";
 import type { Exploration, Verdict } from "../checker/explore/result.ts";
+import { deciding } from "../checker/index.ts";
 import { checkModel } from "../checker/semantics/check-model.ts";
 import { checkScenario } from "../checker/semantics/check-scenario.ts";
 import { circumstances, type Scenario } from "../checker/semantics/scenario.ts";
@@ -52,7 +62,10 @@ export function checkAllStates<V extends Vocabulary>(model: Model<V>, options: C
   const scenario = createScenario(nodes, faults, bounds);
   checkScenario(complete, scenario);
   const claims = (options.claims === undefined ? complete.claims : selectedClaims(complete, options.claims))
-    .filter((claim) => isDemanded(claim, circumstances(scenario, model), options.claims))
+    .filter(
+      (claim) =>
+        isDemanded(claim, circumstances(scenario, model), options.claims) || isPartlyPromised(claim, scenario, model),
+    )
     .map(({ name }) => name);
   const where = describeScenario(scenario);
   if (claims.length === 0) {
@@ -61,7 +74,7 @@ export function checkAllStates<V extends Vocabulary>(model: Model<V>, options: C
       `no verdict: no claim is made for ${where}\nName some in the option claims.`,
     );
   }
-  const result = decideOrExplain(complete, scenario, {
+  const result = decideOrExplain(complete, scenario, options.claims !== undefined, {
     ...{ claims, parameters, maxStates, memory: measureHeap, endAtViolation: true },
     triesRequests: faults.requests === undefined,
     // Breadth first has its whole turn, so that a trace is a shortest one.
@@ -99,10 +112,23 @@ export function checkAllStates<V extends Vocabulary>(model: Model<V>, options: C
   throw new InputError("testing-undecided", message);
 }
 
-/** Decides, and adds the run to the message of an exception. */
-function decideOrExplain(model: Model, scenario: Scenario, options: DecideOptions): Decision {
+/**
+ * Decides, and adds the run to the message of an exception.
+ *
+ * @param areNamed - whether the claims also count outside their premises
+ */
+function decideOrExplain(model: Model, scenario: Scenario, areNamed: boolean, options: DecideOptions): Decision {
   try {
-    return decide(model, scenario, options);
+    if (areNamed || !model.claims.some((claim) => isPartlyPromised(claim, scenario, model)))
+      return decide(model, scenario, options);
+    // The first violation may break no promise, so the other claims still need their verdicts.
+    const whole = decide(model, scenario, { ...options, endAtViolation: false });
+    const { claims: _, ...again } = options;
+    return finish(
+      decidePromises(model, whole, {
+        decide: (promised, part, fairness) => deciding(promised, part, { ...again, fairness, endAtViolation: false }),
+      }),
+    );
   } catch (error) {
     throw error instanceof StepError ? explainException(error) : error;
   }

@@ -38,4 +38,5 @@ export { refuteBeyondBounds } from "./refute.ts";
 export { lengthenFault } from "./replacement.ts";
 export { hasRequests } from "./requests.ts";
 export { mayTimeOut } from "./stages/guards.ts";
+export { decidePromises, isPartlyPromised, spareStore } from "./store-promises.ts";
 export { findWiderScenario, refuteInLongerPause, widenScenario } from "./wider.ts";

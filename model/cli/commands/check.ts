@@ -1,6 +1,7 @@
 /** `interregnum check`: explores one algorithm in one scenario. */
 
 import { resolve } from "node:path";
+import type { Claim } from "../../../spec/claim.ts";
 import type { Model } from "../../../spec/model.ts";
 import { findOpenFault } from "../../catalogue/crises.ts";
 import { changed, type Entry } from "../../catalogue/entry.ts";
@@ -11,10 +12,12 @@ import { findMissingFault, type MissingFault } from "../../catalogue/missing-fau
 import {
   addOutlook,
   createFacts,
+  decidePromises,
   decidingAloud,
   EpochGraphs,
   findSource,
   isFinished,
+  isPartlyPromised,
   isRefutable,
   lengthenFault,
   mayTimeOut,
@@ -24,6 +27,7 @@ import {
 import {
   checkScenario,
   type Decision,
+  deciding,
   type ExploreOptions,
   exploring,
   InputError,
@@ -38,6 +42,7 @@ import { mayIsolateAll } from "../../checker/semantics/cuts.ts";
 import { withTally } from "../../checker/semantics/tally.ts";
 import { decideWithAcceptance } from "../../matrix/accepted-leader.ts";
 import { writeClaimOption } from "../../output/text/claim-names.ts";
+import { quoteAll } from "../../output/text/declarations.ts";
 import { wrapped } from "../../output/text/layout.ts";
 import { isPath } from "../load/load.ts";
 import { type Subject, subjectOf } from "../load/subject.ts";
@@ -264,12 +269,17 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
     ),
     ...limits,
   };
+  const partly = model.claims.filter(
+    (claim) =>
+      given.claimed && claims.includes(claim.name) && isPartlyPromised(claim, scenario, model, shared.fairness),
+  );
+  const merging = { relativeEpochs, ...(given.saturation === undefined ? {} : { saturation: given.saturation }) };
   const chosen: ExploreOptions = {
     claims,
     toTheEnd: given["to-the-end"] || (given.vectors !== undefined && !given["end-at-violation"]),
-    endAtViolation: given["end-at-violation"],
-    relativeEpochs,
-    ...(given.saturation === undefined ? {} : { saturation: given.saturation }),
+    // The first violation of such a claim may break no promise.
+    endAtViolation: given["end-at-violation"] && partly.length === 0,
+    ...merging,
     reduction: given.reduction,
     profile: given.profile,
     ...strategy,
@@ -339,7 +349,17 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
     const question = { model: searched, scenario: where, options, refused, bounds: subject.bounds };
     const decision = yield* given.recovers ? decideWithAcceptance(question, decideModel) : decideModel(searched);
     provisional.note(decision.verdicts);
-    const found = yield* addOutlook(searched, decision, options, given.recovers ? { isWalked: needsLongWalks } : {});
+    const whole = yield* addOutlook(searched, decision, options, given.recovers ? { isWalked: needsLongWalks } : {});
+    const found = yield* decidePromises(searched, whole, {
+      fairness: shared.fairness,
+      keepsWhole: () => !given.claimed,
+      *decide(promised, part, fairness) {
+        // Checkpoints, the disk and the threads belong to the search of the whole scenario.
+        const again = { ...shared, ...tries, ...merging, symmetry: false, fairness, signal: all.signal };
+        const first = yield* deciding(promised, part, { ...again, ...(given.strategy !== undefined && strategy) });
+        return yield* addOutlook(promised, first, again);
+      },
+    });
     const isOpen = found.verdicts.some(({ verdict }) => verdict === "undecided");
     return isOpen && all.signal?.aborted === true ? { ...found, stopped: "interrupted" } : found;
   };
@@ -384,7 +404,9 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
   const caveat = isFailoverOpen ? describeHarmlessFault(crisisOf(given.crisis!).name, fault!.budget) : undefined;
   const isUndemanded = given.recovers && mayIsolateAll(scenario, model.store) && result.verdicts.some(isRefutable);
   const hasVerdict = (name: string): boolean => result.verdicts.some(({ claim }) => claim === name);
+  const warnings = describePartlyPromised(partly);
   const advice: Told = {
+    caveats: warnings,
     ...told(subject, seconds),
     ...memory,
     hasLimit,
@@ -405,7 +427,8 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
       return terminal.out(JSON.stringify({ ...result, ...(onFifo && { onFifo }), caveat, seconds }, null, 2));
     terminal.out(reportOf(result, advice, { ...terminal, isShort: request?.format === "short" }));
     const { hasDeclaration, hints } = await adviseEpochs(subject, [result], terminal, given.notes);
-    const caveats = [...(caveat ? [caveat] : []), ...(isUndemanded ? [`Left out: ${whileIsolated}.`] : []), ...hints];
+    const undemanded = isUndemanded ? [`Left out: ${whileIsolated}.`] : [];
+    const caveats = [...warnings, ...(caveat ? [caveat] : []), ...undemanded, ...hints];
     const call = { subject: argument, options: [...typed, ...ticks] };
     terminal.out(endingLines(result, { ...advice, hasDeclaration, caveats }, call, terminal).join("\n"));
   };
@@ -451,6 +474,11 @@ function withholdPass(decision: Decision, missing: MissingFault | undefined): De
     isRefutable(one) && one.verdict !== "undecided" ? { ...one, notTested } : one,
   );
   return { ...decision, verdicts };
+}
+
+function describePartlyPromised(claims: readonly Claim[]): readonly string[] {
+  const names = quoteAll(claims.map(({ name }) => name));
+  return claims.length === 0 ? [] : [`Left out for ${names}: the runs in which the store stops for good.`];
 }
 
 function checkedScenario(model: Model, scenario: Scenario): void {

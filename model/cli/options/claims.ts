@@ -5,6 +5,7 @@ import type { Model } from "../../../spec/model.ts";
 import { changed } from "../../catalogue/entry.ts";
 import { leadersClaims, steppingDownClaims, withClaims } from "../../catalogue/leaders.ts";
 import { recoveryClaims } from "../../catalogue/recoveries.ts";
+import { isPartlyPromised } from "../../checker/decide/index.ts";
 import { circumstances, InputError, type Scenario, withWitnesses } from "../../checker/index.ts";
 import { mostNodes } from "../../checker/semantics/check-scenario.ts";
 import { isSameClaim } from "../../checker/semantics/same-claim.ts";
@@ -43,9 +44,9 @@ export function claimsFrom(
     );
   });
   const wanted = named.length > 0 ? named : model.claims;
-  return wanted
-    .filter((claim) => !given.claimed || isClaimed(claim, circumstances(scenario, model)))
-    .map(({ name }) => name);
+  const isPromised = (claim: Claim): boolean =>
+    isClaimed(claim, circumstances(scenario, model)) || isPartlyPromised(claim, scenario, model);
+  return wanted.filter((claim) => !given.claimed || isPromised(claim)).map(({ name }) => name);
 }
 
 /** The claims and witnesses that a typed name fits, after built-in claims were added to the model's own. */

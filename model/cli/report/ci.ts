@@ -42,7 +42,8 @@ export function junitOf(decision: Decision, advice: Advice, seconds: number): st
     const lines = trace === undefined ? [] : traceLines(trace, junitPage);
     return { classname: algorithm, name: claimInWords(claim, kind), lines, ...describeTest(verdict, advice) };
   });
-  return writeJunit(algorithm, tests, [...describeSkipped(advice), ...describeLeftOut(decision)], seconds);
+  const notes = [...describeSkipped(advice), ...(advice.caveats ?? []), ...describeLeftOut(decision)];
+  return writeJunit(algorithm, tests, notes, seconds);
 }
 
 /** How a counterexample is laid out in the XML. */

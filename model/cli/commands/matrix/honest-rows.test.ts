@@ -34,16 +34,18 @@ interface Lock {
   readonly claims?: string;
   /** Whether the store counts its grants, and the model declares that number as an epoch. */
   readonly hasVersion?: boolean;
+  /** Whether the lock of a crashed client expires; `true` by default. */
+  readonly expires?: boolean;
 }
 
 /** Process 1 grants a lock that expires. The others apply for it at every tick. */
-function saveLock({ claims = "", hasVersion = false }: Lock): string {
+function saveLock({ claims = "", hasVersion = false, expires = true }: Lock): string {
   return save(`import * as kit from "interregnum";
 const { amnesia, calm, crashAndReturn, leaderCrash, oneLeadsForGood, send, setTimer, storeCrash } = kit;
 const later = (value, shift) => (value.version === undefined ? value : { ...value, version: shift(value.version) });
 function serve(state, { type, from }) {
   if (type === "start") return [state, setTimer("free")];
-  if (type === "timeout") return [{ ...state, owner: 0 }];
+  if (type === "timeout") return [${expires ? "{ ...state, owner: 0 }" : "state"}];
   if (state.owner !== 0 && state.owner !== from) return [state];
   const next = { owner: from, ${hasVersion ? "version: state.version + 1" : ""} };
   return [next, send(from, next), setTimer("free")];
@@ -153,6 +155,44 @@ describe("With a store", () => {
     const command = out.trimEnd().split("\n").at(-1)!.replace("npx interregnum ", "");
     expect([status, command]).toEqual([1, expect.stringContaining("--fairness returns=weak")]);
     expect((await run(command)).status).toBe(1);
+  });
+});
+
+describe("If both the store and its clients may crash", () => {
+  const claims = "oneLeadsForGood([calm, leaderCrash, crashAndReturn])";
+  const correct = saveLock({ claims });
+  const faulty = saveLock({ claims, expires: false });
+
+  test("the row leader crash answers for the clients, and its command shows the broken promise", async () => {
+    const options = "--crisis leader-crash --crashing 1,2,3";
+    expect(await tabulate(`${correct} ${options}`)).toEqual([0, "one, recovers, holds"]);
+    expect(await tabulate(`${faulty} ${options}`)).toEqual([1, "one, stuck, violated"]);
+    const { out } = await run(`matrix ${faulty} ${options}`);
+    const command = out.trimEnd().split("\n").at(-1)!.replace("npx interregnum ", "");
+    expect((await run(`${command} --claimed`)).status).toBe(1);
+    expect((await run(`docs ${faulty} ${options} --out any`)).out).toContain("Violated within");
+  });
+
+  test("another row shows the violation in brackets, unless a promise is broken", async () => {
+    expect(await tabulate(`${correct} --crisis calm --crashes 1`)).toEqual([0, "one, stuck, (violated)"]);
+    expect(await tabulate(`${faulty} --crisis calm --crashes 1`)).toEqual([1, "one, stuck, violated"]);
+  });
+
+  test.each(["--crashes 1", "--crisis crash-and-return"])("check %s counts only the promised runs", async (faults) => {
+    const judge = async (line: string): Promise<readonly unknown[]> => {
+      const { status, out } = await run(`check ${line} ${faults} --json`);
+      const [{ verdict, claimed }] = JSON.parse(out).verdicts;
+      return [status, verdict, claimed];
+    };
+    expect(await judge(`${correct} --claimed`)).toEqual([0, "holds", true]);
+    expect(await judge(`${faulty} --claimed`)).toEqual([1, "violated", true]);
+    expect(await judge(correct)).toEqual([1, "violated", false]);
+    expect(await judge(faulty)).toEqual([1, "violated", true]);
+  });
+
+  test("a store that stops breaks a promise that names its crash", async () => {
+    const lock = saveLock({ claims: "oneLeadsForGood([storeCrash, crashAndReturn])" });
+    expect((await run(`check ${lock} --crisis crash-and-return --claimed`)).status).toBe(1);
   });
 });
 
