@@ -18,6 +18,8 @@ export interface MissingFault {
   readonly fault: string;
   /** The option that removes it, such as `--crashing`. */
   readonly option: string;
+  /** Set if the options leave no scenario for the row at all. Versions up to 0.5.0 did not list such a row. */
+  readonly isImpossible?: true;
 }
 
 const byHazard: Readonly<Record<Hazard, MissingFault>> = {

@@ -2,12 +2,19 @@
 
 import { sometimes } from "../../spec/claim.ts";
 import { oneLeaderPerEpoch } from "../../spec/claims/election.ts";
-import type { Crisis, Hazard } from "../../spec/crisis.ts";
+import type { Hazard } from "../../spec/crisis.ts";
 import type { Model } from "../../spec/model.ts";
-import { type FurtherCrisis, findOpenFault, furtherCrises, listCrises, scenarioOf } from "../catalogue/crises.ts";
+import {
+  type FurtherCrisis,
+  findCrisis,
+  findOpenFault,
+  furtherCrises,
+  listCrises,
+  scenarioOf,
+} from "../catalogue/crises.ts";
 import { changed, type Entry } from "../catalogue/entry.ts";
 import { leadersClaims } from "../catalogue/leaders.ts";
-import { findMissingFault } from "../catalogue/missing-fault.ts";
+import { findMissingFault, type MissingFault } from "../catalogue/missing-fault.ts";
 import { assumeRestart, countAssumedRestarts, mustReturn, recoveryClaims } from "../catalogue/recoveries.ts";
 import { calmScenario, checkScenario, explore, InputError, type Scenario } from "../checker/index.ts";
 import { withinSeconds } from "./effort.ts";
@@ -37,27 +44,26 @@ export interface AnyProtocol {
 
 /**
  * The entries of a protocol: one for every crisis that is possible with this number of processes and these changes.
+ * A whole table then has an entry without an answer for each other crisis, so that no row is left out silently.
  *
  * @remarks
  * The claims that apply to every protocol are decided separately from those of the model.
  *
- * @param addsFurther - whether a user's protocol gets the further crises even if they are not named
+ * @param isWhole - whether the table has those entries, and for a user's protocol the further crises
  * @throws InputError if no crisis is possible, or a named one is not
  */
-export function entriesFor(protocol: AnyProtocol, addsFurther = false): readonly Entry[] {
+export function entriesFor(protocol: AnyProtocol, isWhole = false): readonly Entry[] {
   const { name, model, nodes, lateTicks, bounds, parameters, changes = {}, crises = [] } = protocol;
   // Claim nothing about the protocol, not even that somebody leads.
   const claims = leadersClaims().map((claim) => {
     return claim.witness === undefined ? claim : { ...claim, witness: { ...claim.witness, under: [] } };
   });
   const asked = changed(model, { claims });
-  const isPossible = ({ hazards }: Crisis): boolean => hazards.every((hazard) => nodes >= (leastNodes[hazard] ?? 1));
   const isOwn = protocol.isBuiltIn !== true;
-  // Links that were given for three processes would cut a fourth one off.
-  const keepsSize = protocol.isSizeGiven === true || changes.links !== undefined;
-  const isAdded = ({ fields }: FurtherCrisis): boolean => addsFurther && isOwn && !(keepsSize && fields?.nodes);
+  // `--nodes` gives every row its size, and so takes the place of a row for another size.
+  const isAdded = ({ fields }: FurtherCrisis): boolean => isWhole && isOwn && !(protocol.isSizeGiven && fields?.nodes);
   const entries = [...listCrises(model), ...furtherCrises.filter((crisis) => crises.length > 0 || isAdded(crisis))]
-    .filter((crisis) => (crises.length === 0 ? isPossible(crisis) : crises.includes(crisis.name)))
+    .filter((crisis) => crises.length === 0 || crises.includes(crisis.name))
     .map((crisis): Entry => {
       const late = lateTicks !== undefined && crisis.hazards.includes("delay") && { lateTicks };
       const setting = { model, isOwn, nodes, parameters, changes: { ...late, ...changes, bounds } };
@@ -78,10 +84,43 @@ export function entriesFor(protocol: AnyProtocol, addsFurther = false): readonly
         promise: "at most one leads",
       };
     });
-  const problems = entries.map(({ scenario }) => findProblem(model, scenario));
+  const fitting = entries.filter((entry) => crises.length > 0 || findMisfit(entry, protocol) === undefined);
+  const problems = fitting.map(({ scenario }) => findProblem(model, scenario));
   const first = problems.find((problem) => problem !== null);
   if (first !== undefined && (crises.length > 0 || !problems.includes(null))) throw first;
-  return entries.filter((_, i) => problems[i] === null);
+  const possible = fitting.filter((_, i) => problems[i] === null);
+  if (!isWhole) return possible;
+  // These come last, since stored parts refer to the others by their numbers.
+  const impossible = entries.filter((entry) => !possible.includes(entry));
+  return [...possible, ...impossible.map((entry) => markImpossible(entry, protocol))];
+}
+
+/** Why a row does not suit the cluster, unless the user names it; `undefined` if it does. */
+function findMisfit({ crisis }: Entry, { nodes, changes }: AnyProtocol): MissingFault | undefined {
+  const { hazards, fields } = findCrisis(crisis!);
+  const least = Math.max(1, ...hazards.map((hazard) => leastNodes[hazard] ?? 1));
+  if (nodes < least) return { option: "--nodes", fault: `a row for at least ${least} processes` };
+  // Links that were given for three processes would cut a fourth one off.
+  const isCutOff = fields?.nodes !== undefined && changes?.links !== undefined;
+  return isCutOff ? { option: "--links", fault: "a row with another number of processes" } : undefined;
+}
+
+function markImpossible(entry: Entry, protocol: AnyProtocol): Entry {
+  const cause = findMisfit(entry, protocol) ?? entry.missingFault ?? explainProblem(entry, protocol);
+  return { ...entry, missingFault: { ...cause, isImpossible: true } };
+}
+
+/** The option without which the scenario of a row would not have its problem. */
+function explainProblem({ crisis, scenario }: Entry, { model, changes = {} }: AnyProtocol): MissingFault {
+  const { message } = findProblem(model, scenario)!;
+  const usual = scenarioOf(findCrisis(crisis!), { nodes: scenario.nodes });
+  const isCause = (field: keyof Scenario): boolean =>
+    findProblem(model, { ...scenario, [field]: usual[field] })?.message !== message;
+  const field = (Object.keys(changes) as (keyof Scenario)[]).find(isCause) ?? "nodes";
+  const option = `--${field.replaceAll(/[A-Z]/g, (letter) => `-${letter.toLowerCase()}`)}`;
+  // The rest of the message is a remedy for a single scenario.
+  const [problem] = message.split(":");
+  return { option, fault: `that scenario (${problem})` };
 }
 
 /** A model whose claims assume what recovery assumes in a scenario. */

@@ -6,7 +6,7 @@ import { columns, wrapAdvice, wrapped } from "../../output/text/layout.ts";
 import { quoted } from "../../output/text/shell.ts";
 import { printable } from "../../output/text/words.ts";
 import type { Page } from "../../output/trace/lines.ts";
-import { budgetOptions, settingOptions } from "../options/scenario.ts";
+import { settingOptions } from "../options/scenario.ts";
 import { listLimits } from "./limits.ts";
 import { describeResult, lacksOnlyBounds } from "./result.ts";
 import type { Advice } from "./summary.ts";
@@ -38,6 +38,9 @@ function nextLines(purpose: string, commands: readonly string[], width: number):
 
 /** The options that choose claims or write something. A suggested command has its own. */
 const notRepeated = "claim claimed trace trace-out junit github graph vectors profile checkpoint resume";
+
+/** The options that describe the cluster and the model. Any other would remove a fault from the matrix, or a whole row. */
+const ofEveryRow: readonly string[] = ["nodes", "start", "requests", "set", "bound", "relative-epochs"];
 
 /** What to do next, and the arguments of the commands that do it. */
 function suggestNext(
@@ -88,10 +91,5 @@ function suggestNext(
       ["walks", subject, ...typed((name) => name in settingOptions)],
     ];
   }
-  // The matrix chooses the faults, and keeps all else.
-  const isKept = (name: string): boolean =>
-    name === "requests" ||
-    name === "relative-epochs" ||
-    (name in settingOptions && !(name in budgetOptions) && name !== "crisis");
-  return ["try every kind of fault", ["matrix", subject, ...typed(isKept)]];
+  return ["try every kind of fault", ["matrix", subject, ...typed((name) => ofEveryRow.includes(name))]];
 }

@@ -1,5 +1,5 @@
 /** What is too long for a cell of the table: the names of claims, errors, and warnings about bounds. */
-import type { Entry } from "../../../catalogue/entry.ts";
+import { type Entry, hasItsFault } from "../../../catalogue/entry.ts";
 import { findProvedClaim } from "../../../catalogue/proved.ts";
 import { judge } from "../../../checker/index.ts";
 import { type CellResult, safetyOf } from "../../../matrix/cell-result.ts";
@@ -80,12 +80,19 @@ export function explainCells(all: readonly CellResult[], refused: readonly Cell[
     describeNarrowBounds(exploration) ?? (own && describeNarrowBounds(own)),
   ]);
   const proved = collect((found) => [nameProved(found)]);
+  const thrown = refused.filter(({ entry }) => hasItsFault(entry));
+  const unanswered = refused
+    .filter(({ entry }) => !hasItsFault(entry))
+    .map(({ reason, entry }): Finding => [reason!.words, entry]);
   const lines = [
     ...write(`${paint("red", "✗")} `, listBroken(all, refused), (text, rows) => `${text} ${rows}.`),
     ...(unpromised.length === 0
       ? []
       : hanging(`${paint("yellow", "(✗)")} `, `Violated where not promised: ${listed(unpromised)}.`, width)),
-    ...refused.flatMap(({ crisis, column, reason }) => [
+    ...[...groupFindings(unanswered)].flatMap(([words, rows]) =>
+      wrapped(`Not tested under ${rows.map(({ crisis }) => crisis).join(", ")}: ${words}`, width),
+    ),
+    ...thrown.flatMap(({ crisis, column, reason }) => [
       ...wrapped(`${column === "claim" ? "Before that error" : `Not tested under ${crisis}`}: ${reason!.words}`, width),
       ...(reason!.command === undefined ? [] : [`  ${reason!.command}`]),
     ]),

@@ -23,6 +23,12 @@ function save(source: string): string {
 const run = (line: string): ReturnType<typeof recorded> => recorded(line.split(" "), { directory });
 const read = (file: string): string => readFileSync(join(directory, file), "utf8");
 
+/** The page that `docs` writes. */
+async function document(line: string): Promise<string> {
+  const { out } = await run(`docs ${line}`);
+  return read(/Wrote (\S+\.md)/.exec(out)![1]!);
+}
+
 /** The status, and the answers of each row. */
 async function tabulate(line: string): Promise<readonly [number, ...string[]]> {
   const { status, out } = await run(`matrix ${line} --json`);
@@ -101,8 +107,7 @@ describe("If the options remove the fault of a row", () => {
   });
 
   test("the page leaves the row out, and says why", async () => {
-    await run(`docs ${both} --out page`);
-    const page = read("page/lock.md");
+    const page = await document(`${both} --out page`);
     expect(page).toMatch(/Under store crash, not tested: .*rules out a crash of the store/);
     expect(page).not.toContain("| store crash |");
   });
@@ -117,6 +122,44 @@ describe("If the options remove the fault of a row", () => {
     writeFileSync(join(directory, "spared.json"), JSON.stringify({ ...table, cells: [...table.cells, ...copies] }));
     const { status, out } = await run(`matrix ${both} --expect spared.json`);
     expect([status, out]).toEqual([0, expect.stringContaining("The row store crash has no answer")]);
+  });
+});
+
+describe("If the options contradict the scenario of a row", () => {
+  const lock = saveLock({ claims: "oneLeadsForGood()" });
+  const quick = "--safe --max-states 500";
+
+  test("the text, JUnit and the page name that row", async () => {
+    const { out } = await run(`matrix ${lock} --crashing 2,3 ${quick} --junit all.xml`);
+    const text = out.replaceAll("\n", " ");
+    expect(text).toMatch(
+      /Not tested under calm, [^:]*partition[^:]*: --crashing rules out that scenario \(crashing says/,
+    );
+    expect(text).toMatch(/Not tested with these options: store crash, calm, [^.]*paused process[^.]*four nodes\./);
+    expect(read("all.xml")).toContain('name="partition, leaders"><skipped message="not tested: --crashing rules');
+    const page = await document(`${lock} --crashing 2,3 --max-states 500 --out all`);
+    expect(page).toMatch(/Under partition, not tested: .*rules out/);
+  });
+
+  test.each([
+    ["--crashes 0", "amnesia", "--crashes rules out a crash."],
+    ["--restarts 1", "calm", "--restarts rules out that scenario (restarts is 1 and crashes is 0)."],
+    ["--nodes 2", "failing link", "--nodes rules out a row for at least 3 processes."],
+    ["--links 1-2,1-3", "four nodes", "--links rules out a row with another number of processes."],
+  ])("with %s, every row is answered or refused", async (options, crisis, words) => {
+    const { rows, refused } = JSON.parse((await run(`matrix ${lock} ${options} ${quick} --json`)).out);
+    expect(refused).toContainEqual(expect.objectContaining({ crisis, words }));
+    expect(rows[0].cells.length + refused.length).toBe(options.startsWith("--nodes") ? 18 : 19);
+  });
+
+  test("naming that row is an error", async () => {
+    expect((await run(`matrix ${lock} --crashing 2,3 --crisis calm --crisis leader-crash`)).status).toBe(2);
+  });
+
+  test("the command that tries every kind of fault leaves such options out", async () => {
+    const options = "--crashes 1 --crashing 2,3 --network fifo --timing timely --links 1-2,1-3,2-3 --bound inflight=9";
+    const { out } = await run(`check ${lock} ${options}`);
+    expect(out.trimEnd()).toMatch(/every kind of fault:\s+npx interregnum matrix \S+ --bound inflight=9$/);
   });
 });
 

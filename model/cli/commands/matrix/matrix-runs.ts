@@ -5,6 +5,7 @@ import { calm, storeCrash } from "../../../../spec/crisis.ts";
 import { disconnectsRow } from "../../../catalogue/algorithms/lease.ts";
 import { raftPrioritiesRow } from "../../../catalogue/algorithms/raft-production.ts";
 import { isFurther } from "../../../catalogue/crises.ts";
+import { hasItsFault } from "../../../catalogue/entry.ts";
 import { catalogue, type Entry } from "../../../catalogue/index.ts";
 import { type Facts, isPartOf } from "../../../checker/decide/index.ts";
 import type { Progress } from "../../../checker/index.ts";
@@ -118,12 +119,13 @@ export async function gathered(
  */
 export function sweepOf(job: Job, report: (all: readonly Gathered[], seconds: number) => ExitStatus): Sweep<Answer> {
   const { entries = entriesOfTheMatrix } = job;
-  const usual = entries.filter((entry) => !isFurther(entry));
+  const possible = entries.filter(({ missingFault }) => missingFault?.isImpossible !== true);
+  const usual = possible.filter((entry) => !isFurther(entry));
   const withoutAdditions = [0, 1].map((last) => usual.filter((entry) => findAddition(entry) <= last).length);
-  const beforeFurtherRows = entries.flatMap((entry, number) => (isFurther(entry) ? number : []));
+  const beforeFurtherRows = possible.flatMap((entry, number) => (isFurther(entry) ? number : []));
   return {
     runs: entries.length,
-    formerRuns: [...withoutAdditions, ...beforeFurtherRows],
+    formerRuns: [...withoutAdditions, ...beforeFurtherRows, possible.length],
     gather: async (numbers, terminal) => {
       const some = await gathered({ ...job, entries: numbers.map((number) => entries[number]!) }, terminal);
       return some.map(({ entry, answer }) => [entries.indexOf(entry), answer]);
@@ -166,7 +168,9 @@ type Signal = Parameters<Parameters<Terminal["interruptible"]>[0]>[0];
  * neither on the number of threads nor on their timing. Recorded entries have a fixed plan, and need no facts.
  */
 function findTeacher(entries: readonly Entry[], entry: Entry): Entry | undefined {
-  const first = entries.find(({ row, crisis, given }) => row === entry.row && crisis === calm.name && given);
+  const first = entries
+    .filter(hasItsFault)
+    .find(({ row, crisis, given }) => row === entry.row && crisis === calm.name && given);
   return first !== undefined && first !== entry && isPartOf(first.scenario, entry.scenario) ? first : undefined;
 }
 

@@ -3,7 +3,7 @@
 import { somebodyLeads } from "../../../../spec/claims/election.ts";
 import { slowNetwork } from "../../../../spec/crisis.ts";
 import { findCrisis, isFurther, isIncludedIn } from "../../../catalogue/crises.ts";
-import type { Entry } from "../../../catalogue/index.ts";
+import { type Entry, hasItsFault } from "../../../catalogue/entry.ts";
 import { type CellResult, foundIn } from "../../../matrix/cell-result.ts";
 import { isBrokenPromise, markOf } from "../../../matrix/marks.ts";
 import { wrapped } from "../../../output/text/layout.ts";
@@ -142,7 +142,7 @@ export class GrowingTable {
   /** A counterexample under a milder crisis counts for a row, too. */
   #waitsFor(entry: Entry, other: Entry): boolean {
     if (other.row !== entry.row) return this.#entries.indexOf(other) < this.#entries.indexOf(entry);
-    return isIncludedIn(findCrisis(other.crisis!), findCrisis(entry.crisis!));
+    return hasItsFault(other) && isIncludedIn(findCrisis(other.crisis!), findCrisis(entry.crisis!));
   }
 
   #listResults(some: readonly Entry[]): readonly CellResult[] {
