@@ -11,6 +11,7 @@ import type { Model } from "../../spec/model.ts";
 import type { Scenario } from "../checker/index.ts";
 import { hazards, isPartial } from "../checker/semantics/scenario.ts";
 import type { FurtherCrisis } from "./crises.ts";
+import { type LeaderSearch, sparesEveryLeader } from "./spared-leaders.ts";
 
 /** The fault that a scenario lacks. */
 export interface MissingFault {
@@ -45,13 +46,17 @@ const hazardsOfTime: readonly Hazard[] = ["asynchrony", "pause", "fast clock", "
 /**
  * The fault of a crisis that cannot happen in a scenario; `undefined` if all can.
  *
+ * @remarks
+ * This calls the protocol's functions if a leader crash spares some processes.
+ *
  * @param assumedRestarts - how many crashed processes are assumed to restart
  */
 export function findMissingFault(
   crisis: FurtherCrisis,
   scenario: Scenario,
-  { store }: Pick<Model, "store">,
+  model: Model,
   assumedRestarts = 0,
+  search: LeaderSearch = {},
 ): MissingFault | undefined {
   if (crisis === missingLink && !lacksLink(scenario))
     return { ...byHazard["missing link"], ...(scenario.nodes < 3 && { option: "--nodes" }) };
@@ -59,13 +64,16 @@ export function findMissingFault(
   if (absent !== undefined) return byHazard[absent];
   if (crisis !== leaderCrash && crisis !== storeCrash) return undefined;
 
+  const { store } = model;
   const { crashing = listProcesses(scenario), crashes, restarts } = scenario;
   const option = scenario.crashing === undefined ? "--nodes" : "--crashing";
   if (crisis === storeCrash && !crashing.includes(store!)) return { fault: "a crash of the store", option };
   if (crisis === leaderCrash && crashing.every((process) => process === store))
     return { fault: "a crash of any process but the store", option };
   const isTemporary = crashes <= assumedRestarts;
-  return isTemporary ? { fault: "a crash for good", option: restarts > 0 ? "--restarts" : "--amnesia" } : undefined;
+  if (isTemporary) return { fault: "a crash for good", option: restarts > 0 ? "--restarts" : "--amnesia" };
+  const hitsOnlyFollowers = crisis === leaderCrash && sparesEveryLeader(model, scenario, search);
+  return hitsOnlyFollowers ? { fault: "a crash of a leader", option } : undefined;
 }
 
 /** Such as `--crashing rules out a crash of the store`. */

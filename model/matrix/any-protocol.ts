@@ -50,9 +50,10 @@ export interface AnyProtocol {
  * The claims that apply to every protocol are decided separately from those of the model.
  *
  * @param isWhole - whether the table has those entries, and for a user's protocol the further crises
+ * @param signal - ends the search that {@link findMissingFault} may need
  * @throws InputError if no crisis is possible, or a named one is not
  */
-export function entriesFor(protocol: AnyProtocol, isWhole = false): readonly Entry[] {
+export function entriesFor(protocol: AnyProtocol, isWhole = false, signal = { aborted: false }): readonly Entry[] {
   const { name, model, nodes, lateTicks, bounds, parameters, changes = {}, crises = [] } = protocol;
   // Claim nothing about the protocol, not even that somebody leads.
   const claims = leadersClaims().map((claim) => {
@@ -68,6 +69,7 @@ export function entriesFor(protocol: AnyProtocol, isWhole = false): readonly Ent
       const late = lateTicks !== undefined && crisis.hazards.includes("delay") && { lateTicks };
       const setting = { model, isOwn, nodes, parameters, changes: { ...late, ...changes, bounds } };
       const scenario = scenarioOf(crisis, setting);
+      const restarts = countAssumedRestarts({ model, scenario });
       return {
         id: `${name}, ${crisis.name}`,
         algorithm: name,
@@ -77,7 +79,7 @@ export function entriesFor(protocol: AnyProtocol, isWhole = false): readonly Ent
         scenario,
         given: Object.keys(changes),
         fault: findOpenFault(scenario, setting),
-        missingFault: findMissingFault(crisis, scenario, model, countAssumedRestarts({ model, scenario })),
+        missingFault: findMissingFault(crisis, scenario, model, restarts, { parameters, signal }),
         parameters,
         model: asked,
         ...(model.claims.length === 0 ? {} : { own: withFairnessOf(model, scenario) }),

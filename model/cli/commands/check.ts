@@ -233,10 +233,17 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
   const relativeEpochs = given["relative-epochs"] || given.saturation !== undefined;
   const usual = scenarioFrom(given, relativeEpochs ? { ...subject, bounds: {} } : subject, given.recovers);
   checkedScenario(model, usual);
-  const missingFault = findMissingFault(crisisOf(given.crisis ?? "calm"), usual, model);
   const processes = Array.from({ length: usual.nodes }, (_, i) => i + 1);
   const parameters = parametersFrom(given.set, model, subject.isBuiltIn ? processes : undefined);
   const mostCallSeconds = given["max-call"] ?? 10;
+  const { missingFault, isAborted } = await terminal.interruptible(
+    async (signal) => ({
+      missingFault: findMissingFault(crisisOf(given.crisis ?? "calm"), usual, model, 0, { parameters, signal }),
+      isAborted: signal.aborted,
+    }),
+    // The watchdog costs a thread, and only `--crashing` leads to calls here.
+    changesFrom(given).crashing === undefined ? undefined : mostCallSeconds,
+  );
   // A seed must give the same walk here as in the command `walks`.
   const fault =
     given.strategy === "walk"
@@ -378,7 +385,7 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
   const { result, onFifo } = await terminal
     .interruptible(
       async (interruption) => {
-        const signal = wasInterrupted ? { aborted: true } : interruption;
+        const signal = wasInterrupted || isAborted ? { aborted: true } : interruption;
         const together = { ...chosen, signal, ...(crew === undefined ? {} : { crew }) };
         const exploration = resumeOrRestart(search, scenario, together, fallbacks);
         const found = await watched(exploration, terminal, { ...watching, ...telling }).finally(() => crew?.dismiss());

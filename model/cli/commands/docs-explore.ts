@@ -57,7 +57,12 @@ export async function exploreForPage(
 ): Promise<Found | null> {
   const claims = listClaims(subject.model);
   const asked = readAs("docs", () => readProtocol(name, subject, given));
-  const entries = readAs("docs", () => entriesFor(asked, true));
+  const mostSeconds = given["max-call"] ?? 10;
+  const entries = await terminal.interruptible(async (signal) => {
+    const all = readAs("docs", () => entriesFor(asked, true, signal));
+    return signal.aborted ? null : all;
+  }, mostSeconds);
+  if (entries === null) return null;
   if (!entries.some(hasItsFault))
     throw new InputError(
       "option-conflict",
@@ -66,7 +71,6 @@ export async function exploreForPage(
   const { model } = asked;
   // Bounds that the user gives keep their meaning, as in `check`.
   const testsBounds = Object.values(given.bound).every((most) => most === "none");
-  const mostSeconds = given["max-call"] ?? 10;
   const elects = await terminal.interruptible(async (signal) => {
     const answer = isElection(asked, signal);
     return signal.aborted ? null : answer;

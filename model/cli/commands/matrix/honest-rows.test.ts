@@ -125,6 +125,29 @@ describe("If the options remove the fault of a row", () => {
   });
 });
 
+describe("If --crashing spares some processes under a leader crash", () => {
+  // Process 1 always leads, and nobody takes over. In the second model, the terms of the others rise without end.
+  const beat = `step: ({ self }, state) => (self === 1 ? [state, setTimer("beat")] : [state]),`;
+  const count = `step: (_, state) => [{ ...state, term: state.term + 1 }, setTimer("beat")],`;
+  const finite = save(write("atMostOneLeads()", beat));
+  const endless = save(write("atMostOneLeads()", count, "epochs: { state: later, message: (message) => message },"));
+  const reason = "--crashing rules out a crash of a leader";
+
+  test.each([finite, endless])("no command gives an answer if only followers can crash (%#)", async (file) => {
+    const asked = `${file} --crisis leader-crash --crashing 2,3`;
+    for (const command of ["matrix", "check"]) {
+      const { status, out } = await run(`${command} ${asked}`);
+      expect([status, out.replaceAll("\n", " ")]).toEqual([3, expect.stringContaining(reason)]);
+    }
+    expect((await run(`docs ${asked} --out followers`)).err).toContain(reason);
+  });
+
+  test("the row has its answer if a leader can crash", async () => {
+    expect(await tabulate(`${finite} --crisis leader-crash --crashing 1`)).toEqual([0, "one, stuck, holds"]);
+    expect(await tabulate(`${saveLock({})} --crisis leader-crash --crashing 3`)).toEqual([0, "one, recovers"]);
+  });
+});
+
 describe("If the options contradict the scenario of a row", () => {
   const lock = saveLock({ claims: "oneLeadsForGood()" });
   const quick = "--safe --max-states 500";

@@ -57,10 +57,13 @@ export async function protocolFrom(
     };
   }
   const protocol = readAs("matrix", () => readProtocol(argument, subject, given));
-  const entries = readAs("matrix", () => entriesFor(protocol, true));
-  // This calls the protocol's functions for the first time. If one never returns, the error must name it.
-  const elects = async (signal: { readonly aborted: boolean }): Promise<boolean> => isElection(protocol, signal);
   const mostSeconds = given["max-call"] ?? usualMostCall;
+  // These call the protocol's functions for the first time. If one never returns, the error must name it.
+  const entries = await context.terminal.interruptible(
+    async (signal) => readAs("matrix", () => entriesFor(protocol, true, signal)),
+    mostSeconds,
+  );
+  const elects = async (signal: { readonly aborted: boolean }): Promise<boolean> => isElection(protocol, signal);
   const recovery = question.recovery && (await context.terminal.interruptible(elects, mostSeconds));
   const source = { argument, directory: context.terminal.directory, given };
   const loadable = canLoadAgain(subject) ? { source, entries } : undefined;
