@@ -1,7 +1,7 @@
 // @module-tag long
 
 /** A row answers only for its own fault, and fails a protocol only for what it has promised. */
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, describe, expect, test } from "vitest";
@@ -122,6 +122,17 @@ describe("If the options remove the fault of a row", () => {
     writeFileSync(join(directory, "spared.json"), JSON.stringify({ ...table, cells: [...table.cells, ...copies] }));
     const { status, out } = await run(`matrix ${both} --expect spared.json`);
     expect([status, out]).toEqual([0, expect.stringContaining("The row store crash has no answer")]);
+  });
+
+  test("without another row, no table is written, and an earlier table is not said to be as expected", async () => {
+    const update = await run(`matrix ${spared} --expect empty.json --update --junit empty.xml`);
+    expect([update.status, existsSync(join(directory, "empty.json"))]).toEqual([3, false]);
+    expect(read("empty.xml")).toContain('<skipped message="not tested');
+    // Version 0.5.0 has written the answers of a client's crash.
+    await run(`matrix ${lock} --crashing 2,3 --crisis leader-crash --expect empty.json --update`);
+    writeFileSync(join(directory, "empty.json"), read("empty.json").replaceAll(/leader([ -]crash)/g, "store$1"));
+    const { status, out } = await run(`matrix ${spared} --expect empty.json`);
+    expect([status, out]).toEqual([0, expect.stringContaining("Nothing was compared with empty.json")]);
   });
 });
 

@@ -92,7 +92,7 @@ export async function runOne(
       terminal.out(JSON.stringify(json, null, 2));
     } else if (comparison !== undefined) terminal.out(comparison.lines.join("\n"));
     const differences = comparison?.differences;
-    const isCutShort = wasInterrupted() || (comparison?.status === 3 && differences!.length === 0);
+    const isCutShort = wasInterrupted() || comparison?.isCutShort === true;
     writeMatrixJunit(given.junit, terminal.directory, { all, refused, seconds, notes, differences, isCutShort });
     if (comparison !== undefined) return comparison.status;
     if (context.merged === undefined && gathered.length < job.entries.length) return 3;

@@ -26,6 +26,8 @@ export interface Comparison {
   readonly status: ExitStatus;
   readonly lines: readonly string[];
   readonly differences: readonly Difference<Cell>[];
+  /** Set if the run has ended before the table was known. */
+  readonly isCutShort?: true;
 }
 
 /** An expected table during a run. */
@@ -82,9 +84,13 @@ export function openExpectation(file: TableFile, entries: readonly Entry[], isUp
       if (wasInterrupted || all.flatMap(listSearchesOfRow).some(({ stopped }) => stopped === "memory")) {
         const cause = wasInterrupted ? "The run was interrupted" : "The memory was full";
         const text = `${cause}, so ${printable(file.path)} was not ${isUpdate ? "written" : "compared"}.`;
-        return { status: 3, lines: wrapped(text, page.width), differences: [] };
+        return { status: 3, lines: wrapped(text, page.width), differences: [], isCutShort: true };
       }
       const cells = [...all.flatMap(listCells), ...refused.filter(isAnswered)];
+      if (isUpdate && cells.length === 0) {
+        const text = `No row has an answer with these options, so ${printable(file.path)} was not written.`;
+        return { status: 3, lines: wrapped(text, page.width), differences: [] };
+      }
       if (isUpdate) {
         const other = findOtherOptions(file);
         writeTable(file, cells);

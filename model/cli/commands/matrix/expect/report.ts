@@ -44,6 +44,8 @@ export function differenceLines(
 ): readonly string[] {
   const { width, paint } = page;
   const path = printable(file.path);
+  if (all.length === 0 && cells.length === 0)
+    return wrapped(`Nothing was compared with ${path}, since no row has an answer with these options.`, width);
   if (all.length === 0)
     return wrapped(
       `${paint("green", "✓")} As expected: ${counted(cells.length, "cell")} of ${path}.${countAccepted(cells)}`,
