@@ -133,7 +133,9 @@ class Check {
     const immediate = this.#runner.shapes.listImmediate();
     const uninvolved = traced === null ? [] : await this.#findUninvolved(traced);
     const counterexample = traced?.[1] ?? null;
-    return createReport(this.#options, { search: this.#search, counterexample, uninvolved, rows, immediate });
+    const hasPendingTimer = traced?.[0].hasLeftProcessTimer === true;
+    const findings = { search: this.#search, counterexample, uninvolved, hasPendingTimer, rows, immediate };
+    return createReport(this.#options, findings);
   }
 
   /** The processes whose steps the report folds. A replay shows all processes. */

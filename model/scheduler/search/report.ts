@@ -50,6 +50,8 @@ export interface Findings {
   readonly counterexample: Counterexample | null;
   /** The processes that the counterexample does not need. */
   readonly uninvolved: readonly number[];
+  /** Whether a process still has a long timer at the end of the counterexample. */
+  readonly hasPendingTimer: boolean;
   readonly rows: readonly Row[] | undefined;
   /** The methods that were found to run at once. */
   readonly immediate: readonly string[];
@@ -60,7 +62,7 @@ function count(n: number, noun: string): string {
 }
 
 export function createReport(options: Options, findings: Findings): ElectionReport {
-  const { search, counterexample, uninvolved, rows } = findings;
+  const { search, counterexample, rows } = findings;
   const { systematic, afterActions, random, isThinned, isCutShort, violated } = search;
   const safety = findSafety(
     (claim) =>
@@ -73,7 +75,7 @@ export function createReport(options: Options, findings: Findings): ElectionRepo
   const caveats = listCaveats({ isCutShort, ignored }, options.budgetMs);
   const leftOut = [...caveats, ...(options.replay === undefined ? describeLeftOut(options, findings, notTried) : [])];
   const failure =
-    counterexample === null ? [] : describeCounterexample(counterexample, uninvolved, tried, options, safety);
+    counterexample === null ? [] : describeCounterexample(counterexample, findings, tried, options, safety);
   const passed = [`No claim is violated in ${scope}. Leaders at a time: ${safety}.`, ...leftOut];
   const lines =
     rows === undefined
@@ -209,12 +211,15 @@ function describeRows(rows: readonly Row[], scope: string): readonly string[] {
   ];
 }
 
-/** What a job demands of `recoveryMs`; `false` unless a reign has begun and ended with no deviation in between. */
-function adviseOnJob(trace: readonly TraceEntry[], { windowMs, recoveryMs }: Options): string | false {
+/** Whether a reign has begun and ended with no deviation in between. */
+function hasFinishedJob(trace: readonly TraceEntry[]): boolean {
   const events = trace.filter(({ type }) => type === "leadership" || type === "deviation");
   const isBegin = ({ type, text }: TraceEntry): boolean => type === "leadership" && text !== reignEnds;
-  const hasJob = events.some((entry, i) => isBegin(entry) && events[i + 1]?.text === reignEnds);
-  if (!hasJob) return false;
+  return events.some((entry, i) => isBegin(entry) && events[i + 1]?.text === reignEnds);
+}
+
+/** What a job demands of `recoveryMs`. */
+function adviseOnJob({ windowMs, recoveryMs }: Options): string {
   return (
     `If the lock guards a job, the job must begin again later than windowMs (${windowMs} ms) after the start and after each deviation. ` +
     `So recoveryMs (${recoveryMs} ms) must be more than windowMs plus the longest time between two runs of the job.`
@@ -223,7 +228,7 @@ function adviseOnJob(trace: readonly TraceEntry[], { windowMs, recoveryMs }: Opt
 
 function describeCounterexample(
   { claim, schedule, trace }: Counterexample,
-  uninvolved: readonly number[],
+  { uninvolved, hasPendingTimer }: Findings,
   tried: string,
   options: Options,
   safety: ElectionReport["safety"],
@@ -243,7 +248,8 @@ function describeCounterexample(
     claim === builtInClaims.returns &&
       listed.length === 0 &&
       "If the lock guards a job, the job must wait for a timer or a call while leads() is true.",
-    claim === builtInClaims.returns && adviseOnJob(trace, options),
+    // A job that has not run yet shows only by its timer.
+    claim === builtInClaims.returns && (hasPendingTimer || hasFinishedJob(trace)) && adviseOnJob(options),
     claim === builtInClaims.returns &&
       listed.length === 0 &&
       "If a library has its own task queue, an earlier run may have left it stuck. For Bluebird, call Bluebird.setScheduler((task) => queueMicrotask(task)) before the check.",

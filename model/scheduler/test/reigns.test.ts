@@ -164,6 +164,21 @@ test("A job that runs too seldom for recoveryMs is told what it needs, and passe
 });
 
 test.each([
+  [60_000, true],
+  [1000, false],
+])("If nobody ever leads, a timer of %i ms may belong to a job that has not run yet: %s", async (ms, hasHint) => {
+  const { text } = await exploreElection({
+    ...{ ...calm, processes: 1, recoveryMs: 10_000 },
+    process() {
+      setInterval(() => {}, ms);
+      return { leads: () => false };
+    },
+  });
+  expect(text).toContain("nobody leads");
+  expect(text.includes("recoveryMs (10000 ms) must be more than windowMs plus")).toBe(hasHint);
+});
+
+test.each([
   [200_000, /^Violated: at most one leads/],
   [400_000, /^No claim.*ended while the shared object had a long timer/s],
 ])("A run waits for a timer of the shared object of %i ms, or the pass says that it has not", async (ms, expected) => {
