@@ -62,6 +62,16 @@ export function nameProved(found: CellResult): string {
   return word === "two" || because === claim ? "" : claim;
 }
 
+/** The sentences on bounds that leave no room for a failover or for the faults. */
+export function warnOfBounds(all: readonly CellResult[], refused: readonly Cell[]): readonly string[] {
+  const entries = listEntries(all, refused);
+  const narrow = all.flatMap(({ entry, exploration, own }): readonly Finding[] => {
+    const text = describeNarrowBounds(exploration) ?? (own && describeNarrowBounds(own));
+    return text === undefined ? [] : [[text, entry]];
+  });
+  return [...groupFindings(narrow)].map(([text, rows]) => `Bounds ${nameRows(rows, entries)}: ${text}.`);
+}
+
 /** The lines directly below the table. */
 export function explainCells(all: readonly CellResult[], refused: readonly Cell[], page: Page): readonly string[] {
   const { width, paint } = page;
@@ -76,9 +86,6 @@ export function explainCells(all: readonly CellResult[], refused: readonly Cell[
     [...groupFindings(findings)].flatMap(([text, rows]) => hanging(head, phrase(text, nameRows(rows, entries)), width));
   const outside = all.flatMap(({ own }) => (own === undefined ? [] : unclaimedViolationsIn(own)));
   const unpromised = [...new Set(outside.map((one) => `“${nameOf(one)}”`))];
-  const narrow = collect(({ exploration, own }) => [
-    describeNarrowBounds(exploration) ?? (own && describeNarrowBounds(own)),
-  ]);
   const proved = collect((found) => [nameProved(found)]);
   const thrown = refused.filter(({ entry }) => hasItsFault(entry));
   const unanswered = refused
@@ -96,7 +103,7 @@ export function explainCells(all: readonly CellResult[], refused: readonly Cell[
       ...wrapped(`${column === "claim" ? "Before that error" : `Not tested under ${crisis}`}: ${reason!.words}`, width),
       ...(reason!.command === undefined ? [] : [`  ${reason!.command}`]),
     ]),
-    ...write("", narrow, (text, rows) => `Bounds ${rows}: ${text}.`),
+    ...warnOfBounds(all, refused).flatMap((sentence) => wrapped(sentence, width)),
     ...write("", proved, (name, rows) => `“${name}” is proved for any cluster size ${rows}.`),
   ];
   return lines.length === 0 ? [] : ["", ...lines];

@@ -291,6 +291,20 @@ describe("If a model declares epochs", () => {
   });
 });
 
+test("The table, a comparison and JUnit all warn of a bound that has no room for the fault", async () => {
+  // Process 1 hands the lead to process 2, and then sends it a message at every tick.
+  const beats = `step: ({ self }, state, { type }) => {
+    if (self !== 1) return [{ ...state, leads: state.leads || type === "receive" }];
+    return type === "start" ? [state, setTimer("beat")] : [{ ...state, leads: false }, send(2, {}), setTimer("beat")];
+  },`;
+  const file = save(write("atMostOneLeads(everythingBut())", beats));
+  const line = `matrix ${file} --safe --crisis late-messages --late-ticks 4 --bound inflight=3 --expect room.json`;
+  const table = await run(`${line} --update`);
+  const comparison = await run(`${line} --junit room.xml`);
+  for (const text of [table.out, comparison.out, read("room.xml")])
+    expect(text.replaceAll("\n", " ")).toContain("Bounds under late messages: inflight ≤ 3 cuts the faults short");
+});
+
 test("An open claim changes the status only within its premises", async () => {
   const counting = `step: (_, state) => [{ ...state, term: state.term + 1 }, setTimer("beat")],`;
   const statusUnder = async (premises: string): Promise<number> => {

@@ -11,6 +11,7 @@ import { readAs } from "../../options/every-crisis.ts";
 import { junitPage, type Test, writeJunit } from "../../report/ci.ts";
 import { describeBounds } from "../../report/left-out.ts";
 import { writeTrace } from "../../report/trace-output.ts";
+import { warnOfBounds } from "./below-table.ts";
 import { type Cell, listCells, nameCell, reasonLines } from "./cells.ts";
 import { type Difference, keyOf } from "./expect/compare.ts";
 import { describeDifference } from "./expect/report.ts";
@@ -68,9 +69,8 @@ export function writeMatrixJunit(path: string | undefined, directory: string, ou
     for (const { claim } of judge(exploration).failed)
       tests.push({ classname: entry.row!, name: `${entry.crisis}, “${claim}”`, failed: "violated" });
   const written = isCutShort ? [{ classname, name: "all rows", failed: "the run was not finished" }] : tests;
-  readAs("matrix", () =>
-    writeTrace(writeJunit("matrix", written, notes, seconds), { path, file: resolve(directory, path) }, "--junit"),
-  );
+  const xml = writeJunit("matrix", written, [...warnOfBounds(all, refused), ...notes], seconds);
+  readAs("matrix", () => writeTrace(xml, { path, file: resolve(directory, path) }, "--junit"));
 }
 
 type Result = Pick<Test, "failed" | "skipped">;

@@ -15,6 +15,7 @@ import { printable } from "../../../../output/text/words.ts";
 import type { Page } from "../../../../output/trace/lines.ts";
 import type { ExitStatus } from "../../../process/stage.ts";
 import { describePause } from "../../../report/left-out.ts";
+import { warnOfBounds } from "../below-table.ts";
 import { type Cell, listCells, type PlainCell } from "../cells.ts";
 import { describeHarmlessFaults, listSearchesOfRow } from "../matrix-notes.ts";
 import { compareTables, type Difference, type ExpectedCell } from "./compare.ts";
@@ -104,9 +105,8 @@ export function openExpectation(file: TableFile, entries: readonly Entry[], isUp
       const changes = differences.map(({ change }) => change);
       const status = changes.includes("worse") ? 1 : changes.includes("undecided") ? 3 : 0;
       const pauses = describePause(all.map(({ own, exploration }) => own ?? exploration));
-      const leftOut = [...pauses, ...describeHarmlessFaults(all), ...notes].flatMap((sentence) =>
-        wrapped(sentence, page.width),
-      );
+      const sentences = [...warnOfBounds(all, refused), ...pauses, ...describeHarmlessFaults(all), ...notes];
+      const leftOut = sentences.flatMap((sentence) => wrapped(sentence, page.width));
       return {
         status,
         lines: [...leftOut, ...differenceLines(differences, { cells, status }, file, page)],
