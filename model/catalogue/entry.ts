@@ -2,7 +2,6 @@ import type { Model } from "../../spec/model.ts";
 import type { Decision, EpochGraphs, Facts, HeldWithin, OpenFault } from "../checker/decide/index.ts";
 import type { Exploration, Scenario } from "../checker/index.ts";
 import type { Graph } from "./graphs.ts";
-import type { MissingFault } from "./missing-fault.ts";
 
 /** An entry of the catalogue: a model in a scenario, with everything that is claimed about it. */
 export interface Entry {
@@ -49,6 +48,16 @@ export interface Entry {
   readonly promise?: string;
   /** Why it is in the catalogue. Absent for cells of the matrix. */
   readonly why?: string;
+}
+
+/** The fault that a scenario lacks. */
+export interface MissingFault {
+  /** Such as `a crash of the store`. */
+  readonly fault: string;
+  /** The option that removes it, such as `--crashing`. */
+  readonly option: string;
+  /** Set if the options leave no scenario for the row at all. Versions up to 0.5.0 did not list such a row. */
+  readonly isImpossible?: true;
 }
 
 /** Whether the options have left an entry its fault. */

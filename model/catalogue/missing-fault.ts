@@ -11,17 +11,8 @@ import type { Model } from "../../spec/model.ts";
 import type { Scenario } from "../checker/index.ts";
 import { hazards, isPartial } from "../checker/semantics/scenario.ts";
 import type { FurtherCrisis } from "./crises.ts";
+import type { MissingFault } from "./entry.ts";
 import { type LeaderSearch, sparesEveryLeader } from "./spared-leaders.ts";
-
-/** The fault that a scenario lacks. */
-export interface MissingFault {
-  /** Such as `a crash of the store`. */
-  readonly fault: string;
-  /** The option that removes it, such as `--crashing`. */
-  readonly option: string;
-  /** Set if the options leave no scenario for the row at all. Versions up to 0.5.0 did not list such a row. */
-  readonly isImpossible?: true;
-}
 
 const byHazard: Readonly<Record<Hazard, MissingFault>> = {
   crash: { fault: "a crash", option: "--crashes" },

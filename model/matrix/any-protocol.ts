@@ -12,9 +12,9 @@ import {
   listCrises,
   scenarioOf,
 } from "../catalogue/crises.ts";
-import { changed, type Entry } from "../catalogue/entry.ts";
+import { changed, type Entry, type MissingFault } from "../catalogue/entry.ts";
 import { leadersClaims } from "../catalogue/leaders.ts";
-import { findMissingFault, type MissingFault } from "../catalogue/missing-fault.ts";
+import { findMissingFault } from "../catalogue/missing-fault.ts";
 import { assumeRestart, countAssumedRestarts, mustReturn, recoveryClaims } from "../catalogue/recoveries.ts";
 import { calmScenario, checkScenario, explore, InputError, type Scenario } from "../checker/index.ts";
 import { withinSeconds } from "./effort.ts";

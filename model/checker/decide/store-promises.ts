@@ -120,8 +120,7 @@ function rate(one: Verdict): number {
 /** How soon a claim becomes true in one part says nothing about the other part. */
 function dropTicks(one: Verdict): Verdict {
   if (one.liveness === undefined) return one;
-  const { staysAfter: _, ...liveness } = one.liveness;
-  return { ...one, liveness };
+  return { ...one, liveness: { ...one.liveness, staysAfter: null } };
 }
 
 function findVerdict({ verdicts }: Exploration, name: string): Verdict | undefined {

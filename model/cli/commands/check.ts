@@ -4,11 +4,11 @@ import { resolve } from "node:path";
 import type { Claim } from "../../../spec/claim.ts";
 import type { Model } from "../../../spec/model.ts";
 import { findOpenFault } from "../../catalogue/crises.ts";
-import { changed, type Entry } from "../../catalogue/entry.ts";
+import { changed, type Entry, type MissingFault } from "../../catalogue/entry.ts";
 import { exploringOnFifo } from "../../catalogue/explore-entry.ts";
 import { countKnownRuns } from "../../catalogue/known-runs.ts";
 import { needsLongWalks } from "../../catalogue/leaders.ts";
-import { findMissingFault, type MissingFault } from "../../catalogue/missing-fault.ts";
+import { findMissingFault } from "../../catalogue/missing-fault.ts";
 import {
   addOutlook,
   createFacts,
@@ -236,13 +236,11 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
   const processes = Array.from({ length: usual.nodes }, (_, i) => i + 1);
   const parameters = parametersFrom(given.set, model, subject.isBuiltIn ? processes : undefined);
   const mostCallSeconds = given["max-call"] ?? 10;
-  const { missingFault, isAborted } = await terminal.interruptible(
-    async (signal) => ({
-      missingFault: findMissingFault(crisisOf(given.crisis ?? "calm"), usual, model, 0, { parameters, signal }),
-      isAborted: signal.aborted,
-    }),
-    // The watchdog costs a thread, and only `--crashing` leads to calls here.
-    changesFrom(given).crashing === undefined ? undefined : mostCallSeconds,
+  const { missingFault, isAborted } = await findUntried(
+    { model, scenario: usual, parameters },
+    given,
+    terminal,
+    mostCallSeconds,
   );
   // A seed must give the same walk here as in the command `walks`.
   const fault =
@@ -362,7 +360,14 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
       keepsWhole: () => !given.claimed,
       *decide(promised, part, fairness) {
         // Checkpoints, the disk and the threads belong to the search of the whole scenario.
-        const again = { ...shared, ...tries, ...merging, symmetry: false, fairness, signal: all.signal };
+        const again = {
+          ...shared,
+          ...tries,
+          ...merging,
+          symmetry: false,
+          fairness,
+          ...(all.signal && { signal: all.signal }),
+        };
         const first = yield* deciding(promised, part, { ...again, ...(given.strategy !== undefined && strategy) });
         return yield* addOutlook(promised, first, again);
       },
@@ -457,6 +462,21 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
   const choice = choiceInWords(traces, request, given.recovers);
   if (choice !== "") terminal.err(choice);
   return status;
+}
+
+/** Runs {@link findMissingFault}. With `--crashing` it may call a user's code, and so needs Ctrl-C and a time limit. */
+async function findUntried(
+  { model, scenario, parameters }: Pick<Entry, "model" | "scenario" | "parameters">,
+  given: Parameters<typeof changesFrom>[0] & { readonly crisis: string | undefined },
+  terminal: Context["terminal"],
+  mostCallSeconds: number,
+): Promise<{ readonly missingFault: MissingFault | undefined; readonly isAborted: boolean }> {
+  const find = async (signal: { readonly aborted: boolean }): ReturnType<typeof findUntried> => {
+    const missingFault = findMissingFault(crisisOf(given.crisis ?? "calm"), scenario, model, 0, { parameters, signal });
+    return { missingFault, isAborted: signal.aborted };
+  };
+  const mayCall = changesFrom(given).crashing !== undefined;
+  return mayCall ? terminal.interruptible(find, mostCallSeconds) : find({ aborted: false });
 }
 
 /** Runs {@link lengthenFault}, which calls a user's code, with a progress line and Ctrl-C. */

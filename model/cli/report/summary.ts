@@ -1,7 +1,7 @@
 /** What a report says about its searches: how much was explored, and what `--notes` adds. */
 
+import type { MissingFault } from "../../catalogue/entry.ts";
 import { isSteppingDown } from "../../catalogue/leaders.ts";
-import type { MissingFault } from "../../catalogue/missing-fault.ts";
 import { countManyStates, isFinished, isRefutable } from "../../checker/decide/index.ts";
 import type { Decision, Exploration } from "../../checker/index.ts";
 import type { NamedClaim } from "../../output/text/claim-names.ts";

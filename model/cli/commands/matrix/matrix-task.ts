@@ -2,8 +2,8 @@
 
 import { calm } from "../../../../spec/crisis.ts";
 import { isFurther } from "../../../catalogue/crises.ts";
-import { changed, type Entry } from "../../../catalogue/entry.ts";
-import { describeMissingFault, type MissingFault } from "../../../catalogue/missing-fault.ts";
+import { changed, type Entry, type MissingFault } from "../../../catalogue/entry.ts";
+import { describeMissingFault } from "../../../catalogue/missing-fault.ts";
 import { listPromises } from "../../../catalogue/promised.ts";
 import { createFacts, type Facts, usualStatesOfACell } from "../../../checker/decide/index.ts";
 import { type Decision, InputError, type Limits, type Progress } from "../../../checker/index.ts";
