@@ -101,7 +101,7 @@ export function entriesFor(protocol: AnyProtocol, isWhole = false, signal = { ab
 function findMisfit({ crisis }: Entry, { nodes, changes }: AnyProtocol): MissingFault | undefined {
   const { hazards, fields } = findCrisis(crisis!);
   const least = Math.max(1, ...hazards.map((hazard) => leastNodes[hazard] ?? 1));
-  if (nodes < least) return { option: "--nodes", fault: `a row for at least ${least} processes` };
+  if (nodes < least) return { option: "--nodes", fault: least === 2 ? "a second process" : "a third process" };
   // Links that were given for three processes would cut a fourth one off.
   const isCutOff = fields?.nodes !== undefined && changes?.links !== undefined;
   return isCutOff ? { option: "--links", fault: "a row with another number of processes" } : undefined;

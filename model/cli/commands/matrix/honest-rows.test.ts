@@ -178,7 +178,7 @@ describe("If the options contradict the scenario of a row", () => {
   test.each([
     ["--crashes 0", "amnesia", "--crashes rules out a crash."],
     ["--restarts 1", "calm", "--restarts rules out that scenario (restarts is 1 and crashes is 0)."],
-    ["--nodes 2", "failing link", "--nodes rules out a row for at least 3 processes."],
+    ["--nodes 2", "failing link", "--nodes rules out a third process."],
     ["--links 1-2,1-3", "four nodes", "--links rules out a row with another number of processes."],
   ])("with %s, every row is answered or refused", async (options, crisis, words) => {
     const { rows, refused } = JSON.parse((await run(`matrix ${lock} ${options} ${quick} --json`)).out);
