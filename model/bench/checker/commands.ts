@@ -52,6 +52,14 @@ export const recoveries: readonly MeasuredCommand[] = ["token-ring", "bully", "r
   }),
 );
 
+/** The default algorithm for all terms: one leader per epoch, and recovery. */
+export const inAllTerms: readonly MeasuredCommand[] = ["crash-and-return", "partition", "failing-link"].flatMap(
+  (crisis) =>
+    ["--claim one-leader-per-epoch", "--recovers"].map((question) => ({
+      name: `npx interregnum check raft-production --crisis ${crisis} --requests 0 ${question}`,
+    })),
+);
+
 /** Elections as users write them, with and without declarations. No search has a plan for them. */
 export const ownMatrices: readonly MeasuredCommand[] = [
   ["prevote-transfer", "bounds, epochs and requests"],
@@ -81,6 +89,8 @@ export const commands: readonly MeasuredCommand[] = [
   { name: etcdCheck, words: "etcd's raft package in Go, with its adapter" },
   ...questions,
   ...recoveries,
+  { name: "npx interregnum check raft", words: "all its claims, with up to three requests" },
+  ...inAllTerms,
   { name: "npx interregnum walks raft --nodes 7 --seeds 1 --walks 100", words: "100 walks of up to 1,000 steps" },
   { name: "npx interregnum", words: "the first screen: 24 cells" },
   { name: "npx interregnum --nodes 4", words: "how many lead, in 60 cells", isLong: true },
