@@ -47,7 +47,7 @@ export function orbitsNaively<V extends Vocabulary>(
 }
 
 /** A text that is the same for all states of an orbit, and for no others. */
-function orbitOf(model: Model, scenario: NaiveScenario, state: NaiveState): string {
+export function orbitOf(model: Model, scenario: NaiveScenario, state: NaiveState): string {
   const names = state.configuration.processes;
   const texts = orders(names).map((others) => {
     const rename: Rename = (process) => others[names.indexOf(process)]!;
