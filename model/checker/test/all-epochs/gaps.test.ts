@@ -8,7 +8,18 @@ import type { World } from "../../../../spec/world.ts";
 import { suitsAllEpochs } from "../../all-epochs/index.ts";
 import { calmScenario, type Scenario } from "../../index.ts";
 import { listYeses, searchGraph } from "./graph.ts";
-import { expectRealBug, expectYes, makeToy, marks, pair, runaway, type Sketch, type Toy, withSteps } from "./toys.ts";
+import {
+  expectRealBug,
+  expectYes,
+  type Handler,
+  makeToy,
+  marks,
+  pair,
+  runaway,
+  type Sketch,
+  type Toy,
+  withSteps,
+} from "./toys.ts";
 
 const restart: Scenario = { ...pair, crashes: 1, restarts: 1, crashing: [2] };
 
@@ -61,7 +72,11 @@ describe("the width must exceed the sum of the raises in one transition", () => 
       },
       pair,
     ],
-    ["a boot and the write that its start step overwrites", forgetful, { ...restart, crashes: 2, lostWrites: 1 }],
+    [
+      "the write of a crash and the boot that a history variable sees",
+      { ...runaway, init: forgetful.init!, durable: ({ term }) => ({ term: term + 1 }) },
+      restart,
+    ],
   ])("%s need the width 3", (_what, sketch, scenario) => {
     expect(searchGraph(makeToy(sketch, oneLeaderPerEpoch()), scenario)).toBe("no yes");
     expectYes(makeToy({ ...sketch, saturation: 3 }, oneLeaderPerEpoch()), scenario);
@@ -196,6 +211,25 @@ describe("a claim that reads a term needs marks that are true", () => {
   ])("“$name” has false marks, and does not hold back another claim", (claim) => {
     expectRealBug(makeToy(runaway, claim), pair);
     expect(listYeses(searchGraph(makeToy(runaway, claim, atMostOneLeads()), pair))).toEqual(["at most one leads"]);
+  });
+
+  test("a claim is tested again in a state that looks the same, once no message fills its gap", () => {
+    // Process 1 announces its first four terms at once. So each stored lead is first seen without a wide gap.
+    const hurry: Handler = ({ term, role }) =>
+      role.length === 4
+        ? [{ term, role }, setTimer("round")]
+        : [
+            { term: term + 1, role: `${role}+` },
+            send(2, { type: "Round", term: term + 1 }),
+            send(1, { type: "Hurry", term: term + 1 }),
+          ];
+    const sketch = withSteps(runaway, {
+      start: (state, context) => (context.self === 1 ? hurry({ ...state, role: "" }, context) : [state]),
+      Hurry: hurry,
+    });
+    const isNear = ({ processes: [first, second] }: World<Toy>): boolean =>
+      first!.leadership.epoch! - second!.leadership.epoch! < 6;
+    expectRealBug(makeToy(sketch, always<Toy>("the lead is small", isNear, marks)), pair);
   });
 
   test("neither the name of a built-in claim nor a further field spares it the test", () => {

@@ -1,6 +1,6 @@
 /** History variables in the graph: the stand-ins, and what a model's own variables may forget. */
 import { describe, expect, test } from "vitest";
-import { always, type Claim, never } from "../../../../spec/claim.ts";
+import { always, type Claim, everyStep, never } from "../../../../spec/claim.ts";
 import { atMostOneLeads, leadersOfEpochs, oneLeaderPerEpoch } from "../../../../spec/claims/election.ts";
 import { epochsTellLeadersApart, noRefusedLeaderStays } from "../../../../spec/claims/fencing.ts";
 import { send, setTimer } from "../../../../spec/effect.ts";
@@ -191,6 +191,29 @@ describe("a history variable of the model", () => {
     expectRealBug(makeToy(makeLatecomer(6, 1), isKnown), pair);
   });
 
+  test("keeps an epoch apart that lies within a wide gap", () => {
+    // Process 1 leads in the terms 0 to 3. The random walks that test `mayForget` end before that.
+    const sketch: Sketch = {
+      ...withSteps(
+        runaway,
+        {
+          round: ({ term, role }) => [
+            { term: term + 1, role: role === "leader+++" || role === "retired" ? "retired" : `${role}+` },
+            setTimer("round"),
+          ],
+        },
+        { round: 100 },
+      ),
+      leadership: ({ self }, { term, role }) => ({ leader: role.startsWith("leader") ? self : null, epoch: term }),
+    };
+    const claim = never<Toy, number>(
+      "process 1 has left the last term that had a leader",
+      ({ history, processes }) => history >= 0 && history < processes[0]!.state!.term,
+      { ...about, mayForget: true },
+    );
+    expectRealBug(makeToy(sketch, claim), pair);
+  });
+
   test("that keeps every epoch does not hold back another claim", () => {
     const keeping = always("anything", () => true, { ...marks, mayForget: true, history: leadersOfEpochs });
     expect(listYeses(searchGraph(makeToy(runaway, keeping, atMostOneLeads()), pair))).toEqual(["at most one leads"]);
@@ -208,6 +231,12 @@ describe("a history variable of the model", () => {
     const counting = always<Toy, number>("anything", () => true, { history: steps });
     const outcome = searchGraph(makeToy(runaway, counting, atMostOneLeads()), pair, 1_000);
     expect(listYeses(outcome)).toEqual(["at most one leads"]);
+  });
+
+  test("is seen by a claim about steps, although the same step has passed with another value", () => {
+    const history = { ...steps, next: (count: number) => Math.min(7, count + 1) };
+    const claim = everyStep<Toy, number>("few changes", (_before, _after, world) => world.history < 7, { history });
+    expectRealBug(makeToy(runaway, claim), pair);
   });
 
   test("is not confused with another one of the same name", () => {

@@ -52,6 +52,13 @@ describe("the graph assumes no fairness that the claim does not", () => {
     expectYes(ask({ healing: "weak" }, isWhole), { ...pair, partitions: 1 });
   });
 
+  test("nor that of another claim in the same graph", () => {
+    const claims = (["weak", "none"] as const).map((healing) =>
+      alwaysEventually<Toy>(healing, ({ partitioned }) => !partitioned, { fairness: { healing } }),
+    );
+    expect(listYeses(searchGraph(makeToy(warming, ...claims), { ...pair, partitions: 1 }))).toEqual(["weak"]);
+  });
+
   test("returns", () => {
     expectRealBug(ask({}), { ...pair, crashes: 1, restarts: 1 });
     expectYes(ask({ returns: "weak" }), { ...pair, crashes: 1, restarts: 1 });
@@ -177,6 +184,38 @@ describe("the second graph draws the durations", () => {
   test("an adversary chooses the durations if the claim says so", () => {
     const unlucky = claims.map((claim) => ({ ...claim, fairness: { ...claim.fairness, durations: "none" as const } }));
     expectRealBug(makeToy(inOneTerm(makeRace([1, 3], 2)), ...unlucky), alone);
+  });
+
+  test("a bad loop is found although one of its timers always has a short duration", () => {
+    // Two timers take turns, one in each tick. As soon as one of them is late, the process leads.
+    const turn =
+      (timer: string): Handler =>
+      (state) =>
+        state.role === "leader" || state.role === timer
+          ? [{ ...state, role: "leader" }]
+          : [{ ...state, role: timer }, setTimer(timer), setTimer("watch")];
+    const sketch: Sketch = {
+      timers: { even: [2, 6], odd: [2, 6], second: 1, watch: 2 },
+      on: {
+        start: (state, context) => [...turn("even")(state, context), setTimer("second")],
+        second: turn("odd"),
+        even: turn("even"),
+        odd: turn("odd"),
+        watch: (state) => [{ ...state, role: "leader" }],
+      },
+    };
+    expectRealBug(makeToy(sketch, eventually<Toy>("it leads", hasLeader, { fairness: { durations: "none" } })), alone);
+    expectYes(makeToy(sketch, eventually<Toy>("it leads", hasLeader)), alone);
+  });
+
+  test("it begins with the suspects of each claim", () => {
+    const lucky = alwaysEventually<Toy>(
+      "a crash, or it leads",
+      (world) => world.faults.crashes > 0 || hasLeader(world),
+    );
+    const broken = alwaysEventually<Toy>("no crash", ({ faults }) => faults.crashes === 0);
+    const model = makeToy(inOneTerm(makeRace([1, 3], 2)), lucky, broken);
+    expect(listYeses(searchGraph(model, { ...pair, crashes: 1 }))).toEqual([lucky.name]);
   });
 
   test("a bad loop is also found without time", () => {

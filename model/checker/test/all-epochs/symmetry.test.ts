@@ -47,6 +47,10 @@ describe.each([1, 2, 3])("a claim that names process %i", (process) => {
       "no step makes it lead",
       (_before, after) => after.process !== process || after.state!.role !== "leader",
     ),
+    everyStep<Toy>(
+      "no step makes it follow",
+      (_before, after) => after.process !== process || after.state!.role !== "follower",
+    ),
     leadsTo<Toy>("if somebody leads, it leads", someoneIs("leader"), leads),
     leadsTo<Toy>("if it leads, it follows", leads, has(process, "follower")),
     alwaysEventually<Toy>("it does not lead for good", (world) => !leads(world)),
@@ -64,6 +68,11 @@ describe.each([1, 2, 3])("a claim that names process %i", (process) => {
   });
 });
 
+test("a claim that reads the other processes sees the same step again in another state", () => {
+  const claim = everyStep<Toy>("a step leaves somebody idle", (_before, _after, world) => someoneIs("idle")(world));
+  expectRealBug(withRequests(appointing, claim), asked);
+});
+
 describe.each([1, 2, 3])("a false declaration of symmetry, in which process %i is special", (special) => {
   const disobeying = (role: string): Sketch =>
     withSteps(appointing, {
@@ -75,6 +84,18 @@ describe.each([1, 2, 3])("a false declaration of symmetry, in which process %i i
 
   test("hides no bug", () => {
     expectRealBug(withRequests(disobeying("leader"), atMostOneLeads()), asked);
+  });
+
+  test("hides no bug in the last call of the search", () => {
+    const sketch: Sketch = {
+      isSymmetric: true,
+      timers: { wait: 1 },
+      on: {
+        request: (state) => [{ ...state, role: "waiting" }, setTimer("wait")],
+        wait: (state, { self }) => (self === special ? [state, setTimer("wait")] : [{ ...state, role: "rebel" }]),
+      },
+    };
+    expectRealBug(withRequests(sketch, never<Toy>("a rebel", someoneIs("rebel"))), asked);
   });
 
   test("costs only the symmetry", () => {
