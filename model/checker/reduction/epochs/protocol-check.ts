@@ -211,6 +211,8 @@ export class EpochsCheck<V extends Vocabulary> {
 
   /** Tests the start step of a restart, and what follows it. */
   #followBoot(cluster: Cluster<V>, state: V["State"], by: Raising): void {
+    // If writes can be lost, the process keeps the durable value from before its start step.
+    if (this.#writes) this.#compareDurable(state, this.#call("durable", by, state), by);
     const start = { type: "start" } as const;
     const [after, ...effects] = this.#call("step", by, cluster, state, start);
     const answered = this.#call("step", by, cluster, this.#raised("state", state, by), start);

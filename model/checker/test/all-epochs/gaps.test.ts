@@ -81,6 +81,38 @@ describe("the width must exceed the sum of the raises in one transition", () => 
     expect(searchGraph(makeToy(sketch, oneLeaderPerEpoch()), scenario)).toBe("no yes");
     expectYes(makeToy({ ...sketch, saturation: 3 }, oneLeaderPerEpoch()), scenario);
   });
+
+  test("a boot and the write that its start step overwrites need the width 3", () => {
+    // This claim has no history variable, which would need the width 3 for another reason.
+    const scenario = { ...restart, crashes: 2, lostWrites: 1 };
+    expect(searchGraph(makeToy(forgetful, atMostOneLeads()), scenario)).toBe("no yes");
+    expectYes(makeToy({ ...forgetful, saturation: 3 }, atMostOneLeads()), scenario);
+  });
+
+  test.each([2, 3])("a bug behind a boot and its overwritten write gets no yes with the width %i", (saturation) => {
+    // Process 1 stops in term 6. Only then does process 2 keep a term on its disk, which a lost write raises by 2.
+    const sketch: Sketch = {
+      ...withSteps(runaway, {
+        start: (state, context) =>
+          state.role === "back" ? [{ ...state, role: "told" }] : runaway.on["start"]!(state, context),
+        round: ({ term, role }) =>
+          role === "leader++++++"
+            ? [{ term, role }, send(2, { type: "Stop", term })]
+            : [{ term: term + 1, role: `${role}+` }, setTimer("round")],
+        Stop: (state) => [{ ...state, role: "told" }],
+      }),
+      init: forgetful.init!,
+      durable: (state) => (state.role === "told" || state.role === "back" ? forgetful.durable!(state) : null),
+      saturation,
+    };
+    const isBehind = ({ processes: [first, second], faults }: World<Toy>): boolean =>
+      faults.lostWrites > 0 &&
+      faults.crashes === 2 &&
+      second!.state?.role === "told" &&
+      second!.state.term < first!.state!.term;
+    const model = makeToy(sketch, never<Toy>("it is behind after a lost write", isBehind, marks));
+    expectRealBug(model, { ...restart, crashes: 2, restarts: 2, lostWrites: 1 });
+  });
 });
 
 describe("the epochs to which a process can go back keep their numbers", () => {
