@@ -24,6 +24,16 @@ const filter = "explicit/expansion/claim-filter.ts";
 const looks = "explicit/expansion/evaluated-looks.ts";
 const states = "state-space/state-claims.ts";
 const steps = "state-space/step-claims.ts";
+const entry = "all-epochs/index.ts";
+const oneSearch = "all-epochs/search.ts";
+const reduced = "all-epochs/reduced-space.ts";
+const answers = "all-epochs/answers.ts";
+const standIns = "all-epochs/latest-leaders.ts";
+const forgetful = "all-epochs/forgetful.ts";
+const runs = "all-epochs/infinite-runs.ts";
+const graphs = "decide/epoch-graphs.ts";
+const calls = "reduction/epochs/protocol-check.ts";
+const saturation = "reduction/epochs/saturation.ts";
 const search = "search/shown.test.ts";
 const reduction = "reduction/shown.test.ts";
 
@@ -279,6 +289,157 @@ export const shortcuts: readonly Shortcut[] = [
         "before === null ? [] : openingsIn(this.#sets.value(before), this.widest)",
         "[]",
       ],
+    ],
+  },
+  {
+    name: "all epochs: merged gaps",
+    // The graph has every run if the width exceeds the sum of the raises in one transition, and no epoch is special.
+    // Each call is tested with other epochs, together with the calls that follow it. Only a whole graph says yes.
+    test: "all-epochs/gaps.test.ts",
+    weakened: [
+      [oneSearch, "for (const _ of reduced.test()) {", "for (const _ of []) {"],
+      [oneSearch, 'if (!built.isWhole) return "too large";', ""],
+      [oneSearch, "answers.doubt(violated);", ""],
+      [oneSearch, "onChange: answers.ofStep,", ""],
+      [entry, "(epochs.period?.(nodes) ?? 1) === 1 && ", ""],
+      [reduced, "while (!this.#testGaps(testsBetweenReports)) yield;", "this.#testGaps(1);"],
+      [reduced, "if (!isOurs(this.model)) testLowEpochs(this.space, this.model, this.#merging);", ""],
+      [calls, "this.#followBoot(cluster, state, by);", "continue;"],
+      [calls, 'if (this.#writes) this.#compareDurable(state, this.#call("durable", by, state), by);', ""],
+      [calls, "result.local)) this.#followStep(cluster, after, by);", "result.local)) continue;"],
+      [calls, "this.#followCrash(protocol.cluster(configuration, position), disk, by);", "continue;"],
+      [calls, "space.scenario.tornSteps + space.scenario.lostWrites > 0", "space.scenario.lostWrites > 0"],
+      [calls, "space.scenario.tornSteps + space.scenario.lostWrites > 0", "space.scenario.tornSteps > 0"],
+      [calls, "this.#isWatched = space.evaluator.readsChanges;", "this.#isWatched = false;"],
+    ],
+  },
+  {
+    name: "all epochs: marks of claims",
+    // A claim that reads an epoch needs marks, and is tested with wider gaps. Only the common claims and those of the
+    // built-in models are spared that test, which `all-epochs/marks.test.ts` makes for them.
+    test: "all-epochs/gaps.test.ts",
+    weakened: [
+      [reduced, "needsMark: true", "needsMark: false"],
+      [reduced, "(isOurs(model) && isMarked(claim, [], merging.widest))", "isMarked(claim, [], merging.widest)"],
+      ["all-epochs/common-claims.ts", "isSameClaim(known, claim)", "known.name === claim.name.replace(/ \\d+$/, '')"],
+      ["reduction/epochs/index.ts", "return widenEveryGap([", "return [] ?? (["],
+      [answers, "asked, saturation!.setIn(state));", "asked, 0);"],
+    ],
+  },
+  {
+    name: "all epochs: pinned epochs",
+    // If a process can go back to a fixed epoch, all epochs up to that one keep their numbers.
+    test: "all-epochs/gaps.test.ts",
+    weakened: [
+      [reduced, "pinned: findPinned(this.space)", "pinned: -1"],
+      [reduced, '[0, ...epochs!.epochsOf("state", first)]', "[0]"],
+      [reduced, "if (scenario.restarts === 0) return afterAmnesia;", "return afterAmnesia;"],
+      [saturation, "let all = this.#pinned;", "let all = -1;"],
+      [saturation, "{ length: pinned + 1 }", "{ length: pinned }"],
+    ],
+  },
+  {
+    name: "all epochs: the latest leaders",
+    // A stand-in remembers three epochs that had a leader. It fails if a process leads in an epoch that it may have
+    // forgotten.
+    test: "all-epochs/histories.test.ts",
+    weakened: [
+      [standIns, "if (isBelowAll || epoch < 0) return unsure;", "if (epoch < 0) return unsure;"],
+      [standIns, "if (isBelowAll || epoch < 0) return unsure;", "if (isBelowAll) return unsure;"],
+      [standIns, "known[1] === after.process ? history : unsure", "history"],
+      [standIns, "leads(before) && before.leadership.epoch === epoch", "leads(before)"],
+      [standIns, " && original.holds({ processes: world.processes, history: [] } as never)", ""],
+      [standIns, "isSameClaim(known, claim)", "known.name === claim.name"],
+    ],
+  },
+  {
+    name: "all epochs: history variables",
+    // Their epochs count for the gaps. A claim gets no yes if it may need an epoch that its variable has forgotten.
+    test: "all-epochs/histories.test.ts",
+    weakened: [
+      [forgetful, "jobs.some((job) => isWithheld(job, claim))", "false"],
+      [forgetful, 'isWrong || verdict.verdict === "undecided"', "isWrong"],
+      [forgetful, 'isWrong || verdict.verdict === "undecided"', 'verdict.verdict === "undecided"'],
+      [forgetful, " && !(isWrong && walked.includes(claim))", ""],
+      [saturation, "this.#numberOf([...epochs, ...remembered])", "ofCells"],
+      ["reduction/epochs/history-check.ts", ": widenEveryGap(seen, by)", ": [raiseAll(by)]"],
+      [entry, "isTaken ? copyWith(given, { name: `${given.name} ${i}` }) : given", "given"],
+      [answers, "environments.historyValues[after[size]!]!;", "0;"],
+      ["all-epochs/durations.ts", "environments.historyValues[environment]!", "environments.historyValues[0]!"],
+    ],
+  },
+  {
+    name: "all epochs: symmetry",
+    // A claim is asked under all names of processes, and the worst answer counts. The declaration is tested on each call.
+    test: "all-epochs/symmetry.test.ts",
+    weakened: [
+      [answers, "this.doubt(inSome & this.#aboutStates);", "this.doubt(inAll & this.#aboutStates);"],
+      [answers, "(inAll & this.#goods)", "(inSome & this.#goods)"],
+      [answers, "(inSome & this.#conditions)", "(inAll & this.#conditions)"],
+      [answers, "{ vector, environment, step } of images)", "{ vector, environment, step } of images.slice(0, 1))"],
+      [answers, "if (!images.some(({ environment, step })", "if (![].some(({ environment, step })"],
+      [reduced, "this.#symmetry?.check();", "this.#testGaps(Number.POSITIVE_INFINITY); break;"],
+      [reduced, "    this.#watchImages();", ""],
+      [saturation, "normalisation.watch(this.#before, after);", "return true;"],
+    ],
+  },
+  {
+    name: "all epochs: fairness",
+    // The graph assumes only that something happens, that a partition heals, and that some process returns. Every run
+    // does so that is fair for the claim.
+    test: "all-epochs/infinite-runs.test.ts",
+    weakened: [
+      [runs, "[deliveries, timers, starts, time].includes", "[timers, starts, time].includes"],
+      [runs, "[deliveries, timers, starts, time].includes", "[deliveries, starts, time].includes"],
+      [runs, "[deliveries, timers, starts, time].includes", "[deliveries, timers, time].includes"],
+      [runs, "[deliveries, timers, starts, time].includes", "[deliveries, timers, starts].includes"],
+      [runs, 'returns === "none" ? [] : [comesBack]', "[comesBack]"],
+      [runs, 'healing === "none" ? [] : [heals]', "[heals]"],
+      [runs, 'event.type === "fault" ? [] : [something]', "[something]"],
+      [runs, "const key = canonical(fairness);", 'const key = "";'],
+    ],
+  },
+  {
+    name: "all epochs: lazy timers",
+    // A lazy timer may run out at each real duration. Each state in which a bad run can stay begins a second graph, with
+    // all real durations. There, each run counts as still waiting.
+    test: "all-epochs/infinite-runs.test.ts",
+    weakened: [
+      ["semantics/timings.ts", "remainder <= measureRange(duration)", "remainder < measureRange(duration)"],
+      ["semantics/timings.ts", "duration : duration[1]],", "duration : duration[0]],"],
+      ["semantics/timings.ts", "{ length: most + 1 }", "{ length: 1 }"],
+      [
+        "all-epochs/durations.ts",
+        "this.#drawCell(position, state[position]!))",
+        "this.#drawCell(position, state[position]!).slice(0, 1))",
+      ],
+      ["all-epochs/durations.ts", "environments.faultState(environment),", "environments.faultState(0),"],
+      [runs, "{ isRandom, isWhole: false }", "{ isRandom, isWhole: true }"],
+      [
+        runs,
+        "for (const state of suspects) roots.add(state);",
+        "if (suspected.length === 1) for (const state of suspects) roots.add(state);",
+      ],
+      [runs, "for (const state of queue) eachEdge(graph, state, (_edge, target) => reach(target));", ""],
+      [runs, "fromTheBeginning ? graph.initial : graph.size", "graph.initial"],
+      [runs, 'question.claim.fairness.durations === "random" && ', ""],
+      [runs, "suspected[i]!, !isSure)", "suspected[i]!, false)"],
+      [oneSearch, "if (isTooLarge) return null;", ""],
+    ],
+  },
+  {
+    name: "all epochs: shared graphs",
+    // A question reads a graph that has all its runs, and was asked for the same predicates and the same fairness.
+    test: "all-epochs/sharing.test.ts",
+    weakened: [
+      [graphs, "built.requests >= scenario.requests && ", ""],
+      [graphs, " && areAlike(built, { ...scenario, requests: built.requests })", ""],
+      [graphs, "if (!isSameClaim(one, other)) return false;", "if (one.name !== other.name) return false;"],
+      [graphs, "one.calls === other.calls && ", ""],
+      [graphs, " && canonical(one.fairness) === canonical(other.fairness)", ""],
+      [graphs, "premisesOf({ claim, good: 0 }, options, scenario)", "premisesOf({ claim, good: 0 }, {}, scenario)"],
+      [graphs, "isComparable(claim) && !this", "!this"],
+      [graphs, '(claim.kind === "sometimes" ? "violated" : "holds")', '"holds"'],
     ],
   },
   {
