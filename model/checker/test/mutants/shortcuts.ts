@@ -378,7 +378,7 @@ export const shortcuts: readonly Shortcut[] = [
       [answers, "(inSome & this.#conditions)", "(inAll & this.#conditions)"],
       [answers, "{ vector, environment, step } of images)", "{ vector, environment, step } of images.slice(0, 1))"],
       [answers, "if (!images.some(({ environment, step })", "if (![].some(({ environment, step })"],
-      [reduced, "this.#symmetry?.check();", "this.#testGaps(Number.POSITIVE_INFINITY); break;"],
+      ["reduction/symmetry/protocol-check.ts", "this.#textOf(result, generator) === this.#textOf(other, null)", "true"],
       [reduced, "    this.#watchImages();", ""],
       [saturation, "normalisation.watch(this.#before, after);", "return true;"],
     ],
