@@ -8,11 +8,11 @@ import { mapOf } from "./map.ts";
 import { formatWithProof, markSafety } from "./marks.ts";
 import { countingAmongMore, enlargeEntry } from "./more-processes.ts";
 
-function decide(id: string, nodes: number, limits = {}): { word: string; mark: string; strategy: string } {
+function decide(id: string, nodes: number, limits = {}): { word: string; mark: string } {
   const entry = enlargeEntry(catalogue.find((one) => one.id === id)!, nodes);
   const { safety, trial } = finish(countingAmongMore(entry, limits));
   const finding = safetyOf({ entry, ...safety, trial });
-  return { word: finding.word, mark: formatWithProof(markSafety(finding)), strategy: safety.exploration.strategy };
+  return { word: finding.word, mark: formatWithProof(markSafety(finding)) };
 }
 
 const map = mapOf(pinned, pinnedRecoveries);
@@ -28,8 +28,8 @@ test("walks find two leaders in a large cell, and a proof makes it fenced", { ta
   expect(decide("raft, partition", 4).mark).toBe("fenced proved");
 });
 
-test("diagrams decide a large cell in all terms, though no leader is ever replaced", { tags: "long" }, () => {
-  expect(decide("raft, reordered messages", 4)).toMatchObject({ mark: "one", strategy: "diagrams" });
+test("a large cell is decided in all terms, though no leader is ever replaced", { tags: "long" }, () => {
+  expect(decide("raft, reordered messages", 4)).toEqual({ word: "one", mark: "one" });
 });
 
 test("an interrupted cell is undecided", () => {
