@@ -48,3 +48,8 @@ describe("the naive implementation finds the same", () => {
     expect(Object.fromEntries(verdicts)).toEqual(pinnedRecoveries[id]!.verdicts);
   });
 });
+
+test("with a store, every claim of recovery assumes the same restart", () => {
+  const { claims } = modelOf(entries.find(({ id }) => id === "lease, crash and return")!);
+  expect(claims.map((claim) => "fairness" in claim && claim.fairness.returns)).toEqual(Array(6).fill("weak"));
+});

@@ -172,8 +172,12 @@ export function assumeRestart<C extends Claim>(claim: C, entry: Pick<Entry, "mod
 /** The model of an entry with the claims about recovery, and about old leaders that step down. */
 export function modelOf(entry: Pick<Entry, "model" | "scenario" | "lookForRecovery">): Model {
   const { model = entry.model } = entry.lookForRecovery ?? {};
-  const claims = [...recoveryClaimsFor(entry), ...steppingDownClaims(entry.scenario.nodes)];
-  return changed(model, { claims });
+  return changed(model, { claims: [...recoveryClaimsFor(entry), ...steppingDownClaimsFor(entry)] });
+}
+
+/** The claims that no refused leader stays, with the fairness of an entry. */
+export function steppingDownClaimsFor(entry: Pick<Entry, "model" | "scenario">): readonly LivenessClaim[] {
+  return steppingDownClaims(entry.scenario.nodes).map((claim) => assumeRestart(claim, entry));
 }
 
 /** The claims about recovery, with the fairness of an entry. */

@@ -27,7 +27,8 @@ import { atMostOneLeads, somebodyLeads } from "../../spec/claims/election.ts";
 import type { Model } from "../../spec/model.ts";
 import { changed, type Entry } from "../catalogue/entry.ts";
 import { exploringOnFifo } from "../catalogue/explore-entry.ts";
-import { needsRuns, steppingDownClaims } from "../catalogue/leaders.ts";
+import { needsRuns } from "../catalogue/leaders.ts";
+import { steppingDownClaimsFor } from "../catalogue/recoveries.ts";
 import {
   addOutlook,
   createFacts,
@@ -223,7 +224,7 @@ function* lookBeyondBounds({ limit }: Row, { widened, exploration, trial }: Safe
   const isCut = exploration.stopped === null && exploration.cut > 0;
   // Infinite runs say nothing on a duplicating network: see `scenarioOf`.
   if (!needsRuns(exploration.verdicts) || !isCut || scenario.network === "duplicating") return trial;
-  const stepping = changed(model, { claims: steppingDownClaims(scenario.nodes) });
+  const stepping = changed(model, { claims: steppingDownClaimsFor(entry) });
   const manner = { testsBounds: false, isTooLarge: true, hasOutlook: false };
   const beyond = yield* decideClaims(stepping, fix(entry, raiseBounds(scenario)), limit, manner);
   return beyond.verdicts.some(({ verdict }) => verdict === "violated") ? addRuns(trial, asWhole(beyond)) : trial;

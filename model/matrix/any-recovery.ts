@@ -2,8 +2,15 @@
 import { isLiveness } from "../../spec/claim.ts";
 import { oneCanLeadAgain, oneLeadsForGood } from "../../spec/claims/recovery.ts";
 import { changed, type Entry } from "../catalogue/entry.ts";
-import { isSteppingDown, needsLongWalks, steppingDownClaims } from "../catalogue/leaders.ts";
-import { lookedAtForRecovery, modelOf, type RecoveryEvidence, recoveryIn, stayingIn } from "../catalogue/recoveries.ts";
+import { isSteppingDown, needsLongWalks } from "../catalogue/leaders.ts";
+import {
+  lookedAtForRecovery,
+  modelOf,
+  type RecoveryEvidence,
+  recoveryIn,
+  stayingIn,
+  steppingDownClaimsFor,
+} from "../catalogue/recoveries.ts";
 import { addOutlook, type EpochGraphs, findSource, isPartOf, statesOfFirstLevels } from "../checker/decide/index.ts";
 import {
   type Decision,
@@ -36,7 +43,7 @@ export function* decideRecoveryOf(
   // Further loops would not change the cell, but they could violate a claim of the protocol.
   const worst = entry.own?.claims.some(isLiveness) ? undefined : oneCanLeadAgain().name;
   const options = { ...usual, staysAfter: true, testsBounds: true, worst, choice };
-  const question = { model, scenario, options, refused: steppingDownClaims(scenario.nodes), bounds: {} };
+  const question = { model, scenario, options, refused: steppingDownClaimsFor(entry), bounds: {} };
   return readEvidence(entry, yield* decideWithAcceptance(question, (asked) => deciding(asked, scenario, options)));
 }
 
@@ -45,7 +52,7 @@ export function expectRecovery(graphs: EpochGraphs, { lookForRecovery: _, ...giv
   const entry = lookedAtForRecovery(given);
   if (!isPartOf(entry.scenario, given.scenario) || !isPartOf(given.scenario, entry.scenario)) return;
   const model = modelOf(entry);
-  graphs.expect(model).expect(changed(model, { claims: listStandIns(steppingDownClaims(entry.scenario.nodes)) }));
+  graphs.expect(model).expect(changed(model, { claims: listStandIns(steppingDownClaimsFor(entry)) }));
 }
 
 /** If recovery is undecided, adds its outlook, within the bounds of the search for safety. Yields progress. */
