@@ -87,7 +87,8 @@ export function* searchAllEpochs(
 /** The part of the limit on states within which the model's own history variables share a graph with all other claims. */
 const shareTogether = 1 / 10;
 
-function hasOwnHistory(claim: Claim, nodes: number): boolean {
+/** Whether a claim has a history variable other than those of the claims that apply to every protocol. */
+export function hasOwnHistory(claim: Claim, nodes: number): boolean {
   return claim.history !== undefined && !isCommon(findStandIn(claim), nodes);
 }
 
@@ -108,6 +109,10 @@ function* searchAgainAndAgain(
     } catch (error) {
       if (!(error instanceof InputError)) throw error;
       const refused = listRefused(error, [...originals.keys()]);
+      options.onRefusal?.(
+        error,
+        refused.map((claim) => originals.get(claim)!),
+      );
       for (const claim of refused) originals.delete(claim);
       if (refused.length > 0) continue;
       if (!isSymmetric || !error.code.startsWith("symmetry")) break;

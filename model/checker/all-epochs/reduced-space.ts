@@ -21,7 +21,8 @@ import type { Configuration, Vocabulary } from "../../../spec/vocabulary.ts";
 import { joinState } from "../reduction/claim-check.ts";
 import { isMarked } from "../reduction/epochs/allowed.ts";
 import { listHistoryEpochs } from "../reduction/epochs/history-epochs.ts";
-import { type Merging, saturatingGaps, testLowEpochs } from "../reduction/epochs/index.ts";
+import { type Merging, saturatingGaps } from "../reduction/epochs/index.ts";
+import { testSmallRaises } from "../reduction/epochs/small-raises.ts";
 import { type CheckedSymmetry, mergeOrbits } from "../reduction/symmetry/index.ts";
 import { isOurs } from "../semantics/checked-calls.ts";
 import type { Scenario } from "../semantics/scenario.ts";
@@ -56,7 +57,7 @@ export class ReducedSpace {
   /** The claims, and the second predicates of those that have two. */
   readonly predicates: readonly Claim[];
   readonly #symmetry: CheckedSymmetry | null;
-  readonly #merging: Merging;
+  readonly #merging: Required<Pick<Merging, "widest" | "pinned">>;
   readonly #testGaps: (most: number) => boolean;
   /** The number of values of history variables that are known to have few epochs. */
   #countedValues = 0;
@@ -119,8 +120,9 @@ export class ReducedSpace {
       this.#symmetry?.check();
       while (!this.#testGaps(testsBetweenReports)) yield;
     } while (this.#symmetry?.isDue === true);
-    // The tests of this repository try the low epochs of its own models.
-    if (!isOurs(this.model)) testLowEpochs(this.space, this.model, this.#merging);
+    const { widest, pinned } = this.#merging;
+    // The tests of this repository try the small raises with its own models.
+    if (!isOurs(this.model)) testSmallRaises(this.space, this.model, widest, pinned);
   }
 }
 

@@ -27,6 +27,7 @@ import { everything, Graph, type Scope } from "../liveness/state-graph.ts";
 import { addToTally } from "../semantics/tally.ts";
 import { asynchronous, lazy, timely } from "../semantics/timings.ts";
 import type { Limits, Progress } from "../state-space/limits.ts";
+import type { InputError } from "../util/errors.ts";
 import { Answers } from "./answers.ts";
 import { Durations } from "./durations.ts";
 import { dropForgetful } from "./forgetful.ts";
@@ -38,6 +39,8 @@ export interface SearchOptions extends Limits {
   readonly parameters: unknown;
   /** The most work for each graph, in counted milliseconds. */
   readonly maxWork?: number;
+  /** Gets each error after which the search begins again or ends, and the claims that are left out for it. */
+  readonly onRefusal?: (error: InputError, refused: readonly Claim[]) => void;
 }
 
 /** What a search has shown. */
@@ -119,7 +122,7 @@ export function* searchOnce(
 function* build(
   graph: Graph<Vocabulary>,
   reduced: ReducedSpace,
-  { maxWork = Number.POSITIVE_INFINITY, ...limits }: SearchOptions,
+  { maxWork = Number.POSITIVE_INFINITY, onRefusal: _, ...limits }: SearchOptions,
   isInVain: () => boolean = () => false,
 ): Generator<Progress, { readonly isWhole: boolean; readonly progress: Progress }> {
   let progress: Progress = { states: 0, transitions: 0, depth: 0, frontier: 0 };

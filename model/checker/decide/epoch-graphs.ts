@@ -25,6 +25,7 @@ import type { Scenario } from "../semantics/scenario.ts";
 import { withPredicates } from "../state-space/claims.ts";
 import type { Progress } from "../state-space/limits.ts";
 import { canonical } from "../util/canonical-json.ts";
+import type { InputError } from "../util/errors.ts";
 import { areAlike, type Facts, isPartOf, isTooLarge } from "./facts.ts";
 
 /** What a graph is asked for. */
@@ -56,10 +57,18 @@ interface Built {
   readonly findings: Findings | null;
 }
 
+/** An error of a search, and the claims that it is about. */
+export interface GraphRefusal {
+  readonly scenario: Scenario;
+  readonly error: InputError;
+  readonly refused: readonly Claim[];
+}
+
 /** Builds each graph once. All its questions must be about the same protocol with the same parameters. */
 export class EpochGraphs {
   readonly #built: Built[] = [];
   readonly #expected: Claim[] = [];
+  readonly #refusals: GraphRefusal[] = [];
 
   /** Names the claims of a model that will be asked for later. Each further graph has them, too. */
   expect(model: Model): this {
@@ -89,6 +98,7 @@ export class EpochGraphs {
       ...shared,
       maxStates: limits.states,
       maxWork: limits.work,
+      onRefusal: (error, refused) => this.#refusals.push({ scenario, error, refused }),
     });
     if (found === "too large") facts.sizes.push({ ...space, ...limits, depth: 0, hasEnded: false });
     else this.#built.push({ scenario, asked, findings: found === "no yes" ? null : found });
@@ -121,6 +131,11 @@ export class EpochGraphs {
       return { ...about, decidedBy: "representatives", ...(liveness && { liveness }), ...(notTested && { notTested }) };
     });
     return { search: { ...search, scenario, verdicts }, rises, drifts };
+  }
+
+  /** The errors of the graphs of this scenario, and of those with fewer runs. */
+  listRefusals(scenario: Scenario): readonly GraphRefusal[] {
+    return this.#refusals.filter((one) => isPartOf(one.scenario, { ...scenario, bounds: {} }));
   }
 
   /** The most states of a graph of this scenario; `undefined` if there is none. */

@@ -53,7 +53,8 @@ interface Coverage {
 
 /** The state that the stages of one decision share. */
 export class Inquiry {
-  readonly model: Model;
+  /** It is replaced if a test refutes its declaration of epochs. */
+  model: Model;
   readonly scenario: Scenario;
   readonly asked: DecideOptions;
   /** The options of the first search. */

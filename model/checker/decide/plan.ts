@@ -13,7 +13,7 @@ import type { Progress } from "../state-space/limits.ts";
 import type { ChoiceOptions, DecideOptions } from "./choice-options.ts";
 import type { Decision } from "./decision.ts";
 import { type Conclusion, Inquiry, type Stage } from "./inquiry.ts";
-import { graphInAllEpochs } from "./stages/all-epochs.ts";
+import { earlyGraphInAllEpochs, graphInAllEpochs } from "./stages/all-epochs.ts";
 import { boundedMessages, failoverBounds, recordedBounds, risingBounds } from "./stages/bounds.ts";
 import { firstLevels, manyStates, namedSearch, restOfBreadth } from "./stages/breadth.ts";
 import { combination } from "./stages/combine.ts";
@@ -27,7 +27,7 @@ import { allEpochs, glance, levels, rounds, symmetry } from "./stages/shortcuts.
 type Step = readonly [name: string, stage: Stage, concludes: Conclusion | "revises"];
 
 /** If the model declares its epochs with a saturation, and seems to have no end. It only says yes. */
-const allEpochsInOneGraph = ["one graph for all epochs", graphInAllEpochs, "anything"] as const;
+const allEpochsInOneGraph = ["one graph for all epochs", earlyGraphInAllEpochs, "anything"] as const;
 
 /** These compete with the first search. One that gives way to it has another turn if that search does not end. */
 const shortcuts: readonly Step[] = [
@@ -38,9 +38,12 @@ const shortcuts: readonly Step[] = [
   ["infinite runs on diagrams", runsOnDiagrams, "anything"],
   // Under asynchronous timing, or if the states of many processes are to be counted.
   ["diagrams by levels", levels, "anything"],
-  // These three apply if a claim about states or steps is open. The third needs declared epochs.
+  // These two apply if a claim about states or steps is open.
   ["first walks", firstWalks, "runs"],
   ["known runs", knownRuns, "runs"],
+  // As above, and now also for the claims with a user's own history variable.
+  ["one graph for all epochs", graphInAllEpochs, "anything"],
+  // If a claim about states or steps is open, and the model declares its epochs.
   ["all epochs", allEpochs, "anything"],
   // If the limit allows more states than the small graphs had.
   ["large graphs", largeGraphs, "anything"],

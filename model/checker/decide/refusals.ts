@@ -43,14 +43,19 @@ export class Refusals {
         if (!isRefusal(error)) throw error;
         const named = left.filter((claim) => isAbout(error, claim));
         const refused = named.length > 0 ? named : left;
-        const missing = missingByCode[error.code];
-        if (missing !== undefined) for (const { name } of refused) this.noteMissing(name, missing);
-        if (refuting.test(error.code)) this.#refuted.add(error.message.split("\n")[0]!);
+        this.note(error, refused);
         onRefusal?.(error, refused);
         left = left.filter((claim) => !refused.includes(claim));
       }
     }
     return null;
+  }
+
+  /** Notes an error that says that these claims lack a declaration, or that a declaration is false. */
+  note(error: InputError, refused: readonly Claim[]): void {
+    const missing = missingByCode[error.code];
+    if (missing !== undefined) for (const { name } of refused) this.noteMissing(name, missing);
+    if (refuting.test(error.code)) this.#refuted.add(error.message.split("\n")[0]!);
   }
 
   /** Notes that a claim lacks a declaration. The first one counts: a later shortcut needs it, too. */

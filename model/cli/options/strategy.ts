@@ -69,7 +69,11 @@ function choiceInWords(result: Exploration): string | null {
   const claims = decided.some(({ kind }) => kind !== "sometimes")
     ? decided.filter(({ kind }) => kind !== "sometimes")
     : decided;
-  const searches = listed([...new Set(claims.map(({ decidedBy }) => searchWords[decidedBy!]))]);
+  const nameSearch = ({ decidedBy, verdict }: Verdict): string =>
+    result.isOneGraph === true && decidedBy === "representatives" && verdict === "holds"
+      ? "one graph for all epochs"
+      : searchWords[decidedBy!];
+  const searches = listed([...new Set(claims.map(nameSearch))]);
   const traced = claims.filter(({ trace }) => trace !== undefined);
   if (traced.length === 0) return `decided by ${searches}`;
   const length = traced.every((verdict) => isShortest(result, verdict))

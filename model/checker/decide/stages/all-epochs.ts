@@ -1,11 +1,12 @@
 /** The stage that asks the graph in all epochs. It only ever says yes, and leaves all other claims to the other stages. */
 import type { Claim } from "../../../../spec/claim.ts";
 import { copyWith } from "../../../../spec/plain-state.ts";
-import { suitsAllEpochs } from "../../all-epochs/index.ts";
+import { hasOwnHistory, suitsAllEpochs } from "../../all-epochs/index.ts";
 import type { Exploration, Verdict } from "../../explore/result.ts";
 import { lacksNeed } from "../../explore/tested.ts";
 import { mostGraphStates } from "../../liveness/state-graph.ts";
-import { allowShortcut } from "../../reduction/epochs/allowed.ts";
+import { allowShortcut, refuteEpochs } from "../../reduction/epochs/allowed.ts";
+import { isOurs } from "../../semantics/checked-calls.ts";
 import type { Scenario } from "../../semantics/scenario.ts";
 import type { Progress } from "../../state-space/limits.ts";
 import { Attempt, markAgain, unlessRefused, withOnly } from "../attempt.ts";
@@ -33,31 +34,59 @@ const [growthByOneRequest, growthByAllRequests] = [8, 120];
  * are combined, it closes claims, so that the other searches can end. After that, it replaces the verdicts that are open
  * or rest on default bounds.
  */
-export const graphInAllEpochs: Stage = {
-  applies(inquiry) {
-    const { model, scenario, asked } = inquiry;
-    // Bounds that the user has given keep their meaning.
-    const mayLeaveBounds = Object.keys(scenario.bounds).length === 0 || asked.testsBounds === true;
-    const isChosen = asked.graphs !== undefined && !namedSearch.applies(inquiry) && inquiry.choice.patience !== 0;
-    return isChosen && mayLeaveBounds && suitsAllEpochs(model, scenario) && listWanted(inquiry).length > 0;
-  },
-  *run(inquiry) {
-    const { decision, scenario } = inquiry;
-    const mayEnd = decision === null && inquiry.isFirstAlive;
-    if (mayEnd && !(yield* seemsEndless(inquiry))) return;
-    const question = ask(inquiry, scenario, listWanted(inquiry));
-    const { graphs } = inquiry.asked;
-    yield* graphs!.build(question, limit(inquiry, scenario), inquiry.choice.facts);
-    const answer = graphs!.read(question, inquiry.verdictsSoFar);
-    // A finite model keeps the counts of its first search.
-    if (answer === null || (mayEnd && !answer.rises)) return;
-    const search = yield* addTimes(inquiry, answer);
-    for (const { claim } of search.verdicts) inquiry.decidedInAllEpochs.add(claim);
-    if (decision === null) inquiry.keep(search);
-    else inquiry.decision = revise(inquiry, decision, search);
-  },
-  comesAgain: () => true,
-};
+export const graphInAllEpochs: Stage = createStage(listWanted);
+
+/**
+ * The same for the turns before the first search and the walks have had their time. It leaves out a claim with a user's
+ * own history variable: the mark `mayForget` is easy to get wrong, and only a real run shows that.
+ */
+export const earlyGraphInAllEpochs: Stage = createStage((inquiry) =>
+  listWanted(inquiry).filter((claim) => isOurs(inquiry.model) || !hasOwnHistory(claim, inquiry.scenario.nodes)),
+);
+
+function createStage(listClaims: (inquiry: Inquiry) => readonly Claim[]): Stage {
+  return {
+    applies(inquiry) {
+      const { model, scenario, asked } = inquiry;
+      // Bounds that the user has given keep their meaning.
+      const mayLeaveBounds = Object.keys(scenario.bounds).length === 0 || asked.testsBounds === true;
+      const isChosen = asked.graphs !== undefined && !namedSearch.applies(inquiry) && inquiry.choice.patience !== 0;
+      return isChosen && mayLeaveBounds && suitsAllEpochs(model, scenario) && listClaims(inquiry).length > 0;
+    },
+    run: (inquiry) => decideInGraph(inquiry, listClaims(inquiry)),
+    comesAgain: () => true,
+  };
+}
+
+function* decideInGraph(inquiry: Inquiry, claims: readonly Claim[]): Generator<Progress, void> {
+  const { scenario } = inquiry;
+  const mayEnd = inquiry.decision === null && inquiry.isFirstAlive;
+  if (mayEnd && !(yield* seemsEndless(inquiry))) return;
+  const question = ask(inquiry, scenario, claims);
+  const { graphs } = inquiry.asked;
+  yield* graphs!.build(question, limit(inquiry, scenario), inquiry.choice.facts);
+  noteRefusals(inquiry, scenario);
+  const answer = graphs!.read(question, inquiry.verdictsSoFar);
+  // A finite model keeps the counts of its first search.
+  if (answer === null || (mayEnd && !answer.rises)) return;
+  const search = yield* addTimes(inquiry, answer);
+  for (const { claim } of search.verdicts) inquiry.decidedInAllEpochs.add(claim);
+  if (inquiry.decision === null) inquiry.keep(search);
+  else inquiry.decision = revise(inquiry, inquiry.decision, search);
+}
+
+/**
+ * Passes on that the protocol has failed a test, or that a claim lacks a mark. A claim that fails a test of the graph may
+ * still be true to its marks, since the graph demands more of steps and histories. The other searches test it again.
+ */
+function noteRefusals(inquiry: Inquiry, scenario: Scenario): void {
+  for (const { error, refused } of inquiry.asked.graphs!.listRefusals(scenario)) {
+    if (!["epochs-protocol", "saturation-protocol", "saturation-unmarked"].includes(error.code)) continue;
+    inquiry.refusals.note(error, refused);
+    if (error.code === "epochs-protocol") inquiry.model = refuteEpochs(inquiry.model, error);
+    if (inquiry.decision !== null) inquiry.decision = inquiry.refusals.explain(inquiry.decision);
+  }
+}
 
 /**
  * Asks the graph for a scenario with more requests, about those claims that it has decided without them. Yields progress.
@@ -83,6 +112,7 @@ export function* askWithRequests(
     yield* graphs!.build({ ...question, scenario: { ...scenario, requests: mostRequests } }, limits, facts);
   if (fewer * (scenario.requests === 1 ? growthByOneRequest : 2) <= limits.states)
     yield* graphs!.build(question, limits, facts);
+  noteRefusals(inquiry, scenario);
   return graphs!.read(question, inquiry.decision!.verdicts)?.search ?? null;
 }
 

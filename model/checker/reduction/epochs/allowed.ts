@@ -61,12 +61,22 @@ export function suitsShortcut(shortcut: Shortcut, model: Model, scenario: Scenar
   return period === 1 && claim.history === undefined && !isAboutSteps(claim) && !isStrong;
 }
 
+const refutation = Symbol("refutes the declaration of epochs");
+
+/** The same model, after a test has shown that its `epochs` are false. Another search might miss that, so none uses them. */
+export function refuteEpochs(model: Model, error: InputError): Model {
+  return Object.create(model, { [refutation]: { value: error } }) as Model;
+}
+
 /** Why epochs cannot be relative, even if the user asks for it; `null` if they can. */
 export function findObstacle<V extends Vocabulary>(
-  { protocol: { name }, epochs }: Model<V>,
+  model: Model<V>,
   scenario: Scenario,
   claims: readonly Claim<V>[],
 ): InputError | null {
+  if (refutation in model) return model[refutation] as InputError;
+  const { epochs } = model;
+  const { name } = model.protocol;
   if (epochs === undefined) {
     return new InputError(
       "epochs-undeclared",

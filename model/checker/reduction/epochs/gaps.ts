@@ -102,8 +102,11 @@ export interface Raising {
 export interface Trial {
   /** Equal for trials that make the same tests. */
   readonly name: string;
-  /** @param epochs - returns the epochs in the arguments, in ascending order without duplicates */
-  raisingsOf(epochs: () => readonly number[]): readonly Raising[];
+  /**
+   * @param epochs - returns the epochs in the arguments, in ascending order without duplicates
+   * @param kind - returns a text that is equal for calls that are likely to take the same path through the code
+   */
+  raisingsOf(epochs: () => readonly number[], kind?: () => string): readonly Raising[];
   /** Whether all epochs are raised by the same number. Then the first epochs of a process need no test. */
   readonly isOfShifts: boolean;
   /** The code of the error. */
@@ -208,35 +211,8 @@ export function alikeAcrossGaps(widest: number, pinned = -1): Trial {
   };
 }
 
-/** The highest raise that {@link alikeInLowEpochs} tries. */
-const highestLowRaise = 100;
-
-/**
- * Tests that none of the first epochs is special. The other tests raise epochs by 1, 1,000 and 10^12, so they miss a
- * protocol that behaves differently only in the term 20, or sorts its terms as texts.
- *
- * @remarks
- * The calls take turns: each gets the next few of the raises from 2 to 100. A small protocol has few calls, so each gets
- * all raises. A large one has many calls for each line of its code, and these get all raises together.
- *
- * @param raisesPerCall - an integer of at least 1
- */
-export function alikeInLowEpochs(widest: number, pinned: number, raisesPerCall: number): Trial {
-  const count = highestLowRaise - 1;
-  let turn = 0;
-  return {
-    ...alikeInAllEpochs(1),
-    name: `low epochs above ${pinned}`,
-    raisingsOf: (epochs) => {
-      const lowest = listOpeningsAbove(pinned, epochs(), widest).slice(0, 1);
-      if (lowest.length === 0) return [];
-      return Array.from({ length: Math.min(raisesPerCall, count) }, () => widenGaps(lowest, 2 + (turn++ % count)));
-    },
-  };
-}
-
 /** The {@link possibleOpenings} above the pinned epochs; all of them if `pinned` is negative. */
-function listOpeningsAbove(pinned: number, epochs: readonly number[], widest: number): readonly number[] {
+export function listOpeningsAbove(pinned: number, epochs: readonly number[], widest: number): readonly number[] {
   if (pinned < 0) return possibleOpenings(epochs, widest);
   return possibleOpenings([pinned, ...epochs.filter((epoch) => epoch > pinned)], widest).slice(1);
 }

@@ -126,6 +126,11 @@ export class EpochsCheck<V extends Vocabulary> {
     result: StepResult,
   ): void {
     const { protocol } = this.#space;
+    const raisings = this.#trial.raisingsOf(
+      () => epochs,
+      () => this.#classify(cluster, before, event, result),
+    );
+    if (raisings.length === 0) return;
     // Equal messages become the same object, so that each is raised once.
     const sent = result.sends.map(([, envelope]) =>
       protocol.messages.value(protocol.envelopes.value(envelope).message),
@@ -137,7 +142,7 @@ export class EpochsCheck<V extends Vocabulary> {
     // By the epochs in its arguments, each call with its answer. Above the greatest of them, a wider gap changes no
     // argument: for saturation this saves two of three calls.
     const answers = new Map<string, readonly unknown[]>([[epochs.join(), first]]);
-    for (const by of this.#trial.raisingsOf(() => epochs)) {
+    for (const by of raisings) {
       const key = epochs.map(by.shift).join();
       const answered = answers.get(key) ?? [
         ...this.#call("step", by, cluster, this.#raised("state", before, by), this.#raisedEvent(event, by)),
@@ -169,6 +174,15 @@ export class EpochsCheck<V extends Vocabulary> {
     return scenario.restarts === 0 && epochs.ofValue("state", local).least < epochs.period;
   }
 
+  /** The kind of a step: its event, whether the process leads, and what it does. Epochs and senders are left out. */
+  #classify(cluster: Cluster<V>, before: V["State"], event: Event<V>, { effects }: StepResult): string {
+    const leads = this.#model.protocol.leadership(cluster, before).leader === cluster.self;
+    const cause = event.type === "receive" ? Object(event.message).type : event;
+    // An epoch in a request is never shifted, so it is special in whichever role reads it.
+    const role = event.type === "request" ? canonical(before).replaceAll(/\d+/g, "") : leads;
+    return canonical([cause ?? null, role, effects.map(({ type }) => type)]);
+  }
+
   #boot([configuration, position, durable, local]: CallLog["boots"][number]): void {
     // The first boot sets the first epochs.
     if (durable < 0) return;
@@ -176,7 +190,7 @@ export class EpochsCheck<V extends Vocabulary> {
     const cluster = protocol.cluster(configuration, position);
     const disk = protocol.durables.value(durable);
     const state = protocol.locals.value(local);
-    for (const by of this.#raisings(["durable", disk])) this.#compareInit(cluster, disk, state, by);
+    for (const by of this.#raisings("init", "durable", disk)) this.#compareInit(cluster, disk, state, by);
     for (const by of this.#raisingsAfter(this.#epochsIn("durable", disk), "state", local))
       this.#followBoot(cluster, state, by);
   }
@@ -185,7 +199,7 @@ export class EpochsCheck<V extends Vocabulary> {
     const { protocol } = this.#space;
     const state = protocol.locals.value(local);
     const disk = protocol.durables.value(durable);
-    for (const by of this.#raisings(["state", state])) this.#compareDurable(state, disk, by);
+    for (const by of this.#raisings("durable", "state", state)) this.#compareDurable(state, disk, by);
     for (const by of this.#raisingsAfter(this.#epochsIn("state", state), "durable", durable))
       this.#followCrash(protocol.cluster(configuration, position), disk, by);
   }
@@ -195,7 +209,8 @@ export class EpochsCheck<V extends Vocabulary> {
     const cluster = protocol.cluster(configuration, position);
     const state = protocol.locals.value(local);
     protocol.checkOnce(this.#trial.name, [configuration, position, local, null], () => {
-      for (const by of this.#raisings(["state", state])) this.#compareLeadership(cluster, state, leadership, by);
+      const kind = leadership.leader === cluster.self ? "leads" : "does not lead";
+      for (const by of this.#raisings(kind, "state", state)) this.#compareLeadership(cluster, state, leadership, by);
     });
   }
 
@@ -255,7 +270,7 @@ export class EpochsCheck<V extends Vocabulary> {
    * that it represents.
    */
   #measure(state: V["State"]): void {
-    for (const by of this.#raisings(["state", state])) {
+    for (const by of this.#raisings("bounds", "state", state)) {
       const other = this.#raised("state", state, by);
       const bound = this.#bounds.find(([, measure]) => measure(state) !== measure(other));
       if (bound === undefined) continue;
@@ -289,9 +304,12 @@ export class EpochsCheck<V extends Vocabulary> {
     return effect.type === "send" ? { ...effect, message: this.#raised("message", effect.message, by) } : effect;
   }
 
-  /** The other epochs to test for a call with these values as arguments. */
-  #raisings(...values: readonly (readonly [part: Part, value: unknown])[]): readonly Raising[] {
-    return this.#trial.raisingsOf(() => ascending(values.flatMap(([part, value]) => this.#epochsIn(part, value))));
+  /** The other epochs to test for a call of some kind, with this value as its argument. */
+  #raisings(kind: string, part: Part, value: unknown): readonly Raising[] {
+    return this.#trial.raisingsOf(
+      () => ascending(this.#epochsIn(part, value)),
+      () => kind,
+    );
   }
 
   /** The epochs in a value. */

@@ -303,7 +303,7 @@ export const shortcuts: readonly Shortcut[] = [
       [oneSearch, "onChange: answers.ofStep,", ""],
       [entry, "(epochs.period?.(nodes) ?? 1) === 1 && ", ""],
       [reduced, "while (!this.#testGaps(testsBetweenReports)) yield;", "this.#testGaps(1);"],
-      [reduced, "if (!isOurs(this.model)) testLowEpochs(this.space, this.model, this.#merging);", ""],
+      [reduced, "if (!isOurs(this.model)) testSmallRaises(this.space, this.model, widest, pinned);", ""],
       [calls, "this.#followBoot(cluster, state, by);", "continue;"],
       [calls, 'if (this.#writes) this.#compareDurable(state, this.#call("durable", by, state), by);', ""],
       [calls, "result.local)) this.#followStep(cluster, after, by);", "result.local)) continue;"],
@@ -425,6 +425,15 @@ export const shortcuts: readonly Shortcut[] = [
       [runs, 'question.claim.fairness.durations === "random" && ', ""],
       [runs, "suspected[i]!, !isSure)", "suspected[i]!, false)"],
       [oneSearch, "if (isTooLarge) return null;", ""],
+    ],
+  },
+  {
+    name: "all epochs: failed tests",
+    // The graph tests more than the other searches. What it has refuted, they must not trust.
+    test: "all-epochs/planner.test.ts",
+    weakened: [
+      ["decide/stages/all-epochs.ts", "inquiry.model = refuteEpochs(inquiry.model, error);", "continue;"],
+      ["reduction/epochs/small-raises.ts", "listOpenings(epochs).slice(1, -1)", "[]"],
     ],
   },
   {
