@@ -130,13 +130,13 @@ describe("a protocol that ignores an epoch at some gaps", () => {
 
 describe("a claim that reads the gap", () => {
   test("lacks saturation, although the mark would pass its test", long, () => {
-    expect(summarize(decideWithDefaultBounds(inClaim([7, 7], relative), cutOff))).toEqual(butLast("saturation"));
+    expect(summarize(decideWithDefaultBounds(inClaim([7, 7], relative), cutOff))).toEqual(forAll("saturation"));
   });
 
   test.for([windows[2]!, ...thresholds])("does not hold for gaps of $name", long, ({ gaps, scenario }) => {
     const model = inClaim(gaps, relative);
     expectFoundOrOpen(decideQuickly(model, scenario), gaps, forAll("saturation"));
-    expect(summarize(decideWithDefaultBounds(model, scenario))).toEqual(butLast("saturation"));
+    expect(summarize(decideWithDefaultBounds(model, scenario))).toEqual(forAll("saturation"));
   });
 
   test("lacks relativeEpochs first, if it has no mark", long, () => {
@@ -173,11 +173,11 @@ describe("a correct twin with true declarations holds", () => {
   const forgetting = drifting({ mostTries: 2 }, claimInEveryKind(noEpochHasTwoLeaders, mayForget));
 
   test("if the protocol compares epochs by their order", { tags: ["long", "gate"] }, () => {
-    expect(summarize(decideWithDefaultBounds(plain, down))).toEqual(butLast("holds"));
+    expect(summarize(decideWithDefaultBounds(plain, down))).toEqual(forAll("holds"));
   });
 
   test("if the claim does so, too", long, () => {
-    expect(summarize(decideWithDefaultBounds(ordered, cutOff))).toEqual(butLast("holds"));
+    expect(summarize(decideWithDefaultBounds(ordered, cutOff))).toEqual(forAll("holds"));
   });
 
   test("if the claim is about one epoch at a time", { tags: ["long", "gate"] }, () => {
