@@ -68,8 +68,8 @@ export function* searchAllEpochs(
   const subject = { model, scenario: { ...scenario, bounds: {} }, configurations };
   const isSymmetric = asymmetryOf(model, scenario) === null;
   const search = (some: readonly Claim[], limits: SearchOptions): Generator<Progress, Outcome> =>
-    searchAgainAndAgain({ ...subject, isSymmetric }, some, limits);
-  const fitting = claims.filter((claim) => fits(claim, isSymmetric));
+    searchAgainAndAgain({ ...subject, isSymmetric: isSymmetric && some.every(canBeRenamed) }, some, limits);
+  const fitting = claims.filter(fits);
   const remembering = fitting.filter((claim) => hasOwnHistory(claim, scenario.nodes));
   const plain = fitting.filter((claim) => !remembering.includes(claim));
   if (remembering.length === 0 || plain.length === 0) return yield* search(fitting, options);
@@ -122,10 +122,14 @@ function* searchAgainAndAgain(
   return "no yes";
 }
 
-function fits(claim: Claim, isSymmetric: boolean): boolean {
+function fits(claim: Claim): boolean {
   if (isLiveness(claim) && !suitsFairness(claim.fairness)) return false;
-  const { history } = claim;
-  return history === undefined || (history.shift !== undefined && (history.rename !== undefined || !isSymmetric));
+  return claim.history === undefined || claim.history.shift !== undefined;
+}
+
+/** A history variable without `rename` may hold names of processes, so its graph has no symmetry. */
+function canBeRenamed({ history }: Claim): boolean {
+  return history === undefined || history.rename !== undefined;
 }
 
 /**

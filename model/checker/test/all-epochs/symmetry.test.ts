@@ -126,3 +126,17 @@ test.each([1, 2])("no yes if a step of process %i breaks a claim by an epoch tha
   const claim = never<Toy, Left>("it straggles", (world) => world.history.some(([, who]) => who === process), about);
   expectRealBug(withRequests(late, claim), { ...asked, nodes: 2 });
 });
+
+test("a history variable without rename costs only the symmetry", () => {
+  const history: History<Toy, null> = {
+    name: "none",
+    words: "nothing",
+    initial: null,
+    next: () => null,
+    shift: () => null,
+  };
+  const claim = never<Toy, null>("it rebels", someoneIs("rebel"), { ...marks, history, mayForget: true });
+  expect(expectYes(withRequests(appointing, claim), asked).search.symmetry).toBe(false);
+  const renamed = { ...claim, history: { ...history, rename: () => null } } as typeof claim;
+  expect(expectYes(withRequests(appointing, renamed), asked).search.symmetry).toBe(true);
+});
