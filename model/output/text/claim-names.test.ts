@@ -29,6 +29,11 @@ test("A short name means the model's own claim before a built-in one, and a full
   expect(findClaims("one leads", own, added)).toEqual(added);
 });
 
+test("An escaped name fits better than the words that a report puts around another name", () => {
+  const meant = { name: "never: \n", kind: "always" };
+  expect(findClaims(printable(meant.name), [{ name: "\n", kind: "never" }, meant])).toEqual([meant]);
+});
+
 test("The printed name of a claim selects that claim and no other", { tags: "random" }, () => {
   const name = fc.string({
     unit: fc.constantFrom("a", "A", " ", "-", "<", "\n", "never: "),

@@ -30,6 +30,7 @@ export function findClaims<C extends NamedClaim>(typed: string, own: readonly C[
   const fits = [
     all.filter(({ name }) => name === typed),
     // A report escapes control characters.
+    all.filter(({ name }) => printable(name) === typed),
     all.filter((claim) => listSpellings(claim).map(printable).includes(typed)),
     ...[own, added].flatMap((claims) => [
       claims.filter(({ name }) => hasShortName(name)),
