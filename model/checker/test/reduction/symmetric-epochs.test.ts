@@ -114,7 +114,8 @@ describe("random protocols of names and epochs", () => {
         }
         expect(verdictsOf(found)).toEqual(twinVerdictsOf(naive));
       }),
-      { numRuns: Math.ceil(runs / 16) },
+      // Among fewer protocols, some seeds draw none that reaches its flaw.
+      { numRuns: Math.max(48, Math.ceil(runs / 16)) },
     );
     expect(refused).toContain(usual);
   });
