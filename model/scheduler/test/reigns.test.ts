@@ -145,7 +145,7 @@ test.each([
   expect(report.leaderReturns).toBe(leaderReturns);
 });
 
-test("A job that runs too seldom for recoveryMs is told what it needs, and passes with that", async () => {
+test("The report names the recoveryMs that a rare job needs, and the job passes with it", async () => {
   const job: Election<unknown> & SearchOptions = {
     ...{ ...calm, processes: 1 },
     process() {

@@ -71,7 +71,7 @@ test("one special width of a gap gets no yes", () => {
   expectRealBug(makeToy(sketch, atMostOneLeads()), pair, 12);
 });
 
-test("a claim that lacks only the mark saturation is told so", { tags: "long" }, () => {
+test("the verdict names the mark saturation if a claim lacks only that", { tags: "long" }, () => {
   const claim = never<Toy>("behind", ({ processes: [one, two] }) => one!.state!.term < two!.state!.term, {
     relativeEpochs: true,
   });
