@@ -59,6 +59,7 @@ const parts: readonly string[] = [
     "prover/",
     "testing/",
     "foreign/",
+    "tracker/",
     "scheduler/",
     "output/",
     "checker/",

@@ -11,10 +11,12 @@
  * | `answers.ts` | claims about states and steps, under all names of processes |
  * | `infinite-runs.ts`, `durations.ts` | lazy timers, fairness, and the second graph |
  * | `latest-leaders.ts` | stand-ins for the claims that remember every leader |
+ * | `tracker.ts` | what takes the place of a declaration of epochs |
  *
  * This file chooses the claims that fit. If one fails a test, the search begins again without it. If the declared
  * symmetry fails its test, the search begins again without symmetry. If the declaration of epochs fails, or the protocol
- * throws, there is no answer: the state in which it throws may not be a real one.
+ * throws, there is no answer: the state in which it throws may not be a real one. With a tracker, the search also begins
+ * again whenever that has learned more about the epochs or the names.
  *
  * A model's own history variables can multiply the states. So if the graph for all claims is large, the other claims get
  * a graph without these variables first.
@@ -41,14 +43,23 @@ import { suitsFairness } from "./infinite-runs.ts";
 import { findStandIn } from "./latest-leaders.ts";
 import type { Subject } from "./reduced-space.ts";
 import { type Findings, type Outcome, type SearchOptions, searchOnce } from "./search.ts";
+import { findTracker, type Setting, type Tracking } from "./tracker.ts";
 
-export type { Findings };
+export { type Contradiction, type Setting, type Tracker, withTracker } from "./tracker.ts";
+export { type Findings, findTracker, type Tracking };
 
-/** Whether a model declares what the search needs, and the scenario can have a finite graph. */
-export function suitsAllEpochs({ epochs, protocol }: Model, { nodes, network }: Scenario): boolean {
-  if (epochs?.saturation === undefined || findForeign(protocol) !== undefined) return false;
-  // A narrower gap would change the place of an epoch within its period. And this network keeps every message.
-  return (epochs.period?.(nodes) ?? 1) === 1 && network !== "duplicating";
+/** Whether a model declares what the search needs or has a tracker, and the scenario can have a finite graph. */
+export function suitsAllEpochs(model: Model, { nodes, network }: Scenario): boolean {
+  const { epochs, protocol } = model;
+  // This network keeps every message.
+  if (findForeign(protocol) !== undefined || network === "duplicating") return false;
+  // A narrower gap would change the place of an epoch within its period.
+  return isTracked(model) || (epochs?.saturation !== undefined && (epochs.period?.(nodes) ?? 1) === 1);
+}
+
+/** Whether a tracker is to find the epochs of a model. A declaration has precedence. */
+export function isTracked(model: Model): boolean {
+  return model.epochs === undefined && findTracker(model) !== undefined;
 }
 
 /**
@@ -65,11 +76,17 @@ export function* searchAllEpochs(
   options: SearchOptions,
 ): Generator<Progress, Outcome> {
   const configurations = configurationsOf(model, scenario.nodes, options.parameters);
-  const subject = { model, scenario: { ...scenario, bounds: {} }, configurations };
-  const isSymmetric = asymmetryOf(model, scenario) === null;
-  const search = (some: readonly Claim[], limits: SearchOptions): Generator<Progress, Outcome> =>
-    searchAgainAndAgain({ ...subject, isSymmetric: isSymmetric && some.every(canBeRenamed) }, some, limits);
-  const fitting = claims.filter(fits);
+  const setting = { model, scenario: { ...scenario, bounds: {} }, configurations };
+  const tracking = isTracked(model) ? beginTracking(setting, options) : undefined;
+  if (tracking === null) return "no yes";
+  const subject = { ...setting, model: tracking?.model ?? model };
+  const isSymmetric = asymmetryOf(subject.model, scenario) === null;
+  const adapt = (claim: Claim): Claim => tracking?.adapt(claim) ?? claim;
+  const search = (some: readonly Claim[], limits: SearchOptions): Generator<Progress, Outcome> => {
+    const withSymmetry = { ...subject, isSymmetric: isSymmetric && some.map(adapt).every(canBeRenamed) };
+    return searchAgainAndAgain(withSymmetry, prepare(some, adapt), limits, tracking);
+  };
+  const fitting = claims.filter((claim) => fits(adapt(claim)));
   const remembering = fitting.filter((claim) => hasOwnHistory(claim, scenario.nodes));
   const plain = fitting.filter((claim) => !remembering.includes(claim));
   if (remembering.length === 0 || plain.length === 0) return yield* search(fitting, options);
@@ -92,22 +109,41 @@ export function hasOwnHistory(claim: Claim, nodes: number): boolean {
   return claim.history !== undefined && !isCommon(findStandIn(claim), nodes);
 }
 
-/** Searches until no claim and no symmetry is left that fails its test. Yields progress. */
+/** `null` if the model has no epochs, or if the tracker gives up at once. */
+function beginTracking(setting: Setting, { onRefusal }: SearchOptions): Tracking | null {
+  try {
+    return findTracker(setting.model)!.begin(setting);
+  } catch (error) {
+    if (!(error instanceof InputError)) throw error;
+    onRefusal?.(error, []);
+    return null;
+  }
+}
+
+/**
+ * Searches until no claim and no symmetry is left that fails its test. Yields progress.
+ *
+ * @param originals - the result of {@link prepare}
+ */
 function* searchAgainAndAgain(
   subject: Subject,
-  claims: readonly Claim[],
+  originals: Map<Claim, Claim>,
   options: SearchOptions,
+  tracking: Tracking | undefined,
 ): Generator<Progress, Outcome> {
   let { isSymmetric } = subject;
-  const originals = prepare(claims);
   while (originals.size > 0) {
     try {
-      const found = yield* searchOnce({ ...subject, isSymmetric }, [...originals.keys()], options);
+      const claims = [...originals.keys()];
+      const tracked = tracking && { tracked: { tracking, ...tracking.settle(claims) } };
+      const found = yield* searchOnce({ ...subject, isSymmetric, ...tracked }, claims, options);
       if (typeof found === "string") return found;
       addToTally(subject.model, 0, found.kept.size > 0);
       return { ...found, kept: new Map([...found.kept].map(([claim, about]) => [originals.get(claim)!, about])) };
-    } catch (error) {
-      if (!(error instanceof InputError)) throw error;
+    } catch (thrown) {
+      if (!(thrown instanceof InputError)) throw thrown;
+      const error = tracking?.reconsider(thrown) ?? thrown;
+      if (error.code === "tracker-learned") continue;
       const refused = listRefused(error, [...originals.keys()]);
       options.onRefusal?.(
         error,
@@ -136,11 +172,11 @@ function canBeRenamed({ history }: Claim): boolean {
  * The claims of the graph, each with the one that it stands for. They may come from several models, so each claim and
  * each history variable gets a name of its own.
  */
-function prepare(claims: readonly Claim[]): Map<Claim, Claim> {
+function prepare(claims: readonly Claim[], adapt: (claim: Claim) => Claim): Map<Claim, Claim> {
   const originals = new Map<Claim, Claim>();
   const histories = new Map<object, NonNullable<Claim["history"]>>();
   for (const [i, original] of claims.entries()) {
-    const claim = findStandIn(original);
+    const claim = adapt(findStandIn(original));
     if (withPredicates([...originals.keys(), claim]).length > maxClaims) break;
     const given = claim.history;
     if (given !== undefined && !histories.has(identify(given))) {

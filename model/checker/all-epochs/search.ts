@@ -55,6 +55,8 @@ export interface Findings {
   readonly rises: boolean;
   /** Whether they also seem to drift apart, so that even relative epochs have no end. */
   readonly drifts: boolean;
+  /** Set if a tracker has found the epochs: the names of their fields. */
+  readonly trackedFields?: readonly string[];
 }
 
 /** How a search has ended. It is also "too large" after an interruption. */
@@ -79,6 +81,8 @@ export function* searchOnce(
   const graph = new Graph(first.space, null, beginWithInitial(first, answers));
   const isAllDoubted = (): boolean => answers.doubted === 2 ** claims.length - 1;
   const built = yield* build(graph, first, options, isAllDoubted);
+  // A claim may only be doubted because an epoch was taken for a plain number.
+  subject.tracked?.tracking.follow();
   if (isAllDoubted()) return "no yes";
   if (!built.isWhole) return "too large";
 
@@ -114,8 +118,16 @@ export function* searchOnce(
     options,
   }));
   const search = count(graph, jobs[0]!);
-  const kept = dropForgetful(unbroken, jobs, search).map((claim) => [claim, runs.get(claim) ?? null] as const);
-  return { search, kept: new Map(kept), hasEpochs: first.space.observations.hasEpochs, ...describeGrowth(graph) };
+  // The tracker lets no other history variable forget.
+  const mayForget = unbroken.filter((claim) => subject.tracked === undefined || claim.mayForget === true);
+  const sure = [...unbroken.filter((claim) => !mayForget.includes(claim)), ...dropForgetful(mayForget, jobs, search)];
+  return {
+    search,
+    kept: new Map(sure.map((claim) => [claim, runs.get(claim) ?? null])),
+    hasEpochs: first.space.observations.hasEpochs,
+    ...describeGrowth(graph),
+    ...(subject.tracked && { trackedFields: subject.tracked.tracking.fields }),
+  };
 }
 
 /** Builds a graph until it is whole, reaches a limit, or `isInVain`. Yields progress. */
@@ -129,7 +141,7 @@ function* build(
   try {
     for (progress of graph.build(0, limits)) {
       if (isInVain() || countWork(progress) > maxWork) return { isWhole: false, progress };
-      reduced.limitHistories();
+      reduced.keepUp();
       yield progress;
     }
     return { isWhole: graph.unfinished === null, progress };

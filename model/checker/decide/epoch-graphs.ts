@@ -25,7 +25,7 @@ import type { Scenario } from "../semantics/scenario.ts";
 import { withPredicates } from "../state-space/claims.ts";
 import type { Progress } from "../state-space/limits.ts";
 import { canonical } from "../util/canonical-json.ts";
-import type { InputError } from "../util/errors.ts";
+import { InputError } from "../util/errors.ts";
 import { areAlike, type Facts, isPartOf, isTooLarge } from "./facts.ts";
 
 /** What a graph is asked for. */
@@ -90,7 +90,11 @@ export class EpochGraphs {
       (claim, i, all) => !all.slice(0, i).some((one) => isSameQuestion(one, claim)),
     );
     const space = { scenario, way: "all epochs", histories: [] };
-    if (isTooLarge(facts, space, limits)) return;
+    const noteSize = (): void => {
+      const error = new InputError("graph-size", "the search for all terms has too many states");
+      this.#refusals.push({ scenario, error, refused: [] });
+    };
+    if (isTooLarge(facts, space, limits)) return noteSize();
 
     const { parameters = model.parameters ?? null, signal, memory, maxCells } = options;
     const shared = { parameters, ...(signal && { signal }), ...(memory && { memory }), ...(maxCells && { maxCells }) };
@@ -100,8 +104,12 @@ export class EpochGraphs {
       maxWork: limits.work,
       onRefusal: (error, refused) => this.#refusals.push({ scenario, error, refused }),
     });
-    if (found === "too large") facts.sizes.push({ ...space, ...limits, depth: 0, hasEnded: false });
-    else this.#built.push({ scenario, asked, findings: found === "no yes" ? null : found });
+    if (found !== "too large") {
+      this.#built.push({ scenario, asked, findings: found === "no yes" ? null : found });
+      return;
+    }
+    facts.sizes.push({ ...space, ...limits, depth: 0, hasEnded: false });
+    if (signal?.aborted !== true) noteSize();
   }
 
   /**
@@ -123,11 +131,12 @@ export class EpochGraphs {
       const own = found.find(({ claim }) => claim.name === name);
       return own === undefined ? known.find(({ claim }) => claim === name)?.verdict : verdictOn(own.claim);
     };
-    const verdicts = found.map(({ claim, liveness }): Verdict => {
+    const verdicts = found.map(({ claim, liveness, findings: { trackedFields, rises: hasNoEnd } }): Verdict => {
       const { name, kind, under } = claim;
       const notTested = whyNotTested(claim, explored, verdictOf);
       const claimed = isClaimedIn(claim, explored, question.model);
-      const about = { claim: name, kind, verdict: verdictOn(claim), claimed, under };
+      const tracked = hasNoEnd && trackedFields && { trackedFields };
+      const about = { claim: name, kind, verdict: verdictOn(claim), claimed, under, ...tracked };
       return { ...about, decidedBy: "representatives", ...(liveness && { liveness }), ...(notTested && { notTested }) };
     });
     return { search: { ...search, scenario, verdicts }, rises, drifts };

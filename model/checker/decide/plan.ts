@@ -13,7 +13,7 @@ import type { Progress } from "../state-space/limits.ts";
 import type { ChoiceOptions, DecideOptions } from "./choice-options.ts";
 import type { Decision } from "./decision.ts";
 import { type Conclusion, Inquiry, type Stage } from "./inquiry.ts";
-import { earlyGraphInAllEpochs, graphInAllEpochs } from "./stages/all-epochs.ts";
+import { declaredEpochs, earlyGraphInAllEpochs, graphInAllEpochs } from "./stages/all-epochs.ts";
 import { boundedMessages, failoverBounds, recordedBounds, risingBounds } from "./stages/bounds.ts";
 import { firstLevels, manyStates, namedSearch, restOfBreadth } from "./stages/breadth.ts";
 import { combination } from "./stages/combine.ts";
@@ -26,7 +26,7 @@ import { allEpochs, glance, levels, rounds, symmetry } from "./stages/shortcuts.
 /** A stage, and what `Inquiry.keep` lets it conclude. One that `revises` works on the verdicts of all searches. */
 type Step = readonly [name: string, stage: Stage, concludes: Conclusion | "revises"];
 
-/** If the model declares its epochs with a saturation, and seems to have no end. It only says yes. */
+/** If the model has a tracker or declares its epochs with a saturation, and seems to have no end. It only says yes. */
 const allEpochsInOneGraph = ["one graph for all epochs", earlyGraphInAllEpochs, "anything"] as const;
 
 /** These compete with the first search. One that gives way to it has another turn if that search does not end. */
@@ -62,6 +62,8 @@ const plan: readonly Step[] = [
   ["named search", namedSearch, "anything"],
   // Always. Small models go from here to the combination.
   ["first levels", firstLevels, "anything"],
+  // If the model declares its epochs, and comes from a file.
+  ["declared epochs", declaredEpochs, "revises"],
   allEpochsInOneGraph,
   // If the levels widen fast under asynchronous timing, or many processes have no epochs.
   ["glance at diagrams", glance, "anything"],

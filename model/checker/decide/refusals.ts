@@ -22,6 +22,10 @@ const refuting = /^(epochs|saturation)-(protocol|claim|history|forgetting|shift)
 export class Refusals {
   /** By claim: the run that would violate it if the missing declaration were made. */
   readonly longRuns: Map<string, Trace> = new Map();
+  /** A use of an epoch that the declaration of the model rules out. */
+  contradiction: string | undefined;
+  /** Why the tracker has given up: by claim, and under `null` for all. */
+  readonly #obstacles = new Map<string | null, string>();
   readonly #missing = new Map<string, Declaration>();
   readonly #refuted = new Set<string>();
 
@@ -58,6 +62,12 @@ export class Refusals {
     if (refuting.test(error.code)) this.#refuted.add(error.message.split("\n")[0]!);
   }
 
+  /** Notes why these claims, or all if there are none, have no verdict for all terms. The first reason counts. */
+  noteObstacle(obstacle: string, refused: readonly Claim[]): void {
+    const names = refused.length === 0 ? [null] : refused.map(({ name }) => name);
+    for (const name of names) if (!this.#obstacles.has(name)) this.#obstacles.set(name, obstacle);
+  }
+
   /** Notes that a claim lacks a declaration. The first one counts: a later shortcut needs it, too. */
   noteMissing(claim: string, declaration: Declaration): void {
     if (!this.#missing.has(claim)) this.#missing.set(claim, declaration);
@@ -75,14 +85,23 @@ export class Refusals {
     const verdicts = decision.verdicts.map((verdict) => {
       const undeclared = this.#missing.get(verdict.claim);
       const longRun = this.longRuns.get(verdict.claim);
-      return undeclared !== undefined && isOpen(verdict)
-        ? { ...verdict, undeclared, ...(longRun && { longRun }) }
-        : verdict;
+      const obstacle = this.#obstacles.get(verdict.claim) ?? this.#obstacles.get(null);
+      if (!isOpen(verdict)) return verdict;
+      if (undeclared !== undefined) return { ...verdict, undeclared, ...(longRun && { longRun }) };
+      // Without growth, it is not the terms that keep the claim open.
+      return obstacle === undefined || !decision.growth?.field ? verdict : { ...verdict, obstacle };
     });
     const unmarked = verdicts.filter(({ undeclared }) => undeclared === "relativeEpochs").map(({ claim }) => claim);
     const refuted = [...this.#refuted].map((problem) => `A declaration about epochs has failed its test: ${problem}.`);
     const unused = [...new Set([...(decision.unused ?? []), ...refuted])];
-    return { ...decision, verdicts, ...(unmarked.length > 0 && { unmarked }), ...(unused.length > 0 && { unused }) };
+    const { contradiction } = this;
+    return {
+      ...decision,
+      verdicts,
+      ...(unmarked.length > 0 && { unmarked }),
+      ...(unused.length > 0 && { unused }),
+      ...(contradiction && { contradiction }),
+    };
   }
 }
 

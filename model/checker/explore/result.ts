@@ -36,6 +36,10 @@ export interface Verdict {
   readonly notTested?: NotTested;
   /** Set if the claim was not decided for all epochs, and this declaration would let the checker try. */
   readonly undeclared?: Declaration;
+  /** Set by the commands on a verdict for all terms that rests on no declaration: the fields that they have followed. */
+  readonly trackedFields?: readonly string[];
+  /** Set by the commands on an open claim: why they could not decide it for all terms. */
+  readonly obstacle?: string;
   /**
    * Set by {@link decide} on a claim that holds, if it has tried requests that the scenario lacks. The verdict is the
    * same with up to `same` requests, and the claim holds at least within bounds with up to `withinBounds`. With more

@@ -1,6 +1,6 @@
 /** Calls the predicates of claims, and records what they read. */
 
-import type { Claim, StateClaim, StepClaim } from "../../../spec/claim.ts";
+import type { Claim } from "../../../spec/claim.ts";
 import type { Link } from "../../../spec/scenario.ts";
 import type { Vocabulary } from "../../../spec/vocabulary.ts";
 import type { StepView, View, World } from "../../../spec/world.ts";
@@ -148,24 +148,28 @@ export class Predicates<V extends Vocabulary> {
   /** Calls a predicate, and adds what it reads to {@link lastRead}. */
   call(claim: number, situation: Situation, lens?: Lens): boolean {
     this.calls++;
+    const called = this.#claims[claim]!;
+    const given = this.listArguments(claim, situation, lens);
+    return answered(called.name, () => Reflect.apply(called.holds, called, given));
+  }
+
+  /** The arguments of a predicate. They show this situation until the next one is asked about. */
+  listArguments(claim: number, situation: Situation, lens?: Lens): readonly object[] {
     this.#current = situation;
-    const called = this.#claims[claim] as Claim;
     const viewWorld = (after?: readonly [number, View]): World => {
       const whole = new WorldView(this.#source, this.lastRead, situation.environment, claim, after) as unknown as World;
-      return lens === undefined ? whole : lens.world(whole, called);
+      return lens === undefined ? whole : lens.world(whole, this.#claims[claim] as Claim);
     };
-    if (situation.step === undefined) return answered(called.name, () => (called as StateClaim).holds(viewWorld()));
+    if (situation.step === undefined) return [viewWorld()];
     const { change } = situation.step;
     const before = this.#observations.view(change.before, "before") as View;
     const after = this.#observations.view(change.after) as View;
     const world = viewWorld([change.position, after]);
     const taken = this.#viewStep(change);
     const step = situation.mapStep?.(taken) ?? taken;
-    return answered(called.name, () =>
-      lens === undefined
-        ? (called as StepClaim).holds(before, after, world, step)
-        : (called as StepClaim).holds(lens.view(before), lens.view(after), world, lens.step(step)),
-    );
+    return lens === undefined
+      ? [before, after, world, step]
+      : [lens.view(before), lens.view(after), world, lens.step(step)];
   }
 
   #test(claim: number, answer: boolean, situation: Situation, count: number): void {

@@ -101,7 +101,6 @@ import { VectorFile } from "../report/vectors.ts";
 import { markUnmet } from "./check-conditions.ts";
 import { writeException } from "./check-exception.ts";
 import { checkHelp } from "./check-help.ts";
-import { adviseEpochs } from "./epochs/advise.ts";
 
 const claimOptions = {
   claim: {
@@ -434,21 +433,22 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
     ...(onFifo && { onFifo }),
     ...(tally.hasAllEpochs && { statesInAll: tally.states }),
   };
-  const report = async (): Promise<void> => {
-    if (given.json)
-      return terminal.out(JSON.stringify({ ...result, ...(onFifo && { onFifo }), caveat, seconds }, null, 2));
+  const report = (): void => {
+    if (given.json) {
+      terminal.out(JSON.stringify({ ...result, ...(onFifo && { onFifo }), caveat, seconds }, null, 2));
+      return;
+    }
     terminal.out(reportOf(result, advice, { ...terminal, isShort: request?.format === "short" }));
-    const { hasDeclaration, hints } = await adviseEpochs(subject, [result], terminal, given.notes);
     const undemanded = isUndemanded ? [`Left out: ${whileIsolated}.`] : [];
-    const caveats = [...warnings, ...(caveat ? [caveat] : []), ...undemanded, ...hints];
+    const caveats = [...warnings, ...(caveat ? [caveat] : []), ...undemanded];
     const call = { subject: argument, options: [...typed, ...ticks] };
-    terminal.out(endingLines(result, { ...advice, hasDeclaration, caveats }, call, terminal).join("\n"));
+    terminal.out(endingLines(result, { ...advice, caveats }, call, terminal).join("\n"));
   };
   writeForCi(given, result, advice, subject.isBuiltIn ? undefined : argument, terminal);
   vectors?.finish(result);
   const status = statusOf(result, advice.isSmoke, advice.mustBeTested);
   if (request === null || isWithinReport(request)) {
-    await report();
+    report();
     if (!isFinished(result)) tellStopped();
     return status;
   }
@@ -457,7 +457,7 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
   const text = first === undefined ? null : renderedTrace(request, first, subject, terminal.directory);
   if (text !== null && request.out !== undefined) writeTrace(text, request.out);
   if (text !== null && request.out === undefined) terminal.out(text.trimEnd());
-  else await report();
+  else report();
   if (!isFinished(result)) tellStopped();
   const choice = choiceInWords(traces, request, given.recovers);
   if (choice !== "") terminal.err(choice);

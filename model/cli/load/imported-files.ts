@@ -19,9 +19,17 @@ export function noteImport(name: string): void {
   if (!/^(?:file:|\/|[A-Z]:)/i.test(name)) return;
   const bare = name.replace(/\?.*$/, "");
   const file = bare.startsWith("file:") ? fileURLToPath(bare) : bare;
-  const isOwn = !/[\\/]node_modules[\\/]/.test(file) && !file.startsWith(compiled);
-  if (isOwn && existsSync(file)) imported.set(file, hashOf(file));
+  if (isOfUser(file) && existsSync(file)) imported.set(file, hashOf(file));
   tellWatcher(file);
+}
+
+function isOfUser(file: string): boolean {
+  return !/[\\/]node_modules[\\/]/.test(file) && !file.startsWith(compiled);
+}
+
+/** Whether a file was imported, and has not changed since. The files of packages are taken on trust. */
+export function isAsImported(file: string): boolean {
+  return !isOfUser(file) || (existsSync(file) && imported.get(file) === hashOf(file));
 }
 
 /** Records all files that CommonJS files required. */

@@ -7,6 +7,7 @@ import { pathToFileURL } from "node:url";
 import type { Model } from "../../../spec/model.ts";
 import { editDistance } from "../../../spec/spelling.ts";
 import { checkModel, InputError, withWitnesses } from "../../checker/index.ts";
+import { findForeign } from "../../checker/semantics/foreign.ts";
 import { findResembling, isSlipInModel, optionalParts } from "../../checker/semantics/known-keys.ts";
 import { said } from "../../checker/util/errors.ts";
 import { listed } from "../../output/text/words.ts";
@@ -14,8 +15,8 @@ import { isUtf16 } from "../input/read-text.ts";
 import { noted } from "../process/calls.ts";
 import { enter } from "../process/stage.ts";
 import { importProblem } from "./import-problem.ts";
-import { mayImport, noteImport, noteRequired } from "./imported-files.ts";
-import { offerOwnPackage } from "./own-package.ts";
+import { isAsImported, mayImport, noteImport, noteRequired } from "./imported-files.ts";
+import { offeredImports, offerOwnPackage } from "./own-package.ts";
 
 /** Whether an argument is a path, and not the name of an algorithm. */
 export function isPath(argument: string): boolean {
@@ -31,10 +32,11 @@ export function isPath(argument: string): boolean {
  * their own names. A model needs no claims: its states are then only counted.
  *
  * @param path - the file, relative to `directory`
+ * @param isTracked - whether the model gets a tracker, with which a search can decide claims for all terms
  * @throws InputError with a code `file-…` if there is no such file or it fails, and with `model` if it
  * exports no complete model
  */
-export async function loadModel(path: string, directory: string): Promise<Loaded> {
+export async function loadModel(path: string, directory: string, isTracked = false): Promise<Loaded> {
   const file = resolve(directory, path);
   enter("importing", { absolute: file, path });
   checkFile(file, path);
@@ -44,12 +46,27 @@ export async function loadModel(path: string, directory: string): Promise<Loaded
   const exports = exportsOf(await imported(file, path));
   const model = modelIn(exports, path);
   return {
-    model: noted(model),
+    model: isTracked ? await addTracker(noted(model), file, directory) : noted(model),
     file,
     unused: listUnusedExports(exports, model, path),
     ...waysIn(exports),
     ...("proof" in exports ? { proof: exports["proof"] } : {}),
   };
+}
+
+/** The tracker loads the file a second time, which cannot be done with another program. */
+async function addTracker(model: Model, file: string, directory: string): Promise<Model> {
+  if (findForeign(model.protocol) !== undefined) return model;
+  const [{ trackModel }, { findPathsConfig }] = await Promise.all([
+    import("../../tracker/index.ts"),
+    import("./tsconfig.ts"),
+  ]);
+  const tsconfig = findPathsConfig(realpathSync(file)).path;
+  return trackModel(
+    model,
+    { file, directory: realpathSync(directory), tsconfig, offered: offeredImports },
+    isAsImported,
+  );
 }
 
 /** A model from a file, and how another module can import it. */

@@ -5,7 +5,7 @@ import { fileURLToPath } from "node:url";
 import { isOfModules } from "./module-kind.ts";
 
 /** An import of this package, of one of its entries, or of ts-pattern, which a copy of a built-in algorithm uses. */
-const own = /^(?:interregnum(?:\/|$)|ts-pattern$)/;
+export const offeredImports: RegExp = /^(?:interregnum(?:\/|$)|ts-pattern$)/;
 
 /** This file. Node reports it as the importer of this package, so code that explains errors must know it. */
 export const offeringFile: string = fileURLToPath(import.meta.url);
@@ -34,7 +34,7 @@ export function offerOwnPackage(): void {
     try {
       return resolve(request, ...rest);
     } catch (error) {
-      if (!own.test(request) || !isMissing(error)) throw error;
+      if (!offeredImports.test(request) || !isMissing(error)) throw error;
       return resolveHere(request);
     }
   };
@@ -63,7 +63,7 @@ function resolveOwn(specifier: string, context: object, next: Next<Resolved>): R
     return next(specifier, context);
   } catch (error) {
     const isMissingHere = error instanceof Error && "code" in error && error.code === "ERR_MODULE_NOT_FOUND";
-    if (!own.test(specifier) || !isMissingHere) throw error;
+    if (!offeredImports.test(specifier) || !isMissingHere) throw error;
     return next(specifier, { ...context, parentURL: import.meta.url });
   }
 }
@@ -120,7 +120,7 @@ export async function resolve(specifier, context, next) {
   try {
     return await next(specifier, context);
   } catch (error) {
-    if (!${own}.test(specifier) || error?.code !== "ERR_MODULE_NOT_FOUND") throw error;
+    if (!${offeredImports}.test(specifier) || error?.code !== "ERR_MODULE_NOT_FOUND") throw error;
     return next(specifier, { ...context, parentURL: ${JSON.stringify(import.meta.url)} });
   }
 }`;

@@ -27,20 +27,21 @@ interface Surroundings {
 /**
  * Finds the built-in algorithm, or loads the protocol from the file, that an argument names.
  *
- * @param hasReport - whether the command's own report says which parts of the model have no effect
+ * @param isDecided - whether the command decides claims. The model then gets a tracker, and the command's own report says
+ * which of its parts have no effect
  * @throws InputError if there is none
  */
 export async function subjectOf(
   argument: string,
   { algorithms, terminal }: Surroundings,
-  hasReport = false,
+  isDecided = false,
 ): Promise<Subject> {
   const algorithm = Object.hasOwn(algorithms, argument) ? algorithms[argument] : undefined;
   if (algorithm !== undefined) return { name: argument, isBuiltIn: true, ...algorithm };
   if (isPath(argument)) {
-    const loaded = await loadModel(argument, terminal.directory);
+    const loaded = await loadModel(argument, terminal.directory, isDecided);
     const { model } = loaded;
-    for (const sentence of [...loaded.unused, ...(hasReport ? [] : listUnused(model))])
+    for (const sentence of [...loaded.unused, ...(isDecided ? [] : listUnused(model))])
       terminal.err(`Not used: ${printable(sentence)}`);
     return { name: model.protocol.name, isBuiltIn: false, loaded, model, title: argument, line: "", bounds: {} };
   }

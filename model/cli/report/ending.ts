@@ -68,14 +68,6 @@ function suggestNext(
   if (removing !== undefined)
     return ["try it with the fault", ["check", subject, ...typed((name) => `--${name}` !== removing)]];
   if (violated.length > 0) return ["see which events never come", [...again, "--profile"]];
-  if (advice.hasDeclaration === true) {
-    if (advice.hasNotes !== true)
-      return ["print that declaration", ["check", subject, ...typed(() => true), "--notes"]];
-    return [
-      "paste that declaration, and check again",
-      ["check", subject, ...typed((name) => !["notes", "bound"].includes(name))],
-    ];
-  }
   if (stopped === "interrupted" && verdicts.length > 0 && verdicts.every(({ verdict }) => verdict !== "undecided"))
     return ["let it finish", ["check", subject, ...typed((name) => name !== "checkpoint" && name !== "resume")]];
   const hasOutlook = verdicts.some(({ longWalk, wayBack }) => longWalk ?? wayBack);

@@ -2,6 +2,8 @@
 import { describeMissingFault } from "../../catalogue/missing-fault.ts";
 import { isAboutRuns, isFinished, isOpenClaim, isRefutable } from "../../checker/decide/index.ts";
 import { type Decision, type Exploration, judge, type Scenario, type Verdict } from "../../checker/index.ts";
+import { hazards } from "../../checker/semantics/scenario.ts";
+import { quoteAll } from "../../output/text/declarations.ts";
 import { counted, listed, printable } from "../../output/text/words.ts";
 import type { ExitStatus } from "../process/stage.ts";
 import type { Paint } from "../process/terminal.ts";
@@ -50,7 +52,20 @@ export function describeResult(result: Decision, advice: Advice, paint: Paint): 
     `${labelResult(word, status, paint)} ${opening}${tally(result.verdicts) || "there is no claim to check"}.`,
     ...(isExcused ? ["That is no pass, but --smoke accepts it."] : explainStatus(result, status, advice)),
   ];
-  return [sentences.join(" "), ...describeScope(result, advice)];
+  const allTerms = describeAllTerms(result);
+  const isSaid = allTerms.length > 0 && findDecidingSearch(result).isOneGraph === true && advice.hasNotes !== true;
+  return [sentences.join(" "), ...(isSaid ? [] : describeScope(result, advice)), ...allTerms];
+}
+
+/** What a verdict for all terms covers, if there is one. */
+function describeAllTerms({ verdicts, scenario, stopped }: Decision): readonly string[] {
+  const fields = [...new Set(verdicts.flatMap((one) => (one.verdict === "holds" && one.trackedFields) || []))];
+  if (fields.length === 0 || stopped === "interrupted") return [];
+  const processes = counted(scenario.nodes, "process", "processes");
+  const faults = hazards(scenario).length === 0 ? "without faults" : "with these faults";
+  return [
+    `Your code only compares, copies and raises ${quoteAll(fields)}, so every term is covered. But that is only for ${processes}, and ${faults}.`,
+  ];
 }
 
 function chooseWord({ verdicts, stopped }: Decision, status: ExitStatus): string {
@@ -68,6 +83,7 @@ const outcomes = {
   unseen: ["never happens", "never happen"],
   looping: ["may loop", "may loop"],
   undecided: ["is undecided", "are undecided"],
+  forAllTerms: ["holds for all terms", "hold for all terms"],
   holding: ["holds", "hold"],
   bounded: ["holds within bounds", "hold within bounds"],
   untested: ["was not tested", "were not tested"],
@@ -78,7 +94,8 @@ function findOutcome(one: Verdict): keyof typeof outcomes {
     return !isExpected(one) ? "untested" : one.kind === "sometimes" ? "unseen" : "violated";
   if (isOpenClaim(one)) return (one.longRun ?? one.longWalk) === undefined ? "undecided" : "looping";
   if (isUntested(one)) return "untested";
-  return one.verdict === "holds" ? "holding" : "bounded";
+  if (one.verdict !== "holds") return "bounded";
+  return one.trackedFields === undefined ? "holding" : "forAllTerms";
 }
 
 /** Counts the claims by their verdicts, such as `“safe” is violated, 2 claims hold, 1 was not tested`. */

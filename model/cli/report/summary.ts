@@ -22,8 +22,6 @@ export interface Advice {
   readonly mustBeTested?: readonly string[];
   /** Whether the user was told during the search that its states seem to have no end. */
   readonly wasWarned?: boolean;
-  /** Whether the checker has found a declaration of epochs that may decide more. */
-  readonly hasDeclaration?: boolean;
   /** Further sentences on what was left out. */
   readonly caveats?: readonly string[];
   /** Whether the claims were selected by name; `false` by default. */

@@ -149,8 +149,9 @@ function conditionOf({ verdict }: Verdict, { lateTicks = 0 }: Scenario): string 
 
 function outcomeOf(result: Verdict): string {
   const { verdict, steps = 0, liveness, failed } = result;
-  if (verdict !== "violated")
-    return verdict === "holds" && liveness?.almostSurely ? "holds with probability 1" : verdict;
+  const terms = result.trackedFields === undefined ? "" : " for all terms";
+  if (verdict === "holds") return `holds${terms}${liveness?.almostSurely ? " with probability 1" : ""}`;
+  if (verdict !== "violated") return verdict;
   if (liveness !== undefined) return breachInWords(result);
   return `violated in ${steps === 0 ? "the initial state" : counted(steps, "step")}${partsInWords(failed)}`;
 }

@@ -1,5 +1,5 @@
 /** What a decision says about the declarations of its model, in words. */
-import type { Decision, Declaration } from "../../checker/index.ts";
+import type { Decision, Declaration, Verdict } from "../../checker/index.ts";
 import { listed, printable } from "./words.ts";
 
 /** Names of claims in quotation marks, as a list in words. */
@@ -29,6 +29,8 @@ export function describeDeclarations(all: readonly Decision[]): readonly string[
       const names = [...new Set(lacking.map(({ claim }) => claim))];
       return names.length === 0 ? [] : [advise(quoteAll(names), names.length === 1)];
     }),
+    ...describeObstacles(verdicts, all.length > 1),
+    ...new Set(all.flatMap(({ contradiction }) => (contradiction ? describeContradiction(contradiction) : []))),
     ...(all.some(({ foreign }) => foreign)
       ? [
           "The verdicts need a dump that leaves nothing out. That is tested, not proved: other runs to the same dumps gave the same answers.",
@@ -36,4 +38,27 @@ export function describeDeclarations(all: readonly Decision[]): readonly string[
       : []),
     ...new Set(all.flatMap(({ unused = [] }) => unused.map((sentence) => `Not used: ${printable(sentence)}`))),
   ];
+}
+
+function describeContradiction(use: string): string {
+  return `Warning: ${printable(use)}. That contradicts the declaration “epochs”, on which a verdict for all epochs rests.`;
+}
+
+/** Why claims were not decided for all terms, and up to which term they were. */
+function describeObstacles(verdicts: readonly Verdict[], hasRows: boolean): readonly string[] {
+  const obstacles = [...new Set(verdicts.flatMap(({ obstacle }) => obstacle ?? []))];
+  return obstacles.map((obstacle) => {
+    const bounds = verdicts.filter((one) => one.obstacle === obstacle).map(({ bounds }) => findTermBound(bounds));
+    const isAlike = bounds.every((most) => most !== undefined && most === bounds[0]);
+    const ofOne = isAlike ? `terms were checked up to ${bounds[0]}` : "not all terms were checked";
+    const result = hasRows ? "some rows are not decided for all terms" : ofOne;
+    return `${printable(obstacle.replace(/^[a-z]/, (letter) => letter.toUpperCase()))}, so ${result}.`;
+  });
+}
+
+/** The bound on the field that grows, if only one does. */
+function findTermBound(bounds: Verdict["bounds"] = {}): number | undefined {
+  const { inflight: _, depth: __, ...ofFields } = bounds;
+  const all = Object.values(ofFields);
+  return all.length === 1 ? all[0] : undefined;
 }

@@ -41,7 +41,7 @@ function inOrder(a: Vote, b: Vote): number {
 /** Claims that a process votes once per term, and does not forget its vote in a crash. */
 export const oneVotePerTerm: StateClaim<Raft> = always<Raft, readonly Vote[]>(
   "one vote per term",
-  ({ history }) => new Set(history.map(({ term, voter }) => `${term} ${voter}`)).size === history.length,
+  ({ history }) => history.every((a) => history.every((b) => a === b || a.term !== b.term || a.voter !== b.voter)),
   {
     words: "No process ever votes for two candidates in the same term.",
     formula: "□ ∀p, t, c, d: voted(p, t, c) ∧ voted(p, t, d) ⇒ c = d",

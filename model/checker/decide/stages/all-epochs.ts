@@ -1,11 +1,12 @@
 /** The stage that asks the graph in all epochs. It only ever says yes, and leaves all other claims to the other stages. */
 import type { Claim } from "../../../../spec/claim.ts";
 import { copyWith } from "../../../../spec/plain-state.ts";
-import { hasOwnHistory, suitsAllEpochs } from "../../all-epochs/index.ts";
+import { findTracker, hasOwnHistory, isTracked, suitsAllEpochs } from "../../all-epochs/index.ts";
 import type { Exploration, Verdict } from "../../explore/result.ts";
 import { lacksNeed } from "../../explore/tested.ts";
 import { mostGraphStates } from "../../liveness/state-graph.ts";
 import { allowShortcut, refuteEpochs } from "../../reduction/epochs/allowed.ts";
+import { configurationsOf } from "../../semantics/check-model.ts";
 import { isOurs } from "../../semantics/checked-calls.ts";
 import type { Scenario } from "../../semantics/scenario.ts";
 import type { Progress } from "../../state-space/limits.ts";
@@ -76,17 +77,43 @@ function* decideInGraph(inquiry: Inquiry, claims: readonly Claim[]): Generator<P
 }
 
 /**
- * Passes on that the protocol has failed a test, or that a claim lacks a mark. A claim that fails a test of the graph may
- * still be true to its marks, since the graph demands more of steps and histories. The other searches test it again.
+ * Passes on why the tracker has given up, that the protocol has failed a test, or that a claim lacks a mark. A claim that fails a
+ * test of the graph may still be true to its marks, since the graph demands more of steps and histories. The other searches test
+ * it again.
  */
 function noteRefusals(inquiry: Inquiry, scenario: Scenario): void {
+  const { refusals } = inquiry;
   for (const { error, refused } of inquiry.asked.graphs!.listRefusals(scenario)) {
-    if (!["epochs-protocol", "saturation-protocol", "saturation-unmarked"].includes(error.code)) continue;
-    inquiry.refusals.note(error, refused);
-    if (error.code === "epochs-protocol") inquiry.model = refuteEpochs(inquiry.model, error);
-    if (inquiry.decision !== null) inquiry.decision = inquiry.refusals.explain(inquiry.decision);
+    if (isTracked(inquiry.model)) {
+      if (obstacles.includes(error.code)) refusals.noteObstacle(error.message, refused);
+    } else if (["epochs-protocol", "saturation-protocol", "saturation-unmarked"].includes(error.code)) {
+      refusals.note(error, refused);
+      if (error.code === "epochs-protocol") inquiry.model = refuteEpochs(inquiry.model, error);
+    }
   }
+  if (inquiry.decision !== null) inquiry.decision = refusals.explain(inquiry.decision);
 }
+
+/** The codes of the errors whose messages say why a tracked claim has no verdict for all terms. */
+const obstacles = ["tracker-obstacle", "tracker-claim", "tracker-history", "saturation-history", "graph-size"];
+
+/** Lets the tracker look for a use of an epoch that a declaration rules out. A finite model does not need its declaration. */
+export const declaredEpochs: Stage = {
+  applies({ model, decision }) {
+    const isNeeded = decision === null || decision.relativeEpochs || !decision.exhaustive;
+    return isNeeded && model.epochs !== undefined && findTracker(model) !== undefined;
+  },
+  run(inquiry) {
+    const { model, scenario, options, refusals } = inquiry;
+    const configurations = configurationsOf(model, scenario.nodes, options.parameters ?? model.parameters ?? null);
+    const { use, error } = findTracker(model)!.examine({ model, scenario, configurations }) ?? {};
+    refusals.contradiction = use;
+    if (error === undefined) return [];
+    refusals.note(error, []);
+    inquiry.model = refuteEpochs(model, error);
+    return [];
+  },
+};
 
 /**
  * Asks the graph for a scenario with more requests, about those claims that it has decided without them. Yields progress.

@@ -1,13 +1,12 @@
 /** Runs `matrix` for one protocol, and reports. */
 
 import { resolve } from "node:path";
-import { type CellResult, foundIn, hasRecovery } from "../../../matrix/cell-result.ts";
+import { type CellResult, foundIn } from "../../../matrix/cell-result.ts";
 import { wrapped } from "../../../output/text/layout.ts";
 import type { Context } from "../../options/command.ts";
 import type { ExitStatus } from "../../process/stage.ts";
 import { build } from "../../process/version.ts";
 import { noticingInterruption, swept } from "../../sweep/sweep.ts";
-import { adviseEpochs, listShownSearches } from "../epochs/advise.ts";
 import { explainCells } from "./below-table.ts";
 import { type BrokenPromise, type Cell, toRecord } from "./cells.ts";
 import type { Comparison, Expectation } from "./expect/expect.ts";
@@ -107,10 +106,8 @@ export async function runOne(
   const status = await swept(sweep, given, command, { ...context, terminal: table.terminal });
   if (given.json || expectation !== undefined || reported === undefined) return status;
   const isCutShort = wasInterrupted() || (context.merged === undefined && reported.length < job.entries.length);
-  const isWhole = !isCutShort && (!question.recovery || all.every(hasRecovery));
-  const { hints } = await adviseEpochs(subject, isWhole ? all.flatMap(listShownSearches) : [], terminal, wanted.notes);
   const outcome = { all, refused, status, isCutShort, announced, rows: job.entries.length };
-  const result = [...describeTable(outcome, terminal.paint), ...hints];
+  const result = describeTable(outcome, terminal.paint);
   const next = given.trace ? [] : adviseNextStep(outcome, call, terminal.width);
   terminal.out(["", ...result.flatMap((sentence) => wrapped(sentence, terminal.width)), ...next].join("\n"));
   return status;

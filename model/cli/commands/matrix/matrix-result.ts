@@ -41,11 +41,23 @@ export function describeTable(outcome: Outcome, paint: Paint): readonly string[]
   const table = { ...outcome, cells, entries: listEntries(all, refused) };
   const [word, cause] = explainStatus(table);
   return [
-    `${labelResult(word, outcome.status, paint)} ${cause}`,
+    `${labelResult(word, outcome.status, paint)} ${withAllTerms(cause, table)}`,
     ...describeUncounted(table),
     ...describeOpen(table),
     ...describeMissingFaults(table),
   ];
+}
+
+/** Unless the table has failed, it first says in how many rows the protocol's claims hold for all terms. */
+function withAllTerms(cause: string, { all, entries, status, isCutShort }: Table): string {
+  const holding = all.filter(({ own }) => {
+    const verdicts = own?.verdicts.filter(({ kind }) => kind !== "sometimes") ?? [];
+    const isTested = verdicts.some(({ trackedFields, notTested }) => trackedFields && !notTested);
+    return isTested && verdicts.every(({ verdict }) => verdict === "holds");
+  });
+  if (holding.length === 0 || isCutShort || status === 1 || status === 2) return cause;
+  const rows = `${holding.length} of ${counted(entries.length, "row")}`;
+  return `the claims of ${rows} hold for all terms. ${cause[0]!.toUpperCase()}${cause.slice(1)}`;
 }
 
 function explainStatus(table: Table): readonly [word: string, cause: string] {

@@ -21,7 +21,7 @@ export function canLoadAgain({ isBuiltIn, name, model }: Subject): boolean {
 /** Loads the entries in another thread, after the first one has found them. */
 export async function loadEntries(source: EntrySource): Promise<readonly Entry[]> {
   const { argument, given } = source;
-  const model = await modelOf(source);
+  const model = await modelOf({ ...source, isTracked: true });
   const algorithm = Object.hasOwn(registry, argument) ? registry[argument] : undefined;
   const subject = { name: argument, title: argument, line: "", bounds: {}, ...algorithm, model };
   return entriesFor(readProtocol(argument, { ...subject, isBuiltIn: algorithm !== undefined }, given), true);

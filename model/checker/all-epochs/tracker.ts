@@ -1,0 +1,78 @@
+/**
+ * What the search in all epochs asks of a tracker.
+ *
+ * A model without the declaration `epochs` can have a tracker instead, which finds the epochs in the user's code and checks
+ * each call. It needs the source, so only the command line attaches one: see `model/tracker/`.
+ */
+import type { Claim } from "../../../spec/claim.ts";
+import type { Model } from "../../../spec/model.ts";
+import { copyWith } from "../../../spec/plain-state.ts";
+import type { Configuration, Vocabulary } from "../../../spec/vocabulary.ts";
+import type { Scenario } from "../semantics/scenario.ts";
+import type { StateSpace } from "../state-space/state-space.ts";
+import type { InputError } from "../util/errors.ts";
+
+/** A model in a scenario. */
+export interface Setting {
+  readonly model: Model;
+  readonly scenario: Scenario;
+  readonly configurations: readonly Configuration<Vocabulary>[];
+}
+
+export interface Tracker {
+  /**
+   * Begins to follow the epochs of a model that declares none; `null` if it seems to have none.
+   *
+   * @throws InputError with the code `tracker-obstacle` if it cannot
+   */
+  begin(setting: Setting): Tracking | null;
+  /** Looks for a use of an epoch that contradicts the declaration of a model; `null` if it finds none. */
+  examine(setting: Setting): Contradiction | null;
+}
+
+/**
+ * Follows the calls of one search after another. Its errors have these codes:
+ *
+ * - `tracker-learned`: the search has rested on too little, and must begin again.
+ * - `tracker-obstacle`: the protocol cannot be followed. The message is a clause that says why.
+ * - `tracker-claim` and `tracker-history`: the same for one claim, and for all with one history variable.
+ */
+export interface Tracking {
+  /** The model with `epochs`, and with a guess of `symmetry` unless it has its own. */
+  readonly model: Model;
+  /** The names of the fields that hold epochs. */
+  readonly fields: readonly string[];
+  /** A claim whose history variable can be shifted and renamed. */
+  adapt(claim: Claim): Claim;
+  /** Fixes what {@link model} declares until the next call. Returns the gaps that a search for these claims needs. */
+  settle(claims: readonly Claim[]): { readonly widest: number; readonly pinned: number };
+  /** From now on, checks each call of a predicate in a state space, except those that are `untested` there. */
+  watch(space: StateSpace<Vocabulary>, predicates: readonly Claim[]): void;
+  /**
+   * Checks the other calls of the watched spaces, up to now.
+   *
+   * @throws InputError with one of the codes above
+   */
+  follow(): void;
+  /** The error that has really ended a search. A wrong guess can cause others, such as an exception in the protocol. */
+  reconsider(error: InputError): InputError;
+}
+
+/** A use of an epoch that a declaration rules out. */
+export interface Contradiction {
+  /** A clause, such as "`term === 57` in election.ts:41 depends on the size of a term". */
+  readonly use: string;
+  /** Set if the declaration fails its test with the epochs that this use names. */
+  readonly error?: InputError;
+}
+
+const trackerKey = Symbol("tracker");
+
+/** The same model with a tracker. Every model that is made from it keeps that. */
+export function withTracker(model: Model, tracker: Tracker): Model {
+  return copyWith<object>(model, { [trackerKey]: tracker }) as Model;
+}
+
+export function findTracker(model: Model): Tracker | undefined {
+  return Reflect.get(model, trackerKey) as Tracker | undefined;
+}

@@ -1,0 +1,63 @@
+/**
+ * Looks for a use of an epoch that contradicts a declared `epochs`.
+ *
+ * The tests of a declaration try only some shifts, so they miss `term === 5000`. The tracker sees that comparison in any term.
+ * It may be harmless, as before a log line. So the declaration only counts as false if it fails its test at that term.
+ */
+import type { Vocabulary } from "../../spec/vocabulary.ts";
+import type { Contradiction, Setting } from "../checker/all-epochs/index.ts";
+import { alikeInAllEpochs, raiseAll } from "../checker/reduction/epochs/gaps.ts";
+import { EpochsCheck } from "../checker/reduction/epochs/protocol-check.ts";
+import { RelativeEpochs } from "../checker/reduction/epochs/relative.ts";
+import type { StateSpace } from "../checker/state-space/state-space.ts";
+import { InputError } from "../checker/util/errors.ts";
+import { NewCalls } from "./calls.ts";
+import type { TrackedCopy } from "./copy/tracked-copy.ts";
+import { listShifted } from "./declarations.ts";
+import { roots } from "./places.ts";
+import { problems, Uses } from "./sealed.ts";
+import { walkThroughElections } from "./walk.ts";
+
+/** The first such use in the calls of a walk; `null` if there is none. */
+export function findContradiction(copy: TrackedCopy, setting: Setting): Contradiction | null {
+  const { model, scenario } = setting;
+  const declared = model.epochs!;
+  // The tracker knows no periods.
+  if (declared.period !== undefined) return null;
+  const space = walkThroughElections(setting);
+  const calls = new NewCalls(space.protocol);
+  const shifted = [...calls.listValues()].flatMap(([value, root]) => {
+    const part = root.path as "state" | "message" | "durable";
+    return listShifted(value, root, (one, by) => declared[part]?.(one, by, scenario.nodes));
+  });
+  const epochs = new Set([roots.epoch, ...shifted]);
+  // The usual tests notice if 0 is special, and libraries such as Immer test every value for truth.
+  const tolerance = { special: 0, reach: (declared.saturation ?? Number.POSITIVE_INFINITY) - 1 };
+  const contradicting: readonly string[] = [problems.size, ...(declared.saturation ? [problems.distance] : [])];
+  for (const call of calls.listCalls()) {
+    // Without restarts, a process starts only in its first epoch.
+    if (call.kind === "start" && scenario.restarts === 0) continue;
+    const uses = copy.check(call, epochs, new Uses(tolerance));
+    if (uses.obstacle === null || !contradicting.includes(uses.obstacle.problem)) continue;
+    const error = testAround(space, setting, uses.special);
+    return { use: copy.describe(call, epochs, uses, tolerance), ...(error && { error }) };
+  }
+  return null;
+}
+
+/** Repeats all calls with each of their epochs at a special one, and just above it. Returns the error of that test, if any. */
+function testAround(space: StateSpace<Vocabulary>, { model }: Setting, special: number): InputError | undefined {
+  const raisingsOf = (epochs: () => readonly number[]) =>
+    epochs()
+      .flatMap((epoch) => [special - epoch, special + 1 - epoch])
+      .filter((by) => by > 0)
+      .map(raiseAll);
+  const trial = { ...alikeInAllEpochs(1), name: `shifts to ${special}`, raisingsOf };
+  try {
+    new EpochsCheck(space, model, new RelativeEpochs(space, space.epochs!), trial).run();
+    return undefined;
+  } catch (error) {
+    if (error instanceof InputError) return error;
+    throw error;
+  }
+}

@@ -1,0 +1,90 @@
+/** Puts a user's module and all that it imports into one script. */
+import { resolve } from "node:path";
+import { build, type Plugin } from "esbuild";
+import { packageRoot } from "../../package-root.ts";
+
+/** A script that defines the variable {@link exportsName}. */
+export interface Bundle {
+  readonly code: string;
+  /** The source map, with the texts of the sources. Its paths are relative to `directory`. */
+  readonly map: string;
+  readonly directory: string;
+  /** The absolute paths of its sources. */
+  readonly files: readonly string[];
+}
+
+/** Where a module is, and how it was loaded for the searches. */
+export interface Module {
+  /** An absolute path. */
+  readonly file: string;
+  /** Messages name files relative to this. */
+  readonly directory: string;
+  /** The `tsconfig.json` whose paths apply, if any. */
+  readonly tsconfig?: string | undefined;
+  /** The imports that lead to this package's own installation if the module cannot find them. */
+  readonly offered: RegExp;
+}
+
+export const exportsName = "$interregnumExports";
+
+/** What only a real module has. The realm refuses these names. */
+export const namesOfModules: readonly string[] = [
+  "require",
+  "module",
+  "exports",
+  "__dirname",
+  "__filename",
+  "importMeta",
+];
+
+/** @throws if esbuild cannot bundle the module, for example for an `await` at its top level */
+export async function bundleModule({ file, directory, tsconfig, offered }: Module): Promise<Bundle> {
+  const { outputFiles, metafile } = await build({
+    entryPoints: [file],
+    absWorkingDir: directory,
+    outfile: "tracked.js",
+    write: false,
+    bundle: true,
+    format: "iife",
+    globalName: exportsName,
+    platform: "node",
+    // Newer syntax is translated, so the rewriting meets only what it knows.
+    target: "es2022",
+    supported: {
+      // These two hide a test or a read that must be rewritten.
+      "logical-assignment": false,
+      "optional-chain": false,
+      // These then need `Promise`, which the realm refuses. So nothing runs after its call has ended.
+      "async-await": false,
+      "async-generator": false,
+      "dynamic-import": false,
+    },
+    // Libraries read this to choose their error messages.
+    define: {
+      "process.env.NODE_ENV": JSON.stringify(process.env["NODE_ENV"]) ?? "undefined",
+      "import.meta": "importMeta",
+    },
+    ...(tsconfig === undefined ? { tsconfigRaw: {} } : { tsconfig }),
+    plugins: [offerPackages(offered)],
+    sourcemap: "external",
+    metafile: true,
+    logLevel: "silent",
+  });
+  const read = (ending: string): string => outputFiles.find(({ path }) => path.endsWith(ending))!.text;
+  const files = Object.keys(metafile.inputs).map((input) => resolve(directory, input));
+  return { code: read(".js"), map: read(".map"), directory, files };
+}
+
+function offerPackages(filter: RegExp): Plugin {
+  return {
+    name: "offered packages",
+    setup(bundler) {
+      bundler.onResolve({ filter }, async ({ path, kind, resolveDir, pluginData }) => {
+        if (pluginData === filter) return undefined;
+        const find = (from: string) => bundler.resolve(path, { kind, resolveDir: from, pluginData: filter });
+        const installed = await find(resolveDir);
+        return installed.errors.length === 0 ? installed : find(packageRoot());
+      });
+    },
+  };
+}

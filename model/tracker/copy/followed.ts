@@ -1,0 +1,108 @@
+/**
+ * The built-in functions that look at a number without converting it, in a form that follows sealed numbers. With plain
+ * values, each does what the original does.
+ */
+import { compare, compute, testTruth } from "../operators.ts";
+import { formOf, isSealed, unseal } from "../sealed.ts";
+
+export type Native = (this: unknown, ...given: unknown[]) => unknown;
+
+/** Stands in for a built-in function. It gets the original, and the receiver and the arguments of the call. */
+export type StandIn = (native: Native, self: unknown, given: unknown[]) => unknown;
+
+/** `Math.max` or `Math.min`. A tie goes to the sealed number, so that `Math.max(0, term)` makes no epoch special. */
+function pick(isAtLeastAsGood: ">=" | "<="): StandIn {
+  return (native, self, given) => {
+    if (!given.some(isSealed) || !given.every(isOrdered)) return native.apply(self, given);
+    return given.reduce((best, next) => {
+      if (isSealed(best)) return compare(isAtLeastAsGood, best, next) ? best : next;
+      return compare(isAtLeastAsGood, next, best) ? next : best;
+    });
+  };
+}
+
+function isOrdered(value: unknown): boolean {
+  return isSealed(value) || (typeof value === "number" && !Number.isNaN(value));
+}
+
+function findSign(number: unknown): number {
+  return compare("<", number, 0) ? -1 : compare(">", number, 0) ? 1 : 0;
+}
+
+const sign: StandIn = (native, self, [number]) => (isSealed(number) ? findSign(number) : native.call(self, number));
+
+const absolute: StandIn = (native, self, [number]) => {
+  if (!isSealed(number)) return native.call(self, number);
+  return compare("<", number, 0) ? compute("-", 0, number) : number;
+};
+
+/** A function that has the same answer for every term and every difference. */
+const askAboutInteger: StandIn = (native, self, [value]) => native.call(self, formOf(value)?.value ?? value);
+
+/** `includes`, `indexOf` or `lastIndexOf`: the original searches a list of the answers to the comparisons. */
+const search: StandIn = (native, self, given) => {
+  const [wanted, ...rest] = given;
+  if (!isOrdered(wanted)) return native.apply(self, given);
+  const answers = Array.from(self as ArrayLike<unknown>, (item) => compare("===", item, wanted));
+  return native.call(answers, true, ...rest);
+};
+
+/** A function whose first argument is a predicate. */
+const askPredicate: StandIn = (native, self, [predicate, ...rest]) => {
+  function ask(this: unknown, ...given: unknown[]): unknown {
+    return testTruth((predicate as Native).apply(this, given));
+  }
+  return native.call(self, typeof predicate === "function" ? ask : predicate, ...rest);
+};
+
+/** Without a function, the original sorts by texts. That converts the numbers. */
+const sort: StandIn = (native, self, [order]) => {
+  function orderBySign(one: unknown, other: unknown): unknown {
+    const answer = (order as Native)(one, other);
+    return isSealed(answer) ? findSign(answer) : answer;
+  }
+  return native.call(self, typeof order === "function" ? orderBySign : order);
+};
+
+/** The sets and maps that have had a sealed key. */
+const withSealedKeys = new WeakSet<object>();
+
+/** A method of a set or a map whose first argument is a key. It gets the equal key that is already there, if any. */
+const useKey: StandIn = (native, self, [key, ...rest]) => {
+  const collection = self as Set<unknown>;
+  if (isSealed(key)) withSealedKeys.add(collection);
+  const mayEqualOther = isOrdered(key) && withSealedKeys.has(collection);
+  const known = mayEqualOther ? [...collection.keys()].find((other) => compare("===", other, key)) : undefined;
+  return native.call(self, known ?? key, ...rest);
+};
+
+/** A sealed number is an obstacle here. */
+export const guard: StandIn = (native, self, given) =>
+  native.apply(
+    self,
+    given.map((value) => unseal(value)),
+  );
+
+/** The stand-ins, by the object that has the original. */
+export const followed: Readonly<Record<string, Readonly<Record<string, StandIn>>>> = {
+  "Array.prototype": {
+    ...forAll(["includes", "indexOf", "lastIndexOf"], search),
+    ...forAll(["every", "filter", "find", "findIndex", "findLast", "findLastIndex", "some"], askPredicate),
+    ...forAll(["sort", "toSorted"], sort),
+  },
+  "Map.prototype": forAll(["delete", "get", "has", "set"], useKey),
+  "Set.prototype": forAll(["add", "delete", "has"], useKey),
+  "WeakMap.prototype": { set: (native, self, [key, value]) => native.call(self, unseal(key), value) },
+  Math: { max: pick(">="), min: pick("<="), sign, abs: absolute },
+  Number: forAll(["isFinite", "isInteger", "isNaN", "isSafeInteger"], askAboutInteger),
+  Object: {
+    is: (native, self, [one, other]) =>
+      isSealed(one) || isSealed(other) ? compare("===", one, other) : native.call(self, one, other),
+    isFrozen: askAboutInteger,
+    freeze: (native, self, [value]) => (isSealed(value) ? value : native.call(self, value)),
+  },
+};
+
+function forAll(names: readonly string[], standIn: StandIn): Readonly<Record<string, StandIn>> {
+  return Object.fromEntries(names.map((name) => [name, standIn]));
+}

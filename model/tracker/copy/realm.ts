@@ -1,0 +1,121 @@
+/**
+ * A realm of its own for the tracked copy: a new set of JavaScript's globals, in which the built-in functions can be
+ * replaced without a change to those of the checker.
+ *
+ * **Invariant.** Every global and every built-in function is in one of three states:
+ *
+ * - It is listed in `allowed.ts`, and cannot look at a sealed number unnoticed.
+ * - It has a stand-in from `followed.ts`.
+ * - It notes an obstacle and throws. That is so for `process`, `require`, `Date`, `Math.random` and typed arrays, and for
+ *   whatever else the checker's own realm has. So the copy reaches no file and no socket.
+ *
+ * The copy also has a `console`, which prints nothing. This is no defence against hostile code: the same module has already
+ * run in the checker's own realm.
+ *
+ * **Example.** `Uint8Array.of(20).includes(term)` would compare by identity. But the module cannot even read `Uint8Array`
+ * without an obstacle, so it is never tracked.
+ *
+ * V8 makes `slice` and `map` slower in all realms once `Array.prototype.constructor` is changed in one. That cost a search a
+ * tenth of its time. So that property stays, and the rewritten script asks {@link Realm.guardClass} when it reads it.
+ */
+import { type Context, createContext, runInContext } from "node:vm";
+import { testTruth } from "../operators.ts";
+import { elsewhere, type Maker, mapNumbers } from "../places.ts";
+import { noteObstacle, unseal } from "../sealed.ts";
+import { guarded, harmless, harmlessOfIterators, simpleGlobals } from "./allowed.ts";
+import { namesOfModules } from "./bundle.ts";
+import { followed, guard, type Native, type StandIn } from "./followed.ts";
+
+/** The names of the globals that the tracked copy may use. */
+export const allowedGlobals: readonly string[] = [
+  ...simpleGlobals,
+  ...Object.keys(harmless).filter((path) => !path.includes(".")),
+  "console",
+  "structuredClone",
+];
+
+export class Realm {
+  /** Code from a text would not be rewritten. */
+  readonly context: Context = createContext({}, { codeGeneration: { strings: false, wasm: false } });
+  readonly globals: typeof globalThis = runInContext("globalThis", this.context) as typeof globalThis;
+  /** Makes values of this realm, whose methods are the replaced ones. */
+  readonly maker: Maker;
+  readonly #nativeArray = this.globals.Array;
+
+  constructor() {
+    const { Array: List, Object: Fields, Set: Members, Map: Entries } = this.globals;
+    this.maker = {
+      list: (items) => List.from(items),
+      object: (fields) => Fields.fromEntries(fields),
+      set: (members) => new Members(members),
+      map: (entries) => new Entries(entries),
+    };
+    for (const [path, names] of Object.entries(harmless)) this.#replaceFunctions(path, names);
+    const iterators = runInContext("Object.getPrototypeOf(Object.getPrototypeOf([].keys()))", this.context) as object;
+    this.#replaceFunctions("Iterator.prototype", harmlessOfIterators, iterators);
+    this.#guardClasses();
+    this.#replaceGlobals();
+  }
+
+  /** What the copy gets in place of the `constructor` that it has read. */
+  readonly guardClass = (found: unknown): unknown => (found === this.#nativeArray ? this.globals.Array : found);
+
+  #replaceFunctions(
+    path: string,
+    allowed: readonly string[],
+    owner = runInContext(path, this.context) as object,
+  ): void {
+    for (const [name, { value }] of Object.entries(Object.getOwnPropertyDescriptors(owner))) {
+      if (typeof value !== "function" || name === "constructor" || name === "prototype" || allowed.includes(name))
+        continue;
+      const standIn =
+        followed[path]?.[name] ?? (guarded[path]?.includes(name) ? guard : () => refuse(`${path}.${name}`));
+      Object.defineProperty(owner, name, { value: wrap(value as Native, standIn) });
+    }
+  }
+
+  /** These four look at their argument when they are called. */
+  #guardClasses(): void {
+    const prepareArguments: Readonly<Record<string, (given: unknown[]) => unknown[]>> = {
+      Array: (given) => (given.length === 1 ? [unseal(given[0])] : given),
+      Boolean: (given) => given.map(testTruth),
+      Object: (given) => given.map((value) => unseal(value)),
+      Function: () => refuse("Function"),
+    };
+    for (const [name, prepare] of Object.entries(prepareArguments)) {
+      const native = Reflect.get(this.globals, name) as Native;
+      const value: Native = new Proxy(native, {
+        apply: (_, self, given) => Reflect.apply(native, self, prepare(given)),
+        construct: (_, given, target) => Reflect.construct(native, prepare(given), target === value ? native : target),
+      });
+      Object.defineProperty(this.globals, name, { value });
+      if (name !== "Array") Object.defineProperty(native.prototype, "constructor", { value });
+    }
+  }
+
+  #replaceGlobals(): void {
+    const { globals, maker } = this;
+    const present = [globalThis, globals].flatMap((realm) => Object.getOwnPropertyNames(realm));
+    for (const name of new Set([...present, ...namesOfModules])) {
+      const refuseIt = (): never => refuse(name === "importMeta" ? "import.meta" : name);
+      if (!allowedGlobals.includes(name)) Object.defineProperty(globals, name, { get: refuseIt, set: refuseIt });
+    }
+    const silent = Object.keys(console).map((method) => [method, () => undefined] as const);
+    globals.console = maker.object(silent, elsewhere) as Console;
+    globals.structuredClone = <T>(value: T): T => mapNumbers(value, elsewhere, (number) => number, maker) as T;
+  }
+}
+
+/** A function of the realm that calls a stand-in. */
+function wrap(native: Native, standIn: StandIn): Native {
+  function replaced(this: unknown, ...given: unknown[]): unknown {
+    return standIn(native, this, given);
+  }
+  return Object.setPrototypeOf(replaced, Object.getPrototypeOf(native) as object) as Native;
+}
+
+function refuse(name: string): never {
+  const problem = name === "require" ? "imports a module of Node" : `uses ${name}`;
+  noteObstacle(`${problem}, which the checker does not follow`);
+  throw new ReferenceError(`${name} is not available in the tracked copy`);
+}

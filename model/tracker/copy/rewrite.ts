@@ -1,0 +1,160 @@
+/**
+ * Rewrites a script so that it can compute with sealed numbers.
+ *
+ * A sealed number is a proxy, which notices every conversion and every property that is read. JavaScript has a few ways to
+ * look at a value without these. This file replaces each of them by a call of `runtime.ts`:
+ *
+ * | way | before | after |
+ * |---|---|---|
+ * | identity; also order and sums, which must work | `a === b` | `$["==="](a, b)` |
+ * | the same in an assignment | `a.b += 1` | `a.b = $["+"](a.b, 1)` |
+ * | truth, after `if`, `while`, `for` and `!`, and before `?`, `&&` and `||` | `if (a)` | `if ($.testTruth((a)))` |
+ * | identity in a `switch` | `case a:` | `case $.unseal((a)):` |
+ * | the type | `typeof a.b` | `$.typeOf(a.b)` |
+ * | an exception that only a sealed number causes | `catch {` | `catch { $.noteCatch();` |
+ * | the length in `[].constructor(a)` | `a.constructor` | `($.guardClass(a.constructor))` |
+ *
+ * **Invariant.** With plain values, the rewritten script does what the original does, in the same order. Whatever is not
+ * rewritten converts a sealed number, and so meets an obstacle. An example is `next().term++`, whose target must not be
+ * evaluated twice.
+ *
+ * Nodes are rewritten from the inside out, so that the text of an outer one surrounds that of an inner one.
+ */
+import { parse } from "@babel/parser";
+import type * as t from "@babel/types";
+import { walk } from "estree-walker";
+import MagicString from "magic-string";
+
+/** The name of the runtime in the rewritten script. */
+export const runtimeName = "$interregnum";
+
+/** The rewritten script, which also knows where its parts came from. */
+export function rewrite(code: string): MagicString {
+  const script = new MagicString(code);
+  const { program } = parse(code, { createParenthesizedExpressions: true, attachComment: false });
+  walk(program as never, {
+    leave: (node: unknown, parent: unknown) => rewriteNode(script, node as t.Node, parent as t.Node | null),
+  });
+  return script;
+}
+
+function rewriteNode(script: MagicString, node: t.Node, parent: t.Node | null): void {
+  switch (node.type) {
+    case "BinaryExpression":
+      if (mayReadNumber(node)) writeCall(script, node, `${runtimeName}["${node.operator}"](`, ", ");
+      break;
+    case "AssignmentExpression":
+      rewriteAssignment(script, node);
+      break;
+    case "UpdateExpression":
+      rewriteUpdate(script, node);
+      break;
+    case "LogicalExpression":
+      if (node.operator !== "??") rewriteTest(script, node.left);
+      break;
+    case "UnaryExpression":
+      if (node.operator === "!") rewriteTest(script, node.argument);
+      if (node.operator === "typeof") rewriteTypeof(script, node);
+      break;
+    case "IfStatement":
+    case "WhileStatement":
+    case "DoWhileStatement":
+    case "ForStatement":
+    case "ConditionalExpression":
+      if (node.test) rewriteTest(script, node.test);
+      break;
+    case "SwitchStatement":
+      for (const value of [node.discriminant, ...node.cases.flatMap(({ test }) => test ?? [])])
+        surround(script, value, `${runtimeName}.unseal((`, "))");
+      break;
+    case "CatchClause":
+      script.appendLeft(node.body.start! + 1, ` ${runtimeName}.noteCatch();`);
+      break;
+    case "MemberExpression":
+      if (readsClass(node, parent)) surround(script, node, `(${runtimeName}.guardClass(`, "))");
+      break;
+    case "CallExpression":
+      rewriteCloneByJson(script, node);
+      break;
+    default:
+  }
+}
+
+/** `in` and `instanceof` ask the proxy. And no number is identical to a text or to `null`. */
+function mayReadNumber({ operator, left, right }: t.BinaryExpression): boolean {
+  if (operator === "in" || operator === "instanceof") return false;
+  const isNoNumber = ({ type }: t.Node): boolean => type === "StringLiteral" || type === "NullLiteral";
+  return !((operator === "===" || operator === "!==") && (isNoNumber(left) || isNoNumber(right)));
+}
+
+function rewriteTest(script: MagicString, test: t.Node): void {
+  const isBoolean =
+    (test.type === "UnaryExpression" && test.operator === "!") ||
+    (test.type === "BinaryExpression" && /^([=!]==?|[<>]=?)$/.test(test.operator));
+  if (!isBoolean) surround(script, test, `${runtimeName}.testTruth((`, "))");
+}
+
+function rewriteTypeof(script: MagicString, { start, end, argument }: t.UnaryExpression): void {
+  // `typeof` may name a variable that does not exist.
+  const guard = argument.type === "Identifier" ? `typeof ${argument.name} === "undefined" ? "undefined" : ` : "";
+  script.update(start!, argument.start!, `(${guard}${runtimeName}.typeOf(`);
+  script.appendLeft(end!, "))");
+}
+
+function rewriteAssignment(script: MagicString, node: t.AssignmentExpression): void {
+  const { operator, left } = node;
+  if ((operator !== "+=" && operator !== "-=") || !isRepeatable(left)) return;
+  writeCall(script, node, "", ` = ${runtimeName}["${operator[0]}"](${readOriginal(script, left)}, `);
+}
+
+function rewriteUpdate(script: MagicString, { start, end, operator, argument, prefix }: t.UpdateExpression): void {
+  if (!isRepeatable(argument)) return;
+  const target = readOriginal(script, argument);
+  const update = `${target} = ${runtimeName}.increase(${target}, ${operator === "++" ? 1 : -1})`;
+  script.overwrite(start!, end!, prefix ? `(${update})` : `${runtimeName}.increase(${target}, 0, ${update})`);
+}
+
+/** Whether an expression can be evaluated twice, without a change to what the script does. */
+function isRepeatable(node: t.Node): boolean {
+  if (node.type === "MemberExpression") return isRepeatable(node.object) && isRepeatable(node.property);
+  return ["Identifier", "PrivateName", "ThisExpression", "NumericLiteral", "StringLiteral"].includes(node.type);
+}
+
+function readsClass(node: t.MemberExpression, parent: t.Node | null): boolean {
+  const { property, computed } = node;
+  const key = computed ? property.type === "StringLiteral" && property.value : (property as t.Identifier).name;
+  const isWritten = parent?.type === "AssignmentExpression" && parent.left === node;
+  return key === "constructor" && !isWritten;
+}
+
+/** `JSON.parse(JSON.stringify(state))` only copies its numbers. Each of the two calls alone is an obstacle. */
+function rewriteCloneByJson(script: MagicString, outer: t.CallExpression): void {
+  const findArgument = (call: t.Node | undefined, callee: string): t.Node | undefined =>
+    call?.type === "CallExpression" && call.arguments.length === 1 && readOriginal(script, call.callee) === callee
+      ? call.arguments[0]
+      : undefined;
+  const value = findArgument(findArgument(outer, "JSON.parse"), "JSON.stringify");
+  if (value === undefined || value.type === "SpreadElement") return;
+  script.update(outer.start!, value.start!, `${runtimeName}.cloneByJson(`);
+  script.update(value.end!, outer.end!, ")");
+}
+
+/** Writes a node with two sides as a call: an opening, the left side, a text in place of the operator, the right side. */
+function writeCall(
+  script: MagicString,
+  node: t.BinaryExpression | t.AssignmentExpression,
+  opening: string,
+  between: string,
+): void {
+  script.update(node.left.end!, node.right.start!, between);
+  surround(script, node, opening, ")");
+}
+
+function surround(script: MagicString, { start, end }: t.Node, before: string, after: string): void {
+  script.prependRight(start!, before);
+  script.appendLeft(end!, after);
+}
+
+function readOriginal({ original }: MagicString, { start, end }: t.Node): string {
+  return original.slice(start!, end!);
+}

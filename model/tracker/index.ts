@@ -1,0 +1,118 @@
+/**
+ * The tracker: it follows the epochs through a user's code, so that the search in all epochs needs no declaration.
+ *
+ * That search merges states whose epochs differ only by wide gaps. This is right if the code only compares, copies and raises
+ * its epochs. The tracker establishes that for each call that the search makes: it repeats the call in a rewritten copy of the
+ * module, in which each epoch is a sealed number. At any use that it does not understand, it gives up.
+ *
+ * | file | job |
+ * |---|---|
+ * | `sealed.ts`, `operators.ts` | sealed numbers, and what a comparison or a sum needs |
+ * | `needs.ts` | from all calls, the width of gaps and the pinned epochs |
+ * | `places.ts`, `guess.ts`, `walk.ts` | which fields hold epochs, and which hold names of processes |
+ * | `declarations.ts` | from these, the functions `epochs` and `symmetry` |
+ * | `calls.ts`, `claim-calls.ts` | the calls of a search |
+ * | `tracking.ts` | checks them, and lets the search begin again |
+ * | `contradiction.ts` | what is left to do for a model that declares its epochs |
+ * | `copy/` | the tracked copy: its script, its realm, and the lines of its obstacles |
+ *
+ * **Invariant.** A search that ends with a yes has made only calls that take the same path for all the epochs that its states
+ * stand for. So by induction, every real run is a run of its graph.
+ *
+ * **Example.** A step begins with `if (message.term < state.term) return [state]`. The search calls it with the terms 0 and 2.
+ * The copy sees one comparison of two sealed numbers, so the call would go the same way for 40 and 900. If the step also asked
+ * `message.term === 57`, the copy would see that in the very first call, although no term of the search is near 57.
+ */
+import { relative } from "node:path";
+import type { Model } from "../../spec/model.ts";
+import {
+  type Contradiction,
+  type Setting,
+  type Tracker,
+  type Tracking,
+  withTracker,
+} from "../checker/all-epochs/index.ts";
+import { canonical } from "../checker/util/canonical-json.ts";
+import { NewCalls } from "./calls.ts";
+import { findContradiction } from "./contradiction.ts";
+import { type Bundle, bundleModule, type Module } from "./copy/bundle.ts";
+import { LoadObstacle, TrackedCopy } from "./copy/tracked-copy.ts";
+import { Guess } from "./guess.ts";
+import { FollowedSearch, giveUp } from "./tracking.ts";
+import { walkThroughElections } from "./walk.ts";
+
+/**
+ * The same model with a tracker. The module is read now, and rewritten only when a search needs it.
+ *
+ * @param isImported - whether a source of the copy is also one of the model, with the same content
+ */
+export async function trackModel(model: Model, module: Module, isImported: (file: string) => boolean): Promise<Model> {
+  return withTracker(model, new ModuleTracker(model, await readModule(module, isImported)));
+}
+
+/** The bundle, or why there is none. */
+async function readModule(module: Module, isImported: (file: string) => boolean): Promise<Bundle | LoadObstacle> {
+  try {
+    const bundle = await bundleModule(module);
+    const other = bundle.files.find((file) => !isImported(file));
+    return other === undefined
+      ? bundle
+      : new LoadObstacle(`a second copy of the protocol would import ${relative(module.directory, other)}`);
+  } catch (error) {
+    const [first] = (error as { readonly errors?: readonly { readonly text: string }[] }).errors ?? [];
+    return new LoadObstacle(`the protocol cannot be loaded a second time (${first?.text ?? String(error)})`);
+  }
+}
+
+/** Each search begins with the guess of a walk, and not with that of an earlier search. So the order of rows changes nothing. */
+class ModuleTracker implements Tracker {
+  readonly #model: Model;
+  readonly #bundle: Bundle | LoadObstacle;
+  #copy: TrackedCopy | LoadObstacle | undefined;
+  readonly #guesses = new Map<string, Guess>();
+  readonly #contradictions = new Map<string, Contradiction | null>();
+
+  constructor(model: Model, bundle: Bundle | LoadObstacle) {
+    this.#model = model;
+    this.#bundle = bundle;
+  }
+
+  begin(setting: Setting): Tracking | null {
+    const copy = this.#load();
+    if (copy instanceof LoadObstacle) throw giveUp(copy.message);
+    const guess = new Guess(remember(this.#guesses, setting, () => guessByWalk(copy, setting)));
+    // The epoch of `leadership` is always among them.
+    return guess.places.epochs.size > 1 ? new FollowedSearch(copy, guess, setting) : null;
+  }
+
+  examine(setting: Setting): Contradiction | null {
+    const copy = this.#load();
+    if (copy instanceof LoadObstacle) return null;
+    return remember(this.#contradictions, setting, () => findContradiction(copy, setting));
+  }
+
+  #load(): TrackedCopy | LoadObstacle {
+    try {
+      this.#copy ??= this.#bundle instanceof LoadObstacle ? this.#bundle : new TrackedCopy(this.#bundle, this.#model);
+    } catch (error) {
+      if (!(error instanceof LoadObstacle)) throw error;
+      this.#copy = error;
+    }
+    return this.#copy;
+  }
+}
+
+function guessByWalk(copy: TrackedCopy, setting: Setting): Guess {
+  const guess = new Guess();
+  const calls = new NewCalls(walkThroughElections(setting).protocol);
+  for (const [value, root] of calls.listValues()) guess.observe(value, root);
+  for (const call of calls.listCalls()) guess.link(copy.trace(call));
+  return guess;
+}
+
+/** Computes a result once for all settings that have the same walk. */
+function remember<T>(known: Map<string, T>, { scenario, configurations }: Setting, compute: () => T): T {
+  const key = canonical([configurations, scenario.restarts > 0, scenario.requests > 0]);
+  if (!known.has(key)) known.set(key, compute());
+  return known.get(key) as T;
+}

@@ -1,0 +1,135 @@
+/**
+ * Where numbers stand in the values of a protocol.
+ *
+ * A *place* is a path such as `state.lease.version`. The tracker decides for each place, and not for each value, whether
+ * its numbers are epochs, names of processes or neither. So the rules for paths say what it can tell apart:
+ *
+ * - Each type of message has its own places: `value` may be a term in one message and a process in another.
+ * - A number in a list has its index, since the list may be a pair such as `[round, id]`. Objects in a list share one
+ *   place, and so do the values under numeric keys, the values of a map, and the members of a set.
+ * - A message has the same place wherever it stands: in an event, an effect or an inbox. So has a state.
+ *
+ * **Invariant.** The place of a number does not depend on any epoch. It depends on keys and types, and an epoch that
+ * becomes one of these is an obstacle.
+ *
+ * **Example.** In the effect `send(2, { type: "Vote", ballot: [7, 1] })`, the 2 stands in the place `process`, the 7 in
+ * `message(Vote).ballot[0]`, and the 1 in `message(Vote).ballot[1]`.
+ */
+import { types } from "node:util";
+import { isSealed } from "./sealed.ts";
+
+/** What the numbers of a place can be: anything, certainly names of processes, names or neither, or neither. */
+export type Role = "data" | "process" | "request" | "other";
+
+export class Place {
+  readonly path: string;
+  readonly role: Role;
+  /** The first place of its path. */
+  readonly root: Place;
+  readonly #parts: Map<string, Place>;
+
+  /** @param parts - the places of some fields. The others are made when they are first asked for */
+  constructor(path: string, role: Role, parts: Readonly<Record<string, Place>> = {}, root?: Place) {
+    this.path = path;
+    this.role = role;
+    this.root = root ?? this;
+    this.#parts = new Map(Object.entries(parts));
+  }
+
+  /** The last field of the path, such as `version`. */
+  get field(): string {
+    return /\.([^.[]+)[^.]*$/.exec(this.path)?.[1] ?? this.path;
+  }
+
+  /** The place of a field. */
+  at(key: string): Place {
+    return this.#parts.get(key) ?? this.#add(key, /^\d+$/.test(key) ? this.within("[]") : this.within(`.${key}`));
+  }
+
+  /** The place whose path goes on with a suffix. */
+  within(suffix: string): Place {
+    // No field has such a key.
+    const key = `\0${suffix}`;
+    return this.#parts.get(key) ?? this.#add(key, new Place(this.path + suffix, this.role, {}, this.root));
+  }
+
+  #add(key: string, place: Place): Place {
+    this.#parts.set(key, place);
+    return place;
+  }
+}
+
+const state = new Place("state", "data");
+const durable = new Place("durable", "data");
+const message = new Place("message", "data");
+const request = new Place("request", "request");
+const process = new Place("process", "process");
+const epoch = new Place("leadership.epoch", "data");
+const cluster = new Place("cluster", "other", { self: process, processes: process });
+const leadership = new Place("leadership", "other", { leader: process, epoch });
+const event = new Place("event", "other", { from: process, message, request });
+const effect = new Place("effect", "other", { to: process, message });
+const envelope = new Place("envelope", "other", { from: process, to: process, message });
+
+/** The places at which paths begin. */
+export const roots = { state, durable, message, request, process, epoch, cluster, leadership, event, effect, envelope };
+
+/** The place of whatever is no part of a protocol's values. */
+export const elsewhere: Place = new Place("elsewhere", "other");
+
+/** Makes the collections of a copy, from parts that are already copied. */
+export interface Maker {
+  list(items: readonly unknown[], place: Place): unknown;
+  object(fields: readonly (readonly [string, unknown])[], place: Place): unknown;
+  set(members: readonly unknown[], place: Place): unknown;
+  map(entries: readonly (readonly [unknown, unknown])[], place: Place): unknown;
+}
+
+/** Makes ordinary values. */
+export const plainMaker: Maker = {
+  list: (items) => items,
+  object: (fields) => Object.fromEntries(fields),
+  set: (members) => new Set(members),
+  map: (entries) => new Map(entries),
+};
+
+/** Gives what stands in the copy for a plain or a sealed number. */
+export type Replace = (number: unknown, place: Place) => unknown;
+
+/** A copy of a value in which each number is replaced. The value may belong to the realm of the tracked copy. */
+export function mapNumbers(value: unknown, at: Place, replace: Replace, maker: Maker = plainMaker): unknown {
+  if (isNumber(value)) return replace(value, at);
+  if (typeof value !== "object" || value === null) return value;
+  const place = at === message ? message.within(`(${findType(value)})`) : at;
+  const copy = (part: unknown, within: Place): unknown => mapNumbers(part, within, replace, maker);
+  if (Array.isArray(value)) {
+    const items = Array.from(value, (item, i) => copy(item, place.within(isNumber(item) ? `[${i}]` : "[]")));
+    return maker.list(items, place);
+  }
+  if (types.isSet(value)) {
+    const members = Array.from(value, (member) => copy(member, place.within("[keys]")));
+    return maker.set(members, place);
+  }
+  if (types.isMap(value)) {
+    const copyEntry = ([key, part]: readonly [unknown, unknown]) =>
+      [copy(key, place.within("[keys]")), copy(part, place.within("[]"))] as const;
+    return maker.map(Array.from(value, copyEntry), place);
+  }
+  const fields = Object.entries(value).map(([key, part]) => [key, copy(part, place.at(key))] as const);
+  return maker.object(fields, place);
+}
+
+/** Whether a number is an epoch if its place holds epochs. A negative number stands for "no epoch". */
+export function mayBeEpoch(number: unknown): number is number {
+  return Number.isSafeInteger(number) && (number as number) >= 0;
+}
+
+function isNumber(value: unknown): boolean {
+  return typeof value === "number" || isSealed(value);
+}
+
+/** The type of a message, under the usual keys; an empty text if it has none. */
+function findType(value: object): string {
+  const { type, kind, tag, 0: first } = value as Readonly<Record<string, unknown>>;
+  return [type, kind, tag, first].find((one) => typeof one === "string") ?? "";
+}

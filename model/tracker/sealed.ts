@@ -1,0 +1,200 @@
+/**
+ * Sealed numbers, and all that the tracked copy may do with them.
+ *
+ * The tracked copy gets a *sealed number* in place of each epoch. That is an object which shows nothing of its value. The
+ * copy's operators come here, so every use of an epoch is either understood and noted in {@link Uses}, or is an *obstacle*.
+ *
+ * A sealed number is one of two things, plus a known constant, its *offset*:
+ *
+ * - an epoch of the call's input, as in `state.term + 1`;
+ * - the difference of two such epochs, as in the comparison function `(a, b) => a - b`.
+ *
+ * **Invariant.** A call without an obstacle takes the same path with any other epochs, under two conditions. The epochs up
+ * to `special` stay as they are. And the difference of any two stays the same, or it is above `reach` before and after.
+ *
+ * **Example.** `message.term > state.term + 1` compares offsets of 0 and 1. Its answer can change between the differences 1
+ * and 2, but no further, so `reach` is 1. `term === 0` makes 0 special. `term % 3` is an obstacle.
+ *
+ * The call goes on after an obstacle, with the plain number. An exception would be of no use: the protocol may catch it.
+ */
+import type { Place } from "./places.ts";
+
+/** What a sealed number stands for. */
+export interface Form {
+  readonly value: number;
+  readonly offset: number;
+  readonly isDifference: boolean;
+  /** Where its epoch was in the input. */
+  readonly place: Place;
+  /** The uses of the call that has made it. */
+  readonly call: Uses;
+  /** Where it was computed, if its call is located. */
+  readonly stack?: string | undefined;
+}
+
+/** A use that the tracker cannot follow. */
+export interface Obstacle {
+  /** Follows the expression in a sentence. */
+  readonly problem: string;
+  /** Where the epoch came from, if one is involved. */
+  readonly place?: Place | undefined;
+  readonly stack?: string | undefined;
+}
+
+/** The problems of obstacles that involve an epoch. */
+export const problems = {
+  size: "depends on the size of a term",
+  distance: "depends on the distance between two terms",
+  conversion: "uses a term as a text, a key or an amount",
+  kept: "uses a term that a variable of the module has kept from an earlier call",
+} as const;
+
+/** The limits of the graph: each of these multiplies its states. */
+export interface Tolerance {
+  readonly special: number;
+  readonly reach: number;
+}
+
+/** What one call has done with its epochs. */
+export class Uses {
+  /** The highest epoch that a constant tells apart from higher ones; -1 if there is none. */
+  special = -1;
+  /** The greatest difference of two epochs that a comparison tells apart from greater ones. */
+  reach = 0;
+  /** The greatest offset of an epoch in the result. */
+  raise = 0;
+  /** The first one. */
+  obstacle: Obstacle | null = null;
+  /** The pairs of places whose numbers were compared, or copied from one to the other. */
+  readonly links: (readonly [Place, Place])[] = [];
+  readonly #tolerance: Tolerance;
+  readonly #isLocated: boolean;
+
+  /** @param isLocated - whether stacks are kept. That is slow, so a call is only repeated with it after an obstacle */
+  constructor(tolerance: Tolerance, isLocated = false) {
+    this.#tolerance = tolerance;
+    this.#isLocated = isLocated;
+  }
+
+  noteSpecial(epoch: number, place: Place): void {
+    this.special = Math.max(this.special, epoch);
+    if (epoch > this.#tolerance.special) this.noteObstacle(problems.size, place);
+  }
+
+  noteReach(difference: number, place: Place): void {
+    this.reach = Math.max(this.reach, difference);
+    if (difference > this.#tolerance.reach) this.noteObstacle(problems.distance, place);
+  }
+
+  noteObstacle(problem: string, place?: Place): void {
+    this.obstacle ??= { problem, place, stack: this.takeStack() };
+  }
+
+  takeStack(): string | undefined {
+    if (!this.#isLocated) return undefined;
+    const usual = Error.stackTraceLimit;
+    // A library of patterns can put many frames between the user's line and the comparison.
+    Error.stackTraceLimit = 100;
+    const { stack } = new Error();
+    Error.stackTraceLimit = usual;
+    return stack;
+  }
+}
+
+const forms = new WeakMap<object, Form>();
+
+/** The uses of the call that is running. */
+let running = new Uses({ special: 0, reach: 0 });
+
+/** Notes in `uses` what a function does with sealed numbers. */
+export function noteUses<T>(uses: Uses, call: () => T): T {
+  const before = running;
+  running = uses;
+  try {
+    return call();
+  } finally {
+    running = before;
+  }
+}
+
+/** Notes an obstacle in the call that is running. */
+export function noteObstacle(problem: string, place?: Place): void {
+  running.noteObstacle(problem, place);
+}
+
+/** An epoch of the input of the call that is running. */
+export function seal(value: number, place: Place): object {
+  return create({ value, offset: 0, isDifference: false, place, call: running });
+}
+
+export function isSealed(any: unknown): boolean {
+  return typeof any === "object" && forms.has(any as object);
+}
+
+/** What a value stands for; `undefined` unless it is sealed. */
+export function formOf(any: unknown): Form | undefined {
+  const form = typeof any === "object" ? forms.get(any as object) : undefined;
+  if (form !== undefined && form.call !== running) noteObstacle(problems.kept, form.place);
+  return form;
+}
+
+/** A value as a plain one, for a use that is not followed. */
+export function unseal(any: unknown, problem: string = problems.size): unknown {
+  const form = formOf(any);
+  if (form === undefined) return any;
+  noteObstacle(form.isDifference ? problems.distance : problem, form.place);
+  return form.value;
+}
+
+/** The result of an operation on a sealed number. */
+export function derive(from: Form, changes: Pick<Form, "value" | "offset" | "isDifference">): object {
+  return create({ ...changes, place: from.place, call: running, stack: running.takeStack() });
+}
+
+/** The uses of the call that is running. */
+export function currentUses(): Uses {
+  return running;
+}
+
+function create(form: Form): object {
+  const sealed = new Proxy(emptyTarget, traps);
+  forms.set(sealed, form);
+  return sealed;
+}
+
+const emptyTarget: object = Object.create(null) as object;
+
+function refuseAsObject(): never {
+  noteObstacle(problems.conversion);
+  throw new TypeError("a term is used as an object");
+}
+
+/** JavaScript asks an object for one of its methods before it converts it. So every conversion ends in `get`. */
+const traps: ProxyHandler<object> = {
+  get(_target, key, sealed) {
+    // Libraries such as Immer ask any value for their marks, and then ask its class. No number has them, and nor has its class.
+    if (key === "constructor") return classOfNumbers;
+    if (!(key in Number.prototype) && key !== Symbol.toStringTag) return undefined;
+    const value = unseal(sealed, problems.conversion);
+    const part: unknown = Reflect.get(Number.prototype, key);
+    return typeof part === "function" ? part.bind(value) : part;
+  },
+  // For `instanceof`, which is false of every number.
+  getPrototypeOf: () => null,
+  set: refuseAsObject,
+  has: refuseAsObject,
+  deleteProperty: refuseAsObject,
+  defineProperty: refuseAsObject,
+  getOwnPropertyDescriptor: refuseAsObject,
+  ownKeys: refuseAsObject,
+  isExtensible: refuseAsObject,
+  preventExtensions: refuseAsObject,
+  setPrototypeOf: refuseAsObject,
+};
+
+let classOfNumbers: unknown = Number;
+
+/** Each realm has its own `Number`. Call this before a call in that realm. */
+export function setClassOfNumbers(ofRealm: unknown): void {
+  classOfNumbers = ofRealm;
+}
