@@ -11,8 +11,6 @@ export interface Border {
   enter(value: unknown, place: Place): unknown;
   /** A list of the copy's realm, of values that have already entered. */
   makeList(items: readonly unknown[]): unknown;
-  /** An empty object of that realm. */
-  makeObject(): object;
   /** A result of the tracked copy as a plain value. It notes where the sealed numbers have gone. */
   leave(value: unknown, place: Place): unknown;
 }

@@ -6,6 +6,7 @@
  */
 import type { Claim } from "../../spec/claim.ts";
 import type { Vocabulary } from "../../spec/vocabulary.ts";
+import { addGetter } from "../checker/state-space/observations.ts";
 import type { StateSpace } from "../checker/state-space/state-space.ts";
 import { shown } from "../checker/util/errors.ts";
 import { PairMap } from "../checker/util/int-maps.ts";
@@ -33,8 +34,13 @@ export function describePredicateCall(claim: Claim, given: readonly object[], an
       const [first, after, world, step] = given;
       const entered =
         after === undefined
-          ? [views.enterWorld(first!)]
-          : [views.enterView(first!), views.enterView(after), views.enterWorld(world!), views.enterStep(step!)];
+          ? [new LazyCopy(first!, ofWorlds, views)]
+          : [
+              views.enterView(first!),
+              views.enterView(after),
+              new LazyCopy(world!, ofWorlds, views),
+              new LazyCopy(step!, ofSteps, views),
+            ];
       return border.leave(functions.findTwin(claim.holds)!(...entered), elsewhere);
     },
   };
@@ -97,65 +103,89 @@ function describeHistoryCall(history: History, given: readonly [unknown, object,
   };
 }
 
-type Readers = Readonly<Record<string, (part: never) => unknown>>;
+type Readers = Readonly<Record<string, (part: never, views: Views) => unknown>>;
 
-/** The views of one call. */
+const ofWorlds: Readers = {
+  processes: (all: readonly object[], views) => views.border.makeList(all.map((view) => views.enterView(view))),
+  history: (value, { border, history }) => border.enter(value, history),
+};
+
+const ofViews: Readers = {
+  process: (process, { border }) => border.enter(process, roots.process),
+  cluster: (cluster, views) => views.enterOnce(cluster, roots.cluster),
+  leadership: (leadership, views) => views.enterOnce(leadership, roots.leadership),
+  durable: (durable, views) => views.enterOnce(durable, roots.durable),
+  state: (state, views) => views.enterOnce(state, roots.state),
+  inbox: (inbox: readonly object[], { border }) =>
+    border.makeList(inbox.map((one) => border.enter(one, roots.envelope))),
+};
+
+const ofSteps: Readers = {
+  event: (event, { border }) => border.enter(event, roots.event),
+  effects: (all: readonly object[], { border }) => border.makeList(all.map((one) => border.enter(one, roots.effect))),
+};
+
+/** What one call has entered. */
 class Views {
+  readonly border: Border;
+  readonly history: Place;
   readonly #functions: Functions;
-  readonly #border: Border;
-  readonly #history: Place;
-  readonly #entered = new Map<unknown, Map<unknown, unknown>>();
+  readonly #entered: [original: unknown, place: Place | null, copy: unknown][] = [];
 
   constructor(functions: Functions, border: Border, history: History | undefined) {
     this.#functions = functions;
-    this.#border = border;
-    this.#history = history === undefined ? elsewhere : findHistoryRoot(history);
-  }
-
-  enterWorld(world: object): unknown {
-    return this.#enterLazily(world, {
-      processes: (views: readonly object[]) => this.#border.makeList(views.map((view) => this.enterView(view))),
-      history: (value) => this.#border.enter(value, this.#history),
-    });
+    this.border = border;
+    this.history = history === undefined ? elsewhere : findHistoryRoot(history);
   }
 
   enterView(view: object): unknown {
-    const { enter, makeList } = this.#border;
-    const enterOnce = (place: Place) => (value: unknown) => this.#once(place, value, () => enter(value, place));
-    return this.#once("view", view, () =>
-      this.#enterLazily(view, {
-        process: (process) => enter(process, roots.process),
-        cluster: enterOnce(roots.cluster),
-        leadership: enterOnce(roots.leadership),
-        durable: enterOnce(roots.durable),
-        state: (data) => this.#once("state", data, () => this.#functions.decode(enter(data, roots.state))),
-        inbox: (inbox: readonly object[]) => makeList(inbox.map((envelope) => enter(envelope, roots.envelope))),
-      }),
-    );
+    return this.#once(view, null, () => new LazyCopy(view, ofViews, this));
   }
 
-  enterStep(step: object): unknown {
-    const { enter, makeList } = this.#border;
-    return this.#enterLazily(step, {
-      event: (event) => enter(event, roots.event),
-      effects: (effects: readonly object[]) => makeList(effects.map((effect) => enter(effect, roots.effect))),
+  enterOnce(value: unknown, place: Place): unknown {
+    return this.#once(value, place, () => {
+      const copy = this.border.enter(value, place);
+      return place === roots.state ? this.#functions.decode(copy) : copy;
     });
   }
 
-  /** A part without a reader has no epochs. */
-  #enterLazily(original: object, readers: Readers): object {
-    const copy = this.#border.makeObject();
-    for (const key of Object.keys(original)) {
-      const read = readers[key] ?? ((part: unknown) => this.#border.enter(part, elsewhere));
-      const get = (): unknown => this.#once(original, key, () => read(Reflect.get(original, key) as never));
-      Object.defineProperty(copy, key, { enumerable: true, get });
-    }
+  #once(original: unknown, place: Place | null, make: () => unknown): unknown {
+    const known = this.#entered.find((one) => one[0] === original && one[1] === place);
+    if (known !== undefined) return known[2];
+    const copy = make();
+    this.#entered.push([original, place, copy]);
     return copy;
   }
+}
 
-  #once(group: unknown, key: unknown, make: () => unknown): unknown {
-    const known = this.#entered.get(group) ?? this.#entered.set(group, new Map()).get(group)!;
-    if (!known.has(key)) known.set(key, make());
-    return known.get(key);
+/** A world, a view or a step whose parts enter when they are read. All copies share their getters: see `addGetter`. */
+class LazyCopy {
+  static readonly #getters = new Map<string, (this: LazyCopy) => unknown>();
+  readonly #original: object;
+  readonly #readers: Readers;
+  readonly #views: Views;
+  readonly #parts: Record<string, unknown> = {};
+
+  constructor(original: object, readers: Readers, views: Views) {
+    this.#original = original;
+    this.#readers = readers;
+    this.#views = views;
+    for (const key of Object.keys(original)) addGetter(this, key, LazyCopy.#findGetter(key));
+  }
+
+  static #findGetter(key: string): (this: LazyCopy) => unknown {
+    if (!LazyCopy.#getters.has(key)) {
+      LazyCopy.#getters.set(key, function (this: LazyCopy): unknown {
+        return (this.#parts[key] ??= this.#read(key));
+      });
+    }
+    return LazyCopy.#getters.get(key)!;
+  }
+
+  /** A part without a reader has no epochs. */
+  #read(key: string): unknown {
+    const part = Reflect.get(this.#original, key) as never;
+    const reader = this.#readers[key];
+    return reader === undefined ? this.#views.border.enter(part, elsewhere) : reader(part, this.#views);
   }
 }

@@ -112,7 +112,7 @@ function guessByWalk(copy: TrackedCopy, setting: Setting): Guess {
 
 /** Computes a result once for all settings that have the same walk. */
 function remember<T>(known: Map<string, T>, { scenario, configurations }: Setting, compute: () => T): T {
-  const key = canonical([configurations, scenario.restarts > 0, scenario.requests > 0]);
+  const key = canonical([configurations, scenario.restarts > 0]);
   if (!known.has(key)) known.set(key, compute());
   return known.get(key) as T;
 }

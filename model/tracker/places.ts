@@ -27,6 +27,7 @@ export class Place {
   /** The first place of its path. */
   readonly root: Place;
   readonly #parts: Map<string, Place>;
+  readonly #longer = new Map<string, Place>();
 
   /** @param parts - the places of some fields. The others are made when they are first asked for */
   constructor(path: string, role: Role, parts: Readonly<Record<string, Place>> = {}, root?: Place) {
@@ -48,9 +49,11 @@ export class Place {
 
   /** The place whose path goes on with a suffix. */
   within(suffix: string): Place {
-    // No field has such a key.
-    const key = `\0${suffix}`;
-    return this.#parts.get(key) ?? this.#add(key, new Place(this.path + suffix, this.role, {}, this.root));
+    const known = this.#longer.get(suffix);
+    if (known !== undefined) return known;
+    const place = new Place(this.path + suffix, this.role, {}, this.root);
+    this.#longer.set(suffix, place);
+    return place;
   }
 
   #add(key: string, place: Place): Place {
@@ -103,7 +106,8 @@ export function mapNumbers(value: unknown, at: Place, replace: Replace, maker: M
   const place = at === message ? message.within(`(${findType(value)})`) : at;
   const copy = (part: unknown, within: Place): unknown => mapNumbers(part, within, replace, maker);
   if (Array.isArray(value)) {
-    const items = Array.from(value, (item, i) => copy(item, place.within(isNumber(item) ? `[${i}]` : "[]")));
+    const items: unknown[] = [];
+    for (const item of value) items.push(copy(item, place.within(isNumber(item) ? `[${items.length}]` : "[]")));
     return maker.list(items, place);
   }
   if (types.isSet(value)) {
@@ -115,7 +119,8 @@ export function mapNumbers(value: unknown, at: Place, replace: Replace, maker: M
       [copy(key, place.within("[keys]")), copy(part, place.within("[]"))] as const;
     return maker.map(Array.from(value, copyEntry), place);
   }
-  const fields = Object.entries(value).map(([key, part]) => [key, copy(part, place.at(key))] as const);
+  const fields = Object.entries<unknown>(value as Record<string, unknown>);
+  for (const field of fields) field[1] = copy(field[1], place.at(field[0]));
   return maker.object(fields, place);
 }
 

@@ -24,7 +24,7 @@ const stepsOfADetour = 20;
  */
 export function walkThroughElections({ model, scenario, configurations }: Setting): StateSpace<Vocabulary> {
   const restarts = Math.min(1, scenario.restarts);
-  const faults = { crashes: restarts, restarts, requests: scenario.requests === 0 ? 0 : 2 };
+  const faults = { crashes: restarts, restarts, requests: model.requests === undefined ? 0 : 2 };
   const hasty: Scenario = { ...calmScenario, nodes: scenario.nodes, timing: "asynchronous", ...faults };
   const space = new StateSpace(model, configurations, hasty, []);
   try {

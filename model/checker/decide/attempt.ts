@@ -91,8 +91,12 @@ export class Attempt {
     return yield* this.ending();
   }
 
-  /** Runs until it ends, or until `isEnough`. Yields progress. */
-  *running(isEnough: () => boolean = () => false): Generator<Progress, void> {
+  /**
+   * Runs until it ends, or until `isEnough`. Yields progress.
+   *
+   * @param mayLook - whether it looks for growth when that is due. Otherwise it stops there
+   */
+  *running(isEnough: () => boolean = () => false, mayLook = true): Generator<Progress, void> {
     const { now, lastResort } = this.#choice;
     const read = now ?? lastResort ?? (() => 0);
     while (this.result === null && !isEnough()) {
@@ -107,6 +111,7 @@ export class Attempt {
         if (this.#options.findsGrowth !== false) this.#findGrowth = next.value.growth ?? this.#findGrowth;
         const isSuspect = this.#mayWalk && (this.isDeep || next.value.depth > depthBeforeGrowth);
         if ((isSuspect || this.milliseconds > this.#nextLook) && !this.#isEnded) {
+          if (!mayLook) return;
           this.#nextLook = Math.max(this.#nextLook, 4 * this.milliseconds);
           yield* this.lookForGrowth();
         }
@@ -129,6 +134,12 @@ export class Attempt {
     if (growth) this.growing = { growth };
     // A search that has ended would give the same answer again.
     if (this.result !== null) this.#findGrowth = undefined;
+  }
+
+  /** Takes what other searches have seen to grow. It then needs no walks of its own. */
+  acceptGrowth(growing: GrowingRun): void {
+    this.growing ??= growing;
+    this.#mayWalk = false;
   }
 
   /** Its result. If it has not ended yet, it is interrupted. */

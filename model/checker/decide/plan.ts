@@ -13,9 +13,9 @@ import type { Progress } from "../state-space/limits.ts";
 import type { ChoiceOptions, DecideOptions } from "./choice-options.ts";
 import type { Decision } from "./decision.ts";
 import { type Conclusion, Inquiry, type Stage } from "./inquiry.ts";
-import { declaredEpochs, earlyGraphInAllEpochs, graphInAllEpochs } from "./stages/all-epochs.ts";
+import { declaredEpochs, earlyGraphInAllEpochs, firstGraphOfTracker, graphInAllEpochs } from "./stages/all-epochs.ts";
 import { boundedMessages, failoverBounds, recordedBounds, risingBounds } from "./stages/bounds.ts";
-import { firstLevels, manyStates, namedSearch, restOfBreadth } from "./stages/breadth.ts";
+import { firstLevels, firstLevelsBeforeGraph, manyStates, namedSearch, restOfBreadth } from "./stages/breadth.ts";
 import { combination } from "./stages/combine.ts";
 import { beyondBounds, givenBounds, notes } from "./stages/guards.ts";
 import { harderScenarios } from "./stages/harder.ts";
@@ -60,6 +60,9 @@ const shortcuts: readonly Step[] = [
 const plan: readonly Step[] = [
   // If an option names a search. The next stage is then the combination.
   ["named search", namedSearch, "anything"],
+  // If the model has a tracker, and at most three processes.
+  ["first levels", firstLevelsBeforeGraph, "anything"],
+  ["one graph for all epochs", firstGraphOfTracker, "anything"],
   // Always. Small models go from here to the combination.
   ["first levels", firstLevels, "anything"],
   // If the model declares its epochs, and comes from a file.

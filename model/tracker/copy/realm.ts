@@ -34,6 +34,22 @@ export const allowedGlobals: readonly string[] = [
   "structuredClone",
 ];
 
+/** This runs in the realm, since its functions take several times as long with the lists of another realm. */
+const makerSource = `(({ Set, Map, Object: { defineProperty } }) => ({
+  list: (items) => [...items],
+  set: (members) => new Set(members),
+  map: (entries) => new Map(entries),
+  object(fields) {
+    const object = {};
+    for (let i = 0; i < fields.length; i++) {
+      const { 0: key, 1: value } = fields[i];
+      if (key !== "__proto__") object[key] = value;
+      else defineProperty(object, key, { value, enumerable: true, writable: true, configurable: true });
+    }
+    return object;
+  },
+}))(globalThis)`;
+
 export class Realm {
   /** Code from a text would not be rewritten. */
   readonly context: Context = createContext({}, { codeGeneration: { strings: false, wasm: false } });
@@ -43,13 +59,7 @@ export class Realm {
   readonly #nativeArray = this.globals.Array;
 
   constructor() {
-    const { Array: List, Object: Fields, Set: Members, Map: Entries } = this.globals;
-    this.maker = {
-      list: (items) => List.from(items),
-      object: (fields) => Fields.fromEntries(fields),
-      set: (members) => new Members(members),
-      map: (entries) => new Entries(entries),
-    };
+    this.maker = runInContext(makerSource, this.context) as Maker;
     for (const [path, names] of Object.entries(harmless)) this.#replaceFunctions(path, names);
     const iterators = runInContext("Object.getPrototypeOf(Object.getPrototypeOf([].keys()))", this.context) as object;
     this.#replaceFunctions("Iterator.prototype", harmlessOfIterators, iterators);

@@ -138,7 +138,6 @@ export class TrackedCopy {
       enter: (value, place) => mapNumbers(value, place, sealSome, maker),
       leave: (value, place) => mapNumbers(value, place, open),
       makeList: (items) => realm.maker.list(items, elsewhere),
-      makeObject: () => realm.maker.object([], elsewhere) as object,
     };
     setClassOfNumbers(realm.globals.Number);
     return noteUses(uses, () => call.repeat(functions, border));

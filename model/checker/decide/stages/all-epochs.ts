@@ -14,11 +14,12 @@ import { Attempt, markAgain, unlessRefused, withOnly } from "../attempt.ts";
 import { usualStatesUntilFailover } from "../choice-options.ts";
 import type { Decision } from "../decision.ts";
 import type { GraphAnswer, GraphLimits, GraphQuestion } from "../epoch-graphs.ts";
+import type { GrowingRun } from "../growing-run.ts";
 import { mostRequests } from "../harder.ts";
 import { hasLongQueues } from "../in-sets.ts";
 import type { Inquiry, Stage } from "../inquiry.ts";
 import { isFinished } from "../judge.ts";
-import { namedSearch } from "./breadth.ts";
+import { firstLevelsBeforeGraph, namedSearch } from "./breadth.ts";
 import { mayGoOn } from "./guards.ts";
 
 /** A state of this graph takes about as long as this many of the first search. */
@@ -45,6 +46,12 @@ export const earlyGraphInAllEpochs: Stage = createStage((inquiry) =>
   listWanted(inquiry).filter((claim) => isOurs(inquiry.model) || !hasOwnHistory(claim, inquiry.scenario.nodes)),
 );
 
+/** Its turn after `firstLevelsBeforeGraph`. */
+export const firstGraphOfTracker: Stage = {
+  ...earlyGraphInAllEpochs,
+  applies: (inquiry) => firstLevelsBeforeGraph.applies(inquiry) && earlyGraphInAllEpochs.applies(inquiry),
+};
+
 function createStage(listClaims: (inquiry: Inquiry) => readonly Claim[]): Stage {
   return {
     applies(inquiry) {
@@ -62,7 +69,8 @@ function createStage(listClaims: (inquiry: Inquiry) => readonly Claim[]): Stage 
 function* decideInGraph(inquiry: Inquiry, claims: readonly Claim[]): Generator<Progress, void> {
   const { scenario } = inquiry;
   const mayEnd = inquiry.decision === null && inquiry.isFirstAlive;
-  if (mayEnd && !(yield* seemsEndless(inquiry))) return;
+  const growing = mayEnd ? yield* findGrowthBriefly(inquiry) : null;
+  if (mayEnd && growing === null) return;
   const question = ask(inquiry, scenario, claims);
   const { graphs } = inquiry.asked;
   yield* graphs!.build(question, limit(inquiry, scenario), inquiry.choice.facts);
@@ -70,6 +78,8 @@ function* decideInGraph(inquiry: Inquiry, claims: readonly Claim[]): Generator<P
   const answer = graphs!.read(question, inquiry.verdictsSoFar);
   // A finite model keeps the counts of its first search.
   if (answer === null || (mayEnd && !answer.rises)) return;
+  // Short walks alone may take a counter for endless. But the graph has a cycle on which it rises.
+  if (growing !== null && isTracked(inquiry.model)) inquiry.first.acceptGrowth(growing);
   const search = yield* addTimes(inquiry, answer);
   for (const { claim } of search.verdicts) inquiry.decidedInAllEpochs.add(claim);
   if (inquiry.decision === null) inquiry.keep(search);
@@ -166,12 +176,12 @@ function ask({ model, options, claims: all }: Inquiry, scenario: Scenario, some:
   return { model, scenario, claims, options };
 }
 
-/** Whether a few walks see something grow. With more processes, other searches are quicker than this graph. */
-function* seemsEndless({ model, scenario, shared, choice }: Inquiry): Generator<Progress, boolean> {
-  if (scenario.nodes > 3) return false;
+/** What a few walks see grow, if anything. With more processes, other searches are quicker than this graph. */
+function* findGrowthBriefly({ model, scenario, shared, choice }: Inquiry): Generator<Progress, GrowingRun | null> {
+  if (scenario.nodes > 3) return null;
   const attempt = new Attempt(withOnly(model, []), { ...scenario, bounds: {} }, shared, choice);
   yield* attempt.lookForGrowth(true);
-  return attempt.growing !== null;
+  return attempt.growing;
 }
 
 /** A graph that is unlikely to end gets little room: messages pile up without time, and under a long delay. */

@@ -1,4 +1,5 @@
 /** The stages of the first search. It goes breadth first, and so finds shortest counterexamples. */
+import { isTracked } from "../../all-epochs/index.ts";
 import type { Progress } from "../../state-space/limits.ts";
 import { type Attempt, endAlone } from "../attempt.ts";
 import { countManyStates, manyStatesInAGraph, statesOfFirstLevels, workDespiteGrowth } from "../choice-options.ts";
@@ -24,6 +25,12 @@ export const namedSearch: Stage = {
 export const firstLevels: Stage = {
   applies: () => true,
   run: (inquiry) => runFirstTo(inquiry, inquiry.scenario.nodes > 3 ? Number.POSITIVE_INFINITY : statesOfFirstLevels),
+};
+
+/** The same for a model with a tracker. It stops before the long walks that look for growth: the graph needs only short ones. */
+export const firstLevelsBeforeGraph: Stage = {
+  applies: ({ model, scenario }) => isTracked(model) && scenario.nodes <= 3,
+  run: (inquiry) => runFirstTo(inquiry, statesOfFirstLevels, false),
 };
 
 /** Goes on until other searches are worth trying, and then asks whether something grows without end. */
@@ -59,13 +66,13 @@ export function isHopeless(inquiry: Inquiry, { growing, milliseconds, isDeep }: 
 }
 
 /** Runs the first search until it has so many states, or something grows without end. */
-function* runFirstTo(inquiry: Inquiry, most: number): Generator<Progress, void> {
+function* runFirstTo(inquiry: Inquiry, most: number, mayLook = true): Generator<Progress, void> {
   const { first, choice, claims, scenario } = inquiry;
   // A graph for all epochs comes first then, and mostly makes this one needless.
   if (inquiry.isFirstTooLarge && claims.length > 0 && inquiry.finite.length === 0) return;
   const many = choice.from ?? (hasRunsForSets(claims, scenario) ? manyStatesInAGraph : countManyStates(scenario));
   const isEnough = (): boolean => first.progress.states >= Math.min(many, most) || first.growing !== null;
-  yield* first.running(() => isEnough() && !inquiry.isOver);
+  yield* first.running(() => isEnough() && !inquiry.isOver, mayLook);
   if (endsAllSearches(inquiry)) inquiry.decision = yield* endAlone(first);
 }
 
