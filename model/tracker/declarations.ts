@@ -5,7 +5,8 @@ import type { ProcessId } from "../../spec/vocabulary.ts";
 import { farRaise } from "../checker/reduction/epochs/gaps.ts";
 import { shiftBy } from "../checker/state-space/epochs.ts";
 import type { Places } from "./guess.ts";
-import { type Maker, mapNumbers, mayBeEpoch, type Place } from "./places.ts";
+import type { Place } from "./places.ts";
+import { type Maker, mapNumbers, mayBeEpoch } from "./values.ts";
 
 /** A value with each of its epochs replaced. */
 export function shiftEpochs(value: unknown, root: Place, epochs: ReadonlySet<Place>, shift: Shift): unknown {

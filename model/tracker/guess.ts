@@ -17,7 +17,8 @@
  * compares `state.lease.version` with `message(Put).lease.version`, and a client copies that to `state.seen`. So these are
  * the epochs. `state.lease.holder` is copied from `self`, so it is a name.
  */
-import { type Maker, mapNumbers, type Place, plainMaker, type Role, roots } from "./places.ts";
+import { type Place, type Role, roots } from "./places.ts";
+import { type Maker, mapNumbers, plainMaker } from "./values.ts";
 
 /** A place with this many different numbers is seen to grow. No counter with fewer is worth a guess. */
 const manyNumbers = 12;
@@ -92,7 +93,8 @@ export class Guess {
   findEndless(): string | null {
     for (const [place, obstacle] of this.#ruledOut) {
       const isCertain = this.places.epochs.has(place);
-      if (isCertain || (this.#numbers.get(place)?.size ?? 0) > tooMany) return obstacle;
+      if (isCertain) return obstacle;
+      if ((this.#numbers.get(place)?.size ?? 0) > tooMany) return `“${place.field}” grows like a term, and ${obstacle}`;
     }
     const [list] = [...this.#longLists].filter(({ root }) => ofProtocol.includes(root));
     return list === undefined ? null : `“${list.field}” keeps getting longer`;

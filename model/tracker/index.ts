@@ -9,7 +9,7 @@
  * |---|---|
  * | `sealed.ts`, `operators.ts` | sealed numbers, and what a comparison or a sum needs |
  * | `needs.ts` | from all calls, the width of gaps and the pinned epochs |
- * | `places.ts`, `guess.ts`, `walk.ts` | which fields hold epochs, and which hold names of processes |
+ * | `places.ts`, `values.ts`, `guess.ts`, `walk.ts` | which fields hold epochs, and which hold names of processes |
  * | `declarations.ts` | from these, the functions `epochs` and `symmetry` |
  * | `calls.ts`, `claim-calls.ts` | the calls of a search |
  * | `tracking.ts` | checks them, and lets the search begin again |
@@ -77,12 +77,12 @@ class ModuleTracker implements Tracker {
     this.#bundle = bundle;
   }
 
-  begin(setting: Setting): Tracking | null {
+  begin(setting: Setting, isGrowing: boolean): Tracking | null {
     const copy = this.#load();
     if (copy instanceof LoadObstacle) throw giveUp(copy.message);
     const guess = new Guess(remember(this.#guesses, setting, () => guessByWalk(copy, setting)));
     // The epoch of `leadership` is always among them.
-    return guess.places.epochs.size > 1 ? new FollowedSearch(copy, guess, setting) : null;
+    return isGrowing || guess.places.epochs.size > 1 ? new FollowedSearch(copy, guess, setting) : null;
   }
 
   examine(setting: Setting): Contradiction | null {

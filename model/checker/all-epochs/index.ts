@@ -110,9 +110,9 @@ export function hasOwnHistory(claim: Claim, nodes: number): boolean {
 }
 
 /** `null` if the model has no epochs, or if the tracker gives up at once. */
-function beginTracking(setting: Setting, { onRefusal }: SearchOptions): Tracking | null {
+function beginTracking(setting: Setting, { onRefusal, isGrowing = false }: SearchOptions): Tracking | null {
   try {
-    return findTracker(setting.model)!.begin(setting);
+    return findTracker(setting.model)!.begin(setting, isGrowing);
   } catch (error) {
     if (!(error instanceof InputError)) throw error;
     onRefusal?.(error, []);

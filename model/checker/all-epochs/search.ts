@@ -39,6 +39,8 @@ export interface SearchOptions extends Limits {
   readonly parameters: unknown;
   /** The most work for each graph, in counted milliseconds. */
   readonly maxWork?: number;
+  /** Whether another search has seen a field grow. A tracker then looks for epochs even if its own walk shows none. */
+  readonly isGrowing?: boolean;
   /** Gets each error after which the search begins again or ends, and the claims that are left out for it. */
   readonly onRefusal?: (error: InputError, refused: readonly Claim[]) => void;
 }
@@ -117,7 +119,7 @@ export function* searchOnce(
     configurations,
     options,
   }));
-  const search = count(graph, jobs[0]!);
+  const search = count(graph, jobs[0]!, subject.tracked !== undefined);
   // The tracker lets no other history variable forget.
   const mayForget = unbroken.filter((claim) => subject.tracked === undefined || claim.mayForget === true);
   const sure = [...unbroken.filter((claim) => !mayForget.includes(claim)), ...dropForgetful(mayForget, jobs, search)];
@@ -134,7 +136,7 @@ export function* searchOnce(
 function* build(
   graph: Graph<Vocabulary>,
   reduced: ReducedSpace,
-  { maxWork = Number.POSITIVE_INFINITY, onRefusal: _, ...limits }: SearchOptions,
+  { maxWork = Number.POSITIVE_INFINITY, onRefusal: _, isGrowing: __, ...limits }: SearchOptions,
   isInVain: () => boolean = () => false,
 ): Generator<Progress, { readonly isWhole: boolean; readonly progress: Progress }> {
   let progress: Progress = { states: 0, transitions: 0, depth: 0, frontier: 0 };
@@ -155,13 +157,19 @@ function countWork({ work = 0, transitions }: Progress): number {
   return work + transitions / 2_000;
 }
 
-/** The counts of a whole graph, as an exploration without verdicts. */
-function count(graph: Graph<Vocabulary>, job: Job<Vocabulary>): Exploration {
+/**
+ * The counts of a whole graph, as an exploration without verdicts.
+ *
+ * @param isTracked - whether the model lacks the declarations. No other search can then repeat its reductions
+ */
+function count(graph: Graph<Vocabulary>, job: Job<Vocabulary>, isTracked: boolean): Exploration {
   const { symmetry, normalisation, saturation } = graph.space;
+  const merged = { symmetry: symmetry !== null, saturation: saturation!.widest };
   // With pinned epochs, no state stands for a shift of all epochs.
-  const way = { symmetry: symmetry !== null, relativeEpochs: normalisation !== null };
+  const way = { symmetry: merged.symmetry && !isTracked, relativeEpochs: normalisation !== null && !isTracked };
   const counts = resultOf(job, countsOf(graph), () => undefined, { stopped: null, strategy: "breadth", ...way });
-  return { ...counts, saturation: saturation!.widest, isOneGraph: true };
+  const { saturation: _, ...rest } = counts;
+  return { ...rest, isOneGraph: true, ...(isTracked ? { tracked: merged } : { saturation: merged.saturation }) };
 }
 
 /** The scope of the first graph: all states. Claims about steps also see the start steps before the initial states. */

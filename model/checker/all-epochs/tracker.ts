@@ -23,9 +23,10 @@ export interface Tracker {
   /**
    * Begins to follow the epochs of a model that declares none; `null` if it seems to have none.
    *
+   * @param isGrowing - whether a search has seen a field grow
    * @throws InputError with the code `tracker-obstacle` if it cannot
    */
-  begin(setting: Setting): Tracking | null;
+  begin(setting: Setting, isGrowing: boolean): Tracking | null;
   /** Looks for a use of an epoch that contradicts the declaration of a model; `null` if it finds none. */
   examine(setting: Setting): Contradiction | null;
 }

@@ -35,6 +35,8 @@ export interface GraphQuestion {
   /** Its bounds are left out. */
   readonly scenario: Scenario;
   readonly claims: readonly Claim[];
+  /** Whether a search has seen a field grow. */
+  readonly isGrowing?: boolean;
   readonly options: Pick<ExploreOptions, "parameters" | "fairness" | "signal" | "memory" | "maxCells">;
 }
 
@@ -102,6 +104,7 @@ export class EpochGraphs {
       ...shared,
       maxStates: limits.states,
       maxWork: limits.work,
+      isGrowing: question.isGrowing === true,
       onRefusal: (error, refused) => this.#refusals.push({ scenario, error, refused }),
     });
     if (found !== "too large") {

@@ -110,6 +110,11 @@ export interface Exploration {
    */
   readonly isOneGraph?: true;
   /**
+   * Set on that graph if the commands have found the epochs by themselves: whether states that differ only by names of
+   * processes were counted once, and from which width on gaps between epochs were.
+   */
+  readonly tracked?: { readonly symmetry: boolean; readonly saturation: number };
+  /**
    * Whether partial-order reduction was used. Then `states`, `transitions`, `cut`,
    * `depth` and `levels` count the representatives only; `terminal` is the same as
    * without reduction; traces are real, but not shortest. `localStates`, `messages` and

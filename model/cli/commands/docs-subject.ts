@@ -120,6 +120,7 @@ function describeFault({ entry, decision }: Found["faults"][number], claims: Fou
       states: covered?.states ?? states,
       cut: leastCut,
       relativeEpochs,
+      ...(!isBounded && verdicts.some(({ trackedFields }) => trackedFields) && { hasAllTerms: true }),
       isFault: true,
       name: entry.crisis!,
     },

@@ -10,9 +10,13 @@ const boundsForFailover: Readonly<Record<string, Readonly<Record<string, number>
 /** The options that are on by default when a reducer runs, and off in its model. */
 const runsWith: Readonly<Record<string, readonly string[]>> = { "raft-production": ["transfer=true"] };
 
-/** The arguments after the file's name. They include bounds, since a file has none by default. */
+/** A copy of these gets its verdicts for all terms. */
+const needsNoBounds: readonly string[] = ["raft"];
+
+/** The arguments after the file's name. For most algorithms they include bounds, since a file has none by default. */
 export function listCheckOptions(algorithm: string): readonly string[] {
-  const bounds = { ...registry[algorithm]!.bounds, ...boundsForFailover[algorithm] };
+  const usual = needsNoBounds.includes(algorithm) ? {} : registry[algorithm]!.bounds;
+  const bounds = { ...usual, ...boundsForFailover[algorithm] };
   return [
     ...(runsWith[algorithm] ?? []).flatMap((setting) => ["--set", setting]),
     ...Object.entries(bounds).flatMap(([name, most]) => ["--bound", `${name}=${most}`]),

@@ -24,8 +24,8 @@ export function detachProtocol(text: string, name: string): string {
  */
 export function disableEpochs(model: string): string {
   const lines = [
-    "Uncomment the next line to check all epochs without a bound. Do so only if your reducer still just compares,",
-    "copies and increments them. Otherwise the checker can miss a violation.",
+    "The commands find the epochs by themselves. Uncomment the next line only for --relative-epochs, and only if",
+    "your reducer still just compares, copies and increments them. Otherwise the checker can miss a violation.",
     "$2",
   ];
   return model.replace(/^( +)(.*\bepochs: .*,)$/m, lines.map((line) => `$1// ${line}`).join("\n"));

@@ -125,6 +125,7 @@ function countLines(result: Exploration, { seconds }: Told, { width, paint }: Pa
             `once: states that differ only in gaps of ${result.saturation} or more between epochs; a claim that does not hold may stay undecided`,
           ] as const,
         ]),
+    ...(result.tracked === undefined ? [] : [["counted", describeTracked(result.tracked)] as const]),
     ...(result.isOneGraph === true && result.scenario.timing === "timely"
       ? [["counted", "once: states that differ only by the durations that timers have drawn"] as const]
       : []),
@@ -252,4 +253,9 @@ function sameAs({ steps: { length } }: Trace, { claim, trace: read }: { claim: s
   if (length === read.steps.length) return `      See the trace of “${printable(claim)}” above.`;
   const first = length === 1 ? "first step" : `first ${grouped(length)} steps`;
   return `      See the ${first} of the trace of “${printable(claim)}” above.`;
+}
+
+function describeTracked({ symmetry, saturation }: NonNullable<Exploration["tracked"]>): string {
+  const names = symmetry ? " by the names of processes, or" : "";
+  return `once: states that differ only${names} in gaps of ${saturation} or more between terms`;
 }

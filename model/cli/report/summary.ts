@@ -130,7 +130,8 @@ function extent(result: Exploration, { full, hasDisk = false, hasNotes = false }
   const { exhaustive, stopped, cut, states, symmetry, strategy, relativeEpochs, saturation, reduction, depth } = result;
   const seen = counted(states, unitOf(result));
   const alike = [
-    ...(symmetry ? ["names of processes"] : []),
+    ...(symmetry || result.tracked?.symmetry ? ["names of processes"] : []),
+    ...(result.tracked === undefined ? [] : [`gaps of ${result.tracked.saturation} or more between terms`]),
     ...(relativeEpochs ? ["shifts of all epochs"] : []),
     ...(saturation === undefined ? [] : [`epoch gaps of ${saturation} or more`]),
     ...(result.isOneGraph === true && result.scenario.timing === "timely" ? ["drawn durations"] : []),

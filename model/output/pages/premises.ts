@@ -113,7 +113,14 @@ const budgets = {
 } as const;
 
 /** The conditions of an exploration, as plain text. */
-export function listConditions({ scenario, cut, relativeEpochs, stopped, narrow }: Explored): readonly string[] {
+export function listConditions({
+  scenario,
+  cut,
+  relativeEpochs,
+  hasAllTerms,
+  stopped,
+  narrow,
+}: Explored): readonly string[] {
   const faults = (Object.keys(budgets) as (keyof typeof budgets)[]).flatMap((budget) => {
     const times = scenario[budget] ?? 0;
     const [one, many] = budget === "partitions" && hasFailingLinks(scenario) ? failingLinkBudget : budgets[budget];
@@ -130,6 +137,7 @@ export function listConditions({ scenario, cut, relativeEpochs, stopped, narrow 
     ...(scenario.crashing === undefined ? [] : [`only ${scenario.crashing.join(", ")} may crash`]),
     ...(scenario.cutMessages === "wait" ? ["messages on cut links may wait"] : []),
     ...(relativeEpochs ? ["relative epochs"] : []),
+    ...(hasAllTerms ? ["all terms"] : []),
     ...(bounds.length === 0 ? [] : [`${bounds.join(", ")}${cut === 0 ? " (never reached)" : ""}`]),
     ...[stopped, narrow].filter((words) => words !== undefined),
   ];

@@ -122,7 +122,10 @@ export function writeExamples({ claims, examples, explored }: Subject): readonly
 /** Markdown: the words in the conditions of these explorations. */
 export function scenarioWords(explored: readonly Explored[]): string {
   const isRelative = explored.some(({ relativeEpochs }) => relativeEpochs);
-  return `With *timely* timers, time passes in ticks, and a message arrives before the next tick unless the fault delays it. *Asynchronous* timers run out at any moment. A bound such as “term ≤ 2” leaves out the states beyond it.${isRelative ? " With *relative epochs* only the differences between epochs count, which covers any number of elections." : ""}`;
+  const allTerms = explored.some(({ hasAllTerms }) => hasAllTerms)
+    ? " *All terms* means any number of elections: the checker has seen that the code only compares, copies and raises its terms."
+    : "";
+  return `With *timely* timers, time passes in ticks, and a message arrives before the next tick unless the fault delays it. *Asynchronous* timers run out at any moment. A bound such as “term ≤ 2” leaves out the states beyond it.${isRelative ? " With *relative epochs* only the differences between epochs count, which covers any number of elections." : ""}${allTerms}`;
 }
 
 /**

@@ -35,6 +35,8 @@ export interface Explored {
   readonly scenario: Scenario;
   /** Whether only the differences between epochs were stored. */
   readonly relativeEpochs: boolean;
+  /** Set if its verdicts are for all terms, which the checker has followed through the code. */
+  readonly hasAllTerms?: boolean;
   readonly states: number;
   /** How many successors a bound cut off. */
   readonly cut: number;

@@ -20,8 +20,9 @@
  */
 import { type Context, createContext, runInContext } from "node:vm";
 import { testTruth } from "../operators.ts";
-import { elsewhere, type Maker, mapNumbers } from "../places.ts";
+import { elsewhere } from "../places.ts";
 import { noteObstacle, unseal } from "../sealed.ts";
+import { type Maker, mapNumbers } from "../values.ts";
 import { guarded, harmless, harmlessOfIterators, simpleGlobals } from "./allowed.ts";
 import { namesOfModules } from "./bundle.ts";
 import { followed, guard, type Native, type StandIn } from "./followed.ts";

@@ -71,7 +71,7 @@ function* decideInGraph(inquiry: Inquiry, claims: readonly Claim[]): Generator<P
   const mayEnd = inquiry.decision === null && inquiry.isFirstAlive;
   const growing = mayEnd ? yield* findGrowthBriefly(inquiry) : null;
   if (mayEnd && growing === null) return;
-  const question = ask(inquiry, scenario, claims);
+  const question = ask(inquiry, scenario, claims, growing);
   const { graphs } = inquiry.asked;
   yield* graphs!.build(question, limit(inquiry, scenario), inquiry.choice.facts);
   noteRefusals(inquiry, scenario);
@@ -165,7 +165,14 @@ function isOpen({ verdict }: Verdict): boolean {
   return verdict === "undecided" || verdict === "holds within bounds";
 }
 
-function ask({ model, options, claims: all }: Inquiry, scenario: Scenario, some: readonly Claim[]): GraphQuestion {
+function ask(
+  { model, options, claims: all, first, decision, decidedInAllEpochs }: Inquiry,
+  scenario: Scenario,
+  some: readonly Claim[],
+  growing: GrowingRun | null = null,
+): GraphQuestion {
+  const growth = (growing ?? first.growing ?? decision)?.growth;
+  const isGrowing = typeof growth?.field === "string" || decidedInAllEpochs.size > 0;
   // A witness has the marks of its claim.
   const claims = some.map((claim) => {
     const owners = [claim, ...all.filter(({ witness }) => witness?.name === claim.name)];
@@ -173,7 +180,7 @@ function ask({ model, options, claims: all }: Inquiry, scenario: Scenario, some:
     const relativeEpochs = owners.some((owner) => owner.relativeEpochs === true);
     return copyWith(claim, { relativeEpochs, saturation: widths.length === 0 ? undefined : Math.min(...widths) });
   });
-  return { model, scenario, claims, options };
+  return { model, scenario, claims, options, isGrowing };
 }
 
 /** What a few walks see grow, if anything. With more processes, other searches are quicker than this graph. */

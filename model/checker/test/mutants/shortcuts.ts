@@ -301,9 +301,9 @@ export const shortcuts: readonly Shortcut[] = [
       [oneSearch, 'if (!built.isWhole) return "too large";', ""],
       [oneSearch, "answers.doubt(violated);", ""],
       [oneSearch, "onChange: answers.ofStep,", ""],
-      [entry, "(epochs.period?.(nodes) ?? 1) === 1 && ", ""],
-      [reduced, "while (!this.#testGaps(testsBetweenReports)) yield;", "this.#testGaps(1);"],
-      [reduced, "if (!isOurs(this.model)) testSmallRaises(this.space, this.model, widest, pinned);", ""],
+      [entry, " && (epochs.period?.(nodes) ?? 1) === 1", ""],
+      [reduced, "while (!testGaps(testsBetweenReports)) yield;", "testGaps(1);"],
+      [reduced, "if (!isOurs(model)) testSmallRaises(space, model, widest, pinned);", ""],
       [calls, "this.#followBoot(cluster, state, by);", "continue;"],
       [calls, 'if (this.#writes) this.#compareDurable(state, this.#call("durable", by, state), by);', ""],
       [calls, "result.local)) this.#followStep(cluster, after, by);", "result.local)) continue;"],
@@ -320,7 +320,7 @@ export const shortcuts: readonly Shortcut[] = [
     test: "all-epochs/gaps.test.ts",
     weakened: [
       [reduced, "needsMark: true", "needsMark: false"],
-      [reduced, "(isOurs(model) && isMarked(claim, [], merging.widest))", "isMarked(claim, [], merging.widest)"],
+      [reduced, "(isOurs(model) && isMarked(claim, [], widest))", "isMarked(claim, [], widest)"],
       ["all-epochs/common-claims.ts", "isSameClaim(known, claim)", "known.name === claim.name.replace(/ \\d+$/, '')"],
       ["reduction/epochs/index.ts", "return widenEveryGap([", "return [] ?? (["],
       [answers, "asked, saturation!.setIn(state));", "asked, 0);"],
@@ -331,7 +331,7 @@ export const shortcuts: readonly Shortcut[] = [
     // If a process can go back to a fixed epoch, all epochs up to that one keep their numbers.
     test: "all-epochs/gaps.test.ts",
     weakened: [
-      [reduced, "pinned: findPinned(this.space)", "pinned: -1"],
+      [reduced, "Math.max(findPinned(this.space), ", "Math.max("],
       [reduced, '[0, ...epochs!.epochsOf("state", first)]', "[0]"],
       [reduced, "if (scenario.restarts === 0) return afterAmnesia;", "return afterAmnesia;"],
       [saturation, "let all = this.#pinned;", "let all = -1;"],

@@ -36,7 +36,7 @@ export const reportOptions = {
     words: "Compare the table with this file. Status 1 if a cell has become worse, and 3 if one is no longer decided",
   },
   update: { takes: "flag", words: "Write the file of --expect instead" },
-  notes: { takes: "flag", words: "Print the whole legend, all that was left out, and a declaration of epochs" },
+  notes: { takes: "flag", words: "Print the whole legend, and all that was left out" },
 } as const;
 
 /** The options for every table. */

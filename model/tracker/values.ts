@@ -1,0 +1,63 @@
+/** Copies a value, and gives each of its numbers its place. */
+import { types } from "node:util";
+import { type Place, roots } from "./places.ts";
+import { isSealed } from "./sealed.ts";
+
+/** Makes the collections of a copy, from parts that are already copied. */
+export interface Maker {
+  list(items: readonly unknown[], place: Place): unknown;
+  object(fields: readonly (readonly [string, unknown])[], place: Place): unknown;
+  set(members: readonly unknown[], place: Place): unknown;
+  map(entries: readonly (readonly [unknown, unknown])[], place: Place): unknown;
+}
+
+/** Makes ordinary values. */
+export const plainMaker: Maker = {
+  list: (items) => items,
+  object: (fields) => Object.fromEntries(fields),
+  set: (members) => new Set(members),
+  map: (entries) => new Map(entries),
+};
+
+/** Gives what stands in the copy for a plain or a sealed number. */
+export type Replace = (number: unknown, place: Place) => unknown;
+
+/** A copy of a value in which each number is replaced. The value may belong to the realm of the tracked copy. */
+export function mapNumbers(value: unknown, at: Place, replace: Replace, maker: Maker = plainMaker): unknown {
+  if (isNumber(value)) return replace(value, at);
+  if (typeof value !== "object" || value === null) return value;
+  const place = at === roots.message ? at.within(`(${findType(value)})`) : at;
+  const copy = (part: unknown, within: Place): unknown => mapNumbers(part, within, replace, maker);
+  if (Array.isArray(value)) {
+    const items: unknown[] = [];
+    for (const item of value) items.push(copy(item, place.within(isNumber(item) ? `[${items.length}]` : "[]")));
+    return maker.list(items, place);
+  }
+  if (types.isSet(value)) {
+    const members = Array.from(value, (member) => copy(member, place.within("[keys]")));
+    return maker.set(members, place);
+  }
+  if (types.isMap(value)) {
+    const copyEntry = ([key, part]: readonly [unknown, unknown]) =>
+      [copy(key, place.within("[keys]")), copy(part, place.within("[]"))] as const;
+    return maker.map(Array.from(value, copyEntry), place);
+  }
+  const fields = Object.entries<unknown>(value as Record<string, unknown>);
+  for (const field of fields) field[1] = copy(field[1], place.at(field[0]));
+  return maker.object(fields, place);
+}
+
+/** Whether a number is an epoch if its place holds epochs. A negative number stands for "no epoch". */
+export function mayBeEpoch(number: unknown): number is number {
+  return Number.isSafeInteger(number) && (number as number) >= 0;
+}
+
+function isNumber(value: unknown): boolean {
+  return typeof value === "number" || isSealed(value);
+}
+
+/** The type of a message, under the usual keys; an empty text if it has none. */
+function findType(value: object): string {
+  const { type, kind, tag, 0: first } = value as Readonly<Record<string, unknown>>;
+  return [type, kind, tag, first].find((one) => typeof one === "string") ?? "";
+}
