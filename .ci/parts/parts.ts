@@ -50,6 +50,7 @@ const suites: readonly Suite[] = [
   { name: "catalogue/copies", paths: ["docs/test/exercises.test.ts", "model/cli/copy/"] },
   { name: "catalogue/others", paths: ["model/catalogue/"], shards: 2 },
   { name: "matrix/breaking", paths: ["model/matrix/breaking/recorded.test.ts"], slices: 13 },
+  { name: "matrix/pages", paths: ["model/cli/test/every-page.test.ts"], slices: 8 },
   { name: "matrix/command", paths: ["docs/test/matrix.test.ts"] },
   { name: "matrix/others", paths: ["model/matrix/"] },
   { name: "checker", paths: ["model/checker/", "model/prover/", "proofs/"], shards: 2, needs: ["debian"] },

@@ -5,7 +5,7 @@
  */
 
 import type { Claim, LivenessClaim } from "../../spec/claim.ts";
-import { atMostOneLeads } from "../../spec/claims/election.ts";
+import { atMostOneLeads, oneLeaderPerEpoch } from "../../spec/claims/election.ts";
 import { epochsTellLeadersApart, noOutdatedLeaderStays, noRefusedLeaderStays } from "../../spec/claims/fencing.ts";
 import { oneLeadsAgainAndAgain } from "../../spec/claims/recovery.ts";
 import { identify } from "../../spec/copies.ts";
@@ -16,6 +16,11 @@ import { mostNodes } from "../checker/semantics/check-scenario.ts";
 /** The claims about states that answer it. */
 export function leadersClaims(): readonly Claim[] {
   return [atMostOneLeads([]), epochsTellLeadersApart([])];
+}
+
+/** The claim of these that implies another, or else that claim. Epochs tell leaders apart only if no epoch has two. */
+export function nameImplying(claim: string): string {
+  return claim === oneLeaderPerEpoch().name ? epochsTellLeadersApart().name : claim;
 }
 
 /**

@@ -1,10 +1,9 @@
 /** Reads the pinned results of the catalogue. `catalogue.test.ts` checks and records them. They are not packed. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { oneLeaderPerEpoch } from "../../spec/claims/election.ts";
-import { epochsTellLeadersApart } from "../../spec/claims/fencing.ts";
 import { packageRoot } from "../package-root.ts";
 import type { Pin } from "./entry.ts";
+import { nameImplying } from "./leaders.ts";
 import type { Recovery } from "./recoveries.ts";
 
 /** The pinned results of the search for an entry's recovery, and of all else that decides its cell. */
@@ -40,8 +39,6 @@ export function findVerdict(id: string, claim: string): string {
   const cell = pinnedRecoveries[id];
   if (!verdict.startsWith("holds within bounds")) return verdict;
   if (cell?.trial?.[claim] === "violated") return "violated";
-  // Epochs tell leaders apart only if no epoch has two leaders.
-  const implying = claim === oneLeaderPerEpoch().name ? epochsTellLeadersApart().name : claim;
-  if (cell?.trial?.[implying] === "holds") return "holds";
+  if (cell?.trial?.[nameImplying(claim)] === "holds") return "holds";
   return cell?.isUnearned === true ? "undecided" : verdict;
 }

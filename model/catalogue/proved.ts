@@ -10,7 +10,10 @@ import { optionsOf } from "./explore-entry.ts";
 import { registry } from "./registry.ts";
 
 /** Whether a proof covers a claim for the reducer, the parameters and the faults of an entry. */
-export function isProvedIn(claim: string, { algorithm, scenario, model, parameters }: Entry): boolean {
+export function isProvedIn(
+  claim: string,
+  { algorithm, scenario, model, parameters }: Pick<Entry, "algorithm" | "scenario" | "model" | "parameters">,
+): boolean {
   const usual = Object.hasOwn(registry, algorithm) ? registry[algorithm]!.model : undefined;
   if (usual === undefined || usual.protocol !== model.protocol) return false;
   const hasOwnParameters = canonical(parameters ?? model.parameters ?? null) !== canonical(usual.parameters ?? null);

@@ -38,7 +38,7 @@ export function overview(commands: readonly Command[], { terminal, algorithms }:
   const list = rows(commands.map(({ name, summary }) => [name, summary]));
   if (!isAll) {
     const more = "interregnum COMMAND --help. Algorithms and exit statuses: --help --all";
-    const start = "interregnum check raft --crisis partition";
+    const start = "interregnum check raft --crisis missing-link";
     return [
       usage,
       "",

@@ -40,8 +40,25 @@ export function* testAnswer(
   limits: Limits,
   merged?: Exploration,
 ): Generator<Progress, Trial | undefined> {
+  if (safetyIn(exploration.verdicts).word === "two") return undefined;
+  const { isUnearned, refutations } = yield* testLeaders({ entry, exploration }, limits, merged);
+  const { model, scenario, parameters, relativeEpochs = false } = entry;
+  // The search for recovery may not even see two leaders, if its fault is shorter.
+  const isStayingOpen = needsRuns(exploration.verdicts) && isMilderForRecovery(entry);
+  const stepping = changed(model, { claims: steppingDownClaims(scenario.nodes) });
+  const options = { ...limits, parameters, relativeEpochs, traces: false };
+  const runs = isStayingOpen ? [yield* exploring(stepping, scenario, options)] : [];
+  return !isUnearned && refutations.length + runs.length === 0 ? undefined : { isUnearned, refutations, runs };
+}
+
+/** The part of {@link testAnswer} that tests the bounds. Yields progress. */
+export function* testLeaders(
+  { entry, exploration }: Pick<Evidence, "entry" | "exploration">,
+  limits: Limits,
+  merged?: Exploration,
+): Generator<Progress, Omit<Trial, "runs">> {
   const { word, because } = safetyIn(exploration.verdicts);
-  if (word === "two") return undefined;
+  if (word === "two") return nothing;
   const { model, scenario, parameters, relativeEpochs = false } = entry;
   const options = { ...limits, parameters, relativeEpochs };
   const symmetry = exploration.symmetry;
@@ -58,11 +75,7 @@ export function* testAnswer(
   const isOpen = isTried && exploration.stopped === null;
   const chance = isOpen ? yield* findFailover(model, scenario, { ...options, symmetry, maxStates }) : "had";
   const isUnearned = chance === "missing" || (isTried && limits.signal?.aborted === true);
-  // The search for recovery may not even see two leaders, if its fault is shorter.
-  const isStayingOpen = needsRuns(exploration.verdicts) && isMilderForRecovery(entry);
-  const stepping = changed(model, { claims: steppingDownClaims(scenario.nodes) });
-  const runs = isStayingOpen ? [yield* exploring(stepping, scenario, { ...options, traces: false })] : [];
-  return !isUnearned && found.length + runs.length === 0 ? undefined : { isUnearned, refutations: found, runs };
+  return { isUnearned, refutations: found };
 }
 
 /** Whether the graph in all epochs decides the recovery of a cell with the cell's own model. */

@@ -14,6 +14,8 @@ export interface Trial {
   readonly chance?: FailoverCoverage;
   /** The search with raised bounds, if no leader is replaced within the given ones. */
   readonly raised?: Exploration;
+  /** Set by `check`: the search in the scenario of a built-in algorithm's page, if it has decided something. */
+  readonly recorded?: Exploration;
   /** The searches that found a counterexample beyond the bounds, with requests or in a longer pause, or an example with requests. Each has a scenario with that run. */
   readonly refutations: readonly Exploration[];
 }
@@ -64,7 +66,7 @@ export interface Decision extends Exploration {
 
 /** The search in another scenario that decided a claim, if any. */
 export function findSource(claim: string, trial: Trial | undefined): Exploration | undefined {
-  const all = [...(trial?.refutations ?? []), trial?.inAllEpochs, trial?.raised];
+  const all = [...(trial?.refutations ?? []), trial?.recorded, trial?.inAllEpochs, trial?.raised];
   return all.find((found) => found?.verdicts.some((verdict) => verdict.claim === claim));
 }
 

@@ -2,7 +2,7 @@
  * The planner, as the matrix, the catalogue and the commands see it. They import nothing else from this folder, which
  * `.ci/test/layers.test.ts` checks. What users get is in `../index.ts`.
  */
-export { Attempt, isRefusal } from "./attempt.ts";
+export { Attempt, isRefusal, markAgain } from "./attempt.ts";
 export {
   chooseEffort,
   countManyStates,

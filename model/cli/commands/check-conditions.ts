@@ -1,10 +1,10 @@
 /** Says *not tested* where a page of invariants does: for a claim whose condition does not occur. */
 import { findCondition } from "../../catalogue/conditions/index.ts";
 import { listUnmet } from "../../catalogue/conditions/search.ts";
-import { registry } from "../../catalogue/registry.ts";
 import { unmetNeedOf } from "../../checker/explore/tested.ts";
 import { configurationsOf, type Decision, type Limits, type Verdict } from "../../checker/index.ts";
 import type { Subject } from "../load/subject.ts";
+import { isUnchanged } from "./check-built-in.ts";
 
 /** The search for a condition gets the states of the decision, within these limits. */
 const states = { least: 20_000, most: 300_000 } as const;
@@ -14,8 +14,7 @@ export function markUnmet(subject: Subject, decision: Decision, limits: Pick<Lim
   const isTicked = ({ kind, verdict, notTested }: Verdict): boolean =>
     kind !== "sometimes" && verdict.startsWith("holds") && notTested === undefined;
   const ticked = decision.verdicts.filter(isTicked);
-  const isKnown = subject.isBuiltIn && registry[subject.name]?.model === subject.model;
-  const unmet = isKnown ? searchConditions(subject, decision, ticked, limits) : new Map<string, string>();
+  const unmet = isUnchanged(subject) ? searchConditions(subject, decision, ticked, limits) : new Map<string, string>();
   if (limits.signal?.aborted === true) return decision;
   const verdicts = decision.verdicts.map((verdict): Verdict => {
     const needs = unmet.get(verdict.claim);
@@ -31,7 +30,7 @@ function searchConditions(
   ticked: readonly Verdict[],
   limits: Pick<Limits, "signal">,
 ): ReadonlyMap<string, string> {
-  const whole = decision.trial?.inAllEpochs ?? decision.trial?.raised ?? decision;
+  const whole = decision.trial?.inAllEpochs ?? decision.trial?.recorded ?? decision.trial?.raised ?? decision;
   const { scenario, parameters, relativeEpochs } = whole;
   const explored = { scenario, configurations: configurationsOf(model, scenario.nodes, parameters) };
   const claims = model.claims.filter(({ name }) => ticked.some(({ claim, liveness }) => claim === name && !liveness));

@@ -41,6 +41,7 @@ import { sharingChecks } from "../../checker/semantics/checked-calls.ts";
 import { mayIsolateAll } from "../../checker/semantics/cuts.ts";
 import { withTally } from "../../checker/semantics/tally.ts";
 import { decideWithAcceptance } from "../../matrix/accepted-leader.ts";
+import { decideWithCell } from "../../matrix/recorded-cell.ts";
 import { writeClaimOption } from "../../output/text/claim-names.ts";
 import { quoteAll } from "../../output/text/declarations.ts";
 import { wrapped } from "../../output/text/layout.ts";
@@ -98,6 +99,7 @@ import {
   writeTrace,
 } from "../report/trace-output.ts";
 import { VectorFile } from "../report/vectors.ts";
+import { findCell, listProved } from "./check-built-in.ts";
 import { markUnmet } from "./check-conditions.ts";
 import { writeException } from "./check-exception.ts";
 import { checkHelp } from "./check-help.ts";
@@ -385,13 +387,22 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
       return earlier;
     },
   };
+  const cell = await findCell(asked, crisisOf(given.crisis ?? "calm").name, scenario, claims, typed);
+  const searchAll = (all: ExploreOptions & Required<Pick<ExploreOptions, "signal">>): Generator<Progress, Decision> => {
+    if (cell === undefined) return resumeOrRestart(search, scenario, all, fallbacks);
+    const options = { ...limits, parameters, examples: shared.examples, signal: all.signal };
+    return decideWithCell({ cell, model: searched, scenario, claims, options }, (known) => {
+      provisional.begin(known);
+      return search(scenario, all);
+    });
+  };
   const outputs = { given, request, subject, argument, terminal };
   const { result, onFifo } = await terminal
     .interruptible(
       async (interruption) => {
         const signal = wasInterrupted || isAborted ? { aborted: true } : interruption;
         const together = { ...chosen, signal, ...(crew === undefined ? {} : { crew }) };
-        const exploration = resumeOrRestart(search, scenario, together, fallbacks);
+        const exploration = searchAll(together);
         const found = await watched(exploration, terminal, { ...watching, ...telling }).finally(() => crew?.dismiss());
         const known = subject.isBuiltIn && hasDefaultBounds ? countKnownRuns(model, found) : found;
         const result = withholdPass(markUnmet(asked, known, { signal }), missingFault);
@@ -426,6 +437,7 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
     isNamed: given.claim.length > 0 || given.recovers,
     mustBeTested: given.claim.length === 0 && missingFault === undefined ? [] : claims.filter(hasVerdict),
     missingFault,
+    proved: given.json ? [] : await listProved(asked, result),
     skipsOwn: given.recovers && given.claim.length === 0 && asked.model.claims.length > 0,
     wasWarned: endless.isGiven,
     shown: early.shown,
@@ -438,7 +450,8 @@ async function run(args: readonly string[], context: Context): Promise<ExitStatu
       terminal.out(JSON.stringify({ ...result, ...(onFifo && { onFifo }), caveat, seconds }, null, 2));
       return;
     }
-    terminal.out(reportOf(result, advice, { ...terminal, isShort: request?.format === "short" }));
+    const form = request !== null && isWithinReport(request) && { isShort: request.format === "short" };
+    terminal.out(reportOf(result, advice, { ...terminal, ...form }));
     const undemanded = isUndemanded ? [`Left out: ${whileIsolated}.`] : [];
     const caveats = [...warnings, ...(caveat ? [caveat] : []), ...undemanded];
     const call = { subject: argument, options: [...typed, ...ticks] };

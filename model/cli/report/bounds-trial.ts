@@ -1,8 +1,9 @@
 /** What `check` found in other scenarios than the given one. */
 import type { Decision, Exploration, Scenario, Trial } from "../../checker/index.ts";
 import { claimInWords } from "../../output/text/claims.ts";
-import { counted, printable } from "../../output/text/words.ts";
+import { counted, listed, printable } from "../../output/text/words.ts";
 import { listChanges } from "./check-command.ts";
+import { describeBounds } from "./left-out.ts";
 
 /** A sentence for each run that needs more than the given scenario. */
 export function describeRefutations({ trial, scenario: given }: Decision): readonly string[] {
@@ -37,6 +38,13 @@ export function trialInWords(first: Exploration, { inAllEpochs, chance, raised, 
     ...(raised === undefined ? [] : [raisedInWords(raised, first)]),
     ...(isLeft && chance !== undefined && first.stopped === null ? [survived] : []),
   ].join(" ");
+}
+
+/** What the search in the scenario of an algorithm's page has added. */
+export function recordedInWords(search: Exploration): string {
+  const names = listed(search.verdicts.map(({ claim, kind }) => `“${printable(claimInWords(claim, kind))}”`));
+  const bounds = describeBounds(search.scenario.bounds);
+  return `The scenario of the algorithm's page has decided ${names}: ${counted(search.states, "state")}${bounds && ` with ${bounds}`}.`;
 }
 
 const noChance = "No new leader was seen after the faults within the default bounds";

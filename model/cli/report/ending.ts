@@ -8,9 +8,9 @@ import { printable } from "../../output/text/words.ts";
 import type { Page } from "../../output/trace/lines.ts";
 import { settingOptions } from "../options/scenario.ts";
 import { listLimits } from "./limits.ts";
-import { describeResult, lacksOnlyBounds } from "./result.ts";
+import { describeResult, isStuck, lacksOnlyBounds } from "./result.ts";
 import type { Advice } from "./summary.ts";
-import { isApart, isExpected } from "./verdicts.ts";
+import { findFirstViolation, isExpected } from "./verdicts.ts";
 
 /** A call of `check`, as it was typed. */
 export interface Call {
@@ -53,15 +53,13 @@ function suggestNext(
     options.filter(([name]) => isKept(name)).flatMap(([name, ...value]) => [`--${name}`, ...(value as string[])]);
   const again = ["check", subject, ...typed((name) => !notRepeated.split(" ").includes(name))];
   const violated = verdicts.filter((one) => isExpected(one) && one.verdict === "violated");
-  const shown = violated.filter(({ trace }) => trace !== undefined);
-  const first = shown.find(({ claimed }) => claimed) ?? shown[0];
+  const first = findFirstViolation(verdicts);
   if (first !== undefined) {
     const purpose = foreign ? "step through the counterexample" : "play the counterexample in your browser";
     const player = foreign ? "replay" : "explore";
     const { trace, "trace-out": file } = Object.fromEntries(options as Iterable<readonly [string, string]>);
     if (trace === "json" && file !== undefined) return [purpose, [player, file]];
     const alone = [...again, ...listClaimArguments(first.claim, advice.claims ?? [])];
-    if (isApart(first, advice)) return ["see a counterexample", [...alone, "--trace", "short"]];
     return [purpose, [...alone, "--trace", "json", "--trace-out", "trace.json"], [player, "trace.json"]];
   }
   const removing = advice.missingFault?.option;
@@ -70,6 +68,8 @@ function suggestNext(
   if (violated.length > 0) return ["see which events never come", [...again, "--profile"]];
   if (stopped === "interrupted" && verdicts.length > 0 && verdicts.every(({ verdict }) => verdict !== "undecided"))
     return ["let it finish", ["check", subject, ...typed((name) => name !== "checkpoint" && name !== "resume")]];
+  if (isStuck(result, advice) && !options.some(([name]) => name === "recovers"))
+    return ["see a run that stays without a leader", [...again, "--recovers"]];
   const hasOutlook = verdicts.some(({ longWalk, wayBack }) => longWalk ?? wayBack);
   if (stopped !== null && stopped !== "decided" && !hasOutlook && !lacksOnlyBounds(result)) {
     // Walks decide nothing about recovery. The matrix can say that the protocol can recover, or may loop.

@@ -22,6 +22,7 @@ export function listLimits(result: Decision, advice: Advice): readonly string[] 
   const { hasNotes = false, leftOut = [], caveats = [] } = advice;
   return [
     ...describeRefutations(result),
+    ...describeProof(result, advice),
     ...warnOfBounds(result),
     ...(hasNotes ? describeAcceptance(result) : nameAssumptions(result)),
     ...(mayDependOnRequests(result) ? (hasNotes ? [describeRequests([result])] : summariseRequests(result)) : []),
@@ -32,6 +33,11 @@ export function listLimits(result: Decision, advice: Advice): readonly string[] 
     ...describeDeadEnd([result]),
     ...describeDeclarations([result]),
   ];
+}
+
+function describeProof({ algorithm }: Decision, { proved = [] }: Advice): readonly string[] {
+  if (proved.length === 0) return [];
+  return [`For the proof and its premises, run: npx interregnum prove ${algorithm}`];
 }
 
 /** A sentence if the bounds leave no room for a second leader, or for the faults. */

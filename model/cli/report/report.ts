@@ -1,6 +1,5 @@
 /** Prints the results of an exploration. */
 
-import type { Model } from "../../../spec/model.ts";
 import { findSource } from "../../checker/decide/index.ts";
 import { listDecisiveSteps } from "../../checker/explore/decisive-steps.ts";
 import type { Decision, Exploration, Trace, Verdict } from "../../checker/index.ts";
@@ -17,15 +16,13 @@ import { describeIsolatedLeaders, holdsWithinChosenBounds } from "./left-out.ts"
 import { profileLines } from "./profile.ts";
 import { lacksOnlyBounds } from "./result.ts";
 import { type Advice, describeOtherSearches, findDecidingSearch, findWidestSearch, unitOf } from "./summary.ts";
-import { isApart, nameOf, verdictLines } from "./verdicts.ts";
+import { findFirstViolation, isApart, nameOf, verdictLines } from "./verdicts.ts";
 
 /** What the report contains in addition to the exploration. */
 export interface Told extends Advice {
   /** The states of all searches together. Set if a graph in all epochs has said yes, since no one search then has all verdicts. */
   readonly statesInAll?: number;
   readonly title: string;
-  /** The model whose claims say which steps of a loop must be shown. */
-  readonly model?: Model;
   /** The processor time, in seconds. */
   readonly seconds: number;
   /** The description of each claim, by its name. */
@@ -157,13 +154,16 @@ function fairnessLines({ verdicts }: Exploration, { width, paint }: Page): reado
 function tracesLines(result: Decision, told: Told, page: Page): readonly string[] {
   const { words, onFifo, shown } = told;
   const hasViolation = result.verdicts.some(({ verdict, trace }) => verdict === "violated" && trace !== undefined);
+  const first = findFirstViolation(result.verdicts);
   const lines: string[] = [];
   const printed: { claim: string; trace: Trace }[] = [];
   for (const verdict of result.verdicts) {
     const { claim, kind } = verdict;
     const easier = onFifo?.verdicts.find((other) => other.claim === claim && other.trace !== undefined);
     const { steps, trace } = easier ?? verdict;
-    if (trace === undefined || isApart(verdict, told)) continue;
+    // Of the violations outside their premises, one is shown briefly, unless there is a broken promise to read.
+    const isAside = isApart(verdict, told);
+    if (trace === undefined || (isAside && verdict !== first)) continue;
     // Beside a violation, the run to a witness would look like its counterexample.
     if (verdict.witnessOf !== undefined && hasViolation && told.hasNotes !== true) continue;
     const source = easier === undefined ? (findSource(claim, result.trial) ?? result) : onFifo!;
@@ -184,7 +184,8 @@ function tracesLines(result: Decision, told: Told, page: Page): readonly string[
     const folding = chooseFolding(told, source, easier ?? verdict);
     const known = printed.find((other) => isBeginning(trace, other.trace));
     lines.push("");
-    for (const line of known === undefined ? foldedLines(trace, page, folding) : [sameAs(trace, known)])
+    const form = { ...page, isShort: page.isShort ?? isAside };
+    for (const line of known === undefined ? foldedLines(trace, form, folding) : [sameAs(trace, known)])
       lines.push(line);
     const isolated =
       verdict.liveness && !known ? describeIsolatedLeaders(trace, source.scenario, told.model?.store) : [];

@@ -11,6 +11,7 @@ import { describeGrowth, growthInWords } from "./growth.ts";
 import { holdsWithinChosenBounds, writeBounds } from "./left-out.ts";
 import { isUntested } from "./own-claims.ts";
 import { type Advice, describeExtent, findDecidingSearch, findWidestSearch, isGivenUp } from "./summary.ts";
+import { describeUnpromised } from "./unpromised.ts";
 import { isExpected, nameOf } from "./verdicts.ts";
 
 /**
@@ -23,6 +24,9 @@ export function statusOf(result: Exploration, isSmoke = false, named: readonly s
   const { outcome } = judge(result, { countsUnclaimed: true, mustBeTested: named, isSmoke });
   return result.stopped === "interrupted" ? 3 : ({ passed: 0, failed: 1, open: 3 } as const)[outcome];
 }
+
+/** The label of a pass in which a user's protocol can get stuck, or can have two leaders. */
+export const passedWithWarnings = "Passed with warnings";
 
 /** The words that begin a result, such as `Failed (exit status 1):`. */
 export function labelResult(word: string, status: ExitStatus, paint: Paint): string {
@@ -44,17 +48,41 @@ export function lacksOnlyBounds({ verdicts, stopped, covered }: Decision): boole
 /** The result of `check`, and how far the searches went. Each text begins a line. */
 export function describeResult(result: Decision, advice: Advice, paint: Paint): readonly string[] {
   const status = statusOf(result, advice.isSmoke, advice.mustBeTested);
-  if (lacksOnlyBounds(result) && status === 3) return [describeChosenBounds(result, paint)];
+  const stuck = isStuck(result, advice) ? "the protocol can get stuck without a leader" : undefined;
+  if (lacksOnlyBounds(result) && status === 3) return [describeChosenBounds(result, stuck, paint)];
   const isExcused = status !== statusOf(result, false, advice.mustBeTested);
   const word = isExcused ? "No violation found" : chooseWord(result, status);
   const opening = word === "Undecided" && result.verdicts.length > 0 ? "no violation was found; " : "";
-  const sentences = [
-    `${labelResult(word, status, paint)} ${opening}${tally(result.verdicts) || "there is no claim to check"}.`,
-    ...(isExcused ? ["That is no pass, but --smoke accepts it."] : explainStatus(result, status, advice)),
-  ];
+  const counts = `${opening}${tally(result.verdicts) || "there is no claim to check"}`;
+  const label = labelResult(word === "Passed" && stuck ? passedWithWarnings : word, status, paint);
+  const isUnpromised = status === 1 && advice.isNamed !== true && judge(result).failed.length === 0;
+  const sentences = isUnpromised
+    ? [paint("bold", describeUnpromised(result, advice, stuck)), explainUnpromised(result)]
+    : [
+        `${label} ${stuck ? `${stuck}; ` : ""}${counts}.`,
+        ...(isExcused ? ["That is no pass, but --smoke accepts it."] : explainStatus(result, status, advice)),
+      ];
   const allTerms = describeAllTerms(result);
   const isSaid = allTerms.length > 0 && findDecidingSearch(result).isOneGraph === true && advice.hasNotes !== true;
-  return [sentences.join(" "), ...(isSaid ? [] : describeScope(result, advice)), ...allTerms];
+  const scope = isSaid ? [] : describeScope(result, advice);
+  return [...(isUnpromised ? sentences : [sentences.join(" ")]), ...scope, ...allTerms];
+}
+
+/** Whether a user's protocol has a deadlock. Several built-in algorithms elect only once, and promise no more. */
+export function isStuck({ deadEnd }: Decision, { isOwn }: Advice): boolean {
+  return isOwn === true && deadEnd !== undefined;
+}
+
+/** Why the status is 1, although no promise is broken. */
+function explainUnpromised({ verdicts }: Decision): string {
+  const counting = verdicts.filter(isExpected);
+  const violated = tally(counting.filter(({ verdict }) => verdict === "violated"));
+  const open = tally(counting.filter(isOpenClaim));
+  return [
+    `The exit status is 1, because it also counts what is not promised here: ${violated}.`,
+    ...(open === "" ? [] : [`Besides, ${open}.`]),
+    "To count only promises, add --claimed.",
+  ].join(" ");
 }
 
 /** What a verdict for all terms covers, if there is one. */
@@ -87,11 +115,13 @@ const outcomes = {
   holding: ["holds", "hold"],
   bounded: ["holds within bounds", "hold within bounds"],
   untested: ["was not tested", "were not tested"],
+  unpromised: ["is not promised here", "are not promised here"],
 } as const;
 
 function findOutcome(one: Verdict): keyof typeof outcomes {
   if (one.verdict === "violated")
     return !isExpected(one) ? "untested" : one.kind === "sometimes" ? "unseen" : "violated";
+  if (one.verdict === "undecided" && !isExpected(one)) return "unpromised";
   if (isOpenClaim(one)) return (one.longRun ?? one.longWalk) === undefined ? "undecided" : "looping";
   if (isUntested(one)) return "untested";
   if (one.verdict !== "holds") return "bounded";
@@ -118,14 +148,12 @@ export function tally(verdicts: readonly Verdict[]): string {
 function explainStatus(
   result: Decision,
   status: ExitStatus,
-  { isNamed, mustBeTested, missingFault }: Advice,
+  { mustBeTested, missingFault }: Advice,
 ): readonly string[] {
   if (result.stopped === "interrupted")
     return result.verdicts.some(({ verdict }) => verdict.startsWith("holds"))
       ? ["What holds is only provisional."]
       : [];
-  if (status === 1 && isNamed !== true && judge(result).failed.length === 0)
-    return ["No promise is broken: this scenario is outside the premises. To count only promises, add --claimed."];
   if (status === 0 && result.verdicts.filter(isExpected).some(isOpenClaim))
     return ["A long run is no counterexample, so it does not change the status."];
   if (status === 3 && missingFault !== undefined)
@@ -135,14 +163,21 @@ function explainStatus(
   return [];
 }
 
-function describeChosenBounds({ covered, growth, scenario }: Decision, paint: Paint): string {
+function describeChosenBounds(
+  { covered, growth, scenario }: Decision,
+  stuck: string | undefined,
+  paint: Paint,
+): string {
   const { bounds } = covered!;
   const isOne = Object.keys(bounds).length === 1;
   const areAll = Object.keys(scenario.bounds).every((name) => name in bounds);
   const which = !areAll ? nameBounds(bounds) : isOne ? "this bound" : "these bounds";
   const cause = growth?.field ? `“${printable(growth.field)}” keeps growing` : "There are too many states";
   return [
-    paint("bold", `No violation up to ${nameBounds({ ...scenario.bounds, ...bounds })}.`),
+    paint(
+      "bold",
+      `No violation up to ${nameBounds({ ...scenario.bounds, ...bounds })}${stuck ? `, but ${stuck}` : ""}.`,
+    ),
     `${cause}, so the checker chose ${which}, and exits with status 3.`,
     `To accept ${isOne ? "it" : "them"} as a pass, add ${writeBounds(bounds).join(" ")}.`,
   ].join(" ");

@@ -1,5 +1,6 @@
 /** What a report says about its searches: how much was explored, and what `--notes` adds. */
 
+import type { Model } from "../../../spec/model.ts";
 import type { MissingFault } from "../../catalogue/entry.ts";
 import { isSteppingDown } from "../../catalogue/leaders.ts";
 import { countManyStates, isFinished, isRefutable } from "../../checker/decide/index.ts";
@@ -7,11 +8,17 @@ import type { Decision, Exploration } from "../../checker/index.ts";
 import type { NamedClaim } from "../../output/text/claim-names.ts";
 import { counted, grouped } from "../../output/text/words.ts";
 import { depthInWords } from "../options/strategy.ts";
-import { raisedInWords, trialInWords } from "./bounds-trial.ts";
+import { raisedInWords, recordedInWords, trialInWords } from "./bounds-trial.ts";
 import { describeBounds, describeLongFaults, holdsWithinChosenBounds } from "./left-out.ts";
 
 /** What the summary needs in addition to the exploration. */
 export interface Advice {
+  /** The title of the algorithm, or the path of the file. */
+  readonly title?: string;
+  /** The model of the search. Its claims say which steps of a loop must be shown. */
+  readonly model?: Model;
+  /** The names of the claims that a proof covers in this scenario. */
+  readonly proved?: readonly string[];
   /** Whether `--notes` was given. */
   readonly hasNotes?: boolean;
   /** Whether `--smoke` was given. */
@@ -58,14 +65,22 @@ export function findDecidingSearch(result: Decision): Exploration {
 
 /**
  * The search whose size and bounds stand for the result: that with raised bounds, if the default ones were too low. If
- * every claim is violated, it is the harder scenario that one of them has needed.
+ * every claim is violated, it is the harder scenario that one of them has needed. The search in the scenario of an
+ * algorithm's page takes their place if it has every verdict that rests on bounds.
  */
 export function findWidestSearch(result: Decision): Exploration {
   const search = findDecidingSearch(result);
   if (!isFinished(result)) return search;
   const refuting = result.trial?.refutations.find(({ verdicts }) => verdicts[0]!.kind !== "sometimes");
   if (refuting !== undefined && !result.verdicts.some(isRefutable)) return refuting;
+  if (restsOnRecorded(result)) return result.trial!.recorded!;
   return search === result ? (result.trial?.raised ?? result) : search;
+}
+
+function restsOnRecorded({ verdicts, trial }: Decision): boolean {
+  const taken = trial?.recorded?.verdicts.filter(isRefutable).map(({ claim }) => claim) ?? [];
+  const open = verdicts.filter((one) => isRefutable(one) && one.verdict !== "holds");
+  return taken.length > 0 && open.every(({ claim }) => taken.includes(claim));
 }
 
 /** How much of the state space was explored, and what could decide undecided claims. */
@@ -91,7 +106,8 @@ export function describeOtherSearches(result: Decision, advice: Advice): readonl
       `The search without a bound was given up after ${counted(states, unitOf(result))}. With --max-states, it goes on to that limit.`,
     covered && `All ${counted(covered.states, "state")} with ${describeBounds(covered.bounds)} were explored.`,
     covered && isEarned && "A leader can be replaced within these bounds.",
-    trial && trialInWords(result, findDecidingSearch(result) === result ? trial : rest),
+    trial && !restsOnRecorded(result) && trialInWords(result, findDecidingSearch(result) === result ? trial : rest),
+    trial?.recorded && recordedInWords(trial.recorded),
     ...(verdicts.some(isRefutable) ? describeLongFaults([result]) : []),
   ].flatMap((sentence) => sentence || []);
 }

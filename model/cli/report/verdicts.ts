@@ -1,5 +1,6 @@
 /** The verdicts of a report: one line for each claim. */
 
+import { atMostOneLeads } from "../../../spec/claims/election.ts";
 import { type Crisis, covers, hasHazard, storeCrash } from "../../../spec/crisis.ts";
 import { isCounted, isOpenClaim } from "../../checker/decide/index.ts";
 import { circumstances, type Decision, type Scenario, type Verdict } from "../../checker/index.ts";
@@ -28,6 +29,12 @@ export function isApart({ kind, claimed }: Verdict, { isNamed = false }: Pick<Ad
   return kind !== "sometimes" && !claimed && !isNamed;
 }
 
+/** The violation whose run a reader should see first: a broken promise, if there is one. */
+export function findFirstViolation(verdicts: readonly Verdict[]): Verdict | undefined {
+  const shown = verdicts.filter((one) => isExpected(one) && one.verdict === "violated" && one.trace !== undefined);
+  return shown.find(({ claimed }) => claimed) ?? shown[0];
+}
+
 /** The name of a claim, as a report shows it. */
 export function nameOf({ claim, kind }: Pick<Verdict, "claim" | "kind">): string {
   return printable(claimInWords(claim, kind));
@@ -37,13 +44,12 @@ export function nameOf({ claim, kind }: Pick<Verdict, "claim" | "kind">): string
 export function verdictLines(result: Decision, advice: Advice, page: Page): readonly string[] {
   const { width, paint } = page;
   const reached = result.verdicts.filter(({ witnessOf = [], verdict }) => witnessOf.length > 0 && verdict === "holds");
-  const place = (verdict: Verdict): number => (verdict.kind === "sometimes" ? 1 : isApart(verdict, advice) ? 2 : 0);
   // The line of a claim says that its witness was not reached.
   const isSaid = (one: Verdict): boolean =>
     advice.hasNotes !== true && one.witnessOf !== undefined && one.verdict === "violated" && !isExpected(one);
   const shown = result.verdicts
     .filter((one) => !reached.includes(one) && !isSaid(one))
-    .sort((a, b) => place(a) - place(b));
+    .sort((a, b) => findPlace(a, advice) - findPlace(b, advice));
   if (shown.length === 0) return wrapped(advice.noClaims, width);
   const rows = shown.map((verdict): Row => {
     const [mark, format] = chooseMark(verdict);
@@ -61,6 +67,14 @@ export function verdictLines(result: Decision, advice: Advice, page: Page): read
     ...explainBrackets(shown, advice),
   ];
   return [...layOut(rows, page), ...notes.flatMap((note) => wrapped(note, width)).map((line) => paint("dim", line))];
+}
+
+/** Violations come first, and what was not tested comes last. Of each sort, the promises come first. */
+function findPlace(one: Verdict, advice: Advice): number {
+  const aside = Number(isApart(one, advice));
+  if (one.verdict === "violated" && isExpected(one)) return aside;
+  if (one.notTested !== undefined || !isExpected(one)) return 5;
+  return one.kind === "sometimes" ? 4 : 2 + aside;
 }
 
 /** A sentence if `--recovers` has taken the place of the protocol's claims. */
@@ -105,7 +119,8 @@ function explainBrackets(shown: readonly Verdict[], advice: Advice): readonly st
   ];
 }
 
-function describeClaim(result: Verdict, decision: Decision, { isNamed = false, hasNotes = false }: Advice): string {
+function describeClaim(result: Verdict, decision: Decision, advice: Advice): string {
+  const { isNamed = false, hasNotes = false, isOwn = false, proved = [] } = advice;
   const { scenario } = decision;
   const { claimed, under, liveness, notTested } = result;
   if (notTested !== undefined) {
@@ -118,10 +133,12 @@ function describeClaim(result: Verdict, decision: Decision, { isNamed = false, h
   const remark = liveness === undefined ? "" : remarkOn(liveness);
   const soon = remark === "" && liveness?.staysAfter ? soonInWords(liveness.staysAfter) : "";
   const requests = result.verdict.startsWith("holds") ? qualifyRequests(result, decision) : "";
-  // A claim without premises is only a question.
-  const premises = claimed || (isNamed && under.length === 0) ? "" : describeGap(under, scenario);
+  // A claim without premises is only a question. But two leaders of a built-in algorithm would look like a bug.
+  const isSplit = !isOwn && result.claim === atMostOneLeads().name && result.verdict === "violated";
+  const premises = claimed || (isNamed && under.length === 0 && !isSplit) ? "" : describeGap(under, scenario);
   return [
     outcomeOf(result) + (hasNotes ? conditionOf(result, scenario) + requests : ""),
+    proved.includes(result.claim) ? (result.verdict === "holds" ? "proved" : "proved without bounds") : "",
     describeOutlook(result, scenario),
     remark,
     soon,
@@ -191,7 +208,7 @@ function describeExample(example: Verdict, decision: Decision): string {
       : "it has not happened so far";
   return [
     verdict === "undecided"
-      ? `undecided: ${open}`
+      ? `${claimed ? "undecided" : "not promised here"}: ${open}`
       : claimed
         ? "violated: it never happens"
         : "not tested: it never happens here",

@@ -111,7 +111,8 @@ function againInWords(trace: Trace, loop: readonly Passage[], { isSuspected }: P
 
 /** How a trace begins, as lines of text. */
 export function beginningLines({ trace }: CausalTrace, page: Page, lanes: Lanes): readonly string[] {
-  const { initial, parameters } = trace;
+  const { initial } = trace;
+  const parameters = page.isShort ? dropEmpty(trace.parameters) : trace.parameters;
   const names = namesIn(trace);
   const isKnown = parameters === null || parameters === undefined;
   return [
@@ -126,6 +127,14 @@ export function beginningLines({ trace }: CausalTrace, page: Page, lanes: Lanes)
     ...(isKnown ? [] : indented(hanging("parameters  ", inWords(parameters), page.width - indent))),
     ...(page.isShort ? [] : indented(portraitOf(initial, page.width - indent, page.isLeaderless, names))),
   ];
+}
+
+/** The parameters without empty lists and records, such as Raft's logs; `null` if no other is left. */
+function dropEmpty(parameters: unknown): unknown {
+  if (typeof parameters !== "object" || parameters === null || Array.isArray(parameters)) return parameters;
+  const kept = Object.entries(parameters).filter(([, value]) => !["{}", "[]"].includes(inWords(value)));
+  if (kept.length === 0) return null;
+  return Object.fromEntries(kept);
 }
 
 /** The lanes for a page; none if the page is too narrow, or if there is only one process. */
@@ -203,6 +212,14 @@ function behind(lanes: string): string {
   return lanes === "" ? "" : lanes + " ".repeat(gap);
 }
 
+/** Wraps an action before a phrase such as `from 2`, and not within it. */
+function wrapAction(text: string, width: number): readonly string[] {
+  const lines = wrapped(text, width);
+  const [, head, phrase] = /^(.*) (from [^{}]*)$/.exec(text) ?? [];
+  const isSplit = phrase !== undefined && lines.at(-1)!.length < phrase.length;
+  return isSplit ? [...wrapped(head!, width), ...wrapped(phrase, width)] : lines;
+}
+
 /** The first lines of a step: the number, the lanes, the action and, on the right, the leader. */
 function headline(
   number: number,
@@ -210,11 +227,12 @@ function headline(
   below: string,
   text: string,
   right: string,
-  { width, paint }: Page,
+  { width, paint, isShort }: Page,
 ): readonly string[] {
   const first = `${String(number).padStart(indent - 2)}  ${behind(lanes)}`;
   const further = " ".repeat(indent) + behind(below.padEnd(lanes.length));
-  const lines = wrapped(text, width - first.length).map((line, i) => (i === 0 ? first : further) + paint("bold", line));
+  const parts = (isShort ? wrapAction : wrapped)(text, width - first.length);
+  const lines = parts.map((line, i) => (i === 0 ? first : further) + paint("bold", line));
   if (right === "") return lines;
   const [last, over] = atBothEnds(lines.at(-1)!, right, width);
   return [

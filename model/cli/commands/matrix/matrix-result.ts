@@ -1,12 +1,13 @@
 /** The result of one protocol's matrix in words: what is broken, what is open, and which exit status follows. */
 
 import { type Entry, hasItsFault } from "../../../catalogue/entry.ts";
+import { registry } from "../../../catalogue/registry.ts";
 import type { CellResult } from "../../../matrix/cell-result.ts";
 import { type Column, isFailure, isOpen, type Mark, type Word } from "../../../matrix/marks.ts";
 import { counted, listed } from "../../../output/text/words.ts";
 import type { ExitStatus } from "../../process/stage.ts";
 import type { Paint } from "../../process/terminal.ts";
-import { labelResult } from "../../report/result.ts";
+import { labelResult, passedWithWarnings } from "../../report/result.ts";
 import { groupFindings, listBroken, listEntries, nameRows } from "./below-table.ts";
 import { type BrokenPromise, type Cell, listCells } from "./cells.ts";
 import { findWeight } from "./further-rows.ts";
@@ -40,12 +41,45 @@ export function describeTable(outcome: Outcome, paint: Paint): readonly string[]
   const cells = all.flatMap(listCells).filter(({ column }) => column !== "leaders" || !isLeaderless(all));
   const table = { ...outcome, cells, entries: listEntries(all, refused) };
   const [word, cause] = explainStatus(table);
+  const alarms = describeAlarms(table);
+  const label = labelResult(word === "Passed" && alarms !== "" ? passedWithWarnings : word, outcome.status, paint);
   return [
-    `${labelResult(word, outcome.status, paint)} ${withAllTerms(cause, table)}`,
+    `${label} ${withAlarms(withAllTerms(cause, table), alarms, table)}`,
     ...describeUncounted(table),
     ...describeOpen(table),
     ...describeMissingFaults(table),
   ];
+}
+
+/** Whether a cell says *two* or *stuck*. */
+export function isGrave({ word }: Cell): boolean {
+  return word === "two" || word === "stuck";
+}
+
+/** Whether a user's own protocol has such a cell. The user must see it, even if it breaks no promise. */
+export function isAlarming(cell: Cell): boolean {
+  return isGrave(cell) && !Object.hasOwn(registry, cell.entry.algorithm);
+}
+
+/** These cells in words; empty if there is none. */
+function describeAlarms({ cells, entries }: Table): string {
+  const describe = (word: Word, finding: string): readonly string[] => {
+    const rows = cells.filter((cell) => cell.word === word && isAlarming(cell)).map(({ entry }) => entry);
+    return rows.length === 0 ? [] : [`${finding} ${nameRows(rows, entries)}`];
+  };
+  return [...describe("stuck", "it can get stuck"), ...describe("two", twoLeaders)].join("; ");
+}
+
+const twoLeaders = "two leaders can damage your data";
+
+/** The alarms are part of the first sentence. Only the cause of a failure stands before them. */
+function withAlarms(cause: string, alarms: string, { status }: Table): string {
+  if (alarms === "") return cause;
+  return status === 1 || status === 2 ? cause.replace(/\.$/, `; ${alarms}.`) : `${alarms}. ${capitalise(cause)}`;
+}
+
+function capitalise(text: string): string {
+  return `${text[0]!.toUpperCase()}${text.slice(1)}`;
 }
 
 /** Unless the table has failed, it first says in how many rows the protocol's claims hold for all terms. */
@@ -57,7 +91,7 @@ function withAllTerms(cause: string, { all, entries, status, isCutShort }: Table
   });
   if (holding.length === 0 || isCutShort || status === 1 || status === 2) return cause;
   const rows = `${holding.length} of ${counted(entries.length, "row")}`;
-  return `the claims of ${rows} hold for all terms. ${cause[0]!.toUpperCase()}${cause.slice(1)}`;
+  return `the claims of ${rows} hold for all terms. ${capitalise(cause)}`;
 }
 
 function explainStatus(table: Table): readonly [word: string, cause: string] {
@@ -119,21 +153,19 @@ function describeInterruption({ entries, rows, announced }: Table, broken: strin
   return `so far, ${broken ?? early ?? "no promise is broken"}.${missing}`;
 }
 
-/** The failures that break no promise. */
+/** The failures that break no promise, except for the alarms, and what makes them all count. */
 function describeUncounted(table: Table): readonly string[] {
   const { all, refused, entries } = table;
   const broken = listBroken(all, refused).map(([, entry]) => entry);
-  const split = findRows(table, "leaders", isFailure);
-  const lost = findRows(table, "recovery", (cell) => isFailure(cell) && !isOpen(cell));
+  const split = findRows(table, "leaders", (cell) => isFailure(cell) && !isAlarming(cell));
+  const lost = findRows(table, "recovery", (cell) => isFailure(cell) && !isOpen(cell) && !isAlarming(cell));
   const failures = [
-    ...(split.every((entry) => broken.includes(entry))
-      ? []
-      : [`two leaders can damage your data ${nameRows(split, entries)}`]),
+    ...(split.every((entry) => broken.includes(entry)) ? [] : [`${twoLeaders} ${nameRows(split, entries)}`]),
     ...(lost.length === 0 ? [] : [`it can fail to recover ${nameRows(lost, entries)}`]),
   ];
-  if (failures.length === 0) return [];
-  const subject = failures.length === 1 ? "That alone does not count" : "Neither alone counts";
-  return [`Warning: ${failures.join("; ")}. ${subject} for the status; with --expect, any cell that gets worse does.`];
+  const counting = "Only promises count for the status; with --expect, any cell that gets worse does.";
+  if (failures.length > 0) return [`Warning: ${failures.join("; ")}. ${counting}`];
+  return table.cells.some((cell) => isAlarming(cell) && !broken.includes(cell.entry)) ? [counting] : [];
 }
 
 function describeOpen(table: Table): readonly string[] {
@@ -174,7 +206,7 @@ function listUndecided(table: Table): readonly Entry[] {
   return [...findRows(table, "claim", isOpenPromise), ...findRows(table, "leaders", isOpen)];
 }
 
-function findRows({ cells }: Table, column: Column, isWanted: (mark: Mark) => boolean): readonly Entry[] {
+function findRows({ cells }: Table, column: Column, isWanted: (cell: Cell) => boolean): readonly Entry[] {
   const some = cells.filter((cell) => cell.column === column && isWanted(cell));
   return [...new Set(some.map(({ entry }) => entry))];
 }

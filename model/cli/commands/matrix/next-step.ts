@@ -2,8 +2,10 @@
 
 import { usualPremises } from "../../../../spec/claims/recovery.ts";
 import { storeCrash } from "../../../../spec/crisis.ts";
+import { namedCrises } from "../../../catalogue/crises.ts";
 import { isPromisedIn } from "../../../catalogue/promised.ts";
 import { usualStatesOfACell } from "../../../checker/decide/index.ts";
+import { hazards } from "../../../checker/semantics/scenario.ts";
 import type { CellResult } from "../../../matrix/cell-result.ts";
 import { isBrokenPromise, isFailure, meanings } from "../../../matrix/marks.ts";
 import { wrapped } from "../../../output/text/layout.ts";
@@ -11,11 +13,14 @@ import { plainName, printable } from "../../../output/text/words.ts";
 import { type Cell, listCells } from "./cells.ts";
 import { findWeight } from "./further-rows.ts";
 import { type MatrixCall, nameExpectedTable, writeCommand } from "./matrix-call.ts";
-import type { Outcome } from "./matrix-result.ts";
+import { isAlarming, isGrave, type Outcome } from "./matrix-result.ts";
 import { isUnfinished } from "./matrix-status.ts";
 import { writeBoundedCheck } from "./no-failover.ts";
 
-/** The run of the most serious failure within the premises. Without one, how to finish the table, or to keep it. */
+/**
+ * The run of the first failure that lies within the premises, or in which a user's protocol is stuck or has two leaders.
+ * Without one, how to finish the table, or to keep it.
+ */
 export function adviseNextStep(outcome: Outcome, call: MatrixCall, width: number): readonly string[] {
   const [purpose, command] = chooseNextStep(outcome, call);
   return ["", ...wrapped(`Next, ${purpose}:`, width), command];
@@ -26,7 +31,7 @@ type Step = readonly [purpose: string, command: string];
 function chooseNextStep(outcome: Outcome, call: MatrixCall): Step {
   const { all, refused, announced, isCutShort } = outcome;
   const isNamed = call.options.some(([name]) => name === "crisis");
-  const cell = sortFailures(all).find((one) => isNamed || isWithinPremises(one));
+  const cell = sortFailures(all).find((one) => isNamed || isWithinPremises(one) || isAlarming(one));
   const isBroken = cell !== undefined && isBrokenPromise(cell);
   const entries = all.map(({ entry }) => entry);
   const thrown = refused.find(({ entry }) => findWeight(entry, entries) !== "nothing");
@@ -84,8 +89,15 @@ function nameRun({ claim, column, word }: Cell): string {
   return `the run that ${word === "violated" ? "violates" : "seems to violate"} “${printable(claim)}”`;
 }
 
-/** The failures within the premises come first, and then the most serious. Of the same answer, the shortest run does. */
+/**
+ * The failures that {@link isExcused} accepts come last. Of the others, broken promises come first, and then *two* and *stuck*.
+ * Within each group the mildest fault comes first: the one with the fewest hazards, and then the earliest row. Under the
+ * same fault, the most serious answer comes first, and then the shortest run.
+ */
 export function sortFailures(all: readonly CellResult[]): readonly Cell[] {
+  const findGroup = (cell: Cell): number => (isBrokenPromise(cell) ? 0 : isGrave(cell) ? 1 : 2);
+  const countHazards = ({ entry }: Cell): number => hazards(entry.scenario).length;
+  const findRow = ({ crisis }: Cell): number => namedCrises.findIndex(({ name }) => name === crisis);
   const countSteps = ({ reason }: Cell): number =>
     (reason?.command === undefined ? undefined : reason.trace?.steps.length) ?? Number.MAX_SAFE_INTEGER;
   return all
@@ -93,18 +105,25 @@ export function sortFailures(all: readonly CellResult[]): readonly Cell[] {
     .filter(isFailure)
     .toSorted(
       (a, b) =>
-        Number(isWithinPremises(b)) - Number(isWithinPremises(a)) ||
-        Number(b.isPromised) - Number(a.isPromised) ||
+        Number(isExcused(a)) - Number(isExcused(b)) ||
+        findGroup(a) - findGroup(b) ||
+        countHazards(a) - countHazards(b) ||
+        findRow(a) - findRow(b) ||
         meanings[a.word].seriousness! - meanings[b.word].seriousness! ||
         countSteps(a) - countSteps(b),
     );
 }
 
 /** Only a claim can promise something for a disk that forgets. Without time or its store, no election is sure to end. */
-function isWithinPremises({ entry, column, word, isPromised }: Cell): boolean {
-  if (column === "claim") return isPromised && (word === "violated" || entry.scenario.timing === "timely");
-  if (column === "recovery" && entry.crisis === storeCrash.name) return false;
+function isExcused({ entry, column, word, isPromised }: Cell): boolean {
+  if (column === "claim") return !isPromised || (word !== "violated" && entry.scenario.timing !== "timely");
+  if (column === "recovery" && entry.crisis === storeCrash.name) return true;
   const { amnesia, lostWrites = 0, timing } = entry.scenario;
-  if (amnesia + lostWrites > 0 || (timing !== "timely" && (word === "loops" || word === "may loop"))) return false;
-  return isPromisedIn(entry) || usualPremises.some(({ name }) => name === entry.crisis);
+  return amnesia + lostWrites > 0 || (timing !== "timely" && (word === "loops" || word === "may loop"));
+}
+
+function isWithinPremises(cell: Cell): boolean {
+  const { entry, column } = cell;
+  if (isExcused(cell)) return false;
+  return column === "claim" || isPromisedIn(entry) || usualPremises.some(({ name }) => name === entry.crisis);
 }

@@ -1,0 +1,53 @@
+/** What the page of a built-in algorithm knows, and `check` uses: the scenario of a cell, and the proofs. */
+import type { Entry } from "../../catalogue/entry.ts";
+import { registry } from "../../catalogue/registry.ts";
+import { type Decision, judge, type Scenario, withWitnesses } from "../../checker/index.ts";
+import type { Subject } from "../load/subject.ts";
+import type { Call } from "../report/ending.ts";
+
+/** Whether the subject is an algorithm of the package, with its own protocol and claims. */
+export function isUnchanged({ isBuiltIn, name, model }: Subject): boolean {
+  return isBuiltIn && registry[name]?.model === model;
+}
+
+/** The options that leave the choice of the scenario and of the searches to `check`. Any other keeps its meaning. */
+const neutralOptions: readonly string[] = [
+  ...["crisis", "claim", "claimed", "nodes", "requests", "memory", "max-call"],
+  ...["notes", "progress", "trace", "trace-out", "json", "junit", "github", "smoke"],
+];
+
+/**
+ * The cell of the catalogue that a call asks about; `undefined` if the call asks something else.
+ *
+ * @param claims - the names of the claims that are to be decided
+ */
+export async function findCell(
+  subject: Subject,
+  crisis: string,
+  { nodes, requests }: Scenario,
+  claims: readonly string[],
+  options: Call["options"],
+): Promise<Entry | undefined> {
+  const isUsual = isUnchanged(subject) && subject.bounds === registry[subject.name]!.bounds;
+  if (!isUsual || claims.length === 0 || !options.every(([name]) => neutralOptions.includes(name))) return undefined;
+  // The check of a file does not need the catalogue, and need not wait for it.
+  const { catalogue } = await import("../../catalogue/index.ts");
+  const cell = catalogue.find((entry) => entry.row === subject.name && entry.crisis === crisis);
+  if (cell === undefined || cell.scenario.nodes !== nodes || cell.scenario.requests !== requests) return undefined;
+  const known = withWitnesses(cell.model.claims).map(({ name }) => name);
+  return claims.every((name) => known.includes(name)) ? cell : undefined;
+}
+
+/**
+ * The names of the claims that a proof covers in the scenario of a decision. There are none after a counterexample to a
+ * promise or to a proved claim: somebody may have edited the reducer in a clone.
+ */
+export async function listProved(subject: Subject, decision: Decision): Promise<readonly string[]> {
+  if (!isUnchanged(subject) || judge(decision).failed.length > 0) return [];
+  const { isProvedIn } = await import("../../catalogue/proved.ts");
+  const { scenario, parameters, verdicts } = decision;
+  const setting = { algorithm: subject.name, model: subject.model, scenario, parameters };
+  const proved = verdicts.filter(({ claim }) => isProvedIn(claim, setting));
+  if (proved.some(({ verdict }) => verdict === "violated")) return [];
+  return proved.filter(({ notTested }) => notTested === undefined).map(({ claim }) => claim);
+}

@@ -1,0 +1,22 @@
+// @module-tag long
+/** Under a named crisis, `check` gives a built-in algorithm at least the answers of its page. */
+import { expect, test } from "vitest";
+import { plainName } from "../../output/text/words.ts";
+import { cells, listWeakerAnswers } from "./fixtures/pages.ts";
+import { interregnum } from "./fixtures/program.ts";
+
+/** In the last two, the planner alone gives less than the page. */
+const sample = ["bully, partition", "raft, missing link", "raft-production, fast clock", "stoller, slow network"];
+
+for (const cell of cells) {
+  test(cell.id, { tags: sample.includes(cell.id) ? ["gate"] : [] }, async () => {
+    // A page also has the two claims about the number of leaders, which an algorithm may lack.
+    const claims = cell.model.claims.map(({ name }) => name);
+    const options = ["--crisis", plainName(cell.crisis!), ...claims.flatMap((name) => ["--claim", name]), "--json"];
+    const { status, out, err } = await interregnum(["check", cell.algorithm, ...options]);
+    expect([0, 1, 3], err).toContain(status);
+    const decision = JSON.parse(out);
+    expect(decision.verdicts.length).toBeGreaterThanOrEqual(claims.length);
+    expect(listWeakerAnswers(cell, decision)).toEqual([]);
+  });
+}

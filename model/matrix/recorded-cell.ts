@@ -1,0 +1,156 @@
+/**
+ * Gives `check` at least the answers that the page of a built-in algorithm has for the same crisis.
+ *
+ * @remarks
+ * A cell of the catalogue has bounds, ticks and reductions that were fitted to it by hand. The planner does not know
+ * them, and may end with less. So the cell is searched again here, as it was for the page. No recorded result is read.
+ *
+ * The planner still runs in the scenario of the command, with its whole effort. The cell only adds to its decision:
+ *
+ * - A counterexample counts for every claim that it violates, with the bounds and the ticks that it needs.
+ * - A verdict replaces a weaker one. A cell may have more ticks of its fault, and then has all runs with fewer.
+ *
+ * For example, Raft with PreVote has the default bound `term=1`, within which no leader is replaced after a restart.
+ * The planner raises it, and does not finish. The cell has `term=3` and `inflight=4`, and decides every claim.
+ *
+ * The parameters stay those of the command. Only the row of `raft-production` has others: it allows transfers, which
+ * change no run without a request.
+ */
+import type { Model } from "../../spec/model.ts";
+import { changed, type Entry } from "../catalogue/entry.ts";
+import { optionsOf } from "../catalogue/explore-entry.ts";
+import { leadersClaims, nameImplying } from "../catalogue/leaders.ts";
+import { countRuns, isFinished, isPartOf, isRefutable, markAgain } from "../checker/decide/index.ts";
+import {
+  type Decision,
+  type Exploration,
+  type ExploreOptions,
+  exploring,
+  type Progress,
+  type Scenario,
+  type Verdict,
+  withWitnesses,
+} from "../checker/index.ts";
+import { testLeaders } from "./trial.ts";
+
+/** What `check` asks about a built-in algorithm. */
+export interface CellQuestion {
+  readonly cell: Entry;
+  /** The model of the command. */
+  readonly model: Model;
+  /** The scenario of the command, with the default bounds. */
+  readonly scenario: Scenario;
+  /** The names of claims, which the cell must have. */
+  readonly claims: readonly string[];
+  readonly options: Pick<ExploreOptions, "parameters" | "examples" | "signal" | "memory">;
+}
+
+/** What the searches of a cell have found. */
+interface CellAnswers {
+  /** The search in the scenario of the cell. It has only the verdicts that count. */
+  readonly search: Exploration;
+  /** The searches beyond its bounds. */
+  readonly beyond: readonly Exploration[];
+}
+
+/**
+ * Runs the planner and the searches of the cell. Yields progress.
+ *
+ * @remarks
+ * A cell with bounds or ticks of its own comes first, since the planner may need minutes there. Any other cell is
+ * searched only if the planner has left something to it.
+ *
+ * @param plan - begins the planner. It gets the verdicts that are known by then
+ */
+export function* decideWithCell(
+  question: CellQuestion,
+  plan: (known: readonly Verdict[]) => Generator<Progress, Decision>,
+): Generator<Progress, Decision> {
+  const early = hasOwnScenario(question) ? yield* searchCell(question) : undefined;
+  const decision = yield* plan(early?.search.verdicts.filter(({ claim }) => question.claims.includes(claim)) ?? []);
+  const answers = early ?? (mayImprove(question.cell, decision) ? yield* searchCell(question) : undefined);
+  return answers === undefined ? decision : addVerdicts(question, addRuns(question, decision, answers), answers);
+}
+
+function hasOwnScenario({ cell, scenario }: CellQuestion): boolean {
+  const hasMoreTicks = !isPartOf(cell.scenario, { ...scenario, bounds: {} });
+  const isSame = isPartOf(cell.scenario, scenario) && isPartOf(scenario, cell.scenario);
+  return hasMoreTicks || (Object.keys(cell.scenario.bounds).length > 0 && !isSame);
+}
+
+function mayImprove(cell: Entry, decision: Decision): boolean {
+  if (decision.stopped === "interrupted") return false;
+  const isCovered = isPartOf(cell.scenario, decision.scenario);
+  return decision.verdicts.some((one) => isUnanswered(one) || (one.verdict === "holds within bounds" && !isCovered));
+}
+
+/** Bounds that the planner has chosen give no pass. */
+function isUnanswered({ verdict, bounds }: Verdict): boolean {
+  return verdict === "undecided" || (verdict === "holds within bounds" && bounds !== undefined);
+}
+
+function* searchCell({ cell, model, claims, options }: CellQuestion): Generator<Progress, CellAnswers> {
+  const { parameters, examples: _, ...limits } = options;
+  const entry = { ...cell, parameters, model: changed(model, { claims: cell.model.claims }) };
+  // The test of the bounds reads the verdicts about the number of leaders.
+  const names = [...new Set([...claims, ...leadersClaims().map(({ name }) => name)])];
+  const found = yield* exploring(entry.model, entry.scenario, { ...options, ...optionsOf(entry), claims: names });
+  const trial = isFinished(found) ? yield* testLeaders({ entry, exploration: found }, limits) : undefined;
+  const beyond = trial?.refutations ?? [];
+  const holdsBeyond = (name: string): boolean =>
+    beyond.some(({ verdicts }) => verdicts.some(({ claim, verdict }) => claim === name && verdict === "holds"));
+  const verdicts = found.verdicts.flatMap((one): readonly Verdict[] => {
+    if (one.verdict === "undecided") return [];
+    if (one.verdict !== "holds within bounds") return [one];
+    if (holdsBeyond(nameImplying(one.claim))) return [{ ...one, verdict: "holds" }];
+    return trial?.isUnearned === false ? [one] : [];
+  });
+  return { search: { ...found, verdicts }, beyond };
+}
+
+/** Takes the counterexamples again without reductions: first with the ticks of the command, then with those of the cell. */
+function addRuns({ cell, model }: CellQuestion, decision: Decision, { search, beyond }: CellAnswers): Decision {
+  const { bounds } = decision.scenario;
+  const plain = { ...search, relativeEpochs: false, symmetry: false };
+  return [decision.scenario, { ...cell.scenario, bounds }].reduce(
+    (known, scenario) => countRuns(model, known, [search, ...beyond], { ...plain, scenario }),
+    decision,
+  );
+}
+
+/** A decision with those verdicts of the cell that are better than its own. */
+function addVerdicts({ model }: CellQuestion, decision: Decision, { search }: CellAnswers): Decision {
+  // If one claim needs the bounds of the cell, all get them. The report then has one set of bounds to name.
+  const needsBounds = decision.verdicts.some((one) => isRefutable(one) && isUnanswered(one));
+  const isBetter = (found: Verdict, own: Verdict): boolean => {
+    if (own.kind === "sometimes") return own.verdict === "undecided";
+    if (own.verdict === "holds" || own.verdict === "violated") return false;
+    return found.verdict === "holds" || (found.verdict === "holds within bounds" && needsBounds);
+  };
+  const taken = decision.verdicts.flatMap((own) => {
+    const found = search.verdicts.find(({ claim }) => claim === own.claim);
+    if (found === undefined || !isBetter(found, own)) return [];
+    const { witnessOf: _, ...verdict } = found;
+    return [{ ...verdict, ...(own.witnessOf && { witnessOf: own.witnessOf }) }];
+  });
+  const findTaken = (own: Verdict): Verdict | undefined => taken.find(({ claim }) => claim === own.claim);
+  const all = withWitnesses(model.claims);
+  const claims = decision.verdicts.map(({ claim }) => all.find(({ name }) => name === claim)!);
+  const replaced = decision.verdicts.map((own) => findTaken(own) ?? own);
+  const trial = { refutations: [], ...decision.trial, recorded: { ...search, verdicts: taken } };
+  const improved =
+    taken.length === 0 ? decision : { ...decision, verdicts: markAgain(model, claims, decision, replaced), trial };
+  const isLeft = decision.verdicts.some((own) => isRefutable(own) && own.verdict !== "holds" && !findTaken(own));
+  const isChanged = taken.length > 0 || !isFinished(decision);
+  return isLeft || !isChanged ? improved : closeDecision(improved);
+}
+
+/** Once no verdict rests on the bounds of the planner, it no longer matters why these were not enough. */
+function closeDecision(decision: Decision): Decision {
+  const { growth: _, covered: __, boundsWithoutFailover: ___, boundWithoutRoom: ____, trial, ...rest } = decision;
+  const stopped = isFinished(decision) || decision.stopped === "interrupted" ? decision.stopped : "decided";
+  if (trial === undefined) return { ...rest, stopped };
+  const { chance: _chance, raised, ...searches } = trial;
+  const hasRun = raised?.verdicts.some(({ trace }) => trace !== undefined) === true;
+  return { ...rest, stopped, trial: { ...searches, ...(hasRun && { raised }) } };
+}
