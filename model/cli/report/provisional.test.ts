@@ -25,6 +25,14 @@ test("a log gets verdicts that have stood for a while, once, and again if they c
   ]);
 });
 
+test("the verdicts of an earlier search stand until a later one has its own, and a violation stays", () => {
+  const provisional = new ProvisionalVerdicts({ width: 80 });
+  const say = (claim: string, verdict: Verdict["verdict"]): Verdict => ({ ...holding, claim, verdict });
+  provisional.begin([say("a", "holds within bounds"), say("b", "holds within bounds"), say("c", "violated")]);
+  provisional.note([say("a", "undecided"), say("b", "holds"), say("c", "holds within bounds")]);
+  expect(provisional.listLines().slice(1)).toEqual(["  a: holds within bounds", "  b: holds", "  c: violated"]);
+});
+
 test("a claim whose witness has not been reached so far is left out", () => {
   const provisional = new ProvisionalVerdicts({ width: 80 });
   provisional.note([{ ...holding, notTested: { witness: "somebody leads" } }]);

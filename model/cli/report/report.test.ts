@@ -105,6 +105,7 @@ Next, try every kind of fault: npx interregnum matrix toy`.slice(1),
 
 const broken = verdict({ claim: "bad", verdict: "violated" });
 const untested = verdict({ claim: "idle", notTested: { needs: "a crash" } });
+const unseen = verdict({ claim: "seen", kind: "sometimes", verdict: "undecided", claimed: false });
 const unfinished = { exhaustive: false, stopped: "states", verdicts: [verdict({ verdict: "undecided" })] } as const;
 
 test.each<[string, Partial<Decision>, Partial<Told>]>([
@@ -113,7 +114,7 @@ test.each<[string, Partial<Decision>, Partial<Told>]>([
   ["was not tested. A claim that --claim names must be tested.", { verdicts: [untested] }, { mustBeTested: ["idle"] }],
   ["Failed (exit status 1): “bad” is violated, 1 claim holds. Every", { verdicts: [verdict({}), broken] }, {}],
   ["Failed (exit status 1): “bad” never happens.", { verdicts: [{ ...broken, kind: "sometimes" }] }, {}],
-  ["(exit status 1): “bad” is violated. No promise is broken", { verdicts: [{ ...broken, claimed: false }] }, {}],
+  ["Passed (exit status 0): “safe” holds, 1 claim is not promised here.", { verdicts: [unseen, verdict({})] }, {}],
   ["Interrupted (exit status 3): “bad” is violated.", { verdicts: [broken], stopped: "interrupted" }, {}],
   ["Undecided (exit status 3): no violation was found; “safe” is undecided. Not finished", unfinished, {}],
   ["No violation found (exit status 0): “safe” is undecided. That is no pass", unfinished, { isSmoke: true }],
@@ -121,6 +122,52 @@ test.each<[string, Partial<Decision>, Partial<Told>]>([
   ["was checked up to term 11", { ...withinChosenBounds, verdicts: [broken, ...withinChosenBounds.verdicts!] }, {}],
 ])("the result says: %s", (words, result, more) => {
   expect(conclude(result, more)).toContain(words);
+});
+
+const split = verdict({ claim: "at most one leads", verdict: "violated", claimed: false });
+const fenced = verdict({ claim: "one leader per epoch" });
+
+test.each<[string, readonly Verdict[]]>([
+  ["Toy keeps its promises, but under partition two processes can lead at once, in different epochs.", [fenced]],
+  ["Toy keeps its promises, but under partition two processes can lead at once.", [verdict({})]],
+  [
+    "No promise was tested, but under partition two processes can lead at once.",
+    [{ ...untested, claim: fenced.claim }],
+  ],
+  [
+    "No broken promise was found, but under partition two processes can lead at once.",
+    [{ ...fenced, verdict: "undecided" }],
+  ],
+  [
+    "Toy keeps its promises, but under partition two processes can lead in the same epoch.",
+    [verdict({}), { ...split, claim: fenced.claim }],
+  ],
+])("outside the premises, the result begins: %s", (sentence, others) => {
+  const scenario = { ...calmScenario, partitions: 1 };
+  const text = conclude({ scenario, verdicts: [split, ...others] }, { title: "Toy (Somebody, 1979)" });
+  expect(text.slice(0, text.indexOf(" The exit status is 1, because"))).toBe(sentence);
+  expect(text).toContain("add --claimed");
+});
+
+test("a deadlock of a user's protocol is in the first sentence, and the next step shows it", () => {
+  const stuck = { verdicts: [verdict({})], deadEnd: trace(1) };
+  const own = { isOwn: true };
+  expect(conclude(stuck, own)).toMatch(/^Passed with warnings \(exit status 0\): the protocol can get stuck/);
+  expect(conclude({ ...stuck, ...withinChosenBounds }, own)).toMatch(/^[^.]+stuck/);
+  expect(conclude({ ...stuck, verdicts: [split] }, own)).toMatch(/^[^.]+two processes[^.]+stuck/);
+  expect(report(stuck, own)).toMatch(/check toy --recovers$/);
+  expect(conclude(stuck)).toMatch(/^Passed \(/);
+});
+
+test("one violation outside the premises has a short trace, unless a promise is broken", () => {
+  const aside = [
+    { ...split, trace: trace(2) },
+    { ...split, claim: "other", trace: trace(3) },
+  ];
+  const listRuns = (verdicts: readonly Verdict[]): unknown =>
+    report({ verdicts }).match(/Counterexample to “.*”|in the end/g);
+  expect(listRuns(aside)).toEqual(["Counterexample to “at most one leads”"]);
+  expect(listRuns([...aside, { ...broken, trace: trace(1) }])).toEqual(["Counterexample to “bad”", "in the end"]);
 });
 
 test("an unfinished result also names the bounds of its scenario", () => {
@@ -200,12 +247,12 @@ test("every verdict has its mark and its text", () => {
     notes,
   );
   expect(text).toContain(`
-✓ a: holds
-✓ b: holds within bounds
 ✗ c: violated in 1 step
 ✗ d: violated in the initial state
-  e: undecided
 ✗ g: violated: it never happens; witness of “c”
+✓ a: holds
+✓ b: holds within bounds
+  e: undecided
   h: undecided: it has not happened so far
 Witnesses reached: “f”.
 `);
@@ -224,8 +271,8 @@ test("a claim stands in brackets outside its premises, unless it was selected by
   ];
   const scenario = { ...calmScenario, partitions: 1 };
   expect(report({ scenario, verdicts }, notes)).toContain(`
- ✓  safe:      holds
 (✗) one leads: violated in 9 steps; not promised under partition
+ ✓  safe:      holds
 ( ): outside the claim's premises. --claimed leaves such claims out.
 To see a counterexample: --claim one-leads
 `);

@@ -28,13 +28,13 @@ const twoRows = "--crisis calm --crisis leader-crash";
 
 test.each([
   [
-    /^Passed .* no promise is broken\. Warning: it can fail to recover under leader crash\. That alone does not count .* --expect/,
+    /^Passed with warnings .*: it can get stuck under leader crash\. No promise is broken\. Only promises count .* --expect/,
     write(alone),
     twoRows,
   ],
   [/^Passed \(exit status 0\): no promise is broken\.$/, write(alone), `${twoRows} --safe`],
   [
-    /^Failed .* under calm, leader crash\. Warning: two leaders .* in every row\./,
+    /^Failed .* under calm, leader crash; two leaders .* in every row\./,
     write("atMostOneLeads()", "init: () => ({ leads: true, term: 0 }),"),
     `${twoRows} --crisis partition --safe`,
   ],
@@ -81,6 +81,24 @@ test.each([
   expect((await report(source, options)).at(-1)).toMatch(expected);
 });
 
+/** Process 1 hands the lead to process 2. If that message is lost, nobody leads any more. */
+const handover = `step: ({ self }, state, { type }) =>
+  type === "receive" ? [{ ...state, leads: true }] : self === 1 ? [{ ...state, leads: false }, send(2, "lead")] : [state],`;
+
+test("a deadlock outside the premises is the first sentence, and the next step leads to its mildest fault", async () => {
+  const rows = "--crisis calm --crisis partition --crisis lost-message";
+  const paragraphs = await report(write("atMostOneLeads()", handover), rows);
+  expect(paragraphs.at(-2)).toMatch(
+    /^Passed with warnings \(exit status 0\): it can get stuck under [^.]*lost message/,
+  );
+  expect(paragraphs.at(-1)).toMatch(/^Next, see the run behind “stuck” under lost message/);
+});
+
+test("without named rows, the next step is not --update while a row is stuck", async () => {
+  const paragraphs = await report(write("atMostOneLeads()", handover), "--crashing 3 --max-states 2000");
+  expect(paragraphs.at(-1)).toMatch(/^Next, see the run behind “stuck” under lost message/);
+});
+
 test("an interrupted table keeps the violation that was announced, and counts the missing rows", async () => {
   writeFileSync(
     join(directory, "cut.mts"),
@@ -125,7 +143,7 @@ test("the report names the missing link, and does not lead to the crash of the s
 export default leaseModel;`;
   const paragraphs = await report(lease, "--crisis store-crash --crisis missing-link --crisis lost-write --requests 0");
   expect(paragraphs.join(" ")).toContain("missing links other than 2-3");
-  expect(paragraphs.at(-2)).toMatch(/fail to recover under .*store crash/);
+  expect(paragraphs.at(-2)).toMatch(/get stuck under [^.]*store crash/);
   expect(paragraphs.at(-1)).not.toContain("store");
 });
 

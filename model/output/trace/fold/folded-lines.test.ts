@@ -146,3 +146,20 @@ test("each step of a random trace is printed or counted once, each fault is prin
   }
   expect(traces.filter((trace) => listGaps(trace).length > 1).length).toBeGreaterThan(5);
 });
+
+test("A short trace keeps the sender of a message with its “from”", () => {
+  const message = { type: "RequestVoteResponse", term: 2, voteGranted: true };
+  const trace = createTrace([{ action: { type: "deliver", process: 3, from: 2, message } }]);
+  expect(foldedLines(trace, { ...short, width: 80 }).slice(-2)).toEqual([
+    expect.stringMatching(/voteGranted}$/),
+    expect.stringMatching(/ {2}from 2$/),
+  ]);
+});
+
+test.each([
+  [{ log: {} }, undefined],
+  [{ log: {}, learners: [], patience: 0 }, "parameters  {patience 0}"],
+])("A short trace leaves out the empty ones of the parameters %j", (parameters, expected) => {
+  const lines = foldedLines({ ...createTrace([tick]), parameters }, short);
+  expect(lines.find((line) => line.includes("parameters"))?.trim()).toBe(expected);
+});

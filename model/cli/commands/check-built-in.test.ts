@@ -1,0 +1,80 @@
+/** What `check` takes from the page of a built-in algorithm, and when it does not. */
+import { expect, test } from "vitest";
+import { registry } from "../../catalogue/registry.ts";
+import { calmScenario, decide } from "../../checker/index.ts";
+import type { Subject } from "../load/subject.ts";
+import { recorded } from "../test/fixtures/recorder.ts";
+import { findCell, listProved } from "./check-built-in.ts";
+
+const raft: Subject = { name: "raft", isBuiltIn: true, ...registry["raft"]! };
+const safe = "one leader per epoch";
+
+test.each<[string, Partial<Subject>, object, string, string, boolean]>([
+  ["a plain call", {}, {}, safe, "json", true],
+  ["a claim that only the page adds", {}, {}, "epochs tell leaders apart", "claim", true],
+  ["a claim that the page lacks", {}, {}, "one leads for good", "claim", false],
+  ["a given bound", {}, {}, safe, "bound", false],
+  ["a given parameter", {}, {}, safe, "set", false],
+  ["given ticks", {}, {}, safe, "late-ticks", false],
+  ["a given limit", {}, {}, safe, "max-states", false],
+  ["another size", {}, { nodes: 4 }, safe, "nodes", false],
+  ["a request", {}, { requests: 1 }, safe, "requests", false],
+  ["a file of the same name", { isBuiltIn: false }, {}, safe, "json", false],
+])("Is the recorded cell searched for %s?", async (_, changes, fields, claim, option, isSearched) => {
+  const scenario = { ...calmScenario, ...fields };
+  const cell = await findCell({ ...raft, ...changes }, "late messages", scenario, [claim], [[option]]);
+  expect(cell?.id).toBe(isSearched ? "raft, late messages" : undefined);
+});
+
+async function report(line: string, algorithms = registry): Promise<{ status: number; text: string }> {
+  const { status, out } = await recorded(["check", ...line.split(" ")], { algorithms });
+  return { status, text: out.replaceAll(/\s+/g, " ") };
+}
+
+const small = "raft --nodes 2 --bound term=1 --requests 0 --claim one-leader-per-epoch";
+
+test("A proof stands beside the verdict of the search, and changes no status", async () => {
+  const { text } = await report(small);
+  expect(text).toContain("one leader per epoch: holds within bounds; proved without bounds");
+  expect(text).toContain("npx interregnum prove raft");
+  expect(await report(`${small} --max-states 1`)).toMatchObject({
+    status: 3,
+    text: expect.stringContaining("undecided; proved"),
+  });
+});
+
+test.each([
+  ["a fault outside its premises", `${small} --crashes 1 --amnesia 1`, registry],
+  ["other parameters", `${small} --set log={"1":{"term":0,"index":1}}`, registry],
+  ["another model", small, { raft: { ...registry["raft"]!, model: { ...raft.model } } }],
+])("No proof is named for %s", async (_, line, algorithms) => {
+  const { status, text } = await report(line, algorithms);
+  expect(status).not.toBe(2);
+  expect(text).not.toMatch(/prove/);
+});
+
+test("No proof is named beside a broken promise, since the reducer may have been edited", async () => {
+  const decision = decide(raft.model, { ...calmScenario, nodes: 2, bounds: { term: 1 } }, { triesRequests: false });
+  const verdicts = decision.verdicts.map((one) =>
+    one.claim === "followers agree" ? { ...one, verdict: "violated" as const } : one,
+  );
+  expect(await listProved(raft, decision)).toContain(safe);
+  expect(await listProved(raft, { ...decision, verdicts })).toEqual([]);
+});
+
+test("The example of --help keeps its promises, and says so first", { tags: ["long", "gate"] }, async () => {
+  const [, call] = /^Try: +interregnum check (.*)$/m.exec((await recorded(["--help"])).out)!;
+  const { status, text } = await report(call!);
+  expect(status).toBe(1);
+  expect(text).toMatch(/Raft keeps its promises, but .* two processes can lead at once, in different terms\. The exit/);
+  expect(text).not.toContain("Failed");
+});
+
+test("Two leaders after a restart need the bounds of the page, and break no promise", { tags: "long" }, async () => {
+  const line = "raft-production --crisis crash-and-return --claim at-most-one-leads --requests 0";
+  const { status, text } = await report(line);
+  expect(status).toBe(1);
+  expect(text).toMatch(/at most one leads: violated in \d+ steps; never promised/);
+  const [, flags] = /is violated with (.*?)\./.exec(text)!;
+  expect((await report(`${line} ${flags}`)).status).toBe(1);
+});
