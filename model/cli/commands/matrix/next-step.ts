@@ -107,6 +107,7 @@ export function sortFailures(all: readonly CellResult[]): readonly Cell[] {
       (a, b) =>
         Number(isExcused(a)) - Number(isExcused(b)) ||
         findGroup(a) - findGroup(b) ||
+        Number(lacksStore(a)) - Number(lacksStore(b)) ||
         countHazards(a) - countHazards(b) ||
         findRow(a) - findRow(b) ||
         meanings[a.word].seriousness! - meanings[b.word].seriousness! ||
@@ -115,11 +116,16 @@ export function sortFailures(all: readonly CellResult[]): readonly Cell[] {
 }
 
 /** Only a claim can promise something for a disk that forgets. Without time or its store, no election is sure to end. */
-function isExcused({ entry, column, word, isPromised }: Cell): boolean {
+function isExcused(cell: Cell): boolean {
+  const { entry, column, word, isPromised } = cell;
   if (column === "claim") return !isPromised || (word !== "violated" && entry.scenario.timing !== "timely");
-  if (column === "recovery" && entry.crisis === storeCrash.name) return true;
+  if (lacksStore(cell)) return true;
   const { amnesia, lostWrites = 0, timing } = entry.scenario;
   return amnesia + lostWrites > 0 || (timing !== "timely" && (word === "loops" || word === "may loop"));
+}
+
+function lacksStore({ column, crisis }: Cell): boolean {
+  return column === "recovery" && crisis === storeCrash.name;
 }
 
 function isWithinPremises(cell: Cell): boolean {
