@@ -84,9 +84,10 @@ function mayImprove(cell: Entry, decision: Decision): boolean {
   return decision.verdicts.some((one) => isUnanswered(one) || (one.verdict === "holds within bounds" && !isCovered));
 }
 
-/** Bounds that the planner has chosen give no pass. */
-function isUnanswered({ verdict, bounds }: Verdict): boolean {
-  return verdict === "undecided" || (verdict === "holds within bounds" && bounds !== undefined);
+/** Bounds give no answer if the planner has chosen them, or if they leave no room for the witness of the claim. */
+function isUnanswered({ verdict, bounds, notTested }: Verdict): boolean {
+  const lacksWitness = notTested !== undefined && "witness" in notTested;
+  return verdict === "undecided" || (verdict === "holds within bounds" && (bounds !== undefined || lacksWitness));
 }
 
 function* searchCell({ cell, model, claims, options }: CellQuestion): Generator<Progress, CellAnswers> {
@@ -122,8 +123,12 @@ function addRuns({ cell, model }: CellQuestion, decision: Decision, { search, be
 function addVerdicts({ model }: CellQuestion, decision: Decision, { search }: CellAnswers): Decision {
   // If one claim needs the bounds of the cell, all get them. The report then has one set of bounds to name.
   const needsBounds = decision.verdicts.some((one) => isRefutable(one) && isUnanswered(one));
+  const keepsBounds = (name: string): boolean =>
+    decision.verdicts.some(({ claim, verdict }) => claim === name && verdict === "holds within bounds") &&
+    !(needsBounds && search.verdicts.some(({ claim }) => claim === name));
   const isBetter = (found: Verdict, own: Verdict): boolean => {
-    if (own.kind === "sometimes") return own.verdict === "undecided";
+    // A witness within the bounds of the cell does not test a verdict that keeps the bounds of the planner.
+    if (own.kind === "sometimes") return own.verdict === "undecided" && !own.witnessOf?.some(keepsBounds);
     if (own.verdict === "holds" || own.verdict === "violated") return false;
     return found.verdict === "holds" || (found.verdict === "holds within bounds" && needsBounds);
   };

@@ -78,3 +78,10 @@ test("Two leaders after a restart need the bounds of the page, and break no prom
   const [, flags] = /is violated with (.*?)\./.exec(text)!;
   expect((await report(`${line} ${flags}`)).status).toBe(1);
 });
+
+test("A claim whose witness lies beyond the default bounds gets the bounds of the page", { tags: "long" }, async () => {
+  const { status, text } = await report("raft-production --crisis slow-network --claim one-leader-per-epoch");
+  expect(status).toBe(0);
+  expect(text).toContain("one leader per epoch: holds within bounds");
+  expect(text).toContain("Every state with term ≤ 2 and depth ≤ 10 is covered.");
+});

@@ -6,7 +6,12 @@ import { cells, listWeakerAnswers } from "./fixtures/pages.ts";
 import { interregnum } from "./fixtures/program.ts";
 
 /** In the last two, the planner alone gives less than the page. */
-const sample = ["bully, partition", "raft, missing link", "raft-production, fast clock", "stoller, slow network"];
+const sample = [
+  "bully, partition",
+  "raft, missing link",
+  "raft-production, fast clock",
+  "raft-production, slow network",
+];
 
 for (const cell of cells) {
   test(cell.id, { tags: sample.includes(cell.id) ? ["gate"] : [] }, async () => {
