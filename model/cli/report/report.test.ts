@@ -179,6 +179,20 @@ test("an unfinished result also names the bounds of its scenario", () => {
   expect(conclude({ ...unfinished, scenario, verdicts })).toContain("was checked up to log 1.");
 });
 
+test.each(["decided", "interrupted"] as const)(
+  "verdicts from the scenario of a page name its bounds: %s",
+  (stopped) => {
+    const verdicts = [verdict({ verdict: "holds within bounds" })];
+    const within = (term: number): Partial<Exploration> => ({
+      exhaustive: false,
+      scenario: { ...calmScenario, bounds: { term } },
+      verdicts,
+    });
+    const text = conclude({ ...within(9), stopped, trial: { refutations: [], recorded: { ...base, ...within(4) } } });
+    expect(text.match(/term (≤ )?\d/g)).toEqual([expect.stringMatching(/4$/)]);
+  },
+);
+
 test("an interruption leaves the verdicts provisional", () => {
   expect(report({ verdicts: [verdict({})], stopped: "interrupted" })).toMatch(/only provisional.*let it finish/s);
   expect(conclude({ ...withinChosenBounds, ...unfinished, stopped: "interrupted" })).not.toContain("too few");

@@ -10,7 +10,14 @@ import type { Paint } from "../process/terminal.ts";
 import { describeGrowth, growthInWords } from "./growth.ts";
 import { holdsWithinChosenBounds, writeBounds } from "./left-out.ts";
 import { isUntested } from "./own-claims.ts";
-import { type Advice, describeExtent, findDecidingSearch, findWidestSearch, isGivenUp } from "./summary.ts";
+import {
+  type Advice,
+  describeExtent,
+  findDecidingSearch,
+  findWidestSearch,
+  isGivenUp,
+  restsOnRecorded,
+} from "./summary.ts";
 import { describeUnpromised } from "./unpromised.ts";
 import { isExpected, nameOf } from "./verdicts.ts";
 
@@ -204,7 +211,8 @@ function describeScope(result: Decision, advice: Advice): readonly string[] {
   const needsBound = !isEarned && (open.length === 0 || !open.every(isAboutRuns));
   if (growth !== undefined && advice.wasWarned !== true)
     sentences.push(needsBound ? growthInWords(growth) : describeGrowth(growth));
-  const given = (result.trial?.raised ?? result).scenario.bounds;
+  const bounded = restsOnRecorded(result) ? result.trial!.recorded! : (result.trial?.raised ?? result);
+  const given = bounded.scenario.bounds;
   const holding = verdicts.filter(({ verdict }) => verdict === "holds within bounds");
   const bounds = nameBounds({ ...given, ...(isEarned && covered?.bounds) });
   if (holding.length > 0 && bounds !== "") sentences.push(`What holds within bounds was checked up to ${bounds}.`);

@@ -77,7 +77,8 @@ export function findWidestSearch(result: Decision): Exploration {
   return search === result ? (result.trial?.raised ?? result) : search;
 }
 
-function restsOnRecorded({ verdicts, trial }: Decision): boolean {
+/** Whether the search in the scenario of an algorithm's page has given every verdict that rests on bounds. */
+export function restsOnRecorded({ verdicts, trial }: Decision): boolean {
   const taken = trial?.recorded?.verdicts.filter(isRefutable).map(({ claim }) => claim) ?? [];
   const open = verdicts.filter((one) => isRefutable(one) && one.verdict !== "holds");
   return taken.length > 0 && open.every(({ claim }) => taken.includes(claim));

@@ -95,7 +95,7 @@ test("a deadlock outside the premises is the first sentence, and the next step l
 });
 
 test("without named rows, the next step is not --update while a row is stuck", async () => {
-  const paragraphs = await report(write("atMostOneLeads()", handover), "--crashes 0 --max-states 2000");
+  const paragraphs = await report(write("atMostOneLeads()", handover), "--nodes 2 --crashes 0 --max-states 2000");
   expect(paragraphs.at(-1)).toMatch(/^Next, see the run behind “stuck” under lost message/);
 });
 
