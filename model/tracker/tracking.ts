@@ -10,7 +10,7 @@
  *    that changes the settlement, the search begins again.
  * 3. It has an obstacle that no better guess removes. The tracker gives up on the claim, or on the protocol.
  *
- * **Invariant.** If {@link FollowedSearch.follow} returns, every call of the watched spaces has been checked with the places of
+ * **Invariant.** If {@link FollowedSearch.finish} returns, every call of the watched spaces has been checked with the places of
  * the settlement, and the settlement covers what all of them need together. Nothing that the guess says is trusted.
  *
  * **Example.** A walk has shown that `state.term` and `message(Ask).term` hold epochs. The first search begins with a width of 2.
@@ -128,6 +128,12 @@ export class FollowedSearch implements Tracking {
     this.#followProtocol();
     for (const { histories } of this.#watched) this.#followHistories(histories);
     this.#confirmSettlement();
+  }
+
+  finish(): void {
+    this.follow();
+    const variable = this.#copy.findChangedVariable();
+    if (variable !== undefined) throw giveUp(`the variable \`${variable}\` is no part of a state, but calls change it`);
   }
 
   reconsider(error: InputError): InputError {

@@ -104,7 +104,7 @@ export class ReducedSpace {
       // A history variable that reads a process which is down calls `init`.
       do {
         this.#symmetry?.check();
-        this.#tracking!.follow();
+        this.#tracking!.finish();
       } while (this.#symmetry?.isDue === true);
       return [];
     };

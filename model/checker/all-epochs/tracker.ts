@@ -55,6 +55,8 @@ export interface Tracking {
    * @throws InputError with one of the codes above
    */
   follow(): void;
+  /** Does the same, and also makes the checks that are too slow to be repeated. No yes counts before that. */
+  finish(): void;
   /** The error that has really ended a search. A wrong guess can cause others, such as an exception in the protocol. */
   reconsider(error: InputError): InputError;
 }

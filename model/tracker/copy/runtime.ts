@@ -2,9 +2,11 @@
 import { compute, operators, testTruth } from "../operators.ts";
 import { isSealed, noteObstacle, unseal } from "../sealed.ts";
 import type { Realm } from "./realm.ts";
+import { Variables } from "./variables.ts";
 
-export function createRuntime({ globals, guardClass }: Realm): object {
+export function createRuntime({ globals, guardClass }: Realm, variables = new Variables()): object {
   return {
+    variables,
     ...operators,
     testTruth,
     guardClass,

@@ -61,7 +61,8 @@ function findExpression(text: string, position: Position): string | null {
   for (const parent of path.toReversed()) {
     // The position of a method call is that of the method's name. A further call in the chain is another use.
     const isMethodCall = node.type === "CallExpression" && node.start! < innermost.start!;
-    if (!isPartOf(node, parent) || (isMethodCall && parent.type !== "BinaryExpression")) break;
+    const isComparison = node.type === "BinaryExpression" && /^([=!]==?|[<>]=?)$/.test(node.operator);
+    if (isComparison || !isPartOf(node, parent) || (isMethodCall && parent.type !== "BinaryExpression")) break;
     node = parent;
   }
   const start = innermost.end! - node.start! > mostCharacters ? innermost.start! : node.start!;
@@ -70,7 +71,9 @@ function findExpression(text: string, position: Position): string | null {
 }
 
 function isPartOf(node: t.Node, parent: t.Node): boolean {
-  if ("callee" in parent) return parent.callee === node;
+  // The position of some calls is that of their first argument. A literal alone would say nothing.
+  if ("callee" in parent)
+    return parent.callee === node || (node.type.endsWith("Literal") && node.type !== "TemplateLiteral");
   if (parent.type === "AssignmentExpression") return parent.operator !== "=";
   return /^(Binary|Unary|Update|(Optional)?Member|TSNonNull|TSAs)Expression$|^TemplateLiteral$/.test(parent.type);
 }

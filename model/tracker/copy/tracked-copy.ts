@@ -31,11 +31,13 @@ import { rewrite, runtimeName } from "./rewrite.ts";
 import { createRuntime } from "./runtime.ts";
 import { describeSite, scriptName } from "./sites.ts";
 import { findTwins } from "./twins.ts";
+import { Variables } from "./variables.ts";
 
 /** The module in one realm. */
 interface Instance {
   readonly realm: Realm;
   readonly functions: Functions;
+  readonly variables: Variables;
   /** The checker freezes what it gives to the user's own module. */
   readonly maker: Maker;
 }
@@ -55,8 +57,9 @@ const mostLoadTime = 10_000;
 export class TrackedCopy {
   readonly #bundle: Bundle;
   readonly #script: MagicString;
-  readonly #checking: Instance;
+  readonly #loadAgain: () => Instance;
   readonly #tracing: Instance;
+  #checking: Instance;
 
   /** @throws LoadObstacle */
   constructor(bundle: Bundle, model: Model) {
@@ -72,8 +75,9 @@ export class TrackedCopy {
     } catch (error) {
       throw new LoadObstacle(`the checker cannot rewrite a file of the protocol (${said(error)})`);
     }
-    this.#checking = this.#load(compiled, model);
-    this.#tracing = this.#load(compiled, model);
+    this.#loadAgain = () => this.#load(compiled, model);
+    this.#checking = this.#loadAgain();
+    this.#tracing = this.#loadAgain();
   }
 
   /** Whether the file has a predicate, or the function `next` of a history variable. */
@@ -93,6 +97,13 @@ export class TrackedCopy {
       uses.obstacle ??= { problem: `throws when the checker follows its terms (${said(error)})` };
     }
     return uses;
+  }
+
+  /** The name of a variable in which the checked calls have left something, if any. Later calls then get a fresh module. */
+  findChangedVariable(): string | undefined {
+    const name = this.#checking.variables.findChanged();
+    if (name !== undefined) this.#checking = this.#loadAgain();
+    return name;
   }
 
   /** The pairs of places between which a call compares or copies numbers. */
@@ -115,12 +126,14 @@ export class TrackedCopy {
 
   #load(compiled: Script, model: Model): Instance {
     const realm = new Realm();
-    Reflect.set(realm.globals, runtimeName, createRuntime(realm));
+    const variables = new Variables();
+    Reflect.set(realm.globals, runtimeName, createRuntime(realm, variables));
     const uses = new Uses(tolerance, true);
     try {
       const exports: unknown = noteUses(uses, () => compiled.runInContext(realm.context, { timeout: mostLoadTime }));
       const functions = noteUses(uses, () => findTwins(exports, model));
-      if (uses.obstacle === null) return { realm, functions, maker: freezing(realm.maker) };
+      variables.endLoading();
+      if (uses.obstacle === null) return { realm, functions, variables, maker: freezing(realm.maker) };
     } catch (error) {
       uses.obstacle ??= { problem: `cannot be loaded a second time (${said(error)})` };
     }
