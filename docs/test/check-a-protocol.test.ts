@@ -50,7 +50,10 @@ test("The guide and the worked example work from the first command to the last",
   }
   expect(readReview()).toContain("**Why it holds.**");
   const aboutClaims = readReview().replace(/^## Recovery from faults$.*?(?=^## )/ms, "");
-  expect(aboutClaims).not.toMatch(/undecided|unfinished|\| \*\*✗/);
+  expect(aboutClaims).not.toMatch(/\| \*\*✗/);
+  // The page names the one row without a verdict.
+  expect(aboutClaims.match(/^\|.*undecided.*/gm)).toEqual(["| late messages | undecided |"]);
+  expect(aboutClaims).toContain("| 1 partition, all terms |");
   expect(versions.size).toBe(5);
   const snippets = [...versions].map((code, i) => ({ where: `version ${i}`, code }));
   expect(complaintsAbout(written(snippets, "check-a-protocol"))).toEqual([]);

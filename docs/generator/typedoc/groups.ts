@@ -49,6 +49,7 @@ export const groups: readonly Group[] = [
         "protocols",
         "claims",
         "verdicts",
+        "all-terms",
         "bounds",
         "large-models",
         "searches",
