@@ -93,7 +93,7 @@ export class EpochGraphs {
     );
     const space = { scenario, way: "all epochs", histories: [] };
     const noteSize = (): void => {
-      const error = new InputError("graph-size", "the search for all terms has too many states");
+      const error = new InputError("tracker-size", "the search for all terms has too many states");
       this.#refusals.push({ scenario, error, refused: [] });
     };
     if (isTooLarge(facts, space, limits)) return noteSize();

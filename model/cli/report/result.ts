@@ -63,6 +63,8 @@ function describeAllTerms({ verdicts, scenario, stopped }: Decision): readonly s
   if (fields.length === 0 || stopped === "interrupted") return [];
   const processes = counted(scenario.nodes, "process", "processes");
   const faults = hazards(scenario).length === 0 ? "without faults" : "with these faults";
+  if (verdicts.some((one) => isRefutable(one) && one.verdict !== "holds"))
+    return [`What holds for all terms was checked only for ${processes}, and ${faults}.`];
   return [
     `Your code only compares, copies and raises ${quoteAll(fields)}, so every term is covered. But that is only for ${processes}, and ${faults}.`,
   ];

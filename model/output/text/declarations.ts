@@ -16,7 +16,7 @@ const advice: Readonly<Record<Declaration, (names: string, isOne: boolean) => st
   saturation: (names) =>
     `Gaps between epochs were not merged for ${names}. If a claim only compares epochs by their order, mark it with { saturation: 2 }.`,
   "epochs.saturation": () =>
-    "Epochs can drift apart without end. If the protocol only compares them by their order, copies them and raises them by 1, declare that: add saturation: 2 to epochs.",
+    "Epochs can drift apart without end. If the protocol only compares them by their order, copies them and raises them by 1, declare that: add saturation: 2 to epochs. Or delete epochs: check, matrix and docs then follow the terms through your code.",
 };
 
 /** The declarations that are missing, that are only tested, or that have no effect. */

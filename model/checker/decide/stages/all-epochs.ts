@@ -105,7 +105,7 @@ function noteRefusals(inquiry: Inquiry, scenario: Scenario): void {
 }
 
 /** The codes of the errors whose messages say why a tracked claim has no verdict for all terms. */
-const obstacles = ["tracker-obstacle", "tracker-claim", "tracker-history", "saturation-history", "graph-size"];
+const obstacles = ["tracker-obstacle", "tracker-claim", "tracker-history", "saturation-history", "tracker-size"];
 
 /** Lets the tracker look for a use of an epoch that a declaration rules out. A finite model does not need its declaration. */
 export const declaredEpochs: Stage = {
