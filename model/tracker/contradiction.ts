@@ -18,7 +18,7 @@ import { roots } from "./places.ts";
 import { problems, Uses } from "./sealed.ts";
 import { walkThroughElections } from "./walk.ts";
 
-/** The first such use in the calls of a walk; `null` if there is none. */
+/** Such a use in the calls of a walk, at best one that fails the test; `null` if there is none. */
 export function findContradiction(copy: TrackedCopy, setting: Setting): Contradiction | null {
   const { model, scenario } = setting;
   const declared = model.epochs!;
@@ -31,18 +31,27 @@ export function findContradiction(copy: TrackedCopy, setting: Setting): Contradi
     return listShifted(value, root, (one, by) => declared[part]?.(one, by, scenario.nodes));
   });
   const epochs = new Set([roots.epoch, ...shifted]);
-  // The usual tests notice if 0 is special, and libraries such as Immer test every value for truth.
-  const tolerance = { special: 0, reach: (declared.saturation ?? Number.POSITIVE_INFINITY) - 1 };
-  const contradicting: readonly string[] = [problems.size, ...(declared.saturation ? [problems.distance] : [])];
+  const { saturation } = declared;
+  const tolerance = {
+    // The usual tests notice if 0 is special, and libraries such as Immer test every value for truth.
+    special: 0,
+    reach: (saturation ?? Number.POSITIVE_INFINITY) - 1,
+    problems: [problems.size, ...(saturation === undefined ? [] : [problems.distance])] as readonly string[],
+  };
+  // By the highest epoch that is special in a call.
+  const found = new Map<number, Contradiction>();
   for (const call of calls.listCalls()) {
     // Without restarts, a process starts only in its first epoch.
     if (call.kind === "start" && scenario.restarts === 0) continue;
     const uses = copy.check(call, epochs, new Uses(tolerance));
-    if (uses.obstacle === null || !contradicting.includes(uses.obstacle.problem)) continue;
-    const error = testAround(space, setting, uses.special);
-    return { use: copy.describe(call, epochs, uses, tolerance), ...(error && { error }) };
+    const { obstacle, special } = uses;
+    if (obstacle === null || !tolerance.problems.includes(obstacle.problem) || found.has(special)) continue;
+    const use = copy.describe(call, epochs, uses, { ...tolerance, special: Math.max(0, special - 1) });
+    const error = testAround(space, setting, special);
+    if (error !== undefined) return { use, error };
+    found.set(special, { use });
   }
-  return null;
+  return [...found.values()][0] ?? null;
 }
 
 /** Repeats all calls with each of their epochs at a special one, and just above it. Returns the error of that test, if any. */

@@ -26,6 +26,9 @@ const manyNumbers = 12;
 /** A plain number or a list that exceeds this is taken to have no end. */
 const tooMany = 24;
 
+/** A counter that is compared with a higher number, up to this one, may count to that number. */
+const highestEnd = 100;
+
 /** The places that hold epochs, and those that hold names. */
 export interface Places {
   readonly epochs: ReadonlySet<Place>;
@@ -40,8 +43,8 @@ export class Guess {
   readonly #unsorted = new Set<Place>();
   readonly #longLists = new Set<Place>();
   readonly #declared = new Set<Place>();
-  /** The places that are ruled out, each with its obstacle in words. */
-  readonly #ruledOut = new Map<Place, string>();
+  /** The places that are ruled out, each with its obstacle in words, and with how many numbers it may have. */
+  readonly #ruledOut = new Map<Place, { readonly obstacle: string; readonly most: number }>();
   /** `null` after a change. */
   #places: Places | null = null;
 
@@ -74,27 +77,34 @@ export class Guess {
   /** Notes the numbers and the lists of a value. */
   observe(value: unknown, root: Place): void {
     const note = (number: unknown, place: Place): unknown => {
-      if ((this.#numbers.get(place)?.size ?? 0) <= tooMany) this.#add(this.#numbers, place, number as number);
+      if ((this.#numbers.get(place)?.size ?? 0) <= 2 * highestEnd) this.#add(this.#numbers, place, number as number);
       return number;
     };
     mapNumbers(value, root, note, this.#observer);
   }
 
-  /** Keeps a place plain, with all that is linked to it. Returns false if they are certain to be epochs. */
-  ruleOut(place: Place, obstacle: string): boolean {
+  /**
+   * Keeps a place plain, with all that is linked to it. Returns false if they are certain to be epochs.
+   *
+   * @param special - the highest number with which the call has compared a counter
+   */
+  ruleOut(place: Place, obstacle: string, special = -1): boolean {
     const linked = this.#listLinked([place], ["data"]);
     if (linked.has(roots.epoch) || [...linked].some((one) => this.#declared.has(one))) return false;
-    for (const one of linked) this.#ruledOut.set(one, obstacle);
+    // It counts from 0, and may be raised once more before it is compared.
+    const most = special > highestEnd ? tooMany : Math.max(tooMany, special + 3);
+    for (const one of linked) this.#ruledOut.set(one, { obstacle, most });
     this.#places = null;
     return true;
   }
 
   /** Why the values of the protocol seem to have no end even with merged gaps; `null` if nothing says so. */
   findEndless(): string | null {
-    for (const [place, obstacle] of this.#ruledOut) {
+    for (const [place, { obstacle, most }] of this.#ruledOut) {
       const isCertain = this.places.epochs.has(place);
       if (isCertain) return obstacle;
-      if ((this.#numbers.get(place)?.size ?? 0) > tooMany) return `“${place.field}” grows like a term, and ${obstacle}`;
+      if ((this.#numbers.get(place)?.size ?? 0) > most)
+        return `“${place.field}” seems to grow like a term, and ${obstacle}`;
     }
     const [list] = [...this.#longLists].filter(({ root }) => ofProtocol.includes(root));
     return list === undefined ? null : `“${list.field}” keeps getting longer`;

@@ -10,6 +10,7 @@
  * | an epoch is tested for truth | `if (a)` | the special epoch 0 |
  * | an integer is added or subtracted | `a + 1` | nothing: the result has another offset |
  * | two epochs are subtracted | `a - b` | nothing: the result is a difference |
+ * | an epoch is subtracted from a constant | `-1 - a` | the special epoch 0: the result is a difference from it |
  * | anything else | `a % 3`, `a + b`, `2 ** a` | an obstacle |
  *
  * No epoch is negative. So `a >= 0` and `a > -1` are always true, and make no epoch special. A term is a safe integer, so
@@ -112,8 +113,12 @@ export function compute(
   // In `self + round * 3`, the result belongs with the round.
   const source = other !== undefined && (one === undefined || one.place.role === "process") ? other : one!;
   const isOfTwo = one !== undefined && other !== undefined;
-  if (offset !== null && isOfTwo) currentUses().links.push([one.place, other.place]);
-  if (offset !== null) return derive(source, { value, offset, isDifference: isOfTwo || source.isDifference });
+  if (offset !== null) {
+    const isSubtracted = operator === "-" && other?.isDifference === false;
+    if (isOfTwo) currentUses().links.push([one.place, other.place]);
+    else if (isSubtracted) currentUses().noteSpecial(0, source.place);
+    return derive(source, { value, offset, isDifference: isSubtracted || source.isDifference });
+  }
   unseal(one === undefined ? right : left, typeof value === "string" ? problems.conversion : problems.size);
   // The result stays sealed, so that the guess learns where it goes. A remainder is no epoch.
   const staysSealed = typeof value === "number" && operator !== "%";
@@ -129,10 +134,9 @@ function findOffset(operator: Computation, left: unknown, right: unknown): numbe
   if (one !== undefined && other !== undefined)
     return sign < 0 && !one.isDifference && !other.isDifference ? one.offset - other.offset : null;
   const constant = (one === undefined ? left : right) as number;
-  if (!Number.isSafeInteger(constant)) return null;
-  if (one !== undefined) return one.offset + sign * constant;
-  // The negative of a difference is a difference. That of an epoch is no epoch.
-  return sign > 0 || other!.isDifference ? constant + sign * other!.offset : null;
+  // A far greater constant could make a term an unsafe integer.
+  if (!Number.isInteger(constant) || Math.abs(constant) > 2 ** 32) return null;
+  return one === undefined ? constant + sign * other!.offset : one.offset + sign * constant;
 }
 
 /** A value that is as true or false as the given one, and equal to it. */

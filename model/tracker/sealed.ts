@@ -53,6 +53,8 @@ export const problems = {
 export interface Tolerance {
   readonly special: number;
   readonly reach: number;
+  /** The only problems that count as obstacles; all by default. */
+  readonly problems?: readonly string[];
 }
 
 /** What one call has done with its epochs. */
@@ -87,6 +89,7 @@ export class Uses {
   }
 
   noteObstacle(problem: string, place?: Place): void {
+    if (this.#tolerance.problems?.includes(problem) === false) return;
     this.obstacle ??= { problem, place, stack: this.takeStack() };
   }
 

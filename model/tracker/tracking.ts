@@ -194,7 +194,8 @@ export class FollowedSearch implements Tracking {
     const { place } = uses.obstacle;
     const obstacle = this.#copy.describe(call, this.#epochs, uses);
     // One claim must not take the epochs from all others.
-    const isRuledOut = call.kind !== "claim" && place !== undefined && this.#guess.ruleOut(place, obstacle);
+    const isRuledOut =
+      call.kind !== "claim" && place !== undefined && this.#guess.ruleOut(place, obstacle, uses.special);
     return isRuledOut && this.#adoptPlaces() ? this.#check(call) : obstacle;
   }
 

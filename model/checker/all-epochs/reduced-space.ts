@@ -132,8 +132,9 @@ export class ReducedSpace {
    * @throws InputError if the tracker has learned more or gives up, or if a history variable has many epochs
    */
   keepUp(): void {
-    this.#tracking?.follow();
+    // This comes first, since it takes the tracker long to follow a history variable with hundreds of epochs.
     this.#limitHistories();
+    this.#tracking?.follow();
   }
 
   /** @throws ClaimRefusal if a history variable has got so many epochs that it is likely to keep all */

@@ -29,7 +29,7 @@ export const harmless: Readonly<Record<string, readonly string[]>> = {
   "Boolean.prototype": words("toString valueOf"),
   Function: [],
   "Function.prototype": words("apply bind call toString"),
-  JSON: words("parse stringify"),
+  JSON: words("parse"),
   Map: [],
   "Map.prototype": words("clear entries forEach keys values"),
   Math: words("ceil exp floor imul log log10 log2 pow round sqrt trunc"),

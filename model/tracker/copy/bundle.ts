@@ -1,5 +1,5 @@
 /** Puts a user's module and all that it imports into one script. */
-import { resolve } from "node:path";
+import { join, resolve, sep } from "node:path";
 import { build, type Plugin } from "esbuild";
 import { packageRoot } from "../../package-root.ts";
 
@@ -65,7 +65,7 @@ export async function bundleModule({ file, directory, tsconfig, offered }: Modul
       "import.meta": "importMeta",
     },
     ...(tsconfig === undefined ? { tsconfigRaw: {} } : { tsconfig }),
-    plugins: [offerPackages(offered)],
+    plugins: [resolveAsNode(offered)],
     sourcemap: "external",
     metafile: true,
     logLevel: "silent",
@@ -75,15 +75,23 @@ export async function bundleModule({ file, directory, tsconfig, offered }: Modul
   return { code: read(".js"), map: read(".map"), directory, files };
 }
 
-function offerPackages(filter: RegExp): Plugin {
+/**
+ * Finds the offered packages. And it keeps every import of the user's code and of libraries: esbuild would drop one whose
+ * package says `"sideEffects": false`, although Node runs it.
+ */
+function resolveAsNode(offered: RegExp): Plugin {
+  const compiled = join(packageRoot(), "dist", sep);
   return {
-    name: "offered packages",
+    name: "imports as in Node",
     setup(bundler) {
-      bundler.onResolve({ filter }, async ({ path, kind, resolveDir, pluginData }) => {
-        if (pluginData === filter) return undefined;
-        const find = (from: string) => bundler.resolve(path, { kind, resolveDir: from, pluginData: filter });
+      bundler.onResolve({ filter: /./ }, async ({ path, kind, importer, resolveDir, pluginData }) => {
+        if (pluginData === offered || importer.startsWith(compiled)) return undefined;
+        const find = (from: string) => bundler.resolve(path, { kind, importer, resolveDir: from, pluginData: offered });
         const installed = await find(resolveDir);
-        return installed.errors.length === 0 ? installed : find(packageRoot());
+        const found = installed.errors.length > 0 && offered.test(path) ? await find(packageRoot()) : installed;
+        // A missing package may be optional. Only esbuild itself knows whether its import stands in a `try`.
+        if (found.errors.length > 0) return undefined;
+        return { ...found, sideEffects: !found.path.startsWith(compiled) };
       });
     },
   };

@@ -3,7 +3,7 @@
  * values, each does what the original does.
  */
 import { compare, compute, testTruth } from "../operators.ts";
-import { formOf, isSealed, unseal } from "../sealed.ts";
+import { formOf, isSealed, noteObstacle, unseal } from "../sealed.ts";
 
 export type Native = (this: unknown, ...given: unknown[]) => unknown;
 
@@ -93,6 +93,14 @@ export const followed: Readonly<Record<string, Readonly<Record<string, StandIn>>
   "Map.prototype": forAll(["delete", "get", "has", "set"], useKey),
   "Set.prototype": forAll(["add", "delete", "has"], useKey),
   "WeakMap.prototype": { set: (native, self, [key, value]) => native.call(self, unseal(key), value) },
+  // With a list of keys, it does not ask an object for its keys, and so would write a sealed number as `{}`.
+  JSON: {
+    stringify: (native, self, given) => {
+      if (Array.isArray(given[1]))
+        noteObstacle("gives JSON.stringify a list of keys, which the checker does not follow");
+      return native.apply(self, given);
+    },
+  },
   Math: { max: pick(">="), min: pick("<="), sign, abs: absolute },
   Number: forAll(["isFinite", "isInteger", "isNaN", "isSafeInteger"], askAboutInteger),
   Object: {

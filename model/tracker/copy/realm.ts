@@ -6,13 +6,13 @@
  *
  * - It is listed in `allowed.ts`, and cannot look at a sealed number unnoticed.
  * - It has a stand-in from `followed.ts`.
- * - It notes an obstacle and throws. That is so for `process`, `require`, `Date`, `Math.random` and typed arrays, and for
+ * - Its use notes an obstacle and throws. That is so for `process`, `require`, `Date`, `Math.random` and typed arrays, and for
  *   whatever else the checker's own realm has. So the copy reaches no file and no socket.
  *
  * The copy also has a `console`, which prints nothing. This is no defence against hostile code: the same module has already
  * run in the checker's own realm.
  *
- * **Example.** `Uint8Array.of(20).includes(term)` would compare by identity. But the module cannot even read `Uint8Array`
+ * **Example.** `Uint8Array.of(20).includes(term)` would compare by identity. But the module cannot use `Uint8Array`
  * without an obstacle, so it is never tracked.
  *
  * V8 makes `slice` and `map` slower in all realms once `Array.prototype.constructor` is changed in one. That cost a search a
@@ -26,6 +26,7 @@ import { type Maker, mapNumbers } from "../values.ts";
 import { guarded, harmless, harmlessOfIterators, simpleGlobals } from "./allowed.ts";
 import { namesOfModules } from "./bundle.ts";
 import { followed, guard, type Native, type StandIn } from "./followed.ts";
+import { Variables } from "./variables.ts";
 
 /** The names of the globals that the tracked copy may use. */
 export const allowedGlobals: readonly string[] = [
@@ -57,6 +58,7 @@ export class Realm {
   readonly globals: typeof globalThis = runInContext("globalThis", this.context) as typeof globalThis;
   /** Makes values of this realm, whose methods are the replaced ones. */
   readonly maker: Maker;
+  readonly variables: Variables = new Variables();
   readonly #nativeArray = this.globals.Array;
 
   constructor() {
@@ -79,10 +81,18 @@ export class Realm {
     for (const [name, { value }] of Object.entries(Object.getOwnPropertyDescriptors(owner))) {
       if (typeof value !== "function" || name === "constructor" || name === "prototype" || allowed.includes(name))
         continue;
-      const standIn =
-        followed[path]?.[name] ?? (guarded[path]?.includes(name) ? guard : () => refuse(`${path}.${name}`));
+      const standIn = this.#findStandIn(path, name);
       Object.defineProperty(owner, name, { value: wrap(value as Native, standIn) });
     }
+  }
+
+  #findStandIn(path: string, name: string): StandIn {
+    if (Object.hasOwn(followed[path] ?? {}, name)) return followed[path]![name]!;
+    if (guarded[path]?.includes(name)) return guard;
+    // Redux draws the names of its own actions when it is imported.
+    const mayLoadWith = `${path}.${name}` === "Math.random";
+    return (native, self, given) =>
+      mayLoadWith && this.variables.isLoading ? native.apply(self, given) : refuse(`${path}.${name}`);
   }
 
   /** These four look at their argument when they are called. */
@@ -109,12 +119,29 @@ export class Realm {
     const present = [globalThis, globals].flatMap((realm) => Object.getOwnPropertyNames(realm));
     for (const name of new Set([...present, ...namesOfModules])) {
       const refuseIt = (): never => refuse(name === "importMeta" ? "import.meta" : name);
-      if (!allowedGlobals.includes(name)) Object.defineProperty(globals, name, { get: refuseIt, set: refuseIt });
+      const get = namesOfModules.includes(name) ? refuseIt : () => findDummy(name);
+      if (!allowedGlobals.includes(name)) Object.defineProperty(globals, name, { get, set: refuseIt });
     }
     const silent = Object.keys(console).map((method) => [method, () => undefined] as const);
     globals.console = maker.object(silent, elsewhere) as Console;
     globals.structuredClone = <T>(value: T): T => mapNumbers(value, elsewhere, (number) => number, maker) as T;
   }
+}
+
+const dummies = new Map<string, object>();
+
+/**
+ * What the copy gets for a global that it may not use. Libraries ask whether `WeakRef` exists, or whether a value is an
+ * `instanceof Date`, and get the true answers. Any other use is refused.
+ */
+function findDummy(name: string): object {
+  const real: unknown = Reflect.get(globalThis, name);
+  if (Object(real) !== real) refuse(name);
+  const get = (_: object, key: unknown): unknown => (key === Symbol.hasInstance ? () => false : refuse(name));
+  const traps = new Proxy({}, { get: (_, trap) => (trap === "get" ? get : () => refuse(name)) });
+  // Only a function that is no arrow can be called with `new`.
+  if (!dummies.has(name)) dummies.set(name, new Proxy(typeof real === "function" ? class {} : {}, traps));
+  return dummies.get(name)!;
 }
 
 /** A function of the realm that calls a stand-in. */

@@ -14,7 +14,7 @@
  * | an exception that only a sealed number causes | `catch {` | `catch { $.noteCatch();` |
  * | the length in `[].constructor(a)` | `a.constructor` | `($.guardClass(a.constructor))` |
  *
- * Each function also names its variables if it runs while the module is loaded: see `variables.ts`.
+ * Each function also names its variables if it runs while the module is loaded: see `name-variables.ts`.
  *
  * **Invariant.** With plain values, the rewritten script does what the original does, in the same order. Whatever is not
  * rewritten converts a sealed number, and so meets an obstacle. An example is `next().term++`, whose target must not be
@@ -26,6 +26,7 @@ import { parse } from "@babel/parser";
 import type * as t from "@babel/types";
 import { walk } from "estree-walker";
 import MagicString from "magic-string";
+import { findLibraries, nameVariables } from "./name-variables.ts";
 
 /** The name of the runtime in the rewritten script. */
 export const runtimeName = "$interregnum";
@@ -34,8 +35,12 @@ export const runtimeName = "$interregnum";
 export function rewrite(code: string): MagicString {
   const script = new MagicString(code);
   const { program } = parse(code, { createParenthesizedExpressions: true, attachComment: false });
+  const isOfLibrary = findLibraries(code);
   walk(program as never, {
-    leave: (node: unknown, parent: unknown) => rewriteNode(script, node as t.Node, parent as t.Node | null),
+    leave(node: unknown, parent: unknown) {
+      rewriteNode(script, node as t.Node, parent as t.Node | null);
+      nameVariables(script, node as t.Node, `${runtimeName}.variables`, isOfLibrary);
+    },
   });
   return script;
 }
@@ -77,13 +82,6 @@ function rewriteNode(script: MagicString, node: t.Node, parent: t.Node | null): 
       break;
     case "CallExpression":
       rewriteCloneByJson(script, node);
-      break;
-    case "FunctionDeclaration":
-    case "FunctionExpression":
-    case "ArrowFunctionExpression":
-    case "ObjectMethod":
-    case "ClassMethod":
-      nameVariables(script, node);
       break;
     default:
   }
@@ -146,47 +144,6 @@ function rewriteCloneByJson(script: MagicString, outer: t.CallExpression): void 
   if (value === undefined || value.type === "SpreadElement") return;
   script.update(outer.start!, value.start!, `${runtimeName}.cloneByJson(`);
   script.update(value.end!, outer.end!, ")");
-}
-
-/** Only an inner function can keep the variables of a function beyond its end. */
-function nameVariables(script: MagicString, { params, body }: t.Function): void {
-  if (body.type !== "BlockStatement" || !hasFunction(body)) return;
-  const declared = body.body.flatMap((one) => (one.type === "VariableDeclaration" ? one.declarations : []));
-  const names = new Set([...params, ...declared.map(({ id }) => id)].flatMap(listNames));
-  const readers = [...names].map((name) => `["${name}"]: () => ${name}`).join(", ");
-  const variables = `${runtimeName}.variables`;
-  script.appendLeft(body.start! + 1, ` if (${variables}.isLoading) ${variables}.add({ ${readers} });`);
-}
-
-function hasFunction(body: t.Node): boolean {
-  let isFound = false;
-  walk(body as never, {
-    enter({ type }: { readonly type: string }) {
-      isFound ||= /Function|Method/.test(type);
-      if (isFound) this.skip();
-    },
-  });
-  return isFound;
-}
-
-/** The names that a parameter or a declaration binds. */
-function listNames(pattern: t.Node | null): readonly string[] {
-  switch (pattern?.type) {
-    case "Identifier":
-      return [pattern.name];
-    case "AssignmentPattern":
-      return listNames(pattern.left);
-    case "RestElement":
-      return listNames(pattern.argument);
-    case "ObjectProperty":
-      return listNames(pattern.value);
-    case "ObjectPattern":
-      return pattern.properties.flatMap(listNames);
-    case "ArrayPattern":
-      return pattern.elements.flatMap(listNames);
-    default:
-      return [];
-  }
 }
 
 /** Writes a node with two sides as a call: an opening, the left side, a text in place of the operator, the right side. */

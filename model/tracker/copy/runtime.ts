@@ -2,9 +2,8 @@
 import { compute, operators, testTruth } from "../operators.ts";
 import { isSealed, noteObstacle, unseal } from "../sealed.ts";
 import type { Realm } from "./realm.ts";
-import { Variables } from "./variables.ts";
 
-export function createRuntime({ globals, guardClass }: Realm, variables = new Variables()): object {
+export function createRuntime({ globals, guardClass, variables }: Realm): object {
   return {
     variables,
     ...operators,

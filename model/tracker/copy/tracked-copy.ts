@@ -15,6 +15,7 @@
  * `raise` is 1, and 0 is special. If `votedIn` got `state.term` and were not known to hold epochs, the check would end with an
  * obstacle. The caller would then trace the call, and learn that place.
  */
+import { types } from "node:util";
 import { Script } from "node:vm";
 import type MagicString from "magic-string";
 import type { Model } from "../../../spec/model.ts";
@@ -31,13 +32,11 @@ import { rewrite, runtimeName } from "./rewrite.ts";
 import { createRuntime } from "./runtime.ts";
 import { describeSite, scriptName } from "./sites.ts";
 import { findTwins } from "./twins.ts";
-import { Variables } from "./variables.ts";
 
 /** The module in one realm. */
 interface Instance {
   readonly realm: Realm;
   readonly functions: Functions;
-  readonly variables: Variables;
   /** The checker freezes what it gives to the user's own module. */
   readonly maker: Maker;
 }
@@ -73,7 +72,7 @@ export class TrackedCopy {
       this.#script.append(`\nreturn ${exportsName}; }).call(globalThis)`);
       compiled = new Script(this.#script.toString(), { filename: scriptName });
     } catch (error) {
-      throw new LoadObstacle(`the checker cannot rewrite a file of the protocol (${said(error)})`);
+      throw new LoadObstacle(`the checker cannot rewrite a file of the protocol (${describeError(error)})`);
     }
     this.#loadAgain = () => this.#load(compiled, model);
     this.#checking = this.#loadAgain();
@@ -94,14 +93,14 @@ export class TrackedCopy {
       const isSame = isEqual(answer, call.answer) || canonical(answer) === canonical(call.answer);
       if (!isSame) uses.obstacle ??= { problem: "gives another answer when the checker follows its terms" };
     } catch (error) {
-      uses.obstacle ??= { problem: `throws when the checker follows its terms (${said(error)})` };
+      uses.obstacle ??= { problem: `throws when the checker follows its terms (${describeError(error)})` };
     }
     return uses;
   }
 
   /** The name of a variable in which the checked calls have left something, if any. Later calls then get a fresh module. */
   findChangedVariable(): string | undefined {
-    const name = this.#checking.variables.findChanged();
+    const name = this.#checking.realm.variables.findChanged();
     if (name !== undefined) this.#checking = this.#loadAgain();
     return name;
   }
@@ -126,16 +125,15 @@ export class TrackedCopy {
 
   #load(compiled: Script, model: Model): Instance {
     const realm = new Realm();
-    const variables = new Variables();
-    Reflect.set(realm.globals, runtimeName, createRuntime(realm, variables));
+    Reflect.set(realm.globals, runtimeName, createRuntime(realm));
     const uses = new Uses(tolerance, true);
     try {
       const exports: unknown = noteUses(uses, () => compiled.runInContext(realm.context, { timeout: mostLoadTime }));
       const functions = noteUses(uses, () => findTwins(exports, model));
-      variables.endLoading();
-      if (uses.obstacle === null) return { realm, functions, variables, maker: freezing(realm.maker) };
+      realm.variables.endLoading();
+      if (uses.obstacle === null) return { realm, functions, maker: freezing(realm.maker) };
     } catch (error) {
-      uses.obstacle ??= { problem: `cannot be loaded a second time (${said(error)})` };
+      uses.obstacle ??= { problem: `cannot be loaded a second time (${describeError(error)})` };
     }
     const { problem, stack = "" } = uses.obstacle;
     throw new LoadObstacle(`${describeSite(stack, this.#bundle, this.#script) ?? "the protocol"} ${problem}`);
@@ -193,4 +191,9 @@ function freezing(maker: Maker): Maker {
     list: (items, place) => Object.freeze(maker.list(items, place)),
     object: (fields, place) => Object.freeze(maker.object(fields, place)),
   };
+}
+
+/** An error of the copy's realm is no instance of our `Error`. */
+function describeError(error: unknown): string {
+  return types.isNativeError(error) ? `${error.name}: ${error.message}` : said(error);
 }

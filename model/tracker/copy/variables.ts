@@ -6,7 +6,7 @@
  * those of its top level, and those of a factory such as `createModel()`. This file describes all that they lead to.
  *
  * **Invariant.** If the description is the same after some calls, they have left no number, text or entry behind. Only a
- * `WeakMap`, a private field and a variable of an inner block are hidden from it.
+ * `WeakMap`, a private field, and a variable of a library or of an inner block are hidden from it.
  *
  * **Example.** Immer sets its variable `currentScope` in a call, and clears it again, so nothing has changed. But after
  * `stats.elections++`, the variable `stats` has another description.

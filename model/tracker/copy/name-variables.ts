@@ -1,0 +1,63 @@
+/** Lets each function of the user's files name its variables to `variables.ts`, if it runs while the module is loaded. */
+import type * as t from "@babel/types";
+import { walk } from "estree-walker";
+import type MagicString from "magic-string";
+
+/** Says whether a node of a bundle comes from a library. esbuild begins each file with a comment that has its path. */
+export function findLibraries(code: string): (node: t.Node) => boolean {
+  const files = [...code.matchAll(/^ {2}\/\/ (.+)$/gm)];
+  return ({ start }) => /(^|\/)node_modules\//.test(files.findLast(({ index }) => index < start!)?.[1] ?? "");
+}
+
+/**
+ * Rewrites a node if it is a function. The variables of libraries are left out: XState counts its actors, and Redux Toolkit
+ * builds a reducer at its first call.
+ *
+ * @param variables - the expression for the object that gets the names
+ */
+export function nameVariables(
+  script: MagicString,
+  node: t.Node,
+  variables: string,
+  isOfLibrary: (node: t.Node) => boolean,
+): void {
+  if (!("params" in node && "body" in node) || node.body.type !== "BlockStatement") return;
+  const { params, body } = node;
+  const declared = body.body.flatMap((one) => (one.type === "VariableDeclaration" ? one.declarations : []));
+  const patterns = [...params, ...declared.map(({ id }) => id)].filter((pattern) => !isOfLibrary(pattern));
+  // Only an inner function can keep the variables of a function beyond its end.
+  if (patterns.length === 0 || !hasFunction(body)) return;
+  const readers = [...new Set(patterns.flatMap(listNames))].map((name) => `["${name}"]: () => ${name}`).join(", ");
+  script.appendLeft(body.start! + 1, ` if (${variables}.isLoading) ${variables}.add({ ${readers} });`);
+}
+
+function hasFunction(body: t.Node): boolean {
+  let isFound = false;
+  walk(body as never, {
+    enter({ type }: { readonly type: string }) {
+      isFound ||= /Function|Method/.test(type);
+      if (isFound) this.skip();
+    },
+  });
+  return isFound;
+}
+
+/** The names that a parameter or a declaration binds. */
+function listNames(pattern: t.Node | null): readonly string[] {
+  switch (pattern?.type) {
+    case "Identifier":
+      return [pattern.name];
+    case "AssignmentPattern":
+      return listNames(pattern.left);
+    case "RestElement":
+      return listNames(pattern.argument);
+    case "ObjectProperty":
+      return listNames(pattern.value);
+    case "ObjectPattern":
+      return pattern.properties.flatMap(listNames);
+    case "ArrayPattern":
+      return pattern.elements.flatMap(listNames);
+    default:
+      return [];
+  }
+}
