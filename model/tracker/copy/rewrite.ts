@@ -14,6 +14,8 @@
  * | an exception that only a sealed number causes | `catch {` | `catch { $.noteCatch();` |
  * | the length in `[].constructor(a)` | `a.constructor` | `($.guardClass(a.constructor))` |
  *
+ * Each function also names its variables if it runs while the module is loaded: see `name-variables.ts`.
+ *
  * **Invariant.** With plain values, the rewritten script does what the original does, in the same order. Whatever is not
  * rewritten converts a sealed number, and so meets an obstacle. An example is `next().term++`, whose target must not be
  * evaluated twice.
@@ -24,6 +26,7 @@ import { parse } from "@babel/parser";
 import type * as t from "@babel/types";
 import { walk } from "estree-walker";
 import MagicString from "magic-string";
+import { findLibraries, nameVariables } from "./name-variables.ts";
 
 /** The name of the runtime in the rewritten script. */
 export const runtimeName = "$interregnum";
@@ -32,8 +35,12 @@ export const runtimeName = "$interregnum";
 export function rewrite(code: string): MagicString {
   const script = new MagicString(code);
   const { program } = parse(code, { createParenthesizedExpressions: true, attachComment: false });
+  const isOfLibrary = findLibraries(code);
   walk(program as never, {
-    leave: (node: unknown, parent: unknown) => rewriteNode(script, node as t.Node, parent as t.Node | null),
+    leave(node: unknown, parent: unknown) {
+      rewriteNode(script, node as t.Node, parent as t.Node | null);
+      nameVariables(script, node as t.Node, `${runtimeName}.variables`, isOfLibrary);
+    },
   });
   return script;
 }

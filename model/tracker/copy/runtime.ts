@@ -3,8 +3,9 @@ import { compute, operators, testTruth } from "../operators.ts";
 import { isSealed, noteObstacle, unseal } from "../sealed.ts";
 import type { Realm } from "./realm.ts";
 
-export function createRuntime({ globals, guardClass }: Realm): object {
+export function createRuntime({ globals, guardClass, variables }: Realm): object {
   return {
+    variables,
     ...operators,
     testTruth,
     guardClass,

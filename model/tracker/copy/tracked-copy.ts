@@ -15,6 +15,7 @@
  * `raise` is 1, and 0 is special. If `votedIn` got `state.term` and were not known to hold epochs, the check would end with an
  * obstacle. The caller would then trace the call, and learn that place.
  */
+import { types } from "node:util";
 import { Script } from "node:vm";
 import type MagicString from "magic-string";
 import type { Model } from "../../../spec/model.ts";
@@ -55,8 +56,9 @@ const mostLoadTime = 10_000;
 export class TrackedCopy {
   readonly #bundle: Bundle;
   readonly #script: MagicString;
-  readonly #checking: Instance;
+  readonly #loadAgain: () => Instance;
   readonly #tracing: Instance;
+  #checking: Instance;
 
   /** @throws LoadObstacle */
   constructor(bundle: Bundle, model: Model) {
@@ -70,10 +72,11 @@ export class TrackedCopy {
       this.#script.append(`\nreturn ${exportsName}; }).call(globalThis)`);
       compiled = new Script(this.#script.toString(), { filename: scriptName });
     } catch (error) {
-      throw new LoadObstacle(`the checker cannot rewrite a file of the protocol (${said(error)})`);
+      throw new LoadObstacle(`the checker cannot rewrite a file of the protocol (${describeError(error)})`);
     }
-    this.#checking = this.#load(compiled, model);
-    this.#tracing = this.#load(compiled, model);
+    this.#loadAgain = () => this.#load(compiled, model);
+    this.#checking = this.#loadAgain();
+    this.#tracing = this.#loadAgain();
   }
 
   /** Whether the file has a predicate, or the function `next` of a history variable. */
@@ -90,9 +93,16 @@ export class TrackedCopy {
       const isSame = isEqual(answer, call.answer) || canonical(answer) === canonical(call.answer);
       if (!isSame) uses.obstacle ??= { problem: "gives another answer when the checker follows its terms" };
     } catch (error) {
-      uses.obstacle ??= { problem: `throws when the checker follows its terms (${said(error)})` };
+      uses.obstacle ??= { problem: `throws when the checker follows its terms (${describeError(error)})` };
     }
     return uses;
+  }
+
+  /** The name of a variable in which the checked calls have left something, if any. Later calls then get a fresh module. */
+  findChangedVariable(): string | undefined {
+    const name = this.#checking.realm.variables.findChanged();
+    if (name !== undefined) this.#checking = this.#loadAgain();
+    return name;
   }
 
   /** The pairs of places between which a call compares or copies numbers. */
@@ -120,9 +130,10 @@ export class TrackedCopy {
     try {
       const exports: unknown = noteUses(uses, () => compiled.runInContext(realm.context, { timeout: mostLoadTime }));
       const functions = noteUses(uses, () => findTwins(exports, model));
+      realm.variables.endLoading();
       if (uses.obstacle === null) return { realm, functions, maker: freezing(realm.maker) };
     } catch (error) {
-      uses.obstacle ??= { problem: `cannot be loaded a second time (${said(error)})` };
+      uses.obstacle ??= { problem: `cannot be loaded a second time (${describeError(error)})` };
     }
     const { problem, stack = "" } = uses.obstacle;
     throw new LoadObstacle(`${describeSite(stack, this.#bundle, this.#script) ?? "the protocol"} ${problem}`);
@@ -180,4 +191,9 @@ function freezing(maker: Maker): Maker {
     list: (items, place) => Object.freeze(maker.list(items, place)),
     object: (fields, place) => Object.freeze(maker.object(fields, place)),
   };
+}
+
+/** An error of the copy's realm is no instance of our `Error`. */
+function describeError(error: unknown): string {
+  return types.isNativeError(error) ? `${error.name}: ${error.message}` : said(error);
 }
