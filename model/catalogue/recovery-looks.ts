@@ -86,7 +86,7 @@ export const recoveryLooks: Readonly<Record<string, Readonly<Record<string, Reco
     partition: inOneGraph,
     "torn step": inOneGraph,
     "lost write": inTheFirstTerm,
-    "paused process": inSets,
+    "paused process": inOneGraph,
     "late messages": inSets,
   },
   "raft-production": {
@@ -150,7 +150,7 @@ export const recoveryLooks: Readonly<Record<string, Readonly<Record<string, Reco
     amnesia: toTheEnd,
     "slow network": slow["record-lease"],
     "lost write": toTheEnd,
-    "paused process": { ...shortPause, relativeEpochs: true },
+    "paused process": { ...shortPause, ...quickerInSets },
     "late messages": inAllTerms,
   },
   "record-lease (disconnects)": {

@@ -67,6 +67,11 @@ export function safetyOf(found: CellResult): SafetyAnswer {
   return decideSafety(verdictsOf(found), found.milder?.map(verdictsOf));
 }
 
+/** The same by the searches alone. A proof lifts no bound here, since it may be about the reducer before an edit. */
+export function searchedSafetyOf(found: CellResult): SafetyAnswer {
+  return decideSafety({ ...verdictsOf(found), proved: undefined }, found.milder?.map(verdictsOf));
+}
+
 /** What is known about the recovery of an entry. The search for safety is missing with `--recovers`. */
 export interface RecoveryResult {
   readonly recovery: RecoveryEvidence;

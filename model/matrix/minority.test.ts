@@ -8,9 +8,9 @@ import { electsInMinority } from "./minority.ts";
 
 const findRow = (name: string): Row => rows.find(({ id }) => id === name)!;
 
-test("a minority elects in the token ring and in Bully, and not in Raft or Paxos", () => {
+test("a minority elects in the token ring and in Bully, and in no term of Raft or Paxos", () => {
   const answers = ["token-ring", "bully", "raft", "paxos"].map(findRow).map(electsInMinority);
-  expect(answers).toEqual(["yes", "yes", "no ≤", "no ≤"]);
+  expect(answers).toEqual(["yes", "yes", "no", "no"]);
 });
 
 test("in the token ring, both sides lead, and the minority can have the higher epoch", () => {
@@ -21,4 +21,16 @@ test("in the token ring, both sides lead, and the minority can have the higher e
   });
   const scenario = { ...calmScenario, links: bothWays([[1, 3]]), bounds };
   expect(explore(changed(model, { claims: [claim] }), scenario, { parameters }).verdicts[0]!.verdict).toBe("holds");
+});
+
+test("an election beyond the bounds keeps the sign for bounds, since the graph in all terms cannot rule it out", () => {
+  const raft = findRow("raft");
+  const { protocol } = raft.model;
+  const leadership: typeof protocol.leadership = (cluster, state) => {
+    const real = protocol.leadership(cluster, state);
+    return (state as { role: string }).role === "candidate" ? { ...real, leader: cluster.self } : real;
+  };
+  const model = changed(raft.model, { protocol: { ...protocol, leadership } });
+  const answers = [0, 1].map((term) => electsInMinority({ ...raft, model, bounds: { term } }));
+  expect(answers).toEqual(["no ≤", "yes"]);
 });

@@ -29,16 +29,23 @@ export interface Trial {
 
 const nothing: Trial = { isUnearned: false, refutations: [], runs: [] };
 
+/** What a trial begins with, and what it may leave out. */
+interface TrialOptions {
+  /** A search in one graph for all epochs that has the claims of {@link listBoundedClaims}, if there is one already. */
+  readonly merged?: Exploration | undefined;
+  /** As in a question about the entry; `true` by default. */
+  readonly triesWholeFault?: boolean | undefined;
+}
+
 /**
  * Tests the answer *one* within bounds by walks, and looks for an old leader that stays. Yields progress.
  *
- * @param merged - a search in one graph for all epochs that has the claim {@link aloneWithoutWitness}, if there is one already
  * @returns `undefined` if there is nothing to try
  */
 export function* testAnswer(
   { entry, exploration }: Evidence,
   limits: Limits,
-  merged?: Exploration,
+  { merged, triesWholeFault = true }: TrialOptions = {},
 ): Generator<Progress, Trial | undefined> {
   const { word, because } = safetyIn(exploration.verdicts);
   if (word === "two") return undefined;
@@ -49,7 +56,8 @@ export function* testAnswer(
   const claims = [epochsTellLeadersApart().name, atMostOneLeads().name];
   const effort = { walks: 100, steps: countWalkSteps(scenario), raisesBounds: false };
   const whole = yield* decideWithoutBounds(entry, exploration, limits, merged);
-  const isWalked = isTried && whole.length === 0;
+  const isAlone = whole.flatMap(({ verdicts }) => verdicts).some(({ claim }) => claim === atMostOneLeads().name);
+  const isWalked = isTried && !isAlone;
   const found = isWalked
     ? yield* refuteBeyondBounds(model, scenario, { ...options, symmetry, ...effort, claims })
     : whole;
@@ -59,36 +67,43 @@ export function* testAnswer(
   const chance = isOpen ? yield* findFailover(model, scenario, { ...options, symmetry, maxStates }) : "had";
   const isUnearned = chance === "missing" || (isTried && limits.signal?.aborted === true);
   // The search for recovery may not even see two leaders, if its fault is shorter.
-  const isStayingOpen = needsRuns(exploration.verdicts) && isMilderForRecovery(entry);
+  const isStayingOpen = triesWholeFault && needsRuns(exploration.verdicts) && isMilderForRecovery(entry);
   const stepping = changed(model, { claims: steppingDownClaims(scenario.nodes) });
   const runs = isStayingOpen ? [yield* exploring(stepping, scenario, { ...options, traces: false })] : [];
   return !isUnearned && found.length + runs.length === 0 ? undefined : { isUnearned, refutations: found, runs };
 }
 
 /** Whether the graph in all epochs decides the recovery of a cell with the cell's own model. */
-export function hasOneGraph({ lookForRecovery: look }: Entry): boolean {
+function hasOneGraph({ lookForRecovery: look }: Entry): boolean {
   return look?.isOneGraph === true && look.model === undefined;
 }
 
-/** The search within the bounds has seen the witness. The graph in all epochs has no real runs, so it cannot. */
-export function aloneWithoutWitness(): Claim {
-  const { witness: _, ...alone } = atMostOneLeads([]);
-  return alone;
+/**
+ * The claims about how many lead that hold only within the bounds of a search, without their witnesses. That search has
+ * seen the witnesses. The graph in all epochs has no real runs, so it cannot.
+ */
+export function listBoundedClaims({ verdicts }: Exploration): readonly Claim[] {
+  const isBounded = ({ name }: Claim): boolean =>
+    verdicts.some(({ claim, verdict }) => claim === name && verdict === "holds within bounds");
+  return leadersClaims()
+    .filter(isBounded)
+    .map(({ witness: _, ...claim }) => claim);
 }
 
 /** The search that decides a bounded cell for all epochs, if one can: on diagrams, or in one graph. */
 function* decideWithoutBounds(
   entry: Entry,
-  { verdicts }: Exploration,
+  exploration: Exploration,
   limits: Limits,
   merged: Exploration | undefined,
 ): Generator<Progress, readonly Exploration[]> {
   const { model, scenario, parameters, isWholeInSets } = entry;
-  const alone = aloneWithoutWitness();
-  const isAlone = verdicts.some(({ claim, verdict }) => claim === alone.name && verdict === "holds within bounds");
-  const isMerged = isAlone && hasOneGraph(entry);
-  if (isWholeInSets !== true && !isMerged) return [];
-  const claims = isMerged ? [alone] : leadersClaims();
+  const bounded = listBoundedClaims(exploration);
+  // The other claim has a proof in these cells, so it is not worth a graph of its own.
+  const alone = bounded.filter(({ name }) => name === atMostOneLeads().name);
+  const isMerged = alone.length > 0 && hasOneGraph(entry);
+  if (isWholeInSets !== true && !isMerged && merged === undefined) return [];
+  const claims = merged !== undefined ? bounded : isMerged ? alone : leadersClaims();
   const [asked, whole, options] = [changed(model, { claims }), { ...scenario, bounds: {} }, { ...limits, parameters }];
   const inSets = { ...options, strategy: "diagrams", rounds: true, relativeEpochs: true, traces: false } as const;
   const found =

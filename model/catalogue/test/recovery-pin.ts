@@ -2,7 +2,7 @@
 import type { Verdict } from "../../checker/index.ts";
 import { isOnePass } from "../../matrix/brief.ts";
 import { type CellResult, countStepsToTwo } from "../../matrix/cell-result.ts";
-import { gatherVerdicts, hasOneGraph } from "../../matrix/trial.ts";
+import { gatherVerdicts } from "../../matrix/trial.ts";
 import type { Entry } from "../entry.ts";
 import { pinnedRecoveries, type RecoveryPin } from "../pins.ts";
 import type { RecoveryEvidence } from "../recoveries.ts";
@@ -16,7 +16,8 @@ const fewStates = 2_500;
  */
 export function isLeftToCommand(entry: Entry): boolean {
   const { states, verdicts } = pinnedRecoveries[entry.id]!;
-  const hasShortcut = isOnePass(entry) || hasOneGraph(entry) || entry.lookForRecovery?.inSets === "if brief";
+  const { isOneGraph = false, inSets } = entry.lookForRecovery ?? {};
+  const hasShortcut = isOnePass(entry) || isOneGraph || inSets === "if brief";
   // The command looks for no counterexamples to recovery, and the record has their lengths.
   const hasCounterexample = Object.values(verdicts).some((verdict) => verdict.includes("stem of"));
   return states > fewStates && !hasShortcut && !hasCounterexample;

@@ -22,7 +22,7 @@ test("`matrix` prints the pinned answers for every fault, and explains their wor
   }
   expect(lines[0]).toContain("start together");
   expect(lines[3 + faults]).toMatch(/^no fault, late start fenced +–( +\(one\)){2} +✓ +– +✓ +✓$/);
-  expect(lines[4 + faults]).toMatch(/^A minority elects\? +yes +yes +no ≤ +no ≤$/);
+  expect(lines[4 + faults]).toMatch(/^A minority elects\? +yes +yes +no +no$/);
   const legend = lines.slice(5 + faults).join(" ");
   const shown = new Set(table.flatMap((line) => line.slice(21).match(/\w+|[≤(✓]/g) ?? []));
   expect([...shown].filter((word) => word !== "one" && !legend.includes(word === "(" ? "( ):" : `${word}:`))).toEqual(
