@@ -9,7 +9,6 @@ import type { Claim } from "../../spec/claim.ts";
 import type { Entry, Evidence } from "../catalogue/entry.ts";
 import { exploringOnFifo, optionsOf } from "../catalogue/explore-entry.ts";
 import { leadersClaims } from "../catalogue/leaders.ts";
-import { findProvedClaim } from "../catalogue/proved.ts";
 import { areEnoughForSafety, modelOf, type RecoveryEvidence, recovering } from "../catalogue/recoveries.ts";
 import { type ExploreOptions, exploring, type Progress } from "../checker/index.ts";
 import { asymmetryOf } from "../checker/reduction/symmetry/asymmetry.ts";
@@ -22,13 +21,12 @@ type Limits = Pick<ExploreOptions, "signal" | "memory" | "maxStates">;
  *
  * @remarks
  * A bound on the depth always cuts runs off. One pass would lift it, and give another answer than the recorded one.
- * With a proof, the recorded answer has no bound either. Cells on diagrams keep their bounded search, which finds the
- * counterexample sooner.
+ *
+ * @param liftsBounds - whether that is wanted
  */
-export function isOnePass(entry: Entry): boolean {
-  const mayLiftDepth = findProvedClaim(entry) !== undefined && entry.lookForRecovery?.inSets === undefined;
-  const staysBounded = "depth" in entry.scenario.bounds && !mayLiftDepth;
-  return !staysBounded && areEnoughForSafety(entry) && asymmetryOf(entry.model, entry.scenario) !== null;
+export function isOnePass(entry: Entry, liftsBounds = false): boolean {
+  const keepsDepth = "depth" in entry.scenario.bounds && !liftsBounds;
+  return !keepsDepth && areEnoughForSafety(entry) && asymmetryOf(entry.model, entry.scenario) !== null;
 }
 
 /** Decides both in one pass. Yields progress. */

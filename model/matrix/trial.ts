@@ -81,13 +81,14 @@ function hasOneGraph({ lookForRecovery: look }: Entry): boolean {
 /**
  * The claims about how many lead that hold only within the bounds of a search, without their witnesses. That search has
  * seen the witnesses. The graph in all epochs has no real runs, so it cannot.
+ *
+ * @param hasFenced - whether to list the claim behind the answer *fenced*, too
  */
-export function listBoundedClaims({ verdicts }: Exploration): readonly Claim[] {
+export function listBoundedClaims({ verdicts }: Exploration, hasFenced = false): readonly Claim[] {
   const isBounded = ({ name }: Claim): boolean =>
     verdicts.some(({ claim, verdict }) => claim === name && verdict === "holds within bounds");
-  return leadersClaims()
-    .filter(isBounded)
-    .map(({ witness: _, ...claim }) => claim);
+  const claims = hasFenced ? leadersClaims() : [atMostOneLeads([])];
+  return claims.filter(isBounded).map(({ witness: _, ...claim }) => claim);
 }
 
 /** The search that decides a bounded cell for all epochs, if one can: on diagrams, or in one graph. */
@@ -98,12 +99,10 @@ function* decideWithoutBounds(
   merged: Exploration | undefined,
 ): Generator<Progress, readonly Exploration[]> {
   const { model, scenario, parameters, isWholeInSets } = entry;
-  const bounded = listBoundedClaims(exploration);
-  // The other claim has a proof in these cells, so it is not worth a graph of its own.
-  const alone = bounded.filter(({ name }) => name === atMostOneLeads().name);
-  const isMerged = alone.length > 0 && hasOneGraph(entry);
-  if (isWholeInSets !== true && !isMerged && merged === undefined) return [];
-  const claims = merged !== undefined ? bounded : isMerged ? alone : leadersClaims();
+  const bounded = listBoundedClaims(exploration, merged !== undefined);
+  const isMerged = bounded.length > 0 && (merged !== undefined || hasOneGraph(entry));
+  if (isWholeInSets !== true && !isMerged) return [];
+  const claims = isMerged ? bounded : leadersClaims();
   const [asked, whole, options] = [changed(model, { claims }), { ...scenario, bounds: {} }, { ...limits, parameters }];
   const inSets = { ...options, strategy: "diagrams", rounds: true, relativeEpochs: true, traces: false } as const;
   const found =
