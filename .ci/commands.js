@@ -61,7 +61,7 @@ function readVerdict(stdout) {
   // A sentence of the note on requests may come to stand at the beginning of a line.
   const ofClaim = /^(?!For what holds)[^:.]+: (holds( within bounds| with probability 1)?|violated|undecided)/;
   const ofTable =
-    /^[✓✗] | [✓✗] +([✓✗]|stuck|loops)|( (yes|loops|stuck)\*?){4}$|^minority elects|^messages(, worst case| on average)/;
+    /^[✓✗] | [✓✗] +([✓✗]|stuck|loops)|( (ok|overlap|livelock|BOTH SIDES|SPLIT BRAIN)\*?){5}$|^messages(, worst case| on average)/;
   return stdout
     .split("\n")
     .map((line) => line.trim().replaceAll(/ +/g, " "))

@@ -101,10 +101,11 @@ test("A misspelt name is shown at its place in the source", async () => {
   expect(await check()).toMatchObject({ status: 2, err: expect.stringContaining(`at ${bully}:${line}:`) });
 });
 
-test("The first screen names the promise that an edit has broken, and calls that algorithm proved no more", async () => {
+test("The first screen names the promise that an edit has broken, and shows the split brain in its cell", async () => {
   edit("impl/algorithms/raft/raft.ts", "=> ({ term, votedFor, log })", "=> ({ term, votedFor: null, log })");
   const { status, out } = await run("");
-  expect([status, out]).toEqual([1, expect.stringMatching(/^Paxos and ring: one leader.*Raft breaks its promise/ms)]);
+  expect([status, out]).toEqual([1, expect.stringContaining("Raft breaks its promise")]);
+  expect(out).toMatch(/^crash and return +SPLIT BRAIN +ok +overlap +SPLIT BRAIN +ok$/m);
   expect(await run(/npx interregnum (.*)/.exec(out)![1]!)).toMatchObject({ status: 1 });
 });
 

@@ -33,7 +33,9 @@ test("The comparison with Spin is the one that the bench recorded", () => {
   const [raft, bully] = readRecord().spin.map(({ spinSeconds, commandSeconds }) => round(spinSeconds / commandSeconds));
   expect(readme).toContain(`is ${raft} and ${bully} times as fast as Spin`);
   const { machine, spin } = readRecord();
-  expect(readme).toContain(`of version ${machine.split("interregnum ")[1]} on an ${spin[0]!.processor}`);
+  const method = read("../reference/speed.md");
+  expect(readme).toContain("(docs/reference/speed.md#compared-with-spin)");
+  expect([machine, spin[0]!.processor].filter((fact) => !method.includes(fact!))).toEqual([]);
 });
 
 test("The invariant, its line, the change and the story are those of Raft's page", () => {

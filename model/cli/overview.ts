@@ -15,7 +15,7 @@ export const commonOptions: readonly (readonly [option: string, words: string])[
 
 /** The first calls to try. */
 const firstCalls: readonly (readonly [call: string, what: string])[] = [
-  ["interregnum", "Which of four algorithms survive which faults?"],
+  ["interregnum", "What is the worst that a fault does to five algorithms?"],
   ["interregnum explore", "Play an election in your browser"],
   ["interregnum check raft --crisis partition", "Check one algorithm with one kind of fault"],
   ["interregnum check ./my-protocol.ts", "Check your own protocol"],
@@ -34,7 +34,7 @@ export function overview(commands: readonly Command[], { terminal, algorithms }:
     const indent = Math.max(...entries.map(([name]) => name.length)) + 4;
     return entries.flatMap(([name, text]) => hanging(padded(`  ${name}`, indent), text, width));
   };
-  const usage = `${title("Usage:")} interregnum [command] [options]`;
+  const usage = `${title("Usage:")} interregnum [command] [options]   (alone, it compares five algorithms)`;
   const list = rows(commands.map(({ name, summary }) => [name, summary]));
   if (!isAll) {
     const more = "interregnum COMMAND --help. Algorithms and exit statuses: --help --all";

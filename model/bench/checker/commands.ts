@@ -92,7 +92,7 @@ export const commands: readonly MeasuredCommand[] = [
   { name: "npx interregnum check raft", words: "all its claims, with up to three requests" },
   ...inAllTerms,
   { name: "npx interregnum walks raft --nodes 7 --seeds 1 --walks 100", words: "100 walks of up to 1,000 steps" },
-  { name: "npx interregnum", words: "the first screen: 24 cells" },
+  { name: "npx interregnum", words: "the first screen: 30 cells" },
   { name: "npx interregnum --nodes 4", words: "how many lead, in 60 cells", isLong: true },
   { name: "npx interregnum --nodes 5", words: "how many lead, in 60 cells", isLong: true },
   { name: "npx interregnum matrix raft-production", words: "one algorithm under its crises", isLong: true },

@@ -1,10 +1,11 @@
 /** Explores a table with a line for each fault and a column for each algorithm. */
 import { type CellResult, foundIn } from "../../../matrix/cell-result.ts";
+import type { Question } from "../../../matrix/findings.ts";
 import type { Terminal } from "../../process/terminal.ts";
 import { entriesOfTheMatrix, type Gathered, gathered } from "./matrix-runs.ts";
 
 /** The cells of such a table, and how they are shown. */
-export interface FaultLines {
+export interface FaultLines extends Pick<Question, "liftsBounds" | "triesWholeFault"> {
   /** The names of the crises. */
   readonly faults: readonly string[];
   /** The ids of the algorithms' rows in the matrix. */
@@ -22,7 +23,7 @@ export interface ExploredLines {
 
 /** Prints each line as soon as it and the lines above it are decided. */
 export async function printFaultLines(
-  { faults, algorithms, nodes, writeLine }: FaultLines,
+  { faults, algorithms, nodes, writeLine, ...effort }: FaultLines,
   terminal: Terminal,
 ): Promise<ExploredLines> {
   const lines = faults.map((fault) =>
@@ -42,7 +43,7 @@ export async function printFaultLines(
   };
   const entries = lines.flat();
   const question = { safety: true, recovery: true, isBrief: true, isTimed: false, ...(nodes && { nodes }) };
-  const all = foundIn(await gathered({ ...question, entries, onFound }, terminal));
+  const all = foundIn(await gathered({ ...question, ...effort, entries, onFound }, terminal));
   terminal.progress?.(null);
   if (printed < lines.length) terminal.out(`Interrupted after ${printed} of ${lines.length} faults.`);
   return { all, count: entries.length };

@@ -32,7 +32,7 @@ import { statusOf } from "./matrix-status.ts";
 /** The command `matrix`, which also takes options that are given without a command. */
 export const matrix: Command = {
   name: "matrix",
-  summary: "Show which faults each algorithm survives (the default command)",
+  summary: "Show which faults each algorithm survives",
   usage: "[matrix] [algorithm | ./file.ts] [options]",
   description: [
     "Answers two questions under every kind of fault. How many processes can lead at once? Does one lead for good after the last fault, in an epoch that your data accepts?",
