@@ -21,13 +21,12 @@ type Limits = Pick<ExploreOptions, "signal" | "memory" | "maxStates">;
  *
  * @remarks
  * A bound on the depth always cuts runs off. One pass would lift it, and give another answer than the recorded one.
+ *
+ * @param liftsBounds - whether that is wanted
  */
-export function isOnePass(entry: Entry): boolean {
-  return (
-    !("depth" in entry.scenario.bounds) &&
-    areEnoughForSafety(entry) &&
-    asymmetryOf(entry.model, entry.scenario) !== null
-  );
+export function isOnePass(entry: Entry, liftsBounds = false): boolean {
+  const keepsDepth = "depth" in entry.scenario.bounds && !liftsBounds;
+  return !keepsDepth && areEnoughForSafety(entry) && asymmetryOf(entry.model, entry.scenario) !== null;
 }
 
 /** Decides both in one pass. Yields progress. */
